@@ -6,13 +6,18 @@
 //! decisions come last, they see every event of the same instant: two tasks that arrive together
 //! are both in the queue before the shorter one is chosen.
 //!
-//! Each part adds handlers to [`World`] in a folder of its own:
+//! [`World`] consists of parts, such as the timeline, the control plane, the workers and the
+//! statistics. Each part owns its state, and its methods take the other parts that they need as
+//! parameters. A handler is a method of [`World`] if it coordinates many parts, sends a message or
+//! proposes a command: without latency, the receiver runs during the call and may change any part.
 //!
-//! | folder | holds |
+//! | module | holds |
 //! | --- | --- |
 //! | `setup` | the immutable configuration of a run, shared by all clones |
 //! | `timer` | the kinds of entries in the event queue, and their dispatch to handlers |
-//! | `events` | the emission of events to the sink |
+//! | `timeline` | the clock, the event queue, and the emission of events to the sink |
+//! | `decisions` | the candidates that explain the decision in progress |
+//! | `statistics` | counters, latencies and processor usage |
 //! | `clients` | task sources, and the gateway, which routes clients to the leader |
 //! | `network` | links, reliable streams, datagrams |
 //! | `control` | control nodes, the host of their consensus protocol, proposing and applying commands |
@@ -22,6 +27,7 @@
 //! | `faults` | fault injection and other inputs: scripted, interactive or random |
 //! | `reseed` | reseeding, to sample different continuations of a run |
 //! | `scripts` | metering of scripted policies, and the end of a run at their first error |
+//! | `extensions` | the optional state of `resilience` and `elastic`, and their shared hooks |
 //! | `resilience` | clients that wait and retry, admission control, failure detectors, self-healing, alerts, spares |
 //! | `elastic` | autoscalers, node pools, the bill, shards and their migration |
 //! | `batch` | jobs in stages, gangs, queues with guaranteed shares, checkpoints, speculative copies |
@@ -36,7 +42,9 @@
 
 mod setup;
 mod timer;
-mod events;
+mod timeline;
+mod decisions;
+mod statistics;
 mod clients;
 mod network;
 mod control;
@@ -46,6 +54,7 @@ mod workers;
 mod faults;
 mod reseed;
 mod scripts;
+mod extensions;
 mod resilience;
 mod elastic;
 mod batch;
@@ -58,141 +67,53 @@ pub use elastic::Sharding;
 pub use resilience::{ClientGroupView, UnitState};
 pub use view::log::ReplicaLog;
 
-use crate::stats::{ClassStats, Mean, Stopwatch, TailLatencies, TaskFlow, Usage};
 use crate::swarm;
-use clients::dependencies::Vertex;
+use batch::{Batch, OptionalBatch};
+use clients::dependencies::Dependencies;
 use clients::keys::KeyTable;
-use clients::source::{SourceState, Tasks};
+use clients::source::{Sources, Tasks};
 use containers::services::Services;
-use control::host::ReplicatedPlane;
-use control::node::ControlNode;
+use control::plane::ControlPlane;
+use extensions::Extensions;
+use faults::schedule::Inputs;
 use network::link::Network;
 use scheduler::dispatch::Dispatcher;
-use scheduler::explain::{PlacementDecision, RecentDecisions};
-use scheduler::policies::{ActivePolicies, PolicyChoice};
-use scheduler::route::{BalancerRngs, CandidateSet, Route};
+use scheduler::policies::ActivePolicies;
+use scheduler::route::{BalancerRngs, Routes};
 use setup::Setup;
+use statistics::Statistics;
 use std::sync::Arc;
 use switchyard_base::clock::Time;
-use switchyard_base::event_queue::{EventQueue, EventRank};
-use switchyard_base::graph::Graph;
-use switchyard_base::ids::{NodeId, ReplicaId, Seq};
+use switchyard_base::event_queue::EventRank;
+use switchyard_base::ids::{ReplicaId, Seq};
 use switchyard_base::rng::Rng;
-use switchyard_consensus::Term;
 use switchyard_scenario::{Additions, Input, Problem, RunConfig, Scenario, Step};
-use switchyard_trace::trace::{AnySink, DecisionCandidate, Sink, Violation};
+use switchyard_trace::trace::{AnySink, Sink, Violation};
+use timeline::Timeline;
 use timer::Timer;
-use workers::worker::Worker;
-
-/// Monotonic counters and timestamps of a run.
-#[derive(Clone, Copy, Debug, Default)]
-struct Counts {
-    arrived: u64,
-    submits_applied: u64,
-    completed: u64,
-    rejected: u64,
-    requeued: u64,
-    preempted: u64,
-    slices_ended: u64,
-    fenced: u64,
-    keys_moved: u64,
-    leaderships: u64,
-    /// The most recent leader and its term.
-    last_leadership: Option<(ReplicaId, Term)>,
-    /// The number of times that a leader resumed serving in the same term.
-    leadership_renewals: u64,
-    stale_term_refusals: u64,
-    stale_reads: u64,
-    deadlines_missed: u64,
-    violations: u64,
-    cancelled: u64,
-    /// The time during which there was a leader that was not paused.
-    has_leader: Stopwatch,
-    /// The part of `has_leader` during which the leader could commit.
-    can_commit: Stopwatch,
-    /// The time of the last input, or of the last change to workers or containers.
-    last_change_at: Time,
-    /// The time at which a worker last returned a task to the dispatcher.
-    last_return_at: Time,
-}
+use workers::table::Workers;
 
 /// The state of a whole simulated system. A clone continues exactly like the original.
 #[derive(Clone)]
 pub struct World {
     setup: Arc<Setup>,
-    now: Time,
-    /// The sequence number of the next event.
-    next_seq: Seq,
-    steps: u64,
-    event_queue: EventQueue<Timer>,
-    /// The number of recurring timers in `event_queue`: heartbeats and their timeouts.
-    periodic_timers: usize,
-    /// Whether the caller may still schedule inputs beyond the script. If so, the run does not stop
-    /// when it becomes idle.
-    expects_input: bool,
-    /// Whether the run would have stopped as idle if `expects_input` had not been set.
-    skipped_quiescence: bool,
-    script: Vec<Step>,
-    skipped_steps: faults::skipped_steps::SkippedSteps,
-    sources: Vec<SourceState>,
+    timeline: Timeline,
+    inputs: Inputs,
+    sources: Sources,
     tasks: Tasks,
-    /// The progress of each task in the dependency graph. Empty if no task has dependencies.
-    dependencies: Vec<Vertex>,
+    dependencies: Dependencies,
     keys: KeyTable,
     active_policies: ActivePolicies,
-    /// The time until which each I/O device is busy.
-    device_busy_until: std::collections::BTreeMap<String, Time>,
-    /// The policies chosen during the run, indexed by the `choice` number that the ledger records.
-    policy_choices: Vec<PolicyChoice>,
-    /// The sets of candidates that load balancers have chosen among, indexed by set number.
-    candidate_sets: Vec<CandidateSet>,
-    /// The candidates of the last task that ran in a tier, kept for reuse. No decision depends on
-    /// them.
-    reusable_route: Option<Box<Route>>,
-    /// The nodes of the control plane, indexed by ID; exactly one with the control plane `none`.
-    control_nodes: Vec<ControlNode>,
-    /// The additional state of a replicated control plane; `None` with the control plane `none`.
-    replicated_plane: Option<Box<ReplicatedPlane>>,
-    /// The state of the `resilience` and `elastic` modules; `None` in a run that uses neither.
-    resilience: Option<Box<resilience::Resilience>>,
-    /// The state of batch jobs; `None` in a run without jobs. Clones share it until one changes it.
-    batch: Option<Arc<batch::Batch>>,
+    routes: Routes,
+    control_plane: ControlPlane,
+    network: Network,
+    workers: Workers,
+    services: Services,
+    extensions: Extensions,
+    batch: OptionalBatch,
     /// The metering state of scripted policies; `None` in a run without them.
     scripts: Option<Box<scripts::Scripts>>,
-    network: Network,
-    services: Services,
-    workers: Vec<Worker>,
-    /// The workers in the order of their names.
-    workers_by_name: Vec<NodeId>,
-    /// The workers that have to decide what to run, in the order in which the need arose.
-    undecided_workers: Vec<NodeId>,
-    flow: TaskFlow,
-    /// [`World::task_times`] at the end of the warm-up, once that is over.
-    warm_up_times: Option<[f64; 3]>,
-    usage: Usage,
-    /// The next time at which a bucket of `usage` or a one-second interval of the client metrics
-    /// ends.
-    next_meter_reading: Time,
-    latency_percentiles: TailLatencies,
-    class_stats: Vec<ClassStats>,
-    /// The number of completed tasks and the sum of their slowdowns in thousandths, indexed by
-    /// tenant.
-    tenant_slowdowns: Vec<(u64, u128)>,
-    /// The mean absolute difference between predicted and actual work.
-    prediction_error: Mean,
-    counts: Counts,
-    first_arrival: Option<Time>,
-    last_completion: Time,
-    /// The first safety violation.
-    violation: Option<Violation>,
-    /// The event that reported `violation`.
-    violation_seq: Option<Seq>,
-    /// The candidates of the decision in progress. Empty between steps.
-    candidates: Vec<DecisionCandidate>,
-    /// The data needed to explain the decision in progress, if it follows the kube-scheduler's
-    /// rules. `None` between steps.
-    decision: Option<PlacementDecision>,
-    recent_decisions: RecentDecisions,
+    stats: Statistics,
 }
 
 fn problem_without_path(message: String) -> Problem {
@@ -254,8 +175,8 @@ impl World {
     /// test that the checker notices.
     #[doc(hidden)]
     pub fn disable_fencing(&mut self) {
-        self.control_nodes.iter_mut().for_each(|control| control.ledger.disable_fencing());
-        if let Some(plane) = &mut self.replicated_plane {
+        self.control_plane.nodes.iter_mut().for_each(|control| control.ledger.disable_fencing());
+        if let Some(plane) = &mut self.control_plane.replicated {
             plane.ledger.disable_fencing();
             Arc::make_mut(&mut plane.initial_ledger).disable_fencing();
         }
@@ -265,56 +186,29 @@ impl World {
     /// else.
     fn build(scenario: &Scenario, additions: &Additions, task_seed: u64) -> Result<Self, String> {
         let setup = Setup::new(scenario, additions)?;
+        let dispatcher = Dispatcher::new(
+            &setup.policies,
+            setup.task_graph_info(),
+            BalancerRngs::new(Rng::stream(scenario.seed, "balance"), setup.classes.len()),
+            Rng::stream(scenario.seed, "queue"),
+        );
         let mut world = Self {
-            now: Time::ZERO,
-            next_seq: Seq(0),
-            steps: 0,
-            event_queue: EventQueue::default(),
-            periodic_timers: 0,
-            expects_input: false,
-            skipped_quiescence: false,
-            script: Vec::new(),
-            skipped_steps: faults::skipped_steps::SkippedSteps::new(scenario.script.len()),
-            sources: SourceState::for_all_sources(&setup, task_seed)?,
+            timeline: Timeline::default(),
+            inputs: Inputs::new(scenario.script.len()),
+            sources: Sources::new(&setup, task_seed)?,
             tasks: Tasks::default(),
-            dependencies: vec![Vertex::default(); setup.graph.as_ref().map_or(0, Graph::len)],
+            dependencies: Dependencies::new(&setup),
             keys: KeyTable::new(&setup.keys),
-            device_busy_until: Default::default(),
             active_policies: ActivePolicies::new(&setup.policies, additions.context_switch),
-            policy_choices: Vec::new(),
-            candidate_sets: vec![CandidateSet::default()],
-            reusable_route: None,
-            control_nodes: vec![ControlNode::standalone(Dispatcher::new(
-                &setup.policies,
-                setup.task_graph_info(),
-                BalancerRngs::new(Rng::stream(scenario.seed, "balance"), setup.classes.len()),
-                Rng::stream(scenario.seed, "queue"),
-            ))],
-            replicated_plane: None,
-            resilience: None,
-            batch: None,
-            scripts: scenario.has_script().then(Box::default),
+            routes: Routes::default(),
+            control_plane: ControlPlane::standalone(dispatcher),
             network: Network::new(&scenario.network, scenario.is_replicated(), scenario.seed)?,
+            workers: Workers::default(),
             services: Services::new(scenario)?,
-            workers: Vec::new(),
-            workers_by_name: Vec::new(),
-            undecided_workers: Vec::new(),
-            flow: TaskFlow::default(),
-            warm_up_times: None,
-            usage: Usage::default(),
-            next_meter_reading: Time::ZERO,
-            latency_percentiles: TailLatencies::default(),
-            class_stats: vec![ClassStats::default(); setup.classes.len()],
-            tenant_slowdowns: vec![(0, 0); setup.tenants.len()],
-            prediction_error: Mean::default(),
-            counts: Counts::default(),
-            first_arrival: None,
-            last_completion: Time::ZERO,
-            violation: None,
-            violation_seq: None,
-            candidates: Vec::new(),
-            decision: None,
-            recent_decisions: RecentDecisions::default(),
+            extensions: Extensions::default(),
+            batch: OptionalBatch::default(),
+            scripts: scenario.has_script().then(Box::default),
+            stats: Statistics::new(&setup),
             setup: Arc::new(setup),
         };
         for spec in &scenario.nodes {
@@ -333,9 +227,11 @@ impl World {
             world.init_resilience(scenario, additions, task_seed)?;
         }
         if let Some(batch) = &scenario.batch {
-            world.init_batch(batch, task_seed)?;
+            world.batch =
+                Batch::new(batch, task_seed, &world.workers, &world.setup, &mut world.timeline)?
+                    .into();
         }
-        world.start_sources();
+        world.sources.start(&world.setup, &mut world.timeline);
         for step in &scenario.script {
             world.schedule(step.clone());
         }
@@ -346,7 +242,8 @@ impl World {
     /// Schedules the random faults. They count as scripted, not as the user's inputs.
     fn schedule_random_faults(&mut self, scenario: &Scenario) {
         let controls: Vec<_> = self
-            .control_nodes
+            .control_plane
+            .nodes
             .iter()
             .filter_map(|node| Some(node.replica.as_ref()?.name.to_string()))
             .collect();
@@ -354,7 +251,7 @@ impl World {
         for step in swarm::random_fault_steps(scenario, &controls, &workers) {
             self.schedule(step);
         }
-        let scripted = self.script.len();
+        let scripted = self.inputs.script.len();
         if let Some(setup) = Arc::get_mut(&mut self.setup) {
             setup.script_steps = scripted;
         }
@@ -362,7 +259,7 @@ impl World {
 
     /// Returns the first safety violation, if there was one.
     pub fn violation(&self) -> Option<Violation> {
-        self.violation
+        self.stats.violation
     }
 
     /// The older name of [`Self::violation`].
@@ -372,17 +269,17 @@ impl World {
 
     /// Returns the current simulated time.
     pub fn now(&self) -> Time {
-        self.now
+        self.timeline.now
     }
 
     /// Returns the sequence number of the next event.
     pub fn next_seq(&self) -> Seq {
-        self.next_seq
+        self.timeline.next_seq
     }
 
     /// Returns the number of steps taken. The operations of scripted policies count as steps.
     pub fn steps(&self) -> u64 {
-        self.steps
+        self.timeline.steps
     }
 
     /// Returns the end time of the run, or [`Time::NEVER`] if the scenario sets none.
@@ -397,22 +294,22 @@ impl World {
 
     /// Schedules an input at `step.at`, or at the current time if that is in the past.
     pub fn schedule(&mut self, step: Step) {
-        self.skipped_quiescence = false;
+        self.inputs.skipped_quiescence = false;
         if self.scripts.is_none() && step.input.has_script() {
             self.scripts = Some(Box::default());
         }
-        self.event_queue.push(
-            step.at.max(self.now),
+        self.timeline.event_queue.push(
+            step.at.max(self.timeline.now),
             EventRank::Input,
-            Timer::ScriptStep(self.script.len() as u32),
+            Timer::ScriptStep(self.inputs.script.len() as u32),
         );
-        self.script.push(step);
+        self.inputs.script.push(step);
     }
 
     /// Returns the number of inputs added by [`World::schedule`] beyond those of the scenario's
     /// script.
     pub fn added_input_count(&self) -> usize {
-        self.script.len() - self.setup.script_steps
+        self.inputs.script.len() - self.setup.script_steps
     }
 
     /// The older name of [`Self::added_input_count`].
@@ -423,7 +320,7 @@ impl World {
     /// Sets whether the caller will schedule another input later. This makes a run that receives
     /// its inputs one by one identical to a run that has them all in its script.
     pub fn set_expects_input(&mut self, expects_input: bool) {
-        self.expects_input = expects_input;
+        self.inputs.expects_input = expects_input;
     }
 
     /// The older name of [`Self::set_expects_input`].
@@ -435,7 +332,7 @@ impl World {
     /// continued only because an input is expected. Events after that point are meaningless if no
     /// input comes.
     pub fn is_idle(&self) -> bool {
-        self.skipped_quiescence || (!self.must_decide() && self.is_quiescent())
+        self.inputs.skipped_quiescence || (!self.must_decide() && self.is_quiescent())
     }
 
     /// The older name of [`Self::is_idle`].
@@ -452,11 +349,12 @@ impl World {
         const LEDGER_RECORD_BYTES: usize = 64;
         const TIMER_BYTES: usize = 48;
         let logs = self
-            .control_nodes
+            .control_plane
+            .nodes
             .iter()
             .filter_map(|control| control.replica.as_deref())
             .map(control::node::Replica::log_len);
-        let ledgers = (1 + self.control_nodes.len())
+        let ledgers = (1 + self.control_plane.nodes.len())
             * self.tasks.len().min(crate::ledger::RETAINED_TASK_RECORDS)
             * LEDGER_RECORD_BYTES;
         FIXED_BYTES
@@ -464,10 +362,10 @@ impl World {
                 * WORKER_BYTES
             + self.tasks.len() * size_of::<clients::source::Task>()
             + ledgers
-            + self.resilience.as_ref().map_or(0, |state| state.size_bytes(self.workers.len()))
-            + self.batch.as_deref().map_or(0, batch::Batch::size_bytes)
+            + self.extensions.size_bytes(self.workers.len())
+            + self.batch.get().map_or(0, Batch::size_bytes)
             + logs.sum::<usize>() * LOG_ENTRY_BYTES
-            + self.event_queue.len() * TIMER_BYTES
+            + self.timeline.event_queue.len() * TIMER_BYTES
     }
 
     /// The older name of [`Self::size_bytes`].
@@ -482,9 +380,9 @@ impl World {
             return None;
         }
         if self.must_decide() {
-            return Some(self.now);
+            return Some(self.timeline.now);
         }
-        let at = self.event_queue.peek()?;
+        let at = self.timeline.event_queue.peek()?;
         (at <= self.setup.until && !self.can_stop()).then_some(at)
     }
 
@@ -508,7 +406,7 @@ impl World {
             return false;
         }
         if until != Time::NEVER && self.script_fault().is_none() {
-            self.now = self.now.max(until);
+            self.timeline.now = self.timeline.now.max(until);
         }
         true
     }
@@ -527,17 +425,17 @@ impl World {
         if self.scripts.is_some() {
             return self.run_metered(until, max_steps, sink);
         }
-        let start = self.steps;
-        let end = self.steps.saturating_add(max_steps);
-        while self.steps < end && self.step_until(until, sink) {}
-        self.steps - start
+        let start = self.timeline.steps;
+        let end = self.timeline.steps.saturating_add(max_steps);
+        while self.timeline.steps < end && self.step_until(until, sink) {}
+        self.timeline.steps - start
     }
 
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn step_until(&mut self, until: Time, sink: &mut AnySink<'_>) -> bool {
-        let next = self.event_queue.peek();
-        if next != Some(self.now) && self.must_decide() {
-            self.steps += 1;
+        let next = self.timeline.event_queue.peek();
+        if next != Some(self.timeline.now) && self.must_decide() {
+            self.timeline.steps += 1;
             self.decide(sink);
             return true;
         }
@@ -546,45 +444,42 @@ impl World {
             return false;
         }
         if self.is_quiescent() && !self.must_decide() {
-            if !self.expects_input {
+            if !self.inputs.expects_input {
                 return false;
             }
-            self.skipped_quiescence = true;
+            self.inputs.skipped_quiescence = true;
         }
-        self.steps += 1;
-        let (at, timer) = self.event_queue.pop_peeked();
-        debug_assert!(at >= self.now, "time goes forward");
-        if at >= self.next_meter_reading {
+        self.timeline.steps += 1;
+        let (at, timer) = self.timeline.event_queue.pop_peeked();
+        debug_assert!(at >= self.timeline.now, "time goes forward");
+        if at >= self.stats.next_meter_reading {
             self.read_meters(at);
         }
-        self.now = at;
+        self.timeline.now = at;
         self.on_timer(timer, sink);
         true
     }
 
     #[inline]
     fn must_decide(&self) -> bool {
-        !self.undecided_workers.is_empty() || self.undecided_control().is_some()
+        self.workers.has_undecided() || self.control_plane.undecided_control().is_some()
     }
 
     #[inline]
     fn decide(&mut self, sink: &mut AnySink<'_>) {
         if let Some(control) =
-            self.undecided_control().filter(|control| !self.awaits_replicas(*control))
+            self.control_plane.undecided_control().filter(|control| !self.awaits_replicas(*control))
         {
-            self.control_nodes[control.index()].dispatcher.needs_decision = false;
+            self.control_plane.dispatcher_mut(control).needs_decision = false;
             self.dispatch(control, sink);
             // Batch jobs are scheduled once the central queue has nothing more to decide.
-            if self.batch.is_some()
-                && !self.control_nodes[control.index()].dispatcher.needs_decision
-            {
+            if self.batch.is_some() && !self.control_plane.dispatcher(control).needs_decision {
                 self.schedule_jobs(control, sink);
             }
-            if self.replicated_plane.is_some() {
+            if self.control_plane.is_replicated() {
                 self.propose_drafts(control, sink);
             }
-        } else if let Some(node) = self.undecided_workers.pop() {
-            self.workers[node.index()].needs_scheduling = false;
+        } else if let Some(node) = self.workers.pop_undecided() {
             self.schedule_worker(node, sink);
         }
     }
@@ -593,33 +488,22 @@ impl World {
     /// service replica to start at an instant would get every waiting request.
     #[inline]
     fn awaits_replicas(&self, control: ReplicaId) -> bool {
-        self.is_elastic()
-            && !self.undecided_workers.is_empty()
-            && !self.control_nodes[control.index()].dispatcher.parked.is_empty()
-    }
-
-    /// Returns the first control node whose dispatcher has a decision to make.
-    #[inline]
-    fn undecided_control(&self) -> Option<ReplicaId> {
-        if self.control_nodes[0].dispatcher.needs_decision {
-            return Some(ReplicaId(0));
-        }
-        let index =
-            self.control_nodes[1..].iter().position(|control| control.dispatcher.needs_decision);
-        index.map(|index| ReplicaId(index as u8 + 1))
+        self.extensions.is_elastic()
+            && self.workers.has_undecided()
+            && !self.control_plane.dispatcher(control).parked.is_empty()
     }
 
     #[inline]
     fn can_stop(&self) -> bool {
-        !self.expects_input && self.is_quiescent()
+        !self.inputs.expects_input && self.is_quiescent()
     }
 
     /// Returns whether only heartbeats are left and no failure is waiting to be detected.
     /// Replicated control nodes are never quiescent.
     #[inline]
     fn is_quiescent(&self) -> bool {
-        self.event_queue.len() == self.periodic_timers
-            && (self.periodic_timers == 0 || self.detector_is_accurate())
+        self.timeline.event_queue.len() == self.timeline.periodic_timers
+            && (self.timeline.periodic_timers == 0 || self.detector_is_accurate())
     }
 
     /// Checks whether `input` would be accepted now.

@@ -31,6 +31,9 @@ mod metrics;
 mod job_tasks;
 
 use super::{Timer, World};
+use crate::world::setup::Setup;
+use crate::world::timeline::Timeline;
+use crate::world::workers::table::Workers;
 use plan::BatchPlan;
 use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
@@ -56,6 +59,59 @@ pub(super) struct Batch {
     /// The timer that runs the scheduler again if no event does.
     wake_timer: TimerId,
     counts: metrics::BatchCounts,
+}
+
+/// The batch jobs of a run, if it has any. Clones share the state until one of them changes it.
+#[derive(Clone, Default)]
+pub(super) struct OptionalBatch(Option<Arc<Batch>>);
+
+impl From<Batch> for OptionalBatch {
+    fn from(batch: Batch) -> Self {
+        Self(Some(Arc::new(batch)))
+    }
+}
+
+impl OptionalBatch {
+    #[inline]
+    pub fn is_some(&self) -> bool {
+        self.0.is_some()
+    }
+
+    #[inline]
+    pub fn get(&self) -> Option<&Batch> {
+        self.0.as_deref()
+    }
+
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn get_mut(&mut self) -> Option<&mut Batch> {
+        if self.is_some() { Some(self.expect_jobs_mut()) } else { None }
+    }
+
+    /// Returns the state to a handler that only batch jobs lead to.
+    pub fn expect_jobs(&self) -> &Batch {
+        self.get().expect("the run has batch jobs")
+    }
+
+    /// Returns the state like [`Self::expect_jobs`], after copying it if a clone shares it.
+    #[inline(never)]
+    pub fn expect_jobs_mut(&mut self) -> &mut Batch {
+        Arc::make_mut(self.0.as_mut().expect("the run has batch jobs"))
+    }
+
+    /// Returns whether `task` belongs to a batch job.
+    #[inline]
+    pub(super) fn contains(&self, task: TaskId) -> bool {
+        #[inline(never)]
+        fn contains_task(batch: &Batch, task: TaskId) -> bool {
+            batch.index_of(task).is_some()
+        }
+        self.get().is_some_and(|batch| contains_task(batch, task))
+    }
+
+    /// Returns whether `task` belongs to a batch job and has been cancelled.
+    pub(super) fn is_cancelled(&self, task: TaskId) -> bool {
+        self.get().is_some_and(|batch| batch.cancellation(task).is_some())
+    }
 }
 
 /// A task of a job.
@@ -93,19 +149,25 @@ impl Batch {
         const JOB_BYTES: usize = 256;
         self.tasks.len() * TASK_BYTES + self.jobs.len() * JOB_BYTES * (1 + self.ledgers.len())
     }
-}
 
-impl World {
     /// Sets up the batch jobs. Must be called after the control plane is created. `seed` is the
     /// seed for generating tasks.
     #[inline(never)]
-    pub(super) fn init_batch(
-        &mut self,
+    pub(super) fn new(
         spec: &Shared<scenario::Batch>,
         seed: u64,
-    ) -> Result<(), String> {
-        let plan = BatchPlan::new(spec.clone(), &self.setup, self.workers.len(), seed)?;
-        self.batch = Some(Arc::new(Batch {
+        workers: &Workers,
+        setup: &Setup,
+        timeline: &mut Timeline,
+    ) -> Result<Self, String> {
+        let plan = BatchPlan::new(spec.clone(), setup, workers.len(), seed)?;
+        for (index, job) in (0..).zip(&spec.jobs) {
+            timeline.set_timer_at(job.arrival, Timer::BeginStage(index));
+        }
+        if spec.speculate {
+            timeline.set_timer_at(Time::ZERO + spec.late.every, Timer::Speculate);
+        }
+        Ok(Self {
             tasks: Vec::new(),
             jobs: vec![stages::JobProgress::default(); spec.jobs.len()],
             ledgers: Vec::new(),
@@ -114,53 +176,22 @@ impl World {
             wake_timer: TimerId::NONE,
             counts: metrics::BatchCounts::new(spec.queues.len()),
             plan: Arc::new(plan),
-        }));
-        for (index, job) in (0..).zip(&spec.jobs) {
-            self.set_timer_at(job.arrival, Timer::BeginStage(index));
-        }
-        if spec.speculate {
-            self.set_timer_at(Time::ZERO + spec.late.every, Timer::Speculate);
-        }
-        Ok(())
+        })
     }
+}
 
-    fn batch(&self) -> &Batch {
-        self.batch.as_deref().expect("hooks test for it")
-    }
-
-    fn batch_mut(&mut self) -> &mut Batch {
-        Arc::make_mut(self.batch.as_mut().expect("hooks test for it"))
-    }
-
-    /// Returns whether `task` belongs to a batch job.
-    #[inline]
-    pub(super) fn is_batch_task(&self, task: TaskId) -> bool {
-        #[inline(never)]
-        fn contains_task(batch: &Batch, task: TaskId) -> bool {
-            batch.index_of(task).is_some()
-        }
-        self.batch.as_deref().is_some_and(|batch| contains_task(batch, task))
-    }
-
-    /// Returns whether `task` belongs to a batch job and has been cancelled.
-    pub(super) fn batch_task_cancelled(&self, task: TaskId) -> bool {
-        self.batch.as_deref().is_some_and(|batch| batch.cancellation(task).is_some())
-    }
-
+impl World {
+    /// Lets the batch scheduler run again, although no event has called for it.
     #[inline(never)]
-    pub(super) fn on_batch_timer(&mut self, timer: Timer, sink: &mut AnySink<'_>) {
-        match timer {
-            Timer::BeginStage(job) => self.begin_stage(job.into(), sink),
-            Timer::Speculate => self.speculate(sink),
-            _ => {
-                self.batch_mut().wake_timer = TimerId::NONE;
-                if let Some(control) = self.serving_control() {
-                    self.control_nodes[control.index()].dispatcher.needs_decision = true;
-                }
-            }
+    pub(super) fn on_reschedule(&mut self) {
+        self.batch.expect_jobs_mut().wake_timer = TimerId::NONE;
+        if let Some(control) = self.control_plane.serving_control() {
+            self.control_plane.dispatcher_mut(control).needs_decision = true;
         }
     }
+}
 
+impl Timeline {
     fn emit_job_event(
         &mut self,
         sink: &mut AnySink<'_>,

@@ -4,6 +4,7 @@
 //! | --- | --- |
 //! | `source` | classes of arrivals, and every task of the run |
 //! | `timing` | the parts of a task's turnaround time |
+//! | `flags` | the flags that extensions set on tasks |
 //! | `keys` | the routing keys of tasks |
 //! | `dependencies` | tasks that wait for others |
 //! | `gateway` | the clients' side of a replicated control plane: sessions, timeouts, retries |
@@ -11,6 +12,7 @@
 
 pub(super) mod source;
 mod timing;
+mod flags;
 pub(super) mod keys;
 pub(super) mod dependencies;
 pub(super) mod gateway;

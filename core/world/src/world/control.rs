@@ -3,6 +3,7 @@
 //!
 //! | module | holds |
 //! | --- | --- |
+//! | `plane` | all control nodes, and the lookup of the leader |
 //! | `node` | a control node's in-memory state |
 //! | `disk` | a control node's durable state |
 //! | `corruption` | entries that a disk corrupts, and the reactions to them |
@@ -18,6 +19,7 @@
 //! | `membership` | control nodes that join and leave |
 //! | `leader_search` | how a client finds the leader in spite of outdated redirects |
 
+pub(super) mod plane;
 pub(super) mod node;
 pub(super) mod disk;
 pub(super) mod corruption;

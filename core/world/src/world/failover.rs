@@ -5,8 +5,9 @@
 //! recovers within its term has no successor, so neither is a failover. The measurement emits no
 //! event and draws no random number.
 
-use super::World;
 use crate::stats::ClassStats;
+use crate::world::control::plane::ControlPlane;
+use crate::world::statistics::Counts;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::{ProtocolParams as _, ReplicaSet, Term};
@@ -54,15 +55,14 @@ impl Failovers {
     }
 }
 
-impl World {
+impl ControlPlane {
     pub(super) fn failovers(&self) -> Option<&Failovers> {
-        self.replicated_plane.as_ref().map(|plane| &*plane.failovers)
+        self.replicated.as_ref().map(|plane| &*plane.failovers)
     }
 
     /// Begins or ends a failover. `working` holds the serving leaders that reach a quorum.
-    pub(super) fn track_failover(&mut self, working: ReplicaSet) {
-        let Some((plane, latest)) = self.replicated_plane.as_mut().zip(self.counts.last_leadership)
-        else {
+    pub(super) fn track_failover(&mut self, working: ReplicaSet, counts: &Counts, now: Time) {
+        let Some((plane, latest)) = self.replicated.as_mut().zip(counts.last_leadership) else {
             return;
         };
         // A primary enters a new view whenever its backup changes, which does not make it its own
@@ -73,11 +73,11 @@ impl World {
         {
             plane.failovers.leader = Some(latest);
         }
-        let (leader, term) = plane.failovers.observe_leader(latest, self.now);
+        let (leader, term) = plane.failovers.observe_leader(latest, now);
         if !working.contains(leader) {
-            plane.failovers.failed_at.get_or_insert(self.now);
+            plane.failovers.failed_at.get_or_insert(now);
         } else if !self.is_superseded(term)
-            && let Some(plane) = &mut self.replicated_plane
+            && let Some(plane) = &mut self.replicated
         {
             plane.failovers.failed_at = None;
         }
@@ -86,7 +86,7 @@ impl World {
     /// Returns whether a majority of the nodes have moved past `term`. A leader that comes back
     /// that late does not count as recovered.
     fn is_superseded(&self, term: Term) -> bool {
-        let count = self.control_nodes.len();
+        let count = self.nodes.len();
         (0..count as u8).filter(|index| self.term_of(ReplicaId(*index)) > term).count() > count / 2
     }
 }

@@ -58,14 +58,15 @@ impl World {
     /// availability metrics.
     #[inline(never)]
     pub fn progress(&self) -> Progress {
-        let plane = self.replicated_plane.as_ref();
+        let plane = self.control_plane.replicated.as_ref();
         Progress {
             unfinished: self.unfinished(),
             cancelled: self.cancelled_count(),
             unavailable_us: self.unavailable_time().0,
-            renewals: self.counts.leadership_renewals,
+            renewals: self.stats.counts.leadership_renewals,
             failovers: plane.map_or(0, |plane| plane.failovers.count()),
-            failover: plane.and_then(|plane| plane.failovers.durations(self.now).latency_stat()),
+            failover: plane
+                .and_then(|plane| plane.failovers.durations(self.timeline.now).latency_stat()),
             leader_failed_at: plane.and_then(|plane| plane.failovers.failed_at),
             write_latency: plane.and_then(|plane| plane.probe.as_ref()?.latencies.latency_stat()),
             reads: plane.map_or(0, |plane| plane.read_indices.len() as u64),
@@ -74,7 +75,7 @@ impl World {
 
     /// Returns only [`Progress::cancelled`], in constant time.
     pub fn cancelled_count(&self) -> u64 {
-        self.counts.cancelled
+        self.stats.counts.cancelled
     }
 
     /// The older name of [`Self::cancelled_count`].
@@ -84,11 +85,9 @@ impl World {
 
     /// Returns only [`Progress::unavailable_us`], in constant time.
     pub fn unavailable_time(&self) -> Duration {
-        Duration(
-            self.replicated_plane
-                .as_ref()
-                .map_or(0, |_| self.now.0 - self.counts.can_commit.total_until(self.now).0),
-        )
+        Duration(self.control_plane.replicated.as_ref().map_or(0, |_| {
+            self.timeline.now.0 - self.stats.counts.can_commit.total_until(self.timeline.now).0
+        }))
     }
 
     /// The older name of [`Self::unavailable_time`].
@@ -109,8 +108,9 @@ impl World {
         let bound = self.progress_bound(&survey);
         // Once the simulation is quiescent, the clock stops and every wait lasts forever.
         let is_over = !self.must_decide() && self.can_stop();
-        let is_overdue =
-            |since: Time| is_over || self.now.since(since.max(self.counts.last_change_at)) > bound;
+        let is_overdue = |since: Time| {
+            is_over || self.timeline.now.since(since.max(self.stats.counts.last_change_at)) > bound
+        };
         let [mut blocked, mut undispatched, mut overdue] = [None; 3];
         let mut tasks = 0;
         let mut dependents = 0;
@@ -167,21 +167,30 @@ impl World {
     fn busy_cause(&self, survey: &LivenessSurvey, bound: Duration) -> Cause {
         let tally = self.tally();
         let Some((_, oldest)) = self.tasks.unfinished().next() else { return Cause::InProgress };
-        let is_long = |since: Time| self.now.since(since) > bound;
+        let is_long = |since: Time| self.timeline.now.since(since) > bound;
         let has_backlog = tally.waiting > BACKLOG_RATIO * tally.running.max(1);
         let keeps_restarting = |(id, task): (TaskId, &Task)| {
             task.attempt >= LIVELOCK_ATTEMPTS
-                && self.ledger().get(id).is_some_and(|record| record.remaining == record.work)
+                && self
+                    .control_plane
+                    .ledger()
+                    .get(id)
+                    .is_some_and(|record| record.remaining == record.work)
         };
-        if is_long(self.last_completion) && self.tasks.unfinished().any(keeps_restarting) {
+        if is_long(self.stats.last_completion) && self.tasks.unfinished().any(keeps_restarting) {
             Cause::Restarted
         } else if tally.running == 0 && tally.waiting > 0 && survey.has_false_alarm {
             Cause::FalseAlarm
-        } else if self.acting_dispatcher().is_some_and(|(leader, _)| self.is_congested(leader))
+        } else if self
+            .control_plane
+            .acting_dispatcher()
+            .is_some_and(|(leader, _)| self.control_plane.is_congested(leader))
             && is_long(oldest.arrival)
         {
             Cause::Congested
-        } else if has_backlog && 2 * self.abandoned_count() > tally.waiting + tally.running {
+        } else if has_backlog
+            && 2 * self.extensions.abandoned_count() > tally.waiting + tally.running
+        {
             Cause::Abandoned
         } else if has_backlog && tally.running > 0 && is_long(oldest.arrival) {
             Cause::Overload
@@ -194,9 +203,12 @@ impl World {
     fn subject_of(&self, cause: Cause, task: TaskId) -> Option<String> {
         match cause {
             Cause::Unnoticed | Cause::Undetected => {
-                Some(self.node_name(self.ledger().get(task)?.node?))
+                Some(self.node_name(self.control_plane.ledger().get(task)?.node?))
             }
-            Cause::NoContainer => self.serving_nodes(task).map(|(service, _)| service.to_owned()),
+            Cause::NoContainer => self
+                .extensions
+                .serving_nodes(task, &self.tasks, &self.setup)
+                .map(|(service, _)| service.to_owned()),
             _ => None,
         }
     }
@@ -206,7 +218,7 @@ impl World {
     /// tail of its distribution.
     fn progress_bound(&self, survey: &LivenessSurvey) -> Duration {
         let policies = &self.active_policies.policies;
-        let election = self.replicated_plane.as_ref().map_or(0, |plane| {
+        let election = self.control_plane.replicated.as_ref().map_or(0, |plane| {
             let [_, max_election_timeout] = plane.params.patience();
             max_election_timeout.0
         });
@@ -215,7 +227,7 @@ impl World {
         let periods =
             periods.map(|value| if let Value::Duration(length) = value { length.0 } else { 0 });
         let locality = self.setup.locality_wait.0;
-        let rejoin = if survey.has_false_alarm { self.time_to_rejoin().0 } else { 0 };
+        let rejoin = if survey.has_false_alarm { self.extensions.time_to_rejoin().0 } else { 0 };
         // Each term is the number of repetitions to allow for, and the length of one in
         // microseconds.
         let terms = [
@@ -223,7 +235,7 @@ impl World {
             (2, timeout),
             (20, periods.max().unwrap_or(0)),
             (20, rejoin),
-            (20, self.longest_round_trip().0),
+            (20, self.setup.longest_round_trip().0),
             (2, locality),
         ];
         Duration(terms.iter().fold(FIXED_TIMER_ALLOWANCE.0, |sum, (factor, length)| {

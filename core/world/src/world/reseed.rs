@@ -9,9 +9,9 @@ impl World {
     /// randomness of client retries, detectors, node pools and batch jobs.
     pub fn reseed(&mut self, seed: u64) {
         let network = [&mut self.network.rng, &mut self.network.impairment_rng];
-        let sources = self.sources.iter_mut().flat_map(|source| source.rngs_mut());
-        let packets = self.replicated_plane.iter_mut().map(|plane| &mut plane.packets.rng);
-        let controls = self.control_nodes.iter_mut().flat_map(|node| {
+        let sources = self.sources.rngs_mut();
+        let packets = self.control_plane.replicated.iter_mut().map(|plane| &mut plane.packets.rng);
+        let controls = self.control_plane.nodes.iter_mut().flat_map(|node| {
             node.replica
                 .iter_mut()
                 .map(|replica| &mut replica.rng)
@@ -22,9 +22,9 @@ impl World {
         {
             *rng = Rng::from_key(seed, [index, 0]);
         }
-        for (index, rng) in (0..)
-            .zip(self.control_nodes.iter_mut().flat_map(|node| &mut node.dispatcher.rng.by_class))
-        {
+        for (index, rng) in (0..).zip(
+            self.control_plane.nodes.iter_mut().flat_map(|node| &mut node.dispatcher.rng.by_class),
+        ) {
             *rng = Rng::from_key(seed, [index, 1]);
         }
     }

@@ -97,11 +97,6 @@ impl World {
         self.is_script_output_truncated()
     }
 
-    /// Calls `build_view` with a limit on the operations of the scripts that it runs.
-    pub(super) fn with_view_budget<T>(build_view: impl FnOnce() -> T) -> T {
-        meter::meter_separately(OPERATIONS_PER_VIEW, build_view)
-    }
-
     #[inline(never)]
     pub(super) fn run_metered(
         &mut self,
@@ -110,22 +105,22 @@ impl World {
         sink: &mut AnySink<'_>,
     ) -> u64 {
         let Some(mut scripts) = self.scripts.take() else { return 0 };
-        let start = self.steps;
-        while self.steps - start < max_steps && scripts.halt.is_none() {
-            let arrivals = self.counts.arrived - scripts.arrived_count;
+        let start = self.timeline.steps;
+        while self.timeline.steps - start < max_steps && scripts.halt.is_none() {
+            let arrivals = self.stats.counts.arrived - scripts.arrived_count;
             meter::start_step(
                 (OPERATIONS_PER_INSTANT + OPERATIONS_PER_ARRIVAL * arrivals)
                     .saturating_sub(scripts.operation_count),
             );
             // `self.scripts` has been taken, so `run_steps` runs an ordinary step and does not
             // recurse.
-            let arrived_before = self.counts.arrived;
+            let arrived_before = self.stats.counts.arrived;
             let stepped = self.run_steps(until, 1, sink) == 1;
             let meter::MeterReading { operations_spent, halt, printed } =
-                meter::finish_step(self.now);
+                meter::finish_step(self.timeline.now);
             self.scripts = None; // an alarm may have scheduled another script
-            if self.now != scripts.instant {
-                scripts.instant = self.now;
+            if self.timeline.now != scripts.instant {
+                scripts.instant = self.timeline.now;
                 scripts.operation_count = 0;
                 scripts.arrived_count = arrived_before;
             }
@@ -134,13 +129,13 @@ impl World {
             }
             scripts.operation_count += operations_spent;
             scripts.halt = halt;
-            self.steps += operations_spent / OPERATIONS_PER_STEP;
+            self.timeline.steps += operations_spent / OPERATIONS_PER_STEP;
             if !stepped {
                 break;
             }
         }
         self.scripts = Some(scripts);
-        (self.steps - start).min(max_steps)
+        (self.timeline.steps - start).min(max_steps)
     }
 
     /// Returns the current values of the variables available to a script of `role`, in script
@@ -154,13 +149,19 @@ impl World {
             .cloned()
             .unwrap_or_default()
             .with_names(&self.setup.classes, &self.setup.tenants);
-        let task = Self::with_view_budget(|| self.next_item())
+        let task = with_view_budget(|| self.next_item())
             .map(|item| records::task_record(&script, &item, item.mark));
-        let node = self.dispatcher().nodes.iter().find(|node| node.up).map(records::node_record);
+        let node = self
+            .control_plane
+            .shown_dispatcher()
+            .nodes
+            .iter()
+            .find(|node| node.up)
+            .map(records::node_record);
         let current_records: Vec<_> =
-            task.into_iter().chain(node).chain(self.script_metrics()).collect();
+            task.into_iter().chain(node).chain(self.extensions.script_metrics()).collect();
         let value = |name: &str| match name.split_once('.') {
-            None => (name == "now").then(|| records::seconds(self.now.0)),
+            None => (name == "now").then(|| records::seconds(self.timeline.now.0)),
             Some((_, "turn")) if self.active_policies.policies.queue.script().is_none() => None,
             Some((record_name, field)) => current_records.iter().find_map(|datum| {
                 let ScriptValue::Record(record, fields) = datum else { return None };
@@ -177,15 +178,23 @@ impl World {
     }
 
     fn next_item(&self) -> Option<Item> {
-        let first = |queue: &dyn QueueDiscipline| queue.first(self.now, 1).pop();
-        let running =
-            || self.workers.iter().find_map(|worker| worker.current_items(self.now).next());
+        let first = |queue: &dyn QueueDiscipline| queue.first(self.timeline.now, 1).pop();
+        let running = || {
+            self.workers.iter().find_map(|worker| worker.current_items(self.timeline.now).next())
+        };
         let waiting = || {
             self.workers
                 .iter()
                 .flat_map(|worker| worker.servers())
                 .find_map(|server| first(&*server.queue))
         };
-        first(&*self.dispatcher().central_queue).or_else(waiting).or_else(running)
+        first(&*self.control_plane.shown_dispatcher().central_queue)
+            .or_else(waiting)
+            .or_else(running)
     }
+}
+
+/// Calls `build_view` with a limit on the operations of the scripts that it runs.
+pub(super) fn with_view_budget<T>(build_view: impl FnOnce() -> T) -> T {
+    meter::meter_separately(OPERATIONS_PER_VIEW, build_view)
 }

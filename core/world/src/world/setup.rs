@@ -10,7 +10,7 @@ use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::dist::{ArrivalSampler, KeySampler, Sampler};
 use switchyard_base::graph::Graph;
-use switchyard_base::ids::{ClassId, RegionId, Resources, TenantId};
+use switchyard_base::ids::{ClassId, RegionId, Resources, ServiceId, TenantId};
 use switchyard_base::order::sort_by_key;
 use switchyard_policies::balance::geoproximity::{EARTH_RADIUS_KM, central_angle};
 use switchyard_policies::place::TaskGraphInfo;
@@ -407,6 +407,27 @@ impl Setup {
         let mut listed_tasks: Vec<_> = listed_tasks.collect();
         sort_by_key(&mut listed_tasks, |task| (task.arrival.0, 0));
         Ok(SourceSetup { class, generator, service, listed_tasks, attributes })
+    }
+
+    pub fn class_by_name(&self, name: &str) -> Option<ClassId> {
+        self.classes.iter().position(|class| class == name).map(|index| ClassId(index as u16))
+    }
+
+    /// Returns the ID of the service called `name`.
+    pub fn service_by_name(&self, name: &str) -> Result<ServiceId, String> {
+        let index = self.services.iter().position(|service| service.spec.name == name);
+        index
+            .map(|index| ServiceId(index as u16))
+            .ok_or_else(|| localise!("there is no service {name:?}", "没有服务“{name}”"))
+    }
+
+    /// Returns the mean round-trip time between the regions that are furthest apart.
+    pub fn longest_round_trip(&self) -> Duration {
+        Duration(self.longest_latency().0.saturating_mul(2))
+    }
+
+    pub fn service_demand(&self, service: ServiceId) -> Resources {
+        self.services[service.index()].demand
     }
 }
 

@@ -4,6 +4,7 @@ use super::World;
 use super::workers::server::ServerId;
 use switchyard_base::failure::Failure;
 use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, RequestId, TaskId};
+use switchyard_policies::heal::Signal;
 use switchyard_trace::trace::AnySink;
 
 /// An entry of the event queue. Each variant describes what happens when it fires.
@@ -138,6 +139,8 @@ pub(super) enum Timer {
 const _: () = assert!(size_of::<Timer>() == 8);
 
 impl World {
+    /// Calls the handler of `timer`. The `match` has no wildcard, so that a timer without a handler
+    /// does not compile. Rare handlers are `#[inline(never)]`, to keep the main event loop small.
     #[inline(always)] // Keeps this `match` inside the main event loop.
     pub(super) fn on_timer(&mut self, timer: Timer, sink: &mut AnySink<'_>) {
         match timer {
@@ -147,7 +150,9 @@ impl World {
             }
             Timer::Unblock { node, task } => self.on_unblock(node, task, sink),
             Timer::CentralUnblock { control, task } => self.on_central_unblock(control, task, sink),
-            Timer::Boost(server) => self.on_boost(server, sink),
+            Timer::Boost(server) => {
+                self.workers.on_boost(server, &self.active_policies, &mut self.timeline, sink)
+            }
             Timer::BoostCentral(control) => self.on_boost_central(control, sink),
             Timer::Container { node, container } => self.on_container_due(node, container, sink),
             Timer::Deliver(slot) => self.on_message_due(slot, sink),
@@ -162,23 +167,44 @@ impl World {
             Timer::Repair(control) => self.on_repair_due(control, sink),
             Timer::Probe => self.on_probe(sink),
             Timer::MembershipOperator => self.run_membership_operator(sink),
-            Timer::RetryProposals(control) => self.on_retry_drafts(control),
+            Timer::RetryProposals(control) => self.control_plane.on_retry_drafts(control),
             Timer::GatewayTimeout(kind, number) => self.on_gateway_timeout((kind, number), sink),
             Timer::ResendReports(node) => self.on_resend_reports(node, sink),
-            Timer::ReturnRefused(node) => self.request_fit_check(node),
+            Timer::ReturnRefused(node) => self.workers.request_fit_check(node),
             Timer::ScriptStep(index) => self.on_script_step(index as usize, sink),
-            Timer::BeginStage(_) | Timer::Reschedule | Timer::Speculate => {
-                self.on_batch_timer(timer, sink)
-            }
-            Timer::ScaleService(_)
-            | Timer::ScaleNodes
-            | Timer::Provisioned
-            | Timer::SpotNotice(_)
-            | Timer::SpotEnd(_)
-            | Timer::Rebalance
-            | Timer::ShardCopied(_)
-            | Timer::SampleTrend => self.on_elastic_timer(timer, sink),
-            _ => self.on_resilience_timer(timer, sink),
+            Timer::ThinkEnd(source, number) => self.on_think_end(source, number, sink),
+            Timer::Attempt(request) => self.try_attempt(request, sink),
+            Timer::GiveUp(request, reason) => self.give_up_request(request, reason, sink),
+            Timer::Timeout(task) => self.on_timeout(task, sink),
+            Timer::Renege(task) => self.on_renege(task, sink),
+            Timer::Answer(task) => self.on_reply(task, sink),
+            Timer::GatewayRelease(task) => self.on_gateway_release(task, sink),
+            Timer::CallNextLayer(task) => self.begin_calls(task, sink),
+            Timer::Expire(node, task) => self.on_expiry(node, task, sink),
+            Timer::DetectorHalfPeriod => self.on_detector_half_period(sink),
+            Timer::Datagram(number) => self.on_datagram(number, sink),
+            Timer::Heal => self.signal_healers(Signal::Due, None, sink),
+            Timer::Alarm(alarm) => self.evaluate_alarm(alarm, sink),
+            Timer::UnitFailure(node) => self.on_failure_timer(node, sink),
+            Timer::Repaired(node) => self.on_repaired(node, sink),
+            Timer::Takeover(node) => self.on_takeover(node, sink),
+            Timer::FailureDomain(domain) => self.on_failure_domain_timer(domain, sink),
+            Timer::DeferredAction(number) => self.on_action(number, sink),
+            Timer::ScaleService(index) => self.scale_service(index, sink),
+            Timer::ScaleNodes => self.scale_nodes(sink),
+            Timer::Provisioned => self.on_provisioned(sink),
+            Timer::SpotNotice(node) => self.on_spot_notice(node, sink),
+            Timer::SpotEnd(node) => self.remove_pool_node(node, sink),
+            Timer::Rebalance => self.rebalance(sink),
+            Timer::ShardCopied(node) => self.on_shard_copied(node, sink),
+            Timer::SampleTrend => self.extensions.expect_elastic_mut().sample_trend(
+                self.control_plane.ledger(),
+                &self.workers,
+                &mut self.timeline,
+            ),
+            Timer::BeginStage(job) => self.begin_stage(job.into(), sink),
+            Timer::Reschedule => self.on_reschedule(),
+            Timer::Speculate => self.speculate(sink),
         }
     }
 }

@@ -2,6 +2,7 @@
 //!
 //! | module | holds |
 //! | --- | --- |
+//! | `table` | all workers, by ID and by name |
 //! | `worker` | a machine, and its handling of messages from the control plane |
 //! | `server` | a queue with its processors |
 //! | `replica` | the server of a container, and its share of the processors |
@@ -15,6 +16,7 @@
 //! | `reports` | results that are repeated until a leader has recorded them |
 //! | `results` | the results stored on a worker's disk |
 
+pub(super) mod table;
 pub(super) mod worker;
 pub(super) mod server;
 pub(super) mod replica;

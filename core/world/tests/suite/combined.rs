@@ -345,3 +345,27 @@ fn a_task_that_runs_on_two_workers_at_once_keeps_its_wait() {
         script: [{at: 3s, isolate: w1}]";
     assert_metrics(&[text], &[("tasks.requeued", 1.0), ("classes.b.wait.max", 1.0)]);
 }
+
+/// A scenario fragment that makes a run elastic, without any feature of resilience.
+const ONE_SHARD_ON_ONE_WORKER: &str = "until: 60s, nodes: [{count: 1}],
+    data: {shards: 1, size: 1, rate: 1, replicas: 1, read_by: [read]},";
+
+#[test]
+fn read_of_a_lost_shard_is_rejected_without_resilience() {
+    let text = "workload: [{class: read, tasks: [{arrival: 10s, work: 1s}]}],
+        script: [{at: 1s, crash: w1}, {at: 2s, restart: w1}]";
+    let (_, world) = run(&[ONE_SHARD_ON_ONE_WORKER, text]);
+    assert_eq!(world.tally().rejected, 1);
+    assert!(world.metrics().resilience.is_none());
+}
+
+/// The rule quarantines a task at its second loss, and only one loss follows the rule's start.
+#[test]
+fn quarantine_counts_a_loss_from_before_resilience_was_added() {
+    let text = "workload: [{class: long, tasks: [{work: 10s}]},
+            {class: read, tasks: [{arrival: 10s, work: 1s}]}],
+        script: [{at: 1s, crash: w1}, {at: 2s, restart: w1}, {at: 3s, set_heal: quarantine},
+            {at: 4s, crash: w1}, {at: 5s, restart: w1}]";
+    let (_, world) = run(&[ONE_SHARD_ON_ONE_WORKER, text]);
+    assert_eq!(world.metrics().resilience.unwrap().healing.unwrap().quarantines, 1);
+}

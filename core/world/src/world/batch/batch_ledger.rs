@@ -7,6 +7,9 @@
 use super::Batch;
 use crate::view::{MAX_ITEMS_SHOWN, QueueView};
 use crate::world::World;
+use crate::world::control::plane::ControlPlane;
+use crate::world::scheduler::dispatch::Dispatcher;
+use crate::world::timeline::Timeline;
 use std::collections::VecDeque;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, ReplicaId, Resources, Seq, TaskId};
@@ -92,59 +95,29 @@ impl Batch {
         batch_ledger.jobs.resize(self.jobs.len(), JobLedger::default());
         batch_ledger
     }
-}
 
-impl World {
     /// Resets the batch ledger of a control node that becomes the leader.
     #[inline(never)]
-    pub(in crate::world) fn reset_batch_ledger(&mut self, control: ReplicaId) {
-        *self.batch_mut().batch_ledger_mut(control) = BatchLedger::default();
-    }
-
-    /// Queues a batch task that has just been recorded or has come back from a worker. Rejects it
-    /// if it is cancelled.
-    #[inline(never)]
-    pub(in crate::world) fn queue_batch_task(
-        &mut self,
-        control: ReplicaId,
-        task: TaskId,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
-        let Some(batch_task) = self.batch().batch_task(task) else { return };
-        if let Some(cause) = self.batch().cancellation(task) {
-            return self.reject(control, task, RejectReason::Dropped, cause, sink);
-        }
-        let batch_ledger = self.batch_mut().batch_ledger_mut(control);
-        let waiting = &mut batch_ledger.jobs[batch_task.job].waiting;
-        if batch_task.is_copy {
-            batch_ledger.copies.push(task)
-        } else {
-            waiting.insert(
-                waiting.partition_point(|(other, _)| *other < task),
-                (task, batch_task.index),
-            )
-        }
-        let length = waiting.len() as u32 + u32::from(batch_task.is_copy);
-        self.control_nodes[control.index()].dispatcher.needs_decision = true;
-        self.emit(sink, Site::Control(control), cause, EventKind::TaskQueued { task, length });
+    pub fn reset_ledger(&mut self, control: ReplicaId) {
+        *self.batch_ledger_mut(control) = BatchLedger::default();
     }
 
     /// Records that `task` is assigned to `node`, where it reserves the resources in `need`.
     #[inline(never)]
-    pub(in crate::world) fn record_batch_assignment(
+    pub fn record_assignment(
         &mut self,
         control: ReplicaId,
         task: TaskId,
         node: NodeId,
         need: Resources,
+        dispatcher: &Dispatcher,
+        now: Time,
     ) {
-        let Some(batch_task) = self.batch().batch_task(task) else { return };
-        let speed = self.control_nodes[control.index()].dispatcher.nodes[node.index()].speed;
-        let since = self.now;
-        let batch = self.batch_mut();
-        let expected_end = batch.expected_end(batch_task, speed, since);
-        let job_ledger = &mut batch.batch_ledger_mut(control).jobs[batch_task.job];
+        let Some(batch_task) = self.batch_task(task) else { return };
+        let speed = dispatcher.nodes[node.index()].speed;
+        let since = now;
+        let expected_end = self.expected_end(batch_task, speed, since);
+        let job_ledger = &mut self.batch_ledger_mut(control).jobs[batch_task.job];
         job_ledger.assignments.push(Assignment {
             task,
             node,
@@ -162,9 +135,9 @@ impl World {
 
     /// Removes the assignment of a task that has left its node.
     #[inline(never)]
-    pub(in crate::world) fn remove_batch_assignment(&mut self, control: ReplicaId, task: TaskId) {
-        let Some(batch_task) = self.batch().batch_task(task) else { return };
-        let BatchLedger { jobs, claim, .. } = self.batch_mut().batch_ledger_mut(control);
+    pub fn remove_assignment(&mut self, control: ReplicaId, task: TaskId) {
+        let Some(batch_task) = self.batch_task(task) else { return };
+        let BatchLedger { jobs, claim, .. } = self.batch_ledger_mut(control);
         let job_ledger = &mut jobs[batch_task.job];
         if let Some(index) =
             job_ledger.assignments.iter().position(|assignment| assignment.task == task)
@@ -178,11 +151,86 @@ impl World {
         }
     }
 
+    /// Marks for recall the remaining tasks of each gang that has fallen below its minimum size.
+    pub(super) fn stop_incomplete_gangs(
+        &mut self,
+        control: ReplicaId,
+        timeline: &mut Timeline,
+        sink: &mut AnySink<'_>,
+    ) {
+        for job in 0..self.jobs.len() {
+            let progress = &self.jobs[job];
+            let job_ledger = &self.ledgers[control.index()].jobs[job];
+            let stage = progress.stage;
+            let gang_size = self.plan.stages[job][progress.stage].gang_size;
+            if gang_size == 1
+                || job_ledger.placed_originals(stage).count() + progress.completed_tasks
+                    >= gang_size
+            {
+                continue;
+            }
+            let members = job_ledger
+                .placed_originals(stage)
+                .filter(|assignment| assignment.recall.is_none())
+                .count() as u32;
+            if members > 0 {
+                let stopped = JobEvent::GangStopped { job: job as u16, members };
+                let cause = timeline.emit_job_event(sink, Site::Control(control), None, stopped);
+                self.batch_ledger_mut(control).jobs[job]
+                    .assignments
+                    .iter_mut()
+                    .for_each(|assignment| assignment.request_recall(cause));
+            }
+        }
+    }
+
+    pub(super) fn serving_ledger(&self, control_plane: &ControlPlane) -> Option<&BatchLedger> {
+        self.ledgers.get(control_plane.serving_control()?.index())
+    }
+}
+
+impl World {
+    /// Queues a batch task that has just been recorded or has come back from a worker. Rejects it
+    /// if it is cancelled.
+    #[inline(never)]
+    pub(in crate::world) fn queue_batch_task(
+        &mut self,
+        control: ReplicaId,
+        task: TaskId,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let batch = self.batch.expect_jobs_mut();
+        let Some(batch_task) = batch.batch_task(task) else { return };
+        if let Some(cause) = batch.cancellation(task) {
+            return self.reject(control, task, RejectReason::Dropped, cause, sink);
+        }
+        let batch_ledger = batch.batch_ledger_mut(control);
+        let waiting = &mut batch_ledger.jobs[batch_task.job].waiting;
+        if batch_task.is_copy {
+            batch_ledger.copies.push(task)
+        } else {
+            waiting.insert(
+                waiting.partition_point(|(other, _)| *other < task),
+                (task, batch_task.index),
+            )
+        }
+        let length = waiting.len() as u32 + u32::from(batch_task.is_copy);
+        self.control_plane.dispatcher_mut(control).needs_decision = true;
+        self.timeline.emit(
+            sink,
+            Site::Control(control),
+            cause,
+            EventKind::TaskQueued { task, length },
+        );
+    }
+
     /// Rejects the cancelled tasks that are waiting, and marks the assigned ones for recall.
     pub(super) fn withdraw_cancelled(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        for (task, cause) in self.batch().cancelled.clone() {
-            let Some(batch_task) = self.batch().batch_task(task) else { continue };
-            let BatchLedger { jobs, copies, .. } = self.batch_mut().batch_ledger_mut(control);
+        for (task, cause) in self.batch.expect_jobs().cancelled.clone() {
+            let batch = self.batch.expect_jobs_mut();
+            let Some(batch_task) = batch.batch_task(task) else { continue };
+            let BatchLedger { jobs, copies, .. } = batch.batch_ledger_mut(control);
             let job_ledger = &mut jobs[batch_task.job];
             job_ledger
                 .assignments
@@ -199,47 +247,15 @@ impl World {
         }
     }
 
-    /// Marks for recall the remaining tasks of each gang that has fallen below its minimum size.
-    pub(super) fn stop_incomplete_gangs(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        for job in 0..self.batch().jobs.len() {
-            let batch = self.batch();
-            let progress = &batch.jobs[job];
-            let job_ledger = &batch.ledgers[control.index()].jobs[job];
-            let stage = progress.stage;
-            let gang_size = batch.plan.stages[job][progress.stage].gang_size;
-            if gang_size == 1
-                || job_ledger.placed_originals(stage).count() + progress.completed_tasks
-                    >= gang_size
-            {
-                continue;
-            }
-            let members = job_ledger
-                .placed_originals(stage)
-                .filter(|assignment| assignment.recall.is_none())
-                .count() as u32;
-            if members > 0 {
-                let stopped = JobEvent::GangStopped { job: job as u16, members };
-                let cause = self.emit_job_event(sink, Site::Control(control), None, stopped);
-                self.batch_mut().batch_ledger_mut(control).jobs[job]
-                    .assignments
-                    .iter_mut()
-                    .for_each(|assignment| assignment.request_recall(cause));
-            }
-        }
-    }
-
     /// Sends the recalls that are due, and returns the time at which the next one is due.
     pub(super) fn send_recalls(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) -> Time {
-        let now = self.now;
+        let now = self.timeline.now;
         let mut next = Time::NEVER;
         let mut due = Vec::new();
-        let Some(batch) = &mut self.batch else { return next };
-        let node = &mut self.control_nodes[control.index()];
-        for assignment in std::sync::Arc::make_mut(batch)
-            .batch_ledger_mut(control)
-            .jobs
-            .iter_mut()
-            .flat_map(|job| &mut job.assignments)
+        let Some(batch) = self.batch.get_mut() else { return next };
+        let node = &mut self.control_plane.nodes[control.index()];
+        for assignment in
+            batch.batch_ledger_mut(control).jobs.iter_mut().flat_map(|job| &mut job.assignments)
         {
             let Some(recall) =
                 assignment.recall.as_mut().filter(|recall| recall.send_count < MAX_RECALL_SENDS)
@@ -266,7 +282,10 @@ impl World {
     /// Appends the batch tasks that wait at the leader to the `view` of the central queue.
     #[inline(never)]
     pub(in crate::world) fn add_batch_tasks_to_view(&self, view: &mut QueueView) {
-        let Some(batch_ledger) = self.serving_batch_ledger() else { return };
+        let Some(batch_ledger) = self.batch.expect_jobs().serving_ledger(&self.control_plane)
+        else {
+            return;
+        };
         let originals = batch_ledger.jobs.iter().flat_map(|job| &job.waiting).map(|(task, _)| task);
         let shown = originals
             .chain(&batch_ledger.copies)
@@ -274,9 +293,5 @@ impl World {
         view.tasks.extend(shown.filter_map(|task| Some(self.task_detail(*task)?.task)));
         view.length += batch_ledger.jobs.iter().map(|job| job.waiting.len()).sum::<usize>()
             + batch_ledger.copies.len();
-    }
-
-    pub(super) fn serving_batch_ledger(&self) -> Option<&BatchLedger> {
-        self.batch().ledgers.get(self.serving_control()?.index())
     }
 }

@@ -6,7 +6,11 @@
 
 use super::{Batch, BatchTask};
 use crate::world::World;
-use switchyard_base::clock::Duration;
+use crate::world::clients::source::Tasks;
+use crate::world::setup::Setup;
+use crate::world::timeline::Timeline;
+use crate::world::workers::table::Workers;
+use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, Seq, TaskId};
 use switchyard_policies::queue::Item;
 use switchyard_trace::trace::{AnySink, JobEvent, Site};
@@ -19,31 +23,30 @@ impl Batch {
         let cpu = self.plan.stages[batch_task.job][batch_task.stage].attributes.demand.cpu;
         self.counts.wasted += work.as_secs_f64() * f64::from(cpu) / 1_000.0;
     }
-}
 
-impl World {
     /// Returns the time that a batch task needs to fetch its input after starting on `node`, and
     /// reports the fetch. `cause` is the task's start event.
     #[inline(never)]
-    pub(in crate::world) fn fetch_input(
+    pub fn fetch_input(
         &mut self,
         task: TaskId,
         node: NodeId,
         cause: Option<Seq>,
+        setup: &Setup,
+        timeline: &mut Timeline,
         sink: &mut AnySink<'_>,
     ) -> Duration {
-        let Some(batch_task) = self.batch().batch_task(task) else { return Duration::ZERO };
-        let now = self.now;
-        let batch = self.batch_mut();
-        let specs = &batch.plan.spec.jobs[batch_task.job].stages;
-        let stage = &batch.plan.stages[batch_task.job][batch_task.stage];
+        let Some(batch_task) = self.batch_task(task) else { return Duration::ZERO };
+        let now = timeline.now;
+        let specs = &self.plan.spec.jobs[batch_task.job].stages;
+        let stage = &self.plan.stages[batch_task.job][batch_task.stage];
         let weight = stage.tasks[batch_task.index].weight;
-        let progress = &mut batch.jobs[batch_task.job];
+        let progress = &mut self.jobs[batch_task.job];
         progress.started.get_or_insert(now);
         let is_local = stage.block_holders(batch_task.index).contains(&node);
         let block_size = specs[batch_task.stage].input.map_or(0.0, |input| {
-            batch.counts.local_starts += u64::from(is_local);
-            batch.counts.remote_starts += u64::from(!is_local);
+            self.counts.local_starts += u64::from(is_local);
+            self.counts.remote_starts += u64::from(!is_local);
             if is_local { 0.0 } else { input.size * weight }
         });
         let output = batch_task
@@ -51,12 +54,11 @@ impl World {
             .checked_sub(1)
             .map_or(0.0, |previous_stage| specs[previous_stage].output);
         let shuffled = output * progress.remote_output(node) * weight / stage.tasks.len() as f64;
-        let time = self
-            .setup
+        let time = setup
             .transfer_time(((block_size + shuffled) * 1_000.0).min(MAX_FETCH_SIZE) as u64)
             .min(Duration::LONGEST);
         if !time.is_zero() {
-            self.emit_job_event(
+            timeline.emit_job_event(
                 sink,
                 Site::Worker(node),
                 cause,
@@ -66,40 +68,12 @@ impl World {
         time
     }
 
-    /// Rolls a stopped or lost task back to its last checkpoint, counts the lost work, and returns
-    /// the item with which the task resumes.
-    #[inline(never)]
-    pub(in crate::world) fn roll_back_task(
-        &mut self,
-        node: NodeId,
-        item: Item,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) -> Item {
-        let Some(batch_task) = self.batch().batch_task(item.task) else { return item };
-        let saved = self.save_checkpoint(&item);
-        let lost = item.done.saturating_sub(saved);
-        self.batch_mut().record_waste(batch_task, lost);
-        if !lost.is_zero() && self.batch().cancellation(item.task).is_none() {
-            self.emit_job_event(
-                sink,
-                Site::Worker(node),
-                cause,
-                JobEvent::WorkLost { task: item.task, lost, kept: saved },
-            );
-        }
-        self.resume_from_checkpoint(item)
-    }
-
     /// Records the last checkpoint that `item` has reached, and returns the work that it saves.
     fn save_checkpoint(&mut self, item: &Item) -> Duration {
-        let batch = self.batch_mut();
-        let Some(batch_task) = batch.index_of(item.task).map(|index| &mut batch.tasks[index])
-        else {
+        let Some(batch_task) = self.index_of(item.task).map(|index| &mut self.tasks[index]) else {
             return item.done;
         };
-        let saved =
-            batch.plan.stages[batch_task.job][batch_task.stage].checkpointed_work(item.done);
+        let saved = self.plan.stages[batch_task.job][batch_task.stage].checkpointed_work(item.done);
         batch_task.checkpointed_work = batch_task.checkpointed_work.max(saved);
         saved
     }
@@ -107,20 +81,25 @@ impl World {
     /// Returns `item` reset to its last checkpoint, which may have been written by a node that was
     /// declared dead but still runs the task.
     #[inline(never)]
-    pub(in crate::world) fn resume_from_checkpoint(&mut self, item: Item) -> Item {
-        if self.tasks.get(item.task).is_some_and(|task| task.running_count > 0) {
-            let orphan = self.workers.iter().find_map(|worker| {
+    pub fn resume_from_checkpoint(
+        &mut self,
+        item: Item,
+        workers: &Workers,
+        tasks: &Tasks,
+        now: Time,
+    ) -> Item {
+        if tasks.get(item.task).is_some_and(|task| task.running_count > 0) {
+            let orphan = workers.iter().find_map(|worker| {
                 let running = worker
                     .host_server
                     .running
                     .iter()
                     .find(|running| running.item.task == item.task)?;
-                Some(worker.host_server.current_item(running, self.now))
+                Some(worker.host_server.current_item(running, now))
             });
             orphan.map(|orphan| self.save_checkpoint(&orphan));
         }
-        let (Some(batch_task), Some(task)) =
-            (self.batch().batch_task(item.task), self.tasks.get(item.task))
+        let (Some(batch_task), Some(task)) = (self.batch_task(item.task), tasks.get(item.task))
         else {
             return item;
         };
@@ -133,16 +112,46 @@ impl World {
             )
         }
     }
+}
+
+impl World {
+    /// Rolls a stopped or lost task back to its last checkpoint, counts the lost work, and returns
+    /// the item with which the task resumes.
+    #[inline(never)]
+    pub(in crate::world) fn roll_back_task(
+        &mut self,
+        node: NodeId,
+        item: Item,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) -> Item {
+        let batch = self.batch.expect_jobs_mut();
+        let Some(batch_task) = batch.batch_task(item.task) else { return item };
+        let saved = batch.save_checkpoint(&item);
+        let lost = item.done.saturating_sub(saved);
+        batch.record_waste(batch_task, lost);
+        if !lost.is_zero() && batch.cancellation(item.task).is_none() {
+            self.timeline.emit_job_event(
+                sink,
+                Site::Worker(node),
+                cause,
+                JobEvent::WorkLost { task: item.task, lost, kept: saved },
+            );
+        }
+        batch.resume_from_checkpoint(item, &self.workers, &self.tasks, self.timeline.now)
+    }
 
     /// Rolls back every batch task that is running on `node`, when the worker loses them.
     #[inline(never)]
     pub(in crate::world) fn roll_back_batch_tasks(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
-        let worker = &self.workers[node.index()];
+        let worker = &self.workers[node];
         let running: Vec<_> = worker
             .host_server
             .running
             .iter()
-            .map(|entry| (worker.host_server.current_item(entry, self.now), entry.start_event))
+            .map(|entry| {
+                (worker.host_server.current_item(entry, self.timeline.now), entry.start_event)
+            })
             .collect();
         for (item, started) in running {
             self.roll_back_task(node, item, started, sink);

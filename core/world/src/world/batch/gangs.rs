@@ -11,7 +11,7 @@ impl World {
     /// order.
     pub fn waiting_gangs(&self) -> Vec<GangView> {
         let (Some(batch), Some((control, dispatcher))) =
-            (self.batch.as_deref(), self.acting_dispatcher())
+            (self.batch.get(), self.control_plane.acting_dispatcher())
         else {
             return Vec::new();
         };
@@ -20,7 +20,7 @@ impl World {
         else {
             return Vec::new();
         };
-        let scheduler = BatchScheduler::new(batch, batch_ledger, dispatcher, self.now);
+        let scheduler = BatchScheduler::new(batch, batch_ledger, dispatcher, self.timeline.now);
         let mut may_reserve = batch.plan.spec.gangs == GangAdmission::Backfill;
         let view = |request: TaskRequest| {
             let is_blocked = may_reserve

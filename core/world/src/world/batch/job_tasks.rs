@@ -8,12 +8,15 @@ use switchyard_base::ids::TaskId;
 impl World {
     /// Returns every task that a batch job has submitted, sorted by task ID.
     pub fn job_tasks(&self) -> impl DoubleEndedIterator<Item = JobTask> {
-        self.batch.iter().flat_map(|batch| batch.tasks.iter().map(|member| batch.job_task(*member)))
+        self.batch
+            .get()
+            .into_iter()
+            .flat_map(|batch| batch.tasks.iter().map(|member| batch.job_task(*member)))
     }
 
     /// Returns the role of `task` in its batch job, or `None` if it belongs to no job.
     pub fn job_task(&self, task: TaskId) -> Option<JobTask> {
-        let batch = self.batch.as_ref()?;
+        let batch = self.batch.get()?;
         Some(batch.job_task(batch.batch_task(task)?))
     }
 }

@@ -1,7 +1,11 @@
 //! The metrics of jobs and queues, and their view.
 
 use crate::view::{BatchJobView, BatchQueueView, BatchStageView, BatchStatus, BatchView};
-use crate::world::World;
+use crate::world::batch::Batch;
+use crate::world::clients::source::Tasks;
+use crate::world::control::plane::ControlPlane;
+use crate::world::scheduler::dispatch::Dispatcher;
+use crate::world::workers::table::Workers;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::ReplicaId;
 use switchyard_policies::batch::hierarchy::{Amounts, Usage};
@@ -29,44 +33,53 @@ impl BatchCounts {
     }
 }
 
-impl World {
+impl Batch {
     /// Records, after a scheduling pass, which queues are starved: they have waiting tasks that fit
     /// within their guaranteed share.
-    pub(super) fn record_starved_queues(&mut self, control: ReplicaId) {
-        let mut is_starved = vec![false; self.batch().counts.starved.len()];
+    pub(super) fn record_starved_queues(
+        &mut self,
+        control: ReplicaId,
+        dispatcher: &Dispatcher,
+        now: Time,
+    ) {
+        let mut is_starved = vec![false; self.counts.starved.len()];
         if is_starved.is_empty() {
             return;
         }
-        let scheduler = self.batch_scheduler(control);
-        let plan = &self.batch().plan;
-        let now = self.now;
+        let scheduler = self.scheduler(control, dispatcher, now);
+        let plan = &self.plan;
         for request in scheduler.requests() {
             for queue in plan.queues.path_to_root(plan.queue_of[request.job]) {
                 is_starved[queue] |=
                     scheduler.usage.is_within_guarantee(queue, request.total_demand());
             }
         }
-        for ((since, longest), is_starved) in
-            self.batch_mut().counts.starved.iter_mut().zip(is_starved)
-        {
+        for ((since, longest), is_starved) in self.counts.starved.iter_mut().zip(is_starved) {
             *longest = (*longest).max(now.since(since.unwrap_or(now)));
             *since = is_starved.then_some(since.unwrap_or(now));
         }
     }
 
     #[inline(never)]
-    pub(in crate::world) fn batch_view(&self) -> Shared<BatchView> {
-        let plan = &self.batch().plan;
-        let counts = &self.batch().counts;
-        let mut jobs: Vec<_> = (0..plan.stages.len()).map(|job| self.job_view(job)).collect();
-        let usage = self.count_running(&mut jobs);
+    pub fn view(
+        &self,
+        control_plane: &ControlPlane,
+        workers: &Workers,
+        tasks: &Tasks,
+        now: Time,
+    ) -> Shared<BatchView> {
+        let plan = &self.plan;
+        let counts = &self.counts;
+        let mut jobs: Vec<_> =
+            (0..plan.stages.len()).map(|job| self.job_view(job, control_plane, now)).collect();
+        let usage = self.count_running(&mut jobs, workers, tasks, now);
         let queue =
             |(index, (since, longest)): (usize, &(Option<Time>, Duration))| BatchQueueView {
                 name: plan.spec.queues[index].name.clone(),
                 depth: plan.queues.path_to_root(index).count() as u32 - 1,
                 guaranteed: plan.queues.guaranteed_share(index),
                 share: usage.share(index),
-                starved: (*longest).max(self.now.since(since.unwrap_or(self.now))).as_secs_f64(),
+                starved: (*longest).max(now.since(since.unwrap_or(now))).as_secs_f64(),
             };
         let turnarounds = || {
             jobs.iter()
@@ -90,10 +103,9 @@ impl World {
     }
 
     /// Returns the view of `job` without its running tasks, which `count_running` adds.
-    fn job_view(&self, job: usize) -> BatchJobView {
-        let batch = self.batch();
-        let spec = &batch.plan.spec.jobs[job];
-        let progress = &batch.jobs[job];
+    fn job_view(&self, job: usize, control_plane: &ControlPlane, now: Time) -> BatchJobView {
+        let spec = &self.plan.spec.jobs[job];
+        let progress = &self.jobs[job];
         let stage = |(index, stage): (usize, &super::plan::StagePlan)| {
             let tasks = stage.tasks.len() as u32;
             let done = if index < progress.stage {
@@ -114,39 +126,43 @@ impl World {
             wait: progress
                 .started
                 .or(progress.ended)
-                .unwrap_or(self.now)
+                .unwrap_or(now)
                 .max(spec.arrival)
                 .since(spec.arrival)
                 .as_secs_f64(),
             turnaround: progress.ended.map(|ended| ended.since(spec.arrival).as_secs_f64()),
             held: self
-                .serving_batch_ledger()
+                .serving_ledger(control_plane)
                 .and_then(|batch_ledger| batch_ledger.jobs.get(job))
                 .map_or(0, |job_ledger| job_ledger.held_nodes.len() as u32),
-            stages: batch.plan.stages[job].iter().enumerate().map(stage).collect(),
+            stages: self.plan.stages[job].iter().enumerate().map(stage).collect(),
         }
     }
 
     /// Adds the tasks that run on workers to the counts in `jobs`, and returns the resource usage
     /// of the queues.
-    fn count_running(&self, jobs: &mut [BatchJobView]) -> Usage<'_> {
-        let batch = self.batch();
-        let capacities = self
-            .workers
+    fn count_running(
+        &self,
+        jobs: &mut [BatchJobView],
+        workers: &Workers,
+        tasks: &Tasks,
+        now: Time,
+    ) -> Usage<'_> {
+        let capacities = workers
             .iter()
             .filter(|worker| worker.is_reachable())
             .map(|worker| worker.host_server.capacity.amounts::<i64>());
         let mut usage =
-            batch.plan.queues.empty_usage(capacities.fold([0; 3], |sum: Amounts, capacity| {
+            self.plan.queues.empty_usage(capacities.fold([0; 3], |sum: Amounts, capacity| {
                 std::array::from_fn(|resource| sum[resource] + capacity[resource])
             }));
-        for running in self.workers.iter().flat_map(|worker| &worker.host_server.running) {
-            let Some(batch_task) = batch.batch_task(running.item.task) else { continue };
-            usage.add(batch.plan.queue_of[batch_task.job], running.item.demand.amounts(), 1);
-            let is_current = self.tasks.get(batch_task.task).is_some_and(|task| {
+        for running in workers.iter().flat_map(|worker| &worker.host_server.running) {
+            let Some(batch_task) = self.batch_task(running.item.task) else { continue };
+            usage.add(self.plan.queue_of[batch_task.job], running.item.demand.amounts(), 1);
+            let is_current = tasks.get(batch_task.task).is_some_and(|task| {
                 task.attempt == running.item.attempt && task.ended_at.is_none()
             });
-            if !is_current || batch.cancellation(batch_task.task).is_some() {
+            if !is_current || self.cancellation(batch_task.task).is_some() {
                 continue;
             }
             let job = &mut jobs[batch_task.job];
@@ -154,7 +170,7 @@ impl World {
             let stage = &mut job.stages[batch_task.stage];
             if batch_task.is_copy {
                 stage.copies += 1;
-            } else if running.since > self.now {
+            } else if running.since > now {
                 stage.fetching += 1;
             } else {
                 stage.running += 1;

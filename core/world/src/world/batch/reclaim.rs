@@ -7,7 +7,8 @@
 
 use super::batch_ledger::{Assignment, PreemptionClaim};
 use super::scheduler::{BatchScheduler, TaskRequest};
-use crate::world::World;
+use crate::world::batch::Batch;
+use crate::world::timeline::Timeline;
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::ReplicaId;
 use switchyard_base::order::Sort as _;
@@ -114,21 +115,21 @@ impl BatchScheduler<'_> {
     }
 }
 
-impl World {
+impl Batch {
     /// Marks the victims of `claim` for recall and stores the claim.
     pub(super) fn mark_victims(
         &mut self,
         control: ReplicaId,
         mut claim: PreemptionClaim,
+        timeline: &mut Timeline,
         sink: &mut AnySink<'_>,
     ) {
         let reclaimed =
             JobEvent::ShareReclaimed { job: claim.job as u16, tasks: claim.victims.len() as u32 };
-        let cause = self.emit_job_event(sink, Site::Control(control), None, reclaimed);
-        let batch = self.batch_mut();
-        batch.counts.preempted += claim.victims.len() as u64;
+        let cause = timeline.emit_job_event(sink, Site::Control(control), None, reclaimed);
+        self.counts.preempted += claim.victims.len() as u64;
         claim.victims.order_by_key(|task| *task);
-        let batch_ledger = batch.batch_ledger_mut(control);
+        let batch_ledger = self.batch_ledger_mut(control);
         let assignments = batch_ledger.jobs.iter_mut().flat_map(|job| &mut job.assignments);
         assignments
             .filter(|assignment| claim.victims.binary_search(&assignment.task).is_ok())

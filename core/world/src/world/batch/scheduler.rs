@@ -13,6 +13,7 @@ use super::batch_ledger::{BatchLedger, PreemptionClaim};
 use super::plan::StagePlan;
 use super::{Batch, BatchTask};
 use crate::progress::Cause;
+use crate::world::control::plane::ControlPlane;
 use crate::world::scheduler::dispatch::Dispatcher;
 use crate::world::{Timer, World};
 use switchyard_base::clock::{Duration, Time};
@@ -77,6 +78,56 @@ impl Batch {
             (remaining.0 as f64 * 1_000.0 / f64::from(speed)).min(Duration::LONGEST.0 as f64)
                 as u64,
         )
+    }
+
+    pub(super) fn scheduler<'a>(
+        &'a self,
+        control: ReplicaId,
+        dispatcher: &'a Dispatcher,
+        now: Time,
+    ) -> BatchScheduler<'a> {
+        BatchScheduler::new(self, &self.ledgers[control.index()], dispatcher, now)
+    }
+
+    /// Returns the reason why no job can start in an idle cluster, or `None` if one could.
+    pub fn gang_obstacle(&self, control_plane: &ControlPlane, now: Time) -> Option<Cause> {
+        let (control, dispatcher) = control_plane.acting_dispatcher()?;
+        let batch_ledger = self
+            .ledgers
+            .get(control.index())
+            .filter(|batch_ledger| !batch_ledger.jobs.is_empty())?;
+        let scheduler = BatchScheduler::new(self, batch_ledger, dispatcher, now);
+        let has_requests = (0..batch_ledger.jobs.len()).any(|job| scheduler.request(job).is_some());
+        let lacks_capacity = |request: &TaskRequest| {
+            scheduler.free_capacity.total_fit_count(&request.need)
+                < request.count.saturating_sub(batch_ledger.jobs[request.job].held_nodes.len())
+                    as u64
+        };
+        let holders = batch_ledger.jobs.iter().filter(|job| !job.held_nodes.is_empty()).count();
+        let is_stuck = has_requests
+            && dispatcher.central_queue.is_empty()
+            && dispatcher.nodes.iter().all(|node| node.active == 0)
+            && scheduler.requests().iter().all(lacks_capacity);
+        is_stuck.then_some(if holders > 1 { Cause::GangDeadlock } else { Cause::GangTooLarge })
+    }
+
+    /// Drops held capacity if its node is gone, a task of the central queue has taken it, or its
+    /// job no longer needs it.
+    fn drop_stale_holds(&mut self, control: ReplicaId, dispatcher: &Dispatcher, now: Time) {
+        if self.plan.spec.gangs != GangAdmission::OneByOne {
+            return;
+        }
+        let mut capacity = dispatcher.free_capacity();
+        let scheduler = self.scheduler(control, dispatcher, now);
+        let requests: Vec<_> = (0..self.jobs.len()).map(|job| scheduler.request(job)).collect();
+        for (job_ledger, request) in self.batch_ledger_mut(control).jobs.iter_mut().zip(requests) {
+            job_ledger.held_nodes.truncate(
+                request.filter(|request| request.count > 1).map_or(0, |request| request.count),
+            );
+            job_ledger.held_nodes.retain(|node| {
+                request.is_some_and(|request| capacity.try_allocate(*node, &request.need))
+            });
+        }
     }
 }
 
@@ -396,58 +447,29 @@ impl<'a> BatchScheduler<'a> {
 }
 
 impl World {
-    pub(super) fn batch_scheduler(&self, control: ReplicaId) -> BatchScheduler<'_> {
-        let batch = self.batch();
-        BatchScheduler::new(
-            batch,
-            &batch.ledgers[control.index()],
-            &self.control_nodes[control.index()].dispatcher,
-            self.now,
-        )
-    }
-
-    /// Returns the reason why no job can start in an idle cluster, or `None` if one could.
-    pub(in crate::world) fn gang_obstacle(&self) -> Option<Cause> {
-        let (control, dispatcher) = self.acting_dispatcher()?;
-        let batch_ledger = self
-            .batch()
-            .ledgers
-            .get(control.index())
-            .filter(|batch_ledger| !batch_ledger.jobs.is_empty())?;
-        let scheduler = BatchScheduler::new(self.batch(), batch_ledger, dispatcher, self.now);
-        let has_requests = (0..batch_ledger.jobs.len()).any(|job| scheduler.request(job).is_some());
-        let lacks_capacity = |request: &TaskRequest| {
-            scheduler.free_capacity.total_fit_count(&request.need)
-                < request.count.saturating_sub(batch_ledger.jobs[request.job].held_nodes.len())
-                    as u64
-        };
-        let holders = batch_ledger.jobs.iter().filter(|job| !job.held_nodes.is_empty()).count();
-        let is_stuck = has_requests
-            && dispatcher.central_queue.is_empty()
-            && dispatcher.nodes.iter().all(|node| node.active == 0)
-            && scheduler.requests().iter().all(lacks_capacity);
-        is_stuck.then_some(if holders > 1 { Cause::GangDeadlock } else { Cause::GangTooLarge })
-    }
-
     /// Assigns all batch tasks that can start now, and recalls those that must stop.
     #[inline(never)]
     pub(in crate::world) fn schedule_jobs(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        if self.replicated_plane.is_some() && !self.control_nodes[control.index()].serving {
+        if self.control_plane.is_replicated() && !self.control_plane.nodes[control.index()].serving
+        {
             return;
         }
-        self.batch_mut().batch_ledger_mut(control);
+        self.batch.expect_jobs_mut().batch_ledger_mut(control);
         self.withdraw_cancelled(control, sink);
-        self.stop_incomplete_gangs(control, sink);
-        self.drop_stale_holds(control);
+        let batch = self.batch.expect_jobs_mut();
+        batch.stop_incomplete_gangs(control, &mut self.timeline, sink);
+        batch.drop_stale_holds(control, self.control_plane.dispatcher(control), self.timeline.now);
         let mut next_wake = self.send_recalls(control, sink);
         // Wait while the central queue is preempting tasks, because the freed capacity is meant for
         // that queue.
-        while self.control_nodes[control.index()].dispatcher.recalled.is_empty() {
-            let mut scheduler = self.batch_scheduler(control);
+        while self.control_plane.dispatcher(control).recalled.is_empty() {
+            let batch = self.batch.expect_jobs_mut();
+            let mut scheduler =
+                batch.scheduler(control, self.control_plane.dispatcher(control), self.timeline.now);
             let step = scheduler.next_step();
             let BatchScheduler { skipping, wake_at: retry_at, .. } = scheduler;
-            let now = self.now;
-            let batch_ledger = self.batch_mut().batch_ledger_mut(control);
+            let now = self.timeline.now;
+            let batch_ledger = batch.batch_ledger_mut(control);
             for job in skipping {
                 batch_ledger.jobs[job].skipping_since.get_or_insert(now);
             }
@@ -462,7 +484,7 @@ impl World {
                     let job = request.job as u16;
                     let held = holds.len() as u32;
                     let needed = request.count as u32;
-                    self.emit_job_event(
+                    self.timeline.emit_job_event(
                         sink,
                         Site::Control(control),
                         None,
@@ -470,7 +492,12 @@ impl World {
                     );
                 }
                 Some(Step::Reclaim(claim)) => {
-                    self.mark_victims(control, claim, sink);
+                    self.batch.expect_jobs_mut().mark_victims(
+                        control,
+                        claim,
+                        &mut self.timeline,
+                        sink,
+                    );
                     next_wake = next_wake.min(self.send_recalls(control, sink));
                 }
                 None => {
@@ -479,32 +506,15 @@ impl World {
                 }
             }
         }
-        self.record_starved_queues(control);
-        let previous_timer = std::mem::replace(&mut self.batch_mut().wake_timer, TimerId::NONE);
-        self.event_queue.cancel(previous_timer);
-        self.batch_mut().wake_timer = self.set_timer_at(next_wake, Timer::Reschedule);
-    }
-
-    /// Drops held capacity if its node is gone, a task of the central queue has taken it, or its
-    /// job no longer needs it.
-    fn drop_stale_holds(&mut self, control: ReplicaId) {
-        if self.batch().plan.spec.gangs != GangAdmission::OneByOne {
-            return;
-        }
-        let mut capacity = self.control_nodes[control.index()].dispatcher.free_capacity();
-        let scheduler = self.batch_scheduler(control);
-        let requests: Vec<_> =
-            (0..self.batch().jobs.len()).map(|job| scheduler.request(job)).collect();
-        for (job_ledger, request) in
-            self.batch_mut().batch_ledger_mut(control).jobs.iter_mut().zip(requests)
-        {
-            job_ledger.held_nodes.truncate(
-                request.filter(|request| request.count > 1).map_or(0, |request| request.count),
-            );
-            job_ledger.held_nodes.retain(|node| {
-                request.is_some_and(|request| capacity.try_allocate(*node, &request.need))
-            });
-        }
+        let batch = self.batch.expect_jobs_mut();
+        batch.record_starved_queues(
+            control,
+            self.control_plane.dispatcher(control),
+            self.timeline.now,
+        );
+        let previous_timer = std::mem::replace(&mut batch.wake_timer, TimerId::NONE);
+        self.timeline.event_queue.cancel(previous_timer);
+        batch.wake_timer = self.timeline.set_timer_at(next_wake, Timer::Reschedule);
     }
 
     fn place_batch_tasks(
@@ -516,10 +526,10 @@ impl World {
     ) {
         let admitted = JobEvent::GangAdmitted { job: job as u16, members: placements.len() as u32 };
         let cause = (placements.len() > 1)
-            .then(|| self.emit_job_event(sink, Site::Control(control), None, admitted))
+            .then(|| self.timeline.emit_job_event(sink, Site::Control(control), None, admitted))
             .flatten();
         for &(task, node) in placements {
-            let batch = self.batch_mut();
+            let batch = self.batch.expect_jobs_mut();
             let is_local = batch.batch_task(task).is_some_and(|batch_task| {
                 batch.plan.stages[job][batch_task.stage]
                     .block_holders(batch_task.index)
@@ -534,17 +544,31 @@ impl World {
             job_ledger.held_nodes.clear();
             job_ledger.skipping_since.take_if(|_| is_local || job_ledger.waiting.is_empty());
             claim.take_if(|claim| claim.job == job);
-            let Some(item) =
-                self.queue_item(control, task).map(|item| self.resume_from_checkpoint(item))
+            let Some(item) = self.control_plane.nodes[control.index()]
+                .queue_item(task, &self.tasks, self.timeline.now)
+                .map(|item| {
+                    batch.resume_from_checkpoint(
+                        item,
+                        &self.workers,
+                        &self.tasks,
+                        self.timeline.now,
+                    )
+                })
             else {
                 continue;
             };
             if sink.is_enabled {
-                self.control_nodes[control.index()].dispatcher.mark_eligible(&item.demand);
+                self.control_plane.dispatcher_mut(control).mark_eligible(&item.demand);
             }
-            let need =
-                self.control_nodes[control.index()].dispatcher.resources_to_reserve(&item.demand);
-            self.record_batch_assignment(control, task, node, need);
+            let need = self.control_plane.dispatcher(control).resources_to_reserve(&item.demand);
+            batch.record_assignment(
+                control,
+                task,
+                node,
+                need,
+                self.control_plane.dispatcher(control),
+                self.timeline.now,
+            );
             self.propose_assignment(control, &item, node, Rule::Batch, cause, sink);
         }
     }

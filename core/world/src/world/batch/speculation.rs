@@ -8,8 +8,11 @@
 
 use super::BatchTask;
 use super::scheduler::BatchScheduler;
+use crate::world::clients::source::Tasks;
+use crate::world::workers::table::Workers;
 use crate::world::workers::worker::Worker;
 use crate::world::{Timer, World};
+use switchyard_base::clock::Time;
 use switchyard_base::ids::NodeId;
 use switchyard_base::order::Sort as _;
 use switchyard_policies::batch::speculate::{LateScheduler, TaskProgress};
@@ -23,12 +26,14 @@ fn quantile(mut values: Vec<f64>, share: f64) -> f64 {
 }
 
 impl World {
-    pub(super) fn speculate(&mut self, sink: &mut AnySink<'_>) {
-        let config = self.batch().plan.spec.late;
-        if self.batch().jobs.iter().any(|job| job.ended.is_none()) {
-            self.set_timer_at(self.now + config.every, Timer::Speculate);
+    #[inline(never)]
+    pub(in crate::world) fn speculate(&mut self, sink: &mut AnySink<'_>) {
+        let batch = self.batch.expect_jobs_mut();
+        let config = batch.plan.spec.late;
+        if batch.jobs.iter().any(|job| job.ended.is_none()) {
+            self.timeline.set_timer_at(self.timeline.now + config.every, Timer::Speculate);
         }
-        let Some(control) = self.serving_control() else { return };
+        let Some(control) = self.control_plane.serving_control() else { return };
         let progress = |worker: &Worker| {
             worker.finished_count as f64 / f64::from(worker.host_server.capacity.cpu)
         };
@@ -38,7 +43,6 @@ impl World {
             self.workers.iter().map(|worker| progress(worker) < slow_threshold).collect();
         let processors: f64 =
             in_service().map(|worker| f64::from(worker.host_server.capacity.cpu) / 1_000.0).sum();
-        let batch = self.batch_mut();
         batch.slow_nodes = slow;
         let batch_ledger = batch.batch_ledger_mut(control);
         let mut copies = batch_ledger.copies.len()
@@ -50,73 +54,81 @@ impl World {
                 .count();
         // The set of slow nodes has been updated, so waiting copies may now be placeable.
         let has_waiting_copies = !batch_ledger.copies.is_empty();
-        self.control_nodes[control.index()].dispatcher.needs_decision |= has_waiting_copies;
+        self.control_plane.dispatcher_mut(control).needs_decision |= has_waiting_copies;
         let max_copies = ((processors * config.copies) as usize).max(1);
-        let mut scheduler = self.batch_scheduler(control);
+        let mut scheduler =
+            batch.scheduler(control, self.control_plane.dispatcher(control), self.timeline.now);
         let mut chosen = Vec::new();
-        for job in 0..self.batch().jobs.len() {
-            let found = self.slow_tasks(&mut scheduler, job, max_copies.saturating_sub(copies));
+        for job in 0..batch.jobs.len() {
+            let found = scheduler.slow_tasks(
+                job,
+                max_copies.saturating_sub(copies),
+                &self.workers,
+                &self.tasks,
+                self.timeline.now,
+            );
             copies += found.len();
             chosen.extend(found);
         }
         for (BatchTask { task, job, index, .. }, progress) in chosen {
-            self.batch_mut().counts.copies += 1;
+            self.batch.expect_jobs_mut().counts.copies += 1;
             let launched = JobEvent::CopyLaunched { task, progress: (progress * 100.0) as u8 };
-            let cause = self.emit_job_event(sink, Site::Control(control), None, launched);
+            let cause = self.timeline.emit_job_event(sink, Site::Control(control), None, launched);
             self.submit_batch_task(job, index, true, cause, sink);
         }
     }
+}
 
+impl BatchScheduler<'_> {
     /// Returns up to `max_copies` tasks of `job` that should be copied, with their progress.
-    /// Deducts the copies from the free capacity of `scheduler`.
+    /// Deducts the copies from the free capacity of the scheduler.
     fn slow_tasks(
-        &self,
-        scheduler: &mut BatchScheduler,
+        &mut self,
         job: usize,
         max_copies: usize,
+        workers: &Workers,
+        tasks: &Tasks,
+        now: Time,
     ) -> Vec<(BatchTask, f64)> {
-        let batch = scheduler.batch;
-        let need = scheduler.task_demand(job);
-        let job_ledger = &scheduler.ledger.jobs[job];
+        let batch = self.batch;
+        let need = self.task_demand(job);
+        let job_ledger = &self.ledger.jobs[job];
         let progress = &batch.jobs[job];
         let config = batch.plan.spec.late;
         let is_due = max_copies > 0
             && job_ledger.waiting.is_empty()
             && !job_ledger.assignments.is_empty()
-            && scheduler.stage(job).gang_size == 1;
-        if !is_due
-            || progress.slots.is_empty()
-            || scheduler.free_capacity.total_fit_count(&need) == 0
-        {
+            && self.stage(job).gang_size == 1;
+        if !is_due || progress.slots.is_empty() || self.free_capacity.total_fit_count(&need) == 0 {
             return Vec::new();
         }
         let mut originals = Vec::new();
         let mut running = Vec::new();
         for assignment in job_ledger
             .placed_originals(progress.stage)
-            .filter(|assignment| assignment.recall.is_none() && assignment.since < self.now)
+            .filter(|assignment| assignment.recall.is_none() && assignment.since < now)
         {
             let (Some(batch_task), Some(task)) =
-                (batch.batch_task(assignment.task), self.tasks.get(assignment.task))
+                (batch.batch_task(assignment.task), tasks.get(assignment.task))
             else {
                 continue;
             };
             // A task on a node that has crashed shows no progress.
-            let worker = &self.workers[assignment.node.index()];
+            let worker = &workers[assignment.node];
             let on_worker = worker
                 .host_server
                 .running
                 .iter()
                 .find(|running| running.item.task == assignment.task);
             let done = on_worker.map_or(batch_task.checkpointed_work, |running| {
-                worker.host_server.current_item(running, self.now).done
+                worker.host_server.current_item(running, now).done
             });
             let share = done.saturating_sub(batch_task.checkpointed_work).0 as f64
                 / task.work.saturating_sub(batch_task.checkpointed_work).0.max(1) as f64;
             let copied = progress.slots[batch_task.index].is_copied
                 || batch.cancellation(assignment.task).is_some();
             running.push(TaskProgress {
-                age: self.now.since(assignment.since).as_secs_f64(),
+                age: now.since(assignment.since).as_secs_f64(),
                 progress: share,
                 copied,
             });
@@ -142,11 +154,11 @@ impl World {
             let (batch_task, original_node) = originals[index];
             let is_eligible =
                 |node: &NodeId| *node != original_node && !batch.slow_nodes[node.index()];
-            if let Some(node) = scheduler.free_capacity.node_with_most_free_cpu(
-                &mut scheduler.free_capacity.nodes().filter(is_eligible),
-                &need,
-            ) {
-                scheduler.free_capacity.try_allocate(node, &need);
+            if let Some(node) = self
+                .free_capacity
+                .node_with_most_free_cpu(&mut self.free_capacity.nodes().filter(is_eligible), &need)
+            {
+                self.free_capacity.try_allocate(node, &need);
                 chosen.push((batch_task, running[index].progress));
             }
         }

@@ -1,8 +1,10 @@
 //! The lifecycle of a batch job. A stage submits all its tasks, and the next stage begins when the
 //! ledger has recorded each of them, or its speculative copy, as completed.
 
-use super::BatchTask;
+use super::{Batch, BatchTask};
 use crate::ledger::Command;
+use crate::world::clients::source::Tasks;
+use crate::world::timeline::Timeline;
 use crate::world::{Timer, World};
 use std::sync::Arc;
 use switchyard_base::clock::Time;
@@ -42,9 +44,11 @@ pub(super) struct Slot {
 }
 
 impl World {
-    pub(super) fn begin_stage(&mut self, job: usize, sink: &mut AnySink<'_>) {
-        let plan = Arc::clone(&self.batch().plan);
-        let progress = &mut self.batch_mut().jobs[job];
+    #[inline(never)]
+    pub(in crate::world) fn begin_stage(&mut self, job: usize, sink: &mut AnySink<'_>) {
+        let batch = self.batch.expect_jobs_mut();
+        let plan = Arc::clone(&batch.plan);
+        let progress = &mut batch.jobs[job];
         let stage = progress.stage;
         let cause = progress.cause;
         let class = plan.stages[job][stage].class;
@@ -52,7 +56,7 @@ impl World {
         progress.slots = vec![Slot::default(); tasks];
         let began =
             JobEvent::StageBegan { job: job as u16, stage: stage as u8, tasks: tasks as u32 };
-        let cause = self.emit_job_event(sink, Site::Client(class), cause, began);
+        let cause = self.timeline.emit_job_event(sink, Site::Client(class), cause, began);
         for index in 0..tasks {
             self.submit_batch_task(job, index, false, cause, sink);
         }
@@ -68,7 +72,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let task = self.tasks.next_id();
-        let batch = self.batch_mut();
+        let batch = self.batch.expect_jobs_mut();
         let progress = &mut batch.jobs[job];
         let Some(slot) = progress.slots.get_mut(index) else { return };
         slot.live[usize::from(is_copy)] = Some(task);
@@ -87,15 +91,28 @@ impl World {
         let attributes = stage.attributes;
         self.submit(class, work, attributes, None, cause, sink);
     }
+}
 
+impl JobProgress {
+    /// Returns the amount of the previous stage's output that is not on `node`.
+    pub fn remote_output(&self, node: NodeId) -> f64 {
+        (self.previous_outputs.iter().sum::<f64>()
+            - self.previous_outputs.get(node.index()).unwrap_or(&0.0))
+        .max(0.0)
+    }
+}
+
+impl Batch {
     /// Updates job progress for a command that `control` was the first to apply. `cause` is the
     /// event that reported the command.
     #[inline(never)]
-    pub(in crate::world) fn update_job_progress(
+    pub fn update_job_progress(
         &mut self,
         control: ReplicaId,
         command: Command,
         cause: Option<Seq>,
+        tasks: &Tasks,
+        timeline: &mut Timeline,
         sink: &mut AnySink<'_>,
     ) {
         let (task, done_on) = match command {
@@ -103,19 +120,18 @@ impl World {
             Command::Reject { task } => (task, None),
             _ => return,
         };
-        let Some(batch_task) = self.batch().batch_task(task) else { return };
-        let Some(task_state) = self.tasks.get(task) else { return };
+        let Some(batch_task) = self.batch_task(task) else { return };
+        let Some(task_state) = tasks.get(task) else { return };
         let work = task_state.work;
-        let duration = self.now.since(task_state.dispatched_at);
-        let batch = self.batch_mut();
-        if batch.cancellation(task).is_some() {
-            batch.cancelled.retain(|(cancelled, _)| *cancelled != task);
-            return batch.record_waste(
+        let duration = timeline.now.since(task_state.dispatched_at);
+        if self.cancellation(task).is_some() {
+            self.cancelled.retain(|(cancelled, _)| *cancelled != task);
+            return self.record_waste(
                 batch_task,
                 if done_on.is_some() { work } else { batch_task.checkpointed_work },
             );
         }
-        let progress = &mut batch.jobs[batch_task.job];
+        let progress = &mut self.jobs[batch_task.job];
         let slot =
             progress.slots.get_mut(batch_task.index).filter(|slot| slot.live.contains(&Some(task)));
         // If a disk lost writes that it had acknowledged, the end of a task may be recorded twice.
@@ -124,7 +140,7 @@ impl World {
         let site = Site::Control(control);
         let Some(node) = done_on else {
             if slot.live == [None; 2] {
-                self.end_job(site, batch_task.job, true, cause, sink);
+                self.end_job(site, batch_task.job, true, cause, timeline, sink);
             }
             return;
         };
@@ -135,35 +151,42 @@ impl World {
             progress.outputs.resize(node.index() + 1, 0.0);
         }
         progress.outputs[node.index()] +=
-            batch.plan.stages[batch_task.job][batch_task.stage].tasks[batch_task.index].weight;
-        batch.counts.copies_won += u32::from(batch_task.is_copy);
+            self.plan.stages[batch_task.job][batch_task.stage].tasks[batch_task.index].weight;
+        self.counts.copies_won += u32::from(batch_task.is_copy);
         let is_last = progress.completed_tasks == progress.slots.len();
         if let Some(loser) = loser {
-            self.cancel_batch_task(site, loser, Some(task), cause, sink);
+            self.cancel_task(site, loser, Some(task), cause, timeline, sink);
         }
         if is_last {
-            self.end_stage(site, batch_task.job, cause, sink);
+            self.end_stage(site, batch_task.job, cause, timeline, sink);
         }
     }
 
-    fn cancel_batch_task(
+    fn cancel_task(
         &mut self,
         site: Site,
         task: TaskId,
         winner: Option<TaskId>,
         cause: Option<Seq>,
+        timeline: &mut Timeline,
         sink: &mut AnySink<'_>,
     ) {
         let cause =
-            self.emit_job_event(sink, site, cause, JobEvent::TaskCancelled { task, winner });
-        self.batch_mut().cancelled.push((task, cause));
+            timeline.emit_job_event(sink, site, cause, JobEvent::TaskCancelled { task, winner });
+        self.cancelled.push((task, cause));
     }
 
-    fn end_stage(&mut self, site: Site, job: usize, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let batch = self.batch_mut();
-        let progress = &mut batch.jobs[job];
-        if progress.stage + 1 == batch.plan.stages[job].len() {
-            return self.end_job(site, job, false, cause, sink);
+    fn end_stage(
+        &mut self,
+        site: Site,
+        job: usize,
+        cause: Option<Seq>,
+        timeline: &mut Timeline,
+        sink: &mut AnySink<'_>,
+    ) {
+        let progress = &mut self.jobs[job];
+        if progress.stage + 1 == self.plan.stages[job].len() {
+            return self.end_job(site, job, false, cause, timeline, sink);
         }
         let stage = progress.stage + 1;
         let previous_outputs = std::mem::take(&mut progress.outputs);
@@ -176,7 +199,7 @@ impl World {
         };
         // Use a timer so that the next stage does not submit tasks while a command is still being
         // applied.
-        self.set_timer_at(self.now, Timer::BeginStage(job as u16));
+        timeline.set_timer_at(timeline.now, Timer::BeginStage(job as u16));
     }
 
     fn end_job(
@@ -185,11 +208,11 @@ impl World {
         job: usize,
         failed: bool,
         cause: Option<Seq>,
+        timeline: &mut Timeline,
         sink: &mut AnySink<'_>,
     ) {
-        let now = self.now;
-        let batch = self.batch_mut();
-        let progress = &mut batch.jobs[job];
+        let now = timeline.now;
+        let progress = &mut self.jobs[job];
         let slots = std::mem::take(&mut progress.slots);
         let JobProgress { stage, completed_tasks: done, started, .. } = *progress;
         *progress = JobProgress {
@@ -200,25 +223,24 @@ impl World {
             failed,
             ..JobProgress::default()
         };
-        let turnaround = now.since(batch.plan.spec.jobs[job].arrival);
-        let cause = self.emit_job_event(
+        let turnaround = now.since(self.plan.spec.jobs[job].arrival);
+        let cause = timeline.emit_job_event(
             sink,
             site,
             cause,
             JobEvent::JobEnded { job: job as u16, turnaround, failed },
         );
         for task in slots.into_iter().flat_map(|slot| slot.live).flatten() {
-            self.cancel_batch_task(site, task, None, cause, sink);
+            self.cancel_task(site, task, None, cause, timeline, sink);
         }
     }
 
     /// Returns the name of a batch task: its class and number, prefixed with the job's name if jobs
     /// may share classes, and followed by `'` for a speculative copy.
     #[inline(never)]
-    pub(in crate::world) fn batch_task_name(&self, task: TaskId) -> Option<String> {
-        let batch = self.batch();
-        let batch_task = self.batch().batch_task(task)?;
-        let jobs = &batch.plan.spec.jobs;
+    pub fn task_name(&self, task: TaskId) -> Option<String> {
+        let batch_task = self.batch_task(task)?;
+        let jobs = &self.plan.spec.jobs;
         let job = &jobs[batch_task.job];
         let prime = if batch_task.is_copy { "'" } else { "" };
         let stage = &job.stages[batch_task.stage];
@@ -228,14 +250,5 @@ impl World {
         } else {
             name
         })
-    }
-}
-
-impl JobProgress {
-    /// Returns the amount of the previous stage's output that is not on `node`.
-    pub fn remote_output(&self, node: NodeId) -> f64 {
-        (self.previous_outputs.iter().sum::<f64>()
-            - self.previous_outputs.get(node.index()).unwrap_or(&0.0))
-        .max(0.0)
     }
 }

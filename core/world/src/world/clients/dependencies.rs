@@ -9,13 +9,16 @@
 use crate::ledger::Ledger;
 use crate::view::{TaskStatus, VertexProgress, VertexView};
 use crate::world::World;
+use crate::world::clients::source::Tasks;
+use crate::world::setup::Setup;
 use switchyard_base::clock::Duration;
+use switchyard_base::graph::Graph;
 use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
 use switchyard_trace::trace::{AnySink, EventKind, RejectReason, Site};
 
 /// The progress of a task in the dependency graph.
 #[derive(Clone, Copy, Debug, Default)]
-pub(in crate::world) struct Vertex {
+struct Vertex {
     /// The ID of the task, once it has arrived.
     task: Option<TaskId>,
     /// The node that completed the task, once it is completed.
@@ -23,43 +26,112 @@ pub(in crate::world) struct Vertex {
     rejected: bool,
 }
 
-impl World {
-    fn vertex(&self, task: TaskId) -> Option<usize> {
-        Some(self.setup.vertex(self.tasks.get(task)?.listed_position?))
+/// The progress of the tasks that depend on each other.
+#[derive(Clone)]
+pub(in crate::world) struct Dependencies {
+    /// The progress of each task in the dependency graph. Empty if no task has dependencies.
+    vertices: Vec<Vertex>,
+}
+
+impl Dependencies {
+    pub fn new(setup: &Setup) -> Self {
+        Self { vertices: vec![Vertex::default(); setup.graph.as_ref().map_or(0, Graph::len)] }
+    }
+
+    /// Returns whether no task depends on another.
+    #[inline]
+    pub fn is_empty(&self) -> bool {
+        self.vertices.is_empty()
     }
 
     /// Stores the ID of a newly arrived task in its vertex. `listed` is the index of its source and
     /// its index among that source's listed tasks.
     #[inline]
-    pub(in crate::world) fn register_vertex(&mut self, task: TaskId, listed: Option<(u16, u32)>) {
-        if let Some(listed) = listed.filter(|_| !self.dependencies.is_empty()) {
-            let vertex = self.setup.vertex(listed);
-            self.dependencies[vertex].task = Some(task);
+    pub fn register_vertex(&mut self, task: TaskId, listed: Option<(u16, u32)>, setup: &Setup) {
+        if let Some(listed) = listed.filter(|_| !self.is_empty()) {
+            let vertex = setup.vertex(listed);
+            self.vertices[vertex].task = Some(task);
         }
     }
 
     /// Records that a task was completed on `done_on`, or rejected if that is `None`. Called once
     /// per task, even across leader changes.
     #[inline]
-    pub(in crate::world) fn record_vertex_end(&mut self, task: TaskId, done_on: Option<NodeId>) {
-        if !self.dependencies.is_empty()
-            && let Some(vertex) = self.vertex(task)
+    pub fn record_vertex_end(
+        &mut self,
+        task: TaskId,
+        done_on: Option<NodeId>,
+        tasks: &Tasks,
+        setup: &Setup,
+    ) {
+        if !self.is_empty()
+            && let Some(vertex) = tasks.vertex(task, setup)
         {
-            self.dependencies[vertex].done_on = done_on;
-            self.dependencies[vertex].rejected = done_on.is_none();
+            self.vertices[vertex].done_on = done_on;
+            self.vertices[vertex].rejected = done_on.is_none();
         }
     }
 
+    /// Returns the number of dependencies of `task` that `ledger` does not record as completed.
+    pub fn count_unmet(&self, ledger: &Ledger, task: TaskId, tasks: &Tasks, setup: &Setup) -> u32 {
+        let (Some(graph), Some(vertex)) = (&setup.graph, tasks.vertex(task, setup)) else {
+            return 0;
+        };
+        let is_unmet = |other: &&u32| !self.vertices[**other as usize].is_done(ledger);
+        graph.predecessors(vertex).iter().filter(is_unmet).count() as u32
+    }
+
+    /// Returns the recorded tasks that depend on `task` and have never been assigned.
+    fn dependents(
+        &self,
+        task: TaskId,
+        ledger: &Ledger,
+        tasks: &Tasks,
+        setup: &Setup,
+    ) -> Vec<TaskId> {
+        let (Some(graph), Some(vertex)) = (&setup.graph, tasks.vertex(task, setup)) else {
+            return Vec::new();
+        };
+        let is_held_back = |task: &TaskId| {
+            ledger.get(*task).is_some_and(|record| {
+                record.status == Some(TaskStatus::Waiting) && record.attempt == 0
+            })
+        };
+        let arrived =
+            graph.successors(vertex).iter().filter_map(|other| self.vertices[*other as usize].task);
+        arrived.filter(is_held_back).collect()
+    }
+
+    /// Returns the time that `node` needs to fetch the outputs of those dependencies of `task` that
+    /// ran elsewhere.
+    pub fn time_to_fetch(
+        &self,
+        task: TaskId,
+        node: NodeId,
+        tasks: &Tasks,
+        setup: &Setup,
+    ) -> Duration {
+        let (Some(graph), Some(vertex)) = (&setup.graph, tasks.vertex(task, setup)) else {
+            return Duration::ZERO;
+        };
+        let remote = graph.predecessors(vertex).iter().filter(|other| {
+            let done_on = self.vertices[**other as usize].done_on;
+            done_on.is_some_and(|producer| producer != node)
+        });
+        remote.map(|other| setup.vertex_fetch_time[*other as usize]).max().unwrap_or_default()
+    }
+}
+
+impl World {
     /// Returns the number of uncompleted dependencies of `task`, according to the ledger of
     /// `control`.
     pub(in crate::world) fn unmet_dependencies(&self, control: ReplicaId, task: TaskId) -> u32 {
-        self.unmet_dependencies_in(&self.control_nodes[control.index()].ledger, task)
-    }
-
-    pub(in crate::world) fn unmet_dependencies_in(&self, ledger: &Ledger, task: TaskId) -> u32 {
-        let (Some(graph), Some(vertex)) = (&self.setup.graph, self.vertex(task)) else { return 0 };
-        let is_unmet = |other: &&u32| !self.dependencies[**other as usize].is_done(ledger);
-        graph.predecessors(vertex).iter().filter(is_unmet).count() as u32
+        self.dependencies.count_unmet(
+            &self.control_plane.nodes[control.index()].ledger,
+            task,
+            &self.tasks,
+            &self.setup,
+        )
     }
 
     /// Rejects `task` if one of its dependencies was rejected, and returns whether it did.
@@ -70,13 +142,14 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) -> bool {
-        let (Some(graph), Some(vertex)) = (&self.setup.graph, self.vertex(task)) else {
+        let (Some(graph), Some(vertex)) = (&self.setup.graph, self.tasks.vertex(task, &self.setup))
+        else {
             return false;
         };
         let has_rejected_dependency = graph
             .predecessors(vertex)
             .iter()
-            .any(|other| self.dependencies[*other as usize].rejected);
+            .any(|other| self.dependencies.vertices[*other as usize].rejected);
         if has_rejected_dependency {
             self.reject(control, task, RejectReason::DependencyRejected, cause, sink);
         }
@@ -97,7 +170,7 @@ impl World {
         }
         let unfinished = self.unmet_dependencies(control, task);
         if unfinished > 0 {
-            self.emit(
+            self.timeline.emit(
                 sink,
                 Site::Control(control),
                 cause,
@@ -115,10 +188,15 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        for dependent in self.dependents(control, task) {
+        for dependent in self.dependencies.dependents(
+            task,
+            &self.control_plane.nodes[control.index()].ledger,
+            &self.tasks,
+            &self.setup,
+        ) {
             if self.unmet_dependencies(control, dependent) == 0 {
                 let kind = EventKind::TaskReleased { task: dependent };
-                let cause = self.emit(sink, Site::Control(control), cause, kind).or(cause);
+                let cause = self.timeline.emit(sink, Site::Control(control), cause, kind).or(cause);
                 self.dispatch_ready(control, dependent, cause, sink);
             }
         }
@@ -132,40 +210,14 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        for dependent in self.dependents(control, task) {
+        for dependent in self.dependencies.dependents(
+            task,
+            &self.control_plane.nodes[control.index()].ledger,
+            &self.tasks,
+            &self.setup,
+        ) {
             self.reject(control, dependent, RejectReason::DependencyRejected, cause, sink);
         }
-    }
-
-    /// Returns the recorded tasks that depend on `task` and have never been assigned.
-    fn dependents(&self, control: ReplicaId, task: TaskId) -> Vec<TaskId> {
-        let (Some(graph), Some(vertex)) = (&self.setup.graph, self.vertex(task)) else {
-            return Vec::new();
-        };
-        let ledger = &self.control_nodes[control.index()].ledger;
-        let is_held_back = |task: &TaskId| {
-            ledger.get(*task).is_some_and(|record| {
-                record.status == Some(TaskStatus::Waiting) && record.attempt == 0
-            })
-        };
-        let arrived = graph
-            .successors(vertex)
-            .iter()
-            .filter_map(|other| self.dependencies[*other as usize].task);
-        arrived.filter(is_held_back).collect()
-    }
-
-    /// Returns the time that `node` needs to fetch the outputs of those dependencies of `task` that
-    /// ran elsewhere.
-    pub(in crate::world) fn time_to_fetch(&self, task: TaskId, node: NodeId) -> Duration {
-        let (Some(graph), Some(vertex)) = (&self.setup.graph, self.vertex(task)) else {
-            return Duration::ZERO;
-        };
-        let remote = graph.predecessors(vertex).iter().filter(|other| {
-            let done_on = self.dependencies[**other as usize].done_on;
-            done_on.is_some_and(|producer| producer != node)
-        });
-        remote.map(|other| self.setup.vertex_fetch_time[*other as usize]).max().unwrap_or_default()
     }
 
     /// Returns the vertices of the task dependency graph, or nothing if no task has dependencies.
@@ -204,8 +256,8 @@ impl World {
     pub fn graph_progress(&self) -> Vec<VertexProgress> {
         let Some(graph) = &self.setup.graph else { return Vec::new() };
         let progress = |index: usize| {
-            let Vertex { task, done_on, rejected } = self.dependencies[index];
-            let record = task.and_then(|task| self.ledger().get(task));
+            let Vertex { task, done_on, rejected } = self.dependencies.vertices[index];
+            let record = task.and_then(|task| self.control_plane.ledger().get(task));
             VertexProgress {
                 task,
                 status: if rejected {
@@ -221,7 +273,7 @@ impl World {
                 free: graph
                     .predecessors(index)
                     .iter()
-                    .all(|other| self.dependencies[*other as usize].done_on.is_some()),
+                    .all(|other| self.dependencies.vertices[*other as usize].done_on.is_some()),
                 node: done_on.or_else(|| record.and_then(|record| record.node)),
             }
         };
@@ -232,5 +284,11 @@ impl World {
 impl Vertex {
     fn is_done(&self, ledger: &Ledger) -> bool {
         !self.rejected && self.task.is_some_and(|task| ledger.is_done(task))
+    }
+}
+
+impl Tasks {
+    fn vertex(&self, task: TaskId, setup: &Setup) -> Option<usize> {
+        Some(setup.vertex(self.get(task)?.listed_position?))
     }
 }

@@ -284,10 +284,11 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let class = match command {
-            Command::Submit { task, .. } => self.class_of(task),
+            Command::Submit { task, .. } => self.tasks.class_of(task),
             _ => None,
         };
-        let Some(ReplicatedPlane { gateway, .. }) = self.replicated_plane.as_deref_mut() else {
+        let Some(ReplicatedPlane { gateway, .. }) = self.control_plane.replicated.as_deref_mut()
+        else {
             return;
         };
         match class.filter(|class| !gateway.backlog.is_empty() || !gateway.has_capacity(*class)) {
@@ -298,7 +299,8 @@ impl World {
 
     /// Sends as much of the backlog as the window has room for.
     fn slide_window(&mut self, sink: &mut AnySink<'_>) {
-        while let Some(ReplicatedPlane { gateway, .. }) = self.replicated_plane.as_deref_mut()
+        while let Some(ReplicatedPlane { gateway, .. }) =
+            self.control_plane.replicated.as_deref_mut()
             && let Some(&(command, class, cause)) = gateway.backlog.front()
             && gateway.has_capacity(class)
         {
@@ -314,11 +316,11 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(plane) = &mut self.replicated_plane else { return };
+        let Some(plane) = &mut self.control_plane.replicated else { return };
         let Some(key) = key_of(&command) else { return };
         let Gateway { requests, sessions, leader, answered_at, .. } = &mut plane.gateway;
         if requests.is_empty() {
-            *answered_at = self.now;
+            *answered_at = self.timeline.now;
         }
         if requests.get(key).is_none() {
             let session = class.and_then(|class| sessions.get_mut(class.index()));
@@ -339,11 +341,11 @@ impl World {
     }
 
     fn resend_request(&mut self, key: RequestKey, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let Some(plane) = &mut self.replicated_plane else { return };
+        let Some(plane) = &mut self.control_plane.replicated else { return };
         let gateway = &mut plane.gateway;
         let leader = gateway.leader;
         let Some(request) = gateway.requests.get_mut(key) else { return };
-        self.event_queue.cancel(std::mem::replace(&mut request.timer, TimerId::NONE));
+        self.timeline.event_queue.cancel(std::mem::replace(&mut request.timer, TimerId::NONE));
         let mut stamp = request.stamp;
         if let Some(session) = gateway.sessions.iter().find(|session| session.id == stamp.session) {
             if session.opening {
@@ -351,8 +353,8 @@ impl World {
             }
             stamp.unanswered = session.unanswered.first_key().unwrap_or(stamp.serial);
         }
-        request.timer = self.event_queue.set_timer(
-            self.now + TIMEOUT,
+        request.timer = self.timeline.event_queue.set_timer(
+            self.timeline.now + TIMEOUT,
             EventRank::Timer,
             Timer::GatewayTimeout(key.0, key.1),
         );
@@ -371,15 +373,16 @@ impl World {
     /// leader has changed in the meantime.
     #[inline(never)]
     pub(in crate::world) fn on_gateway_timeout(&mut self, key: RequestKey, sink: &mut AnySink<'_>) {
-        let node_count = self.control_nodes.len() as u8;
-        let Some(plane) = &mut self.replicated_plane else { return };
+        let node_count = self.control_plane.nodes.len() as u8;
+        let Some(plane) = &mut self.control_plane.replicated else { return };
         let Some(request) = plane.gateway.requests.get_mut(key) else { return };
         request.hops = 0;
         request.timer = TimerId::NONE;
         let cause = request.cause;
         if request.target == plane.gateway.leader {
             let previous = request.target;
-            plane.gateway.leader = plane.gateway.next_target(previous, self.now, node_count);
+            plane.gateway.leader =
+                plane.gateway.next_target(previous, self.timeline.now, node_count);
         }
         self.resend_request(key, cause, sink);
     }
@@ -392,23 +395,24 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(plane) = &mut self.replicated_plane else { return };
+        let Some(plane) = &mut self.control_plane.replicated else { return };
         let gateway = &mut plane.gateway;
-        gateway.on_message_from(from, self.now);
+        gateway.on_message_from(from, self.timeline.now);
         match *body {
             MessageBody::Recorded { command: Command::Write { sent, letter: None } } => {
                 let one_way_latency = self.network.mean_latency
                     + self.region_latency(Site::Control(from), Site::Gateway, || None);
-                let now = self.now;
-                self.probe()
+                let now = self.timeline.now;
+                self.control_plane
+                    .probe()
                     .into_iter()
                     .for_each(|probe| probe.on_answer(sent, one_way_latency, now));
             }
             MessageBody::Recorded { command } => {
                 let key = key_of(&command);
                 if let Some(request) = key.and_then(|key| gateway.complete(key)) {
-                    self.event_queue.cancel(request.timer);
-                    gateway.on_recorded(from, &command, self.now);
+                    self.timeline.event_queue.cancel(request.timer);
+                    gateway.on_recorded(from, &command, self.timeline.now);
                 }
                 if let Command::Register { session } = command {
                     self.on_session_opened(session, cause, sink);
@@ -424,8 +428,9 @@ impl World {
                 }
             }
             MessageBody::Reply { task } => {
-                let forwarded = self.resilience.is_some() && self.forward_reply(task, cause, sink);
-                if let Some(class) = self.class_of(task).filter(|_| !forwarded) {
+                let forwarded =
+                    self.extensions.has_resilience() && self.forward_reply(task, cause, sink);
+                if let Some(class) = self.tasks.class_of(task).filter(|_| !forwarded) {
                     self.send(
                         Site::Gateway,
                         Site::Client(class),
@@ -443,7 +448,7 @@ impl World {
                 for key in keys {
                     self.resend_request(key, cause, sink);
                 }
-                if self.resilience.is_some() {
+                if self.extensions.has_resilience() {
                     self.forward_lost_replies(cause, sink);
                 }
             }
@@ -467,7 +472,7 @@ impl World {
     /// Registers the renewed sessions whose turn has come.
     fn register_sessions(&mut self, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         while let Some(session) =
-            self.replicated_plane.as_mut().and_then(|plane| plane.gateway.next_renewal())
+            self.control_plane.replicated.as_mut().and_then(|plane| plane.gateway.next_renewal())
         {
             self.send_request(Command::Register { session }, cause, sink);
         }
@@ -475,7 +480,7 @@ impl World {
 
     /// Sends the requests that were waiting for session `id` to open.
     fn on_session_opened(&mut self, id: SessionId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let Some(plane) = &mut self.replicated_plane else { return };
+        let Some(plane) = &mut self.control_plane.replicated else { return };
         let Some(session) = plane.gateway.session(id).filter(|session| session.opening) else {
             return;
         };

@@ -101,12 +101,14 @@ impl World {
     /// its key. A class with its own service or nodes is tracked as a separate tier.
     pub(in crate::world) fn count_remapping(&mut self, id: TaskId, node: NodeId) {
         let Some(task) = self.tasks.get(id) else { return };
-        let tier = if self.is_request(id) || !self.source_workers(id).is_empty() {
+        let tier = if self.extensions.is_request(id, &self.tasks)
+            || !self.extensions.source_workers(id).is_empty()
+        {
             task.class.index() + 1
         } else {
             0
         };
-        self.counts.keys_moved +=
+        self.stats.counts.keys_moved +=
             u64::from(self.keys.record_placement(tier, task.attributes.key, node));
     }
 }

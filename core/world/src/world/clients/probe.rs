@@ -4,7 +4,9 @@
 use crate::ledger::Command;
 use crate::stats::{ClassStats, Mean};
 use crate::view::{Failover, ProbeMetrics};
+use crate::world::control::plane::ControlPlane;
 use crate::world::network::message::MessageBody;
+use crate::world::timeline::Timeline;
 use crate::world::{Timer, World};
 use std::collections::VecDeque;
 use switchyard_base::clock::{Duration, Time};
@@ -152,22 +154,9 @@ impl Probe {
 }
 
 impl World {
-    #[inline]
-    pub(in crate::world) fn probe(&mut self) -> Option<&mut Probe> {
-        self.replicated_plane.as_mut()?.probe.as_deref_mut()
-    }
-
-    pub(in crate::world) fn schedule_probe(&mut self) {
-        if let Some(interval) =
-            self.probe().map(|probe| probe.interval).filter(|interval| !interval.is_zero())
-        {
-            self.event_queue.push(self.now + interval, EventRank::Timer, Timer::Probe);
-        }
-    }
-
     #[inline(never)]
     pub(in crate::world) fn on_probe(&mut self, sink: &mut AnySink<'_>) {
-        self.schedule_probe();
+        self.control_plane.schedule_probe(&mut self.timeline);
         self.send_probe_write(None, sink);
     }
 
@@ -177,11 +166,12 @@ impl World {
         label: Option<char>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(leader) = self.replicated_plane.as_ref().map(|plane| plane.gateway.leader) else {
+        let Some(leader) = self.control_plane.replicated.as_ref().map(|plane| plane.gateway.leader)
+        else {
             return;
         };
         let body = MessageBody::CommandRequest {
-            command: Command::Write { sent: self.now, letter: label },
+            command: Command::Write { sent: self.timeline.now, letter: label },
             stamp: Stamp::default(),
         };
         self.send(Site::Gateway, Site::Control(leader), body, None, sink);
@@ -190,7 +180,7 @@ impl World {
     /// Starts a failover timeline if the fault just injected has left `leader` unhealthy or cut
     /// off.
     pub(in crate::world) fn record_leader_fault(&mut self, leader: ReplicaId) {
-        let fault = self.now;
+        let fault = self.timeline.now;
         let site = Site::Control(leader);
         let leader_term = Term(self.current_term(leader));
         let is_cut = self
@@ -198,19 +188,34 @@ impl World {
             .cuts()
             .iter()
             .any(|(from, to)| *from == site && matches!(to, Site::Control(_)));
-        let is_down = !self.control_nodes[leader.index()]
+        let is_down = !self.control_plane.nodes[leader.index()]
             .replica
             .as_ref()
             .is_some_and(|replica| replica.is_healthy());
-        if let Some(probe) = self.probe().filter(|_| is_cut || is_down) {
+        if let Some(probe) = self.control_plane.probe().filter(|_| is_cut || is_down) {
             probe.failover =
                 Some(((leader, leader_term), Failover { fault, ..Failover::default() }));
+        }
+    }
+}
+
+impl ControlPlane {
+    #[inline]
+    pub fn probe(&mut self) -> Option<&mut Probe> {
+        self.replicated.as_mut()?.probe.as_deref_mut()
+    }
+
+    pub fn schedule_probe(&mut self, timeline: &mut Timeline) {
+        if let Some(interval) =
+            self.probe().map(|probe| probe.interval).filter(|interval| !interval.is_zero())
+        {
+            timeline.event_queue.push(timeline.now + interval, EventRank::Timer, Timer::Probe);
         }
     }
 
     /// Records that a serving leader acknowledges the write at this log `position`.
     #[inline(never)]
-    pub(in crate::world) fn record_write_answered(&mut self, position: (Index, Term)) {
+    pub fn record_write_answered(&mut self, position: (Index, Term)) {
         let Some(probe) = self.probe() else { return };
         if probe.acknowledged.len() == AUDITED_WRITES {
             probe.acknowledged.pop_front();
@@ -221,12 +226,12 @@ impl World {
 
     /// Counts the acknowledged writes of earlier terms that the latest leader lacks.
     #[inline(never)]
-    pub(in crate::world) fn count_lost_writes(&mut self) {
-        let leader = self.leader().and_then(|leader| {
-            self.control_nodes[leader.index()].replica.as_ref()?.process.as_ref()
-        });
+    pub fn count_lost_writes(&mut self) {
+        let leader = self
+            .leader()
+            .and_then(|leader| self.nodes[leader.index()].replica.as_ref()?.process.as_ref());
         let Some((leader, probe)) =
-            leader.zip(self.replicated_plane.as_mut().and_then(|plane| plane.probe.as_mut()))
+            leader.zip(self.replicated.as_mut().and_then(|plane| plane.probe.as_mut()))
         else {
             return;
         };

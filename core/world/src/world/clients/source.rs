@@ -5,11 +5,13 @@
 //! wait for answers are in `resilience`.
 
 use crate::ledger::RETAINED_TASK_RECORDS;
+use crate::world::clients::flags::TaskFlags;
 use crate::world::clients::keys::TaskKey;
 use crate::world::network::message::MessageBody;
 use crate::world::setup::{Setup, TaskAttributes};
+use crate::world::timeline::Timeline;
 use crate::world::{Timer, World};
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::dist::ArrivalSampler;
 use switchyard_base::event_queue::EventRank;
@@ -110,6 +112,8 @@ pub(in crate::world) struct Tasks {
     /// The number of tasks at the front of `retained` that are known to have ended. Each is checked
     /// soon after it ends, because it has left the CPU cache by the time that it is dropped.
     ended_prefix_len: usize,
+    /// The flags of the tasks that have not ended. Empty in a run without extensions.
+    pub flags: BTreeMap<TaskId, TaskFlags>,
 }
 
 impl Tasks {
@@ -121,6 +125,11 @@ impl Tasks {
     #[inline]
     pub fn get_mut(&mut self, task: TaskId) -> Option<&mut Task> {
         self.retained.get_mut(task.0.wrapping_sub(self.forgotten) as usize)
+    }
+
+    #[inline]
+    pub fn class_of(&self, task: TaskId) -> Option<ClassId> {
+        self.get(task).map(|task| task.class)
     }
 
     /// Clears the per-task state of the queue discipline, which is meaningless after a change of
@@ -172,7 +181,7 @@ impl Tasks {
 
 /// The progress and random streams of one workload source.
 #[derive(Clone, Debug)]
-pub(in crate::world) struct SourceState {
+struct SourceState {
     arrivals: Option<ArrivalSampler>,
     arrival_rng: Rng,
     service_rng: Rng,
@@ -182,8 +191,14 @@ pub(in crate::world) struct SourceState {
     cursor: u32,
 }
 
-impl SourceState {
-    pub fn for_all_sources(setup: &Setup, seed: u64) -> Result<Vec<Self>, String> {
+/// The sources of the workload, in the order of the scenario.
+#[derive(Clone)]
+pub(in crate::world) struct Sources {
+    states: Vec<SourceState>,
+}
+
+impl Sources {
+    pub fn new(setup: &Setup, seed: u64) -> Result<Self, String> {
         let source = |(index, source): (usize, &crate::world::setup::SourceSetup)| {
             let stream = |stream_name| {
                 Rng::stream(
@@ -191,7 +206,7 @@ impl SourceState {
                     &format!("{stream_name}/{index}/{}", setup.classes[source.class.index()]),
                 )
             };
-            Self {
+            SourceState {
                 arrivals: source.generator.as_ref().map(|generator| generator.arrivals.clone()),
                 arrival_rng: stream("arrivals"),
                 service_rng: stream("service"),
@@ -202,21 +217,22 @@ impl SourceState {
         };
         u16::try_from(setup.sources.len())
             .map_err(|_| localise!("more than 65535 sources", "来源超过 65535 个"))?;
-        Ok(setup.sources.iter().enumerate().map(source).collect())
+        Ok(Self { states: setup.sources.iter().enumerate().map(source).collect() })
     }
 
-    pub fn rngs_mut(&mut self) -> [&mut Rng; 3] {
-        [&mut self.arrival_rng, &mut self.service_rng, &mut self.key_rng]
+    /// Returns the random streams of all sources.
+    pub fn rngs_mut(&mut self) -> impl Iterator<Item = &mut Rng> {
+        self.states
+            .iter_mut()
+            .flat_map(|state| [&mut state.arrival_rng, &mut state.service_rng, &mut state.key_rng])
     }
-}
 
-impl World {
-    pub(in crate::world) fn start_sources(&mut self) {
-        for source in 0..self.sources.len() as u16 {
-            let setup = &self.setup.sources[source as usize];
-            let at = match (&setup.generator, setup.listed_tasks.first()) {
+    pub fn start(&mut self, setup: &Setup, timeline: &mut Timeline) {
+        for source in 0..self.states.len() as u16 {
+            let source_setup = &setup.sources[source as usize];
+            let at = match (&source_setup.generator, source_setup.listed_tasks.first()) {
                 (Some(generator), _) => {
-                    let state = &mut self.sources[source as usize];
+                    let state = &mut self.states[source as usize];
                     state
                         .arrivals
                         .as_mut()
@@ -224,25 +240,17 @@ impl World {
                 }
                 (None, first) => first.map(|task| task.arrival),
             };
-            self.schedule_arrival(source, at);
+            schedule_arrival(source, at, setup, timeline);
         }
     }
+}
 
-    fn schedule_arrival(&mut self, source: u16, at: Option<Time>) {
-        let end = self.setup.sources[source as usize]
-            .generator
-            .as_ref()
-            .map_or(Time::NEVER, |generator| generator.end);
-        if let Some(at) = at.filter(|at| *at <= end && *at < Time::NEVER) {
-            self.event_queue.push(at, EventRank::Arrival, Timer::Arrival(source));
-        }
-    }
-
+impl World {
     #[inline]
     pub(in crate::world) fn on_arrival(&mut self, source: u16, sink: &mut AnySink<'_>) {
         let index = source as usize;
         let setup = &self.setup.sources[index];
-        let state = &mut self.sources[index];
+        let state = &mut self.sources.states[index];
         let class = setup.class;
         if let (Some(generator), Some(service)) = (&setup.generator, &setup.service) {
             let work = service.sample(&mut state.service_rng);
@@ -252,12 +260,12 @@ impl World {
                 .arrivals
                 .as_mut()
                 .filter(|_| has_more)
-                .map(|arrivals| arrivals.next(self.now, &mut state.arrival_rng));
+                .map(|arrivals| arrivals.next(self.timeline.now, &mut state.arrival_rng));
             let mut attributes = setup.attributes;
             if let Some(keys) = &generator.keys {
                 attributes.key = TaskKey::Numbered(keys.sample(&mut state.key_rng));
             }
-            self.schedule_arrival(source, next);
+            schedule_arrival(source, next, &self.setup, &mut self.timeline);
             self.handle_arrival(source, (class, work, attributes), None, sink);
         } else {
             let cursor = state.cursor;
@@ -267,7 +275,7 @@ impl World {
             let attributes = listed.attributes;
             state.cursor += 1;
             let next = setup.listed_tasks.get(cursor as usize + 1).map(|task| task.arrival);
-            self.schedule_arrival(source, next);
+            schedule_arrival(source, next, &self.setup, &mut self.timeline);
             self.handle_arrival(source, (class, work, attributes), Some((source, cursor)), sink);
         }
     }
@@ -282,7 +290,7 @@ impl World {
         listed: Option<(u16, u32)>,
         sink: &mut AnySink<'_>,
     ) {
-        if self.has_clients() {
+        if self.extensions.has_clients() {
             self.start_open_loop_request(source, task, listed, sink)
         } else {
             self.submit(class, work, attributes, listed, None, sink)
@@ -300,7 +308,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let arrival = self.now;
+        let arrival = self.timeline.now;
         let task = self.tasks.add(Task {
             class,
             arrival,
@@ -326,12 +334,10 @@ impl World {
             io_until: Time::ZERO,
             reserved: Resources::default(),
         });
-        self.register_vertex(task, listed_position);
-        self.counts.arrived += 1;
-        self.first_arrival.get_or_insert(arrival);
-        self.flow.wait(arrival);
+        self.dependencies.register_vertex(task, listed_position, &self.setup);
+        self.stats.record_arrival(arrival);
         let kind = EventKind::TaskArrived { task, class, work, priority: attributes.priority };
-        let cause = self.emit_frequent(sink, Site::Client(class), cause, kind);
+        let cause = self.timeline.emit_frequent(sink, Site::Client(class), cause, kind);
         self.send(Site::Client(class), Site::Gateway, MessageBody::Submit { task }, cause, sink);
     }
 
@@ -341,7 +347,16 @@ impl World {
         let name = listed.and_then(|(source, index)| {
             self.setup.sources[source as usize].listed_tasks[index as usize].name.clone()
         });
-        name.or_else(|| self.batch.as_ref().and_then(|_| self.batch_task_name(id)))
-            .unwrap_or_else(|| id.to_string())
+        name.or_else(|| self.batch.get()?.task_name(id)).unwrap_or_else(|| id.to_string())
+    }
+}
+
+fn schedule_arrival(source: u16, at: Option<Time>, setup: &Setup, timeline: &mut Timeline) {
+    let end = setup.sources[source as usize]
+        .generator
+        .as_ref()
+        .map_or(Time::NEVER, |generator| generator.end);
+    if let Some(at) = at.filter(|at| *at <= end && *at < Time::NEVER) {
+        timeline.event_queue.push(at, EventRank::Arrival, Timer::Arrival(source));
     }
 }

@@ -4,8 +4,9 @@
 //! law holds between them.
 
 use crate::stats::TaskFlow;
-use crate::world::clients::source::Task;
+use crate::world::clients::source::{Task, Tasks};
 use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::TaskId;
 
 impl Task {
     #[inline]
@@ -61,5 +62,25 @@ impl Task {
     pub fn wait_time(&self, now: Time) -> Duration {
         let busy = (self.running_count > 0 || self.in_io).then_some(self.busy_since);
         self.ended_at.or(busy).unwrap_or(now).since(self.arrival).saturating_sub(self.busy_time)
+    }
+}
+
+impl Tasks {
+    /// Returns the time since `task` was dispatched, as far as the dispatcher knows.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn response_time(&self, task: TaskId, now: Time) -> Option<Duration> {
+        self.get(task).map(|task| now.since(task.dispatched_at))
+    }
+
+    /// Returns whether `task` neither runs nor does I/O.
+    pub fn is_waiting(&self, task: TaskId) -> bool {
+        self.get(task).is_some_and(|task| task.running_count == 0 && !task.in_io)
+    }
+
+    #[inline]
+    pub fn end_run(&mut self, task: TaskId, flow: &mut TaskFlow, now: Time) {
+        if let Some(task) = self.get_mut(task) {
+            task.end_run(flow, now);
+        }
     }
 }

@@ -3,13 +3,14 @@
 //! orchestrator.
 
 use crate::ledger::{
-    Command, ContainerCommand, ContainerRecord, ContainerReport, Outcome, ReportOrder,
+    Command, ContainerCommand, ContainerRecord, ContainerReport, Ledger, Outcome, ReportOrder,
 };
 use crate::view::ContainerStatus;
 use crate::world::World;
-use crate::world::containers::services::ContainerInfo;
+use crate::world::containers::services::{ContainerInfo, Services};
 use crate::world::control::propose::ProposalContext;
 use crate::world::network::message::MessageBody;
+use crate::world::setup::Setup;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, Seq, ServiceId};
 use switchyard_trace::trace::{AnySink, DisplacementReason, EventKind, Site, StopReason};
@@ -26,8 +27,13 @@ impl World {
         context: ProposalContext,
         sink: &mut AnySink<'_>,
     ) -> Option<Seq> {
-        self.update_container_metrics(change);
-        self.counts.last_change_at = self.now;
+        self.services.update_container_metrics(
+            change,
+            self.control_plane.ledger(),
+            &self.setup,
+            self.timeline.now,
+        );
+        self.stats.counts.last_change_at = self.timeline.now;
         let cause = context.cause;
         let site = Site::Control(control);
         let kind = match *change {
@@ -41,7 +47,7 @@ impl World {
                 None => return cause,
             },
             ContainerCommand::Report { container, .. }
-                if self.ledger().containers().get(container).is_none() =>
+                if self.control_plane.ledger().containers().get(container).is_none() =>
             {
                 EventKind::ContainerRemoved { container }
             }
@@ -77,86 +83,19 @@ impl World {
                 return self.report_shard_moved(shard, from, to, cause, sink);
             }
         };
-        let event = self.emit(sink, site, cause, kind).or(cause);
+        let event = self.timeline.emit(sink, site, cause, kind).or(cause);
         match *change {
             // A container that holds no node is removed at once.
             ContainerCommand::Stop { container, .. }
             | ContainerCommand::Displace { container, .. }
-                if self.ledger().containers().get(container).is_none() =>
+                if self.control_plane.ledger().containers().get(container).is_none() =>
             {
-                self.emit(sink, site, event, EventKind::ContainerRemoved { container }).or(event)
+                self.timeline
+                    .emit(sink, site, event, EventKind::ContainerRemoved { container })
+                    .or(event)
             }
             _ => event,
         }
-    }
-
-    /// Updates the container and service metrics that `change` affects.
-    fn update_container_metrics(&mut self, change: &ContainerCommand) {
-        let now = self.now;
-        let services = &mut self.services;
-        let container = match *change {
-            ContainerCommand::Create { container, service, replica, .. } => {
-                let status = ContainerStatus::Pending;
-                services.container_info.push(ContainerInfo {
-                    service,
-                    replica,
-                    status,
-                    since: now,
-                    restarts: 0,
-                });
-                container
-            }
-            ContainerCommand::Report { container, restarts, .. } => {
-                if let Some(info) = services.container_info.get_mut(container.index()) {
-                    let new_restarts = restarts.saturating_sub(info.restarts);
-                    info.restarts = info.restarts.max(restarts);
-                    services.metrics[info.service.index()].restarts += u64::from(new_restarts);
-                }
-                container
-            }
-            ContainerCommand::Place { container, .. } => {
-                // The new node counts restarts from zero.
-                if let Some(info) = services.container_info.get_mut(container.index()) {
-                    info.restarts = 0;
-                }
-                container
-            }
-            ContainerCommand::Displace { container, .. } => {
-                services.displaced += 1;
-                container
-            }
-            ContainerCommand::Stop { container, reason } => {
-                services.evicted += u64::from(reason == StopReason::Evicted);
-                container
-            }
-            _ => return,
-        };
-        let record = self.ledger().containers().get(container).copied();
-        let Some(info) = self.services.container_info.get_mut(container.index()) else { return };
-        let service = info.service;
-        if let Some(record) = record.filter(|record| record.status != info.status) {
-            info.status = record.status;
-            info.since = now;
-        }
-        if self.services.metrics[service.index()].ready_at.is_none()
-            && self.is_service_ready(service)
-        {
-            self.services.metrics[service.index()].ready_at = Some(now);
-        }
-    }
-
-    /// Returns whether the desired number of a service's containers are ready or, for a job,
-    /// completed.
-    pub(in crate::world) fn is_service_ready(&self, service: ServiceId) -> bool {
-        let containers = self.ledger().containers();
-        let is_job = self.setup.services[service.index()].is_job();
-        let done = containers.iter().filter(|(_, record)| record.service == service).filter(
-            |(_, record)| {
-                if is_job { record.status == ContainerStatus::Completed } else { record.is_ready() }
-            },
-        );
-        let desired = containers.services()[service.index()].replicas;
-        desired > 0 && done.count() >= usize::from(desired)
     }
 
     /// Performs the serving leader's side effects for a container command that it has applied.
@@ -169,12 +108,12 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let orchestrator = &mut self.control_nodes[control.index()].dispatcher.orchestrator;
+        let orchestrator = &mut self.control_plane.dispatcher_mut(control).orchestrator;
         orchestrator.on_command_recorded(change);
         if let Some(container) = change.container() {
-            self.sync_reservation(control, container);
+            self.control_plane.nodes[control.index()].sync_reservation(container, &self.setup);
         }
-        self.request_orchestration(control, cause);
+        self.control_plane.dispatcher_mut(control).request_orchestration(cause, &self.services);
         let Outcome::Applied { .. } = outcome else { return };
         match *change {
             ContainerCommand::Place { container, .. }
@@ -188,17 +127,17 @@ impl World {
                 reason: DisplacementReason::NodeRestarted,
             } if self.hosts_or_will_host(node, container, attempt) => {
                 let body = MessageBody::StopContainer {
-                    term: self.serving_term(control),
+                    term: self.control_plane.serving_term(control),
                     container,
                     attempt,
                 };
                 self.send(Site::Control(control), Site::Worker(node), body, cause, sink);
             }
             ContainerCommand::MoveShard { .. } => {
-                self.control_nodes[control.index()].dispatcher.mark_capacity_may_have_grown()
+                self.control_plane.dispatcher_mut(control).mark_capacity_may_have_grown()
             }
             ContainerCommand::Cordon { node, .. } => {
-                let node_control = &mut self.control_nodes[control.index()];
+                let node_control = &mut self.control_plane.nodes[control.index()];
                 let accepts = node_control.ledger.node(node).accepts_work();
                 if let Some(state) = node_control.dispatcher.nodes.get_mut(node.index()) {
                     state.up = accepts;
@@ -213,7 +152,7 @@ impl World {
     /// flight. A restarted worker may have been sent the container again before its restart was
     /// recorded. In every other case a stop order would have no effect, so none is sent.
     fn hosts_or_will_host(&self, node: NodeId, container: ContainerId, attempt: u32) -> bool {
-        let worker = &self.workers[node.index()];
+        let worker = &self.workers[node];
         let mut incoming =
             self.network.in_flight().map(|flight| &flight.envelope).chain(&worker.inbox);
         worker.agent.hosted.iter().any(|hosted| (hosted.id, hosted.attempt) == (container, attempt))
@@ -230,12 +169,13 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(&record) = self.control_nodes[control.index()].ledger.containers().get(container)
+        let Some(&record) =
+            self.control_plane.nodes[control.index()].ledger.containers().get(container)
         else {
             return;
         };
         let Some(node) = record.occupied_node() else { return };
-        let term = self.serving_term(control);
+        let term = self.control_plane.serving_term(control);
         let attempt = record.attempt;
         let body = match record.stop {
             Some(_) => MessageBody::StopContainer { term, container, attempt },
@@ -260,7 +200,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let containers = self.control_nodes[control.index()].ledger.containers();
+        let containers = self.control_plane.nodes[control.index()].ledger.containers();
         let freshness = containers.classify_report(container, node, attempt, state.serial);
         let ContainerReport { status, restarts, serial } = state;
         let command = Command::Container(ContainerCommand::Report {
@@ -278,11 +218,11 @@ impl World {
             && !state.status.is_terminal()
             && state.status != ContainerStatus::Pending
         {
-            let term = self.serving_term(control);
+            let term = self.control_plane.serving_term(control);
             let body = MessageBody::StopContainer { term, container, attempt };
             self.send(Site::Control(control), Site::Worker(node), body, cause, sink);
         }
-        if self.replicated_plane.is_some() {
+        if self.control_plane.is_replicated() {
             self.acknowledge(control, &command, cause, sink);
         }
     }
@@ -298,7 +238,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let containers = self.control_nodes[control.index()].ledger.containers();
+        let containers = self.control_plane.nodes[control.index()].ledger.containers();
         let on_node = containers.iter().filter(|(_, record)| record.occupied_node() == Some(node));
         let stays_bound = |record: &ContainerRecord| match reason {
             DisplacementReason::NodeLost => containers.services()[record.service.index()].stays,
@@ -318,9 +258,8 @@ impl World {
                 continue;
             }
             if reason == DisplacementReason::NodeLost {
-                let lost = &mut self.control_nodes[control.index()].dispatcher.liveness
-                    [node.index()]
-                .lost_containers;
+                let lost = &mut self.control_plane.dispatcher_mut(control).liveness[node.index()]
+                    .lost_containers;
                 lost.push((container, attempt));
             }
             let command =
@@ -328,9 +267,16 @@ impl World {
             self.propose(control, command, ProposalContext::caused_by(cause), sink);
         }
         if reason == DisplacementReason::NodeLost {
-            self.schedule_evictions(control, node, Time::ZERO);
+            self.services.schedule_evictions(
+                control,
+                node,
+                Time::ZERO,
+                &self.control_plane.nodes[control.index()].ledger,
+                &self.setup,
+                &mut self.timeline,
+            );
         }
-        self.request_orchestration(control, cause);
+        self.control_plane.dispatcher_mut(control).request_orchestration(cause, &self.services);
     }
 
     /// Orders a node that was declared dead, but is alive after all, to stop its stale containers.
@@ -342,14 +288,91 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let lost = std::mem::take(
-            &mut self.control_nodes[control.index()].dispatcher.liveness[node.index()]
-                .lost_containers,
+            &mut self.control_plane.dispatcher_mut(control).liveness[node.index()].lost_containers,
         );
-        let term = self.serving_term(control);
+        let term = self.control_plane.serving_term(control);
         for (container, attempt) in lost {
             let body = MessageBody::StopContainer { term, container, attempt };
             self.send(Site::Control(control), Site::Worker(node), body, cause, sink);
         }
-        self.request_orchestration(control, cause);
+        self.control_plane.dispatcher_mut(control).request_orchestration(cause, &self.services);
     }
+}
+
+impl Services {
+    /// Updates the container and service metrics that `change` affects.
+    fn update_container_metrics(
+        &mut self,
+        change: &ContainerCommand,
+        ledger: &Ledger,
+        setup: &Setup,
+        now: Time,
+    ) {
+        let container = match *change {
+            ContainerCommand::Create { container, service, replica, .. } => {
+                let status = ContainerStatus::Pending;
+                self.container_info.push(ContainerInfo {
+                    service,
+                    replica,
+                    status,
+                    since: now,
+                    restarts: 0,
+                });
+                container
+            }
+            ContainerCommand::Report { container, restarts, .. } => {
+                if let Some(info) = self.container_info.get_mut(container.index()) {
+                    let new_restarts = restarts.saturating_sub(info.restarts);
+                    info.restarts = info.restarts.max(restarts);
+                    self.metrics[info.service.index()].restarts += u64::from(new_restarts);
+                }
+                container
+            }
+            ContainerCommand::Place { container, .. } => {
+                // The new node counts restarts from zero.
+                if let Some(info) = self.container_info.get_mut(container.index()) {
+                    info.restarts = 0;
+                }
+                container
+            }
+            ContainerCommand::Displace { container, .. } => {
+                self.displaced += 1;
+                container
+            }
+            ContainerCommand::Stop { container, reason } => {
+                self.evicted += u64::from(reason == StopReason::Evicted);
+                container
+            }
+            _ => return,
+        };
+        let record = ledger.containers().get(container).copied();
+        let Some(info) = self.container_info.get_mut(container.index()) else { return };
+        let service = info.service;
+        if let Some(record) = record.filter(|record| record.status != info.status) {
+            info.status = record.status;
+            info.since = now;
+        }
+        if self.metrics[service.index()].ready_at.is_none()
+            && is_service_ready(service, ledger, setup)
+        {
+            self.metrics[service.index()].ready_at = Some(now);
+        }
+    }
+}
+
+/// Returns whether the desired number of a service's containers are ready or, for a job,
+/// completed.
+pub(in crate::world) fn is_service_ready(
+    service: ServiceId,
+    ledger: &Ledger,
+    setup: &Setup,
+) -> bool {
+    let containers = ledger.containers();
+    let is_job = setup.services[service.index()].is_job();
+    let done =
+        containers.iter().filter(|(_, record)| record.service == service).filter(|(_, record)| {
+            if is_job { record.status == ContainerStatus::Completed } else { record.is_ready() }
+        });
+    let desired = containers.services()[service.index()].replicas;
+    desired > 0 && done.count() >= usize::from(desired)
 }

@@ -4,8 +4,11 @@
 //! Every leader knows when a node was declared dead, as with the timestamp on the taint of an
 //! unreachable node in Kubernetes. So a new leader does not restart the delay.
 
-use crate::ledger::{Command, ContainerCommand};
+use crate::ledger::{Command, ContainerCommand, Ledger};
+use crate::world::containers::services::Services;
 use crate::world::control::propose::ProposalContext;
+use crate::world::setup::Setup;
+use crate::world::timeline::Timeline;
 use crate::world::{Timer, World};
 use switchyard_base::clock::Time;
 use switchyard_base::event_queue::EventRank;
@@ -20,44 +23,6 @@ pub(in crate::world) fn eviction_delay(spec: &ServiceSpec) -> EvictionDelay {
 }
 
 impl World {
-    /// Sets a timer for the earliest eviction from a dead `node` that is due at or after `from`.
-    pub(in crate::world) fn schedule_evictions(
-        &mut self,
-        control: ReplicaId,
-        node: NodeId,
-        from: Time,
-    ) {
-        let now = self.now;
-        let since = *self.services.declared_dead_at.entry(node).or_insert(now);
-        let on_node = self.control_nodes[control.index()].ledger.containers().iter();
-        let on_node = on_node.filter(|(_, record)| record.occupied_node() == Some(node));
-        let due = on_node
-            .filter_map(|(_, record)| self.eviction_time(record.service, since))
-            .filter(|due| *due >= from)
-            .min();
-        if let Some(due) = due {
-            self.event_queue.set_timer(
-                due.max(now),
-                EventRank::Timer,
-                Timer::Evict { control, node },
-            );
-        }
-    }
-
-    /// Returns the time at which containers of `service` are evicted from a node that was declared
-    /// dead at `since`, or `None` for never.
-    fn eviction_time(&self, service: ServiceId, since: Time) -> Option<Time> {
-        match eviction_delay(&self.setup.services[service.index()].spec) {
-            EvictionDelay::After(delay) => Some(since + delay),
-            EvictionDelay::Never => None,
-        }
-    }
-
-    /// Cancels the pending evictions from a node that is up again.
-    pub(in crate::world) fn cancel_evictions(&mut self, node: NodeId) {
-        self.services.declared_dead_at.remove(&node);
-    }
-
     /// Evicts the containers whose eviction delay on the lost `node` has expired.
     #[inline(never)]
     pub(in crate::world) fn on_evict(
@@ -66,23 +31,25 @@ impl World {
         node: NodeId,
         sink: &mut AnySink<'_>,
     ) {
-        let is_leader =
-            self.replicated_plane.is_none() || self.control_nodes[control.index()].serving;
+        let is_leader = !self.control_plane.is_replicated()
+            || self.control_plane.nodes[control.index()].serving;
         let Some(&since) = self.services.declared_dead_at.get(&node).filter(|_| is_leader) else {
             return;
         };
-        if !self.control_nodes[control.index()].ledger.node(node).down {
+        if !self.control_plane.nodes[control.index()].ledger.node(node).down {
             return;
         }
-        let on_node = self.control_nodes[control.index()].ledger.containers().iter();
+        let on_node = self.control_plane.nodes[control.index()].ledger.containers().iter();
         let on_node = on_node.filter(|(_, record)| record.occupied_node() == Some(node));
         let expired = on_node.filter(|(_, record)| {
-            self.eviction_time(record.service, since).is_some_and(|due| due <= self.now)
+            self.setup
+                .eviction_time(record.service, since)
+                .is_some_and(|due| due <= self.timeline.now)
         });
         let expired: Vec<_> =
             expired.map(|(container, record)| (container, record.attempt)).collect();
         for (container, attempt) in expired {
-            self.control_nodes[control.index()].dispatcher.liveness[node.index()]
+            self.control_plane.dispatcher_mut(control).liveness[node.index()]
                 .lost_containers
                 .push((container, attempt));
             let change = ContainerCommand::Displace {
@@ -93,7 +60,59 @@ impl World {
             };
             self.propose(control, Command::Container(change), ProposalContext::default(), sink);
         }
-        self.schedule_evictions(control, node, Time(self.now.0 + 1));
-        self.request_orchestration(control, None);
+        self.services.schedule_evictions(
+            control,
+            node,
+            Time(self.timeline.now.0 + 1),
+            &self.control_plane.nodes[control.index()].ledger,
+            &self.setup,
+            &mut self.timeline,
+        );
+        self.control_plane.dispatcher_mut(control).request_orchestration(None, &self.services);
+    }
+}
+
+impl Services {
+    /// Sets a timer for the earliest eviction from a dead `node` that is due at or after `from`.
+    pub fn schedule_evictions(
+        &mut self,
+        control: ReplicaId,
+        node: NodeId,
+        from: Time,
+        ledger: &Ledger,
+        setup: &Setup,
+        timeline: &mut Timeline,
+    ) {
+        let now = timeline.now;
+        let since = *self.declared_dead_at.entry(node).or_insert(now);
+        let on_node = ledger.containers().iter();
+        let on_node = on_node.filter(|(_, record)| record.occupied_node() == Some(node));
+        let due = on_node
+            .filter_map(|(_, record)| setup.eviction_time(record.service, since))
+            .filter(|due| *due >= from)
+            .min();
+        if let Some(due) = due {
+            timeline.event_queue.set_timer(
+                due.max(now),
+                EventRank::Timer,
+                Timer::Evict { control, node },
+            );
+        }
+    }
+
+    /// Cancels the pending evictions from a node that is up again.
+    pub fn cancel_evictions(&mut self, node: NodeId) {
+        self.declared_dead_at.remove(&node);
+    }
+}
+
+impl Setup {
+    /// Returns the time at which containers of `service` are evicted from a node that was declared
+    /// dead at `since`, or `None` for never.
+    fn eviction_time(&self, service: ServiceId, since: Time) -> Option<Time> {
+        match eviction_delay(&self.services[service.index()].spec) {
+            EvictionDelay::After(delay) => Some(since + delay),
+            EvictionDelay::Never => None,
+        }
     }
 }

@@ -18,8 +18,13 @@ mod placement;
 use crate::ledger::{Command, ContainerCommand};
 use crate::view::DrainBlockerView;
 use crate::world::World;
+use crate::world::containers::services::Services;
+use crate::world::control::node::ControlNode;
 use crate::world::control::propose::ProposalContext;
+use crate::world::scheduler::dispatch::Dispatcher;
 use crate::world::scheduler::explain::PlacementDecision;
+use crate::world::setup::Setup;
+use crate::world::timeline::Timeline;
 pub(in crate::world) use census::ContainerCensus;
 pub(in crate::world) use placement::PlacementRound;
 use plan::{ReconcilePlan, Step};
@@ -59,48 +64,43 @@ impl Orchestrator {
 }
 
 impl World {
-    /// Schedules a run of the orchestrator, because there may be something to decide.
-    pub(in crate::world) fn request_orchestration(
-        &mut self,
-        control: ReplicaId,
-        cause: Option<Seq>,
-    ) {
-        if self.services.is_empty() {
-            return;
-        }
-        let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
-        dispatcher.orchestrator.is_due = true;
-        dispatcher.orchestrator.cause = cause.or(dispatcher.orchestrator.cause);
-        dispatcher.needs_decision = true;
-    }
-
     /// Runs reconciliation rounds until nothing is left to decide or proposals await their commit.
     #[inline(never)]
     pub(in crate::world) fn orchestrate(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         for _ in 0..MAX_ROUNDS {
-            let orchestrator = &mut self.control_nodes[control.index()].dispatcher.orchestrator;
+            let orchestrator = &mut self.control_plane.dispatcher_mut(control).orchestrator;
             if !orchestrator.is_due || orchestrator.in_flight > 0 {
                 return;
             }
             orchestrator.is_due = false;
             let cause = orchestrator.cause;
-            self.match_daemons();
+            self.services.match_daemons(&self.workers, &self.setup);
             let mut plan = self.reconcile_plan(control);
-            self.emit_obstacles(control, &mut plan, cause, sink);
+            self.control_plane.dispatcher_mut(control).emit_obstacles(
+                control,
+                &mut plan,
+                cause,
+                &mut self.timeline,
+                sink,
+            );
             let steps = plan.steps;
             if steps.is_empty() {
-                self.control_nodes[control.index()].dispatcher.orchestrator.cause = None;
+                self.control_plane.dispatcher_mut(control).orchestrator.cause = None;
                 return;
             }
-            if self.replicated_plane.is_some() {
-                self.control_nodes[control.index()].dispatcher.orchestrator.in_flight =
+            if self.control_plane.is_replicated() {
+                self.control_plane.dispatcher_mut(control).orchestrator.in_flight =
                     steps.len() as u32;
             }
             let round = plan.round;
             for Step { change, attempt } in steps {
                 let mut context = ProposalContext::caused_by(cause);
                 if let ContainerCommand::Place { container, node } = change {
-                    self.reserve_capacity(control, container, node);
+                    self.control_plane.nodes[control.index()].reserve_capacity(
+                        container,
+                        node,
+                        &self.setup,
+                    );
                     if sink.is_enabled
                         && let Some((round, attempt)) = round.as_ref().zip(attempt)
                     {
@@ -108,8 +108,8 @@ impl World {
                             rule: Rule::Kube,
                             among: round.nodes().len() as u32,
                         });
-                        self.candidates = round.compared_nodes(attempt);
-                        self.decision = Some(PlacementDecision::Container {
+                        self.timeline.decisions.candidates = round.compared_nodes(attempt);
+                        self.timeline.decisions.placement = Some(PlacementDecision::Container {
                             round: Arc::clone(round),
                             attempt,
                         });
@@ -119,15 +119,80 @@ impl World {
             }
         }
     }
+}
 
-    fn demand_of(&self, control: ReplicaId, container: ContainerId) -> Option<Resources> {
-        let record = self.control_nodes[control.index()].ledger.containers().get(container)?;
-        Some(self.setup.services[record.service.index()].demand)
+impl Dispatcher {
+    /// Schedules a run of the orchestrator, because there may be something to decide.
+    pub fn request_orchestration(&mut self, cause: Option<Seq>, services: &Services) {
+        if services.is_empty() {
+            return;
+        }
+        self.orchestrator.is_due = true;
+        self.orchestrator.cause = cause.or(self.orchestrator.cause);
+        self.needs_decision = true;
     }
 
-    fn reserve_capacity(&mut self, control: ReplicaId, container: ContainerId, node: NodeId) {
-        let Some(demand) = self.demand_of(control, container) else { return };
-        let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
+    /// Emits events for drains and placements that are newly blocked, or blocked for different
+    /// reasons than before.
+    fn emit_obstacles(
+        &mut self,
+        control: ReplicaId,
+        plan: &mut ReconcilePlan,
+        cause: Option<Seq>,
+        timeline: &mut Timeline,
+        sink: &mut AnySink<'_>,
+    ) {
+        let site = Site::Control(control);
+        if let Some(blocked) = plan.drain_blockers.take() {
+            let orchestrator = &mut self.orchestrator;
+            let previous = std::mem::replace(&mut orchestrator.drain_blockers, blocked.clone());
+            for view in blocked.iter().filter(|view| !previous.contains(view)) {
+                let DrainBlockerView { container, node, ready, must_stay } = *view;
+                timeline.emit(
+                    sink,
+                    site,
+                    cause,
+                    EventKind::DrainBlocked { container, node, ready, must_stay },
+                );
+            }
+        }
+        let Some(unplaced) = plan.unplaced.take() else { return };
+        let orchestrator = &mut self.orchestrator;
+        let previous = std::mem::take(&mut orchestrator.unplaced);
+        let mut current = BTreeMap::new();
+        for (container, group) in unplaced {
+            let Some((attempt, compared)) = plan.ruled_out.get(&group) else { continue };
+            let counts = placement::ruled_out_counts(compared);
+            if sink.is_enabled && previous.get(&container) != Some(&counts) {
+                timeline.decisions.candidates =
+                    compared.iter().copied().take(RECORDED_CANDIDATES_MAX).collect();
+                timeline.decisions.placement = plan.round.as_ref().map(|round| {
+                    let round = Arc::clone(round);
+                    PlacementDecision::Container { round, attempt: *attempt }
+                });
+                let reason = DecisionReason { rule: Rule::Kube, among: compared.len() as u32 };
+                timeline.emit(
+                    sink,
+                    site,
+                    cause,
+                    EventKind::ContainerUnplaced { container, why: reason },
+                );
+            }
+            current.insert(container, counts);
+        }
+        self.orchestrator.unplaced = current;
+    }
+}
+
+impl ControlNode {
+    fn demand_of(&self, container: ContainerId, setup: &Setup) -> Option<Resources> {
+        let record = self.ledger.containers().get(container)?;
+        Some(setup.services[record.service.index()].demand)
+    }
+
+    fn reserve_capacity(&mut self, container: ContainerId, node: NodeId, setup: &Setup) {
+        let Some(demand) = self.demand_of(container, setup) else { return };
+        let dispatcher = &mut self.dispatcher;
         let Some(state) = dispatcher.nodes.get_mut(node.index()) else { return };
         // If a corrupted entry made the ledger miss the end of a container, the ledger may have
         // more containers on a node than fit.
@@ -142,14 +207,10 @@ impl World {
     }
 
     /// Updates the resource reservation of `container` to match its record in the ledger.
-    pub(in crate::world) fn sync_reservation(
-        &mut self,
-        control: ReplicaId,
-        container: ContainerId,
-    ) {
-        let record = self.control_nodes[control.index()].ledger.containers().get(container);
+    pub fn sync_reservation(&mut self, container: ContainerId, setup: &Setup) {
+        let record = self.ledger.containers().get(container);
         let recorded_node = record.and_then(|record| record.occupied_node());
-        let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
+        let dispatcher = &mut self.dispatcher;
         let reservation = dispatcher.orchestrator.reservations.get(&container).copied();
         if reservation.map(|(node, _)| node) == recorded_node {
             return;
@@ -160,66 +221,17 @@ impl World {
             dispatcher.mark_capacity_may_have_grown();
         }
         if let Some(node) = recorded_node {
-            self.reserve_capacity(control, container, node);
+            self.reserve_capacity(container, node, setup);
         }
     }
 
     /// Rebuilds the reservations of all placed containers for a new leader.
-    pub(in crate::world) fn restore_reservations(&mut self, control: ReplicaId) {
-        let containers = self.control_nodes[control.index()].ledger.containers().iter();
+    pub fn restore_reservations(&mut self, services: &Services, setup: &Setup) {
+        let containers = self.ledger.containers().iter();
         let ids: Vec<_> = containers.map(|(container, _)| container).collect();
         for container in ids {
-            self.sync_reservation(control, container);
+            self.sync_reservation(container, setup);
         }
-        self.request_orchestration(control, None);
-    }
-
-    /// Emits events for drains and placements that are newly blocked, or blocked for different
-    /// reasons than before.
-    fn emit_obstacles(
-        &mut self,
-        control: ReplicaId,
-        plan: &mut ReconcilePlan,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
-        let site = Site::Control(control);
-        if let Some(blocked) = plan.drain_blockers.take() {
-            let orchestrator = &mut self.control_nodes[control.index()].dispatcher.orchestrator;
-            let previous = std::mem::replace(&mut orchestrator.drain_blockers, blocked.clone());
-            for view in blocked.iter().filter(|view| !previous.contains(view)) {
-                let DrainBlockerView { container, node, ready, must_stay } = *view;
-                self.emit(
-                    sink,
-                    site,
-                    cause,
-                    EventKind::DrainBlocked { container, node, ready, must_stay },
-                );
-            }
-        }
-        let Some(unplaced) = plan.unplaced.take() else { return };
-        let orchestrator = &mut self.control_nodes[control.index()].dispatcher.orchestrator;
-        let previous = std::mem::take(&mut orchestrator.unplaced);
-        let mut current = BTreeMap::new();
-        for (container, group) in unplaced {
-            let Some((attempt, compared)) = plan.ruled_out.get(&group) else { continue };
-            let counts = placement::ruled_out_counts(compared);
-            if sink.is_enabled && previous.get(&container) != Some(&counts) {
-                self.candidates = compared.iter().copied().take(RECORDED_CANDIDATES_MAX).collect();
-                self.decision = plan.round.as_ref().map(|round| {
-                    let round = Arc::clone(round);
-                    PlacementDecision::Container { round, attempt: *attempt }
-                });
-                let reason = DecisionReason { rule: Rule::Kube, among: compared.len() as u32 };
-                self.emit(
-                    sink,
-                    site,
-                    cause,
-                    EventKind::ContainerUnplaced { container, why: reason },
-                );
-            }
-            current.insert(container, counts);
-        }
-        self.control_nodes[control.index()].dispatcher.orchestrator.unplaced = current;
+        self.dispatcher.request_orchestration(None, services);
     }
 }

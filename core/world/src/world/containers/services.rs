@@ -3,13 +3,14 @@
 //! An update of a service appends a version to a list in this module, and the ledger refers to it
 //! by index.
 
-use crate::ledger::{Command, ContainerCommand, ServiceRecord};
+use super::apply::is_service_ready;
+use crate::ledger::{Command, ContainerCommand, Ledger, ServiceRecord};
 use crate::view::ContainerStatus;
 use crate::world::World;
 use crate::world::containers::eviction;
 use crate::world::containers::orchestrate::pod;
-use crate::world::setup::to_thousandths;
-use crate::world::workers::worker::Worker;
+use crate::world::setup::{Setup, to_thousandths};
+use crate::world::workers::table::Workers;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use switchyard_algorithms::kube::{self, PodTemplate};
@@ -229,34 +230,26 @@ impl Services {
             &format!("fails/{service}/{replica}/{attempt}/{restarts}"),
         )
     }
-}
-
-impl World {
-    /// Returns the ID of the service called `name`.
-    pub(in crate::world) fn service_by_name(&self, name: &str) -> Result<ServiceId, String> {
-        let index = self.setup.services.iter().position(|service| service.spec.name == name);
-        index
-            .map(|index| ServiceId(index as u16))
-            .ok_or_else(|| localise!("there is no service {name:?}", "没有服务“{name}”"))
-    }
 
     /// Checks whether a container-related `input` would be accepted. Returns `None` for any other
     /// input.
-    pub(in crate::world) fn check_service_input(
+    pub fn check_input(
         &self,
         input: &Input,
+        ledger: &Ledger,
+        workers: &Workers,
+        setup: &Setup,
     ) -> Option<Result<(), String>> {
-        let ledger = self.ledger();
         let verdict = match input {
-            Input::Update(rollout) => self
+            Input::Update(rollout) => setup
                 .service_by_name(&rollout.service)
-                .and_then(|service| self.check_update(service)),
+                .and_then(|service| self.check_update(service, setup)),
             Input::Scale { service, replicas } => {
-                self.service_by_name(service).and_then(|service| {
+                setup.service_by_name(service).and_then(|service| {
                     let others = ledger.containers().services().iter().enumerate();
                     let others = others.filter(|(index, _)| *index != service.index());
                     let others: usize = others.map(|(_, other)| usize::from(other.replicas)).sum();
-                    if self.setup.services[service.index()].is_daemon() {
+                    if setup.services[service.index()].is_daemon() {
                         Err(localise!(
                             "it has one container on each node that takes it",
                             "它在每个可用节点上各有一个容器"
@@ -278,9 +271,9 @@ impl World {
                 })
             }
             Input::Drain(name) | Input::Uncordon(name) => {
-                self.node_by_name(name).and_then(|node| {
+                workers.node_by_name(name).and_then(|node| {
                     let drain = matches!(input, Input::Drain(_));
-                    if self.workers[node.index()].removed {
+                    if workers[node].removed {
                         Err(localise!("{name} was taken out of service", "{name} 已被移除"))
                     } else if ledger.node(node).cordoned != drain {
                         Ok(())
@@ -293,7 +286,7 @@ impl World {
             }
             Input::Down(_) | Input::Up(_) => {
                 let up = matches!(input, Input::Up(_));
-                if self.services.is_empty() {
+                if self.is_empty() {
                     Err(localise!("there are no services", "没有服务"))
                 } else if ledger.containers().is_down() == up {
                     Ok(())
@@ -309,10 +302,10 @@ impl World {
     }
 
     /// Extends `daemon_nodes` with the workers that were added since the last call.
-    pub(in crate::world) fn match_daemons(&mut self) {
+    pub fn match_daemons(&mut self, workers: &Workers, setup: &Setup) {
         let daemons =
-            (0..).map(ServiceId).zip(&self.setup.services).filter(|(_, setup)| setup.is_daemon());
-        for (index, worker) in self.workers.iter().enumerate().skip(self.services.matched_count) {
+            (0..).map(ServiceId).zip(&setup.services).filter(|(_, setup)| setup.is_daemon());
+        for (index, worker) in workers.iter().enumerate().skip(self.matched_count) {
             let mut kube_node = None;
             for (service, setup) in daemons.clone() {
                 let kube_node = kube_node.get_or_insert_with(|| kube::Node {
@@ -321,22 +314,39 @@ impl World {
                     taints: worker.attributes.taints.iter().map(pod::kube_taint).collect(),
                     ..kube::Node::default()
                 });
-                let nodes = self.services.daemon_nodes.entry(service).or_default();
+                let nodes = self.daemon_nodes.entry(service).or_default();
                 if kube_node.is_eligible_for(&setup.pod) {
                     nodes.push(NodeId(index as u16));
                 }
             }
         }
-        self.services.matched_count = self.workers.len();
+        self.matched_count = workers.len();
     }
 
+    fn check_update(&self, service: ServiceId, setup: &Setup) -> Result<(), String> {
+        let service_setup = &setup.services[service.index()];
+        if service_setup.is_job() {
+            Err(localise!(
+                "{} is a job: its containers run once",
+                "{} 是作业：它的容器只运行一次",
+                service_setup.spec.name
+            ))
+        } else if self.versions.iter().map(Vec::len).sum::<usize>() >= MAX_VERSIONS {
+            Err(localise!("more than {MAX_VERSIONS} versions", "版本超过 {MAX_VERSIONS} 个"))
+        } else {
+            Ok(())
+        }
+    }
+}
+
+impl World {
     /// Adds the services to the ledger of a new world, along with the containers that exist from
     /// the start.
     pub(in crate::world) fn init_services(&mut self) {
         if self.services.is_empty() {
             return;
         }
-        self.match_daemons();
+        self.services.match_daemons(&self.workers, &self.setup);
         let record = |(index, setup): (u16, &ServiceSetup)| ServiceRecord {
             replicas: match self.services.daemon_nodes.get(&ServiceId(index)) {
                 Some(nodes) => nodes.len() as u16,
@@ -347,11 +357,11 @@ impl World {
             ..ServiceRecord::default()
         };
         let records = (0..).zip(&self.setup.services).map(record).collect();
-        self.control_nodes[0].ledger.init_services(records);
+        self.control_plane.nodes[0].ledger.init_services(records);
         if self.setup.services.iter().any(|setup| !setup.spec.placed_on.is_empty()) {
             self.place_initial_containers();
         }
-        self.request_orchestration(ReplicaId(0), None);
+        self.control_plane.dispatcher_mut(ReplicaId(0)).request_orchestration(None, &self.services);
     }
 
     /// Puts the initial containers on the nodes that the scenario specifies. A container that does
@@ -360,7 +370,7 @@ impl World {
         let setup = Arc::clone(&self.setup);
         let names: BTreeMap<Arc<str>, NodeId> = (0..)
             .map(NodeId)
-            .zip(&self.workers)
+            .zip(self.workers.iter())
             .map(|(node, worker)| (worker.name.clone(), node))
             .collect_ordered();
         for (service, service_setup) in (0..).map(ServiceId).zip(&setup.services) {
@@ -371,61 +381,36 @@ impl World {
                     (true, None) => continue, // the orchestrator creates it along with the other missing containers
                     (false, _) => index + 1,
                 };
-                let node = node.filter(|node| self.has_capacity(*node, service_setup));
+                let node = node
+                    .filter(|node| self.workers.has_capacity(*node, service_setup, &self.setup));
                 let container =
-                    self.control_nodes[0].ledger.adopt_container(service, replica, node);
+                    self.control_plane.nodes[0].ledger.adopt_container(service, replica, node);
                 let status =
                     if node.is_some() { ContainerStatus::Ready } else { ContainerStatus::Pending };
                 self.services.container_info.push(ContainerInfo {
                     service,
                     replica,
                     status,
-                    since: self.now,
+                    since: self.timeline.now,
                     restarts: 0,
                 });
                 if let Some(node) = node {
-                    self.host_initial_container(node, container, (service, replica));
-                    self.sync_reservation(ReplicaId(0), container);
+                    self.workers.host_initial_container(
+                        node,
+                        container,
+                        (service, replica),
+                        &self.services,
+                        &self.setup,
+                        &mut self.timeline,
+                    );
+                    self.control_plane.nodes[0].sync_reservation(container, &self.setup);
                 }
             }
-            if !service_setup.spec.placed_on.is_empty() && self.is_service_ready(service) {
-                self.services.metrics[service.index()].ready_at = Some(self.now);
+            if !service_setup.spec.placed_on.is_empty()
+                && is_service_ready(service, self.control_plane.ledger(), &self.setup)
+            {
+                self.services.metrics[service.index()].ready_at = Some(self.timeline.now);
             }
-        }
-    }
-
-    /// Returns whether one more container of a service fits on `node` with those that it already
-    /// hosts.
-    fn has_capacity(&self, node: NodeId, service_setup: &ServiceSetup) -> bool {
-        let Worker { attributes, agent, host_server, .. } = &self.workers[node.index()];
-        let used = |name: &String| -> u64 {
-            let services =
-                agent.hosted.iter().map(|hosted| &self.setup.services[hosted.service.index()].spec);
-            services.filter_map(|spec| spec.extended_resources().get(name)).sum()
-        };
-        let capacity =
-            |name: &String| attributes.extended_resources.get(name).copied().unwrap_or(0);
-        host_server.free.fits(&service_setup.demand)
-            && attributes.containers_max.is_none_or(|max| agent.hosted.len() < max as usize)
-            && service_setup
-                .spec
-                .extended_resources()
-                .iter()
-                .all(|(name, amount)| used(name) + amount <= capacity(name))
-    }
-
-    fn check_update(&self, service: ServiceId) -> Result<(), String> {
-        let setup = &self.setup.services[service.index()];
-        if setup.is_job() {
-            Err(localise!(
-                "{} is a job: its containers run once",
-                "{} 是作业：它的容器只运行一次",
-                setup.spec.name
-            ))
-        } else if self.services.versions.iter().map(Vec::len).sum::<usize>() >= MAX_VERSIONS {
-            Err(localise!("more than {MAX_VERSIONS} versions", "版本超过 {MAX_VERSIONS} 个"))
-        } else {
-            Ok(())
         }
     }
 
@@ -438,7 +423,7 @@ impl World {
         let order = self.services.last_request_number + 1;
         let change = match input {
             Input::Update(Rollout { service, image, fails }) => {
-                let Ok(service) = self.service_by_name(service) else { return true };
+                let Ok(service) = self.setup.service_by_name(service) else { return true };
                 let Ok(version) = self.services.build_version(image, fails.as_ref()) else {
                     return true;
                 };
@@ -447,11 +432,11 @@ impl World {
                 ContainerCommand::Update { service, version: (versions.len() - 1) as u16, order }
             }
             Input::Scale { service, replicas } => {
-                let Ok(service) = self.service_by_name(service) else { return true };
+                let Ok(service) = self.setup.service_by_name(service) else { return true };
                 ContainerCommand::Scale { service, replicas: *replicas, order }
             }
             Input::Drain(name) | Input::Uncordon(name) => {
-                let Ok(node) = self.node_by_name(name) else { return true };
+                let Ok(node) = self.workers.node_by_name(name) else { return true };
                 ContainerCommand::Cordon { node, drain: matches!(input, Input::Drain(_)), order }
             }
             Input::Down(_) | Input::Up(_) => {

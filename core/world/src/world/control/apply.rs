@@ -7,7 +7,9 @@
 
 use crate::ledger::{Command, Ledger, Outcome};
 use crate::world::control::node::{Draft, ProposalReason, Replica};
+use crate::world::control::plane::ControlPlane;
 use crate::world::control::propose::ProposalContext;
+use crate::world::decisions::Decisions;
 use crate::world::faults::inject::FIRST_READ_ID;
 use crate::world::{Timer, World};
 use std::sync::Arc;
@@ -17,7 +19,7 @@ use switchyard_base::ids::{ReplicaId, Seq};
 use switchyard_consensus::{
     Entries, Index, Payload, Proposal, Request, RequestId, Response, Stamp, Term,
 };
-use switchyard_trace::trace::{AnySink, DecisionCandidate, DecisionReason, EventKind, Rule, Site};
+use switchyard_trace::trace::{AnySink, DecisionReason, EventKind, Rule, Site};
 
 /// The delay before drafts (commands queued for proposal) that the protocol refused are proposed
 /// again.
@@ -54,14 +56,14 @@ impl World {
     ) {
         for (offset, entry) in entries.iter().enumerate() {
             let index = first.plus(offset);
-            let node = &mut self.control_nodes[control.index()];
+            let node = &mut self.control_plane.nodes[control.index()];
             if let Some(replica) = &mut node.replica {
                 replica.applied = index;
             }
             let is_superseded = node.ledger.observe_term(entry.term);
             match entry.payload {
                 Payload::Command { ref command, .. } if is_superseded && command.is_decision() => {
-                    self.skip_entry(index)
+                    self.control_plane.skip_entry(index)
                 }
                 Payload::Command { ref command, stamp } => {
                     let is_report =
@@ -71,7 +73,7 @@ impl World {
                     } else {
                         node.ledger.apply_client_command(stamp, index, command)
                     };
-                    if node.serving || self.is_first_apply(index) {
+                    if node.serving || self.control_plane.is_first_apply(index) {
                         self.on_applied(
                             control,
                             (index, entry.term, stamp),
@@ -82,44 +84,17 @@ impl World {
                         );
                     }
                 }
-                Payload::Noop => self.skip_entry(index),
+                Payload::Noop => self.control_plane.skip_entry(index),
                 Payload::Membership(_) => {
-                    self.skip_entry(index);
-                    self.update_availability();
+                    self.control_plane.skip_entry(index);
+                    self.control_plane.update_availability(
+                        &self.network,
+                        &mut self.stats.counts,
+                        self.timeline.now,
+                    );
                 }
             }
         }
-    }
-
-    /// Returns whether no node has applied the entry at `index` before.
-    #[inline]
-    fn is_first_apply(&self, index: Index) -> bool {
-        self.replicated_plane.as_ref().is_some_and(|plane| index > plane.last_applied)
-    }
-
-    /// Marks an entry that does not change the ledger as applied.
-    fn skip_entry(&mut self, index: Index) {
-        if let Some(plane) = &mut self.replicated_plane {
-            plane.last_applied = plane.last_applied.max(index);
-        }
-    }
-
-    /// Marks the entry as applied and returns the reason for its proposal, or returns `None` if a
-    /// node has applied it before.
-    #[cfg_attr(inline_hot_paths, inline(always))]
-    fn record_first_apply(&mut self, index: Index, term: Term) -> Option<ProposalReason> {
-        let plane = self.replicated_plane.as_mut().filter(|plane| index > plane.last_applied)?;
-        plane.last_applied = index;
-        // Other proposals for this index have lost. Those of later terms are removed with the next
-        // entry.
-        plane.proposal_reasons.remove_while(|position| position < (index, term));
-        Some(
-            plane
-                .proposal_reasons
-                .pop_first_if(|position| position == (index, term))
-                .map(|(_, reason)| reason)
-                .unwrap_or_default(),
-        )
     }
 
     /// Acts on a command that a node has applied, if the node is the first to apply it or is the
@@ -134,11 +109,11 @@ impl World {
         mut cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let serving = self.control_nodes[control.index()].serving;
+        let serving = self.control_plane.nodes[control.index()].serving;
         let mut context = ProposalContext::default();
-        if let Some(reason) = self.record_first_apply(index, term) {
+        if let Some(reason) = self.control_plane.record_first_apply(index, term) {
             let mut outcome = outcome;
-            if let Some(plane) = &mut self.replicated_plane {
+            if let Some(plane) = &mut self.control_plane.replicated {
                 if let Some(probe) = &mut plane.probe {
                     probe.costs.commands += 1;
                 }
@@ -157,14 +132,14 @@ impl World {
                 context.decision_reason = context
                     .decision_reason
                     .or(Some(DecisionReason { rule: Rule::Inherited, among: 0 }));
-                self.restore_candidates(reason.candidates);
-                self.decision = reason.decision;
+                self.timeline.decisions.restore_candidates(reason.candidates);
+                self.timeline.decisions.placement = reason.decision;
             }
             cause = self.report_command(control, command, outcome, context, sink).or(cause);
         }
         if serving {
             if let Command::Write { .. } = command {
-                self.record_write_answered((index, term));
+                self.control_plane.record_write_answered((index, term));
             }
             self.act_on_command(control, command, outcome, context, cause, sink);
             if let (Command::Assign { task, node }, Outcome::Ignored) = (*command, outcome) {
@@ -178,76 +153,26 @@ impl World {
         }
     }
 
-    /// Queues `command` as a draft, which is proposed after all other events of this instant.
-    #[inline(never)]
-    pub(in crate::world) fn queue_proposal(
-        &mut self,
-        control: ReplicaId,
-        command: Command,
-        context: ProposalContext,
-    ) {
-        let reason = ProposalReason {
-            context,
-            candidates: self.take_candidates(),
-            decision: self.decision.take(),
-        };
-        let node = &mut self.control_nodes[control.index()];
-        let Some(replica) = node.replica.as_mut().filter(|_| node.serving) else { return };
-        let id = RequestId(replica.next_draft);
-        replica.next_draft += 1;
-        replica.drafts.insert(id, Draft { command, reason });
-        node.dispatcher.needs_decision = true;
-    }
-
-    /// Takes the candidates of the last decision, to keep them until its command is recorded.
-    #[inline]
-    fn take_candidates(&mut self) -> Vec<DecisionCandidate> {
-        match &mut self.replicated_plane {
-            Some(plane) if !self.candidates.is_empty() => std::mem::replace(
-                &mut self.candidates,
-                plane.candidate_list_pool.pop().unwrap_or_default(),
-            ),
-            _ => Vec::new(),
-        }
-    }
-
-    /// Sets the candidates that the next event reports.
-    #[inline]
-    fn restore_candidates(&mut self, candidates: Vec<DecisionCandidate>) {
-        self.candidates.clear();
-        if let Some(plane) = self.replicated_plane.as_mut().filter(|_| !candidates.is_empty()) {
-            plane.candidate_list_pool.push(std::mem::replace(&mut self.candidates, candidates));
-        }
-    }
-
     /// Puts the drafts of a serving node into its log, as one batch.
     #[inline(never)]
     pub(in crate::world) fn propose_drafts(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        let Some(replica) = &self.control_nodes[control.index()].replica else { return };
+        let Some(replica) = &self.control_plane.nodes[control.index()].replica else { return };
         if !replica.is_ready() || replica.next_unproposed == replica.next_draft {
             return;
         }
         let (request, cause) = replica.proposals();
-        let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
+        let Some(replica) = &mut self.control_plane.nodes[control.index()].replica else { return };
         replica.next_unproposed = replica.next_draft;
         self.step_on_request(control, request, cause, sink);
         // Drafts that were refused, as during a leadership transfer, are proposed again later.
-        let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
+        let Some(replica) = &mut self.control_plane.nodes[control.index()].replica else { return };
         if replica.next_unproposed < replica.next_draft {
-            self.event_queue.push(
-                self.now + REFUSED_RETRY,
+            self.timeline.event_queue.push(
+                self.timeline.now + REFUSED_RETRY,
                 EventRank::Timer,
                 Timer::RetryProposals(control),
             );
         }
-    }
-
-    /// Schedules another attempt to propose the refused drafts.
-    #[inline(never)]
-    pub(in crate::world) fn on_retry_drafts(&mut self, control: ReplicaId) {
-        let node = &mut self.control_nodes[control.index()];
-        let is_healthy = node.replica.as_ref().is_some_and(|replica| replica.is_healthy());
-        node.dispatcher.needs_decision |= node.serving && is_healthy;
     }
 
     pub(in crate::world) fn on_response(
@@ -266,8 +191,8 @@ impl World {
         if let Some(read_id) = request_id.checked_sub(FIRST_READ_ID) {
             return self.on_read(control, read_id as usize, response, cause, sink);
         }
-        let Some(plane) = &mut self.replicated_plane else { return };
-        let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
+        let Some(plane) = &mut self.control_plane.replicated else { return };
+        let Some(replica) = &mut self.control_plane.nodes[control.index()].replica else { return };
         match *response {
             Response::Proposed { id, term, index } => {
                 if let Some(draft) = replica.drafts.remove(id) {
@@ -291,7 +216,8 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let recorded = self
-            .replicated_plane
+            .control_plane
+            .replicated
             .as_ref()
             .and_then(|plane| plane.read_indices.get(read_id))
             .map_or(0, |index| index.0);
@@ -299,17 +225,80 @@ impl World {
             Response::ReadAt { index, .. } => {
                 // The client sees the replica's applied state, which may be newer than the read
                 // requires.
-                let applied = self.control_nodes[control.index()]
+                let applied = self.control_plane.nodes[control.index()]
                     .replica
                     .as_ref()
                     .map_or(index, |replica| replica.applied);
                 let index = applied.max(index).0;
-                self.counts.stale_reads += u64::from(index < recorded);
+                self.stats.counts.stale_reads += u64::from(index < recorded);
                 EventKind::ReadAnswered { index, recorded }
             }
             Response::NotLeader { leader, .. } => EventKind::ReadRefused { leader },
             _ => EventKind::ReadRefused { leader: None },
         };
-        self.emit(sink, Site::Control(control), cause, kind);
+        self.timeline.emit(sink, Site::Control(control), cause, kind);
+    }
+}
+
+impl ControlPlane {
+    /// Returns whether no node has applied the entry at `index` before.
+    #[inline]
+    fn is_first_apply(&self, index: Index) -> bool {
+        self.replicated.as_ref().is_some_and(|plane| index > plane.last_applied)
+    }
+
+    /// Marks an entry that does not change the ledger as applied.
+    fn skip_entry(&mut self, index: Index) {
+        if let Some(plane) = &mut self.replicated {
+            plane.last_applied = plane.last_applied.max(index);
+        }
+    }
+
+    /// Marks the entry as applied and returns the reason for its proposal, or returns `None` if a
+    /// node has applied it before.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    fn record_first_apply(&mut self, index: Index, term: Term) -> Option<ProposalReason> {
+        let plane = self.replicated.as_mut().filter(|plane| index > plane.last_applied)?;
+        plane.last_applied = index;
+        // Other proposals for this index have lost. Those of later terms are removed with the next
+        // entry.
+        plane.proposal_reasons.remove_while(|position| position < (index, term));
+        Some(
+            plane
+                .proposal_reasons
+                .pop_first_if(|position| position == (index, term))
+                .map(|(_, reason)| reason)
+                .unwrap_or_default(),
+        )
+    }
+
+    /// Queues `command` as a draft, which is proposed after all other events of this instant.
+    #[inline(never)]
+    pub fn queue_proposal(
+        &mut self,
+        control: ReplicaId,
+        command: Command,
+        context: ProposalContext,
+        decisions: &mut Decisions,
+    ) {
+        let reason = ProposalReason {
+            context,
+            candidates: decisions.take_candidates(),
+            decision: decisions.placement.take(),
+        };
+        let node = &mut self.nodes[control.index()];
+        let Some(replica) = node.replica.as_mut().filter(|_| node.serving) else { return };
+        let id = RequestId(replica.next_draft);
+        replica.next_draft += 1;
+        replica.drafts.insert(id, Draft { command, reason });
+        node.dispatcher.needs_decision = true;
+    }
+
+    /// Schedules another attempt to propose the refused drafts.
+    #[inline(never)]
+    pub fn on_retry_drafts(&mut self, control: ReplicaId) {
+        let node = &mut self.nodes[control.index()];
+        let is_healthy = node.replica.as_ref().is_some_and(|replica| replica.is_healthy());
+        node.dispatcher.needs_decision |= node.serving && is_healthy;
     }
 }

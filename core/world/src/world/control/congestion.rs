@@ -7,7 +7,8 @@
 //! are synced one at a time, and each request gets an entry.
 
 use crate::ledger::Command;
-use crate::world::World;
+use crate::world::clients::source::Tasks;
+use crate::world::control::plane::ControlPlane;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::{Protocol as _, ProtocolParams as _};
@@ -22,13 +23,19 @@ const OVERLOAD_WRITES: u64 = 16;
 /// The backlog beyond which a disk that a fault has slowed down uses group commit.
 const SLOW_DISK_BACKLOG: Duration = Duration(10_000_000);
 
-impl World {
+impl ControlPlane {
     /// Returns the time at which a write issued now becomes durable. It queues behind
     /// `held_batches` batches of effects, the last of which is due at `last_due`. A disk that has
     /// fallen behind syncs the write together with that batch.
-    pub(super) fn durable_at(&self, last_due: Time, held_batches: usize, sync: Duration) -> Time {
-        let backlog = last_due.since(self.now);
-        let is_overloaded = self.replicated_plane.as_ref().is_some_and(|plane| {
+    pub(super) fn durable_at(
+        &self,
+        last_due: Time,
+        held_batches: usize,
+        sync: Duration,
+        now: Time,
+    ) -> Time {
+        let backlog = last_due.since(now);
+        let is_overloaded = self.replicated.as_ref().is_some_and(|plane| {
             let time_for_writes = |count: u64| plane.sync_time.0.saturating_mul(count);
             let [min_election_timeout, _] = plane.params.patience();
             backlog.0 > time_for_writes(OVERLOAD_WRITES - 1).max(min_election_timeout.0 / 3)
@@ -36,12 +43,12 @@ impl World {
         });
         let is_slowed =
             backlog > SLOW_DISK_BACKLOG && backlog.0 > sync.0.saturating_mul(OVERLOAD_WRITES - 1);
-        if is_overloaded || is_slowed { last_due } else { last_due.max(self.now) + sync }
+        if is_overloaded || is_slowed { last_due } else { last_due.max(now) + sync }
     }
 
     /// Returns whether a leader has too many proposed entries that it has not applied yet.
-    pub(in crate::world) fn is_congested(&self, control: ReplicaId) -> bool {
-        let Some(replica) = &self.control_nodes[control.index()].replica else { return false };
+    pub fn is_congested(&self, control: ReplicaId) -> bool {
+        let Some(replica) = &self.nodes[control.index()].replica else { return false };
         replica.process.as_ref().is_some_and(|process| {
             process.last_proposed().since(replica.applied) >= CONGESTION_ENTRIES
         })
@@ -50,7 +57,12 @@ impl World {
     /// Records that a leader received `command`. Returns whether to drop it, because the leader is
     /// congested and has already proposed it in this term.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub(super) fn should_drop_duplicate(&mut self, control: ReplicaId, command: &Command) -> bool {
+    pub(super) fn should_drop_duplicate(
+        &self,
+        control: ReplicaId,
+        command: &Command,
+        tasks: &mut Tasks,
+    ) -> bool {
         let (task, attempt) = match *command {
             Command::Submit { task, .. } => (task, 0),
             Command::Finish { task, attempt, .. } | Command::Return { task, attempt, .. } => {
@@ -59,8 +71,7 @@ impl World {
             _ => return false,
         };
         let proposal = Some((self.serving_term(control), attempt));
-        let is_duplicate = self
-            .tasks
+        let is_duplicate = tasks
             .get_mut(task)
             .is_some_and(|task| std::mem::replace(&mut task.last_proposal, proposal) == proposal);
         is_duplicate && self.is_congested(control)

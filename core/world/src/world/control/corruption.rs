@@ -11,6 +11,9 @@ use crate::ledger::{Command, Ledger};
 use crate::view::DiskMetrics;
 use crate::world::World;
 use crate::world::control::disk::Disk;
+use crate::world::control::plane::ControlPlane;
+use crate::world::statistics::Counts;
+use crate::world::timeline::Timeline;
 use std::sync::Arc;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{ReplicaId, Seq};
@@ -79,61 +82,6 @@ impl Disk {
 }
 
 impl World {
-    /// Returns the scenario's `disks` settings, or the defaults.
-    pub(in crate::world) fn disk_settings(&self) -> Disks {
-        self.replicated_plane.as_ref().and_then(|plane| plane.disks).unwrap_or_default()
-    }
-
-    /// Counts and emits an event about corrupted data, and returns it for use as the cause of later
-    /// events.
-    #[inline(never)]
-    pub(in crate::world) fn report_disk_event(
-        &mut self,
-        site: Site,
-        event: DiskEvent,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) -> Option<Seq> {
-        let counts = &mut self.replicated_plane.as_mut()?.disk_counts;
-        match event {
-            DiskEvent::EntryCorrupted { .. } => counts.corrupted += 1,
-            DiskEvent::ResultsCorrupted { results, .. } => counts.corrupted += u64::from(results),
-            DiskEvent::LogTruncated { entries, .. } => counts.truncated += entries,
-            DiskEvent::ResultDiscarded { .. } => counts.discarded_results += 1,
-            DiskEvent::WrongResultAccepted { .. } => counts.wrong_results += 1,
-            _ => {}
-        }
-        self.emit(sink, site, cause, EventKind::Disk(event))
-    }
-
-    /// Returns the disk corruption metrics, or `None` in a scenario without `disks`.
-    pub(in crate::world) fn disk_metrics(&self) -> Option<DiskMetrics> {
-        let plane = self.replicated_plane.as_ref().filter(|plane| plane.disks.is_some())?;
-        let replicas = self.control_nodes.iter().filter_map(|node| node.replica.as_ref());
-        let down = replicas.filter(|replica| replica.halted).count() as u64;
-        Some(DiskMetrics { down, broken: self.counts.violations, ..plane.disk_counts })
-    }
-
-    #[inline(never)]
-    pub(in crate::world) fn corrupt_disk(
-        &mut self,
-        control: ReplicaId,
-        from_end: u32,
-        sink: &mut AnySink<'_>,
-    ) {
-        let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
-        let disk = &mut replica.disk;
-        let Some(id @ (index, _)) = disk.corruptible_entry(from_end) else { return };
-        disk.corrupted_entries
-            .insert(disk.corrupted_entries.partition_point(|other| *other < id), id);
-        self.report_disk_event(
-            Site::Control(control),
-            DiskEvent::EntryCorrupted { index: index.0 },
-            None,
-            sink,
-        );
-    }
-
     /// Restarts a node whose disk has corrupted entries, unless its configured reaction to a failed
     /// checksum keeps it down.
     #[inline(never)]
@@ -143,43 +91,111 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let site = Site::Control(control);
-        let reaction = self.disk_settings().checksums;
-        self.stop_repair(control);
-        let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
+        let reaction = self.control_plane.disk_settings().checksums;
+        self.control_plane.stop_repair(control, &mut self.timeline);
+        let Some(replica) = &mut self.control_plane.nodes[control.index()].replica else { return };
         let Some(&(first, _)) = replica.disk.corrupted_entries.first() else { return };
-        replica.disk.garble(self.now);
+        replica.disk.garble(self.timeline.now);
         if reaction == ChecksumPolicy::None {
             let damaged = std::mem::take(&mut replica.disk.corrupted_entries);
             replica.disk.misread += damaged.len() as u32;
             let mut cause = None;
             for (index, _) in damaged {
-                cause = self.report_disk_event(
+                cause = self.control_plane.report_disk_event(
                     site,
                     DiskEvent::EntryMisread { index: index.0 },
                     cause,
+                    &mut self.timeline,
                     sink,
                 );
             }
             return self.start_replica(control, cause, sink);
         }
         replica.halted = true;
-        let cause = self.report_disk_event(
+        let cause = self.control_plane.report_disk_event(
             site,
             DiskEvent::ChecksumFailed { index: first.0, reaction },
             None,
+            &mut self.timeline,
             sink,
         );
         match reaction {
             ChecksumPolicy::None | ChecksumPolicy::Crash => {}
             ChecksumPolicy::Truncate => {
-                self.update_replica(control, |replica| {
+                self.control_plane.update_replica(control, |replica| {
                     replica.disk.truncated += replica.last_index().since(first.previous())
                 });
-                let cause = self.truncate_log(control, first, cause, sink);
+                let cause = self.control_plane.truncate_log(
+                    control,
+                    first,
+                    cause,
+                    &mut self.timeline,
+                    sink,
+                );
                 self.start_replica(control, cause, sink);
             }
             ChecksumPolicy::Repair => self.repair_next(control, cause, sink),
         }
+    }
+}
+
+impl ControlPlane {
+    /// Returns the scenario's `disks` settings, or the defaults.
+    pub fn disk_settings(&self) -> Disks {
+        self.replicated.as_ref().and_then(|plane| plane.disks).unwrap_or_default()
+    }
+
+    /// Counts and emits an event about corrupted data, and returns it for use as the cause of later
+    /// events.
+    #[inline(never)]
+    pub fn report_disk_event(
+        &mut self,
+        site: Site,
+        event: DiskEvent,
+        cause: Option<Seq>,
+        timeline: &mut Timeline,
+        sink: &mut AnySink<'_>,
+    ) -> Option<Seq> {
+        let counts = &mut self.replicated.as_mut()?.disk_counts;
+        match event {
+            DiskEvent::EntryCorrupted { .. } => counts.corrupted += 1,
+            DiskEvent::ResultsCorrupted { results, .. } => counts.corrupted += u64::from(results),
+            DiskEvent::LogTruncated { entries, .. } => counts.truncated += entries,
+            DiskEvent::ResultDiscarded { .. } => counts.discarded_results += 1,
+            DiskEvent::WrongResultAccepted { .. } => counts.wrong_results += 1,
+            _ => {}
+        }
+        timeline.emit(sink, site, cause, EventKind::Disk(event))
+    }
+
+    /// Returns the disk corruption metrics, or `None` in a scenario without `disks`.
+    pub fn disk_metrics(&self, counts: &Counts) -> Option<DiskMetrics> {
+        let plane = self.replicated.as_ref().filter(|plane| plane.disks.is_some())?;
+        let replicas = self.nodes.iter().filter_map(|node| node.replica.as_ref());
+        let down = replicas.filter(|replica| replica.halted).count() as u64;
+        Some(DiskMetrics { down, broken: counts.violations, ..plane.disk_counts })
+    }
+
+    #[inline(never)]
+    pub fn corrupt_disk(
+        &mut self,
+        control: ReplicaId,
+        from_end: u32,
+        timeline: &mut Timeline,
+        sink: &mut AnySink<'_>,
+    ) {
+        let Some(replica) = &mut self.nodes[control.index()].replica else { return };
+        let disk = &mut replica.disk;
+        let Some(id @ (index, _)) = disk.corruptible_entry(from_end) else { return };
+        disk.corrupted_entries
+            .insert(disk.corrupted_entries.partition_point(|other| *other < id), id);
+        self.report_disk_event(
+            Site::Control(control),
+            DiskEvent::EntryCorrupted { index: index.0 },
+            None,
+            timeline,
+            sink,
+        );
     }
 
     /// Removes the entries at and after `index` from the log of a node that is down.
@@ -188,15 +204,17 @@ impl World {
         control: ReplicaId,
         index: Index,
         cause: Option<Seq>,
+        timeline: &mut Timeline,
         sink: &mut AnySink<'_>,
     ) -> Option<Seq> {
-        let replica = self.control_nodes[control.index()].replica.as_mut()?;
+        let replica = self.nodes[control.index()].replica.as_mut()?;
         let entries = replica.last_index().since(index.previous());
         replica.disk.rewrite(&|storage| _ = storage.log.truncate(index.previous()));
         self.report_disk_event(
             Site::Control(control),
             DiskEvent::LogTruncated { index: index.0, entries },
             cause,
+            timeline,
             sink,
         )
     }

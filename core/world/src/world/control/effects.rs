@@ -14,7 +14,11 @@
 use crate::ledger::{Command, Ledger};
 use crate::world::control::host::{Message, Process};
 use crate::world::control::node::{ArmedTimer, ControlNode, HeldEffects};
+use crate::world::control::plane::ControlPlane;
 use crate::world::network::datagram::PacketContent;
+use crate::world::network::link::Network;
+use crate::world::statistics::Counts;
+use crate::world::timeline::Timeline;
 use crate::world::{Timer, World};
 use std::sync::Arc;
 use switchyard_base::clock::Duration;
@@ -50,7 +54,8 @@ impl Host<Process> for Step<'_, '_> {
         P: Member<Any = Process, Command = Command, Snapshot = Arc<Ledger>>,
     {
         let Self { world, control, cause, sink } = self;
-        let Some(Hosted { replica, out }) = world.control_nodes[control.index()].hosted() else {
+        let Some(Hosted { replica, out }) = world.control_plane.nodes[control.index()].hosted()
+        else {
             return;
         };
         let mut out = out.take().unwrap_or_default();
@@ -100,7 +105,9 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(params) = self.replicated_plane.as_ref().map(|plane| plane.params) else { return };
+        let Some(params) = self.control_plane.replicated.as_ref().map(|plane| plane.params) else {
+            return;
+        };
         Process::host_request(Step { world: self, control, cause, sink }, &params, request);
     }
 
@@ -114,22 +121,29 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         self.process_outbox(control, &mut out, cause, sink);
-        let Some((plane, hosted)) =
-            self.replicated_plane.as_mut().zip(self.control_nodes[control.index()].hosted())
+        let Some((plane, hosted)) = self
+            .control_plane
+            .replicated
+            .as_mut()
+            .zip(self.control_plane.nodes[control.index()].hosted())
         else {
             return;
         };
         hosted.out = Some(out);
         let replica = &hosted.replica;
         if let Some(probe) = &mut plane.probe {
-            probe.on_role(control, replica.status(), self.now);
+            probe.on_role(control, replica.status(), self.timeline.now);
         }
         let has_recovered = plane.recovering.contains(control) && !replica.is_recovering();
         if let Err(violation) = plane.checker.check_replica(control, replica) {
-            self.report_violation(violation, cause, sink);
+            self.stats.report_violation(violation, cause, &mut self.timeline, sink);
         }
         if has_recovered {
-            self.update_availability();
+            self.control_plane.update_availability(
+                &self.network,
+                &mut self.stats.counts,
+                self.timeline.now,
+            );
         }
     }
 
@@ -151,8 +165,12 @@ impl World {
             match *effect {
                 Effect::Note(note) if !note.is_news() => {}
                 Effect::Note(note) => {
-                    let event =
-                        self.emit_note(sink, Site::Control(control), cause, &P::any_note(note));
+                    let event = self.timeline.emit_note(
+                        sink,
+                        Site::Control(control),
+                        cause,
+                        &P::any_note(note),
+                    );
                     if note.leads_on() {
                         cause = Some(event);
                     }
@@ -160,7 +178,11 @@ impl World {
                 Effect::SetTimer { timer, min, max } => {
                     self.set_timer::<P>(control, timer, min, max)
                 }
-                Effect::CancelTimer(timer) => self.cancel_timer(control, P::any_timer(timer)),
+                Effect::CancelTimer(timer) => self.control_plane.cancel_timer(
+                    control,
+                    P::any_timer(timer),
+                    &mut self.timeline,
+                ),
                 Effect::Persist(_) => {
                     has_writes = true;
                     has_deferrable = true;
@@ -174,23 +196,30 @@ impl World {
         }
         self.check_leadership(control, cause, sink);
         let Some(replica) =
-            self.control_nodes[control.index()].replica.as_ref().filter(|_| has_deferrable)
+            self.control_plane.nodes[control.index()].replica.as_ref().filter(|_| has_deferrable)
         else {
             return out.clear();
         };
         if has_writes
             && let Some(probe) =
-                self.replicated_plane.as_mut().and_then(|plane| plane.probe.as_mut())
+                self.control_plane.replicated.as_mut().and_then(|plane| plane.probe.as_mut())
         {
             probe.costs.disk_writes += 1;
         }
         let is_queued =
             !replica.held_effects.is_empty() && !out.effects().iter().all(is_transfer_refusal);
         if is_queued || has_writes && (!replica.disk.sync_time.is_zero() || replica.disk.full) {
-            let mut held = HeldEffects { due: self.now, effects: Outbox::without_notes(), cause };
+            let mut held =
+                HeldEffects { due: self.timeline.now, effects: Outbox::without_notes(), cause };
             P::forward_effects(out, &mut held.effects);
             self.send_early_messages(control, &mut held, sink);
-            return self.hold_for_disk(control, held);
+            return self.control_plane.hold_for_disk(
+                control,
+                held,
+                &self.network,
+                &mut self.stats.counts,
+                &mut self.timeline,
+            );
         }
         if has_responses {
             self.handle_responses(control, out, cause, sink);
@@ -207,9 +236,10 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let Some((plane, replica)) = self
-            .replicated_plane
+            .control_plane
+            .replicated
             .as_ref()
-            .zip(self.control_nodes[control.index()].replica.as_ref())
+            .zip(self.control_plane.nodes[control.index()].replica.as_ref())
         else {
             return;
         };
@@ -225,39 +255,21 @@ impl World {
         }
     }
 
-    /// Queues effects until the disk has synced. Writes are sequential, and every later effect
-    /// waits for them.
-    #[inline(never)]
-    fn hold_for_disk(&mut self, control: ReplicaId, mut held: HeldEffects) {
-        let Some(replica) = &self.control_nodes[control.index()].replica else { return };
-        held.due = replica.held_effects.back().map_or(held.due, |last| last.due);
-        if held.write_count() > 0 {
-            held.due =
-                self.durable_at(held.due, replica.held_effects.len(), replica.disk.sync_time);
-        }
-        let due = held.due.max(self.now);
-        let is_first_blocked = replica.disk.full && replica.held_effects.is_empty();
-        self.update_replica(control, |replica| replica.held_effects.push_back(held));
-        if is_first_blocked {
-            self.update_availability();
-        }
-        self.event_queue.push(due, EventRank::Timer, Timer::Synced(control));
-    }
-
     /// Performs the held effects whose writes have become durable.
     #[inline(never)]
     pub(in crate::world) fn on_synced(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let is_ready = |world: &Self| {
-            world.control_nodes[control.index()]
+            world.control_plane.nodes[control.index()]
                 .replica
                 .as_ref()
                 .is_some_and(|replica| replica.is_ready())
         };
         let was_ready = is_ready(self);
-        while let Some(replica) = &mut self.control_nodes[control.index()].replica {
+        while let Some(replica) = &mut self.control_plane.nodes[control.index()].replica {
             let can_write = !replica.paused && !replica.disk.full;
-            let Some(mut held) =
-                replica.held_effects.pop_front_if(|held| can_write && held.due <= self.now)
+            let Some(mut held) = replica
+                .held_effects
+                .pop_front_if(|held| can_write && held.due <= self.timeline.now)
             else {
                 break;
             };
@@ -300,7 +312,7 @@ impl World {
         for effect in &mut effects {
             match effect {
                 Effect::Persist(write) => {
-                    if let Some(replica) = &mut self.control_nodes[control.index()].replica {
+                    if let Some(replica) = &mut self.control_plane.nodes[control.index()].replica {
                         replica.disk.write(P::any_write(write));
                     }
                 }
@@ -318,11 +330,12 @@ impl World {
                 }
                 Effect::Lead { term } => self.start_serving(control, term, cause, sink),
                 Effect::Restore { index, state } => {
-                    self.control_nodes[control.index()].restore(index, &state)
+                    self.control_plane.nodes[control.index()].restore(index, &state)
                 }
                 Effect::TakeSnapshot { index } => {
-                    snapshot =
-                        self.control_nodes[control.index()].snapshot_request(index).or(snapshot);
+                    snapshot = self.control_plane.nodes[control.index()]
+                        .snapshot_request(index)
+                        .or(snapshot);
                 }
                 Effect::Respond(_)
                 | Effect::Note(_)
@@ -349,7 +362,7 @@ impl World {
         max: Duration,
     ) {
         let timer = P::any_timer(timer);
-        let Some(replica) = self.control_nodes[control.index()].replica.as_deref_mut() else {
+        let Some(replica) = self.control_plane.nodes[control.index()].replica.as_deref_mut() else {
             return;
         };
         let span = max.0.saturating_sub(min.0) + 1;
@@ -360,10 +373,11 @@ impl World {
                 // or a leader was elected. Without the latter, the losers of an election would keep
                 // their longer timeouts.
                 let is_nominated = self
-                    .replicated_plane
+                    .control_plane
+                    .replicated
                     .as_ref()
                     .is_some_and(|plane| plane.is_first_leader_nominated);
-                let elections = self.counts.leaderships.saturating_sub(is_nominated.into());
+                let elections = self.stats.counts.leaderships.saturating_sub(is_nominated.into());
                 Rng::from_key(
                     seed,
                     [u64::MAX - u64::from(control.0), elections << 32 | replica.election_timeouts],
@@ -372,8 +386,8 @@ impl World {
             }
             _ => replica.rng.below(span),
         };
-        let delay = Self::scale_by_clock(Duration(min.0 + jitter), replica.clock_rate);
-        let due = self.now + delay;
+        let delay = scale_by_clock(Duration(min.0 + jitter), replica.clock_rate);
+        let due = self.timeline.now + delay;
         let timers = &mut replica.timers;
         let slot = timers
             .iter()
@@ -384,20 +398,53 @@ impl World {
             });
         let item = Timer::Replica { control, index: slot as u16 };
         if let Some(armed) = &mut timers[slot] {
-            armed.set_at = self.now;
+            armed.set_at = self.timeline.now;
             armed.due = due;
             armed.overdue = false;
-            armed.id = self.event_queue.reset_timer(armed.id, due, EventRank::Timer, item);
+            armed.id = self.timeline.event_queue.reset_timer(armed.id, due, EventRank::Timer, item);
             return;
         }
-        self.event_queue.cancel(take_timer(&mut timers[slot..], timer));
-        let id = self.event_queue.set_timer(due, EventRank::Timer, item);
-        timers[slot] = Some(ArmedTimer { timer, id, set_at: self.now, due, overdue: false });
+        self.timeline.event_queue.cancel(take_timer(&mut timers[slot..], timer));
+        let id = self.timeline.event_queue.set_timer(due, EventRank::Timer, item);
+        timers[slot] =
+            Some(ArmedTimer { timer, id, set_at: self.timeline.now, due, overdue: false });
+    }
+}
+
+impl ControlPlane {
+    /// Queues effects until the disk has synced. Writes are sequential, and every later effect
+    /// waits for them.
+    #[inline(never)]
+    fn hold_for_disk(
+        &mut self,
+        control: ReplicaId,
+        mut held: HeldEffects,
+        network: &Network,
+        counts: &mut Counts,
+        timeline: &mut Timeline,
+    ) {
+        let Some(replica) = &self.nodes[control.index()].replica else { return };
+        held.due = replica.held_effects.back().map_or(held.due, |last| last.due);
+        if held.write_count() > 0 {
+            held.due = self.durable_at(
+                held.due,
+                replica.held_effects.len(),
+                replica.disk.sync_time,
+                timeline.now,
+            );
+        }
+        let due = held.due.max(timeline.now);
+        let is_first_blocked = replica.disk.full && replica.held_effects.is_empty();
+        self.update_replica(control, |replica| replica.held_effects.push_back(held));
+        if is_first_blocked {
+            self.update_availability(network, counts, timeline.now);
+        }
+        timeline.event_queue.push(due, EventRank::Timer, Timer::Synced(control));
     }
 
-    fn cancel_timer(&mut self, control: ReplicaId, timer: AnyTimer) {
-        if let Some(replica) = &mut self.control_nodes[control.index()].replica {
-            self.event_queue.cancel(take_timer(&mut replica.timers, timer));
+    fn cancel_timer(&mut self, control: ReplicaId, timer: AnyTimer, timeline: &mut Timeline) {
+        if let Some(replica) = &mut self.nodes[control.index()].replica {
+            timeline.event_queue.cancel(take_timer(&mut replica.timers, timer));
         }
     }
 }
@@ -419,4 +466,12 @@ fn take_timer(timers: &mut [Option<ArmedTimer>], timer: AnyTimer) -> TimerId {
         .iter_mut()
         .find_map(|armed| armed.take_if(|armed| armed.timer == timer))
         .map_or(TimerId::NONE, |armed| armed.id)
+}
+
+/// Converts a duration on a clock with the given `rate`, in thousandths, to simulated time.
+fn scale_by_clock(time: Duration, rate: u32) -> Duration {
+    if rate == 1_000 {
+        return time;
+    }
+    Duration((u128::from(time.0) * 1_000 / u128::from(rate.max(1))) as u64)
 }

@@ -9,6 +9,9 @@ use crate::view::{DiskMetrics, ProtocolView};
 use crate::world::World;
 use crate::world::clients::probe::Probe;
 use crate::world::control::node::{ControlNode, ProposalReason};
+use crate::world::control::plane::ControlPlane;
+use crate::world::scheduler::dispatch::Dispatcher;
+use crate::world::setup::Setup;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use switchyard_base::clock::Duration;
@@ -17,12 +20,12 @@ use switchyard_base::order::AscendingMap;
 use switchyard_base::rng::Rng;
 use switchyard_consensus::{
     AnyMessage, AnyParams, AnyReplica, AnyStorage, AnyWrite, ControlPlaneConfig, ControlPolicy,
-    Entry, Index, Membership, Outbox, Payload, Protocol, ProtocolParams as _, ReplicaSet, Role,
+    Entry, Index, Membership, Outbox, Payload, Protocol, ProtocolParams as _, ReplicaSet,
     StartupConfig, Term,
 };
 use switchyard_scenario::{Disks, Input, MembershipMethod, Scenario, Step};
 use switchyard_trace::check::LogChecker;
-use switchyard_trace::trace::{AnySink, DecisionCandidate, EventKind, Site, Violation};
+use switchyard_trace::trace::AnySink;
 
 /// A running replica of the protocol.
 pub(in crate::world) type Process = AnyReplica<Command, Arc<Ledger>>;
@@ -57,8 +60,6 @@ pub(in crate::world) struct ReplicatedPlane {
     pub last_applied: Index,
     /// The reasons for proposed entries, by index and term, kept until some node applies the entry.
     pub proposal_reasons: AscendingMap<(Index, Term), ProposalReason>,
-    /// A pool of candidate vectors for reuse, so that a decision does not allocate.
-    pub candidate_list_pool: Vec<Vec<DecisionCandidate>>,
     /// The checker of safety invariants, which runs after every step of every replica.
     pub checker: LogChecker,
     pub packets: crate::world::network::datagram::Packets,
@@ -93,7 +94,7 @@ impl World {
             self.setup.classes.len(),
             sessions as usize,
         );
-        let mut initial_ledger = self.control_nodes[0].ledger.clone();
+        let mut initial_ledger = self.control_plane.nodes[0].ledger.clone();
         initial_ledger.reset_sessions(sessions as usize, gateway.session_ids());
         let initial_ledger = Arc::new(initial_ledger);
         let [min_election_timeout, _] = params.patience();
@@ -121,7 +122,6 @@ impl World {
             initial_ledger,
             last_applied: Index::ZERO,
             proposal_reasons: AscendingMap::default(),
-            candidate_list_pool: Vec::new(),
             checker: LogChecker::default(),
             packets: crate::world::network::datagram::Packets::new(
                 seed,
@@ -137,68 +137,34 @@ impl World {
                 self.workers.len()
             ],
         };
-        self.replicated_plane = Some(Box::new(plane));
+        self.control_plane.replicated = Some(Box::new(plane));
         self.network.common_seed = scenario.compare.as_ref().map(|_| seed);
-        self.schedule_probe();
-        self.cancel_liveness_timers(ReplicaId(0));
-        self.control_nodes.clear();
+        self.control_plane.schedule_probe(&mut self.timeline);
+        self.control_plane.dispatcher_mut(ReplicaId(0)).cancel_liveness_timers(&mut self.timeline);
+        self.control_plane.nodes.clear();
         for index in 0..nodes {
             let region = regions
                 .get(index as usize)
                 .map_or(self.setup.control_region, |name| self.setup.region(Some(name)));
-            self.add_control_node(region);
+            self.control_plane.add_node(region, &self.setup);
         }
-        self.write_logs(&scenario.logs);
+        self.control_plane.write_logs(&scenario.logs);
         for control in voters.iter() {
             // A first start only sets timers, and may note that it happened.
             let mut out = Outbox::without_notes();
-            self.load_replica(control, &mut out);
+            self.control_plane.load_replica(control, &mut out);
             for effect in out.drain() {
                 match effect {
                     Effect::SetTimer { timer, min, max } => {
                         self.set_timer::<Process>(control, timer, min, max)
                     }
-                    Effect::Persist(write) => {
-                        self.update_replica(control, |replica| replica.disk.write(write))
-                    }
+                    Effect::Persist(write) => self
+                        .control_plane
+                        .update_replica(control, |replica| replica.disk.write(write)),
                     _ => {}
                 }
             }
         }
-    }
-
-    /// Writes the scenario's initial logs to the disks. `logs` maps a node's name to the terms of
-    /// its entries.
-    fn write_logs(&mut self, logs: &BTreeMap<String, Vec<u64>>) {
-        let Some((latest_term, plane)) =
-            logs.values().flatten().max().zip(self.replicated_plane.as_ref())
-        else {
-            return;
-        };
-        for replica in self.control_nodes.iter_mut().filter_map(|node| node.replica.as_mut()) {
-            let terms = logs.get(&*replica.name).into_iter().flatten();
-            let entries = terms.map(|term| Entry { term: Term(*term), payload: Payload::Noop });
-            if let Some(storage) =
-                Process::with_log(&plane.params, Term(*latest_term), entries.collect())
-            {
-                replica.disk.storage = storage;
-            }
-        }
-    }
-
-    /// Adds a control node that is down and not yet a member.
-    pub(in crate::world) fn add_control_node(&mut self, region: RegionId) {
-        let Some(plane) = &self.replicated_plane else { return };
-        let name: Arc<str> = format!("n{}", self.control_nodes.len() + 1).into();
-        let rng = Rng::stream(plane.seed, &format!("control/{name}"));
-        let sync = plane.sync_time;
-        self.control_nodes.push(ControlNode::replicated(
-            name,
-            region,
-            self.placeholder_dispatcher(),
-            sync,
-            rng,
-        ));
     }
 
     /// Starts or restarts the replica of a node from what is on its disk.
@@ -210,16 +176,52 @@ impl World {
     ) {
         let mut out = Outbox::default();
         out.keep_notes(sink.is_enabled);
-        self.load_replica(control, &mut out);
+        self.control_plane.load_replica(control, &mut out);
         self.process_outbox(control, &mut out, cause, sink);
+    }
+}
+
+impl ControlPlane {
+    /// Writes the scenario's initial logs to the disks. `logs` maps a node's name to the terms of
+    /// its entries.
+    fn write_logs(&mut self, logs: &BTreeMap<String, Vec<u64>>) {
+        let Some((latest_term, plane)) =
+            logs.values().flatten().max().zip(self.replicated.as_ref())
+        else {
+            return;
+        };
+        for replica in self.nodes.iter_mut().filter_map(|node| node.replica.as_mut()) {
+            let terms = logs.get(&*replica.name).into_iter().flatten();
+            let entries = terms.map(|term| Entry { term: Term(*term), payload: Payload::Noop });
+            if let Some(storage) =
+                Process::with_log(&plane.params, Term(*latest_term), entries.collect())
+            {
+                replica.disk.storage = storage;
+            }
+        }
+    }
+
+    /// Adds a control node that is down and not yet a member.
+    pub fn add_node(&mut self, region: RegionId, setup: &Setup) {
+        let Some(plane) = &self.replicated else { return };
+        let name: Arc<str> = format!("n{}", self.nodes.len() + 1).into();
+        let rng = Rng::stream(plane.seed, &format!("control/{name}"));
+        let sync = plane.sync_time;
+        self.nodes.push(ControlNode::replicated(
+            name,
+            region,
+            Dispatcher::placeholder(setup),
+            sync,
+            rng,
+        ));
     }
 
     /// Creates the protocol instance of a node from the contents of its disk.
     fn load_replica(&mut self, control: ReplicaId, out: &mut Outbox<Process>) {
-        let Some(plane) = &self.replicated_plane else { return };
+        let Some(plane) = &self.replicated else { return };
         let params = plane.params;
         let initial = plane.initial_ledger.clone();
-        let node = &mut self.control_nodes[control.index()];
+        let node = &mut self.nodes[control.index()];
         let Some(replica) = &mut node.replica else { return };
         let membership = if plane.initial_membership.voters.contains(control) {
             plane.initial_membership
@@ -239,40 +241,5 @@ impl World {
         if let Some(mistake) = plane.protocol.mistake {
             process.break_rule(mistake);
         }
-    }
-
-    /// Emits and counts a violation of a safety invariant, and stores it if it is the first.
-    pub(in crate::world) fn report_violation(
-        &mut self,
-        violation: Violation,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
-        let event = self.emit(
-            sink,
-            Site::Control(violation.replica),
-            cause,
-            EventKind::Broken { violation },
-        );
-        self.counts.violations += 1;
-        if self.violation.is_none() {
-            self.violation = Some(violation);
-            self.violation_seq = event;
-        }
-    }
-
-    /// Returns the node with the highest term among the running nodes that consider themselves
-    /// leader.
-    pub(in crate::world) fn leader(&self) -> Option<ReplicaId> {
-        let leader_term = |node: &ControlNode| {
-            let status = node.replica.as_ref()?.process.as_ref()?.status();
-            (status.role == Role::Leader).then_some(status.term)
-        };
-        let leaders = self
-            .control_nodes
-            .iter()
-            .zip(0..)
-            .filter_map(|(node, id)| Some((leader_term(node)?, id)));
-        leaders.max().map(|(_, id)| ReplicaId(id))
     }
 }

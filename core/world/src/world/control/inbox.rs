@@ -10,8 +10,11 @@
 
 use crate::world::control::host::Message;
 use crate::world::control::node::Replica;
+use crate::world::control::plane::ControlPlane;
 use crate::world::control::repair::RepairPacket;
+use crate::world::network::datagram::PacketContent;
 use crate::world::network::link::Envelope;
+use crate::world::timeline::Timeline;
 use crate::world::{Timer, World};
 use switchyard_base::clock::Duration;
 use switchyard_base::event_queue::{EventRank, TimerId};
@@ -83,10 +86,10 @@ impl World {
     pub(in crate::world) fn is_inbox_full(&self, site: Site) -> bool {
         match site {
             Site::Control(control) => {
-                let replica = self.control_nodes[control.index()].replica.as_ref();
+                let replica = self.control_plane.nodes[control.index()].replica.as_ref();
                 replica.is_some_and(|replica| replica.inbox.len() >= INBOX_MAX)
             }
-            Site::Worker(node) => self.workers[node.index()].inbox.len() >= INBOX_MAX,
+            Site::Worker(node) => self.workers[node].inbox.len() >= INBOX_MAX,
             Site::Client(_) | Site::Gateway => false,
         }
     }
@@ -98,20 +101,12 @@ impl World {
         input: DeferredInput,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
+        let Some(replica) = &mut self.control_plane.nodes[control.index()].replica else { return };
         if replica.handles_input_at_once() {
             return self.handle_deferred_input(control, input, sink);
         }
         replica.inbox.push_back(input);
-        self.start_processing_delay(control);
-    }
-
-    #[cfg_attr(inline_hot_paths, inline(always))]
-    fn handles_input_at_once(&self, control: ReplicaId) -> bool {
-        self.control_nodes[control.index()]
-            .replica
-            .as_ref()
-            .is_some_and(|replica| replica.handles_input_at_once())
+        self.control_plane.start_processing_delay(control, &mut self.timeline);
     }
 
     /// Receives a message from a worker or the gateway, like [`World::receive`]. Messages are
@@ -123,7 +118,7 @@ impl World {
         envelope: &Envelope,
         sink: &mut AnySink<'_>,
     ) {
-        if self.handles_input_at_once(control) {
+        if self.control_plane.handles_input_at_once(control) {
             self.on_control_input(control, envelope.from, &envelope.body, envelope.cause, sink)
         } else {
             self.receive(control, DeferredInput::Envelope(*envelope), sink)
@@ -141,7 +136,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        if self.handles_input_at_once(control) {
+        if self.control_plane.handles_input_at_once(control) {
             self.step_on_message(from, control, message, cause, sink)
         } else {
             self.receive(control, DeferredInput::Packet { from, message, cause }, sink)
@@ -165,7 +160,7 @@ impl World {
                 self.on_repair(control, from, *repair, cause, sink)
             }
             DeferredInput::Timer { index, id } => {
-                let replica = self.control_nodes[control.index()].replica.as_ref();
+                let replica = self.control_plane.nodes[control.index()].replica.as_ref();
                 if replica.is_some_and(|replica| replica.is_set(index, id)) {
                     self.fire_timer(control, index, sink);
                 }
@@ -176,32 +171,18 @@ impl World {
     /// Handles all waiting inputs, unless the node is paused or waiting for its disk. A slow node
     /// only starts on the first.
     pub(in crate::world) fn drain_inbox(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        while let Some(replica) = &mut self.control_nodes[control.index()].replica {
+        while let Some(replica) = &mut self.control_plane.nodes[control.index()].replica {
             let ready = replica.is_ready() && replica.delay.is_zero();
             let Some(input) = replica.inbox.pop_front_if(|_| ready) else { break };
             self.handle_deferred_input(control, input, sink);
         }
-        self.start_processing_delay(control);
-    }
-
-    /// Starts the processing delay for a slow node's next inbox entry, unless the node is busy.
-    fn start_processing_delay(&mut self, control: ReplicaId) {
-        let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
-        replica.skip_stale_timers();
-        let idle = replica.busy_timer == TimerId::NONE && !replica.inbox.is_empty();
-        if idle && replica.is_ready() && !replica.delay.is_zero() {
-            replica.busy_timer = self.event_queue.set_timer(
-                self.now + replica.delay,
-                EventRank::Timer,
-                Timer::InboxDone(control),
-            );
-        }
+        self.control_plane.start_processing_delay(control, &mut self.timeline);
     }
 
     /// Handles the input whose processing delay has ended at a slow node, and starts on the next.
     #[inline(never)]
     pub(in crate::world) fn on_inbox_done(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
+        let Some(replica) = &mut self.control_plane.nodes[control.index()].replica else { return };
         replica.busy_timer = TimerId::NONE;
         if !replica.is_ready() {
             return; // processing resumes when the node becomes ready again
@@ -210,7 +191,7 @@ impl World {
         if let Some(input) = replica.inbox.pop_front() {
             self.handle_deferred_input(control, input, sink);
         }
-        self.start_processing_delay(control);
+        self.control_plane.start_processing_delay(control, &mut self.timeline);
     }
 
     /// Sets the processing delay of a control node for each message and timer.
@@ -220,10 +201,10 @@ impl World {
         delay: Duration,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
+        let Some(replica) = &mut self.control_plane.nodes[control.index()].replica else { return };
         replica.delay = delay;
-        self.event_queue.cancel(std::mem::replace(&mut replica.busy_timer, TimerId::NONE));
-        self.emit(sink, Site::Control(control), None, EventKind::ReplicaSlowed { delay });
+        self.timeline.event_queue.cancel(std::mem::replace(&mut replica.busy_timer, TimerId::NONE));
+        self.timeline.emit(sink, Site::Control(control), None, EventKind::ReplicaSlowed { delay });
         self.drain_inbox(control, sink);
     }
 
@@ -236,7 +217,7 @@ impl World {
         index: u16,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
+        let Some(replica) = &mut self.control_plane.nodes[control.index()].replica else { return };
         let ready = replica.is_ready();
         let Some(Some(armed)) = replica.timers.get_mut(index as usize) else { return };
         if armed.timer.alarm() == TimerPurpose::Expiry {
@@ -244,7 +225,7 @@ impl World {
         }
         if !replica.delay.is_zero() {
             replica.inbox.push_back(DeferredInput::Timer { index, id: armed.id });
-            return self.start_processing_delay(control);
+            return self.control_plane.start_processing_delay(control, &mut self.timeline);
         }
         if !ready {
             armed.overdue = true;
@@ -254,7 +235,7 @@ impl World {
     }
 
     fn fire_timer(&mut self, control: ReplicaId, slot: u16, sink: &mut AnySink<'_>) {
-        let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
+        let Some(replica) = &mut self.control_plane.nodes[control.index()].replica else { return };
         let Some(armed) = replica.timers.get_mut(slot as usize).and_then(Option::take) else {
             return;
         };
@@ -273,21 +254,21 @@ impl World {
         self.drain_inbox(control, sink);
         self.on_synced(control, sink);
         self.fire_overdue(control, sink);
-        self.on_retry_drafts(control);
+        self.control_plane.on_retry_drafts(control);
     }
 
     /// Resumes handling inputs and timers after the node's disk has caught up.
     pub(in crate::world) fn on_disk_ready(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         self.drain_inbox(control, sink);
         self.fire_overdue(control, sink);
-        self.on_retry_drafts(control);
+        self.control_plane.on_retry_drafts(control);
     }
 
     fn fire_overdue(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let overdue = |replica: &Replica| {
             replica.timers.iter().position(|armed| armed.is_some_and(|armed| armed.overdue))
         };
-        while let Some(replica) = self.control_nodes[control.index()]
+        while let Some(replica) = self.control_plane.nodes[control.index()]
             .replica
             .as_deref_mut()
             .filter(|replica| replica.is_ready())
@@ -298,5 +279,40 @@ impl World {
             }
             self.on_replica_timer(control, slot as u16, sink);
         }
+    }
+}
+
+impl ControlPlane {
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    fn handles_input_at_once(&self, control: ReplicaId) -> bool {
+        self.nodes[control.index()]
+            .replica
+            .as_ref()
+            .is_some_and(|replica| replica.handles_input_at_once())
+    }
+
+    /// Starts the processing delay for a slow node's next inbox entry, unless the node is busy.
+    fn start_processing_delay(&mut self, control: ReplicaId, timeline: &mut Timeline) {
+        let Some(replica) = &mut self.nodes[control.index()].replica else { return };
+        replica.skip_stale_timers();
+        let idle = replica.busy_timer == TimerId::NONE && !replica.inbox.is_empty();
+        if idle && replica.is_ready() && !replica.delay.is_zero() {
+            replica.busy_timer = timeline.event_queue.set_timer(
+                timeline.now + replica.delay,
+                EventRank::Timer,
+                Timer::InboxDone(control),
+            );
+        }
+    }
+
+    /// Returns whether node `control` would accept `content`. A node under repair accepts only
+    /// repair messages.
+    #[inline]
+    pub fn accepts_packet(&self, control: ReplicaId, content: &PacketContent) -> bool {
+        let replica = self.nodes[control.index()].replica.as_ref();
+        replica.is_some_and(|replica| {
+            replica.is_up()
+                || (replica.repairing.is_some() && matches!(content, PacketContent::Repair(_)))
+        })
     }
 }

@@ -7,8 +7,8 @@
 //! never get past the first worker.
 
 use crate::ledger::Ledger;
-use crate::world::World;
 use crate::world::control::node::{ControlNode, Replica};
+use crate::world::control::plane::ControlPlane;
 use crate::world::scheduler::dispatch::Dispatcher;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, ReplicaId};
@@ -47,27 +47,6 @@ impl Replica {
     }
 }
 
-impl World {
-    /// Returns the serving control node, or else the lapsed primary of the latest view, together
-    /// with its dispatcher.
-    pub(in crate::world) fn acting_dispatcher(&self) -> Option<(ReplicaId, &Dispatcher)> {
-        if let Some(control) = self.serving_control() {
-            return Some((control, &self.control_nodes[control.index()].dispatcher));
-        }
-        let replicas = self
-            .control_nodes
-            .iter()
-            .zip(0..)
-            .filter_map(|(node, id)| Some((id, node.replica.as_deref()?)));
-        let lapses = replicas
-            .filter(|(_, replica)| replica.is_healthy())
-            .filter_map(|(id, replica)| Some((id, replica.not_serving.as_deref()?)));
-        lapses
-            .max_by_key(|(_, not_serving)| not_serving.term)
-            .map(|(id, not_serving)| (ReplicaId(id), &not_serving.dispatcher))
-    }
-}
-
 impl ControlNode {
     /// Records a worker's heartbeat that arrives during a lapse.
     pub fn on_heartbeat_while_not_serving(&mut self, worker: NodeId, now: Time) {
@@ -97,5 +76,26 @@ impl ControlNode {
             dispatcher.predictor = predictor;
             dispatcher.rng = rng;
         }
+    }
+}
+
+impl ControlPlane {
+    /// Returns the serving control node, or else the lapsed primary of the latest view, together
+    /// with its dispatcher.
+    pub fn acting_dispatcher(&self) -> Option<(ReplicaId, &Dispatcher)> {
+        if let Some(control) = self.serving_control() {
+            return Some((control, self.dispatcher(control)));
+        }
+        let replicas = self
+            .nodes
+            .iter()
+            .zip(0..)
+            .filter_map(|(node, id)| Some((id, node.replica.as_deref()?)));
+        let lapses = replicas
+            .filter(|(_, replica)| replica.is_healthy())
+            .filter_map(|(id, replica)| Some((id, replica.not_serving.as_deref()?)));
+        lapses
+            .max_by_key(|(_, not_serving)| not_serving.term)
+            .map(|(id, not_serving)| (ReplicaId(id), &not_serving.dispatcher))
     }
 }

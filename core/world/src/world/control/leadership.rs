@@ -13,12 +13,14 @@ use crate::ledger::{Command, ContainerCommand};
 use crate::view::TaskStatus;
 use crate::world::World;
 use crate::world::control::lapsed_primary::LapsedPrimary;
+use crate::world::control::plane::ControlPlane;
 use crate::world::control::propose::ProposalContext;
 use crate::world::network::message::MessageBody;
 use crate::world::scheduler::dispatch::Dispatcher;
-use crate::world::scheduler::policies::PolicyChoice;
+use crate::world::scheduler::policies::{ActivePolicies, PolicyChoice};
 use crate::world::scheduler::route::BalancerRngs;
-use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
+use crate::world::setup::Setup;
+use switchyard_base::ids::{ReplicaId, Seq, TaskId};
 use switchyard_base::order::sort_by_key;
 use switchyard_base::rng::Rng;
 use switchyard_consensus::{Admission, Protocol as _, Role, SessionId, Stamp, Status, Term};
@@ -27,60 +29,6 @@ use switchyard_trace::trace::{
 };
 
 impl World {
-    /// Creates an empty dispatcher with the policies that are active in the ledger of `control`.
-    fn new_dispatcher(&self, control: ReplicaId) -> Dispatcher {
-        let ledger = &self.control_nodes[control.index()].ledger;
-        let mut policies = self.active_policies.policies.clone();
-        let chosen = |family| {
-            ledger.policy(family).and_then(|choice| self.policy_choices.get(choice as usize))
-        };
-        match chosen(PolicyFamily::Queue) {
-            Some(PolicyChoice::Queue(policy)) => policies.queue = policy.clone(),
-            _ => policies.queue = self.setup.policies.queue.clone(),
-        }
-        match chosen(PolicyFamily::Balance) {
-            Some(PolicyChoice::Balance(policy)) => policies.balance = policy.clone(),
-            _ => policies.balance = self.setup.policies.balance.clone(),
-        }
-        match chosen(PolicyFamily::Place) {
-            Some(PolicyChoice::Place(policy)) => policies.place = policy.clone(),
-            _ => policies.place = self.setup.policies.place.clone(),
-        }
-        match chosen(PolicyFamily::Predict) {
-            Some(PolicyChoice::Predict(policy)) => policies.predict = policy.clone(),
-            _ => policies.predict = self.setup.policies.predict.clone(),
-        }
-        let (seed, term) = self
-            .replicated_plane
-            .as_ref()
-            .map_or((0, Term(0)), |plane| (plane.seed, self.term_of(control)));
-        let rng = |stream| Rng::stream(seed, &format!("{stream}/{term}"));
-        Dispatcher::new(
-            &policies,
-            self.setup.task_graph_info(),
-            BalancerRngs::new(rng("balance"), self.setup.classes.len()),
-            rng("queue"),
-        )
-    }
-
-    /// Creates a placeholder dispatcher for a node that is not the serving leader.
-    pub(in crate::world) fn placeholder_dispatcher(&self) -> Dispatcher {
-        Dispatcher::new(
-            &self.setup.policies,
-            None,
-            BalancerRngs::new(Rng::stream(0, ""), 0),
-            Rng::stream(0, ""),
-        )
-    }
-
-    /// Returns the latest term that a node has seen, or 0 while it is down.
-    pub(in crate::world) fn term_of(&self, control: ReplicaId) -> Term {
-        let replica = self.control_nodes[control.index()].replica.as_ref();
-        replica
-            .and_then(|replica| replica.process.as_ref())
-            .map_or(Term(0), |process| process.status().term)
-    }
-
     /// Makes a serving node step down if it is no longer the leader of the term in which it began
     /// to serve.
     #[cfg_attr(inline_hot_paths, inline(always))]
@@ -90,7 +38,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let node = &mut self.control_nodes[control.index()];
+        let node = &mut self.control_plane.nodes[control.index()];
         let Some(replica) = &mut node.replica else { return };
         if node.serving && !replica.leads_in(replica.serving_term) {
             self.step_down(control, cause, sink);
@@ -107,15 +55,19 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        if !std::mem::take(&mut self.control_nodes[control.index()].serving) {
+        if !std::mem::take(&mut self.control_plane.nodes[control.index()].serving) {
             return;
         }
-        self.update_availability();
-        self.cancel_liveness_timers(control);
-        self.event_queue.cancel(self.control_nodes[control.index()].dispatcher.boost_timer);
-        let idle = self.placeholder_dispatcher();
-        let has_leases = self.protocol_has_leases();
-        let node = &mut self.control_nodes[control.index()];
+        self.control_plane.update_availability(
+            &self.network,
+            &mut self.stats.counts,
+            self.timeline.now,
+        );
+        self.control_plane.dispatcher_mut(control).cancel_liveness_timers(&mut self.timeline);
+        self.timeline.event_queue.cancel(self.control_plane.dispatcher(control).boost_timer);
+        let idle = Dispatcher::placeholder(&self.setup);
+        let has_leases = self.control_plane.protocol_has_leases();
+        let node = &mut self.control_plane.nodes[control.index()];
         let dispatcher = std::mem::replace(&mut node.dispatcher, idle);
         let Some(replica) = &mut node.replica else { return };
         let has_lease_lapsed = has_leases && replica.is_primary(control);
@@ -123,11 +75,22 @@ impl World {
         let term = replica.serving_term;
         let last_index = replica.last_index();
         replica.not_serving = has_lease_lapsed.then(|| {
-            Box::new(LapsedPrimary { dispatcher, choices, term, since: self.now, last_index })
+            Box::new(LapsedPrimary {
+                dispatcher,
+                choices,
+                term,
+                since: self.timeline.now,
+                last_index,
+            })
         });
         replica.drafts.remove_while(|_| true);
         replica.next_unproposed = replica.next_draft;
-        self.emit(sink, Site::Control(control), cause, EventKind::LeftOffice { term: term.0 });
+        self.timeline.emit(
+            sink,
+            Site::Control(control),
+            cause,
+            EventKind::LeftOffice { term: term.0 },
+        );
     }
 
     /// Makes a leader start serving, now that it has applied everything that its predecessors may
@@ -140,7 +103,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let node = &mut self.control_nodes[control.index()];
+        let node = &mut self.control_plane.nodes[control.index()];
         let Some(replica) = node.replica.as_mut().filter(|_| !node.serving) else { return };
         // While this effect waited for the disk, the node may have been deposed, or have served and
         // lost its lease again.
@@ -152,29 +115,34 @@ impl World {
         replica.serving_term = term;
         node.serving = true;
         let is_renewal =
-            self.counts.last_leadership.replace((control, term)) == Some((control, term));
+            self.stats.counts.last_leadership.replace((control, term)) == Some((control, term));
         if is_renewal {
-            self.counts.leadership_renewals += 1;
+            self.stats.counts.leadership_renewals += 1;
         } else {
-            self.counts.leaderships += 1;
+            self.stats.counts.leaderships += 1;
         }
-        self.update_availability();
-        self.count_lost_writes();
-        let node = &self.control_nodes[control.index()];
+        self.control_plane.update_availability(
+            &self.network,
+            &mut self.stats.counts,
+            self.timeline.now,
+        );
+        self.control_plane.count_lost_writes();
+        let node = &self.control_plane.nodes[control.index()];
         let open = node.ledger.open_tasks().count() as u32;
         let kind = EventKind::TookOffice { term: term.0, open };
-        let cause = self.emit(sink, Site::Control(control), cause, kind);
+        let cause = self.timeline.emit(sink, Site::Control(control), cause, kind);
         self.rebuild_dispatcher(control, cause, sink);
-        let announcement = MessageBody::Announce { term: self.serving_term(control), is_renewal };
+        let announcement =
+            MessageBody::Announce { term: self.control_plane.serving_term(control), is_renewal };
         self.send(Site::Control(control), Site::Gateway, announcement, cause, sink);
-        for node in (0..self.workers.len() as u16).map(NodeId) {
-            if !self.control_nodes[control.index()].ledger.node(node).removed {
+        for node in self.workers.ids() {
+            if !self.control_plane.nodes[control.index()].ledger.node(node).removed {
                 self.send(Site::Control(control), Site::Worker(node), announcement, cause, sink);
             }
         }
         self.resend_orders(control, cause, sink);
-        for node in (0..self.workers.len() as u16).map(NodeId) {
-            if self.control_nodes[control.index()].ledger.node(node).is_in_service() {
+        for node in self.workers.ids() {
+            if self.control_plane.nodes[control.index()].ledger.node(node).is_in_service() {
                 self.recall_orphans(control, node, cause, sink);
             }
         }
@@ -187,27 +155,31 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        self.control_nodes[control.index()].dispatcher = self.new_dispatcher(control);
-        if self.batch.is_some() {
-            self.reset_batch_ledger(control);
+        *self.control_plane.dispatcher_mut(control) =
+            self.control_plane.new_dispatcher(control, &self.active_policies, &self.setup);
+        if let Some(batch) = self.batch.get_mut() {
+            batch.reset_ledger(control);
         }
-        for node in (0..self.workers.len() as u16).map(NodeId) {
-            let record = self.control_nodes[control.index()].ledger.node(node);
+        for node in self.workers.ids() {
+            let record = self.control_plane.nodes[control.index()].ledger.node(node);
             if record.boot > 0 {
-                let worker = &self.workers[node.index()];
-                self.control_nodes[control.index()]
-                    .dispatcher
-                    .join(node, worker, &record, self.now);
+                let worker = &self.workers[node];
+                self.control_plane.dispatcher_mut(control).join(
+                    node,
+                    worker,
+                    &record,
+                    self.timeline.now,
+                );
             }
         }
-        self.control_nodes[control.index()].resume_serving(self.now);
-        for node in (0..self.workers.len() as u16).map(NodeId) {
+        self.control_plane.nodes[control.index()].resume_serving(self.timeline.now);
+        for node in self.workers.ids() {
             self.arm_liveness_timer(control, node);
         }
         // Restore the containers' reservations first, because early binding immediately assigns
         // waiting tasks to the remaining capacity.
-        self.restore_reservations(control);
-        let open = self.control_nodes[control.index()].ledger.open_tasks();
+        self.control_plane.nodes[control.index()].restore_reservations(&self.services, &self.setup);
+        let open = self.control_plane.nodes[control.index()].ledger.open_tasks();
         let mut open: Vec<_> = open.map(|(task, record)| (task, *record)).collect();
         let arrival = |task: TaskId| self.tasks.get(task).map_or(0, |task| task.arrival.0);
         sort_by_key(&mut open, |(task, _)| (arrival(*task), task.0));
@@ -224,14 +196,14 @@ impl World {
     /// Resends the orders for all assigned tasks and placed containers, and takes them away from
     /// nodes that are down or removed.
     fn resend_orders(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let ledger = &self.control_nodes[control.index()].ledger;
+        let ledger = &self.control_plane.nodes[control.index()].ledger;
         let assigned =
             ledger.open_tasks().filter(|(_, record)| record.status == Some(TaskStatus::Assigned));
         let assigned: Vec<_> = assigned
             .filter_map(|(task, record)| Some((task, record.attempt, record.node?)))
             .collect();
         for (task, attempt, node) in assigned {
-            let record = self.control_nodes[control.index()].ledger.node(node);
+            let record = self.control_plane.nodes[control.index()].ledger.node(node);
             if record.is_in_service() {
                 self.on_assignment_committed(control, task, attempt, node, cause, sink);
                 continue;
@@ -245,13 +217,13 @@ impl World {
                 sink,
             );
         }
-        let containers = self.control_nodes[control.index()].ledger.containers().iter();
+        let containers = self.control_plane.nodes[control.index()].ledger.containers().iter();
         let placed: Vec<_> = containers
             .filter_map(|(container, record)| Some((container, record.occupied_node()?)))
             .collect();
         let mut vacated_nodes = Vec::new();
         for (container, node) in placed {
-            let record = self.control_nodes[control.index()].ledger.node(node);
+            let record = self.control_plane.nodes[control.index()].ledger.node(node);
             if record.is_in_service() {
                 self.send_container_order(control, container, cause, sink);
             } else if !vacated_nodes.contains(&node) {
@@ -264,18 +236,6 @@ impl World {
                 self.displace_containers(control, node, reason, cause, sink);
             }
         }
-    }
-
-    /// Returns the term that a node's orders to workers carry, or 0 without replication.
-    #[inline]
-    pub(in crate::world) fn serving_term(&self, control: ReplicaId) -> u32 {
-        if self.replicated_plane.is_none() {
-            return 0;
-        }
-        self.control_nodes[control.index()]
-            .replica
-            .as_ref()
-            .map_or(0, |replica| replica.serving_term.0 as u32)
     }
 
     /// Notifies the proposer that its command is recorded.
@@ -296,7 +256,7 @@ impl World {
             }
             Command::Finish { task, node, attempt } => {
                 // A report that was refused leaves its task to the worker that has it now.
-                if self.control_nodes[control.index()].ledger.is_done(task) {
+                if self.control_plane.nodes[control.index()].ledger.is_done(task) {
                     self.send(
                         Site::Control(control),
                         Site::Gateway,
@@ -334,10 +294,10 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let node = &mut self.control_nodes[control.index()];
+        let node = &mut self.control_plane.nodes[control.index()];
         if !node.serving {
             if let (Site::Worker(worker), MessageBody::Heartbeat { .. }) = (from, body) {
-                node.on_heartbeat_while_not_serving(worker, self.now);
+                node.on_heartbeat_while_not_serving(worker, self.timeline.now);
             }
             let Some(process) = node.replica.as_ref().and_then(|replica| replica.process.as_ref())
             else {
@@ -367,8 +327,10 @@ impl World {
             }
             (Site::Worker(node), MessageBody::Heartbeat { sent }) => {
                 self.on_heard_from(control, node, Some(sent), cause, sink);
-                let answer =
-                    MessageBody::Announce { term: self.serving_term(control), is_renewal: false };
+                let answer = MessageBody::Announce {
+                    term: self.control_plane.serving_term(control),
+                    is_renewal: false,
+                };
                 self.send(Site::Control(control), from, answer, cause, sink);
             }
             (Site::Worker(node), MessageBody::Hello { boot }) => {
@@ -413,13 +375,13 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let ledger = &self.control_nodes[control.index()].ledger;
+        let ledger = &self.control_plane.nodes[control.index()].ledger;
         match ledger.admit(stamp) {
             Admission::Fresh if stamp.serial == 0 && ledger.is_recorded(&command) => {
                 self.acknowledge(control, &command, cause, sink);
             }
             Admission::Fresh => {
-                if !self.should_drop_duplicate(control, &command) {
+                if !self.control_plane.should_drop_duplicate(control, &command, &mut self.tasks) {
                     self.propose(
                         control,
                         command,
@@ -429,7 +391,14 @@ impl World {
                 }
             }
             Admission::Duplicate(_) => {
-                let cause = self.report_duplicate_submit(control, &command, stamp, cause, sink);
+                let cause = self.control_plane.report_duplicate_submit(
+                    control,
+                    &command,
+                    stamp,
+                    cause,
+                    &mut self.timeline,
+                    sink,
+                );
                 self.acknowledge(control, &command, cause, sink);
             }
             Admission::Unknown => self.send_session_expired(control, stamp.session, cause, sink),
@@ -446,7 +415,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let term = self.serving_term(control);
+        let term = self.control_plane.serving_term(control);
         self.send(
             Site::Control(control),
             Site::Gateway,
@@ -465,16 +434,66 @@ impl World {
         context: ProposalContext,
         sink: &mut AnySink<'_>,
     ) {
-        let ledger = &self.control_nodes[control.index()].ledger;
+        let ledger = &self.control_plane.nodes[control.index()].ledger;
         if ledger.is_recorded(&command) {
             return self.acknowledge(control, &command, context.cause, sink);
         }
         if let Some(current) = ledger.fencing_attempt(&command) {
-            let cause = self.report_fenced(control, &command, current, context.cause, sink);
+            let cause = self.stats.report_fenced(
+                control,
+                &command,
+                current,
+                context.cause,
+                &mut self.timeline,
+                sink,
+            );
             return self.acknowledge(control, &command, cause, sink);
         }
-        if !self.should_drop_duplicate(control, &command) {
+        if !self.control_plane.should_drop_duplicate(control, &command, &mut self.tasks) {
             self.propose(control, command, context, sink);
         }
+    }
+}
+
+impl ControlPlane {
+    /// Creates an empty dispatcher with the policies that are active in the ledger of `control`.
+    fn new_dispatcher(
+        &self,
+        control: ReplicaId,
+        active_policies: &ActivePolicies,
+        setup: &Setup,
+    ) -> Dispatcher {
+        let ledger = &self.nodes[control.index()].ledger;
+        let mut policies = active_policies.policies.clone();
+        let chosen = |family| {
+            ledger.policy(family).and_then(|choice| active_policies.choices.get(choice as usize))
+        };
+        match chosen(PolicyFamily::Queue) {
+            Some(PolicyChoice::Queue(policy)) => policies.queue = policy.clone(),
+            _ => policies.queue = setup.policies.queue.clone(),
+        }
+        match chosen(PolicyFamily::Balance) {
+            Some(PolicyChoice::Balance(policy)) => policies.balance = policy.clone(),
+            _ => policies.balance = setup.policies.balance.clone(),
+        }
+        match chosen(PolicyFamily::Place) {
+            Some(PolicyChoice::Place(policy)) => policies.place = policy.clone(),
+            _ => policies.place = setup.policies.place.clone(),
+        }
+        match chosen(PolicyFamily::Predict) {
+            Some(PolicyChoice::Predict(policy)) => policies.predict = policy.clone(),
+            _ => policies.predict = setup.policies.predict.clone(),
+        }
+        let (seed, term) = self
+            .replicated
+            .as_ref()
+            .map_or((0, Term(0)), |plane| (plane.seed, self.term_of(control)));
+        let rng = |stream| Rng::stream(seed, &format!("{stream}/{term}"));
+        Dispatcher::new(
+            &policies,
+            setup.task_graph_info(),
+            BalancerRngs::new(rng("balance"), setup.classes.len()),
+            rng("queue"),
+        )
     }
 }

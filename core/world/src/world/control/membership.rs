@@ -3,6 +3,7 @@
 //! changes.
 
 use crate::world::control::node::Replica;
+use crate::world::control::plane::ControlPlane;
 use crate::world::{Timer, World};
 use switchyard_base::clock::Duration;
 use switchyard_base::event_queue::EventRank;
@@ -26,8 +27,10 @@ impl World {
     ) -> Option<Result<(), String>> {
         let require = |name: &str, condition: fn(&Membership, ReplicaId) -> bool, error: Phrase| {
             let id = self.member_id_by_name(name)?;
-            let members =
-                self.leader_membership().ok_or(phrase!("there is no leader", "没有领导者"))?;
+            let members = self
+                .control_plane
+                .leader_membership()
+                .ok_or(phrase!("there is no leader", "没有领导者"))?;
             if condition(&members, id) { Ok(()) } else { Err(format!("{name} {error}")) }
         };
         let require_exists = |name: &str| match self.control_by_name(name) {
@@ -39,7 +42,7 @@ impl World {
             | Input::AddLearner(_)
             | Input::Promote(_)
             | Input::RemoveMember(_)
-                if self.replicated_plane.is_none() =>
+                if !self.control_plane.is_replicated() =>
             {
                 Err(localise!("there are no control nodes", "没有控制节点"))
             }
@@ -89,11 +92,11 @@ impl World {
             Input::RemoveMember(name) => change(Change::Remove, name),
             _ => return false,
         };
-        let (Ok(change), Some(leader)) = (change, self.leader()) else { return true };
+        let (Ok(change), Some(leader)) = (change, self.control_plane.leader()) else { return true };
         if let Change::AddLearner(new) = change {
             self.ensure_control_nodes(new.index() + 1, sink);
         }
-        if let Some(plane) = &mut self.replicated_plane {
+        if let Some(plane) = &mut self.control_plane.replicated {
             // A manual step cancels the operator's change, which would undo it.
             plane.target_voters = None;
         }
@@ -107,18 +110,13 @@ impl World {
         self.control_by_name(name).map_or_else(|| control_index(name).map(ReplicaId), Ok)
     }
 
-    /// Returns the membership according to the leader.
-    pub(in crate::world) fn leader_membership(&self) -> Option<Membership> {
-        let replica = self.control_nodes[self.leader()?.index()].replica.as_ref()?;
-        replica.process.as_ref().map(|process| process.view().membership)
-    }
-
     /// Creates and starts control nodes until there are `count` of them.
     fn ensure_control_nodes(&mut self, count: usize, sink: &mut AnySink<'_>) {
-        for index in self.control_nodes.len()..count {
+        for index in self.control_plane.nodes.len()..count {
             let control = ReplicaId(index as u8);
-            self.add_control_node(self.setup.control_region);
-            let cause = self.emit(sink, Site::Control(control), None, EventKind::ReplicaAdded);
+            self.control_plane.add_node(self.setup.control_region, &self.setup);
+            let cause =
+                self.timeline.emit(sink, Site::Control(control), None, EventKind::ReplicaAdded);
             self.boot_replica(control, cause, sink);
         }
     }
@@ -134,10 +132,14 @@ impl World {
         let goal: ReplicaSet =
             voters.iter().filter_map(|name| control_index(name).ok()).map(ReplicaId).collect();
         self.ensure_control_nodes(goal.iter().last().map_or(0, |last| last.index() + 1), sink);
-        if let Some(plane) = &mut self.replicated_plane {
+        if let Some(plane) = &mut self.control_plane.replicated {
             let idle = plane.target_voters.replace((goal, method)).is_none();
             if idle {
-                self.event_queue.push(self.now, EventRank::Timer, Timer::MembershipOperator);
+                self.timeline.event_queue.push(
+                    self.timeline.now,
+                    EventRank::Timer,
+                    Timer::MembershipOperator,
+                );
             }
         }
         true
@@ -147,21 +149,24 @@ impl World {
     #[inline(never)]
     pub(in crate::world) fn run_membership_operator(&mut self, sink: &mut AnySink<'_>) {
         let Some((goal, method)) =
-            self.replicated_plane.as_ref().and_then(|plane| plane.target_voters)
+            self.control_plane.replicated.as_ref().and_then(|plane| plane.target_voters)
         else {
             return;
         };
-        let leader = self.leader().filter(|leader| self.control_nodes[leader.index()].serving);
+        let leader = self
+            .control_plane
+            .leader()
+            .filter(|leader| self.control_plane.nodes[leader.index()].serving);
         let is_healthy = |replica: &&Replica| replica.is_healthy();
         let replica = leader
-            .and_then(|leader| self.control_nodes[leader.index()].replica.as_deref())
+            .and_then(|leader| self.control_plane.nodes[leader.index()].replica.as_deref())
             .filter(is_healthy);
         let members = replica
             .and_then(|replica| replica.process.as_ref())
             .map(|process| process.view().membership);
         if let (Some(leader), Some(members)) = (leader, members) {
             if members.voters == goal && !members.is_joint() && members.learners.is_empty() {
-                if let Some(plane) = &mut self.replicated_plane {
+                if let Some(plane) = &mut self.control_plane.replicated {
                     plane.target_voters = None;
                 }
                 return;
@@ -171,11 +176,19 @@ impl World {
                 self.step_on_request(leader, request, None, sink);
             }
         }
-        self.event_queue.push(
-            self.now + OPERATOR_INTERVAL,
+        self.timeline.event_queue.push(
+            self.timeline.now + OPERATOR_INTERVAL,
             EventRank::Timer,
             Timer::MembershipOperator,
         );
+    }
+}
+
+impl ControlPlane {
+    /// Returns the membership according to the leader.
+    pub fn leader_membership(&self) -> Option<Membership> {
+        let replica = self.nodes[self.leader()?.index()].replica.as_ref()?;
+        replica.process.as_ref().map(|process| process.view().membership)
     }
 }
 

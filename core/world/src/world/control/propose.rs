@@ -7,19 +7,18 @@
 //! event, once however many replicas there are. `act_on_command` performs the serving leader's side
 //! effects: updating its dispatcher, and sending orders and replies.
 
-use crate::ledger::{Command, Ledger, Outcome};
-use crate::stats::TaskSample;
+use crate::ledger::{Command, Outcome};
 use crate::world::World;
 use crate::world::clients::keys::TaskKey;
-use crate::world::control::node::ControlNode;
+use crate::world::control::plane::ControlPlane;
 use crate::world::network::message::{MessageBody, ReturnReason};
-use crate::world::scheduler::dispatch::Dispatcher;
-use switchyard_base::clock::{Duration, Time};
+use crate::world::timeline::Timeline;
+use switchyard_base::clock::Time;
 use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
 use switchyard_consensus::{Admission, Index, Stamp, Term};
 use switchyard_trace::trace::{
-    AnySink, DecisionReason, DiskEvent, EventKind, Invariant, MessageKind, RejectReason,
-    RequeueReason, Site, Violation,
+    AnySink, DecisionReason, DiskEvent, EventKind, Invariant, RejectReason, RequeueReason, Site,
+    Violation,
 };
 
 /// Information from the time that a command was proposed, which is needed when it is applied.
@@ -27,7 +26,7 @@ use switchyard_trace::trace::{
 pub(in crate::world) struct ProposalContext {
     /// The event that led to the proposal.
     pub cause: Option<Seq>,
-    /// The rule behind the decision. The compared candidates are in [`World::candidates`].
+    /// The rule behind the decision. The compared candidates are in `Decisions::candidates`.
     pub decision_reason: Option<DecisionReason>,
     /// The reason for rejecting the task.
     pub reject_reason: Option<RejectReason>,
@@ -46,21 +45,6 @@ impl ProposalContext {
 }
 
 impl World {
-    /// Returns the ledger that views show: the only one, or the most up-to-date one.
-    #[inline]
-    pub(in crate::world) fn ledger(&self) -> &Ledger {
-        self.replicated_plane.as_ref().map_or(&self.control_nodes[0].ledger, |plane| &plane.ledger)
-    }
-
-    /// Returns the dispatcher that views show: that of the serving leader with the highest term, or
-    /// else that of the first node.
-    pub(in crate::world) fn dispatcher(&self) -> &Dispatcher {
-        let term = |node: &ControlNode| node.replica.as_ref().map(|replica| replica.serving_term);
-        let serving =
-            self.control_nodes.iter().filter(|node| node.serving).max_by_key(|node| term(node));
-        &serving.unwrap_or(&self.control_nodes[0]).dispatcher
-    }
-
     /// Proposes `command`. It is queued for the log in a replicated control plane, and otherwise
     /// applied at once with its side effects.
     #[inline(always)] // callers know which command it is
@@ -71,10 +55,15 @@ impl World {
         context: ProposalContext,
         sink: &mut AnySink<'_>,
     ) {
-        if self.replicated_plane.is_some() {
-            return self.queue_proposal(control, command, context);
+        if self.control_plane.is_replicated() {
+            return self.control_plane.queue_proposal(
+                control,
+                command,
+                context,
+                &mut self.timeline.decisions,
+            );
         }
-        let outcome = self.control_nodes[control.index()].ledger.apply(&command);
+        let outcome = self.control_plane.nodes[control.index()].ledger.apply(&command);
         let cause = self.report_command(control, &command, outcome, context, sink);
         self.act_on_command(control, &command, outcome, context, cause, sink);
     }
@@ -95,25 +84,39 @@ impl World {
         let attempt = match outcome {
             Outcome::Applied { attempt } => attempt,
             Outcome::Fenced { current } => {
-                return self.report_fenced(control, command, current, cause, sink);
+                return self.stats.report_fenced(
+                    control,
+                    command,
+                    current,
+                    cause,
+                    &mut self.timeline,
+                    sink,
+                );
             }
             Outcome::Repeated => {
-                return self.report_duplicate_submit(control, command, context.stamp, cause, sink);
+                return self.control_plane.report_duplicate_submit(
+                    control,
+                    command,
+                    context.stamp,
+                    cause,
+                    &mut self.timeline,
+                    sink,
+                );
             }
             Outcome::Ignored | Outcome::Busy | Outcome::Expired => {
-                self.candidates.clear();
+                self.timeline.decisions.candidates.clear();
                 return cause;
             }
         };
         let event = match *command {
             Command::Submit { task, .. } => {
-                self.counts.submits_applied += 1;
+                self.stats.counts.submits_applied += 1;
                 if let Some(task) =
-                    self.replicated_plane.as_ref().and_then(|_| self.tasks.get_mut(task))
+                    self.control_plane.replicated.as_ref().and_then(|_| self.tasks.get_mut(task))
                 {
-                    task.dispatched_at = self.now;
+                    task.dispatched_at = self.timeline.now;
                 }
-                self.emit_frequent(sink, site, cause, EventKind::TaskSubmitted { task })
+                self.timeline.emit_frequent(sink, site, cause, EventKind::TaskSubmitted { task })
             }
             Command::Reject { task } => self.report_task_rejected(control, task, context, sink),
             Command::Assign { task, node } => {
@@ -124,7 +127,7 @@ impl World {
                     }
                 }
                 match context.decision_reason {
-                    Some(reason) => self.emit_frequent(
+                    Some(reason) => self.timeline.emit_frequent(
                         sink,
                         site,
                         cause,
@@ -136,34 +139,50 @@ impl World {
             Command::Finish { task, node, .. } => {
                 let event = self.report_task_completed(control, task, node, attempt, cause, sink);
                 if context.corrupted {
-                    self.report_disk_event(
+                    self.control_plane.report_disk_event(
                         site,
                         DiskEvent::WrongResultAccepted { task, node },
                         event,
+                        &mut self.timeline,
                         sink,
                     );
                 }
                 event
             }
             Command::Return { task, .. } => {
-                self.counts.last_return_at = self.now;
+                self.stats.counts.last_return_at = self.timeline.now;
                 let reason = requeue_reason(context);
-                self.emit(sink, site, cause, EventKind::TaskRequeued { task, attempt, reason })
+                self.timeline.emit(
+                    sink,
+                    site,
+                    cause,
+                    EventKind::TaskRequeued { task, attempt, reason },
+                )
             }
             Command::Requeue { task, reason, .. } => {
-                self.counts.requeued += 1;
-                self.emit(sink, site, cause, EventKind::TaskRequeued { task, attempt, reason })
+                self.stats.counts.requeued += 1;
+                self.timeline.emit(
+                    sink,
+                    site,
+                    cause,
+                    EventKind::TaskRequeued { task, attempt, reason },
+                )
             }
             Command::NodeDown { node, silence } => {
                 let timeout = self
                     .active_policies
                     .heartbeat_policy()
                     .map_or(silence, |detect| detect.timeout);
-                self.emit(sink, site, cause, EventKind::NodeDown { node, silence, timeout })
+                self.timeline.emit(
+                    sink,
+                    site,
+                    cause,
+                    EventKind::NodeDown { node, silence, timeout },
+                )
             }
             Command::NodeUp { node } => {
-                self.counts.last_change_at = self.now;
-                self.emit(sink, site, cause, EventKind::NodeUp { node })
+                self.stats.counts.last_change_at = self.timeline.now;
+                self.timeline.emit(sink, site, cause, EventKind::NodeUp { node })
             }
             Command::SetPolicy { family, choice } => {
                 self.apply_policy_change(control, family, choice, cause, sink)
@@ -171,16 +190,26 @@ impl World {
             Command::Container(ref change) => {
                 self.report_container_command(control, change, attempt, context, sink)
             }
-            Command::Register { session } => {
-                self.emit(sink, site, cause, EventKind::SessionOpened { session: session.0 })
-            }
+            Command::Register { session } => self.timeline.emit(
+                sink,
+                site,
+                cause,
+                EventKind::SessionOpened { session: session.0 },
+            ),
             Command::Join { .. } | Command::RemoveNode { .. } | Command::Write { .. } => cause,
         };
-        if self.resilience.is_some() {
-            self.update_resilience_state(*command, event, sink);
+        if self.extensions.is_active() {
+            self.update_extensions(*command, event, sink);
         }
-        if self.batch.is_some() {
-            self.update_job_progress(control, *command, event, sink);
+        if let Some(batch) = self.batch.get_mut() {
+            batch.update_job_progress(
+                control,
+                *command,
+                event,
+                &self.tasks,
+                &mut self.timeline,
+                sink,
+            );
         }
         event
     }
@@ -204,7 +233,7 @@ impl World {
             Command::Container(_) => {}
             Command::Submit { task, .. } => self.dispatch_submitted(control, task, cause, sink),
             Command::Reject { task } => {
-                if self.resilience.is_some() {
+                if self.extensions.has_resilience() {
                     self.reply_rejected(control, task, cause, sink);
                 }
                 self.reject_dependents(control, task, cause, sink);
@@ -214,10 +243,11 @@ impl World {
                 self.on_assignment_committed(control, task, attempt, node, cause, sink)
             }
             Command::Finish { task, node, .. } => {
-                let response = self.response_time(task);
+                let response = self.tasks.response_time(task, self.timeline.now);
                 self.release_assignment(control, node, task, response);
-                self.cancel_central_boost_if_idle(control);
-                self.train_predictor(control, task);
+                self.control_plane.nodes[control.index()]
+                    .cancel_central_boost_if_idle(&mut self.timeline);
+                self.control_plane.dispatcher_mut(control).train_predictor(task, &self.tasks);
                 self.reply(task, cause, sink);
                 if !self.dependencies.is_empty() {
                     self.release_dependents(control, task, cause, sink);
@@ -254,7 +284,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let Some(work) = self.tasks.get(task).map(|task| task.work) else { return };
-        if self.replicated_plane.is_some() {
+        if self.control_plane.is_replicated() {
             return self.send_request(Command::Submit { task, work }, cause, sink);
         }
         self.propose(
@@ -272,7 +302,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        if self.replicated_plane.is_some() {
+        if self.control_plane.is_replicated() {
             self.send_request(command, cause, sink)
         } else {
             self.propose(ReplicaId(0), command, ProposalContext::caused_by(cause), sink)
@@ -320,7 +350,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) -> Option<Seq> {
-        let now = self.now;
+        let now = self.timeline.now;
         let task = self.tasks.get_mut(id)?;
         let violated = if task.ended_at.is_some() {
             Some(Invariant::ExactlyOnce)
@@ -332,49 +362,25 @@ impl World {
         if let Some(invariant) = violated {
             let violation =
                 Violation { invariant, replica: control, term: Term(0), index: Index::ZERO };
-            self.report_violation(violation, cause, sink);
+            self.stats.report_violation(violation, cause, &mut self.timeline, sink);
             return cause;
         }
-        task.end(&mut self.flow, now);
+        task.end(&mut self.stats.flow, now);
         let turnaround = now.since(task.arrival);
-        let response = task.first_run.unwrap_or(now).since(task.arrival);
-        self.record_vertex_end(id, Some(node));
-        let Some(task) = self.tasks.get(id) else { return cause };
-        let lateness =
-            task.attributes.deadline.map(|deadline| turnaround.0 as i64 - deadline.0 as i64);
-        let late = lateness > Some(0);
-        let sample = TaskSample::new(
-            task.work,
-            response,
-            turnaround.saturating_sub(task.busy_time),
-            turnaround,
-        );
-        if task.arrival >= self.setup.warm_up_end {
-            self.class_stats[task.class.index()].record(sample, task.attributes.weight, lateness);
-            let (completed, slowdown_sum) =
-                &mut self.tenant_slowdowns[task.attributes.tenant.index()];
-            *completed += 1;
-            *slowdown_sum += u128::from(sample.slowdown);
-        }
-        let predicted = task.predicted_work.unwrap_or(task.work);
-        self.counts.deadlines_missed += u64::from(late);
-        self.prediction_error.record(Duration(predicted.0.abs_diff(task.work.0)));
-        self.counts.completed += 1;
-        self.last_completion = now;
-        self.flow.complete(now);
-        self.latency_percentiles.record(now, turnaround);
+        let late = self.stats.record_completion(task, &self.setup, now);
+        self.dependencies.record_vertex_end(id, Some(node), &self.tasks, &self.setup);
         let kind = EventKind::TaskCompleted { task: id, node, attempt, turnaround, late };
-        self.emit_frequent(sink, Site::Control(control), cause, kind)
+        self.timeline.emit_frequent(sink, Site::Control(control), cause, kind)
     }
 
     /// Notifies the client that `task` is completed. A replicated control plane does this in
     /// `acknowledge` instead.
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn reply(&mut self, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        if self.replicated_plane.is_none()
-            && !(self.resilience.is_some() && self.forward_reply(task, cause, sink))
+        if !self.control_plane.is_replicated()
+            && !(self.extensions.has_resilience() && self.forward_reply(task, cause, sink))
             && self.network.has_latency()
-            && let Some(class) = self.class_of(task)
+            && let Some(class) = self.tasks.class_of(task)
         {
             self.send(Site::Gateway, Site::Client(class), MessageBody::Reply { task }, cause, sink);
         }
@@ -389,7 +395,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let assigned = self.control_nodes[control.index()].ledger.assigned_to(node);
+        let assigned = self.control_plane.nodes[control.index()].ledger.assigned_to(node);
         let assigned: Vec<_> = assigned.map(|(task, record)| (task, record.attempt)).collect();
         for (task, attempt) in assigned {
             self.propose(
@@ -410,7 +416,9 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(&record) = self.control_nodes[control.index()].ledger.get(task) else { return };
+        let Some(&record) = self.control_plane.nodes[control.index()].ledger.get(task) else {
+            return;
+        };
         let Some(node) = record.node else { return };
         if let Some(task) = self.tasks.get_mut(task) {
             task.io_until = Time::ZERO; // the task starts over
@@ -444,63 +452,40 @@ impl World {
         if task.ended_at.is_some() {
             return context.cause; // recorded again after a disk had lost the first record
         }
-        task.end(&mut self.flow, self.now);
-        self.counts.deadlines_missed += u64::from(task.attributes.deadline.is_some());
-        self.counts.rejected += 1;
-        self.flow.leave(self.now);
-        self.record_vertex_end(id, None);
-        self.counts.cancelled += u64::from(self.is_cancelled(id) || self.batch_task_cancelled(id));
+        task.end(&mut self.stats.flow, self.timeline.now);
+        self.stats.record_rejection(task, self.timeline.now);
+        self.dependencies.record_vertex_end(id, None, &self.tasks, &self.setup);
+        self.stats.counts.cancelled +=
+            u64::from(self.tasks.is_cancelled(id) || self.batch.is_cancelled(id));
         let reason = context.reject_reason.unwrap_or(RejectReason::QueueFull);
-        self.emit(
+        self.timeline.emit(
             sink,
             Site::Control(control),
             context.cause,
             EventKind::TaskRejected { task: id, reason },
         )
     }
+}
 
+impl ControlPlane {
     /// Emits the event for a client's duplicate of a submission that is already recorded.
-    pub(in crate::world) fn report_duplicate_submit(
-        &mut self,
+    pub fn report_duplicate_submit(
+        &self,
         control: ReplicaId,
         command: &Command,
         stamp: Stamp,
         cause: Option<Seq>,
+        timeline: &mut Timeline,
         sink: &mut AnySink<'_>,
     ) -> Option<Seq> {
-        self.candidates.clear();
-        let Admission::Duplicate(&index) = self.control_nodes[control.index()].ledger.admit(stamp)
-        else {
+        timeline.decisions.candidates.clear();
+        let Admission::Duplicate(&index) = self.nodes[control.index()].ledger.admit(stamp) else {
             return cause;
         };
         let Command::Submit { task, .. } = *command else { return cause };
         let Stamp { session, serial, .. } = stamp;
         let kind = EventKind::SubmitRepeated { task, session: session.0, serial, index: index.0 };
-        self.emit(sink, Site::Control(control), cause, kind).or(cause)
-    }
-
-    pub(in crate::world) fn report_fenced(
-        &mut self,
-        control: ReplicaId,
-        command: &Command,
-        current: u32,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) -> Option<Seq> {
-        let (task, node, attempt, message_kind) = match *command {
-            Command::Finish { task, node, attempt } => (task, node, attempt, MessageKind::Report),
-            Command::Return { task, node, attempt, .. } => {
-                (task, node, attempt, MessageKind::Returned)
-            }
-            _ => return cause,
-        };
-        self.counts.fenced += 1;
-        self.emit(
-            sink,
-            Site::Control(control),
-            cause,
-            EventKind::Fenced { task, node, attempt, current, what: message_kind },
-        )
+        timeline.emit(sink, Site::Control(control), cause, kind).or(cause)
     }
 }
 

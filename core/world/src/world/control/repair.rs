@@ -16,7 +16,9 @@
 use crate::ledger::{Command, Ledger};
 use crate::world::control::corruption::{EntryId, RaftStorage, overwrite_entry, snapshot_index};
 use crate::world::control::node::Replica;
+use crate::world::control::plane::ControlPlane;
 use crate::world::network::datagram::PacketContent;
+use crate::world::timeline::Timeline;
 use crate::world::{Timer, World};
 use std::sync::Arc;
 use switchyard_base::event_queue::{EventRank, TimerId};
@@ -104,11 +106,12 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        self.stop_repair(control);
+        self.control_plane.stop_repair(control, &mut self.timeline);
         let Some((plane, replica)) = self
-            .replicated_plane
+            .control_plane
+            .replicated
             .as_ref()
-            .zip(self.control_nodes[control.index()].replica.as_mut())
+            .zip(self.control_plane.nodes[control.index()].replica.as_mut())
         else {
             return;
         };
@@ -116,14 +119,14 @@ impl World {
             return self.start_replica(control, cause, sink);
         };
         let [min_election_timeout, _] = plane.params.patience();
-        let timer = self.event_queue.set_timer(
-            self.now + min_election_timeout,
+        let timer = self.timeline.event_queue.set_timer(
+            self.timeline.now + min_election_timeout,
             EventRank::Timer,
             Timer::Repair(control),
         );
         replica.repairing = Some(RepairState { timer, cause });
         for peer in
-            (0..self.control_nodes.len() as u8).map(ReplicaId).filter(|peer| *peer != control)
+            (0..self.control_plane.nodes.len() as u8).map(ReplicaId).filter(|peer| *peer != control)
         {
             self.send_packet(
                 control,
@@ -135,17 +138,10 @@ impl World {
         }
     }
 
-    pub(in crate::world) fn stop_repair(&mut self, control: ReplicaId) {
-        let replica = self.control_nodes[control.index()].replica.as_mut();
-        if let Some(repairing) = replica.and_then(|replica| replica.repairing.take()) {
-            self.event_queue.cancel(repairing.timer);
-        }
-    }
-
     /// Retries a repair request that no answer has resolved in time.
     #[inline(never)]
     pub(in crate::world) fn on_repair_due(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        let replica = self.control_nodes[control.index()].replica.as_mut();
+        let replica = self.control_plane.nodes[control.index()].replica.as_mut();
         if let Some(repairing) = replica.and_then(|replica| replica.repairing.take()) {
             self.repair_next(control, repairing.cause, sink);
         }
@@ -160,7 +156,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
+        let Some(replica) = &mut self.control_plane.nodes[control.index()].replica else { return };
         let Some(answer) = answer else {
             if let answer @ Some(_) = replica.answer(entry_id) {
                 self.send_packet(
@@ -194,16 +190,38 @@ impl World {
                 if disk.raft_storage().is_some_and(|storage| storage.current_term <= term) =>
             {
                 let event = DiskEvent::EntryUncommitted { index: index.0, leader: from };
-                let cause = self.report_disk_event(site, event, cause, sink);
-                let cause = self.truncate_log(control, index, cause, sink);
+                let cause = self.control_plane.report_disk_event(
+                    site,
+                    event,
+                    cause,
+                    &mut self.timeline,
+                    sink,
+                );
+                let cause = self.control_plane.truncate_log(
+                    control,
+                    index,
+                    cause,
+                    &mut self.timeline,
+                    sink,
+                );
                 return self.repair_next(control, cause, sink);
             }
             Answer::Absent(_) => return,
         };
-        if let Some(plane) = &mut self.replicated_plane {
+        if let Some(plane) = &mut self.control_plane.replicated {
             plane.disk_counts.repaired += (corrupted_before - disk.corrupted_entries.len()) as u64;
         }
-        let cause = self.report_disk_event(site, event, cause, sink);
+        let cause =
+            self.control_plane.report_disk_event(site, event, cause, &mut self.timeline, sink);
         self.repair_next(control, cause, sink);
+    }
+}
+
+impl ControlPlane {
+    pub fn stop_repair(&mut self, control: ReplicaId, timeline: &mut Timeline) {
+        let replica = self.nodes[control.index()].replica.as_mut();
+        if let Some(repairing) = replica.and_then(|replica| replica.repairing.take()) {
+            timeline.event_queue.cancel(repairing.timer);
+        }
     }
 }

@@ -3,6 +3,7 @@
 use super::horizontal::Scaler;
 use crate::view::AutoscalerIteration;
 use crate::world::World;
+use crate::world::extensions::Extensions;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{ContainerId, NodeId};
 use switchyard_trace::trace::RetirementReason;
@@ -10,7 +11,7 @@ use switchyard_trace::trace::RetirementReason;
 impl World {
     /// Returns the latest iteration of a horizontal autoscaler, or `None` before its first.
     pub fn last_autoscaler_iteration(&self, autoscaler: usize) -> Option<AutoscalerIteration> {
-        self.scalers().get(autoscaler)?.last_iteration
+        self.extensions.scalers().get(autoscaler)?.last_iteration
     }
 
     /// The older name of [`Self::last_autoscaler_iteration`].
@@ -21,19 +22,19 @@ impl World {
     /// Returns the load before each iteration, as the number of containers that the running
     /// requests would fill. Older iterations are downsampled.
     pub fn scaling_loads(&self, autoscaler: usize) -> &[(Time, f64)] {
-        self.scalers().get(autoscaler).map_or(&[], |scaler| &scaler.loads)
+        self.extensions.scalers().get(autoscaler).map_or(&[], |scaler| &scaler.loads)
     }
 
     /// Returns the fraction of a container's request slots that are in use, or `None` unless it is
     /// ready and has an autoscaler.
     pub fn container_load(&self, container: ContainerId) -> Option<f64> {
-        self.scalers().iter().find_map(|scaler| {
+        self.extensions.scalers().iter().find_map(|scaler| {
             let node = scaler
                 .endpoints
                 .ready()
                 .find(|endpoint| endpoint.container == Some(container))?
                 .node;
-            let server = self.server_of(node, container).map(|id| &self.workers[id]);
+            let server = self.workers.server_of(node, container).map(|id| &self.workers[id]);
             Some(server.map_or(0.0, |server| {
                 (server.running.len() as f64 / f64::from(scaler.slots)).min(1.0)
             }))
@@ -43,7 +44,7 @@ impl World {
     /// Returns the pool's index in the scenario and the joining time of each node that is being
     /// provisioned.
     pub fn provisioning_nodes(&self) -> Vec<(usize, Time)> {
-        let orders = self.is_elastic().then(|| &self.elastic().pools.orders);
+        let orders = self.extensions.elastic().map(|elastic| &elastic.pools.orders);
         orders.into_iter().flatten().map(|order| (order.pool, order.due)).collect()
     }
 
@@ -54,21 +55,23 @@ impl World {
 
     /// Returns the pool nodes that are being drained for removal, each with the reason.
     pub fn retiring_nodes(&self) -> Vec<(NodeId, RetirementReason)> {
-        let members = self.is_elastic().then(|| self.pool_members());
+        let members = self.extensions.elastic().map(|elastic| elastic.pool_members(&self.workers));
         members
             .into_iter()
             .flatten()
             .filter_map(|member| Some((member.node, member.retiring?.reason)))
             .collect()
     }
+}
 
+impl Extensions {
     /// Returns the desired replica count of `service`, averaged over its autoscaler's iterations.
-    pub(in crate::world) fn mean_replicas(&self, service: &str) -> Option<f64> {
+    pub fn mean_replicas(&self, service: &str) -> Option<f64> {
         let scaler = self.scalers().iter().find(|scaler| scaler.view.name == service)?;
         (scaler.iterations > 0).then(|| scaler.desired_sum as f64 / scaler.iterations as f64)
     }
 
     pub(super) fn scalers(&self) -> &[Scaler] {
-        if self.is_elastic() { &self.elastic().scalers } else { &[] }
+        self.elastic().map_or(&[], |elastic| &elastic.scalers)
     }
 }

@@ -4,16 +4,21 @@
 //! as long as it stays on its node, and the first entry of a node has that node's name: `w1`, then
 //! `w1#2`.
 
-use super::{Elastic, state};
+use super::Elastic;
+use crate::ledger::Ledger;
 use crate::stats::Gauge;
-use crate::world::World;
+use crate::world::clients::source::Tasks;
+use crate::world::extensions::Extensions;
+use crate::world::scheduler::dispatch::Dispatcher;
 use crate::world::scheduler::nodes::combine_resources;
 use crate::world::scheduler::route::Host;
 use crate::world::setup::{Setup, to_thousandths};
+use crate::world::timeline::Timeline;
+use crate::world::workers::table::Workers;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use switchyard_base::clock::Time;
-use switchyard_base::ids::{ClassId, ContainerId, NodeId, ReplicaId, Resources, ServiceId, TaskId};
+use switchyard_base::ids::{ClassId, ContainerId, NodeId, Resources, ServiceId, TaskId};
 use switchyard_base::order::CollectOrdered as _;
 use switchyard_policies::balance::NodeState;
 
@@ -98,12 +103,12 @@ impl Endpoints {
         self.entries.iter().filter(|entry| entry.is_ready)
     }
 
-    fn sync(&mut self, world: &World) {
-        let containers = world.ledger().containers();
-        for (node, worker) in (0..).map(NodeId).zip(&world.workers).skip(self.node_count) {
+    fn sync(&mut self, ledger: &Ledger, workers: &Workers, timeline: &Timeline) {
+        let containers = ledger.containers();
+        for (node, worker) in (0..).map(NodeId).zip(workers.iter()).skip(self.node_count) {
             self.entries.push(Endpoint::vacant(node, worker.name.clone()));
         }
-        self.node_count = world.workers.len();
+        self.node_count = workers.len();
         for Endpoint { node, container, .. } in &mut self.entries {
             container.take_if(|id| {
                 containers.get(*id).is_none_or(|record| {
@@ -117,7 +122,7 @@ impl Endpoints {
             containers.iter().filter(|(id, record)| record.is_ready() && !registered.contains(id))
         {
             if let Some(node) = record.node.filter(|_| record.service == self.service) {
-                let entry = self.vacant_on(world, node);
+                let entry = self.vacant_on(workers, node);
                 entry.container = Some(id);
                 entry.is_ready = false;
             }
@@ -128,14 +133,14 @@ impl Endpoints {
                 .and_then(|id| containers.get(id))
                 .is_some_and(|record| record.is_ready());
             if !std::mem::replace(&mut entry.is_ready, is_ready) {
-                entry.ready_since = (world.steps > 0).then_some(world.now);
+                entry.ready_since = (timeline.steps > 0).then_some(timeline.now);
             }
         }
     }
 
     /// Returns a vacant entry for `node`, creating one if necessary. Entries of removed nodes are
     /// reused, which bounds their number.
-    fn vacant_on(&mut self, world: &World, node: NodeId) -> &mut Endpoint {
+    fn vacant_on(&mut self, workers: &Workers, node: NodeId) -> &mut Endpoint {
         let vacant = |predicate: &dyn Fn(NodeId) -> bool| {
             self.entries.iter().position(|entry| entry.container.is_none() && predicate(entry.node))
         };
@@ -143,126 +148,32 @@ impl Endpoints {
             return &mut self.entries[index];
         }
         let is_full = self.entries.len() >= usize::from(u16::MAX / 2);
-        let index = vacant(&|other| is_full || world.workers[other.index()].removed)
-            .unwrap_or(self.entries.len());
+        let index =
+            vacant(&|other| is_full || workers[other].removed).unwrap_or(self.entries.len());
         let number = self.entries.iter().filter(|entry| entry.node == node).count() + 1;
-        let entry = Endpoint::vacant(node, format!("{}#{number}", world.node_name(node)).into());
+        let entry = Endpoint::vacant(node, format!("{}#{number}", workers.name_of(node)).into());
         match self.entries.get_mut(index) {
             Some(old) => *old = entry,
             None => self.entries.push(entry),
         }
         &mut self.entries[index]
     }
-}
 
-impl Elastic {
-    fn endpoints_mut(&mut self, class: ClassId) -> Option<&mut Endpoints> {
-        let scaled = self.scalers.iter_mut().map(|scaler| &mut scaler.endpoints);
-        scaled.chain(&mut self.fixed_endpoints).find(|endpoints| endpoints.class == class)
-    }
-}
-
-impl World {
-    pub(super) fn new_endpoints(&self, service: &str, class: &str) -> Option<Endpoints> {
+    pub(super) fn from_names(service: &str, class: &str, setup: &Setup) -> Option<Endpoints> {
         Some(Endpoints::new(
-            &self.setup,
-            self.service_by_name(service).ok()?,
-            self.class_by_name(class)?,
+            setup,
+            setup.service_by_name(service).ok()?,
+            setup.class_by_name(class)?,
         ))
-    }
-
-    fn all_endpoints(&self) -> impl Iterator<Item = &Endpoints> {
-        let fixed = self.is_elastic().then(|| &self.elastic().fixed_endpoints);
-        self.scalers().iter().map(|scaler| &scaler.endpoints).chain(fixed.into_iter().flatten())
-    }
-
-    /// Updates the endpoints to match the containers that are ready according to the ledger.
-    pub(super) fn sync_endpoints(&mut self) {
-        let mut scalers = std::mem::take(&mut state!(self).scalers);
-        let mut fixed = std::mem::take(&mut state!(self).fixed_endpoints);
-        scalers
-            .iter_mut()
-            .map(|scaler| &mut scaler.endpoints)
-            .chain(&mut fixed)
-            .for_each(|endpoints| endpoints.sync(self));
-        let elastic = state!(self);
-        elastic.scalers = scalers;
-        elastic.fixed_endpoints = fixed;
-    }
-
-    pub(in crate::world) fn class_endpoints(&self, class: ClassId) -> Option<&Endpoints> {
-        self.all_endpoints().find(|endpoints| endpoints.class == class)
-    }
-
-    pub(in crate::world) fn task_endpoints(&self, task: TaskId) -> Option<&Endpoints> {
-        self.class_endpoints(self.class_of(task)?)
-    }
-
-    /// Returns whether `task` is a request, that is, a task that a container serves.
-    pub(in crate::world) fn is_request(&self, task: TaskId) -> bool {
-        self.task_endpoints(task).is_some()
-    }
-
-    /// Returns whether `task` is a request whose service has no ready container.
-    pub(in crate::world) fn lacks_replicas(&self, task: TaskId) -> bool {
-        self.task_endpoints(task).is_some_and(|endpoints| endpoints.ready().next().is_none())
-    }
-
-    /// Returns the name of the service that serves `task`, and the nodes of its ready containers.
-    pub(in crate::world) fn serving_nodes(&self, task: TaskId) -> Option<(&str, Vec<NodeId>)> {
-        let endpoints = self.task_endpoints(task)?;
-        Some((
-            &self.setup.services[endpoints.service.index()].spec.name,
-            endpoints.ready().map(|entry| entry.node).collect(),
-        ))
-    }
-
-    /// Returns the number of recorded requests that are neither running nor in I/O, for one class
-    /// or, with `None`, for all.
-    pub(in crate::world) fn waiting_requests(&self, class: Option<ClassId>) -> u32 {
-        let waiting = |endpoints: &Endpoints| {
-            let replicas = self.workers.iter().flat_map(|worker| &worker.replicas);
-            let servers = replicas
-                .filter(|replica| replica.service == endpoints.service)
-                .map(|replica| &replica.server);
-            let busy: usize = servers
-                .map(|server| server.running.len() - server.switches.len() + server.blocked.len())
-                .sum();
-            endpoints.backlog.count.saturating_sub(busy as u32)
-        };
-        self.all_endpoints()
-            .filter(|endpoints| class.is_none_or(|class| class == endpoints.class))
-            .map(waiting)
-            .sum()
-    }
-
-    /// Adds `change` to the backlog of the service of `task`: 1 when the task is recorded, and -1
-    /// when it ends.
-    pub(super) fn adjust_backlog(&mut self, task: TaskId, change: i32) {
-        let Some(task) = self.tasks.get_mut(task) else { return };
-        let Some(endpoints) = state!(self).endpoints_mut(task.class) else { return };
-        endpoints.backlog.set(self.now, endpoints.backlog.count.saturating_add_signed(change));
-        // An input may submit a request that needs more than a replica has. Cap its demand at one
-        // whole replica.
-        if !endpoints.request_max.fits(&task.attributes.demand) {
-            let capacities = self
-                .workers
-                .iter()
-                .map(|worker| endpoints.capacity_on(&worker.host_server.capacity));
-            task.attributes.demand = capacities.fold(task.attributes.demand, |demand, capacity| {
-                combine_resources(&demand, &capacity, u32::min)
-            });
-        }
     }
 
     /// Returns the endpoints as candidates for a load balancer. As in Kubernetes, a container on a
     /// cordoned node keeps serving.
-    pub(in crate::world) fn replica_candidates(
+    pub fn candidates(
         &self,
-        control: ReplicaId,
-        endpoints: &Endpoints,
+        dispatcher: &Dispatcher,
+        extensions: &Extensions,
     ) -> (Vec<NodeState>, Vec<Host>) {
-        let dispatcher = &self.control_nodes[control.index()].dispatcher;
         let candidate = |(id, entry): (NodeId, &Endpoint)| {
             let host = (entry.node, entry.container);
             let name = entry.name.clone();
@@ -274,9 +185,10 @@ impl World {
             };
             let removed = node.removed || entry.container.is_none();
             let is_down = dispatcher.liveness[node.id.index()].suspected;
-            let up = entry.is_ready && !removed && !is_down && !self.is_ejected_or_spare(node.id);
+            let up =
+                entry.is_ready && !removed && !is_down && !extensions.is_ejected_or_spare(node.id);
             let (active, backlog) = dispatcher.routed.load(host);
-            let capacity = endpoints.capacity_on(&node.capacity);
+            let capacity = self.capacity_on(&node.capacity);
             (
                 NodeState {
                     id,
@@ -292,6 +204,108 @@ impl World {
                 host,
             )
         };
-        (0..).map(NodeId).zip(&endpoints.entries).map(candidate).unzip()
+        (0..).map(NodeId).zip(&self.entries).map(candidate).unzip()
+    }
+}
+
+impl Elastic {
+    fn endpoints_mut(&mut self, class: ClassId) -> Option<&mut Endpoints> {
+        let scaled = self.scalers.iter_mut().map(|scaler| &mut scaler.endpoints);
+        scaled.chain(&mut self.fixed_endpoints).find(|endpoints| endpoints.class == class)
+    }
+
+    /// Updates the endpoints to match the containers that are ready according to the ledger.
+    pub(super) fn sync_endpoints(
+        &mut self,
+        ledger: &Ledger,
+        workers: &Workers,
+        timeline: &Timeline,
+    ) {
+        let scaled = self.scalers.iter_mut().map(|scaler| &mut scaler.endpoints);
+        for endpoints in scaled.chain(&mut self.fixed_endpoints) {
+            endpoints.sync(ledger, workers, timeline);
+        }
+    }
+
+    /// Adds `change` to the backlog of the service of `task`: 1 when the task is recorded, and -1
+    /// when it ends.
+    pub(super) fn adjust_backlog(
+        &mut self,
+        task: TaskId,
+        change: i32,
+        workers: &Workers,
+        tasks: &mut Tasks,
+        now: Time,
+    ) {
+        let Some(task) = tasks.get_mut(task) else { return };
+        let Some(endpoints) = self.endpoints_mut(task.class) else { return };
+        endpoints.backlog.set(now, endpoints.backlog.count.saturating_add_signed(change));
+        // An input may submit a request that needs more than a replica has. Cap its demand at one
+        // whole replica.
+        if !endpoints.request_max.fits(&task.attributes.demand) {
+            let capacities =
+                workers.iter().map(|worker| endpoints.capacity_on(&worker.host_server.capacity));
+            task.attributes.demand = capacities.fold(task.attributes.demand, |demand, capacity| {
+                combine_resources(&demand, &capacity, u32::min)
+            });
+        }
+    }
+}
+
+impl Extensions {
+    fn all_endpoints(&self) -> impl Iterator<Item = &Endpoints> {
+        let fixed = self.elastic().map(|elastic| &elastic.fixed_endpoints);
+        self.scalers().iter().map(|scaler| &scaler.endpoints).chain(fixed.into_iter().flatten())
+    }
+
+    pub fn class_endpoints(&self, class: ClassId) -> Option<&Endpoints> {
+        self.all_endpoints().find(|endpoints| endpoints.class == class)
+    }
+
+    pub fn task_endpoints(&self, task: TaskId, tasks: &Tasks) -> Option<&Endpoints> {
+        self.class_endpoints(tasks.class_of(task)?)
+    }
+
+    /// Returns whether `task` is a request, that is, a task that a container serves.
+    pub fn is_request(&self, task: TaskId, tasks: &Tasks) -> bool {
+        self.task_endpoints(task, tasks).is_some()
+    }
+
+    /// Returns whether `task` is a request whose service has no ready container.
+    pub fn lacks_replicas(&self, task: TaskId, tasks: &Tasks) -> bool {
+        self.task_endpoints(task, tasks).is_some_and(|endpoints| endpoints.ready().next().is_none())
+    }
+
+    /// Returns the name of the service that serves `task`, and the nodes of its ready containers.
+    pub fn serving_nodes<'a>(
+        &self,
+        task: TaskId,
+        tasks: &Tasks,
+        setup: &'a Setup,
+    ) -> Option<(&'a str, Vec<NodeId>)> {
+        let endpoints = self.task_endpoints(task, tasks)?;
+        Some((
+            &setup.services[endpoints.service.index()].spec.name,
+            endpoints.ready().map(|entry| entry.node).collect(),
+        ))
+    }
+
+    /// Returns the number of recorded requests that are neither running nor in I/O, for one class
+    /// or, with `None`, for all.
+    pub fn waiting_requests(&self, class: Option<ClassId>, workers: &Workers) -> u32 {
+        let waiting = |endpoints: &Endpoints| {
+            let replicas = workers.iter().flat_map(|worker| &worker.replicas);
+            let servers = replicas
+                .filter(|replica| replica.service == endpoints.service)
+                .map(|replica| &replica.server);
+            let busy: usize = servers
+                .map(|server| server.running.len() - server.switches.len() + server.blocked.len())
+                .sum();
+            endpoints.backlog.count.saturating_sub(busy as u32)
+        };
+        self.all_endpoints()
+            .filter(|endpoints| class.is_none_or(|class| class == endpoints.class))
+            .map(waiting)
+            .sum()
     }
 }

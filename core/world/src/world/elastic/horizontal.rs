@@ -6,11 +6,11 @@
 //! scaling policies and bounds. As in Kubernetes, a service that was scaled to zero is left alone.
 
 use super::endpoints::Endpoints;
-use super::state;
 use crate::ledger::{Command, ContainerCommand};
 use crate::view::{AutoscalerIteration, AutoscalerView};
-use crate::world::setup::to_thousandths;
-use crate::world::workers::worker::Worker;
+use crate::world::extensions::Extensions;
+use crate::world::setup::{Setup, to_thousandths};
+use crate::world::workers::table::Workers;
 use crate::world::{Timer, World};
 use switchyard_algorithms::kube::hpa::{
     self, Autoscaler, Behavior, PodMeasurement, Policy, PolicyKind, SelectPolicy, Step, Tolerance,
@@ -62,80 +62,24 @@ pub(super) struct Scaler {
 }
 
 impl World {
-    /// Creates the autoscaler of `spec`. `up_percents` has, for each scale-up policy, its
-    /// percentage if that is above 255 and so does not fit in `spec`.
-    pub(super) fn new_scaler(
-        &self,
-        spec: &HorizontalScaling,
-        up_percents: impl Iterator<Item = Option<u32>>,
-    ) -> Option<Scaler> {
-        let endpoints = self.new_endpoints(&spec.service, &spec.class)?;
-        let setup = &self.setup.services[endpoints.service.index()];
-        let task_cpu = self.setup.class_attributes(endpoints.class).demand.cpu;
-        let request = setup.demand.cpu;
-        let cpu_limit = setup.spec.limits.cpu.map_or(request, to_thousandths);
-        let mut up = behavior(&spec.up, Behavior::default_scale_up());
-        for (policy, percent) in up.policies.iter_mut().zip(up_percents) {
-            policy.value = percent.unwrap_or(policy.value);
-        }
-        let behaviors = [up, behavior(&spec.down, Behavior::default_scale_down())];
-        let iterations_in = |length: Duration| length.0.div_ceil(spec.every.0) as usize;
-        Some(Scaler {
-            endpoints,
-            slots: (cpu_limit / task_cpu.max(1)).max(1),
-            history: UsageHistogram::default(),
-            view: AutoscalerView {
-                name: spec.service.clone(),
-                peak: setup.spec.replicas,
-                ..AutoscalerView::default()
-            },
-            last_iteration: None,
-            loads: Vec::new(),
-            desired_sum: 0,
-            iterations: 0,
-            cpu_request: request,
-            cpu_limit,
-            rule: Autoscaler::with_initial_replicas(
-                setup.spec.replicas.into(),
-                [spec.min.into(), spec.max.into()],
-                behaviors,
-            ),
-            script: self.setup.policies.script(Role::Autoscaler).map(|script| {
-                ScriptedAutoscaler::new(
-                    script,
-                    Rng::stream(self.setup.seed, &format!("autoscaler/{}", spec.service)),
-                )
-            }),
-            forecast: spec.predict.map(|predict| {
-                Forecast::new(iterations_in(predict.lead), predict.season.map(iterations_in))
-            }),
-            last_change: None,
-            limit: None,
-        })
-    }
-
-    /// Returns the metrics that the first autoscaler's script last received.
-    pub(in crate::world) fn script_metrics(&self) -> Option<ScriptValue> {
-        let scaler = self.resilience.as_ref()?.elastic.as_ref()?.scalers.first()?;
-        scaler.script.as_ref()?.last_metrics.as_ref().map(AutoscalerMetrics::to_record)
-    }
-
-    pub(super) fn scale_service(&mut self, index: u16, sink: &mut AnySink<'_>) {
-        let autoscale = self.elastic().spec.clone();
-        let now = self.now;
+    #[inline(never)]
+    pub(in crate::world) fn scale_service(&mut self, index: u16, sink: &mut AnySink<'_>) {
+        let elastic = self.extensions.expect_elastic_mut();
+        let autoscale = elastic.spec.clone();
+        let now = self.timeline.now;
         let spec = &autoscale.services[usize::from(index)];
-        let service = self.elastic().scalers[usize::from(index)].endpoints.service;
-        self.set_timer_after(spec.every, Timer::ScaleService(index));
-        let containers = self.ledger().containers();
+        let service = elastic.scalers[usize::from(index)].endpoints.service;
+        self.timeline.set_timer_after(spec.every, Timer::ScaleService(index));
+        let containers = self.control_plane.ledger().containers();
         let record = containers.services()[service.index()];
         let target_replicas = containers
             .iter()
             .filter(|(_, record)| record.service == service && record.stop.is_none());
         let unready = target_replicas.filter(|(_, record)| !record.is_ready()).count();
-        let may_act = self.serving_control().is_some()
+        let may_act = self.control_plane.serving_control().is_some()
             && self.services.has_request_numbers_left()
             && record.replicas > 0;
-        let scaler = &mut state!(self).scalers[usize::from(index)];
+        let scaler = &mut elastic.scalers[usize::from(index)];
         let from = record.replicas;
         scaler.desired_sum += u64::from(from);
         scaler.iterations += 1;
@@ -173,10 +117,12 @@ impl World {
         let load = (demand / replica_count as f64 * 100.0).round() as u32;
         let decision =
             ScalingEvent::ReplicasDecided { service, from, to, recommended, load, basis, limit };
-        let cause = self.emit_control_adjustment(sink, None, decision);
+        let cause =
+            self.timeline.emit_control_adjustment(sink, None, decision, &self.control_plane);
         if to != from {
             let order = self.services.next_request_number();
-            state!(self).scalers[usize::from(index)].count_change(order, from, to);
+            self.extensions.expect_elastic_mut().scalers[usize::from(index)]
+                .count_change(order, from, to);
             self.propose_for_input(
                 Command::Container(ContainerCommand::Scale { service, replicas: to, order }),
                 cause,
@@ -192,7 +138,7 @@ impl Scaler {
     /// metric value.
     fn measure(
         &mut self,
-        workers: &mut [Worker],
+        workers: &mut Workers,
         spec: &HorizontalScaling,
         now: Time,
         current: u32,
@@ -210,7 +156,7 @@ impl Scaler {
             let is_new = is_younger(spec.every);
             let is_warming = is_younger(spec.warm_up);
             let is_initialized = !is_younger(spec.initialization);
-            let mut hosted = workers[replica.node.index()].replicas.iter_mut();
+            let mut hosted = workers[replica.node].replicas.iter_mut();
             let meters = hosted.find(|candidate| {
                 candidate.accepts_requests() && Some(candidate.container) == replica.container
             });
@@ -329,6 +275,66 @@ impl Scaler {
         self.view.reversals +=
             u32::from(previous.is_some_and(|(_, went_up)| went_up != (to > from)));
         self.view.peak = self.view.peak.max(to);
+    }
+
+    /// Creates the autoscaler of `spec`. `up_percents` has, for each scale-up policy, its
+    /// percentage if that is above 255 and so does not fit in `spec`.
+    pub(super) fn new(
+        spec: &HorizontalScaling,
+        up_percents: impl Iterator<Item = Option<u32>>,
+        setup: &Setup,
+    ) -> Option<Scaler> {
+        let endpoints = Endpoints::from_names(&spec.service, &spec.class, setup)?;
+        let service = &setup.services[endpoints.service.index()];
+        let task_cpu = setup.class_attributes(endpoints.class).demand.cpu;
+        let request = service.demand.cpu;
+        let cpu_limit = service.spec.limits.cpu.map_or(request, to_thousandths);
+        let mut up = behavior(&spec.up, Behavior::default_scale_up());
+        for (policy, percent) in up.policies.iter_mut().zip(up_percents) {
+            policy.value = percent.unwrap_or(policy.value);
+        }
+        let behaviors = [up, behavior(&spec.down, Behavior::default_scale_down())];
+        let iterations_in = |length: Duration| length.0.div_ceil(spec.every.0) as usize;
+        Some(Scaler {
+            endpoints,
+            slots: (cpu_limit / task_cpu.max(1)).max(1),
+            history: UsageHistogram::default(),
+            view: AutoscalerView {
+                name: spec.service.clone(),
+                peak: service.spec.replicas,
+                ..AutoscalerView::default()
+            },
+            last_iteration: None,
+            loads: Vec::new(),
+            desired_sum: 0,
+            iterations: 0,
+            cpu_request: request,
+            cpu_limit,
+            rule: Autoscaler::with_initial_replicas(
+                service.spec.replicas.into(),
+                [spec.min.into(), spec.max.into()],
+                behaviors,
+            ),
+            script: setup.policies.script(Role::Autoscaler).map(|script| {
+                ScriptedAutoscaler::new(
+                    script,
+                    Rng::stream(setup.seed, &format!("autoscaler/{}", spec.service)),
+                )
+            }),
+            forecast: spec.predict.map(|predict| {
+                Forecast::new(iterations_in(predict.lead), predict.season.map(iterations_in))
+            }),
+            last_change: None,
+            limit: None,
+        })
+    }
+}
+
+impl Extensions {
+    /// Returns the metrics that the first autoscaler's script last received.
+    pub fn script_metrics(&self) -> Option<ScriptValue> {
+        let scaler = self.scalers().first()?;
+        scaler.script.as_ref()?.last_metrics.as_ref().map(AutoscalerMetrics::to_record)
     }
 }
 

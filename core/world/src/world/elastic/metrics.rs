@@ -1,13 +1,16 @@
 //! The bill, the time series and the view of autoscalers, node pools and shards.
 
+use super::Elastic;
 use super::horizontal::Scaler;
 use super::shard_store::ShardStore;
-use super::state;
+use crate::ledger::Ledger;
 use crate::view::{
     AutoscalerView, Bill, BillLine, CpuRecommendation, ElasticView, PoolMetrics, ShardMetrics,
     Trend,
 };
-use crate::world::{Timer, World};
+use crate::world::Timer;
+use crate::world::timeline::Timeline;
+use crate::world::workers::table::Workers;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::NodeId;
 use switchyard_scenario::Shared;
@@ -27,84 +30,6 @@ pub(super) fn empty_trend(until: Time) -> Trend {
     }
 }
 
-impl World {
-    pub(super) fn sample_trend(&mut self) {
-        let state = self.elastic();
-        let target_replicas: f64 =
-            state.scalers.iter().map(|scaler| f64::from(self.replicas_of(scaler))).sum();
-        let ready: usize =
-            state.scalers.iter().map(|scaler| scaler.endpoints.ready().count()).sum();
-        let nodes = self.workers.iter().filter(|worker| !worker.removed).count();
-        let data = state.store.as_ref().map(ShardStore::view).unwrap_or_default();
-        let values = [
-            target_replicas,
-            ready as f64,
-            nodes as f64,
-            self.bill().total,
-            data.moved,
-            data.pending.into(),
-        ];
-        let Trend { width, lines } = &mut state!(self).trend;
-        if lines[0].len() as u64 == 2 * SAMPLES {
-            width.0 *= 2;
-            lines.iter_mut().for_each(|line| *line = line.iter().copied().step_by(2).collect());
-        }
-        lines.iter_mut().zip(values).for_each(|(line, value)| line.push(value as f32));
-        let width = *width;
-        self.set_timer_after(width, Timer::SampleTrend);
-    }
-
-    fn replicas_of(&self, scaler: &Scaler) -> u16 {
-        self.ledger().containers().services()[scaler.endpoints.service.index()].replicas
-    }
-
-    fn bill(&self) -> Bill {
-        let state = self.elastic();
-        let mut bill = Bill::default();
-        // Pool members are sorted by node ID.
-        let mut members = state.pools.members.iter().peekable();
-        for (node, worker) in (0..).map(NodeId).zip(&self.workers) {
-            let pool = members
-                .next_if(|member| member.node == node)
-                .map_or("", |member| &state.spec.pools[member.pool].name);
-            let hours =
-                worker.left_at.unwrap_or(self.now).since(worker.joined_at).as_secs_f64() / 3_600.0;
-            let price = worker.price;
-            match bill.lines.iter_mut().find(|line| line.pool == pool && line.price == price) {
-                Some(line) => line.hours += hours,
-                None => bill.lines.push(BillLine { pool: pool.to_owned(), hours, price }),
-            }
-            bill.total += worker.cost(self.now);
-            bill.node_hours += hours;
-        }
-        bill
-    }
-
-    /// Returns the view of the elastic state, or `None` in a run without it.
-    #[inline(never)]
-    pub(in crate::world) fn elastic_view(&self) -> Option<Shared<ElasticView>> {
-        let state = self.is_elastic().then(|| self.elastic())?;
-        let autoscaler = |scaler: &Scaler| AutoscalerView {
-            replicas: self.replicas_of(scaler),
-            cpu: scaler.history.recommendation().map(|advice| CpuRecommendation {
-                target: advice.target / 1e3,
-                lower: advice.lower / 1e3,
-                upper: advice.upper / 1e3,
-            }),
-            ..scaler.view.clone()
-        };
-        let pools =
-            || PoolMetrics { nodes: self.pool_members().count() as u32, ..state.pools.metrics };
-        Some(Shared::from(ElasticView {
-            autoscalers: state.scalers.iter().map(autoscaler).collect(),
-            pools: (!state.spec.pools.is_empty()).then(pools),
-            bill: self.bill(),
-            data: state.store.as_ref().map(ShardStore::view),
-            trend: state.trend.clone(),
-        }))
-    }
-}
-
 impl ShardStore {
     fn view(&self) -> ShardMetrics {
         let total_replicas = f64::from(self.spec.shards) * f64::from(self.spec.replicas);
@@ -121,5 +46,84 @@ impl ShardStore {
             imbalance: f64::from(fullest) * self.layout.members().len() as f64 / total_replicas,
             ..self.metrics
         }
+    }
+}
+
+impl Elastic {
+    #[inline(never)]
+    pub fn sample_trend(&mut self, ledger: &Ledger, workers: &Workers, timeline: &mut Timeline) {
+        let target_replicas: f64 =
+            self.scalers.iter().map(|scaler| f64::from(scaler.desired_replicas(ledger))).sum();
+        let ready: usize = self.scalers.iter().map(|scaler| scaler.endpoints.ready().count()).sum();
+        let nodes = workers.iter().filter(|worker| !worker.removed).count();
+        let data = self.store.as_ref().map(ShardStore::view).unwrap_or_default();
+        let values = [
+            target_replicas,
+            ready as f64,
+            nodes as f64,
+            self.bill(workers, timeline.now).total,
+            data.moved,
+            data.pending.into(),
+        ];
+        let Trend { width, lines } = &mut self.trend;
+        if lines[0].len() as u64 == 2 * SAMPLES {
+            width.0 *= 2;
+            lines.iter_mut().for_each(|line| *line = line.iter().copied().step_by(2).collect());
+        }
+        lines.iter_mut().zip(values).for_each(|(line, value)| line.push(value as f32));
+        let width = *width;
+        timeline.set_timer_after(width, Timer::SampleTrend);
+    }
+
+    fn bill(&self, workers: &Workers, now: Time) -> Bill {
+        let mut bill = Bill::default();
+        // Pool members are sorted by node ID.
+        let mut members = self.pools.members.iter().peekable();
+        for (node, worker) in (0..).map(NodeId).zip(workers.iter()) {
+            let pool = members
+                .next_if(|member| member.node == node)
+                .map_or("", |member| &self.spec.pools[member.pool].name);
+            let hours =
+                worker.left_at.unwrap_or(now).since(worker.joined_at).as_secs_f64() / 3_600.0;
+            let price = worker.price;
+            match bill.lines.iter_mut().find(|line| line.pool == pool && line.price == price) {
+                Some(line) => line.hours += hours,
+                None => bill.lines.push(BillLine { pool: pool.to_owned(), hours, price }),
+            }
+            bill.total += worker.cost(now);
+            bill.node_hours += hours;
+        }
+        bill
+    }
+
+    /// Returns the view of autoscalers, node pools, the bill and shards.
+    #[inline(never)]
+    pub fn view(&self, ledger: &Ledger, workers: &Workers, now: Time) -> Shared<ElasticView> {
+        let autoscaler = |scaler: &Scaler| AutoscalerView {
+            replicas: scaler.desired_replicas(ledger),
+            cpu: scaler.history.recommendation().map(|advice| CpuRecommendation {
+                target: advice.target / 1e3,
+                lower: advice.lower / 1e3,
+                upper: advice.upper / 1e3,
+            }),
+            ..scaler.view.clone()
+        };
+        let pools = || PoolMetrics {
+            nodes: self.pool_members(workers).count() as u32,
+            ..self.pools.metrics
+        };
+        Shared::from(ElasticView {
+            autoscalers: self.scalers.iter().map(autoscaler).collect(),
+            pools: (!self.spec.pools.is_empty()).then(pools),
+            bill: self.bill(workers, now),
+            data: self.store.as_ref().map(ShardStore::view),
+            trend: self.trend.clone(),
+        })
+    }
+}
+
+impl Scaler {
+    fn desired_replicas(&self, ledger: &Ledger) -> u16 {
+        ledger.containers().services()[self.endpoints.service.index()].replicas
     }
 }

@@ -8,16 +8,19 @@
 //! holders. Writes during a copy are not modelled.
 
 use super::shard_store::ShardStore;
-use super::state;
-use crate::ledger::{Command, ContainerCommand, ShardMap};
+use crate::ledger::{Command, ContainerCommand, Ledger, ShardMap};
+use crate::world::control::plane::ControlPlane;
 use crate::world::control::propose::ProposalContext;
+use crate::world::network::link::Network;
+use crate::world::timeline::Timeline;
+use crate::world::workers::table::Workers;
 use crate::world::{Timer, World};
 use std::collections::VecDeque;
 use switchyard_base::clock::Duration;
 use switchyard_base::event_queue::TimerId;
 use switchyard_base::ids::{NodeId, ReplicaId, Seq, Speed};
 use switchyard_scenario::DATA_NODES_MAX;
-use switchyard_trace::trace::{AnySink, ScalingEvent, Site};
+use switchyard_trace::trace::{AnySink, ScalingEvent};
 
 /// The time between two rounds of the controller.
 const REBALANCE_INTERVAL: Duration = Duration::from_secs(1);
@@ -62,96 +65,41 @@ impl Transfers {
     }
 }
 
-macro_rules! store {
-    ($world:ident) => {
-        state!($world).store.as_mut().expect("a run without data moves none")
-    };
-}
-
 impl World {
-    fn store(&self) -> &ShardStore {
-        self.elastic().store.as_ref().expect("a run without data moves none")
-    }
-
-    pub(super) fn rebalance(&mut self, sink: &mut AnySink<'_>) {
-        self.set_timer_after(REBALANCE_INTERVAL, Timer::Rebalance);
-        store!(self).add_new_workers(&self.workers);
-        let Some(control) = self.serving_control() else { return };
-        if !std::mem::take(&mut store!(self).misdirected_reads).is_empty() {
-            self.control_nodes[control.index()].dispatcher.mark_capacity_may_have_grown();
+    #[inline(never)]
+    pub(in crate::world) fn rebalance(&mut self, sink: &mut AnySink<'_>) {
+        self.timeline.set_timer_after(REBALANCE_INTERVAL, Timer::Rebalance);
+        let store = self.extensions.expect_shards_mut();
+        store.add_new_workers(&self.workers);
+        let Some(control) = self.control_plane.serving_control() else { return };
+        if !std::mem::take(&mut store.misdirected_reads).is_empty() {
+            self.control_plane.dispatcher_mut(control).mark_capacity_may_have_grown();
         }
-        if self.update_members() | std::mem::take(&mut store!(self).must_plan) {
-            self.plan_moves(sink);
+        if store.update_members(self.control_plane.ledger(), &self.workers)
+            | std::mem::take(&mut store.must_plan)
+        {
+            store.plan_moves(&self.control_plane, &mut self.timeline, sink);
         }
         self.resolve_unmapped_copies(control, sink);
         self.start_transfers(sink);
-    }
-
-    /// Updates the layout's members from the ledger, and returns whether they changed.
-    fn update_members(&mut self) -> bool {
-        let mut previous = None;
-        for node in (0..self.workers.len() as u16).map(NodeId) {
-            let record = self.ledger().node(node);
-            let layout = &mut store!(self).layout;
-            // The scenario's own nodes are members before a replicated ledger has heard of them.
-            if layout.members().contains(&node) {
-                if record.down || record.removed || record.cordoned {
-                    previous.get_or_insert_with(|| layout.clone());
-                    layout.leave(node);
-                }
-            } else if record.accepts_work() && layout.members().len() < DATA_NODES_MAX {
-                previous.get_or_insert_with(|| layout.clone());
-                layout.join(node);
-            }
-        }
-        previous.map(|layout| store!(self).previous_layout = Some(layout)).is_some()
-    }
-
-    fn plan_moves(&mut self, sink: &mut AnySink<'_>) {
-        let mut unmapped = Vec::new();
-        for (node, shards) in (0..).map(NodeId).zip(&self.store().shards_by_node) {
-            let is_unmapped = |shard: &u32| !self.ledger().shards().holders(*shard).contains(&node);
-            unmapped.extend(shards.iter().filter(is_unmapped).map(|shard| (shard, node)));
-        }
-        let store = store!(self);
-        store.unmapped = unmapped;
-        store.transfers.iter_mut().for_each(|transfers| transfers.todo.clear());
-        let mut copies = 0;
-        for shard in 0..store.spec.shards {
-            for node in store.target_replicas(shard) {
-                let is_coming = store.transfers[node.index()]
-                    .incoming
-                    .is_some_and(|transfer| transfer.shard == shard);
-                if !is_coming && !store.has_copy(node, shard) {
-                    store.transfers[node.index()].todo.push_back(shard);
-                    copies += 1;
-                }
-            }
-        }
-        let nodes = store.layout.members().len() as u16;
-        store!(self).plan_event = self.emit_control_adjustment(
-            sink,
-            None,
-            ScalingEvent::RebalancePlanned { nodes, copies },
-        );
     }
 
     /// Resolves each copy that the shard map does not list: proposes it as a holder if the layout
     /// wants it, and otherwise drops it when that is safe. This also repeats proposals that were
     /// lost with their leader.
     fn resolve_unmapped_copies(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        let unmapped = std::mem::take(&mut store!(self).unmapped);
+        let store = self.extensions.expect_shards_mut();
+        let unmapped = std::mem::take(&mut store.unmapped);
         if unmapped.is_empty() {
             return;
         }
-        let open = self
-            .ledger()
-            .open_tasks()
-            .filter_map(|(task, record)| Some((self.shard_read_by(task)?, record.node?)));
+        let open = self.control_plane.ledger().open_tasks().filter_map(|(task, record)| {
+            Some((store.shard_read_by(task, &self.tasks, &self.keys)?, record.node?))
+        });
         let reads: Vec<_> = open.collect();
         for (shard, node) in unmapped {
-            let store = self.store();
-            let holders = self.ledger().shards().holders(shard);
+            let store = self.extensions.expect_shards();
+            let holders = self.control_plane.ledger().shards().holders(shard);
             if !store.has_copy(node, shard) || holders.contains(&node) {
                 continue;
             }
@@ -164,11 +112,11 @@ impl World {
                 });
             if store.target_replicas(shard).contains(&node) {
                 self.propose_holder(control, (shard, node), store.plan_event, sink);
-            } else if can_drop && self.workers[node.index()].is_healthy() {
-                store!(self).drop_copy(node, shard);
+            } else if can_drop && self.workers[node].is_healthy() {
+                self.extensions.expect_shards_mut().drop_copy(node, shard);
                 continue;
             }
-            store!(self).unmapped.push((shard, node));
+            self.extensions.expect_shards_mut().unmapped.push((shard, node));
         }
     }
 
@@ -181,8 +129,8 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let target_replicas = self.store().target_replicas(shard);
-        let ledger = &self.control_nodes[control.index()].ledger;
+        let target_replicas = self.extensions.expect_shards().target_replicas(shard);
+        let ledger = &self.control_plane.nodes[control.index()].ledger;
         let unwanted = ledger
             .shards()
             .holders(shard)
@@ -193,12 +141,8 @@ impl World {
             (*holder != ShardMap::VACANT, ledger.node(*holder).is_in_service())
         });
         if let Some(from) = from.filter(|_| target_replicas.contains(&to)) {
-            let change = ContainerCommand::MoveShard {
-                shard,
-                from,
-                to,
-                boot: self.workers[to.index()].boot_count,
-            };
+            let change =
+                ContainerCommand::MoveShard { shard, from, to, boot: self.workers[to].boot_count };
             self.propose(
                 control,
                 Command::Container(change),
@@ -219,26 +163,27 @@ impl World {
         sink: &mut AnySink<'_>,
     ) -> Option<Seq> {
         let from = Some(from).filter(|from| *from != ShardMap::VACANT);
-        store!(self).unmapped.extend(from.map(|from| (shard, from)));
-        self.emit_control_adjustment(sink, cause, ScalingEvent::ShardMoved { shard, from, to })
-    }
-
-    fn is_connected(&self, from: NodeId, to: NodeId) -> bool {
-        [from, to].iter().all(|node| self.workers[node.index()].is_healthy())
-            && !self.network.is_dead(Site::Worker(from), Site::Worker(to))
+        self.extensions.expect_shards_mut().unmapped.extend(from.map(|from| (shard, from)));
+        self.timeline.emit_control_adjustment(
+            sink,
+            cause,
+            ScalingEvent::ShardMoved { shard, from, to },
+            &self.control_plane,
+        )
     }
 
     fn start_transfers(&mut self, sink: &mut AnySink<'_>) {
-        let nodes = (0..self.store().transfers.len() as u16).map(NodeId);
+        let nodes = (0..self.extensions.expect_shards().transfers.len() as u16).map(NodeId);
         for to in nodes.clone() {
             let mut skipped = 0;
             while skipped < LOOKAHEAD
-                && self.workers[to.index()].is_healthy()
-                && self.store().transfers[to.index()].incoming.is_none()
-                && let Some(shard) = store!(self).transfers[to.index()].todo.pop_front()
+                && self.workers[to].is_healthy()
+                && self.extensions.expect_shards().transfers[to.index()].incoming.is_none()
+                && let Some(shard) =
+                    self.extensions.expect_shards_mut().transfers[to.index()].todo.pop_front()
             {
                 if !self.start_transfer(shard, to, sink) {
-                    store!(self).transfers[to.index()].todo.push_back(shard);
+                    self.extensions.expect_shards_mut().transfers[to.index()].todo.push_back(shard);
                     skipped += 1;
                 }
             }
@@ -249,7 +194,7 @@ impl World {
     /// Starts copying `shard` to `to`, if that is still needed. Returns `false` if no source is
     /// free.
     fn start_transfer(&mut self, shard: u32, to: NodeId, sink: &mut AnySink<'_>) -> bool {
-        let store = self.store();
+        let store = self.extensions.expect_shards();
         if store.has_copy(to, shard) || !store.target_replicas(shard).contains(&to) {
             return true;
         }
@@ -260,28 +205,31 @@ impl World {
         let is_source = |from: &NodeId| {
             store.has_copy(*from, shard)
                 && !store.transfers[from.index()].is_sending
-                && self.is_connected(*from, to)
+                && self.workers.is_connected(*from, to, &self.network)
         };
         let Some(from) = (0..store.shards_by_node.len() as u16).map(NodeId).find(is_source) else {
             return false;
         };
         let duration = Duration(((store.spec.size / store.spec.rate * 1e6).round() as u64).max(1));
-        let cause = self.emit_adjustment(
+        let cause = self.timeline.emit_adjustment(
             sink,
             to,
             store.plan_event,
             ScalingEvent::ShardCopying { shard, from, to },
         );
-        let timer = self.set_timer_at(self.now + duration, Timer::ShardCopied(to));
-        let transfers = &mut store!(self).transfers;
+        let timer =
+            self.timeline.set_timer_at(self.timeline.now + duration, Timer::ShardCopied(to));
+        let transfers = &mut self.extensions.expect_shards_mut().transfers;
         transfers[to.index()].incoming = Some(Transfer { shard, from, timer, cause });
         transfers[from.index()].is_sending = true;
         true
     }
 
-    pub(super) fn on_shard_copied(&mut self, to: NodeId, sink: &mut AnySink<'_>) {
-        self.abort_transfers(None, sink);
-        let store = store!(self);
+    #[inline(never)]
+    pub(in crate::world) fn on_shard_copied(&mut self, to: NodeId, sink: &mut AnySink<'_>) {
+        let store = self.extensions.expect_shards_mut();
+        store.abort_transfers(None, &self.workers, &self.network, &mut self.timeline, sink);
+
         if let Some(Transfer { shard, from, cause, .. }) =
             store.transfers[to.index()].incoming.take()
         {
@@ -293,43 +241,19 @@ impl World {
     }
 
     fn take_copy(&mut self, shard: u32, to: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let store = store!(self);
+        let store = self.extensions.expect_shards_mut();
         store.add_copy(to, shard);
         store.unmapped.push((shard, to));
-        if let Some(control) = self.serving_control() {
+        if let Some(control) = self.control_plane.serving_control() {
             self.propose_holder(control, (shard, to), cause, sink);
-        }
-    }
-
-    /// Aborts each transfer whose sender and receiver can no longer reach each other.
-    pub(super) fn abort_transfers(&mut self, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        for to in (0..self.store().transfers.len() as u16).map(NodeId) {
-            let disconnected = self.store().transfers[to.index()]
-                .incoming
-                .filter(|transfer| !self.is_connected(transfer.from, to));
-            let Some(Transfer { shard, from, timer, cause: start_event }) = disconnected else {
-                continue;
-            };
-            self.event_queue.cancel(timer);
-            let store = store!(self);
-            store.transfers[to.index()].incoming = None;
-            store.transfers[from.index()].is_sending = false;
-            store.transfers[to.index()].todo.push_back(shard);
-            store.metrics.aborted += 1;
-            self.emit_adjustment(
-                sink,
-                to,
-                cause.or(start_event),
-                ScalingEvent::ShardCopyAborted { shard, from, to },
-            );
         }
     }
 
     /// Reduces the speed of `node` by the load of its transfers. A speed that an input or a restart
     /// has set in the meantime becomes the new base speed.
     fn apply_transfer_load(&mut self, node: NodeId) {
-        let worker = &self.workers[node.index()];
-        let store = store!(self);
+        let worker = &self.workers[node];
+        let store = self.extensions.expect_shards_mut();
         if !worker.is_healthy() {
             return;
         }
@@ -343,9 +267,106 @@ impl World {
         let speed = Speed(((f64::from(base.0) * speed_share).round() as u32).max(1));
         transfers.speeds = (speed != base).then_some(Speeds { base, reduced: speed });
         if speed != worker.speed {
-            self.suspend_worker(node);
-            self.workers[node.index()].speed = speed;
-            self.resume_worker(node);
+            self.workers.suspend_worker(
+                node,
+                &self.active_policies,
+                &self.setup,
+                &mut self.timeline,
+            );
+            self.workers[node].speed = speed;
+            self.workers.resume_worker(
+                node,
+                &self.active_policies,
+                &self.setup,
+                &mut self.timeline,
+            );
+        }
+    }
+}
+
+impl ShardStore {
+    /// Updates the layout's members from the ledger, and returns whether they changed.
+    fn update_members(&mut self, ledger: &Ledger, workers: &Workers) -> bool {
+        let mut previous = None;
+        for node in workers.ids() {
+            let record = ledger.node(node);
+            let layout = &mut self.layout;
+            // The scenario's own nodes are members before a replicated ledger has heard of them.
+            if layout.members().contains(&node) {
+                if record.down || record.removed || record.cordoned {
+                    previous.get_or_insert_with(|| layout.clone());
+                    layout.leave(node);
+                }
+            } else if record.accepts_work() && layout.members().len() < DATA_NODES_MAX {
+                previous.get_or_insert_with(|| layout.clone());
+                layout.join(node);
+            }
+        }
+        previous.map(|layout| self.previous_layout = Some(layout)).is_some()
+    }
+
+    fn plan_moves(
+        &mut self,
+        control_plane: &ControlPlane,
+        timeline: &mut Timeline,
+        sink: &mut AnySink<'_>,
+    ) {
+        let mut unmapped = Vec::new();
+        for (node, shards) in (0..).map(NodeId).zip(&self.shards_by_node) {
+            let is_unmapped =
+                |shard: &u32| !control_plane.ledger().shards().holders(*shard).contains(&node);
+            unmapped.extend(shards.iter().filter(is_unmapped).map(|shard| (shard, node)));
+        }
+        self.unmapped = unmapped;
+        self.transfers.iter_mut().for_each(|transfers| transfers.todo.clear());
+        let mut copies = 0;
+        for shard in 0..self.spec.shards {
+            for node in self.target_replicas(shard) {
+                let is_coming = self.transfers[node.index()]
+                    .incoming
+                    .is_some_and(|transfer| transfer.shard == shard);
+                if !is_coming && !self.has_copy(node, shard) {
+                    self.transfers[node.index()].todo.push_back(shard);
+                    copies += 1;
+                }
+            }
+        }
+        let nodes = self.layout.members().len() as u16;
+        self.plan_event = timeline.emit_control_adjustment(
+            sink,
+            None,
+            ScalingEvent::RebalancePlanned { nodes, copies },
+            control_plane,
+        );
+    }
+
+    /// Aborts each transfer whose sender and receiver can no longer reach each other.
+    pub(super) fn abort_transfers(
+        &mut self,
+        cause: Option<Seq>,
+        workers: &Workers,
+        network: &Network,
+        timeline: &mut Timeline,
+        sink: &mut AnySink<'_>,
+    ) {
+        for to in (0..self.transfers.len() as u16).map(NodeId) {
+            let disconnected = self.transfers[to.index()]
+                .incoming
+                .filter(|transfer| !workers.is_connected(transfer.from, to, network));
+            let Some(Transfer { shard, from, timer, cause: start_event }) = disconnected else {
+                continue;
+            };
+            timeline.event_queue.cancel(timer);
+            self.transfers[to.index()].incoming = None;
+            self.transfers[from.index()].is_sending = false;
+            self.transfers[to.index()].todo.push_back(shard);
+            self.metrics.aborted += 1;
+            timeline.emit_adjustment(
+                sink,
+                to,
+                cause.or(start_event),
+                ScalingEvent::ShardCopyAborted { shard, from, to },
+            );
         }
     }
 }

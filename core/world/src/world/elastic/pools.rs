@@ -7,11 +7,15 @@
 //! resources, selectors, node affinity and taints. Containers that stay pending because of
 //! inter-pod rules are handled in a later iteration.
 
-use super::state;
+use super::Elastic;
 use crate::view::PoolMetrics;
 use crate::world::containers::orchestrate::pod;
 use crate::world::containers::services::ServiceSetup;
+use crate::world::elastic::scale_down::has_containers;
 use crate::world::scheduler::dispatch::node_capacity;
+use crate::world::setup::Setup;
+use crate::world::timeline::Timeline;
+use crate::world::workers::table::Workers;
 use crate::world::workers::worker::NodeAttributes;
 use crate::world::{Timer, World};
 use switchyard_algorithms::kube;
@@ -80,87 +84,72 @@ impl Pools {
 }
 
 impl World {
-    pub(super) fn scale_nodes(&mut self, sink: &mut AnySink<'_>) {
-        let spec = self.elastic().spec.clone();
-        self.set_timer_after(spec.nodes.every, Timer::ScaleNodes);
-        let Some(control) =
-            self.serving_control().filter(|_| self.services.has_request_numbers_left())
+    #[inline(never)]
+    pub(in crate::world) fn scale_nodes(&mut self, sink: &mut AnySink<'_>) {
+        let spec = self.extensions.expect_elastic().spec.clone();
+        self.timeline.set_timer_after(spec.nodes.every, Timer::ScaleNodes);
+        let Some(control) = self
+            .control_plane
+            .serving_control()
+            .filter(|_| self.services.has_request_numbers_left())
         else {
             return;
         };
         self.finish_retirements(control, sink);
         for (index, pool) in spec.pools.iter().enumerate() {
-            let missing = usize::from(pool.min).saturating_sub(self.pool_size(index));
+            let missing = usize::from(pool.min)
+                .saturating_sub(self.extensions.expect_elastic().pool_size(index, &self.workers));
             self.order_nodes(index, missing, 0, sink);
         }
         self.grow_pools(control, sink);
         self.shrink_pools(control, sink);
     }
 
-    /// Returns the pool nodes that are in service.
-    pub(super) fn pool_members(&self) -> impl Iterator<Item = &PoolNode> {
-        self.elastic()
-            .pools
-            .members
-            .iter()
-            .filter(|member| !self.workers[member.node.index()].removed)
-    }
-
-    /// Returns the number of nodes in `pool` that are starting, or in service and not retiring.
-    pub(super) fn pool_size(&self, pool: usize) -> usize {
-        self.pool_members()
-            .filter(|member| member.pool == pool && member.retiring.is_none())
-            .count()
-            + self.starting_count(pool)
-    }
-
-    fn starting_count(&self, pool: usize) -> usize {
-        self.elastic().pools.orders.iter().filter(|order| order.pool == pool).count()
-    }
-
-    /// Returns the number of nodes that `pool` may still add. Retiring nodes count until they are
-    /// removed.
-    pub(super) fn pool_headroom(&self, pool: usize) -> usize {
-        let existing = self.pool_members().filter(|member| member.pool == pool).count()
-            + self.starting_count(pool);
-        usize::from(self.elastic().spec.pools[pool].max).saturating_sub(existing)
-    }
-
     fn grow_pools(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        let spec = self.elastic().spec.clone();
+        let spec = self.extensions.expect_elastic().spec.clone();
         let mut pending = self.pending_demand(control);
         if pending.is_empty() {
             return;
         }
         for (index, pool) in spec.pools.iter().enumerate() {
             let is_spare = |member: &&PoolNode| {
-                let record = self.ledger().node(member.node);
+                let record = self.control_plane.ledger().node(member.node);
                 let is_open = member.retiring.is_none() && !record.down && !record.cordoned;
                 member.pool == index
                     && is_open
-                    && !self.has_containers(member.node)
-                    && !self.has_assigned_tasks(control, member.node)
+                    && !has_containers(member.node, self.control_plane.ledger(), &self.setup)
+                    && !self.control_plane.dispatcher(control).has_assigned_tasks(member.node)
             };
-            self.pack_into_pool(
+            let elastic = self.extensions.expect_elastic();
+            pack_into_pool(
                 pool,
-                self.starting_count(index) + self.pool_members().filter(is_spare).count(),
+                elastic.starting_count(index)
+                    + elastic.pool_members(&self.workers).filter(is_spare).count(),
                 &mut pending,
+                &self.setup,
             );
         }
         let offer = |(index, pool): (usize, &Pool)| ScaleUpOption {
-            packing: self.pack_into_pool(pool, self.pool_headroom(index), &mut pending.clone()),
+            packing: pack_into_pool(
+                pool,
+                self.extensions.expect_elastic().pool_headroom(index, &self.workers),
+                &mut pending.clone(),
+                &self.setup,
+            ),
             priority: pool.priority,
             price: node_price(pool),
         };
         let offers: Vec<_> = spec.pools.iter().enumerate().map(offer).collect();
-        if let Some(index) = spec.nodes.expander.pick(&offers, &mut state!(self).pools.rng) {
+        if let Some(index) =
+            spec.nodes.expander.pick(&offers, &mut self.extensions.expect_elastic_mut().pools.rng)
+        {
             let packing = &offers[index].packing;
             self.order_nodes(index, packing.node_count(), packing.pod_count() as u32, sink);
         }
     }
 
     fn pending_demand(&self, control: ReplicaId) -> Vec<PendingDemand> {
-        let node = &self.control_nodes[control.index()];
+        let node = &self.control_plane.nodes[control.index()];
         let mut pending: Vec<PendingDemand> = Vec::new();
         let mut add = |service, demand| match pending.last_mut() {
             Some(last) if (last.service, last.demand) == (service, demand) => last.count += 1,
@@ -174,8 +163,12 @@ impl World {
             }
         }
         // A request waits for a container and a read for its shard: another node helps neither.
-        let needs_node =
-            |task: &TaskId| self.shard_read_by(*task).is_none() && !self.is_request(*task);
+        let needs_node = |task: &TaskId| {
+            self.extensions
+                .shards()
+                .is_none_or(|store| store.shard_read_by(*task, &self.tasks, &self.keys).is_none())
+                && !self.extensions.is_request(*task, &self.tasks)
+        };
         let parked =
             node.dispatcher.parked().filter(needs_node).filter_map(|task| self.tasks.get(task));
         parked.for_each(|task| add(None, task.attributes.demand));
@@ -183,73 +176,39 @@ impl World {
         pending
     }
 
-    /// Packs `pending` into at most `max_nodes` empty nodes of `pool`, after subtracting their
-    /// daemons. Leaves whatever does not fit in `pending`.
-    pub(super) fn pack_into_pool(
-        &self,
-        pool: &Pool,
-        max_nodes: usize,
-        pending: &mut [PendingDemand],
-    ) -> Packing {
-        let NodeAttributes { labels, taints, extended_resources, .. } =
-            NodeAttributes::new(&pool.name, &pool.node);
-        let taints = taints.iter().map(pod::kube_taint).collect();
-        let node = kube::Node { name: pool.name.clone(), labels, taints, ..kube::Node::default() };
-        let suits = |setup: &ServiceSetup| {
-            let has_enough = |(name, amount)| extended_resources.get(name).unwrap_or(&0) >= amount;
-            node.is_eligible_for(&setup.pod)
-                && setup.spec.extended_resources().iter().all(has_enough)
-        };
-        let mut free = size(node_capacity(&pool.node));
-        for daemon in self.setup.services.iter().filter(|setup| setup.is_daemon() && suits(setup)) {
-            (0..free.len()).for_each(|resource| {
-                free[resource] = free[resource].saturating_sub(size(daemon.demand)[resource])
-            });
-        }
-        let mut packing = Packing::new(free, max_nodes);
-        for group in pending {
-            if group.service.is_none_or(|service| suits(&self.setup.services[service.index()])) {
-                group.count = packing.add(size(group.demand), group.count);
-            }
-        }
-        packing
-    }
-
     /// Provisions up to `nodes` nodes for `pool`. Node IDs are never reused, so pools stop growing
     /// once a run has had [`SCENARIO_NODES_MAX`] nodes.
     fn order_nodes(&mut self, pool: usize, nodes: usize, pending: u32, sink: &mut AnySink<'_>) {
-        let ids_left = SCENARIO_NODES_MAX
-            .saturating_sub(self.workers.len() + self.elastic().pools.orders.len());
-        let nodes = nodes.min(self.pool_headroom(pool)).min(ids_left) as u16;
+        let elastic = self.extensions.expect_elastic_mut();
+        let ids_left =
+            SCENARIO_NODES_MAX.saturating_sub(self.workers.len() + elastic.pools.orders.len());
+        let nodes = nodes.min(elastic.pool_headroom(pool, &self.workers)).min(ids_left) as u16;
         if nodes > 0 {
-            let cause = self.emit_control_adjustment(
+            let cause = self.timeline.emit_control_adjustment(
                 sink,
                 None,
                 ScalingEvent::NodesOrdered { pool: pool as u8, nodes, pending },
+                &self.control_plane,
             );
-            (0..nodes).for_each(|_| self.provision(pool, Vec::new(), cause));
+            (0..nodes).for_each(|_| elastic.provision(pool, Vec::new(), cause, &mut self.timeline));
         }
     }
 
-    pub(super) fn provision(&mut self, pool: usize, replaces: Vec<NodeId>, cause: Option<Seq>) {
-        let state = state!(self);
-        let due = self.now + state.spec.pools[pool].startup;
-        state.pools.orders.push(NodeOrder { pool, due, replaces, cause });
-        self.set_timer_at(due, Timer::Provisioned);
-    }
-
-    pub(super) fn on_provisioned(&mut self, sink: &mut AnySink<'_>) {
-        let spec = self.elastic().spec.clone();
+    #[inline(never)]
+    pub(in crate::world) fn on_provisioned(&mut self, sink: &mut AnySink<'_>) {
+        let elastic = self.extensions.expect_elastic_mut();
+        let spec = elastic.spec.clone();
         let node = NodeId(self.workers.len() as u16);
-        let pools = &mut state!(self).pools;
-        let Some(index) = pools.orders.iter().position(|order| order.due <= self.now) else {
+        let pools = &mut elastic.pools;
+        let Some(index) = pools.orders.iter().position(|order| order.due <= self.timeline.now)
+        else {
             return;
         };
         let NodeOrder { pool, replaces, cause, .. } = pools.orders.remove(index);
         let earlier_count = pools.members.iter().filter(|member| member.pool == pool).count();
         let mut names = (earlier_count + 1..=earlier_count + 1 + SCENARIO_NODES_MAX)
             .map(|number| format!("{}-{number}", spec.pools[pool].name));
-        let name = names.find(|name| self.node_by_name(name).is_err());
+        let name = names.find(|name| !self.workers.contains_name(name));
         self.on_input(
             &Input::AddNode(NodeSpec { name, ..spec.pools[pool].node.clone() }),
             cause,
@@ -258,31 +217,76 @@ impl World {
         if self.workers.len() == node.index() {
             return;
         }
-        let in_service = self.pool_members().count() as u32 + 1;
-        let pools = &mut state!(self).pools;
+        let elastic = self.extensions.expect_elastic_mut();
+        let in_service = elastic.pool_members(&self.workers).count() as u32 + 1;
+        let pools = &mut elastic.pools;
         pools.members.push(PoolNode {
             node,
             pool,
             unneeded: UnneededSince::default(),
             retiring: None,
         });
-        pools.last_add = Some(self.now);
+        pools.last_add = Some(self.timeline.now);
         pools.metrics.added += 1;
         pools.metrics.peak = pools.metrics.peak.max(in_service);
         if let Some(spot) = spec.pools[pool].spot {
             let lifetime = spot.lifetime.0 as f64 * -libm::log(1.0 - pools.rng.next_f64());
-            self.set_timer_after(Duration(lifetime as u64), Timer::SpotNotice(node));
+            self.timeline.set_timer_after(Duration(lifetime as u64), Timer::SpotNotice(node));
         }
         replaces
             .into_iter()
             .for_each(|old| self.retire_pool_node(old, RetirementReason::Replaced, cause, sink));
     }
 
-    pub(super) fn on_spot_notice(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
-        let pool = self.pool_members().find(|member| member.node == node).map(|member| member.pool);
-        let Some(spot) = pool.and_then(|pool| self.elastic().spec.pools[pool].spot) else { return };
+    #[inline(never)]
+    pub(in crate::world) fn on_spot_notice(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
+        let elastic = self.extensions.expect_elastic();
+        let pool = elastic
+            .pool_members(&self.workers)
+            .find(|member| member.node == node)
+            .map(|member| member.pool);
+        let Some(spot) = pool.and_then(|pool| elastic.spec.pools[pool].spot) else { return };
         self.retire_pool_node(node, RetirementReason::SpotNotice, None, sink);
-        self.set_timer_after(spot.notice, Timer::SpotEnd(node));
+        self.timeline.set_timer_after(spot.notice, Timer::SpotEnd(node));
+    }
+}
+
+impl Elastic {
+    /// Returns the pool nodes that are in service.
+    pub(super) fn pool_members(&self, workers: &Workers) -> impl Iterator<Item = &PoolNode> {
+        self.pools.members.iter().filter(|member| !workers[member.node].removed)
+    }
+
+    /// Returns the number of nodes in `pool` that are starting, or in service and not retiring.
+    pub(super) fn pool_size(&self, pool: usize, workers: &Workers) -> usize {
+        self.pool_members(workers)
+            .filter(|member| member.pool == pool && member.retiring.is_none())
+            .count()
+            + self.starting_count(pool)
+    }
+
+    fn starting_count(&self, pool: usize) -> usize {
+        self.pools.orders.iter().filter(|order| order.pool == pool).count()
+    }
+
+    /// Returns the number of nodes that `pool` may still add. Retiring nodes count until they are
+    /// removed.
+    pub(super) fn pool_headroom(&self, pool: usize, workers: &Workers) -> usize {
+        let existing = self.pool_members(workers).filter(|member| member.pool == pool).count()
+            + self.starting_count(pool);
+        usize::from(self.spec.pools[pool].max).saturating_sub(existing)
+    }
+
+    pub(super) fn provision(
+        &mut self,
+        pool: usize,
+        replaces: Vec<NodeId>,
+        cause: Option<Seq>,
+        timeline: &mut Timeline,
+    ) {
+        let due = timeline.now + self.spec.pools[pool].startup;
+        self.pools.orders.push(NodeOrder { pool, due, replaces, cause });
+        timeline.set_timer_at(due, Timer::Provisioned);
     }
 }
 
@@ -293,4 +297,36 @@ pub(super) fn node_price(pool: &Pool) -> f64 {
 
 fn size(resources: Resources) -> Size {
     [resources.cpu, resources.memory, resources.disk].map(u64::from)
+}
+
+/// Packs `pending` into at most `max_nodes` empty nodes of `pool`, after subtracting their
+/// daemons. Leaves whatever does not fit in `pending`.
+pub(super) fn pack_into_pool(
+    pool: &Pool,
+    max_nodes: usize,
+    pending: &mut [PendingDemand],
+    setup: &Setup,
+) -> Packing {
+    let NodeAttributes { labels, taints, extended_resources, .. } =
+        NodeAttributes::new(&pool.name, &pool.node);
+    let taints = taints.iter().map(pod::kube_taint).collect();
+    let node = kube::Node { name: pool.name.clone(), labels, taints, ..kube::Node::default() };
+    let suits = |service: &ServiceSetup| {
+        let has_enough = |(name, amount)| extended_resources.get(name).unwrap_or(&0) >= amount;
+        node.is_eligible_for(&service.pod)
+            && service.spec.extended_resources().iter().all(has_enough)
+    };
+    let mut free = size(node_capacity(&pool.node));
+    for daemon in setup.services.iter().filter(|service| service.is_daemon() && suits(service)) {
+        (0..free.len()).for_each(|resource| {
+            free[resource] = free[resource].saturating_sub(size(daemon.demand)[resource])
+        });
+    }
+    let mut packing = Packing::new(free, max_nodes);
+    for group in pending {
+        if group.service.is_none_or(|service| suits(&setup.services[service.index()])) {
+            group.count = packing.add(size(group.demand), group.count);
+        }
+    }
+    packing
 }

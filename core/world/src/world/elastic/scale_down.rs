@@ -7,10 +7,12 @@
 //! Otherwise one or several nodes are replaced by a single cheaper node, which joins before they
 //! are drained.
 
-use super::pools::{PendingDemand, PoolNode, Retiring, node_price};
-use super::state;
-use crate::ledger::{Command, ContainerCommand, ContainerRecord};
+use super::Elastic;
+use super::pools::{PendingDemand, PoolNode, Retiring, node_price, pack_into_pool};
+use crate::ledger::{Command, ContainerCommand, ContainerRecord, Ledger};
 use crate::world::World;
+use crate::world::setup::Setup;
+use crate::world::workers::table::Workers;
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::{NodeId, ReplicaId, Seq, ServiceId};
 use switchyard_base::order::sort_by_key;
@@ -32,27 +34,37 @@ impl World {
             consolidate,
             at_once: max_leaving_share,
             ..
-        } = self.elastic().spec.nodes;
+        } = self.extensions.expect_elastic().spec.nodes;
         let rule = ScaleDownRule { threshold, unneeded, delay_after_add };
-        let last_add = self.elastic().pools.last_add;
-        let mut leaving: Vec<_> = self
-            .pool_members()
+        let elastic = self.extensions.expect_elastic();
+        let last_add = elastic.pools.last_add;
+        let mut leaving: Vec<_> = elastic
+            .pool_members(&self.workers)
             .filter(|member| member.retiring.is_some())
             .map(|member| member.node)
             .collect();
-        let max_leaving = (self.pool_members().count() as f64 * max_leaving_share).ceil() as usize;
-        let is_settled = self.elastic().pools.orders.is_empty();
+        let max_leaving = (elastic.pool_members(&self.workers).count() as f64 * max_leaving_share)
+            .ceil() as usize;
+        let is_settled = elastic.pools.orders.is_empty();
         let mut trials = 0;
         let mut replaceable = Vec::new();
-        for index in 0..self.elastic().pools.members.len() {
-            let mut member = self.elastic().pools.members[index];
-            if member.retiring.is_some() || self.workers[member.node.index()].removed {
+        for index in 0..self.extensions.expect_elastic().pools.members.len() {
+            let elastic = self.extensions.expect_elastic();
+            let mut member = elastic.pools.members[index];
+            if member.retiring.is_some() || self.workers[member.node].removed {
                 continue;
             }
-            let is_consolidated = consolidate && !self.has_tasks_outside_containers(member.node);
+            let is_consolidated =
+                consolidate && !self.workers.has_tasks_outside_containers(member.node);
             let utilisation =
-                if is_consolidated { f64::MIN } else { self.requested_share(member.node) };
-            let may_leave = self.may_leave(&[member], leaving.len());
+                if is_consolidated { f64::MIN } else { self.workers.requested_share(member.node) };
+            let may_leave = elastic.may_leave(
+                &[member],
+                leaving.len(),
+                self.control_plane.ledger(),
+                &self.workers,
+                &self.setup,
+            );
             let mut fits_elsewhere = || {
                 trials += 1;
                 trials <= MAX_TRIAL_RUNS
@@ -60,15 +72,18 @@ impl World {
                         .unplaced_services(control, &[&leaving[..], &[member.node]].concat())
                         .is_empty()
             };
-            let is_movable =
-                || may_leave && (!self.has_containers(member.node) || fits_elsewhere());
+            let is_movable = || {
+                may_leave
+                    && (!has_containers(member.node, self.control_plane.ledger(), &self.setup)
+                        || fits_elsewhere())
+            };
             let should_retire = rule.check_removable(
                 &mut member.unneeded,
-                (self.now, last_add),
+                (self.timeline.now, last_add),
                 utilisation,
                 is_movable,
             );
-            state!(self).pools.members[index] = member;
+            self.extensions.expect_elastic_mut().pools.members[index] = member;
             if should_retire && is_settled && leaving.len() < max_leaving {
                 leaving.push(member.node);
                 self.retire_pool_node(member.node, RetirementReason::Unneeded, None, sink);
@@ -79,10 +94,10 @@ impl World {
         if is_settled
             && leaving.is_empty()
             && max_leaving > 0
-            && rule.is_cooldown_over(self.now, last_add)
+            && rule.is_cooldown_over(self.timeline.now, last_add)
         {
             sort_by_key(&mut replaceable, |member| {
-                ((self.requested_share(member.node) * 1e6) as u64, 0)
+                ((self.workers.requested_share(member.node) * 1e6) as u64, 0)
             });
             let multi_node_sets = (2..=replaceable.len().min(max_leaving).min(MAX_TRIAL_RUNS))
                 .rev()
@@ -93,8 +108,14 @@ impl World {
                     pool: pool as u8,
                     replaces: replaces.len() as u16,
                 };
-                let cause = self.emit_control_adjustment(sink, None, order);
-                self.provision(pool, replaces, cause);
+                let cause =
+                    self.timeline.emit_control_adjustment(sink, None, order, &self.control_plane);
+                self.extensions.expect_elastic_mut().provision(
+                    pool,
+                    replaces,
+                    cause,
+                    &mut self.timeline,
+                );
             }
         }
     }
@@ -103,11 +124,14 @@ impl World {
     /// other node. Returns that pool and the nodes of `set`, if the new node costs less than they
     /// do together.
     fn replacement(&self, control: ReplicaId, set: &[PoolNode]) -> Option<(usize, Vec<NodeId>)> {
-        let pools = &self.elastic().spec.pools;
+        let elastic = self.extensions.expect_elastic();
+        let pools = &elastic.spec.pools;
         let nodes = set.iter().map(|member| member.node).collect::<Vec<_>>();
         let mut best_pool = None;
         let mut best_price = set.iter().map(|member| node_price(&pools[member.pool])).sum::<f64>();
-        if !self.may_leave(set, 0) || pools.iter().all(|pool| node_price(pool) >= best_price) {
+        if !elastic.may_leave(set, 0, self.control_plane.ledger(), &self.workers, &self.setup)
+            || pools.iter().all(|pool| node_price(pool) >= best_price)
+        {
             return None;
         }
         let pending = |service: ServiceId| PendingDemand {
@@ -118,10 +142,11 @@ impl World {
         let unplaced_services: Vec<_> =
             self.unplaced_services(control, &nodes).into_iter().map(pending).collect();
         for (index, pool) in pools.iter().enumerate() {
-            let packing = self.pack_into_pool(
+            let packing = pack_into_pool(
                 pool,
-                self.pool_headroom(index).min(1),
+                self.extensions.expect_elastic().pool_headroom(index, &self.workers).min(1),
                 &mut unplaced_services.clone(),
+                &self.setup,
             );
             if packing.node_count() == 1
                 && packing.pod_count() == unplaced_services.len() as u64
@@ -132,74 +157,6 @@ impl World {
             }
         }
         Some((best_pool?, nodes))
-    }
-
-    /// Returns whether pool minimums, disruption budgets and shard replication allow removing
-    /// `set`, while `leaving` other nodes are already retiring.
-    fn may_leave(&self, set: &[PoolNode], leaving: usize) -> bool {
-        let containers = self.ledger().containers();
-        let is_protected = |record: &ContainerRecord| {
-            self.setup.services[record.service.index()].spec.budget.is_some_and(|budget| {
-                let ready = containers
-                    .iter()
-                    .filter(|(_, other)| other.service == record.service && other.is_ready());
-                ready.count()
-                    <= budget
-                        .min_ready(containers.services()[record.service.index()].replicas)
-                        .into()
-            })
-        };
-        let is_removable = |member: &PoolNode| {
-            let removed_from_pool = set.iter().filter(|other| other.pool == member.pool).count();
-            self.pool_size(member.pool)
-                >= removed_from_pool + usize::from(self.elastic().spec.pools[member.pool].min)
-                && !self.movable_on(member.node).any(is_protected)
-        };
-        set.iter().all(is_removable)
-            && self
-                .elastic()
-                .store
-                .as_ref()
-                .is_none_or(|store| store.can_spare(set.len() + leaving))
-    }
-
-    /// Returns the containers that draining `node` would move.
-    fn movable_on(&self, node: NodeId) -> impl Iterator<Item = &ContainerRecord> {
-        let records = self.ledger().containers().iter().map(|(_, record)| record);
-        records.filter(move |record| {
-            record.occupied_node() == Some(node)
-                && !self.setup.services[record.service.index()].is_daemon()
-        })
-    }
-
-    pub(super) fn has_containers(&self, node: NodeId) -> bool {
-        self.movable_on(node).next().is_some()
-    }
-
-    pub(super) fn has_assigned_tasks(&self, control: ReplicaId, node: NodeId) -> bool {
-        self.control_nodes[control.index()]
-            .dispatcher
-            .nodes
-            .get(node.index())
-            .is_some_and(|state| state.active > 0)
-    }
-
-    /// Returns whether `node` has tasks that run outside containers.
-    fn has_tasks_outside_containers(&self, node: NodeId) -> bool {
-        self.workers[node.index()].host_server.has_tasks()
-    }
-
-    fn requested_share(&self, node: NodeId) -> f64 {
-        let worker = &self.workers[node.index()];
-        let capacity = worker.host_server.capacity;
-        let free = worker.host_server.free;
-        unneeded::utilisation(
-            [
-                [worker.host_server.cpu_in_use(), capacity.cpu],
-                [capacity.memory - free.memory, capacity.memory],
-            ]
-            .map(|pair| pair.map(f64::from)),
-        )
     }
 
     /// Starts draining a pool node for removal. Only a spot termination notice overrides an earlier
@@ -215,24 +172,17 @@ impl World {
             member.node == node
                 && (member.retiring.is_none() || reason == RetirementReason::SpotNotice)
         };
-        if self.pool_members().any(is_new) {
-            let cause = self.emit_control_adjustment(
+        if self.extensions.expect_elastic().pool_members(&self.workers).any(is_new) {
+            let cause = self.timeline.emit_control_adjustment(
                 sink,
                 cause,
                 ScalingEvent::NodeRetiring { node, reason },
+                &self.control_plane,
             );
-            self.pool_member(node).retiring = Some(Retiring { since: self.now, reason, cause });
+            self.extensions.expect_elastic_mut().pool_member(node).retiring =
+                Some(Retiring { since: self.timeline.now, reason, cause });
             self.cordon(node, true, cause, sink);
         }
-    }
-
-    fn pool_member(&mut self, node: NodeId) -> &mut PoolNode {
-        state!(self)
-            .pools
-            .members
-            .iter_mut()
-            .find(|member| member.node == node)
-            .expect("only members retire")
     }
 
     fn cordon(&mut self, node: NodeId, drain: bool, cause: Option<Seq>, sink: &mut AnySink<'_>) {
@@ -249,40 +199,46 @@ impl World {
     /// Removes the retiring nodes that are drained, and returns those whose drain has timed out to
     /// service.
     pub(super) fn finish_retirements(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        for index in 0..self.elastic().pools.members.len() {
+        for index in 0..self.extensions.expect_elastic().pools.members.len() {
             let PoolNode { node, retiring: Some(Retiring { since, reason, cause }), .. } =
-                self.elastic().pools.members[index]
+                self.extensions.expect_elastic().pools.members[index]
             else {
                 continue;
             };
-            if self.workers[node.index()].removed {
+            if self.workers[node].removed {
                 continue;
             }
-            let is_cleared = self.ledger().node(node).cordoned
-                && !self.has_containers(node)
-                && !self.has_shards(node);
-            if is_cleared && !self.has_assigned_tasks(control, node) {
+            let is_cleared = self.control_plane.ledger().node(node).cordoned
+                && !has_containers(node, self.control_plane.ledger(), &self.setup)
+                && !self.extensions.expect_elastic().has_shards(node);
+            if is_cleared && !self.control_plane.dispatcher(control).has_assigned_tasks(node) {
                 self.remove_pool_node(node, sink);
             } else if !is_cleared
                 && reason != RetirementReason::SpotNotice
-                && self.now.since(since) >= DRAIN_TIMEOUT
+                && self.timeline.now.since(since) >= DRAIN_TIMEOUT
             {
-                let member = self.pool_member(node);
+                let member = self.extensions.expect_elastic_mut().pool_member(node);
                 member.retiring = None;
                 member.unneeded = Default::default();
-                let cause =
-                    self.emit_control_adjustment(sink, cause, ScalingEvent::NodeKept { node });
+                let cause = self.timeline.emit_control_adjustment(
+                    sink,
+                    cause,
+                    ScalingEvent::NodeKept { node },
+                    &self.control_plane,
+                );
                 self.cordon(node, false, cause, sink);
             }
         }
     }
 
-    pub(super) fn remove_pool_node(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
-        let member = self.pool_members().find(|member| member.node == node);
+    #[inline(never)]
+    pub(in crate::world) fn remove_pool_node(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
+        let elastic = self.extensions.expect_elastic_mut();
+        let member = elastic.pool_members(&self.workers).find(|member| member.node == node);
         let Some(Retiring { reason, cause, .. }) = member.and_then(|member| member.retiring) else {
             return;
         };
-        let metrics = &mut state!(self).pools.metrics;
+        let metrics = &mut elastic.pools.metrics;
         *match reason {
             RetirementReason::Unneeded => &mut metrics.removed,
             RetirementReason::Replaced => &mut metrics.replaced,
@@ -290,4 +246,77 @@ impl World {
         } += 1;
         self.on_input(&Input::RemoveNode(self.node_name(node)), cause, sink);
     }
+}
+
+impl Elastic {
+    /// Returns whether pool minimums, disruption budgets and shard replication allow removing
+    /// `set`, while `leaving` other nodes are already retiring.
+    fn may_leave(
+        &self,
+        set: &[PoolNode],
+        leaving: usize,
+        ledger: &Ledger,
+        workers: &Workers,
+        setup: &Setup,
+    ) -> bool {
+        let containers = ledger.containers();
+        let is_protected = |record: &ContainerRecord| {
+            setup.services[record.service.index()].spec.budget.is_some_and(|budget| {
+                let ready = containers
+                    .iter()
+                    .filter(|(_, other)| other.service == record.service && other.is_ready());
+                ready.count()
+                    <= budget
+                        .min_ready(containers.services()[record.service.index()].replicas)
+                        .into()
+            })
+        };
+        let is_removable = |member: &PoolNode| {
+            let removed_from_pool = set.iter().filter(|other| other.pool == member.pool).count();
+            self.pool_size(member.pool, workers)
+                >= removed_from_pool + usize::from(self.spec.pools[member.pool].min)
+                && !movable_on(member.node, ledger, setup).any(is_protected)
+        };
+        set.iter().all(is_removable)
+            && self.store.as_ref().is_none_or(|store| store.can_spare(set.len() + leaving))
+    }
+
+    fn pool_member(&mut self, node: NodeId) -> &mut PoolNode {
+        self.pools
+            .members
+            .iter_mut()
+            .find(|member| member.node == node)
+            .expect("only members retire")
+    }
+}
+
+impl Workers {
+    fn requested_share(&self, node: NodeId) -> f64 {
+        let worker = &self[node];
+        let capacity = worker.host_server.capacity;
+        let free = worker.host_server.free;
+        unneeded::utilisation(
+            [
+                [worker.host_server.cpu_in_use(), capacity.cpu],
+                [capacity.memory - free.memory, capacity.memory],
+            ]
+            .map(|pair| pair.map(f64::from)),
+        )
+    }
+}
+
+/// Returns the containers that draining `node` would move.
+fn movable_on<'a>(
+    node: NodeId,
+    ledger: &'a Ledger,
+    setup: &Setup,
+) -> impl Iterator<Item = &'a ContainerRecord> {
+    let records = ledger.containers().iter().map(|(_, record)| record);
+    records.filter(move |record| {
+        record.occupied_node() == Some(node) && !setup.services[record.service.index()].is_daemon()
+    })
+}
+
+pub(super) fn has_containers(node: NodeId, ledger: &Ledger, setup: &Setup) -> bool {
+    movable_on(node, ledger, setup).next().is_some()
 }

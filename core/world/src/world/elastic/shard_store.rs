@@ -5,13 +5,21 @@
 //! recorded that yet. A shard whose last copy is gone is recreated without its content, and every
 //! read of it fails.
 
+use super::Elastic;
 use super::migration::Transfers;
-use super::state;
+use crate::ledger::Ledger;
 use crate::view::ShardMetrics;
-use crate::world::workers::worker::Worker;
-use crate::world::{Timer, World};
+use crate::world::Timer;
+use crate::world::clients::keys::KeyTable;
+use crate::world::clients::source::Tasks;
+use crate::world::control::plane::ControlPlane;
+use crate::world::extensions::Extensions;
+use crate::world::network::link::Network;
+use crate::world::setup::Setup;
+use crate::world::timeline::Timeline;
+use crate::world::workers::table::Workers;
 use switchyard_base::clock::Time;
-use switchyard_base::ids::{ClassId, NodeId, ReplicaId, Seq, TaskId};
+use switchyard_base::ids::{ClassId, NodeId, Seq, TaskId};
 use switchyard_policies::partition::{ShardLayout, shard_of};
 use switchyard_scenario::{Data, Scenario, Shared};
 use switchyard_trace::trace::{AnySink, ScalingEvent};
@@ -42,7 +50,7 @@ impl Shards {
 }
 
 #[derive(Clone)]
-pub(super) struct ShardStore {
+pub(in crate::world) struct ShardStore {
     pub spec: Shared<Data>,
     pub layout: ShardLayout,
     /// The layout before the members last changed. It is only for display.
@@ -50,13 +58,13 @@ pub(super) struct ShardStore {
     /// The share of a node's speed that one transfer takes.
     pub transfer_load: f64,
     /// The shards that each node actually holds, indexed by node.
-    pub shards_by_node: Vec<Shards>,
+    pub(super) shards_by_node: Vec<Shards>,
     /// The transfers, indexed by node.
-    pub transfers: Vec<Transfers>,
+    pub(super) transfers: Vec<Transfers>,
     /// The number of copies, indexed by shard. Invariant: equal to the number of sets in
     /// `shards_by_node` that contain the shard.
     pub copy_counts: Vec<u16>,
-    pub lost: Shards,
+    pub(super) lost: Shards,
     /// Copies that the shard map does not name: new ones, and those that were replaced.
     pub unmapped: Vec<(u32, NodeId)>,
     /// Holders that have sent a read of a shard back since the last round.
@@ -110,8 +118,9 @@ impl ShardStore {
     }
 
     /// Extends the per-node state to the workers that were added since the last call.
-    pub fn add_new_workers(&mut self, workers: &[Worker]) {
-        for (node, worker) in (0..).map(NodeId).zip(workers).skip(self.shards_by_node.len()) {
+    pub fn add_new_workers(&mut self, workers: &Workers) {
+        for (node, worker) in (0..).map(NodeId).zip(workers.iter()).skip(self.shards_by_node.len())
+        {
             if let Some(zone) =
                 self.spec.spread_by.as_ref().and_then(|label| worker.attributes.labels.get(label))
             {
@@ -128,11 +137,16 @@ impl ShardStore {
         self.copy_counts.len()
             * (self.layout.members().len() / 8 + REPLICA_BYTES * usize::from(self.spec.replicas))
     }
-}
 
-impl World {
-    pub(super) fn init_store(&mut self, spec: Shared<Data>, scenario: &Scenario) -> ShardStore {
-        let members = (0..self.workers.len() as u16).map(NodeId).collect();
+    pub(super) fn new(
+        spec: Shared<Data>,
+        scenario: &Scenario,
+        control_plane: &mut ControlPlane,
+        workers: &Workers,
+        setup: &Setup,
+        timeline: &mut Timeline,
+    ) -> ShardStore {
+        let members = workers.ids().collect();
         let mut store = ShardStore {
             layout: ShardLayout::new(
                 spec.partitioner,
@@ -154,10 +168,10 @@ impl World {
             must_plan: false,
             plan_event: None,
             metrics: ShardMetrics::default(),
-            readers: spec.read_by.iter().filter_map(|class| self.class_by_name(class)).collect(),
+            readers: spec.read_by.iter().filter_map(|class| setup.class_by_name(class)).collect(),
             spec,
         };
-        store.add_new_workers(&self.workers);
+        store.add_new_workers(workers);
         let mut slots = Vec::new();
         for shard in 0..store.spec.shards {
             for node in store.target_replicas(shard) {
@@ -165,75 +179,42 @@ impl World {
                 slots.push(node);
             }
         }
-        self.control_nodes[0].ledger.init_shards(store.spec.replicas.into(), slots);
-        self.set_timer_at(Time::ZERO, Timer::Rebalance);
+        control_plane.nodes[0].ledger.init_shards(store.spec.replicas.into(), slots);
+        timeline.set_timer_at(Time::ZERO, Timer::Rebalance);
         store
     }
 
-    pub(super) fn shard_read_by(&self, id: TaskId) -> Option<u32> {
-        let store = self.elastic().store.as_ref()?;
-        let task = self.tasks.get(id)?;
-        let shard =
-            || shard_of(&self.keys.key(id, task.attributes.key).to_string(), store.spec.shards);
-        store.readers.contains(&task.class).then(shard)
-    }
-
-    /// Returns the holders, according to the ledger, of the shard that `task` reads.
-    pub(in crate::world) fn shard_replicas(&self, task: TaskId) -> Option<&[NodeId]> {
-        let shard = self.is_elastic().then(|| self.shard_read_by(task))??;
-        Some(self.ledger().shards().holders(shard))
-    }
-
-    /// Returns whether `node` holds a copy of any shard.
-    pub(super) fn has_shards(&self, node: NodeId) -> bool {
-        self.elastic()
-            .store
-            .as_ref()
-            .and_then(|store| store.shards_by_node.get(node.index()))
-            .is_some_and(|shards| shards.count() > 0)
-    }
-
-    /// Returns the nodes to which a dispatcher may send `task`, if it reads a shard.
-    pub(in crate::world) fn readable_replicas(
-        &self,
-        control: ReplicaId,
-        task: TaskId,
-    ) -> Option<Vec<NodeId>> {
-        let (shard, store) = self
-            .is_elastic()
-            .then(|| self.shard_read_by(task).zip(self.elastic().store.as_ref()))??;
-        let holders = self.control_nodes[control.index()].ledger.shards().holders(shard);
-        Some(
-            holders
-                .iter()
-                .copied()
-                .filter(|node| !store.misdirected_reads.contains(&(shard, *node)))
-                .collect(),
-        )
+    pub(super) fn shard_read_by(&self, id: TaskId, tasks: &Tasks, keys: &KeyTable) -> Option<u32> {
+        let task = tasks.get(id)?;
+        let shard = || shard_of(&keys.key(id, task.attributes.key).to_string(), self.spec.shards);
+        self.readers.contains(&task.class).then(shard)
     }
 
     /// Looks up the shard of a task that `node` is about to run, and counts failed and misdirected
     /// reads.
     #[inline(never)]
-    pub(in crate::world) fn read_shard(
+    pub fn read_shard(
         &mut self,
         node: NodeId,
         task: TaskId,
+        tasks: &Tasks,
+        keys: &KeyTable,
+        timeline: &mut Timeline,
         sink: &mut AnySink<'_>,
     ) -> ShardRead {
-        let (Some(shard), Some(store)) = (self.shard_read_by(task), &mut state!(self).store) else {
+        let Some(shard) = self.shard_read_by(task, tasks, keys) else {
             return ShardRead::Served;
         };
-        if store.lost.contains(shard) {
-            store.metrics.failed_reads += 1;
+        if self.lost.contains(shard) {
+            self.metrics.failed_reads += 1;
             return ShardRead::Failed;
         }
-        if store.has_copy(node, shard) {
+        if self.has_copy(node, shard) {
             return ShardRead::Served;
         }
-        store.metrics.misdirected += 1;
-        store.misdirected_reads.push((shard, node));
-        ShardRead::Misdirected(self.emit_adjustment(
+        self.metrics.misdirected += 1;
+        self.misdirected_reads.push((shard, node));
+        ShardRead::Misdirected(timeline.emit_adjustment(
             sink,
             node,
             None,
@@ -243,32 +224,78 @@ impl World {
 
     /// Updates copies and transfers after a worker has crashed, paused, left or come back.
     #[inline(never)]
-    pub(in crate::world) fn on_shard_holder_changed(
+    pub fn on_shard_holder_changed(
         &mut self,
         node: NodeId,
         cause: Option<Seq>,
+        workers: &Workers,
+        network: &Network,
+        timeline: &mut Timeline,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(store) = &mut state!(self).store else { return };
-        store.add_new_workers(&self.workers);
+        self.add_new_workers(workers);
         let mut lost_count = 0;
-        if !self.workers[node.index()].is_reachable() {
-            for shard in store.shards_by_node[node.index()].clone().iter() {
-                store.drop_copy(node, shard);
-                if store.copy_counts[shard as usize] == 0 && !store.lost.contains(shard) {
-                    store.lost.flip(shard);
+        if !workers[node].is_reachable() {
+            for shard in self.shards_by_node[node.index()].clone().iter() {
+                self.drop_copy(node, shard);
+                if self.copy_counts[shard as usize] == 0 && !self.lost.contains(shard) {
+                    self.lost.flip(shard);
                     lost_count += 1;
                 }
             }
         }
-        self.abort_transfers(cause, sink);
+        self.abort_transfers(cause, workers, network, timeline, sink);
         if lost_count > 0 {
-            self.emit_adjustment(
+            timeline.emit_adjustment(
                 sink,
                 node,
                 cause,
                 ScalingEvent::ShardsLost { node, shards: lost_count },
             );
         }
+    }
+}
+
+impl Extensions {
+    /// Returns the holders, according to the ledger, of the shard that `task` reads.
+    pub fn shard_replicas<'a>(
+        &self,
+        task: TaskId,
+        ledger: &'a Ledger,
+        tasks: &Tasks,
+        keys: &KeyTable,
+    ) -> Option<&'a [NodeId]> {
+        let shard = self.shards()?.shard_read_by(task, tasks, keys)?;
+        Some(ledger.shards().holders(shard))
+    }
+
+    /// Returns the nodes to which a dispatcher may send `task`, if it reads a shard.
+    pub fn readable_replicas(
+        &self,
+        task: TaskId,
+        ledger: &Ledger,
+        tasks: &Tasks,
+        keys: &KeyTable,
+    ) -> Option<Vec<NodeId>> {
+        let store = self.shards()?;
+        let shard = store.shard_read_by(task, tasks, keys)?;
+        let holders = ledger.shards().holders(shard);
+        Some(
+            holders
+                .iter()
+                .copied()
+                .filter(|node| !store.misdirected_reads.contains(&(shard, *node)))
+                .collect(),
+        )
+    }
+}
+
+impl Elastic {
+    /// Returns whether `node` holds a copy of any shard.
+    pub(super) fn has_shards(&self, node: NodeId) -> bool {
+        self.store
+            .as_ref()
+            .and_then(|store| store.shards_by_node.get(node.index()))
+            .is_some_and(|shards| shards.count() > 0)
     }
 }

@@ -15,7 +15,7 @@ pub struct Sharding<'a>(&'a ShardStore);
 impl World {
     /// Returns the state of the shards, or `None` in a run without sharded data.
     pub fn sharding(&self) -> Option<Sharding<'_>> {
-        self.is_elastic().then(|| self.elastic().store.as_ref().map(Sharding))?
+        self.extensions.shards().map(Sharding)
     }
 }
 

@@ -16,7 +16,7 @@ impl World {
     pub(in crate::world) fn check_outage_input(&self, input: &Input) -> Option<Result<(), String>> {
         let replica = |name: &str| {
             self.control_by_name(name)
-                .and_then(|id| Some((id, self.control_nodes[id.index()].replica.as_deref()?)))
+                .and_then(|id| Some((id, self.control_plane.nodes[id.index()].replica.as_deref()?)))
         };
         let require = |name: &str, condition: fn(&Replica) -> bool, error: Phrase| {
             let (_, replica) = replica(name)?;
@@ -54,7 +54,7 @@ impl World {
             ),
             Input::Transfer(name) => {
                 let target = self.control_by_name(name);
-                Some(match (target, self.leader()) {
+                Some(match (target, self.control_plane.leader()) {
                     (None, _) => {
                         Err(localise!("there is no control node {name:?}", "没有控制节点“{name}”"))
                     }
@@ -99,12 +99,12 @@ impl World {
                 self.with_control(name, |world, node| world.restart_replica(node, sink))
             }
             Input::Pause(name) => self.with_control(name, |world, node| {
-                world.update_replica(node, |replica| replica.paused = true);
-                world.emit(sink, Site::Control(node), None, EventKind::ReplicaPaused);
+                world.control_plane.update_replica(node, |replica| replica.paused = true);
+                world.timeline.emit(sink, Site::Control(node), None, EventKind::ReplicaPaused);
             }),
             Input::Resume(name) => self.with_control(name, |world, node| {
-                world.update_replica(node, |replica| replica.paused = false);
-                world.emit(sink, Site::Control(node), None, EventKind::ReplicaResumed);
+                world.control_plane.update_replica(node, |replica| replica.paused = false);
+                world.timeline.emit(sink, Site::Control(node), None, EventKind::ReplicaResumed);
                 world.catch_up_after_pause(node, sink);
             }),
             Input::Slow(Slow { node, delay, .. }) => self.with_control(node, |world, node| {
@@ -114,7 +114,7 @@ impl World {
                 world.step_on_request(node, Request::Campaign, None, sink);
             }),
             Input::Transfer(name) => self.with_control(name, |world, to| {
-                let Some(leader) = world.leader() else { return };
+                let Some(leader) = world.control_plane.leader() else { return };
                 let request = Request::Transfer { id: RequestId(0), to };
                 world.step_on_request(leader, request, None, sink);
             }),
@@ -124,13 +124,13 @@ impl World {
                     self.site_by_name(from).and_then(|from| Ok((from, self.site_by_name(to)?)));
                 if let Ok((from, to)) = ends {
                     let cut_links = u32::from(self.network.cut(from, to));
-                    self.emit(sink, from, None, EventKind::NetworkCut { ways: cut_links });
+                    self.timeline.emit(sink, from, None, EventKind::NetworkCut { ways: cut_links });
                 }
                 true
             }
             Input::Heal(_) => {
-                self.periodic_timers -= self.network.heal();
-                self.emit(sink, Site::Gateway, None, EventKind::NetworkHealed);
+                self.timeline.periodic_timers -= self.network.heal();
+                self.timeline.emit(sink, Site::Gateway, None, EventKind::NetworkHealed);
                 true
             }
             _ => false,
@@ -140,7 +140,7 @@ impl World {
     fn check_delay(&self, slow: &Slow) -> Result<(), String> {
         let replica = self
             .control_by_name(&slow.node)
-            .and_then(|id| self.control_nodes[id.index()].replica.as_ref());
+            .and_then(|id| self.control_plane.nodes[id.index()].replica.as_ref());
         let current_delay = replica.map_or(Duration::ZERO, |replica| replica.delay);
         match (slow.factor, slow.delay) {
             (None, Some(delay)) if delay != current_delay => Ok(()),
@@ -166,7 +166,8 @@ impl World {
             .position(|group| group.iter().any(|name| self.is_role(name, OTHER_CONTROL_NODES)))
         {
             let named = sites.concat();
-            let controls = (0..self.control_nodes.len() as u8).map(ReplicaId).map(Site::Control);
+            let controls =
+                (0..self.control_plane.nodes.len() as u8).map(ReplicaId).map(Site::Control);
             sites[index].extend(controls.filter(|site| !named.contains(site)));
         }
         let mut cut_links = 0;
@@ -182,19 +183,19 @@ impl World {
                 }
             }
         }
-        self.emit(sink, Site::Gateway, None, EventKind::NetworkCut { ways: cut_links });
+        self.timeline.emit(sink, Site::Gateway, None, EventKind::NetworkCut { ways: cut_links });
         true
     }
 
     fn crash_replica(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        self.stop_repair(control);
-        let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
+        self.control_plane.stop_repair(control, &mut self.timeline);
+        let Some(replica) = &mut self.control_plane.nodes[control.index()].replica else { return };
         let lost = replica.pending_write_count();
         let timers = std::mem::take(&mut replica.timers);
         replica.process = None;
         replica.not_serving = None;
         let lost_acknowledged = replica.disk.crash();
-        if let Some(plane) = &mut self.replicated_plane {
+        if let Some(plane) = &mut self.control_plane.replicated {
             plane.checker.record_crash(control);
             if lost > 0 {
                 plane.checker.retract_commits(plane.last_applied);
@@ -204,21 +205,25 @@ impl World {
         replica.inbox.clear();
         replica.paused = false;
         replica.delay = Duration::ZERO;
-        self.event_queue.cancel(std::mem::replace(&mut replica.busy_timer, TimerId::NONE));
+        self.timeline.event_queue.cancel(std::mem::replace(&mut replica.busy_timer, TimerId::NONE));
         for armed in timers.into_iter().flatten() {
-            self.event_queue.cancel(armed.id);
+            self.timeline.event_queue.cancel(armed.id);
         }
-        let mut cause =
-            self.emit(sink, Site::Control(control), None, EventKind::ReplicaCrashed { lost });
+        let mut cause = self.timeline.emit(
+            sink,
+            Site::Control(control),
+            None,
+            EventKind::ReplicaCrashed { lost },
+        );
         if lost_acknowledged > 0 {
             let kind = EventKind::DiskForgot { writes: lost_acknowledged };
-            cause = self.emit(sink, Site::Control(control), cause, kind).or(cause);
+            cause = self.timeline.emit(sink, Site::Control(control), cause, kind).or(cause);
         }
         self.step_down(control, cause, sink);
     }
 
     fn restart_replica(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        if self.control_nodes[control.index()]
+        if self.control_plane.nodes[control.index()]
             .replica
             .as_ref()
             .is_some_and(|replica| replica.disk.corrupted_entries.is_empty())
@@ -236,43 +241,41 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        self.update_replica(control, |replica| replica.halted = false);
-        let cause = self.emit(sink, Site::Control(control), cause, EventKind::ReplicaRestarted);
+        self.control_plane.update_replica(control, |replica| replica.halted = false);
+        let cause =
+            self.timeline.emit(sink, Site::Control(control), cause, EventKind::ReplicaRestarted);
         self.boot_replica(control, cause, sink);
-        self.update_availability();
-    }
-
-    pub(in crate::world) fn update_replica(
-        &mut self,
-        control: ReplicaId,
-        change: impl FnOnce(&mut Replica),
-    ) {
-        if let Some(replica) = &mut self.control_nodes[control.index()].replica {
-            change(replica);
-        }
+        self.control_plane.update_availability(
+            &self.network,
+            &mut self.stats.counts,
+            self.timeline.now,
+        );
     }
 
     /// Returns whether `name` is the keyword `role` for control nodes, rather than the name of a
     /// worker.
     fn is_role(&self, name: &str, role: &str) -> bool {
-        name == role && self.replicated_plane.is_some() && self.node_by_name(name).is_err()
+        name == role && self.control_plane.is_replicated() && !self.workers.contains_name(name)
     }
 
     /// Returns the control node that `name` refers to, either directly or by its role as leader or
     /// follower.
     pub(in crate::world) fn control_by_name(&self, name: &str) -> Option<ReplicaId> {
         if name == LEADER {
-            return self.leader();
+            return self.control_plane.leader();
         }
         if self.is_role(name, FOLLOWER) {
-            let leader = self.leader()?.0;
-            let count = self.control_nodes.len() as u8;
+            let leader = self.control_plane.leader()?.0;
+            let count = self.control_plane.nodes.len() as u8;
             let mut next = (1..count).map(|step| ReplicaId((leader + step) % count));
             return next.find(|id| self.is_reachable(Site::Control(*id)));
         }
         let named = |replica: &Replica| &*replica.name == name;
-        let index =
-            self.control_nodes.iter().position(|node| node.replica.as_deref().is_some_and(named));
+        let index = self
+            .control_plane
+            .nodes
+            .iter()
+            .position(|node| node.replica.as_deref().is_some_and(named));
         index.map(|index| ReplicaId(index as u8))
     }
 
@@ -286,13 +289,5 @@ impl World {
             action(self, node);
         }
         found.is_some()
-    }
-
-    /// Converts a duration on a clock with the given `rate`, in thousandths, to simulated time.
-    pub(in crate::world) fn scale_by_clock(time: Duration, rate: u32) -> Duration {
-        if rate == 1_000 {
-            return time;
-        }
-        Duration((u128::from(time.0) * 1_000 / u128::from(rate.max(1))) as u64)
     }
 }

@@ -2,7 +2,6 @@
 //! reads of a replicated control plane.
 
 use crate::ledger::{Command, Ledger};
-use crate::world::control::node::Replica;
 use crate::world::network::link::LinkImpairment;
 use crate::world::{Timer, World};
 use std::sync::Arc;
@@ -27,7 +26,7 @@ impl World {
         };
         let require_healthy = |name: &str| match self
             .control_by_name(name)
-            .and_then(|id| self.control_nodes[id.index()].replica.as_ref())
+            .and_then(|id| self.control_plane.nodes[id.index()].replica.as_ref())
         {
             Some(replica) if replica.is_healthy() => Ok(()),
             Some(_) => Err(localise!("{name} is down or paused", "{name} 已宕机或暂停")),
@@ -36,7 +35,7 @@ impl World {
         let require_disk = |name: &str, full: bool, error: Phrase| {
             let replica = self
                 .control_by_name(name)
-                .and_then(|id| self.control_nodes[id.index()].replica.as_ref());
+                .and_then(|id| self.control_plane.nodes[id.index()].replica.as_ref());
             match replica {
                 Some(replica) if replica.disk.full == full => Ok(()),
                 Some(_) => Err(localise!("the disk of {name} {error}", "{name} 的磁盘{error}")),
@@ -44,7 +43,7 @@ impl World {
             }
         };
         let require_replicated = || {
-            if self.replicated_plane.is_some() {
+            if self.control_plane.is_replicated() {
                 Ok(())
             } else {
                 Err(localise!("there are no control nodes", "没有控制节点"))
@@ -70,7 +69,9 @@ impl World {
                 Some(require_disk(name, true, phrase!("is not full", "没有写满")))
             }
             Input::Snapshot(name) | Input::Read(name) => Some(require_healthy(name)),
-            Input::ReadAs { node, way: ControlReadMode::Lease } if !self.protocol_has_leases() => {
+            Input::ReadAs { node, way: ControlReadMode::Lease }
+                if !self.control_plane.protocol_has_leases() =>
+            {
                 Some(require_healthy(node).and(Err(localise!(
                     "there are no leases: set reads: lease on the control plane",
                     "没有租约可用：控制平面应设为 reads: lease"
@@ -113,22 +114,34 @@ impl World {
                         duplicate: *duplicate,
                         delay: *delay,
                     });
-                    self.emit(sink, from, None, EventKind::LinkImpaired { to });
+                    self.timeline.emit(sink, from, None, EventKind::LinkImpaired { to });
                 }
                 true
             }
             Input::Drift { node, rate } => self.with_control(node, |world, node| {
                 let rate = ((rate * 1_000.0 + 0.5) as u32).max(1);
-                world.update_replica(node, |replica| replica.clock_rate = rate);
-                world.emit(sink, Site::Control(node), None, EventKind::ClockChanged { rate });
+                world.control_plane.update_replica(node, |replica| replica.clock_rate = rate);
+                world.timeline.emit(
+                    sink,
+                    Site::Control(node),
+                    None,
+                    EventKind::ClockChanged { rate },
+                );
             }),
             Input::SlowDisk { node, sync } => self.with_control(node, |world, node| {
-                world.update_replica(node, |replica| replica.disk.sync_time = *sync);
-                world.emit(sink, Site::Control(node), None, EventKind::DiskSlowed { sync: *sync });
+                world.control_plane.update_replica(node, |replica| replica.disk.sync_time = *sync);
+                world.timeline.emit(
+                    sink,
+                    Site::Control(node),
+                    None,
+                    EventKind::DiskSlowed { sync: *sync },
+                );
             }),
             Input::LyingDisk { node, writes } => self.with_control(node, |world, node| {
-                world.update_replica(node, |replica| replica.disk.set_unsynced_max(*writes));
-                world.emit(
+                world
+                    .control_plane
+                    .update_replica(node, |replica| replica.disk.set_unsynced_max(*writes));
+                world.timeline.emit(
                     sink,
                     Site::Control(node),
                     None,
@@ -136,22 +149,36 @@ impl World {
                 );
             }),
             Input::CorruptDisk { node, back: from_end } => {
-                self.with_control(node, |world, node| world.corrupt_disk(node, *from_end, sink))
+                self.with_control(node, |world, node| {
+                    world.control_plane.corrupt_disk(node, *from_end, &mut world.timeline, sink)
+                })
             }
-            Input::CorruptResults(name) => {
-                self.node_by_name(name).map(|node| self.corrupt_results(node, sink)).is_ok()
-            }
+            Input::CorruptResults(name) => self
+                .workers
+                .node_by_name(name)
+                .map(|node| self.control_plane.corrupt_results(node, &mut self.timeline, sink))
+                .is_ok(),
             Input::FillDisk(name) => self.with_control(name, |world, node| {
-                world.update_replica(node, |replica| replica.disk.full = true);
-                world.emit(sink, Site::Control(node), None, EventKind::DiskChanged { full: true });
+                world.control_plane.update_replica(node, |replica| replica.disk.full = true);
+                world.timeline.emit(
+                    sink,
+                    Site::Control(node),
+                    None,
+                    EventKind::DiskChanged { full: true },
+                );
             }),
             Input::FreeDisk(name) => self.with_control(name, |world, node| {
-                world.update_replica(node, |replica| replica.disk.full = false);
-                world.emit(sink, Site::Control(node), None, EventKind::DiskChanged { full: false });
+                world.control_plane.update_replica(node, |replica| replica.disk.full = false);
+                world.timeline.emit(
+                    sink,
+                    Site::Control(node),
+                    None,
+                    EventKind::DiskChanged { full: false },
+                );
                 world.on_synced(node, sink);
             }),
             Input::Snapshot(name) => self.with_control(name, |world, node| {
-                let control = &world.control_nodes[node.index()];
+                let control = &world.control_plane.nodes[node.index()];
                 let Some(index) = control.replica.as_ref().map(|replica| replica.applied) else {
                     return;
                 };
@@ -175,34 +202,31 @@ impl World {
                 self.send_probe_write(Some(*label), sink);
                 true
             }
-            Input::SplitVote(_) => self.set_election_timers(|world, _| world.now),
+            Input::SplitVote(_) => self.set_election_timers(|world, _| world.timeline.now),
             Input::AlignTimers(_) => {
-                let latest = self.election_timers().into_iter().map(|(_, due)| due).max();
-                self.set_election_timers(|world, _| latest.unwrap_or(world.now))
+                let latest =
+                    self.control_plane.election_timers().into_iter().map(|(_, due)| due).max();
+                self.set_election_timers(|world, _| latest.unwrap_or(world.timeline.now))
             }
             Input::SpreadTimers(_) => {
                 let Some([min, max]) =
-                    self.replicated_plane.as_ref().map(|plane| plane.params.patience())
+                    self.control_plane.replicated.as_ref().map(|plane| plane.params.patience())
                 else {
                     return true;
                 };
                 let step = Duration(max.0 / 2);
                 self.set_election_timers(|world, index| {
-                    world.now + min + Duration(step.0 * index as u64)
+                    world.timeline.now + min + Duration(step.0 * index as u64)
                 })
             }
             Input::Drop(message) | Input::Hold(message) | Input::Deliver(message) => {
-                if !self.intercept_message(Seq(*message), input) {
-                    self.intercept_packet(Seq(*message), input);
+                if !self.network.intercept_message(Seq(*message), input, &mut self.timeline) {
+                    self.control_plane.intercept_packet(Seq(*message), input, &mut self.timeline);
                 }
                 true
             }
             _ => false,
         }
-    }
-
-    pub(in crate::world) fn protocol_has_leases(&self) -> bool {
-        self.replicated_plane.as_ref().is_some_and(|plane| plane.params.abilities().leases)
     }
 
     /// Issues a client's read of the ledger at the control node `node`.
@@ -212,7 +236,7 @@ impl World {
         request: impl FnOnce(RequestId) -> Request<Command, Arc<Ledger>>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(plane) = &mut self.replicated_plane else { return };
+        let Some(plane) = &mut self.control_plane.replicated else { return };
         let id = RequestId(FIRST_READ_ID + plane.read_indices.len() as u64);
         plane.read_indices.push(plane.last_applied);
         self.step_on_request(node, request(id), None, sink);
@@ -221,7 +245,7 @@ impl World {
     fn check_lying_disk(&self, name: &str, writes: u32) -> Result<(), String> {
         let replica = self
             .control_by_name(name)
-            .and_then(|id| self.control_nodes[id.index()].replica.as_ref());
+            .and_then(|id| self.control_plane.nodes[id.index()].replica.as_ref());
         match replica.map(|replica| replica.disk.unsynced_max()) {
             None => Err(localise!("there is no control node {name:?}", "没有控制节点“{name}”")),
             Some(unsynced_max) if unsynced_max == writes && writes == 0 => Err(localise!(
@@ -238,7 +262,7 @@ impl World {
     fn check_corruption(&self, name: &str, from_end: u32) -> Result<(), String> {
         let replica = self
             .control_by_name(name)
-            .and_then(|id| self.control_nodes[id.index()].replica.as_ref());
+            .and_then(|id| self.control_plane.nodes[id.index()].replica.as_ref());
         match replica.map(|replica| replica.disk.corruptible_entry(from_end)) {
             None => Err(localise!("there is no control node {name:?}", "没有控制节点“{name}”")),
             Some(None) => Err(localise!(
@@ -256,38 +280,26 @@ impl World {
             cut_links +=
                 u32::from(self.network.cut(site, other)) + u32::from(self.network.cut(other, site));
         }
-        self.emit(sink, site, None, EventKind::NetworkCut { ways: cut_links });
-    }
-
-    /// Returns each node that has a pending election timer, with the time at which it is due.
-    fn election_timers(&self) -> Vec<(ReplicaId, Time)> {
-        let due = |replica: &Replica| {
-            let mut timers = replica.timers.iter().flatten();
-            timers
-                .find(|armed| armed.timer.alarm() == TimerPurpose::Election)
-                .map(|armed| armed.due)
-        };
-        let nodes = self.control_nodes.iter().zip(0..);
-        nodes
-            .filter_map(|(node, id)| Some((ReplicaId(id), due(node.replica.as_deref()?)?)))
-            .collect()
+        self.timeline.emit(sink, site, None, EventKind::NetworkCut { ways: cut_links });
     }
 
     /// Reschedules every pending election timer to the time that `due` returns for its index among
     /// those timers.
     fn set_election_timers(&mut self, due: impl Fn(&Self, usize) -> Time) -> bool {
-        for (index, (control, _)) in self.election_timers().into_iter().enumerate() {
-            let due = due(self, index).max(self.now);
-            let Some(replica) = &mut self.control_nodes[control.index()].replica else { continue };
+        for (index, (control, _)) in self.control_plane.election_timers().into_iter().enumerate() {
+            let due = due(self, index).max(self.timeline.now);
+            let Some(replica) = &mut self.control_plane.nodes[control.index()].replica else {
+                continue;
+            };
             for (slot, armed) in replica.timers.iter_mut().enumerate() {
                 let Some(armed) =
                     armed.as_mut().filter(|armed| armed.timer.alarm() == TimerPurpose::Election)
                 else {
                     continue;
                 };
-                self.event_queue.cancel(armed.id);
+                self.timeline.event_queue.cancel(armed.id);
                 armed.due = due;
-                armed.id = self.event_queue.set_timer(
+                armed.id = self.timeline.event_queue.set_timer(
                     due,
                     EventRank::Timer,
                     Timer::Replica { control, index: slot as u16 },

@@ -8,8 +8,7 @@ use crate::world::workers::reports::ReportOutbox;
 use crate::world::workers::server::ServerId;
 use crate::world::workers::worker::Worker;
 use std::sync::Arc;
-use switchyard_base::clock::Duration;
-use switchyard_base::ids::{ClassId, NodeId, ReplicaId, Resources, Seq, Speed};
+use switchyard_base::ids::{NodeId, ReplicaId, Resources, Seq, Speed};
 use switchyard_consensus::ProtocolParams as _;
 use switchyard_scenario::{Input, NodeSpec, Slow, Submit};
 use switchyard_text::{Phrase, localise, phrase};
@@ -20,13 +19,6 @@ pub const NODES_MAX: usize = 10_000;
 
 /// The maximum number of tasks that one input may submit.
 pub const SUBMIT_MAX: u32 = 10_000;
-
-/// The number of evenly spaced offsets within the heartbeat interval at which new workers send
-/// their first heartbeat.
-const HEARTBEAT_PHASES: u16 = 16;
-
-/// The longest delay before the first heartbeat of a worker that has restarted or resumed.
-const RESUME_HEARTBEAT_DELAY: Duration = Duration::from_millis(1);
 
 impl World {
     /// Applies `input`, or ignores it if it is no longer valid. `cause` is the event of the alarm
@@ -61,8 +53,8 @@ impl World {
     }
 
     fn apply_input(&mut self, input: &Input, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        self.counts.last_change_at = self.now;
-        if (self.resilience.is_some() || input.resilience_key().is_some())
+        self.stats.counts.last_change_at = self.timeline.now;
+        if (self.extensions.has_resilience() || input.resilience_key().is_some())
             && self.on_resilience_input(input, cause, sink)
         {
             return;
@@ -71,12 +63,16 @@ impl World {
             input,
             Input::Crash(_) | Input::Pause(_) | Input::Partition(_) | Input::Isolate(_)
         );
-        let leader = self.leader().filter(|_| may_affect_leader);
+        let leader = self.control_plane.leader().filter(|_| may_affect_leader);
         if self.on_outage_input(input, sink) || self.on_injection(input, sink) {
             if let Some(leader) = leader {
                 self.record_leader_fault(leader);
             }
-            self.update_availability();
+            self.control_plane.update_availability(
+                &self.network,
+                &mut self.stats.counts,
+                self.timeline.now,
+            );
             return;
         }
         if self.on_service_input(input, sink) || self.on_membership_input(input, sink) {
@@ -105,13 +101,13 @@ impl World {
             Input::AddNode(spec) => {
                 for copy in 0..spec.count {
                     if let Ok(node) = self.add_worker(spec, copy) {
-                        let cause = self.emit(
+                        let cause = self.timeline.emit(
                             sink,
                             Site::Worker(node),
                             cause,
                             EventKind::NodeAdded { node },
                         );
-                        if self.replicated_plane.is_some() {
+                        if self.control_plane.is_replicated() {
                             self.send_report(node, MessageBody::Hello { boot: 1 }, cause, sink);
                         }
                     }
@@ -138,7 +134,7 @@ impl World {
         if self.has_selector(input) {
             return self.check_selected(input);
         }
-        if let Some(plane) = &self.replicated_plane {
+        if let Some(plane) = &self.control_plane.replicated {
             input.check_supported(plane.params.abilities())?;
         }
         if input.resilience_key().is_some() {
@@ -146,14 +142,21 @@ impl World {
         }
         let verdict = self.check_outage_input(input).or_else(|| self.check_injection(input));
         let verdict = verdict
-            .or_else(|| self.check_service_input(input))
+            .or_else(|| {
+                self.services.check_input(
+                    input,
+                    self.control_plane.ledger(),
+                    &self.workers,
+                    &self.setup,
+                )
+            })
             .or_else(|| self.check_membership_input(input));
         if let Some(verdict) = verdict {
             return verdict;
         }
         let require = |name: &str, condition: fn(&Worker) -> bool, error: Phrase| {
-            let node = self.node_by_name(name)?;
-            let worker = &self.workers[node.index()];
+            let node = self.workers.node_by_name(name)?;
+            let worker = &self.workers[node];
             if worker.removed {
                 Err(localise!("{name} was taken out of service", "{name} 已被移除"))
             } else if condition(worker) {
@@ -187,7 +190,7 @@ impl World {
                 }
                 require(node, |worker| worker.up, phrase!("is down", "已宕机"))
             }
-            Input::Slow(Slow { node, .. }) => self.node_by_name(node).and_then(|_| {
+            Input::Slow(Slow { node, .. }) => self.workers.node_by_name(node).and_then(|_| {
                 Err(localise!(
                     "{node} is a worker: expected a factor, and nothing else",
                     "{node} 是工作节点：只需写 factor"
@@ -196,7 +199,7 @@ impl World {
             Input::AddNode(spec) => {
                 let duplicate_name = (0..spec.count)
                     .filter_map(|copy| node_name(spec, copy))
-                    .find(|name| self.node_by_name(name).is_ok());
+                    .find(|name| self.workers.contains_name(name));
                 match duplicate_name {
                     Some(name) => {
                         Err(localise!("there is a node {name} already", "已经有节点 {name}"))
@@ -231,6 +234,7 @@ impl World {
 
     fn check_submit(&self, submit: &Submit) -> Result<(), String> {
         let class = self
+            .setup
             .class_by_name(&submit.class)
             .ok_or_else(|| localise!("there is no class {:?}", "没有类别“{}”", submit.class))?;
         if submit.count == 0 || submit.count > SUBMIT_MAX {
@@ -255,26 +259,8 @@ impl World {
         Ok(())
     }
 
-    pub(in crate::world) fn class_by_name(&self, name: &str) -> Option<ClassId> {
-        self.setup.classes.iter().position(|class| class == name).map(|index| ClassId(index as u16))
-    }
-
-    /// Returns the ID of the worker called `name`.
-    pub(in crate::world) fn node_by_name(&self, name: &str) -> Result<NodeId, String> {
-        self.index_by_name(name)
-            .map(|index| self.workers_by_name[index])
-            .map_err(|_| localise!("there is no node {name:?}", "没有节点“{name}”"))
-    }
-
-    /// Returns the index of `name` in `workers_by_name`, or else the index at which it would be
-    /// inserted.
-    fn index_by_name(&self, name: &str) -> Result<usize, usize> {
-        self.workers_by_name
-            .binary_search_by(|node| self.workers[node.index()].name.as_ref().cmp(name))
-    }
-
     fn with_node(&mut self, name: &str, action: impl FnOnce(&mut Self, NodeId)) {
-        if let Ok(node) = self.node_by_name(name) {
+        if let Ok(node) = self.workers.node_by_name(name) {
             action(self, node);
         }
     }
@@ -291,28 +277,32 @@ impl World {
         }
         let node = NodeId(self.workers.len() as u16);
         let name: Arc<str> = node_name(spec, copy).unwrap_or_else(|| node.to_string()).into();
-        let Err(index) = self.index_by_name(&name) else {
+        if self.workers.contains_name(&name) {
             return Err(localise!("there are two nodes named {name:?}", "有两个节点都叫“{name}”"));
-        };
-        self.workers_by_name.insert(index, node);
+        }
         let region = self.setup.region(spec.region.as_deref());
-        let queue_stream = self.policy_choices.len();
-        let queue = self.build_local_queue(ServerId::of_worker(node), 1, queue_stream);
+        let queue_stream = self.active_policies.choices.len();
+        let queue = self.active_policies.build_local_queue(
+            ServerId::of_worker(node),
+            1,
+            queue_stream,
+            &self.setup,
+        );
         let mut worker =
-            Worker { queue_stream, ..Worker::new(name, spec, region, queue, self.now) };
-        worker.host_server.set_sharing(self.active_policies.discipline.shares(), self.now);
+            Worker { queue_stream, ..Worker::new(name, spec, region, queue, self.timeline.now) };
+        worker.host_server.set_sharing(self.active_policies.discipline.shares(), self.timeline.now);
         self.workers.push(worker);
         for image in &spec.images {
             let image = self.services.intern_image(image);
-            self.workers[node.index()].agent.images.push((image, self.now));
+            self.workers[node].agent.images.push((image, self.timeline.now));
         }
-        self.schedule_first_heartbeat(node);
-        if let Some(plane) = &mut self.replicated_plane {
+        self.workers.schedule_first_heartbeat(node, &self.active_policies, &mut self.timeline);
+        if let Some(plane) = &mut self.control_plane.replicated {
             plane.outboxes.push(ReportOutbox::default());
         } else {
             // Joining emits no event, so apply the command directly instead of going through
             // `propose` and all its side effects.
-            self.control_nodes[0].ledger.apply(&Command::Join { node, boot: 1 });
+            self.control_plane.nodes[0].ledger.apply(&Command::Join { node, boot: 1 });
             self.add_node(ReplicaId(0), node);
         }
         Ok(node)
@@ -320,96 +310,93 @@ impl World {
 
     fn crash(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let lost = self.discard_tasks_and_containers(node, sink);
-        let worker = &mut self.workers[node.index()];
+        let worker = &mut self.workers[node];
         worker.up = false;
         worker.paused = false;
-        let cause =
-            self.emit(sink, Site::Worker(node), cause, EventKind::NodeCrashed { node, lost });
+        let cause = self.timeline.emit(
+            sink,
+            Site::Worker(node),
+            cause,
+            EventKind::NodeCrashed { node, lost },
+        );
         self.on_health_changed(node, cause, sink);
     }
 
     fn restart(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let worker = &mut self.workers[node.index()];
+        let worker = &mut self.workers[node];
         worker.up = true;
         worker.boot_count += 1;
         worker.speed = worker.nominal_speed;
         let boot = worker.boot_count;
-        self.resume_worker(node);
-        let cause = self.emit(sink, Site::Worker(node), cause, EventKind::NodeRestarted { node });
+        self.workers.resume_worker(node, &self.active_policies, &self.setup, &mut self.timeline);
+        let cause =
+            self.timeline.emit(sink, Site::Worker(node), cause, EventKind::NodeRestarted { node });
         self.on_health_changed(node, cause, sink);
-        if !self.stored_results(node).is_empty() {
+        if !self.control_plane.stored_results(node).is_empty() {
             self.report_stored_results(node, cause, sink);
         }
         self.send_report(node, MessageBody::Hello { boot }, cause, sink);
-        self.start_heartbeats(node);
+        self.workers.start_heartbeats(node, &self.active_policies, &mut self.timeline);
     }
 
     fn pause(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        self.suspend_worker(node);
-        self.workers[node.index()].paused = true;
-        let cause = self.emit(sink, Site::Worker(node), cause, EventKind::NodePaused { node });
+        self.workers.suspend_worker(node, &self.active_policies, &self.setup, &mut self.timeline);
+        self.workers[node].paused = true;
+        let cause =
+            self.timeline.emit(sink, Site::Worker(node), cause, EventKind::NodePaused { node });
         self.on_health_changed(node, cause, sink);
     }
 
     fn resume(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let worker = &mut self.workers[node.index()];
+        let worker = &mut self.workers[node];
         worker.paused = false;
         let inbox = std::mem::take(&mut worker.inbox);
-        let cause = self.emit(sink, Site::Worker(node), cause, EventKind::NodeResumed { node });
+        let cause =
+            self.timeline.emit(sink, Site::Worker(node), cause, EventKind::NodeResumed { node });
         self.on_health_changed(node, cause, sink);
-        self.resume_worker(node);
+        self.workers.resume_worker(node, &self.active_policies, &self.setup, &mut self.timeline);
         for envelope in inbox {
             self.on_control_message(node, &envelope, sink);
         }
-        self.start_heartbeats(node);
-        self.request_scheduling(node);
-    }
-
-    /// Schedules a worker's first heartbeat, staggered so that workers created together do not all
-    /// send at once.
-    pub(in crate::world) fn schedule_first_heartbeat(&mut self, node: NodeId) {
-        if let Some(heartbeat) = self.active_policies.heartbeat {
-            self.arm_heartbeat(
-                node,
-                Duration(
-                    (heartbeat.0 * u64::from(node.0 % HEARTBEAT_PHASES + 1)
-                        / u64::from(HEARTBEAT_PHASES))
-                    .max(1),
-                ),
-            );
-        }
-    }
-
-    fn start_heartbeats(&mut self, node: NodeId) {
-        if let Some(heartbeat) = self.active_policies.heartbeat {
-            self.arm_heartbeat(node, Duration(heartbeat.0.min(RESUME_HEARTBEAT_DELAY.0)));
-        }
+        self.workers.start_heartbeats(node, &self.active_policies, &mut self.timeline);
+        self.workers.request_scheduling(node);
     }
 
     fn slow(&mut self, node: NodeId, factor: f64, sink: &mut AnySink<'_>) {
-        self.suspend_worker(node);
-        let worker = &mut self.workers[node.index()];
+        self.workers.suspend_worker(node, &self.active_policies, &self.setup, &mut self.timeline);
+        let worker = &mut self.workers[node];
         let speed = Speed(((f64::from(worker.nominal_speed.0) * factor + 0.5) as u32).max(1));
         worker.speed = speed;
         if worker.is_healthy() {
-            self.resume_worker(node);
+            self.workers.resume_worker(
+                node,
+                &self.active_policies,
+                &self.setup,
+                &mut self.timeline,
+            );
         }
-        self.emit(sink, Site::Worker(node), None, EventKind::NodeSlowed { node, speed: speed.0 });
+        self.timeline.emit(
+            sink,
+            Site::Worker(node),
+            None,
+            EventKind::NodeSlowed { node, speed: speed.0 },
+        );
     }
 
     fn remove(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         self.discard_tasks_and_containers(node, sink);
-        let now = self.now;
-        let worker = &mut self.workers[node.index()];
+        let now = self.timeline.now;
+        let worker = &mut self.workers[node];
         worker.removed = true;
         worker.left_at = Some(now);
-        let cause = self.emit(sink, Site::Worker(node), cause, EventKind::NodeRemoved { node });
+        let cause =
+            self.timeline.emit(sink, Site::Worker(node), cause, EventKind::NodeRemoved { node });
         self.on_health_changed(node, cause, sink);
         self.propose_for_input(Command::RemoveNode { node }, cause, sink);
     }
 
     fn submit_from_input(&mut self, submit: &Submit, sink: &mut AnySink<'_>) {
-        let Some(class) = self.class_by_name(&submit.class) else { return };
+        let Some(class) = self.setup.class_by_name(&submit.class) else { return };
         let mut attributes = self
             .setup
             .task_attributes(submit.declared_attributes(), self.setup.class_attributes(class));

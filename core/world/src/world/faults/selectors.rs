@@ -3,6 +3,8 @@
 
 use crate::world::World;
 use crate::world::control::node::Replica;
+use crate::world::control::plane::ControlPlane;
+use crate::world::setup::Setup;
 use switchyard_scenario::{Input, Selector};
 use switchyard_text::localise;
 
@@ -60,12 +62,12 @@ impl World {
     /// Parses `text` as a selector. Returns `None` for the name of a worker, and for a plain name
     /// that selects nothing.
     fn selector<'a>(&self, text: &'a str) -> Option<Selector<'a>> {
-        let selector = Selector::parse(text).filter(|_| self.node_by_name(text).is_err())?;
+        let selector = Selector::parse(text).filter(|_| !self.workers.contains_name(text))?;
         let is_known = matches!(selector, Selector::Label(..))
             || self.workers.iter().any(|worker| {
                 selector.matches(&worker.attributes.group, &worker.attributes.labels)
             })
-            || self.selected_controls(selector).next().is_some();
+            || self.control_plane.selected_controls(selector, &self.setup).next().is_some();
         is_known.then_some(selector)
     }
 
@@ -83,22 +85,14 @@ impl World {
         })
     }
 
-    fn selected_controls(&self, selector: Selector) -> impl Iterator<Item = String> {
-        let replicas = self.control_nodes.iter().filter_map(|node| node.replica.as_deref());
-        let region = |replica: &Replica| {
-            Some(self.setup.regions[replica.region.index()].as_str())
-                .filter(|name| !name.is_empty())
-        };
-        replicas
-            .filter(move |replica| selector.matches_control(region(replica)))
-            .map(|replica| replica.name.to_string())
-    }
-
     /// Returns the names of the nodes that `text` refers to in `input`. A text that is not a
     /// selector is returned as it is.
     fn selected_names(&self, text: &str, input: &Input) -> Result<Vec<String>, String> {
         let Some(selector) = self.selector(text) else { return Ok(vec![text.to_owned()]) };
-        let controls = self.selected_controls(selector).filter(|_| input.applies_to_any_node());
+        let controls = self
+            .control_plane
+            .selected_controls(selector, &self.setup)
+            .filter(|_| input.applies_to_any_node());
         let names: Vec<_> = self.selected_workers(text).chain(controls).collect();
         match (names.is_empty(), selector) {
             (false, _) => Ok(names),
@@ -109,5 +103,17 @@ impl World {
                 Err(localise!("there is no node {text:?}", "没有节点“{text}”"))
             }
         }
+    }
+}
+
+impl ControlPlane {
+    fn selected_controls(&self, selector: Selector, setup: &Setup) -> impl Iterator<Item = String> {
+        let replicas = self.nodes.iter().filter_map(|node| node.replica.as_deref());
+        let region = |replica: &Replica| {
+            Some(setup.regions[replica.region.index()].as_str()).filter(|name| !name.is_empty())
+        };
+        replicas
+            .filter(move |replica| selector.matches_control(region(replica)))
+            .map(|replica| replica.name.to_string())
     }
 }

@@ -11,10 +11,12 @@
 
 use crate::world::control::host::Message;
 use crate::world::control::inbox::DeferredInput;
+use crate::world::control::plane::ControlPlane;
 use crate::world::control::repair::RepairPacket;
-use crate::world::network::link::{InFlight, LINK_MESSAGES_MAX};
+use crate::world::network::link::{InFlight, LINK_MESSAGES_MAX, Network};
 use crate::world::network::link_table::LinkKey;
 use crate::world::network::slots::{Slots, VacantSlot};
+use crate::world::timeline::Timeline;
 use crate::world::{Timer, World};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::event_queue::{EventRank, Lane};
@@ -127,15 +129,15 @@ impl World {
         };
         let kind =
             EventKind::MessageSent { to: Site::Control(to), due, what: message_kind, task: None };
-        let sent_seq = self.emit_frequent(sink, Site::Control(from), cause, kind);
+        let sent_seq = self.timeline.emit_frequent(sink, Site::Control(from), cause, kind);
         let in_flight = self.network.link(link_index).in_flight_count;
         let is_ordered =
-            || self.replicated_plane.as_ref().is_some_and(|plane| plane.packets.is_ordered);
+            || self.control_plane.replicated.as_ref().is_some_and(|plane| plane.packets.is_ordered);
         if in_flight >= LINK_MESSAGES_MAX && (in_flight >= CONNECTION_MESSAGES_MAX || !is_ordered())
         {
             let message = sent_seq.unwrap_or_default();
             let reason = DropReason::Full;
-            self.emit(
+            self.timeline.emit(
                 sink,
                 Site::Control(from),
                 sent_seq,
@@ -144,9 +146,16 @@ impl World {
             return;
         }
         // A duplicate is scheduled before the original.
-        let sent = self.now;
+        let sent = self.timeline.now;
         let first_due = duplicate_due.unwrap_or(due);
-        let Some(vacancy) = self.schedule_packet(link_index, first_due) else { return };
+        let Some(vacancy) = self.control_plane.schedule_packet(
+            link_index,
+            first_due,
+            &mut self.network,
+            &mut self.timeline,
+        ) else {
+            return;
+        };
         let slot = vacancy.fill(Packet {
             from,
             to,
@@ -159,49 +168,28 @@ impl World {
             drop_reason,
         });
         if duplicate_due.is_some() {
-            self.repeat_packet(slot, due);
+            self.control_plane.repeat_packet(slot, due, &mut self.network, &mut self.timeline);
         }
-    }
-
-    #[cold]
-    fn repeat_packet(&mut self, slot: u32, due: Time) {
-        if let Some(packet) =
-            self.replicated_plane.as_mut().and_then(|plane| plane.packets.slots.get(slot)).cloned()
-            && let Some(vacancy) = self.schedule_packet(packet.link_index, due)
-        {
-            vacancy.fill(Packet { due, ..packet });
-        }
-    }
-
-    /// Counts one more packet in flight on link `link_index`, schedules its arrival, and returns
-    /// the slot for it.
-    #[cfg_attr(inline_hot_paths, inline(always))]
-    fn schedule_packet(&mut self, link_index: u32, due: Time) -> Option<VacantSlot<'_, Packet>> {
-        let slots = &mut self.replicated_plane.as_mut()?.packets.slots;
-        self.network.link(link_index).in_flight_count += 1;
-        let vacancy = slots.vacant_slot();
-        self.event_queue.push_to_lane(Lane::Transit, due, Timer::Packet(vacancy.slot));
-        Some(vacancy)
     }
 
     /// Draws a packet's latency, loss and duplication. Returns `None` if the receiver does not
     /// exist.
     #[inline]
     fn route(&mut self, from: ReplicaId, to: ReplicaId) -> Option<Route> {
-        self.control_nodes.get(to.index())?;
+        self.control_plane.nodes.get(to.index())?;
         let from = Site::Control(from);
         let to = Site::Control(to);
         let link_key = LinkKey::new(from, to);
         let region_latency = self.region_latency(from, to, || None);
-        let plane = self.replicated_plane.as_mut()?;
+        let plane = self.control_plane.replicated.as_mut()?;
         let rng = &mut plane.packets.rng;
-        if let Some(common_rng) = self.network.common_rng(link_key, self.now) {
+        if let Some(common_rng) = self.network.common_rng(link_key, self.timeline.now) {
             *rng = common_rng;
         }
-        let mut due = self.now + self.network.sample_latency(rng)? + region_latency;
+        let mut due = self.timeline.now + self.network.sample_latency(rng)? + region_latency;
         if let Some(probe) = &mut plane.probe {
             probe.costs.messages += 1;
-            probe.costs.transit += due.since(self.now);
+            probe.costs.transit += due.since(self.timeline.now);
         }
         let mut lost = self.network.draw_loss_with(rng).then_some(DropReason::Lost);
         let mut duplicate_due = None;
@@ -232,50 +220,12 @@ impl World {
 
     /// Returns whether the packet or stream message that event `sent_seq` sent is still in flight.
     pub(in crate::world) fn is_in_flight(&self, sent_seq: Seq) -> bool {
-        let packets = self.replicated_plane.as_ref().map(|plane| &plane.packets);
+        let packets = self.control_plane.replicated.as_ref().map(|plane| &plane.packets);
         let is_match =
             |flight: &InFlight| flight.envelope.cause == Some(sent_seq) && !flight.awaits_resend;
         packets
             .is_some_and(|packets| packets.iter().any(|packet| packet.sent_seq == Some(sent_seq)))
             || self.network.in_flight().any(is_match)
-    }
-
-    /// Applies a user's `input` to the packet that event `sent_seq` sent: drops it, holds it, or
-    /// delivers it now.
-    pub(in crate::world) fn intercept_packet(&mut self, sent_seq: Seq, input: &Input) {
-        let Some(plane) = &mut self.replicated_plane else { return };
-        let Some((slot, packet)) =
-            plane.packets.slots.iter_mut().find(|(_, packet)| packet.sent_seq == Some(sent_seq))
-        else {
-            return;
-        };
-        if let Input::Drop(_) = input {
-            packet.drop_reason = Some(DropReason::Taken);
-            return;
-        }
-        packet.due = Time::NEVER;
-        self.event_queue.remove_matching(Timer::Packet(slot));
-        if let Input::Deliver(_) = input {
-            packet.due = self.now;
-            // Random loss does not apply to a message that the user delivers.
-            packet.drop_reason = packet.drop_reason.filter(|reason| *reason != DropReason::Lost);
-            self.event_queue.push(self.now, EventRank::Arrival, Timer::Packet(slot));
-        }
-    }
-
-    /// Returns whether node `control` would accept `content`. A node under repair accepts only
-    /// repair messages.
-    #[inline]
-    pub(in crate::world) fn accepts_packet(
-        &self,
-        control: ReplicaId,
-        content: &PacketContent,
-    ) -> bool {
-        let replica = self.control_nodes[control.index()].replica.as_ref();
-        replica.is_some_and(|replica| {
-            replica.is_up()
-                || (replica.repairing.is_some() && matches!(content, PacketContent::Repair(_)))
-        })
     }
 
     /// Delivers or drops the packet in `slot` at its arrival time.
@@ -290,7 +240,11 @@ impl World {
             sent_seq,
             drop_reason,
             ..
-        }) = self.replicated_plane.as_mut().and_then(|plane| plane.packets.slots.remove(slot))
+        }) = self
+            .control_plane
+            .replicated
+            .as_mut()
+            .and_then(|plane| plane.packets.slots.remove(slot))
         else {
             return;
         };
@@ -302,7 +256,7 @@ impl World {
             drop_reason
         } else if link.is_cut {
             Some(DropReason::Cut)
-        } else if !self.accepts_packet(to, &content) {
+        } else if !self.control_plane.accepts_packet(to, &content) {
             Some(DropReason::ReceiverDown)
         } else if self.is_inbox_full(site) {
             Some(DropReason::Full)
@@ -310,7 +264,7 @@ impl World {
             None
         };
         if let Some(reason) = reason {
-            self.emit(
+            self.timeline.emit(
                 sink,
                 site,
                 sent_seq,
@@ -318,7 +272,7 @@ impl World {
             );
             return;
         }
-        let cause = self.emit_frequent(
+        let cause = self.timeline.emit_frequent(
             sink,
             site,
             sent_seq,
@@ -330,6 +284,64 @@ impl World {
                 self.receive(to, DeferredInput::Repair { from, repair, cause }, sink)
             }
             PacketContent::Repair(repair) => self.on_repair(to, from, *repair, cause, sink),
+        }
+    }
+}
+
+impl ControlPlane {
+    #[cold]
+    fn repeat_packet(
+        &mut self,
+        slot: u32,
+        due: Time,
+        network: &mut Network,
+        timeline: &mut Timeline,
+    ) {
+        if let Some(packet) =
+            self.replicated.as_mut().and_then(|plane| plane.packets.slots.get(slot)).cloned()
+            && let Some(vacancy) = self.schedule_packet(packet.link_index, due, network, timeline)
+        {
+            vacancy.fill(Packet { due, ..packet });
+        }
+    }
+
+    /// Counts one more packet in flight on link `link_index`, schedules its arrival, and returns
+    /// the slot for it.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    fn schedule_packet(
+        &mut self,
+        link_index: u32,
+        due: Time,
+        network: &mut Network,
+        timeline: &mut Timeline,
+    ) -> Option<VacantSlot<'_, Packet>> {
+        let slots = &mut self.replicated.as_mut()?.packets.slots;
+        network.link(link_index).in_flight_count += 1;
+        let vacancy = slots.vacant_slot();
+        timeline.event_queue.push_to_lane(Lane::Transit, due, Timer::Packet(vacancy.slot));
+        Some(vacancy)
+    }
+
+    /// Applies a user's `input` to the packet that event `sent_seq` sent: drops it, holds it, or
+    /// delivers it now.
+    pub fn intercept_packet(&mut self, sent_seq: Seq, input: &Input, timeline: &mut Timeline) {
+        let Some(plane) = &mut self.replicated else { return };
+        let Some((slot, packet)) =
+            plane.packets.slots.iter_mut().find(|(_, packet)| packet.sent_seq == Some(sent_seq))
+        else {
+            return;
+        };
+        if let Input::Drop(_) = input {
+            packet.drop_reason = Some(DropReason::Taken);
+            return;
+        }
+        packet.due = Time::NEVER;
+        timeline.event_queue.remove_matching(Timer::Packet(slot));
+        if let Input::Deliver(_) = input {
+            packet.due = timeline.now;
+            // Random loss does not apply to a message that the user delivers.
+            packet.drop_reason = packet.drop_reason.filter(|reason| *reason != DropReason::Lost);
+            timeline.event_queue.push(timeline.now, EventRank::Arrival, Timer::Packet(slot));
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Sites (network endpoints): lookup by name, and the peers of each.
 
 use crate::world::World;
-use switchyard_base::ids::{ClassId, NodeId, ReplicaId};
+use switchyard_base::ids::{ClassId, ReplicaId};
 use switchyard_scenario::{ALL_PEERS, CLIENT_PREFIX, GATEWAY, SINGLE_CONTROL_NODE};
 use switchyard_text::localise;
 use switchyard_trace::trace::Site;
@@ -15,13 +15,13 @@ impl World {
         if name == GATEWAY {
             return Ok(Site::Gateway);
         }
-        if let Ok(node) = self.node_by_name(name) {
+        if let Ok(node) = self.workers.node_by_name(name) {
             return Ok(Site::Worker(node));
         }
         let class_index = |name| self.setup.classes.iter().position(|class| class == name);
         match name.strip_prefix(CLIENT_PREFIX).and_then(class_index) {
             Some(index) => Ok(Site::Client(ClassId(index as u16))),
-            None if name == SINGLE_CONTROL_NODE && self.replicated_plane.is_none() => {
+            None if name == SINGLE_CONTROL_NODE && !self.control_plane.is_replicated() => {
                 Ok(Site::Control(ReplicaId(0)))
             }
             None => Err(localise!(
@@ -56,8 +56,8 @@ impl World {
 
     /// Returns the sites with which `site` exchanges messages.
     pub(in crate::world) fn peers_of(&self, site: Site) -> Vec<Site> {
-        let controls = (0..self.control_nodes.len() as u8).map(ReplicaId).map(Site::Control);
-        let workers = (0..self.workers.len() as u16).map(NodeId).map(Site::Worker);
+        let controls = (0..self.control_plane.nodes.len() as u8).map(ReplicaId).map(Site::Control);
+        let workers = self.workers.ids().map(Site::Worker);
         let clients = (0..self.setup.classes.len() as u16).map(ClassId).map(Site::Client);
         match site {
             Site::Client(_) => vec![Site::Gateway],
@@ -67,7 +67,7 @@ impl World {
                 .chain([Site::Gateway])
                 .chain(workers)
                 .collect(),
-            Site::Worker(_) if self.uses_membership_protocol() => {
+            Site::Worker(_) if self.active_policies.uses_membership_protocol() => {
                 controls.chain(workers.filter(|other| *other != site)).collect()
             }
             Site::Worker(_) => controls.collect(),

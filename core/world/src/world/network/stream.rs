@@ -10,13 +10,14 @@
 //! counts as lost, and later messages overtake both dropped and held ones.
 
 use crate::world::clients::gateway::REQUEST_WINDOW;
-use crate::world::network::link::{Envelope, InFlight, LINK_MESSAGES_MAX, Link};
+use crate::world::network::link::{Envelope, InFlight, LINK_MESSAGES_MAX, Link, Network};
 use crate::world::network::link_table::LinkKey;
 use crate::world::network::message::MessageBody;
+use crate::world::timeline::Timeline;
 use crate::world::{Timer, World};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::event_queue::{EventRank, Lane};
-use switchyard_base::ids::{NodeId, RegionId, ReplicaId, Seq, TaskId};
+use switchyard_base::ids::{RegionId, ReplicaId, Seq, TaskId};
 use switchyard_scenario::Input;
 use switchyard_trace::trace::{AnySink, DropReason, EventKind, Site};
 
@@ -62,14 +63,14 @@ impl World {
 
     fn send_over_link(&mut self, envelope: &Envelope, link_key: LinkKey, sink: &mut AnySink<'_>) {
         let Envelope { from, to, ref body, .. } = *envelope;
-        let transit = self.network.draw_transit(link_key, self.now)
+        let transit = self.network.draw_transit(link_key, self.timeline.now)
             + self.region_latency(from, to, || body.task());
         let link_index = self.network.link_index(link_key);
         let &mut Link { due, in_flight_count, is_dead, impairment: ref impaired, .. } =
             self.network.link(link_index);
         let Impairment { transit, losses: drops_before_delivery, retry_delay, duplicate_delay } =
             if impaired.is_some() || self.network.is_lossy() {
-                self.draw_impairment(link_index, transit, !body.is_heartbeat())
+                self.network.draw_impairment(link_index, transit, !body.is_heartbeat())
             } else {
                 Impairment {
                     transit,
@@ -79,24 +80,24 @@ impl World {
                 }
             };
         // The message also waits for those sent before it on this connection.
-        let soonest = self.now + transit;
+        let soonest = self.timeline.now + transit;
         let arrives = (soonest + retry_delay).max(due);
         if in_flight_count >= LINK_MESSAGES_MAX
-            && body.is_resent_by_sender(self.replicated_plane.is_some())
+            && body.is_resent_by_sender(self.control_plane.is_replicated())
             && !self.gateway_link_has_capacity(envelope, in_flight_count)
         {
-            return self.drop_for_overflow(envelope, arrives, sink);
+            return self.timeline.emit_overflow(envelope, arrives, sink);
         }
         // Messages that are due at the same time arrive in order of transmission, so a later
         // message would overtake a retransmitted one. The extra microsecond prevents that.
         self.network.link(link_index).due = arrives + Duration(u64::from(!retry_delay.is_zero()));
         let due = arrival_of(soonest, arrives, drops_before_delivery);
         let is_housekeeping = body.is_heartbeat() || is_dead;
-        let cause = self.emit_sent(envelope, due, sink);
+        let cause = self.timeline.emit_sent(envelope, due, sink);
         let slot = self.network.vacant_slot(link_index).fill(InFlight {
             envelope: Envelope { cause, ..*envelope },
             link_index,
-            sent: self.now,
+            sent: self.timeline.now,
             due,
             transit,
             final_arrival: arrives,
@@ -105,47 +106,9 @@ impl World {
             awaits_resend: false,
             is_housekeeping,
         });
-        self.schedule_message(slot, due, is_housekeeping);
+        self.timeline.schedule_message(slot, due, is_housekeeping);
         if let Some(delay) = duplicate_delay {
-            self.duplicate(slot, delay);
-        }
-    }
-
-    /// Draws the delay, losses and duplication of a message on a lossy network or an impaired link.
-    #[inline(never)]
-    fn draw_impairment(
-        &mut self,
-        link_index: u32,
-        mut transit: Duration,
-        is_reliable: bool,
-    ) -> Impairment {
-        let network = &mut self.network;
-        let max_losses = if is_reliable { LOSSES_MAX } else { 1 };
-        let mut losses = 0;
-        let mut duplicate_delay = None;
-        while losses < max_losses && network.draw_loss() {
-            losses += 1;
-        }
-        if let Some(&impaired) = network.link(link_index).impairment.as_deref() {
-            let rng = &mut network.impairment_rng;
-            transit += Duration(rng.below(impaired.delay.0 + 1));
-            // Total loss needs no draw: every transmission is lost until the link is healed.
-            while impaired.loss < 1.0
-                && losses < LOSSES_MAX
-                && rng.next_f64() < impaired.loss
-                && losses < max_losses
-            {
-                losses += 1;
-            }
-            let delay = Duration(rng.below(impaired.delay.0 + 1));
-            duplicate_delay = (rng.next_f64() < impaired.duplicate).then_some(delay);
-        }
-        let tries = if is_reliable { u64::from(losses) } else { 0 };
-        Impairment {
-            transit,
-            losses,
-            retry_delay: Duration((transit + RETRANSMIT_DELAY).0 * tries),
-            duplicate_delay,
+            self.network.duplicate(slot, delay, &mut self.timeline);
         }
     }
 
@@ -164,56 +127,6 @@ impl World {
             && (in_flight_count as usize) < GATEWAY_LINK_MESSAGES_MAX
     }
 
-    /// Schedules a copy of the message in `slot` to arrive `delay` after it. The copy is dropped on
-    /// arrival unless it is a heartbeat.
-    #[cold]
-    fn duplicate(&mut self, slot: u32, delay: Duration) {
-        let Some((flight, _)) = self.network.message_and_link(slot) else { return };
-        let due = flight.final_arrival + delay;
-        let drop_reason = (!flight.envelope.body.is_heartbeat()).then_some(DropReason::Duplicate);
-        let duplicate = InFlight {
-            due,
-            drop_reason,
-            is_housekeeping: true,
-            drops_before_delivery: 0,
-            ..flight.clone()
-        };
-        let slot = self.network.vacant_slot(duplicate.link_index).fill(duplicate);
-        self.periodic_timers += 1;
-        self.event_queue.push(due, EventRank::Arrival, Timer::Deliver(slot));
-    }
-
-    /// Drops a message because too many are in flight on its link.
-    #[cold]
-    fn drop_for_overflow(&mut self, envelope: &Envelope, due: Time, sink: &mut AnySink<'_>) {
-        let sent = self.emit_sent(envelope, due, sink);
-        let message = sent.unwrap_or_default();
-        let kind = envelope.body.kind();
-        self.emit(
-            sink,
-            envelope.from,
-            sent,
-            EventKind::MessageDropped { message, what: kind, reason: DropReason::Full },
-        );
-    }
-
-    #[cfg_attr(inline_hot_paths, inline(always))]
-    fn emit_sent(&mut self, envelope: &Envelope, due: Time, sink: &mut AnySink<'_>) -> Option<Seq> {
-        let Envelope { from, to, ref body, cause } = *envelope;
-        self.emit_frequent(
-            sink,
-            from,
-            cause,
-            EventKind::MessageSent { to, due, what: body.kind(), task: body.task() },
-        )
-    }
-
-    #[cfg_attr(inline_hot_paths, inline(always))]
-    fn schedule_message(&mut self, slot: u32, due: Time, is_housekeeping: bool) {
-        self.periodic_timers += usize::from(is_housekeeping);
-        self.event_queue.push_to_lane(Lane::Transit, due, Timer::Deliver(slot));
-    }
-
     /// Delivers or drops the message in `slot` at its arrival time.
     #[inline(never)]
     pub(in crate::world) fn on_message_due(&mut self, slot: u32, sink: &mut AnySink<'_>) {
@@ -223,7 +136,7 @@ impl World {
         let kind = body.kind();
         let message = cause.unwrap_or_default();
         let is_reliable = !body.is_heartbeat();
-        self.periodic_timers -= usize::from(std::mem::take(&mut flight.is_housekeeping));
+        self.timeline.periodic_timers -= usize::from(std::mem::take(&mut flight.is_housekeeping));
         let reason = if flight.drop_reason.is_some() {
             flight.drop_reason
         } else if flight.drops_before_delivery > 0 {
@@ -241,46 +154,30 @@ impl World {
         };
         if let Some(reason) = reason {
             if is_reliable && !matches!(reason, DropReason::ReceiverDown | DropReason::Duplicate) {
-                self.schedule_resend(slot)
+                self.network.schedule_resend(slot, &mut self.timeline)
             } else {
                 self.network.remove_message(slot)
             }
-            self.emit(sink, to, cause, EventKind::MessageDropped { message, what: kind, reason });
+            self.timeline.emit(
+                sink,
+                to,
+                cause,
+                EventKind::MessageDropped { message, what: kind, reason },
+            );
             return;
         }
         self.network.remove_message(slot);
-        envelope.cause = self.emit_frequent(
+        envelope.cause = self.timeline.emit_frequent(
             sink,
             to,
             cause,
             EventKind::MessageDelivered { message, what: kind },
         );
-        if self.replicated_plane.is_some() {
+        if self.control_plane.is_replicated() {
             self.deliver_replicated(&envelope, sink)
         } else {
             self.deliver(&envelope, sink)
         }
-    }
-
-    /// Schedules the retransmission of the lost message in `slot`.
-    fn schedule_resend(&mut self, slot: u32) {
-        let is_final = self.now > self.network.last_link_change;
-        let Some((flight, link)) = self.network.message_and_link(slot) else { return };
-        flight.drops_before_delivery = flight.drops_before_delivery.saturating_sub(1);
-        flight.awaits_resend = true;
-        flight.is_housekeeping = link.is_dead;
-        // Stop retransmitting on a permanently dead link, except for a control node's message:
-        // `on_resend` must still remove that once its sender is down.
-        if link.is_dead && is_final && !matches!(flight.envelope.from, Site::Control(_)) {
-            flight.is_housekeeping = false;
-            return;
-        }
-        self.periodic_timers += usize::from(flight.is_housekeeping);
-        self.event_queue.push_to_lane(
-            Lane::Retransmission,
-            self.now + RETRANSMIT_DELAY,
-            Timer::Resend(slot),
-        );
     }
 
     /// Leaves out retransmissions over links that deliver nothing and that no later step of the
@@ -289,6 +186,7 @@ impl World {
     #[doc(hidden)]
     pub fn skip_futile_retransmissions(&mut self) {
         let link_changes = self
+            .inputs
             .script
             .iter()
             .filter(|step| matches!(step.input, Input::Heal(_) | Input::Impair(_)));
@@ -299,7 +197,7 @@ impl World {
     #[inline(never)]
     pub(in crate::world) fn on_resend(&mut self, slot: u32, sink: &mut AnySink<'_>) {
         let Some((flight, _)) = self.network.message_and_link(slot) else { return };
-        self.periodic_timers -= usize::from(std::mem::take(&mut flight.is_housekeeping));
+        self.timeline.periodic_timers -= usize::from(std::mem::take(&mut flight.is_housekeeping));
         let from = flight.envelope.from;
         // A control node that is down does not retransmit. The next leader sends whatever is still
         // needed.
@@ -309,40 +207,20 @@ impl World {
         }
         let Some((flight, link)) = self.network.message_and_link(slot) else { return };
         let due = arrival_of(
-            self.now + flight.transit,
+            self.timeline.now + flight.transit,
             flight.final_arrival,
             flight.drops_before_delivery,
         );
         let envelope = flight.envelope;
         let is_housekeeping = flight.envelope.body.is_heartbeat() || link.is_dead;
-        flight.sent = self.now;
+        flight.sent = self.timeline.now;
         flight.due = due;
         flight.drop_reason = None;
         flight.awaits_resend = false;
         flight.is_housekeeping = is_housekeeping;
-        flight.envelope.cause = sink.is_enabled.then_some(self.next_seq);
-        self.emit_sent(&envelope, due, sink);
-        self.schedule_message(slot, due, is_housekeeping);
-    }
-
-    /// Applies a user's `input` to the message that event `sent_seq` sent: drops it, holds it, or
-    /// delivers it now. Returns `false` if no stream carries that message.
-    pub(in crate::world) fn intercept_message(&mut self, sent_seq: Seq, input: &Input) -> bool {
-        let Some((slot, flight)) = self.network.find_in_flight(sent_seq) else { return false };
-        if let Input::Drop(_) = input {
-            flight.drop_reason = Some(DropReason::Taken);
-            return true;
-        }
-        flight.due = Time::NEVER;
-        self.periodic_timers -= usize::from(std::mem::take(&mut flight.is_housekeeping));
-        self.event_queue.remove_matching(Timer::Deliver(slot));
-        if let Input::Deliver(_) = input {
-            flight.drops_before_delivery = 0;
-            flight.drop_reason = flight.drop_reason.filter(|reason| *reason == DropReason::Taken);
-            flight.due = self.now;
-            self.event_queue.push(self.now, EventRank::Arrival, Timer::Deliver(slot));
-        }
-        true
+        flight.envelope.cause = sink.is_enabled.then_some(self.timeline.next_seq);
+        self.timeline.emit_sent(&envelope, due, sink);
+        self.timeline.schedule_message(slot, due, is_housekeeping);
     }
 
     /// Delivers a message under the unreplicated control plane `none`, the only one that allows
@@ -351,7 +229,7 @@ impl World {
     pub(in crate::world) fn deliver(&mut self, envelope: &Envelope, sink: &mut AnySink<'_>) {
         let cause = envelope.cause;
         match envelope.to {
-            Site::Gateway if self.resilience.is_some() => {
+            Site::Gateway if self.extensions.has_resilience() => {
                 self.on_gateway_message(&envelope.body, cause, sink)
             }
             Site::Gateway => {
@@ -365,8 +243,8 @@ impl World {
                 }
             }
             Site::Worker(node) => self.on_control_message(node, envelope, sink),
-            Site::Client(_) if self.resilience.is_some() => {
-                self.on_client_message(&envelope.body, cause)
+            Site::Client(_) if let Some(clients) = self.extensions.clients_mut() => {
+                clients.on_client_message(&envelope.body, cause, &mut self.timeline)
             }
             Site::Client(_) => {}
         }
@@ -379,7 +257,7 @@ impl World {
             (Site::Gateway, Site::Control(control)) => {
                 self.on_control_answer(control, body, cause, sink)
             }
-            (Site::Gateway, _) if self.resilience.is_some() => {
+            (Site::Gateway, _) if self.extensions.has_resilience() => {
                 self.on_gateway_message(body, cause, sink)
             }
             (Site::Gateway, _) => {
@@ -389,8 +267,8 @@ impl World {
             }
             (Site::Control(control), _) => self.receive_envelope(control, envelope, sink),
             (Site::Worker(node), _) => self.on_control_message(node, envelope, sink),
-            (Site::Client(_), _) if self.resilience.is_some() => {
-                self.on_client_message(body, cause)
+            (Site::Client(_), _) if let Some(clients) = self.extensions.clients_mut() => {
+                clients.on_client_message(body, cause, &mut self.timeline)
             }
             (Site::Client(_), _) => {}
         }
@@ -419,9 +297,9 @@ impl World {
                 let task = task.and_then(|task| self.tasks.get(task));
                 task.map_or(self.setup.control_region, |task| task.attributes.region)
             }
-            Site::Worker(NodeId(node)) => self.workers[node as usize].region,
+            Site::Worker(node) => self.workers[node].region,
             Site::Control(control) => {
-                let replica = self.control_nodes[control.index()].replica.as_ref();
+                let replica = self.control_plane.nodes[control.index()].replica.as_ref();
                 replica.map_or(self.setup.control_region, |replica| replica.region)
             }
             Site::Gateway => self.setup.control_region,
@@ -431,13 +309,150 @@ impl World {
     #[inline]
     pub(in crate::world) fn is_reachable(&self, site: Site) -> bool {
         match site {
-            Site::Control(control) => self.control_nodes[control.index()]
+            Site::Control(control) => self.control_plane.nodes[control.index()]
                 .replica
                 .as_ref()
                 .is_none_or(|replica| replica.is_up()),
-            Site::Worker(node) => self.workers[node.index()].is_reachable(),
+            Site::Worker(node) => self.workers[node].is_reachable(),
             _ => true,
         }
+    }
+}
+
+impl Network {
+    /// Draws the delay, losses and duplication of a message on a lossy network or an impaired link.
+    #[inline(never)]
+    fn draw_impairment(
+        &mut self,
+        link_index: u32,
+        mut transit: Duration,
+        is_reliable: bool,
+    ) -> Impairment {
+        let max_losses = if is_reliable { LOSSES_MAX } else { 1 };
+        let mut losses = 0;
+        let mut duplicate_delay = None;
+        while losses < max_losses && self.draw_loss() {
+            losses += 1;
+        }
+        if let Some(&impaired) = self.link(link_index).impairment.as_deref() {
+            let rng = &mut self.impairment_rng;
+            transit += Duration(rng.below(impaired.delay.0 + 1));
+            // Total loss needs no draw: every transmission is lost until the link is healed.
+            while impaired.loss < 1.0
+                && losses < LOSSES_MAX
+                && rng.next_f64() < impaired.loss
+                && losses < max_losses
+            {
+                losses += 1;
+            }
+            let delay = Duration(rng.below(impaired.delay.0 + 1));
+            duplicate_delay = (rng.next_f64() < impaired.duplicate).then_some(delay);
+        }
+        let tries = if is_reliable { u64::from(losses) } else { 0 };
+        Impairment {
+            transit,
+            losses,
+            retry_delay: Duration((transit + RETRANSMIT_DELAY).0 * tries),
+            duplicate_delay,
+        }
+    }
+
+    /// Schedules a copy of the message in `slot` to arrive `delay` after it. The copy is dropped on
+    /// arrival unless it is a heartbeat.
+    #[cold]
+    fn duplicate(&mut self, slot: u32, delay: Duration, timeline: &mut Timeline) {
+        let Some((flight, _)) = self.message_and_link(slot) else { return };
+        let due = flight.final_arrival + delay;
+        let drop_reason = (!flight.envelope.body.is_heartbeat()).then_some(DropReason::Duplicate);
+        let duplicate = InFlight {
+            due,
+            drop_reason,
+            is_housekeeping: true,
+            drops_before_delivery: 0,
+            ..flight.clone()
+        };
+        let slot = self.vacant_slot(duplicate.link_index).fill(duplicate);
+        timeline.periodic_timers += 1;
+        timeline.event_queue.push(due, EventRank::Arrival, Timer::Deliver(slot));
+    }
+
+    /// Schedules the retransmission of the lost message in `slot`.
+    fn schedule_resend(&mut self, slot: u32, timeline: &mut Timeline) {
+        let is_final = timeline.now > self.last_link_change;
+        let Some((flight, link)) = self.message_and_link(slot) else { return };
+        flight.drops_before_delivery = flight.drops_before_delivery.saturating_sub(1);
+        flight.awaits_resend = true;
+        flight.is_housekeeping = link.is_dead;
+        // Stop retransmitting on a permanently dead link, except for a control node's message:
+        // `on_resend` must still remove that once its sender is down.
+        if link.is_dead && is_final && !matches!(flight.envelope.from, Site::Control(_)) {
+            flight.is_housekeeping = false;
+            return;
+        }
+        timeline.periodic_timers += usize::from(flight.is_housekeeping);
+        timeline.event_queue.push_to_lane(
+            Lane::Retransmission,
+            timeline.now + RETRANSMIT_DELAY,
+            Timer::Resend(slot),
+        );
+    }
+
+    /// Applies a user's `input` to the message that event `sent_seq` sent: drops it, holds it, or
+    /// delivers it now. Returns `false` if no stream carries that message.
+    pub fn intercept_message(
+        &mut self,
+        sent_seq: Seq,
+        input: &Input,
+        timeline: &mut Timeline,
+    ) -> bool {
+        let Some((slot, flight)) = self.find_in_flight(sent_seq) else { return false };
+        if let Input::Drop(_) = input {
+            flight.drop_reason = Some(DropReason::Taken);
+            return true;
+        }
+        flight.due = Time::NEVER;
+        timeline.periodic_timers -= usize::from(std::mem::take(&mut flight.is_housekeeping));
+        timeline.event_queue.remove_matching(Timer::Deliver(slot));
+        if let Input::Deliver(_) = input {
+            flight.drops_before_delivery = 0;
+            flight.drop_reason = flight.drop_reason.filter(|reason| *reason == DropReason::Taken);
+            flight.due = timeline.now;
+            timeline.event_queue.push(timeline.now, EventRank::Arrival, Timer::Deliver(slot));
+        }
+        true
+    }
+}
+
+impl Timeline {
+    /// Drops a message because too many are in flight on its link.
+    #[cold]
+    fn emit_overflow(&mut self, envelope: &Envelope, due: Time, sink: &mut AnySink<'_>) {
+        let sent = self.emit_sent(envelope, due, sink);
+        let message = sent.unwrap_or_default();
+        let kind = envelope.body.kind();
+        self.emit(
+            sink,
+            envelope.from,
+            sent,
+            EventKind::MessageDropped { message, what: kind, reason: DropReason::Full },
+        );
+    }
+
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    fn emit_sent(&mut self, envelope: &Envelope, due: Time, sink: &mut AnySink<'_>) -> Option<Seq> {
+        let Envelope { from, to, ref body, cause } = *envelope;
+        self.emit_frequent(
+            sink,
+            from,
+            cause,
+            EventKind::MessageSent { to, due, what: body.kind(), task: body.task() },
+        )
+    }
+
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    fn schedule_message(&mut self, slot: u32, due: Time, is_housekeeping: bool) {
+        self.periodic_timers += usize::from(is_housekeeping);
+        self.event_queue.push_to_lane(Lane::Transit, due, Timer::Deliver(slot));
     }
 }
 

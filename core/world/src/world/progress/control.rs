@@ -3,7 +3,10 @@
 use crate::progress::Cause;
 use crate::world::World;
 use crate::world::control::node::Replica;
-use switchyard_base::clock::Duration;
+use crate::world::control::plane::ControlPlane;
+use crate::world::network::link::Network;
+use crate::world::statistics::Counts;
+use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::{Protocol as _, ProtocolParams as _, ReplicaSet, quorum};
 use switchyard_trace::trace::Site;
@@ -15,8 +18,60 @@ const DISRUPTIVE_LOSS_RATE: f64 = 0.1;
 const NOMINAL_CLOCK_RATE: u32 = 1_000;
 
 impl World {
+    /// Returns an ongoing fault, or a setting under which the protocol does not guarantee progress.
+    pub(super) fn active_fault(&self) -> Option<Cause> {
+        let is_cut = !self.network.is_fault_free();
+        let Some(plane) = &self.control_plane.replicated else {
+            return is_cut.then_some(Cause::Partition);
+        };
+        let any_replica = |predicate: &dyn Fn(&Replica) -> bool| {
+            !self.control_plane.replicas_matching(&|_, replica| predicate(replica)).is_empty()
+        };
+        let can_commit = self.stats.counts.can_commit.is_on();
+        // Elections end only where a round trip with its writes is much shorter than the timeouts
+        // (Raft, section 5.6).
+        let is_slow = |replica: &Replica| {
+            let write_time = replica
+                .held_effects
+                .back()
+                .map_or(Duration::ZERO, |held| held.due.since(self.timeline.now))
+                .max(replica.disk.sync_time);
+            let round_trip = self
+                .setup
+                .longest_round_trip()
+                .0
+                .saturating_add(2 * (write_time.0 + replica.delay.0));
+            let [min_election_timeout, _] = plane.params.patience();
+            // A round trip is too slow above two thirds of the shortest timeout.
+            round_trip.saturating_mul(3) > min_election_timeout.0 * 2
+                || replica.clock_rate != NOMINAL_CLOCK_RATE
+        };
+        if plane.params.waits_for_all()
+            && !can_commit
+            && any_replica(&|replica| !replica.is_healthy())
+        {
+            Some(Cause::NoPrimary)
+        } else if any_replica(&|replica| self.control_plane.is_blocked_by_disk(replica)) {
+            Some(Cause::DiskFull)
+        } else if !can_commit
+            && !plane.params.waits_for_all()
+            && self.control_plane.has_deaf_leader(&self.network)
+        {
+            Some(Cause::DeafLeader)
+        } else if is_cut {
+            Some(Cause::Partition)
+        } else if self.stats.violation.is_some() || plane.protocol.mistake.is_some() {
+            Some(Cause::Unsafe)
+        } else {
+            (any_replica(&is_slow) || self.setup.loss >= DISRUPTIVE_LOSS_RATE)
+                .then_some(Cause::TooSlow)
+        }
+    }
+}
+
+impl ControlPlane {
     fn replicas_matching(&self, predicate: &dyn Fn(ReplicaId, &Replica) -> bool) -> ReplicaSet {
-        let nodes = self.control_nodes.iter().zip((0..).map(ReplicaId));
+        let nodes = self.nodes.iter().zip((0..).map(ReplicaId));
         nodes
             .filter_map(|(node, id)| predicate(id, node.replica.as_deref()?).then_some(id))
             .collect()
@@ -25,19 +80,17 @@ impl World {
     /// Returns whether a full disk stops a replica. With a log in memory, that happens only once
     /// the replica writes.
     fn is_blocked_by_disk(&self, replica: &Replica) -> bool {
-        let is_volatile = self
-            .replicated_plane
-            .as_ref()
-            .is_some_and(|plane| plane.params.abilities().volatile_log);
+        let is_volatile =
+            self.replicated.as_ref().is_some_and(|plane| plane.params.abilities().volatile_log);
         replica.disk.full && !(is_volatile && replica.held_effects.is_empty())
     }
 
     /// Returns whether the leader's heartbeats reach a majority whose answers do not come back.
-    fn has_deaf_leader(&self) -> bool {
+    fn has_deaf_leader(&self, network: &Network) -> bool {
         let Some((leader, members)) = self.leader().zip(self.leader_membership()) else {
             return false;
         };
-        let is_open = |from, to| !self.network.is_dead(Site::Control(from), Site::Control(to));
+        let is_open = |from, to| !network.is_dead(Site::Control(from), Site::Control(to));
         let reached =
             self.replicas_matching(&|id, replica| replica.is_healthy() && is_open(leader, id));
         let heard = self.replicas_matching(&|id, _| reached.contains(id) && is_open(id, leader));
@@ -46,21 +99,20 @@ impl World {
 
     /// Updates whether the control plane has a leader and can commit. Call it after anything that
     /// can change the leader or the nodes that the leader reaches.
-    pub(in crate::world) fn update_availability(&mut self) {
-        let Some(plane) = &self.replicated_plane else { return };
-        let leaders = self.replicas_matching(&|id, replica| {
-            self.control_nodes[id.index()].serving && !replica.paused
-        });
+    pub fn update_availability(&mut self, network: &Network, counts: &mut Counts, now: Time) {
+        let Some(plane) = &self.replicated else { return };
+        let leaders = self
+            .replicas_matching(&|id, replica| self.nodes[id.index()].serving && !replica.paused);
         let recovering = self.replicas_matching(&|_, replica| {
             replica.process.as_ref().is_some_and(|process| process.is_recovering())
         });
         let can_commit = |leader: ReplicaId| {
-            let process = self.control_nodes[leader.index()]
+            let process = self.nodes[leader.index()]
                 .replica
                 .as_ref()
                 .and_then(|replica| replica.process.as_ref());
             let Some(view) = process.map(|process| process.view()) else { return false };
-            let is_dead = |from, to| self.network.is_dead(Site::Control(from), Site::Control(to));
+            let is_dead = |from, to| network.is_dead(Site::Control(from), Site::Control(to));
             let writers = self.replicas_matching(&|id, replica| {
                 replica.is_healthy()
                     && !self.is_blocked_by_disk(replica)
@@ -76,18 +128,18 @@ impl World {
                 }
         };
         let working: ReplicaSet = leaders.iter().filter(|leader| can_commit(*leader)).collect();
-        self.track_failover(working);
-        self.counts.has_leader.set(self.now, !leaders.is_empty());
-        self.counts.can_commit.set(self.now, !working.is_empty());
-        self.replicated_plane.iter_mut().for_each(|plane| plane.recovering = recovering);
+        self.track_failover(working, counts, now);
+        counts.has_leader.set(now, !leaders.is_empty());
+        counts.can_commit.set(now, !working.is_empty());
+        self.replicated.iter_mut().for_each(|plane| plane.recovering = recovering);
     }
 
     /// Returns the reason why nothing can be committed until a node comes back, if that is the
     /// case.
-    pub(super) fn lost_quorum(&self) -> Option<Cause> {
-        let plane = self.replicated_plane.as_ref().filter(|_| !self.counts.can_commit.is_on())?;
+    pub(super) fn lost_quorum(&self, counts: &Counts) -> Option<Cause> {
+        let plane = self.replicated.as_ref().filter(|_| !counts.can_commit.is_on())?;
         let processes =
-            self.control_nodes.iter().filter_map(|node| node.replica.as_ref()?.process.as_ref());
+            self.nodes.iter().filter_map(|node| node.replica.as_ref()?.process.as_ref());
         let latest =
             processes.map(|process| process.view()).max_by_key(|view| view.membership_index);
         let members = latest.map_or(plane.initial_membership, |view| view.membership);
@@ -101,52 +153,5 @@ impl World {
             (!quorum::is_quorum(&members, up.difference(plane.recovering)))
                 .then_some(Cause::LogLost)
         }
-    }
-
-    /// Returns an ongoing fault, or a setting under which the protocol does not guarantee progress.
-    pub(super) fn active_fault(&self) -> Option<Cause> {
-        let is_cut = !self.network.is_fault_free();
-        let Some(plane) = &self.replicated_plane else { return is_cut.then_some(Cause::Partition) };
-        let any_replica = |predicate: &dyn Fn(&Replica) -> bool| {
-            !self.replicas_matching(&|_, replica| predicate(replica)).is_empty()
-        };
-        let can_commit = self.counts.can_commit.is_on();
-        // Elections end only where a round trip with its writes is much shorter than the timeouts
-        // (Raft, section 5.6).
-        let is_slow = |replica: &Replica| {
-            let write_time = replica
-                .held_effects
-                .back()
-                .map_or(Duration::ZERO, |held| held.due.since(self.now))
-                .max(replica.disk.sync_time);
-            let round_trip =
-                self.longest_round_trip().0.saturating_add(2 * (write_time.0 + replica.delay.0));
-            let [min_election_timeout, _] = plane.params.patience();
-            // A round trip is too slow above two thirds of the shortest timeout.
-            round_trip.saturating_mul(3) > min_election_timeout.0 * 2
-                || replica.clock_rate != NOMINAL_CLOCK_RATE
-        };
-        if plane.params.waits_for_all()
-            && !can_commit
-            && any_replica(&|replica| !replica.is_healthy())
-        {
-            Some(Cause::NoPrimary)
-        } else if any_replica(&|replica| self.is_blocked_by_disk(replica)) {
-            Some(Cause::DiskFull)
-        } else if !can_commit && !plane.params.waits_for_all() && self.has_deaf_leader() {
-            Some(Cause::DeafLeader)
-        } else if is_cut {
-            Some(Cause::Partition)
-        } else if self.violation.is_some() || plane.protocol.mistake.is_some() {
-            Some(Cause::Unsafe)
-        } else {
-            (any_replica(&is_slow) || self.setup.loss >= DISRUPTIVE_LOSS_RATE)
-                .then_some(Cause::TooSlow)
-        }
-    }
-
-    /// Returns the mean round-trip time between the regions that are furthest apart.
-    pub(super) fn longest_round_trip(&self) -> Duration {
-        Duration(self.setup.longest_latency().0.saturating_mul(2))
     }
 }

@@ -76,12 +76,17 @@ impl<'a> LivenessSurvey<'a> {
             .in_flight()
             .filter_map(|flight| flight.envelope.body.task())
             .for_each(|task| set_location(task, TaskLocation::Network));
-        for (node, worker) in (0..).map(NodeId).zip(&world.workers) {
+        for (node, worker) in (0..).map(NodeId).zip(world.workers.iter()) {
             let is_assigned = |task: &TaskId| {
-                world.ledger().get(*task).is_some_and(|record| record.node == Some(node))
+                world
+                    .control_plane
+                    .ledger()
+                    .get(*task)
+                    .is_some_and(|record| record.node == Some(node))
             };
             let reported = world
-                .replicated_plane
+                .control_plane
+                .replicated
                 .iter()
                 .flat_map(|plane| plane.outboxes[node.index()].unacked_tasks());
             reported
@@ -112,14 +117,19 @@ impl<'a> LivenessSurvey<'a> {
             .workers
             .iter()
             .map(|worker| worker.last_active())
-            .fold(world.last_report(), Time::max);
-        let gang_obstacle =
-            world.batch.as_ref().filter(|_| !is_busy).and_then(|_| world.gang_obstacle());
-        let members =
-            world.acting_dispatcher().map_or(&[][..], |(_, dispatcher)| &dispatcher.liveness);
+            .fold(world.stats.last_report(), Time::max);
+        let gang_obstacle = world
+            .batch
+            .get()
+            .filter(|_| !is_busy)
+            .and_then(|batch| batch.gang_obstacle(&world.control_plane, world.timeline.now));
+        let members = world
+            .control_plane
+            .acting_dispatcher()
+            .map_or(&[][..], |(_, dispatcher)| &dispatcher.liveness);
         let has_false_alarm = members
             .iter()
-            .zip(&world.workers)
+            .zip(world.workers.iter())
             .any(|(member, worker)| member.suspected && worker.is_healthy());
         Self {
             world,
@@ -133,7 +143,7 @@ impl<'a> LivenessSurvey<'a> {
                 .any(|server| server.awaits_calls()),
             last_active,
             has_false_alarm,
-            lost_quorum: world.lost_quorum(),
+            lost_quorum: world.control_plane.lost_quorum(&world.stats.counts),
             gang_obstacle,
             cached_obstacle: None,
         }
@@ -141,11 +151,12 @@ impl<'a> LivenessSurvey<'a> {
 
     pub fn wait_of(&mut self, id: TaskId, task: &Task) -> Wait {
         let world = self.world;
-        match world.ledger().get(id).map(|record| (record.status, record.node)) {
+        match world.control_plane.ledger().get(id).map(|record| (record.status, record.node)) {
             Some((Some(TaskStatus::Assigned), Some(node))) => self.wait_at_worker(id, task, node),
             Some(_) => self.wait_at_dispatcher(id, task),
             None => match world
-                .replicated_plane
+                .control_plane
+                .replicated
                 .as_ref()
                 .and_then(|plane| plane.gateway.stalled_since(id))
             {
@@ -160,8 +171,8 @@ impl<'a> LivenessSurvey<'a> {
 
     /// Returns the reason why the dispatcher has dispatched nothing after `since`.
     pub fn dispatch_cause(&self, since: Time) -> Cause {
-        let available = self.world.counts.can_commit;
-        let is_down = self.world.replicated_plane.is_some()
+        let available = self.world.stats.counts.can_commit;
+        let is_down = self.world.control_plane.is_replicated()
             && !available.is_on()
             && available.changed_at() <= since + FIXED_TIMER_ALLOWANCE;
         if is_down {
@@ -176,7 +187,7 @@ impl<'a> LivenessSurvey<'a> {
     /// Returns the wait of a task whose next step needs a log entry: blocked if the quorum is lost,
     /// or else `otherwise`.
     fn wait_for_commit(&self, task: &Task, otherwise: Wait) -> Wait {
-        let since = self.world.counts.can_commit.changed_at().max(task.arrival);
+        let since = self.world.stats.counts.can_commit.changed_at().max(task.arrival);
         self.lost_quorum.map_or(otherwise, |cause| Wait::Blocked(cause, since))
     }
 
@@ -184,9 +195,10 @@ impl<'a> LivenessSurvey<'a> {
     /// transit or backing off, so the workers count as permanently held only after a while.
     fn wait_behind_calls(&self, since: Time) -> Wait {
         let is_stuck = !self.is_busy
-            && (self.world.can_stop() || self.world.now.since(since) > FIXED_TIMER_ALLOWANCE);
+            && (self.world.can_stop()
+                || self.world.timeline.now.since(since) > FIXED_TIMER_ALLOWANCE);
         if is_stuck {
-            Wait::Blocked(Cause::HeldWorkers, since.min(self.world.now))
+            Wait::Blocked(Cause::HeldWorkers, since.min(self.world.timeline.now))
         } else {
             Wait::Progressing
         }
@@ -195,12 +207,18 @@ impl<'a> LivenessSurvey<'a> {
     fn wait_at_dispatcher(&mut self, id: TaskId, task: &Task) -> Wait {
         let world = self.world;
         let since = task.dispatched_at.max(task.io_until);
-        let wait = if world.unmet_dependencies_in(world.ledger(), id) > 0 {
+        let wait = if world.dependencies.count_unmet(
+            world.control_plane.ledger(),
+            id,
+            &world.tasks,
+            &world.setup,
+        ) > 0
+        {
             Wait::Dependency
         } else if let Some(cause) = self.obstacle(id, task) {
-            Wait::Blocked(cause, since.min(world.now))
-        } else if let Some(cause) = self.gang_obstacle.filter(|_| world.is_batch_task(id)) {
-            Wait::Blocked(cause, since.max(self.last_active).min(world.now))
+            Wait::Blocked(cause, since.min(world.timeline.now))
+        } else if let Some(cause) = self.gang_obstacle.filter(|_| world.batch.contains(id)) {
+            Wait::Blocked(cause, since.max(self.last_active).min(world.timeline.now))
         } else if self.is_busy {
             Wait::Progressing
         } else if self.has_held_workers {
@@ -213,7 +231,7 @@ impl<'a> LivenessSurvey<'a> {
 
     fn wait_at_worker(&self, id: TaskId, task: &Task, node: NodeId) -> Wait {
         let world = self.world;
-        let worker = &self.world.workers[node.index()];
+        let worker = &self.world.workers[node];
         let since = task.dispatched_at.max(worker.last_active());
         let policies = &world.active_policies.policies;
         match self.locations[(id.0 - self.first_task_id) as usize] {
@@ -233,8 +251,10 @@ impl<'a> LivenessSurvey<'a> {
             TaskLocation::BehindCalls => self.wait_behind_calls(since),
             TaskLocation::Network if world.network.is_fault_free() => Wait::Progressing,
             TaskLocation::Server { .. } | TaskLocation::Network => Wait::Due(Cause::Idle, since),
-            TaskLocation::Reported => self
-                .wait_for_commit(task, Wait::Due(Cause::NoCommit, since.max(world.last_report()))),
+            TaskLocation::Reported => self.wait_for_commit(
+                task,
+                Wait::Due(Cause::NoCommit, since.max(world.stats.last_report())),
+            ),
             TaskLocation::Nowhere => {
                 self.wait_for_commit(task, Wait::Due(Cause::Idle, task.dispatched_at))
             }
@@ -245,7 +265,12 @@ impl<'a> LivenessSurvey<'a> {
     fn obstacle(&mut self, id: TaskId, task: &Task) -> Option<Cause> {
         let world = self.world;
         let demand = &task.attributes.demand;
-        if let Some(holders) = world.shard_replicas(id) {
+        if let Some(holders) = world.extensions.shard_replicas(
+            id,
+            world.control_plane.ledger(),
+            &world.tasks,
+            &world.keys,
+        ) {
             let cause = world.placing_obstacle(id, demand, &mut holders.iter().copied());
             return cause
                 .map(|cause| if cause == Cause::NoWorker { Cause::NoShard } else { cause });
@@ -253,14 +278,7 @@ impl<'a> LivenessSurvey<'a> {
         let cache_key = (task.class, *demand);
         let entry =
             self.cached_obstacle.filter(|(key, _)| *key == cache_key).unwrap_or_else(|| {
-                (
-                    cache_key,
-                    world.placing_obstacle(
-                        id,
-                        demand,
-                        &mut (0..world.workers.len() as u16).map(NodeId),
-                    ),
-                )
+                (cache_key, world.placing_obstacle(id, demand, &mut world.workers.ids()))
             });
         let (_, obstacle) = *self.cached_obstacle.insert(entry);
         obstacle
@@ -268,11 +286,6 @@ impl<'a> LivenessSurvey<'a> {
 }
 
 impl World {
-    /// Returns the time at which a worker's report was last recorded.
-    fn last_report(&self) -> Time {
-        self.last_completion.max(self.counts.last_return_at)
-    }
-
     /// Returns the reason why none of `candidates` can take `task`, or `None` if one can. It uses
     /// the workers' actual health, so that a false suspicion by the dispatcher does not excuse a
     /// stall.
@@ -282,18 +295,19 @@ impl World {
         demand: &Resources,
         candidates: &mut dyn Iterator<Item = NodeId>,
     ) -> Option<Cause> {
-        let serving = self.serving_nodes(task).map(|(_, nodes)| nodes);
+        let serving =
+            self.extensions.serving_nodes(task, &self.tasks, &self.setup).map(|(_, nodes)| nodes);
         let mut cause = Cause::NoWorker;
         for node in candidates {
-            let Some(worker) = self.workers.get(node.index()) else { continue };
-            let is_cordoned = serving.is_none() && self.ledger().node(node).cordoned;
-            if !worker.is_healthy() || is_cordoned || self.is_excluded(task, node) {
+            let Some(worker) = self.workers.get(node) else { continue };
+            let is_cordoned = serving.is_none() && self.control_plane.ledger().node(node).cordoned;
+            if !worker.is_healthy() || is_cordoned || self.extensions.is_excluded(task, node) {
                 continue;
             }
             cause = match &serving {
                 Some(nodes) if nodes.contains(&node) => return None,
                 Some(_) => Cause::NoContainer,
-                _ if self.fits_beside_containers(worker, demand)
+                _ if worker.fits_beside_containers(demand, &self.setup)
                     && self.dispatcher_sees_capacity(node, demand) =>
                 {
                     return None;
@@ -307,8 +321,10 @@ impl World {
     /// Returns whether the dispatcher sees enough free capacity for `demand` on `node`. Early
     /// binding needs the whole demand in addition to the containers, even under processor sharing.
     fn dispatcher_sees_capacity(&self, node: NodeId, demand: &Resources) -> bool {
-        let state =
-            self.acting_dispatcher().and_then(|(_, dispatcher)| dispatcher.nodes.get(node.index()));
+        let state = self
+            .control_plane
+            .acting_dispatcher()
+            .and_then(|(_, dispatcher)| dispatcher.nodes.get(node.index()));
         self.active_policies.is_late_binding() || state.is_none_or(|state| state.free.fits(demand))
     }
 }

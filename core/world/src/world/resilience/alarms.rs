@@ -1,11 +1,12 @@
 //! Alerts: each rule is evaluated [`EVALUATIONS_PER_WINDOW`] times per window, fires when it has
 //! held for long enough, and then runs its steps.
 
+use super::Resilience;
 use super::client_metrics::Counters;
 use super::inputs::DeferredAction;
-use super::{Timer, state};
 use crate::view::AlarmView;
-use crate::world::World;
+use crate::world::timeline::Timeline;
+use crate::world::{Timer, World};
 use std::collections::VecDeque;
 use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
@@ -71,28 +72,17 @@ impl Alarm {
 }
 
 impl World {
-    pub(super) fn init_alarms(&mut self, rules: &[AlarmRule]) {
-        for (index, rule) in (0..).zip(rules) {
-            let view = AlarmView { name: rule.name.clone(), ..AlarmView::default() };
-            state!(self).alarms.push(Alarm {
-                rule: Arc::new(rule.clone()),
-                history: VecDeque::new(),
-                holds_since: None,
-                view,
-            });
-            self.set_timer_at(self.now, Timer::Alarm(index));
-        }
-    }
-
-    pub(super) fn evaluate_alarm(&mut self, index: u16, sink: &mut AnySink<'_>) {
-        let records = (0..self.workers.len() as u16).map(|node| self.ledger().node(NodeId(node)));
+    #[inline(never)]
+    pub(in crate::world) fn evaluate_alarm(&mut self, index: u16, sink: &mut AnySink<'_>) {
+        let records = (0..self.workers.len() as u16)
+            .map(|node| self.control_plane.ledger().node(NodeId(node)));
         let down = records.filter(|node| node.down && !node.removed).count();
         let waiting = self.tally().waiting;
-        let now = self.now;
-        let state = state!(self);
+        let now = self.timeline.now;
+        let state = self.extensions.expect_resilience_mut();
         let alarm = &mut state.alarms[usize::from(index)];
         alarm.history.truncate(EVALUATIONS_PER_WINDOW);
-        alarm.history.push_front(state.client_stats.counters);
+        alarm.history.push_front(state.clients.stats.counters);
         let rule = Arc::clone(&alarm.rule);
         let value = alarm.value(waiting, down);
         let holds = value.is_some_and(|value| {
@@ -107,30 +97,46 @@ impl World {
         if firing && !was_firing {
             alarm.view.fired += 1;
             let value = (value.unwrap_or(0.0) * 1e3).round() as u32;
-            let cause = self.emit_incident(
+            let cause = self.timeline.emit_incident(
                 sink,
                 Site::Gateway,
                 None,
                 ResilienceEvent::AlarmFired { alarm: index, value },
             );
             rule.then.iter().for_each(|step| {
-                self.defer_action(
+                state.defer_action(
                     step.at.since(Time::ZERO),
                     DeferredAction::Input(step.input.clone().into()),
                     cause,
+                    &mut self.timeline,
                 )
             });
         } else if was_firing && !firing {
-            self.emit_incident(
+            self.timeline.emit_incident(
                 sink,
                 Site::Gateway,
                 None,
                 ResilienceEvent::AlarmResolved { alarm: index },
             );
         }
-        self.set_timer_at(
+        self.timeline.set_timer_at(
             now + Duration(rule.over.0 / EVALUATIONS_PER_WINDOW as u64),
             Timer::Alarm(index),
         );
+    }
+}
+
+impl Resilience {
+    pub(super) fn init_alarms(&mut self, rules: &[AlarmRule], timeline: &mut Timeline) {
+        for (index, rule) in (0..).zip(rules) {
+            let view = AlarmView { name: rule.name.clone(), ..AlarmView::default() };
+            self.alarms.push(Alarm {
+                rule: Arc::new(rule.clone()),
+                history: VecDeque::new(),
+                holds_since: None,
+                view,
+            });
+            timeline.set_timer_at(timeline.now, Timer::Alarm(index));
+        }
     }
 }

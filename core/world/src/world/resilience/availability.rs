@@ -3,8 +3,8 @@
 use super::client_metrics::ratio;
 use super::redundancy::RedundantUnits;
 use crate::view::{AvailabilityMetrics, SpareOption};
-use crate::world::World;
-use switchyard_base::clock::Duration;
+use crate::world::workers::table::Workers;
+use switchyard_base::clock::{Duration, Time};
 use switchyard_policies::standby::markov::{AvailabilityChain, YEAR_MINUTES};
 
 impl RedundantUnits {
@@ -50,26 +50,19 @@ impl RedundantUnits {
         }
         1.0 - availability
     }
-}
 
-/// Returns the number of nines of availability, capped at 15 by the precision of `f64`.
-fn nines(unavailability: f64) -> f64 {
-    libm::log10(1.0 / unavailability.max(1e-15))
-}
-
-impl World {
-    pub(super) fn availability(&self, units: &RedundantUnits) -> AvailabilityMetrics {
+    pub(super) fn availability(&self, workers: &Workers, now: Time) -> AvailabilityMetrics {
         let downtime =
-            units.downtime + units.down_since.map_or(Duration::ZERO, |since| self.now.since(since));
-        let unavailability = ratio(downtime.0, self.now.0);
-        let count = units.all.len();
+            self.downtime + self.down_since.map_or(Duration::ZERO, |since| now.since(since));
+        let unavailability = ratio(downtime.0, now.0);
+        let count = self.all.len();
         let unit_price =
-            self.workers[..count].iter().map(|worker| worker.price).sum::<f64>() / count as f64;
+            workers.iter().take(count).map(|worker| worker.price).sum::<f64>() / count as f64;
         let price = |spares| {
-            unit_price * (f64::from(units.spec.needed) + f64::from(spares) * units.spare.cost)
+            unit_price * (f64::from(self.spec.needed) + f64::from(spares) * self.spare.cost)
         };
         let option = |spares| {
-            let unavailability = units.unavailability(spares);
+            let unavailability = self.unavailability(spares);
             SpareOption {
                 spares,
                 nines: nines(unavailability),
@@ -77,18 +70,23 @@ impl World {
                 price: price(spares),
             }
         };
-        let spares = count as u32 - units.spec.needed;
+        let spares = count as u32 - self.spec.needed;
         AvailabilityMetrics {
-            up: units.down_since.is_none(),
+            up: self.down_since.is_none(),
             measured: 1.0 - unavailability,
-            formula: 1.0 - units.unavailability(spares),
+            formula: 1.0 - self.unavailability(spares),
             nines: (unavailability > 0.0).then(|| nines(unavailability)),
             downtime: unavailability * YEAR_MINUTES,
-            mttr: ratio(downtime.0, units.metrics.outages) / 1e6,
+            mttr: ratio(downtime.0, self.metrics.outages) / 1e6,
             price: price(spares),
             // Four consecutive numbers of spares, starting up to two below the actual one.
             options: (spares.saturating_sub(2)..).take(4).map(option).collect(),
-            ..units.metrics
+            ..self.metrics
         }
     }
+}
+
+/// Returns the number of nines of availability, capped at 15 by the precision of `f64`.
+fn nines(unavailability: f64) -> f64 {
+    libm::log10(1.0 / unavailability.max(1e-15))
 }

@@ -5,7 +5,7 @@
 //! system whose clients have no timeout fails nothing either, but its queues grow without bound.
 //! The length of the queues tells the two apart.
 
-use super::Resilience;
+use super::ClientPool;
 use super::requests::{AttemptStage, Request};
 use crate::stats::max_stable_queue;
 use crate::world::World;
@@ -20,23 +20,24 @@ impl World {
     /// order, the stalled requests that are not yet marked.
     pub(super) fn count_unserved(
         &self,
-        state: &Resilience,
+        clients: &ClientPool,
         ended: u64,
         newly_stalled: &[RequestId],
     ) -> u64 {
         let mut begun = ended;
         let mut stalled = 0;
         let mut queued = 0;
-        for (id, request) in state.requests.iter().filter(|(_, request)| self.is_measured(request))
+        for (id, request) in
+            clients.requests.iter().filter(|(_, request)| request.is_measured(&self.setup))
         {
             begun += 1;
             if request.is_stalled || newly_stalled.binary_search(&id).is_ok() {
                 stalled += 1;
-            } else if self.now.since(request.began) >= Duration::SECOND
+            } else if self.timeline.now.since(request.began) >= Duration::SECOND
                 && !request.spec.is_closed_loop
             {
                 // A closed loop is excused because the number of its clients bounds its queue.
-                queued += u64::from(self.is_queued(state, request));
+                queued += u64::from(self.is_queued(clients, request));
             }
         }
         if queued as f64 > max_stable_queue(begun as f64) { stalled + queued } else { stalled }
@@ -44,10 +45,10 @@ impl World {
 
     /// Returns whether `request` or one of its calls waits for capacity. A request without an
     /// attempt waits at its client.
-    fn is_queued(&self, state: &Resilience, request: &Request) -> bool {
+    fn is_queued(&self, clients: &ClientPool, request: &Request) -> bool {
         request.live_attempts.iter().all(|task| {
-            state.attempts.get(*task).is_some_and(|attempt| {
-                state.open_calls(attempt).any(|call| self.is_queued(state, call))
+            clients.attempts.get(*task).is_some_and(|attempt| {
+                clients.open_calls(attempt).any(|call| self.is_queued(clients, call))
                     || attempt.stage == AttemptStage::Open && self.lacks_processor(*task)
             })
         })
@@ -55,9 +56,9 @@ impl World {
 
     fn lacks_processor(&self, task: TaskId) -> bool {
         let Some(server) = self.assigned_server(task) else {
-            return self.ledger().get(task).is_some();
+            return self.control_plane.ledger().get(task).is_some();
         };
         let server = &self.workers[server];
-        server.is_oversubscribed() || self.is_task_waiting(task) && !server.queue.is_empty()
+        server.is_oversubscribed() || self.tasks.is_waiting(task) && !server.queue.is_empty()
     }
 }

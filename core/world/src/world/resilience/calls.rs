@@ -6,12 +6,15 @@
 //! work left and no timer. Each stage then begins from the worker, so a worker that is down makes
 //! no more calls.
 
+use super::ClientPool;
 use super::client_groups::DrawPurpose;
 use super::requests::{Attempt, AttemptStage, Request, RequestSpec};
-use super::{Resilience, Timer, state};
-use crate::world::World;
 use crate::world::network::message::MessageBody;
+use crate::world::scheduler::policies::ActivePolicies;
+use crate::world::timeline::Timeline;
 use crate::world::workers::server::{RunningTask, Server, ServerId};
+use crate::world::workers::table::Workers;
+use crate::world::{Timer, World};
 use std::sync::Arc;
 use switchyard_base::clock::Duration;
 use switchyard_base::event_queue::TimerId;
@@ -49,15 +52,42 @@ impl CallProgress {
     }
 }
 
-impl Resilience {
+impl ClientPool {
     /// Returns the calls of `attempt` that have not ended.
     pub(super) fn open_calls(&self, attempt: &Attempt) -> impl Iterator<Item = &Request> {
         attempt.calls.requests().filter_map(|call| self.requests.get(call))
     }
 
     fn has_next_stage(&self, attempt: &Attempt) -> bool {
-        let stages = &self.client_groups[usize::from(attempt.client.source)].spec.calls;
+        let stages = &self.groups[usize::from(attempt.client.source)].spec.calls;
         attempt.failure.is_none() && usize::from(attempt.calls.stages) < stages.len()
+    }
+
+    /// Sets the completion timer of `task` again, if it is still waiting on a worker.
+    fn wake_held_task(
+        &mut self,
+        task: TaskId,
+        workers: &mut Workers,
+        active_policies: &ActivePolicies,
+        timeline: &mut Timeline,
+    ) {
+        let Some(node) =
+            self.attempts.get_mut(task).and_then(|attempt| attempt.calls.holder.take())
+        else {
+            return;
+        };
+        let find = |server: &Server| {
+            server
+                .running
+                .iter()
+                .position(|running| running.item.task == task && running.awaits_calls())
+        };
+        // A server that is frozen sets all of its timers when it resumes.
+        if let Some((id, index)) =
+            workers.find_in_servers(node, find).filter(|(id, _)| !workers[*id].is_suspended)
+        {
+            workers.arm_run_timer(id, index, active_policies, timeline);
+        }
     }
 }
 
@@ -86,24 +116,29 @@ impl World {
         sink: &mut AnySink<'_>,
     ) -> bool {
         let server = &self.workers[id];
-        let state = state!(self);
+        let clients = self.extensions.expect_clients_mut();
         let RunningTask { item, start_event, .. } = server.running[index];
-        let Some(&attempt) = state.attempts.get(item.task) else { return false };
-        let holds = state.client_group_mut(attempt.client).spec.holds_worker
-            && (attempt.calls.pending > 0 || state.has_next_stage(&attempt))
+        let Some(&attempt) = clients.attempts.get(item.task) else { return false };
+        let holds = clients.client_group_mut(attempt.client).spec.holds_worker
+            && (attempt.calls.pending > 0 || clients.has_next_stage(&attempt))
             && server.processor_share.is_none()
             // A copy on a worker that was declared dead leaves the calls to its successor.
             && self.tasks.get(item.task).is_some_and(|task| task.attempt == item.attempt);
         if !holds {
             return false;
         }
-        let item = server.current_item(&server.running[index], self.now);
-        self.wake_held_task(item.task);
+        let item = server.current_item(&server.running[index], self.timeline.now);
+        clients.wake_held_task(
+            item.task,
+            &mut self.workers,
+            &self.active_policies,
+            &mut self.timeline,
+        );
         let running = &mut self.workers[id].running[index];
         running.item = item;
-        running.since = self.now;
+        running.since = self.timeline.now;
         running.timer = TimerId::NONE;
-        state!(self).attempts.modify(item.task, |attempt| {
+        clients.attempts.modify(item.task, |attempt| {
             attempt.calls.holder = Some(id.node);
             attempt.cause = start_event;
         });
@@ -113,31 +148,11 @@ impl World {
         true
     }
 
-    /// Sets the completion timer of `task` again, if it is still waiting on a worker.
-    fn wake_held_task(&mut self, task: TaskId) {
-        let Some(node) =
-            state!(self).attempts.get_mut(task).and_then(|attempt| attempt.calls.holder.take())
-        else {
-            return;
-        };
-        let find = |server: &Server| {
-            server
-                .running
-                .iter()
-                .position(|running| running.item.task == task && running.awaits_calls())
-        };
-        // A server that is frozen sets all of its timers when it resumes.
-        if let Some((id, index)) =
-            self.find_in_servers(node, find).filter(|(id, _)| !self.workers[*id].is_suspended)
-        {
-            self.arm_run_timer(id, index);
-        }
-    }
-
-    pub(super) fn begin_calls(&mut self, task: TaskId, sink: &mut AnySink<'_>) {
-        let state = state!(self);
-        let Some(&attempt) = state.attempts.get(task) else { return };
-        let spec = Arc::clone(&state.client_group_mut(attempt.client).spec);
+    #[inline(never)]
+    pub(in crate::world) fn begin_calls(&mut self, task: TaskId, sink: &mut AnySink<'_>) {
+        let clients = self.extensions.expect_clients_mut();
+        let Some(&attempt) = clients.attempts.get(task) else { return };
+        let spec = Arc::clone(&clients.client_group_mut(attempt.client).spec);
         let stage = attempt.calls.stages;
         let key = attempt.rng_for(DrawPurpose::Call).next_u64();
         let draw = |(index, &(callee, probability)): (u64, &(usize, f64))| {
@@ -148,13 +163,17 @@ impl World {
         let calls: Vec<_> = (0..).zip(&spec.calls[usize::from(stage)]).filter_map(draw).collect();
         // A guard may refuse a call at once, so all are counted before the first begins.
         let count = calls.len() as u16;
-        let first = state.next_request;
+        let first = clients.next_request;
         let progress =
             CallProgress { stages: stage + 1, count, first, pending: count, ..attempt.calls };
-        state.attempts.modify(task, |attempt| attempt.calls = progress);
+        clients.attempts.modify(task, |attempt| attempt.calls = progress);
         for (callee, key) in calls {
-            let client = state!(self).next_client(callee);
-            let request = RequestSpec { parent: Some(task), ..self.draw_request_spec(client, key) };
+            let clients = self.extensions.expect_clients_mut();
+            let client = clients.next_client(callee);
+            let request = RequestSpec {
+                parent: Some(task),
+                ..clients.draw_request_spec(client, key, &self.setup)
+            };
             self.begin_request(request, attempt.deadline, attempt.cause, sink);
         }
         if count == 0 {
@@ -171,7 +190,9 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(attempt) = state!(self).attempts.get_mut(task) else { return };
+        let Some(attempt) = self.extensions.expect_clients_mut().attempts.get_mut(task) else {
+            return;
+        };
         attempt.work_done += work.unwrap_or_default();
         attempt.calls.has_failed |= work.is_none();
         attempt.calls.pending -= 1;
@@ -190,20 +211,29 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let state = state!(self);
-        let Some(&attempt) = state.attempts.get(task).filter(|attempt| attempt.calls.pending == 0)
+        let clients = self.extensions.expect_clients_mut();
+        let Some(&attempt) =
+            clients.attempts.get(task).filter(|attempt| attempt.calls.pending == 0)
         else {
             return;
         };
-        let has_next_stage = state.has_next_stage(&attempt);
+        let has_next_stage = clients.has_next_stage(&attempt);
         if attempt.calls.holder.is_some() {
-            self.wake_held_task(task);
+            clients.wake_held_task(
+                task,
+                &mut self.workers,
+                &self.active_policies,
+                &mut self.timeline,
+            );
         }
         match attempt.stage {
             AttemptStage::Open | AttemptStage::Recorded => {}
             AttemptStage::Replied if has_next_stage => {
-                state!(self).attempts.modify(task, |attempt| attempt.cause = cause);
-                self.set_timer_at(self.now, Timer::CallNextLayer(task));
+                self.extensions
+                    .expect_clients_mut()
+                    .attempts
+                    .modify(task, |attempt| attempt.cause = cause);
+                self.timeline.set_timer_at(self.timeline.now, Timer::CallNextLayer(task));
             }
             AttemptStage::Replied => {
                 self.send(

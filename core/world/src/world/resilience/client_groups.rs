@@ -5,12 +5,15 @@
 //! is a function of the seed, the source, the client, the request and the attempt. Runs that
 //! compare policies therefore see the same requests.
 
+use super::ClientPool;
 use super::requests::RequestSpec;
-use super::{Resilience, Timer, state};
 use crate::view::{ClientView, LayerMetrics};
-use crate::world::World;
 use crate::world::clients::keys::TaskKey;
-use crate::world::setup::TaskAttributes;
+use crate::world::extensions::Extensions;
+use crate::world::scheduler::policies::ActivePolicies;
+use crate::world::setup::{Setup, TaskAttributes};
+use crate::world::timeline::Timeline;
+use crate::world::{Timer, World};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
@@ -115,9 +118,9 @@ impl ClientState {
     }
 }
 
-impl Resilience {
+impl ClientPool {
     pub(super) fn client_group_mut(&mut self, client: ClientId) -> &mut ClientGroup {
-        &mut self.client_groups[usize::from(client.source)]
+        &mut self.groups[usize::from(client.source)]
     }
 
     pub(super) fn client_mut(&mut self, client: ClientId) -> &mut ClientState {
@@ -138,8 +141,128 @@ impl Resilience {
 
     /// Returns the client that takes the next request of `source`, in round-robin order.
     pub(super) fn next_client(&self, source: u16) -> ClientId {
-        let group = &self.client_groups[usize::from(source)];
+        let group = &self.groups[usize::from(source)];
         ClientId { source, number: (group.metrics.requests % group.clients.len() as u64) as u32 }
+    }
+
+    fn add_group(&mut self, spec: ClientSpec, clients: u32, setup: &Setup) {
+        let groups = &mut self.groups;
+        let class = setup.sources[groups.len()].class;
+        let caller = |number| ClientState {
+            view: ClientView { class, number, ..ClientView::default() },
+            ..ClientState::default()
+        };
+        let metrics = LayerMetrics { class, ..LayerMetrics::default() };
+        groups.push(ClientGroup {
+            spec: Arc::new(spec),
+            retry: Schedule::default(),
+            retry_script: None,
+            clients: (0..clients).map(caller).collect(),
+            metrics,
+        });
+    }
+
+    pub(super) fn install_retry(&mut self, active_policies: &ActivePolicies) {
+        let default_policy = active_policies.policies.retry.clone();
+        for group in &mut self.groups {
+            let policy = group.spec.retry.as_ref().or(default_policy.as_ref());
+            group.retry = policy.map(|policy| *policy.build()).unwrap_or_default();
+            group.retry_script = policy.and_then(RetryPolicy::script).map(ScriptedRetry::new);
+        }
+    }
+
+    /// Replaces every client's guards. Requests that the old guards held are checked against the
+    /// new ones.
+    pub(super) fn install_guards(
+        &mut self,
+        active_policies: &ActivePolicies,
+        timeline: &mut Timeline,
+    ) {
+        let guards = active_policies.policies.guard.build();
+        let mut held = Vec::new();
+        for caller in self.groups.iter_mut().flat_map(|group| &mut group.clients) {
+            caller.guards.clone_from(&guards);
+            caller.view.circuit = guards.iter().find_map(|(_, guard)| guard.circuit());
+            held.extend(std::mem::take(&mut caller.held_requests));
+        }
+        for request in held {
+            self.set_request_timer(request, timeline.now, Timer::Attempt(request), timeline);
+        }
+    }
+
+    /// Emits an event if the client's circuit breaker has changed state.
+    pub(super) fn emit_circuit_change(
+        &mut self,
+        client: ClientId,
+        cause: Option<Seq>,
+        timeline: &mut Timeline,
+        sink: &mut AnySink<'_>,
+    ) {
+        let ClientState { guards, view, .. } = self.client_mut(client);
+        let circuit = guards.iter().filter_map(|(_, guard)| guard.circuit()).max();
+        if let Some(state) =
+            circuit.filter(|_| std::mem::replace(&mut view.circuit, circuit) != circuit)
+        {
+            let site = Site::Client(view.class);
+            timeline.emit_incident(
+                sink,
+                site,
+                cause,
+                ResilienceEvent::CircuitChanged { client: client.number, state },
+            );
+        }
+    }
+
+    /// Starts the think time of a closed-loop client.
+    pub(super) fn start_think_time(
+        &mut self,
+        client: ClientId,
+        from: Time,
+        timeline: &mut Timeline,
+    ) {
+        let min_think_time = if self.client_mut(client).view.gave_up {
+            MIN_THINK_TIME_AFTER_FAILURE
+        } else {
+            Duration(1)
+        };
+        let key = self.next_key(client);
+        let spec = &self.client_group_mut(client).spec;
+        let at = spec.think.as_ref().map(|think| {
+            from + think.sample(&mut DrawPurpose::Think.rng(key, 0)).max(min_think_time)
+        });
+        if let Some(at) = at.filter(|at| spec.end.is_none_or(|end| *at <= end)) {
+            timeline.set_timer_at(at, Timer::ThinkEnd(client.source, client.number));
+        }
+    }
+
+    pub(super) fn draw_request_spec(
+        &mut self,
+        client: ClientId,
+        key: u64,
+        setup: &Setup,
+    ) -> RequestSpec {
+        let spec = &self.client_group_mut(client).spec;
+        let source = &setup.sources[usize::from(client.source)];
+        let work = spec
+            .service
+            .as_ref()
+            .map_or(Duration::ZERO, |service| service.sample(&mut DrawPurpose::Work.rng(key, 1)));
+        let task_key = spec
+            .keys
+            .as_ref()
+            .map(|keys| TaskKey::Numbered(keys.sample(&mut DrawPurpose::Key.rng(key, 0))));
+        let attributes =
+            TaskAttributes { key: task_key.unwrap_or(source.attributes.key), ..source.attributes };
+        RequestSpec {
+            client,
+            key,
+            class: source.class,
+            work,
+            attributes,
+            listed_position: None,
+            parent: None,
+            is_closed_loop: false,
+        }
     }
 }
 
@@ -175,12 +298,14 @@ impl World {
                 retry: source.retry.clone(),
                 poison_probability: source.poison,
             };
-            let clients = source.clients.unwrap_or(1);
-            self.add_group(spec, clients);
-            (0..clients).for_each(|number| {
-                self.start_think_time(
+            let count = source.clients.unwrap_or(1);
+            let clients = self.extensions.expect_clients_mut();
+            clients.add_group(spec, count, &self.setup);
+            (0..count).for_each(|number| {
+                clients.start_think_time(
                     ClientId { source: source_index as u16, number },
                     source.start,
+                    &mut self.timeline,
                 )
             });
         }
@@ -190,96 +315,30 @@ impl World {
 
     /// Gives each source one client, in a run that began without any.
     pub(super) fn ensure_clients(&mut self) {
-        if state!(self).client_groups.is_empty() {
+        if self.extensions.expect_clients_mut().groups.is_empty() {
             let setup = Arc::clone(&self.setup);
             for source in &setup.sources {
-                self.add_group(
+                self.extensions.expect_clients_mut().add_group(
                     ClientSpec {
                         seed: setup.seed,
                         service: source.service.clone(),
                         ..ClientSpec::default()
                     },
                     1,
+                    &self.setup,
                 );
             }
             self.install_clients();
         }
     }
 
-    fn add_group(&mut self, spec: ClientSpec, clients: u32) {
-        let groups = &mut state!(self).client_groups;
-        let class = self.setup.sources[groups.len()].class;
-        let caller = |number| ClientState {
-            view: ClientView { class, number, ..ClientView::default() },
-            ..ClientState::default()
-        };
-        let metrics = LayerMetrics { class, ..LayerMetrics::default() };
-        groups.push(ClientGroup {
-            spec: Arc::new(spec),
-            retry: Schedule::default(),
-            retry_script: None,
-            clients: (0..clients).map(caller).collect(),
-            metrics,
-        });
-    }
-
     fn install_clients(&mut self) {
-        self.next_meter_reading = self.next_meter_reading.min(self.update_outages(self.now));
-        self.install_retry();
-        self.install_guards();
-        self.install_admission();
-    }
-
-    pub(super) fn install_retry(&mut self) {
-        let default_policy = self.active_policies.policies.retry.clone();
-        for group in &mut state!(self).client_groups {
-            let policy = group.spec.retry.as_ref().or(default_policy.as_ref());
-            group.retry = policy.map(|policy| *policy.build()).unwrap_or_default();
-            group.retry_script = policy.and_then(RetryPolicy::script).map(ScriptedRetry::new);
-        }
-    }
-
-    /// Replaces every client's guards. Requests that the old guards held are checked against the
-    /// new ones.
-    pub(super) fn install_guards(&mut self) {
-        let guards = self.active_policies.policies.guard.build();
-        let mut held = Vec::new();
-        for caller in state!(self).client_groups.iter_mut().flat_map(|group| &mut group.clients) {
-            caller.guards.clone_from(&guards);
-            caller.view.circuit = guards.iter().find_map(|(_, guard)| guard.circuit());
-            held.extend(std::mem::take(&mut caller.held_requests));
-        }
-        for request in held {
-            self.set_request_timer(request, self.now, Timer::Attempt(request));
-        }
-    }
-
-    /// Emits an event if the client's circuit breaker has changed state.
-    pub(super) fn emit_circuit_change(
-        &mut self,
-        client: ClientId,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
-        let ClientState { guards, view, .. } = state!(self).client_mut(client);
-        let circuit = guards.iter().filter_map(|(_, guard)| guard.circuit()).max();
-        if let Some(state) =
-            circuit.filter(|_| std::mem::replace(&mut view.circuit, circuit) != circuit)
-        {
-            let site = Site::Client(view.class);
-            self.emit_incident(
-                sink,
-                site,
-                cause,
-                ResilienceEvent::CircuitChanged { client: client.number, state },
-            );
-        }
-    }
-
-    /// Returns whether arriving tasks are requests of clients.
-    #[inline]
-    pub(in crate::world) fn has_clients(&self) -> bool {
-        self.resilience.as_ref().is_some_and(|state| !state.client_groups.is_empty())
+        self.stats.next_meter_reading =
+            self.stats.next_meter_reading.min(self.update_outages(self.timeline.now));
+        let clients = self.extensions.expect_clients_mut();
+        clients.install_retry(&self.active_policies);
+        clients.install_guards(&self.active_policies, &mut self.timeline);
+        self.extensions.expect_resilience_mut().install_admission(&self.active_policies);
     }
 
     /// Starts an open-loop request.
@@ -291,10 +350,10 @@ impl World {
         listed_position: Option<(u16, u32)>,
         sink: &mut AnySink<'_>,
     ) {
-        let state = state!(self);
-        let client = state.next_client(source);
-        let key = state.next_key(client);
-        state.client_mut(client).requests_started += 1;
+        let clients = self.extensions.expect_clients_mut();
+        let client = clients.next_client(source);
+        let key = clients.next_key(client);
+        clients.client_mut(client).requests_started += 1;
         self.begin_request(
             RequestSpec {
                 client,
@@ -312,57 +371,32 @@ impl World {
         );
     }
 
-    /// Starts the think time of a closed-loop client.
-    pub(super) fn start_think_time(&mut self, client: ClientId, from: Time) {
-        let state = state!(self);
-        let min_think_time = if state.client_mut(client).view.gave_up {
-            MIN_THINK_TIME_AFTER_FAILURE
-        } else {
-            Duration(1)
-        };
-        let key = state.next_key(client);
-        let spec = &state.client_group_mut(client).spec;
-        let at = spec.think.as_ref().map(|think| {
-            from + think.sample(&mut DrawPurpose::Think.rng(key, 0)).max(min_think_time)
-        });
-        if let Some(at) = at.filter(|at| spec.end.is_none_or(|end| *at <= end)) {
-            self.set_timer_at(at, Timer::ThinkEnd(client.source, client.number));
-        }
-    }
-
-    pub(super) fn on_think_end(&mut self, client: ClientId, sink: &mut AnySink<'_>) {
-        let state = state!(self);
-        let key = state.next_key(client);
-        state.client_mut(client).requests_started += 1;
-        let group = state.client_group_mut(client);
+    #[inline(never)]
+    pub(in crate::world) fn on_think_end(
+        &mut self,
+        source: u16,
+        number: u32,
+        sink: &mut AnySink<'_>,
+    ) {
+        let client = ClientId { source, number };
+        let clients = self.extensions.expect_clients_mut();
+        let key = clients.next_key(client);
+        clients.client_mut(client).requests_started += 1;
+        let group = clients.client_group_mut(client);
         if group.spec.limit.is_none_or(|limit| group.metrics.requests < limit) {
-            let spec = RequestSpec { is_closed_loop: true, ..self.draw_request_spec(client, key) };
+            let spec = RequestSpec {
+                is_closed_loop: true,
+                ..self.extensions.expect_clients_mut().draw_request_spec(client, key, &self.setup)
+            };
             self.begin_request(spec, Time::NEVER, None, sink);
         }
     }
+}
 
-    pub(super) fn draw_request_spec(&mut self, client: ClientId, key: u64) -> RequestSpec {
-        let spec = &state!(self).client_group_mut(client).spec;
-        let source = &self.setup.sources[usize::from(client.source)];
-        let work = spec
-            .service
-            .as_ref()
-            .map_or(Duration::ZERO, |service| service.sample(&mut DrawPurpose::Work.rng(key, 1)));
-        let task_key = spec
-            .keys
-            .as_ref()
-            .map(|keys| TaskKey::Numbered(keys.sample(&mut DrawPurpose::Key.rng(key, 0))));
-        let attributes =
-            TaskAttributes { key: task_key.unwrap_or(source.attributes.key), ..source.attributes };
-        RequestSpec {
-            client,
-            key,
-            class: source.class,
-            work,
-            attributes,
-            listed_position: None,
-            parent: None,
-            is_closed_loop: false,
-        }
+impl Extensions {
+    /// Returns whether arriving tasks are requests of clients.
+    #[inline]
+    pub fn has_clients(&self) -> bool {
+        self.clients().is_some_and(|clients| !clients.groups.is_empty())
     }
 }

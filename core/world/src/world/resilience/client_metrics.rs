@@ -1,12 +1,14 @@
 //! Client-side metrics.
 
-use super::Resilience;
+use super::ClientPool;
 use super::client_groups::{ClientGroup, ClientId, ClientState};
 use super::outage::Outages;
 use super::requests::{Request, RequestSpec};
 use crate::stats::{ClassStats, TrendBuilder};
 use crate::view::{ClientMetrics, ClientView, FailureCount, LayerMetrics, MAX_ITEMS_SHOWN};
 use crate::world::World;
+use crate::world::extensions::Extensions;
+use crate::world::setup::Setup;
 use switchyard_base::clock::{Duration, MICROS_PER_SECOND, Time};
 use switchyard_base::failure::Failure;
 use switchyard_base::ids::Seq;
@@ -106,34 +108,13 @@ impl ClientStats {
 }
 
 impl World {
-    /// Returns a statistic of the latency of answered requests.
-    pub(in crate::world) fn answered_latency(&self, statistic: &str) -> Option<f64> {
-        self.resilience.as_ref()?.client_stats.latencies.latency(statistic, 0)
-    }
-
-    /// Returns a statistic of the latency of all requests. A failed request counts as infinitely
-    /// slow, and an open one with its wait so far.
-    pub(in crate::world) fn request_latency(&self, statistic: &str) -> Option<f64> {
-        let state = self.resilience.as_ref()?;
-        let mut latencies = state.client_stats.latencies.clone();
-        let open = state.requests.values().filter(|request| self.is_measured(request));
-        open.for_each(|request| latencies.record_latency(self.now.since(request.began)));
-        latencies.latency(statistic, state.client_stats.unanswered)
-    }
-
-    /// Returns whether `request` counts in the clients' statistics: it is not a call, and began
-    /// after the warm-up.
-    pub(super) fn is_measured(&self, request: &Request) -> bool {
-        request.spec.parent.is_none() && request.began >= self.setup.warm_up_end
-    }
-
-    pub(super) fn client_metrics(&self, state: &Resilience) -> ClientMetrics {
-        let tally = &state.client_stats;
+    pub(super) fn client_metrics(&self, clients: &ClientPool) -> ClientMetrics {
+        let tally = &clients.stats;
         let Counters { requests, attempts, answered, failed, .. } = tally.counters;
-        let (outages, newly_stalled) = self.outages_until(state, self.now);
+        let (outages, newly_stalled) = self.outages_until(clients, self.timeline.now);
         let successes = tally.latencies.completed_count();
         let ended = successes + tally.unanswered;
-        let counted = ended + self.count_unserved(state, ended, &newly_stalled);
+        let counted = ended + self.count_unserved(clients, ended, &newly_stalled);
         // Clients that have hung since the warm-up have begun no request that could be counted.
         let success = if counted == 0 && outages.stalled > 0 {
             0.0
@@ -153,23 +134,26 @@ impl World {
             answered,
             failed,
             attempts,
-            goodput: ratio(successes * MICROS_PER_SECOND, self.now.since(self.setup.warm_up_end).0),
+            goodput: ratio(
+                successes * MICROS_PER_SECOND,
+                self.timeline.now.since(self.setup.warm_up_end).0,
+            ),
             success,
             amplification: ratio(attempts, requests),
             wasted: ratio(tally.wasted.0, (tally.wasted + tally.useful).0),
             latency: tally.latencies.summary().turnaround,
             outage: outages.seconds as f64,
-            calm: self.now.since(outages.healthy_since).as_secs_f64(),
+            calm: self.timeline.now.since(outages.healthy_since).as_secs_f64(),
             failures: tally.failures.into_iter().filter(|count| count.requests > 0).collect(),
-            layers: state.client_groups.iter().map(layer).collect(),
-            each: state
-                .client_groups
+            layers: clients.groups.iter().map(layer).collect(),
+            each: clients
+                .groups
                 .iter()
                 .flat_map(|group| group.clients.iter().take(MAX_ITEMS_SHOWN))
                 .map(client)
                 .collect(),
-            trend: tally.trend.build_until(self.now),
-            abandoned: state
+            trend: tally.trend.build_until(self.timeline.now),
+            abandoned: clients
                 .attempts
                 .iter()
                 .filter(|(_, attempt)| !attempt.awaited)
@@ -179,21 +163,21 @@ impl World {
     }
 }
 
-impl Resilience {
+impl ClientPool {
     pub(super) fn count_request(&mut self, spec: &RequestSpec, now: Time) {
         self.client_group_mut(spec.client).metrics.requests += 1;
         self.client_mut(spec.client).view.open += 1;
         if spec.parent.is_none() {
-            self.client_stats.counters.requests += 1;
-            self.client_stats.add_to_trend(now, TrendLine::Requests);
+            self.stats.counters.requests += 1;
+            self.stats.add_to_trend(now, TrendLine::Requests);
         }
     }
 
     pub(super) fn count_attempt(&mut self, spec: &RequestSpec, now: Time) {
         self.client_group_mut(spec.client).metrics.attempts += 1;
         if spec.parent.is_none() {
-            self.client_stats.counters.attempts += 1;
-            self.client_stats.add_to_trend(now, TrendLine::Attempts);
+            self.stats.counters.attempts += 1;
+            self.stats.add_to_trend(now, TrendLine::Attempts);
         }
     }
 
@@ -206,6 +190,31 @@ impl Resilience {
         view.open -= 1;
         view.retrying -= u32::from(retrying);
         view.gave_up = !answered;
+    }
+}
+
+impl Extensions {
+    /// Returns a statistic of the latency of answered requests.
+    pub fn answered_latency(&self, statistic: &str) -> Option<f64> {
+        self.clients()?.stats.latencies.latency(statistic, 0)
+    }
+
+    /// Returns a statistic of the latency of all requests. A failed request counts as infinitely
+    /// slow, and an open one with its wait so far.
+    pub fn request_latency(&self, statistic: &str, setup: &Setup, now: Time) -> Option<f64> {
+        let clients = self.clients()?;
+        let mut latencies = clients.stats.latencies.clone();
+        let open = clients.requests.values().filter(|request| request.is_measured(setup));
+        open.for_each(|request| latencies.record_latency(now.since(request.began)));
+        latencies.latency(statistic, clients.stats.unanswered)
+    }
+}
+
+impl Request {
+    /// Returns whether the request counts in the clients' statistics: it is not a call, and began
+    /// after the warm-up.
+    pub(super) fn is_measured(&self, setup: &Setup) -> bool {
+        self.spec.parent.is_none() && self.began >= setup.warm_up_end
     }
 }
 

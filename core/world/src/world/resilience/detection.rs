@@ -3,10 +3,11 @@
 
 use super::client_metrics::ratio;
 use super::membership_protocol::Datagrams;
-use super::{Timer, state};
 use crate::stats::{Mean, TrendBuilder};
 use crate::view::DetectorMetrics;
-use crate::world::World;
+use crate::world::scheduler::dispatch::Dispatcher;
+use crate::world::workers::table::Workers;
+use crate::world::{Timer, World};
 use std::collections::{BTreeMap, VecDeque};
 use switchyard_base::clock::{Duration, MICROS_PER_SECOND, Time};
 use switchyard_base::event_queue::TimerId;
@@ -25,9 +26,9 @@ const MAX_SUSPICION_CURVES: usize = 24;
 pub(super) type SuspicionCurve = [(Time, f32); 10];
 
 #[derive(Clone)]
-pub(super) struct Detection {
+pub(in crate::world) struct Detection {
     pub detector: Detector,
-    pub datagrams: Datagrams,
+    pub(super) datagrams: Datagrams,
     pub messages: u64,
     timer: TimerId,
     /// Number of half periods that have elapsed.
@@ -68,6 +69,94 @@ impl Detection {
     pub fn add_suspicion_point(&mut self, node: NodeId, now: Time, suspicion: f64) {
         self.trend.add(now, node.index(), suspicion.min(1.0) as f32);
     }
+
+    fn fresh_monitor(&self) -> Option<Box<dyn Monitor>> {
+        match &self.detector.method {
+            DetectionMethod::Heartbeats(monitor) => Some(monitor.clone()),
+            DetectionMethod::Peers(_) => None,
+        }
+    }
+
+    /// Calls `read` with the heartbeat monitor of `node`. Before the first heartbeat, it uses a new
+    /// monitor that starts when the worker was last heard from.
+    fn with_monitor<T>(
+        &self,
+        node: NodeId,
+        dispatcher: &Dispatcher,
+        read: impl Fn(&dyn Monitor) -> T,
+    ) -> Option<T> {
+        let member = dispatcher.liveness.get(node.index())?;
+        member.monitor.as_deref().map(&read).or_else(|| {
+            let mut fresh = self.fresh_monitor()?;
+            fresh.on_heartbeat(member.last_heard, member.last_heard);
+            Some(read(&*fresh))
+        })
+    }
+
+    /// Returns the time at which a heartbeat-based detector declares `node` down.
+    #[inline(never)]
+    pub fn monitor_deadline(&self, node: NodeId, dispatcher: &Dispatcher) -> Option<Time> {
+        self.with_monitor(node, dispatcher, |monitor| Time(monitor.deadline().ceil() as u64))
+    }
+
+    fn plot_suspicion(&mut self, node: NodeId, dispatcher: &Dispatcher, now: Time) {
+        if node.index() < PLOTTED_MAX
+            && let Some(suspicion) =
+                self.with_monitor(node, dispatcher, |monitor| monitor.suspicion(now))
+        {
+            self.add_suspicion_point(node, now, suspicion);
+        }
+    }
+
+    /// Returns the suspicion curve of `node` since its last heartbeat. Samples are densest around
+    /// the deadline, where the φ accrual curve is steep.
+    pub(super) fn current_suspicion_curve(
+        &self,
+        node: NodeId,
+        dispatcher: &Dispatcher,
+        now: Time,
+    ) -> Option<SuspicionCurve> {
+        let from = dispatcher.liveness.get(node.index())?.last_heard;
+        self.with_monitor(node, dispatcher, |monitor| {
+            let span = Time(monitor.deadline().ceil() as u64).min(now).since(from).0 as f64;
+            let fractions = [0.0, 0.4, 0.6, 0.75, 0.85, 0.93, 1.0, 1.04, 1.25, f64::MAX];
+            let sample_times =
+                fractions.map(|fraction| (from + Duration((span * fraction) as u64)).min(now));
+            sample_times.map(|at| (at, monitor.suspicion(at) as f32))
+        })
+    }
+
+    fn record_suspicion_curve(&mut self, node: NodeId, dispatcher: &Dispatcher, now: Time) {
+        if node.index() < PLOTTED_MAX
+            && let Some(silence) = self.current_suspicion_curve(node, dispatcher, now)
+        {
+            let silences = &mut self.suspicion_curves[node.index()];
+            if silences.len() == MAX_SUSPICION_CURVES {
+                silences.pop_front();
+            }
+            silences.push_back(silence);
+        }
+    }
+
+    pub fn record_worker_health(&mut self, node: NodeId, workers: &Workers, now: Time) {
+        if workers[node].is_healthy() {
+            self.failed.remove(&node);
+        } else {
+            self.failed.entry(node).or_insert((now, false));
+        }
+    }
+
+    pub fn count_declared_dead(&mut self, node: NodeId, now: Time) {
+        self.count_suspicion(node, now);
+        self.add_suspicion_point(node, now, 1.0);
+        match self.failed.get(&node) {
+            Some((since, _)) => {
+                self.detected += 1;
+                self.time_to_detect.record(now.since(*since));
+            }
+            None => self.false_alarms += 1,
+        }
+    }
 }
 
 impl World {
@@ -82,81 +171,45 @@ impl World {
         let period = detector.period;
         self.active_policies.heartbeat =
             matches!(detector.method, DetectionMethod::Heartbeats(_)).then_some(period);
-        let timer = self.set_timer_at(self.now + Duration(period.0 / 2), Timer::DetectorHalfPeriod);
-        let detection = state!(self).detection.get_or_insert_with(|| Detection {
-            detector: detector.clone(),
-            datagrams: Datagrams::new(Rng::stream(self.setup.seed, "detect")),
-            messages: 0,
-            timer: TimerId::NONE,
-            half_periods: 0,
-            total_node_time: Duration::ZERO,
-            failed: BTreeMap::new(),
-            detected: 0,
-            false_alarms: 0,
-            time_to_detect: Mean::default(),
-            time_to_suspect: Mean::default(),
-            trend: TrendBuilder::new(self.workers.len().min(PLOTTED_MAX), period, f32::max),
-            suspicion_curves: Default::default(),
-        });
+        let timer = self
+            .timeline
+            .set_timer_at(self.timeline.now + Duration(period.0 / 2), Timer::DetectorHalfPeriod);
+        let detection =
+            self.extensions.expect_resilience_mut().detection.get_or_insert_with(|| Detection {
+                detector: detector.clone(),
+                datagrams: Datagrams::new(Rng::stream(self.setup.seed, "detect")),
+                messages: 0,
+                timer: TimerId::NONE,
+                half_periods: 0,
+                total_node_time: Duration::ZERO,
+                failed: BTreeMap::new(),
+                detected: 0,
+                false_alarms: 0,
+                time_to_detect: Mean::default(),
+                time_to_suspect: Mean::default(),
+                trend: TrendBuilder::new(self.workers.len().min(PLOTTED_MAX), period, f32::max),
+                suspicion_curves: Default::default(),
+            });
         detection.detector = detector;
         detection.half_periods = 0;
         detection.datagrams.mark_all_lost();
         detection.suspicion_curves.iter_mut().for_each(VecDeque::clear);
-        self.event_queue.cancel(std::mem::replace(&mut detection.timer, timer));
-        for node in (0..self.workers.len() as u16).map(NodeId) {
-            self.record_worker_health(node);
-            self.schedule_first_heartbeat(node);
+        self.timeline.event_queue.cancel(std::mem::replace(&mut detection.timer, timer));
+        for node in self.workers.ids() {
+            detection.record_worker_health(node, &self.workers, self.timeline.now);
+            self.workers.schedule_first_heartbeat(node, &self.active_policies, &mut self.timeline);
         }
-        for control in (0..self.control_nodes.len() as u8).map(ReplicaId) {
-            self.cancel_liveness_timers(control);
-            for node in (0..self.control_nodes[control.index()].dispatcher.liveness.len() as u16)
-                .map(NodeId)
+        for control in (0..self.control_plane.nodes.len() as u8).map(ReplicaId) {
+            self.control_plane.dispatcher_mut(control).cancel_liveness_timers(&mut self.timeline);
+            for node in
+                (0..self.control_plane.dispatcher(control).liveness.len() as u16).map(NodeId)
             {
-                let member =
-                    &mut self.control_nodes[control.index()].dispatcher.liveness[node.index()];
+                let member = &mut self.control_plane.dispatcher_mut(control).liveness[node.index()];
                 member.monitor = None;
-                member.last_heard = self.now;
+                member.last_heard = self.timeline.now;
                 self.arm_liveness_timer(control, node);
             }
         }
-    }
-
-    fn fresh_monitor(&self) -> Option<Box<dyn Monitor>> {
-        match &self.resilience.as_ref()?.detection.as_ref()?.detector.method {
-            DetectionMethod::Heartbeats(monitor) => Some(monitor.clone()),
-            DetectionMethod::Peers(_) => None,
-        }
-    }
-
-    /// Returns whether the workers monitor each other with a membership protocol.
-    pub(in crate::world) fn uses_membership_protocol(&self) -> bool {
-        self.active_policies.policies.detector.is_some() && self.active_policies.heartbeat.is_none()
-    }
-
-    /// Calls `read` with the heartbeat monitor of `node`. Before the first heartbeat, it uses a new
-    /// monitor that starts when the worker was last heard from.
-    fn with_monitor<T>(
-        &self,
-        control: ReplicaId,
-        node: NodeId,
-        read: impl Fn(&dyn Monitor) -> T,
-    ) -> Option<T> {
-        let member = self.control_nodes[control.index()].dispatcher.liveness.get(node.index())?;
-        member.monitor.as_deref().map(&read).or_else(|| {
-            let mut fresh = self.fresh_monitor()?;
-            fresh.on_heartbeat(member.last_heard, member.last_heard);
-            Some(read(&*fresh))
-        })
-    }
-
-    /// Returns the time at which a heartbeat-based detector declares `node` down.
-    #[inline(never)]
-    pub(in crate::world) fn monitor_deadline(
-        &self,
-        control: ReplicaId,
-        node: NodeId,
-    ) -> Option<Time> {
-        self.with_monitor(control, node, |monitor| Time(monitor.deadline().ceil() as u64))
     }
 
     /// Passes a heartbeat sent at `sent` to the monitor of `node`. `None` means that the worker was
@@ -169,11 +222,17 @@ impl World {
         node: NodeId,
         sent: Option<Time>,
     ) -> bool {
-        let (now, Some(fresh)) = (self.now, self.fresh_monitor()) else { return false };
-        self.plot_suspicion(control, node);
-        self.record_suspicion_curve(control, node);
+        let now = self.timeline.now;
+        let Some(detection) = self.extensions.detection_mut() else { return false };
+        let Some(fresh) = detection.fresh_monitor() else { return false };
+        detection.plot_suspicion(node, self.control_plane.dispatcher(control), self.timeline.now);
+        detection.record_suspicion_curve(
+            node,
+            self.control_plane.dispatcher(control),
+            self.timeline.now,
+        );
         let Some(member) =
-            self.control_nodes[control.index()].dispatcher.liveness.get_mut(node.index())
+            self.control_plane.dispatcher_mut(control).liveness.get_mut(node.index())
         else {
             return false;
         };
@@ -183,101 +242,39 @@ impl World {
             None => member.monitor = None,
         }
         // The deadline may have moved closer.
-        if self.event_queue.cancel(member.liveness_timer) {
-            self.periodic_timers -= 1;
+        if self.timeline.event_queue.cancel(member.liveness_timer) {
+            self.timeline.periodic_timers -= 1;
             self.arm_liveness_timer(control, node);
         }
-        self.monitor_deadline(control, node) > Some(now)
+        self.liveness_deadline(control, node) > Some(now)
     }
 
     #[inline(never)]
-    pub(in crate::world) fn count_detector_message(&mut self) {
-        state!(self).detection.iter_mut().for_each(|detection| detection.messages += 1);
-    }
-
-    fn plot_suspicion(&mut self, control: ReplicaId, node: NodeId) {
-        if node.index() < PLOTTED_MAX
-            && let Some(suspicion) =
-                self.with_monitor(control, node, |monitor| monitor.suspicion(self.now))
-            && let Some(detection) = &mut state!(self).detection
-        {
-            detection.add_suspicion_point(node, self.now, suspicion);
-        }
-    }
-
-    /// Returns the suspicion curve of `node` since its last heartbeat. Samples are densest around
-    /// the deadline, where the φ accrual curve is steep.
-    pub(super) fn current_suspicion_curve(
-        &self,
-        control: ReplicaId,
-        node: NodeId,
-    ) -> Option<SuspicionCurve> {
-        let from =
-            self.control_nodes[control.index()].dispatcher.liveness.get(node.index())?.last_heard;
-        self.with_monitor(control, node, |monitor| {
-            let span = Time(monitor.deadline().ceil() as u64).min(self.now).since(from).0 as f64;
-            let fractions = [0.0, 0.4, 0.6, 0.75, 0.85, 0.93, 1.0, 1.04, 1.25, f64::MAX];
-            let sample_times =
-                fractions.map(|fraction| (from + Duration((span * fraction) as u64)).min(self.now));
-            sample_times.map(|at| (at, monitor.suspicion(at) as f32))
-        })
-    }
-
-    fn record_suspicion_curve(&mut self, control: ReplicaId, node: NodeId) {
-        if node.index() < PLOTTED_MAX
-            && let Some(silence) = self.current_suspicion_curve(control, node)
-            && let Some(detection) = &mut state!(self).detection
-        {
-            let silences = &mut detection.suspicion_curves[node.index()];
-            if silences.len() == MAX_SUSPICION_CURVES {
-                silences.pop_front();
-            }
-            silences.push_back(silence);
-        }
-    }
-
-    pub(super) fn on_detector_half_period(&mut self, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn on_detector_half_period(&mut self, sink: &mut AnySink<'_>) {
         let nodes = self.workers.iter().filter(|worker| worker.is_healthy()).count() as u64
-            + u64::from(self.uses_membership_protocol());
-        let Some(half_period) = state!(self)
-            .detection
-            .as_ref()
-            .map(|detection| Duration(detection.detector.period.0 / 2))
+            + u64::from(self.active_policies.uses_membership_protocol());
+        let Some(half_period) =
+            self.extensions.detection().map(|detection| Duration(detection.detector.period.0 / 2))
         else {
             return;
         };
-        let timer = self.set_timer_at(self.now + half_period, Timer::DetectorHalfPeriod);
-        let Some(detection) = &mut state!(self).detection else { return };
+        let timer =
+            self.timeline.set_timer_at(self.timeline.now + half_period, Timer::DetectorHalfPeriod);
+        let Some(detection) = self.extensions.detection_mut() else { return };
         detection.timer = timer;
         detection.half_periods += 1;
         detection.total_node_time += Duration(half_period.0.saturating_mul(nodes));
         let period_begins = detection.half_periods.is_multiple_of(2);
-        if self.uses_membership_protocol() {
+        if self.active_policies.uses_membership_protocol() {
             self.step_members(period_begins, sink);
-        } else if let Some(control) = self.serving_control() {
-            (0..PLOTTED_MAX as u16).for_each(|node| self.plot_suspicion(control, NodeId(node)));
-        }
-    }
-
-    pub(super) fn record_worker_health(&mut self, node: NodeId) {
-        let Some(detection) = &mut state!(self).detection else { return };
-        if self.workers[node.index()].is_healthy() {
-            detection.failed.remove(&node);
-        } else {
-            detection.failed.entry(node).or_insert((self.now, false));
-        }
-    }
-
-    pub(super) fn count_declared_dead(&mut self, node: NodeId) {
-        let Some(detection) = &mut state!(self).detection else { return };
-        detection.count_suspicion(node, self.now);
-        detection.add_suspicion_point(node, self.now, 1.0);
-        match detection.failed.get(&node) {
-            Some((since, _)) => {
-                detection.detected += 1;
-                detection.time_to_detect.record(self.now.since(*since));
-            }
-            None => detection.false_alarms += 1,
+        } else if let Some(control) = self.control_plane.serving_control() {
+            (0..PLOTTED_MAX as u16).for_each(|node| {
+                detection.plot_suspicion(
+                    NodeId(node),
+                    self.control_plane.dispatcher(control),
+                    self.timeline.now,
+                )
+            });
         }
     }
 }

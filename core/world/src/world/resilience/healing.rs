@@ -5,12 +5,15 @@
 //! therefore carried out in a step of its own, at the same instant.
 
 use super::inputs::DeferredAction;
-use super::{Timer, state};
 use crate::view::HealingMetrics;
-use crate::world::World;
+use crate::world::clients::source::Tasks;
 use crate::world::faults::input::to_scenario_units;
 use crate::world::scheduler::policies::PolicyChoice;
 use crate::world::scheduler::route::Balancers;
+use crate::world::setup::Setup;
+use crate::world::timeline::Timeline;
+use crate::world::workers::table::Workers;
+use crate::world::{Timer, World};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::event_queue::TimerId;
 use switchyard_base::failure::Failure;
@@ -22,7 +25,7 @@ use switchyard_scenario::{HOSTNAME, Input, NodeSpec};
 use switchyard_trace::trace::{AnySink, ResilienceEvent, Site};
 
 #[derive(Clone, Default)]
-pub(super) struct Healing {
+pub(in crate::world) struct Healing {
     rules: Vec<(u8, Box<dyn Healer>)>,
     timer: Option<(Time, TimerId)>,
     /// Ejected workers. A worker appears once for each rule that ejected it.
@@ -39,17 +42,30 @@ struct Canary {
     percent: u32,
 }
 
-impl super::Resilience {
+impl Healing {
     /// Returns the canary balancer and its index in the policy table, if it is the one to place
     /// `task`.
     #[inline(never)]
-    pub fn canary_for(&mut self, task: TaskId, seed: u64) -> Option<(&mut Balancers, usize)> {
-        let trial = self.healing.canary.as_mut().filter(|trial| {
+    pub fn canary_for(
+        &mut self,
+        task: TaskId,
+        seed: u64,
+        tasks: &mut Tasks,
+    ) -> Option<(&mut Balancers, usize)> {
+        let trial = self.canary.as_mut().filter(|trial| {
             Rng::from_key(seed, [task.0.into(), 0]).below(100) < trial.percent.into()
         })?;
-        self.task_flags.entry(task).or_default().canary = true;
+        tasks.flags.entry(task).or_default().canary = true;
         let index = trial.balancer.policy.index();
         Some((&mut trial.balancer, index))
+    }
+
+    fn arm_timer(&mut self, timeline: &mut Timeline) {
+        let next = self.rules.iter().filter_map(|(_, rule)| rule.next()).min();
+        if self.timer.map(|(due, _)| due) != next {
+            timeline.event_queue.cancel(self.timer.map_or(TimerId::NONE, |(_, id)| id));
+            self.timer = next.map(|at| (at, timeline.set_timer_at(at, Timer::Heal)));
+        }
     }
 }
 
@@ -57,42 +73,36 @@ impl World {
     /// Replaces the healing rules. The old rules' ejections and canary trial end, since the new
     /// rules know nothing of them.
     pub(super) fn install_healers(&mut self) {
-        let healing = &mut state!(self).healing;
+        let state = self.extensions.expect_resilience_mut();
+        let healing = &mut state.healing;
         healing.rules = self.active_policies.policies.heal.build();
         healing.canary = None;
         if !healing.rules.is_empty() {
             healing.metrics.get_or_insert_default();
         }
         for node in std::mem::take(&mut healing.ejected) {
-            self.readmit_worker(node);
+            self.control_plane.readmit_worker(node, &mut self.stats.counts, self.timeline.now);
         }
-        self.arm_healers();
+        state.healing.arm_timer(&mut self.timeline);
     }
 
-    fn arm_healers(&mut self) {
-        let healing = &mut state!(self).healing;
-        let next = healing.rules.iter().filter_map(|(_, rule)| rule.next()).min();
-        if healing.timer.map(|(due, _)| due) != next {
-            self.event_queue.cancel(healing.timer.map_or(TimerId::NONE, |(_, id)| id));
-            state!(self).healing.timer = next.map(|at| (at, self.set_timer_at(at, Timer::Heal)));
-        }
-    }
-
-    pub(super) fn signal_healers(
+    #[inline(never)]
+    pub(in crate::world) fn signal_healers(
         &mut self,
         signal: Signal,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        if state!(self).healing.rules.is_empty() {
+        if self.extensions.resilience().is_none_or(|state| state.healing.rules.is_empty()) {
             return;
         }
-        let now = self.now;
+        let now = self.timeline.now;
         let mut loads = Vec::new();
         if signal == Signal::Due {
-            state!(self).healing.timer = None;
+            self.extensions.expect_resilience_mut().healing.timer = None;
             loads.extend(
-                self.dispatcher()
+                self.control_plane
+                    .shown_dispatcher()
                     .nodes
                     .iter()
                     .filter(|node| node.up)
@@ -100,15 +110,17 @@ impl World {
             );
         }
         let nodes = self.workers.iter().filter(|worker| !worker.removed).count();
-        for index in 0..state!(self).healing.rules.len() {
-            let (policy_index, ref mut rule) = state!(self).healing.rules[index];
+        for index in 0..self.extensions.expect_resilience_mut().healing.rules.len() {
+            let (policy_index, ref mut rule) =
+                self.extensions.expect_resilience_mut().healing.rules[index];
             let mut cx = Context { now, nodes, loads: &loads, remedies: Vec::new() };
             if signal != Signal::Due || rule.next().is_some_and(|due| due <= now) {
                 rule.on(&mut cx, signal);
             }
             for remedy in cx.remedies {
-                let site = self.serving_control().map_or(Site::Gateway, Site::Control);
-                let event_seq = self.emit_incident(
+                let site =
+                    self.control_plane.serving_control().map_or(Site::Gateway, Site::Control);
+                let event_seq = self.timeline.emit_incident(
                     sink,
                     site,
                     cause,
@@ -117,7 +129,7 @@ impl World {
                 self.start_remedy(remedy, event_seq);
             }
         }
-        self.arm_healers();
+        self.extensions.expect_resilience_mut().healing.arm_timer(&mut self.timeline);
     }
 
     /// Signals the outcome of `task` to the healing rules, if the task has a worker.
@@ -128,28 +140,33 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some((node, took)) =
-            self.ledger().get(task).and_then(|record| record.node).zip(self.response_time(task))
+        let Some((node, took)) = self
+            .control_plane
+            .ledger()
+            .get(task)
+            .and_then(|record| record.node)
+            .zip(self.tasks.response_time(task, self.timeline.now))
         else {
             return;
         };
-        let (set, candidate) = self.dispatcher().routed.set_and_candidate(task, node);
-        let state = state!(self);
-        let canary = state.task_flags.get(&task).is_some_and(|flags| flags.canary);
+        let (set, candidate) =
+            self.control_plane.shown_dispatcher().routed.set_and_candidate(task, node);
+        let state = self.extensions.expect_resilience_mut();
+        let canary = self.tasks.flags.get(&task).is_some_and(|flags| flags.canary);
         if let Some(trial) = state.healing.canary.as_mut().filter(|_| canary) {
-            trial.balancer.for_set(set).finished(self.now, candidate, task, Some(took));
+            trial.balancer.for_set(set).finished(self.timeline.now, candidate, task, Some(took));
         }
         self.signal_healers(Signal::Answer { node, ok, took, canary }, cause, sink);
     }
 
-    pub(super) fn on_task_lost(
+    pub(in crate::world) fn on_task_lost(
         &mut self,
         task: TaskId,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
         if self.tasks.get(task).is_some_and(|task| task.first_run.is_some())
-            && let Some(flags) = self.flags_mut(task)
+            && let Some(flags) = self.tasks.flags_mut(task)
         {
             flags.worker_losses += 1;
             let times = flags.worker_losses;
@@ -166,15 +183,21 @@ impl World {
             &self.setup.classes,
             &self.setup.tenants,
         );
-        state!(self).healing.canary =
+        self.extensions.expect_resilience_mut().healing.canary =
             Some(Canary { balancer: Balancers::new(&policy), percent: 0 });
         self.signal_healers(Signal::Change, None, sink);
-        state!(self).healing.canary.take_if(|trial| trial.percent == 0).is_none()
+        self.extensions
+            .expect_resilience_mut()
+            .healing
+            .canary
+            .take_if(|trial| trial.percent == 0)
+            .is_none()
     }
 
     /// Counts a remedy, and does what cannot wait for the next step.
     fn start_remedy(&mut self, remedy: Remedy, cause: Option<Seq>) {
-        let Healing { metrics, ejected, canary, .. } = &mut state!(self).healing;
+        let Healing { metrics, ejected, canary, .. } =
+            &mut self.extensions.expect_resilience_mut().healing;
         let metrics = metrics.get_or_insert_default();
         match remedy {
             Remedy::Restart { .. } => metrics.restarts += 1,
@@ -197,17 +220,23 @@ impl World {
                 if let Some(index) = ejected.iter().position(|other| *other == node) {
                     ejected.remove(index);
                 }
-                self.readmit_worker(node);
+                self.control_plane.readmit_worker(node, &mut self.stats.counts, self.timeline.now);
             }
             Remedy::Quarantine { task, .. } => {
                 metrics.quarantines += 1;
-                self.flags_mut(task)
+                self.tasks
+                    .flags_mut(task)
                     .into_iter()
                     .for_each(|flags| flags.dropped = Some((Failure::Quarantined, cause)));
             }
             Remedy::Migrate { .. } | Remedy::Uncordon { .. } => {}
         }
-        self.defer_action(Duration::ZERO, DeferredAction::Remedy(remedy), cause);
+        self.extensions.expect_resilience_mut().defer_action(
+            Duration::ZERO,
+            DeferredAction::Remedy(remedy),
+            cause,
+            &mut self.timeline,
+        );
     }
 
     pub(super) fn apply_remedy(
@@ -231,7 +260,7 @@ impl World {
             Remedy::Migrate { node, tasks } => self.migrate(node, tasks as usize, cause, sink),
             Remedy::Drain { node } => self.migrate(node, usize::MAX, cause, sink),
             Remedy::Promote { .. } => {
-                if let Some(trial) = state!(self).healing.canary.take() {
+                if let Some(trial) = self.extensions.expect_resilience_mut().healing.canary.take() {
                     self.propose_policy(PolicyChoice::Balance(trial.balancer.policy), sink);
                 }
             }
@@ -248,15 +277,23 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(ReplicaId(control)) = self.serving_control() else { return };
-        let held: Vec<_> = self.control_nodes[usize::from(control)]
+        let Some(ReplicaId(control)) = self.control_plane.serving_control() else { return };
+        let held: Vec<_> = self.control_plane.nodes[usize::from(control)]
             .ledger
             .assigned_to(node)
             .map(|(task, _)| task)
             .collect();
         for &task in &held[held.len().saturating_sub(max_tasks)..] {
-            self.flags_mut(task).into_iter().for_each(|flags| flags.migration_source = Some(node));
-            state!(self).healing.metrics.get_or_insert_default().migrations += 1;
+            self.tasks
+                .flags_mut(task)
+                .into_iter()
+                .for_each(|flags| flags.migration_source = Some(node));
+            self.extensions
+                .expect_resilience_mut()
+                .healing
+                .metrics
+                .get_or_insert_default()
+                .migrations += 1;
             self.recall_task(task, cause, sink);
         }
     }
@@ -265,11 +302,13 @@ impl World {
     /// worker limit is reached or no name is free.
     fn replace(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let new_node = NodeId(self.workers.len() as u16);
-        let add = Input::AddNode(self.replacement_spec(node));
+        let add = Input::AddNode(self.workers.replacement_spec(node, &self.setup));
         self.on_input(&add, cause, sink);
         if self.workers.len() > new_node.index() {
-            for group in state!(self)
-                .client_groups
+            for group in self
+                .extensions
+                .expect_clients_mut()
+                .groups
                 .iter_mut()
                 .filter(|group| group.spec.nodes.contains(&node))
             {
@@ -278,10 +317,12 @@ impl World {
             self.on_input(&Input::RemoveNode(self.node_name(node)), cause, sink);
         }
     }
+}
 
+impl Workers {
     /// Returns the specification of a new worker like `node`.
-    fn replacement_spec(&self, node: NodeId) -> NodeSpec {
-        let worker = &self.workers[node.index()];
+    fn replacement_spec(&self, node: NodeId, setup: &Setup) -> NodeSpec {
+        let worker = &self[node];
         let [cpu, memory, disk] = to_scenario_units(&worker.host_server.capacity);
         let mut labels = worker.attributes.labels.clone();
         labels.remove(HOSTNAME);
@@ -293,7 +334,7 @@ impl World {
             speed: f64::from(worker.nominal_speed.0) / 1_000.0,
             weight: worker.weight,
             price: Some(worker.price),
-            region: Some(self.setup.regions[worker.region.index()].clone())
+            region: Some(setup.regions[worker.region.index()].clone())
                 .filter(|name| !name.is_empty()),
             taints: worker.attributes.taints.clone(),
             containers: worker.attributes.containers_max,

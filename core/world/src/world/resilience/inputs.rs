@@ -1,11 +1,13 @@
 //! Resilience inputs, and deferred actions that the run triggers itself. A new resilience policy
 //! takes effect at once, without being recorded in the ledger.
 
-use super::{Timer, state};
-use crate::world::World;
+use super::Resilience;
+use crate::world::timeline::Timeline;
+use crate::world::workers::worker::Worker;
+use crate::world::{Timer, World};
 use switchyard_base::clock::Duration;
 use switchyard_base::failure::Failure;
-use switchyard_base::ids::{NodeId, Seq};
+use switchyard_base::ids::Seq;
 use switchyard_policies::heal::{Remedy, Signal};
 use switchyard_scenario::{Errors, Input, ResilienceContext, TimedCondition};
 use switchyard_text::localise;
@@ -18,21 +20,17 @@ pub(super) enum DeferredAction {
     Remedy(Remedy),
 }
 
-impl World {
-    pub(super) fn defer_action(
-        &mut self,
-        after: Duration,
-        action: DeferredAction,
-        cause: Option<Seq>,
-    ) {
-        let actions = &mut state!(self).actions;
-        let number = actions.last_key_value().map_or(0, |(last, _)| last + 1);
-        actions.insert(number, (action, cause));
-        self.set_timer_at(self.now + after, Timer::DeferredAction(number));
+impl DeferredAction {
+    /// Returns the action that crashes `worker`.
+    pub fn crash(worker: &Worker) -> Self {
+        Self::Input(Input::Crash(worker.name.to_string()).into())
     }
+}
 
-    pub(super) fn on_action(&mut self, number: u32, sink: &mut AnySink<'_>) {
-        match state!(self).actions.remove(&number) {
+impl World {
+    #[inline(never)]
+    pub(in crate::world) fn on_action(&mut self, number: u32, sink: &mut AnySink<'_>) {
+        match self.extensions.expect_resilience_mut().actions.remove(&number) {
             Some((DeferredAction::Input(input), cause)) => self.on_input(&input, cause, sink),
             Some((DeferredAction::Remedy(remedy), cause)) => self.apply_remedy(remedy, cause, sink),
             None => {}
@@ -43,7 +41,7 @@ impl World {
     /// it selects now.
     pub(super) fn set_errors(&mut self, errors: &Errors) {
         let mut nodes = errors.nodes.clone();
-        nodes.retain(|name, _| self.node_by_name(name).is_ok());
+        nodes.retain(|name, _| self.workers.contains_name(name));
         for (selector, &rate) in &errors.nodes {
             for name in
                 self.selected_workers(selector).filter(|name| !errors.nodes.contains_key(name))
@@ -52,7 +50,7 @@ impl World {
                 *highest = highest.max(rate);
             }
         }
-        state!(self).errors = Errors { nodes, ..*errors };
+        self.extensions.expect_resilience_mut().errors = Errors { nodes, ..*errors };
     }
 
     /// Validates an input that has an [`Input::resilience_key`].
@@ -61,10 +59,10 @@ impl World {
         let context = ResilienceContext {
             has_end: self.setup.until.0 < u64::MAX,
             has_dependencies: self.setup.graph.is_some(),
-            is_redundant: self.resilience.as_ref().is_some_and(|state| state.units.is_some()),
+            is_redundant: self.extensions.resilience().is_some_and(|state| state.units.is_some()),
             workers: self.workers.len(),
             is_worker: &|name| {
-                self.node_by_name(name).is_ok() || self.selected_workers(name).next().is_some()
+                self.workers.contains_name(name) || self.selected_workers(name).next().is_some()
             },
         };
         context.check_input(input).map_err(|problem| problem.to_string())?;
@@ -76,6 +74,7 @@ impl World {
                 self.check_input(&Input::Crash(node.clone()))
             }
             Input::Cancel(class) => self
+                .setup
                 .class_by_name(class)
                 .map(drop)
                 .ok_or_else(|| localise!("there is no class {class:?}", "没有类别“{class}”")),
@@ -93,34 +92,42 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) -> bool {
-        self.resilience.get_or_insert_default().is_elastic_only &= input.resilience_key().is_none();
+        self.extensions.enable_resilience();
         match input {
             Input::SetBalance(policy) => return self.try_canary(policy, sink),
             Input::Stall(TimedCondition { node, length }) => {
                 self.on_input(&Input::Pause(node.clone()), cause, sink);
-                let pause_seq = self.next_seq.0.checked_sub(1).map(Seq);
-                self.defer_action(
+                let pause_seq = self.timeline.next_seq.0.checked_sub(1).map(Seq);
+                self.extensions.expect_resilience_mut().defer_action(
                     *length,
                     DeferredAction::Input(Input::Resume(node.clone()).into()),
                     pause_seq,
+                    &mut self.timeline,
                 );
             }
             Input::Warn(TimedCondition { node, length }) => {
-                let Ok(node) = self.node_by_name(node) else { return true };
-                let cause = self.emit_incident(
+                let Ok(node) = self.workers.node_by_name(node) else { return true };
+                let cause = self.timeline.emit_incident(
                     sink,
                     Site::Worker(node),
                     cause,
                     ResilienceEvent::FailurePredicted { node, after: *length },
                 );
-                self.defer_action(*length, self.worker_action(node, Input::Crash), cause);
+                self.extensions.expect_resilience_mut().defer_action(
+                    *length,
+                    DeferredAction::crash(&self.workers[node]),
+                    cause,
+                    &mut self.timeline,
+                );
                 self.signal_healers(Signal::Warned(node), cause, sink);
             }
             Input::Cancel(class) => {
-                let class = self.class_by_name(class);
+                let class = self.setup.class_by_name(class);
                 // Cancel the newest first. Otherwise cancelling an older request would let one that
                 // waits at a guard be sent.
-                let open = state!(self)
+                let open = self
+                    .extensions
+                    .expect_clients_mut()
                     .requests
                     .iter()
                     .rev()
@@ -139,9 +146,18 @@ impl World {
             Input::SetClient(_) => (ReconfiguredPart::Client, |_| {}),
             Input::SetErrors(_) => (ReconfiguredPart::Errors, |_| {}),
             Input::SetStandby(_) => (ReconfiguredPart::Standby, |_| {}),
-            Input::SetRetry(_) => (ReconfiguredPart::Retry, Self::install_retry),
-            Input::SetGuard(_) => (ReconfiguredPart::Guard, Self::install_guards),
-            Input::SetAdmit(_) => (ReconfiguredPart::Admit, Self::install_admission),
+            Input::SetRetry(_) => (ReconfiguredPart::Retry, |world| {
+                world.extensions.expect_clients_mut().install_retry(&world.active_policies)
+            }),
+            Input::SetGuard(_) => (ReconfiguredPart::Guard, |world| {
+                world
+                    .extensions
+                    .expect_clients_mut()
+                    .install_guards(&world.active_policies, &mut world.timeline)
+            }),
+            Input::SetAdmit(_) => (ReconfiguredPart::Admit, |world| {
+                world.extensions.expect_resilience_mut().install_admission(&world.active_policies)
+            }),
             Input::SetDetect(_) => (ReconfiguredPart::Detect, Self::install_detector),
             Input::SetHeal(_) => (ReconfiguredPart::Heal, Self::install_healers),
             _ => return false,
@@ -151,17 +167,25 @@ impl World {
             self.ensure_clients();
         }
         install(self);
-        let cause =
-            self.emit_incident(sink, Site::Gateway, cause, ResilienceEvent::Reconfigured { part });
+        let cause = self.timeline.emit_incident(
+            sink,
+            Site::Gateway,
+            cause,
+            ResilienceEvent::Reconfigured { part },
+        );
         match input {
             Input::SetErrors(errors) => self.set_errors(errors),
             Input::SetStandby(policy) => {
-                state!(self).units.iter_mut().for_each(|units| units.spare = *policy.build());
+                self.extensions
+                    .expect_resilience_mut()
+                    .units
+                    .iter_mut()
+                    .for_each(|units| units.spare = *policy.build());
                 self.assign_unit_roles(cause, sink);
             }
             Input::SetHeal(_) => {
-                for node in (0..self.workers.len() as u16).map(NodeId) {
-                    let record = self.ledger().node(node);
+                for node in self.workers.ids() {
+                    let record = self.control_plane.ledger().node(node);
                     if record.down && !record.removed {
                         self.signal_healers(Signal::Down(node), cause, sink);
                     }
@@ -170,5 +194,20 @@ impl World {
             _ => {}
         }
         true
+    }
+}
+
+impl Resilience {
+    pub(super) fn defer_action(
+        &mut self,
+        after: Duration,
+        action: DeferredAction,
+        cause: Option<Seq>,
+        timeline: &mut Timeline,
+    ) {
+        let actions = &mut self.actions;
+        let number = actions.last_key_value().map_or(0, |(last, _)| last + 1);
+        actions.insert(number, (action, cause));
+        timeline.set_timer_at(timeline.now + after, Timer::DeferredAction(number));
     }
 }

@@ -63,6 +63,7 @@ impl<'a> ClientGroupView<'a> {
     pub fn backing_off_count(self) -> usize {
         let requests = self
             .state
+            .clients
             .requests
             .values()
             .filter(|request| usize::from(request.spec.client.source) == self.source);
@@ -74,7 +75,10 @@ impl<'a> ClientGroupView<'a> {
     pub fn guard_state(self, index: usize) -> Option<(Option<Circuit>, [f64; 2])> {
         let caller = self.group.clients.first()?;
         let (_, guard) = caller.guards.get(index)?;
-        Some((guard.circuit(), guard.gauge_reading(&Call { now: self.world.now, ..caller.load })))
+        Some((
+            guard.circuit(),
+            guard.gauge_reading(&Call { now: self.world.timeline.now, ..caller.load }),
+        ))
     }
 
     /// Returns the level, as `[current, maximum]`, of the admission rule at `index` in the stack of
@@ -83,7 +87,7 @@ impl<'a> ClientGroupView<'a> {
         let world = self.world;
         let priority = self.world.setup.sources.get(self.source)?.attributes.priority;
         let arrival = Arrival {
-            now: world.now,
+            now: world.timeline.now,
             queue: world.backlog_of(self.class(), self.nodes()),
             priority,
             draw: 1.0,
@@ -98,9 +102,10 @@ impl World {
     /// Returns the clients of each source, if the run has clients that wait for answers.
     pub fn clients(&self) -> impl Iterator<Item = ClientGroupView<'_>> {
         let groups = self
-            .resilience
-            .iter()
-            .flat_map(|state| state.client_groups.iter().map(move |group| (state, group)));
+            .extensions
+            .resilience()
+            .into_iter()
+            .flat_map(|state| state.clients.groups.iter().map(move |group| (state, group)));
         groups.enumerate().map(|(source, (state, group))| ClientGroupView {
             world: self,
             state,
@@ -113,10 +118,11 @@ impl World {
     /// `(task, class, attempt number)`.
     pub fn waiting_attempts(&self) -> impl Iterator<Item = (TaskId, ClassId, u32)> {
         let is_waiting = |task| {
-            self.ledger().get(task).is_some()
+            self.control_plane.ledger().get(task).is_some()
                 && self.tasks.get(task).is_some_and(|task| task.running_count == 0)
         };
-        let attempts = self.resilience.iter().flat_map(|state| state.attempts.iter());
+        let attempts =
+            self.extensions.clients().into_iter().flat_map(|clients| clients.attempts.iter());
         let waiting = attempts.filter(move |(task, attempt)| {
             attempt.stage == AttemptStage::Open && is_waiting(*task)
         });
@@ -130,16 +136,14 @@ impl World {
         observer: Option<NodeId>,
         subject: NodeId,
     ) -> Option<MemberView> {
-        let DetectionMethod::Peers(protocol) =
-            &self.resilience.as_ref()?.detection.as_ref()?.detector.method
-        else {
+        let DetectionMethod::Peers(protocol) = &self.extensions.detection()?.detector.method else {
             return None;
         };
         // Member 0 is the control plane, so worker `i` is member `i + 1`.
         Some(protocol.opinion(
             observer.map_or(OBSERVER, |node| node.index() + 1),
             subject.index() + 1,
-            self.now,
+            self.timeline.now,
         ))
     }
 
@@ -147,20 +151,27 @@ impl World {
     /// 1 at the deadline. The last gap is still open. Earlier gaps are kept only for the first
     /// workers.
     pub fn heartbeat_gaps(&self, node: NodeId) -> Vec<SuspicionCurve> {
-        let detection = self.resilience.as_ref().and_then(|state| state.detection.as_ref());
+        let detection = self.extensions.detection();
         let past = detection
             .and_then(|detection| detection.suspicion_curves.get(node.index()))
             .into_iter()
             .flatten()
             .copied();
-        past.chain(
-            self.serving_control().and_then(|control| self.current_suspicion_curve(control, node)),
-        )
+        past.chain(self.control_plane.serving_control().and_then(|control| {
+            detection?.current_suspicion_curve(
+                node,
+                self.control_plane.dispatcher(control),
+                self.timeline.now,
+            )
+        }))
         .collect()
     }
 
     /// Returns the time at which the leader declares `node` down unless a heartbeat arrives.
     pub fn heartbeat_deadline(&self, node: NodeId) -> Option<Time> {
-        self.monitor_deadline(self.serving_control()?, node)
+        self.extensions.detection()?.monitor_deadline(
+            node,
+            self.control_plane.dispatcher(self.control_plane.serving_control()?),
+        )
     }
 }

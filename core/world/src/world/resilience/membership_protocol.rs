@@ -5,10 +5,10 @@
 //! loses those that reach it. The observer runs on the leader, and its membership table survives a
 //! change of leader.
 
-use super::{Timer, state};
 use crate::ledger::Command;
-use crate::world::World;
 use crate::world::control::propose::ProposalContext;
+use crate::world::extensions::Extensions;
+use crate::world::{Timer, World};
 use std::collections::BTreeMap;
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::{NodeId, ReplicaId, Seq};
@@ -68,30 +68,17 @@ impl World {
         1 + self.workers.len().min(PEERS_MAX)
     }
 
-    /// Returns the mean time until a membership protocol readmits a live worker that it has
-    /// declared down.
-    pub(in crate::world) fn time_to_rejoin(&self) -> Duration {
-        let detector = self
-            .resilience
-            .as_ref()
-            .and_then(|state| state.detection.as_ref())
-            .map(|detection| &detection.detector);
-        match detector.map(|detector| (&detector.method, detector.period)) {
-            Some((DetectionMethod::Peers(protocol), period)) => {
-                Duration(period.0.saturating_mul(protocol.periods_to_rejoin()))
-            }
-            _ => Duration(0),
-        }
-    }
-
     /// Returns the site of `member` and whether the member is running.
     fn member_site(&self, member: usize) -> (Site, bool) {
         match member {
-            OBSERVER => match self.acting_dispatcher() {
+            OBSERVER => match self.control_plane.acting_dispatcher() {
                 Some((control, _)) => (Site::Control(control), true),
-                None => (Site::Control(self.leader().unwrap_or(ReplicaId(0))), false),
+                None => (Site::Control(self.control_plane.leader().unwrap_or(ReplicaId(0))), false),
             },
-            _ => (Site::Worker(NodeId(member as u16 - 1)), self.workers[member - 1].is_healthy()),
+            _ => {
+                let node = NodeId(member as u16 - 1);
+                (Site::Worker(node), self.workers[node].is_healthy())
+            }
         }
     }
 
@@ -113,11 +100,11 @@ impl World {
         let (members @ 2.., (site, true)) = (self.peer_count(), self.member_site(me)) else {
             return;
         };
-        let Some(detection) = &mut state!(self).detection else { return };
+        let Some(detection) = self.extensions.detection_mut() else { return };
         let DetectionMethod::Peers(protocol) = &mut detection.detector.method else { return };
         let rng = &mut detection.datagrams.rng;
         let mut cx = Context {
-            now: self.now,
+            now: self.timeline.now,
             me,
             members,
             rng,
@@ -130,11 +117,11 @@ impl World {
         if let Some(node) =
             suspects.and_then(|member| member.checked_sub(1)).map(|index| NodeId(index as u16))
         {
-            detection.count_suspicion(node, self.now);
-            self.emit_incident(sink, site, cause, ResilienceEvent::NodeSuspected { node });
+            detection.count_suspicion(node, self.timeline.now);
+            self.timeline.emit_incident(sink, site, cause, ResilienceEvent::NodeSuspected { node });
         }
         if let Some(incarnation) = refutes {
-            self.emit_incident(
+            self.timeline.emit_incident(
                 sink,
                 site,
                 cause,
@@ -159,25 +146,26 @@ impl World {
         let sites @ [from, to] = members.map(|member| self.member_site(member).0);
         let region_latency =
             self.setup.region_latency(self.region_of(from, None), self.region_of(to, None));
-        let Some(detection) = &mut state!(self).detection else { return };
+        let Some(detection) = self.extensions.detection_mut() else { return };
         detection.messages += 1;
         let Datagrams { rng, next_number: next, .. } = &mut detection.datagrams;
-        let mut due =
-            self.now + region_latency + self.network.sample_latency(rng).unwrap_or_default();
+        let mut due = self.timeline.now
+            + region_latency
+            + self.network.sample_latency(rng).unwrap_or_default();
         let mut lost = self.network.draw_loss_with(rng);
         if let Some(impairment) = self.network.impairment(from, to) {
             due = due + Duration(rng.below(impairment.delay.0 + 1));
             lost |= rng.next_f64() < impairment.loss;
         }
         let number = std::mem::replace(next, next.wrapping_add(1));
-        let sent = self.emit(
+        let sent = self.timeline.emit(
             sink,
             from,
             cause,
             EventKind::MessageSent { to, due, what: kind(&message), task: None },
         );
-        self.set_timer_at(due, Timer::Datagram(number));
-        if let Some(detection) = &mut state!(self).detection {
+        self.timeline.set_timer_at(due, Timer::Datagram(number));
+        if let Some(detection) = self.extensions.detection_mut() {
             detection
                 .datagrams
                 .in_flight
@@ -185,10 +173,11 @@ impl World {
         }
     }
 
-    pub(super) fn on_datagram(&mut self, number: u32, sink: &mut AnySink<'_>) {
-        let datagram = state!(self)
-            .detection
-            .as_mut()
+    #[inline(never)]
+    pub(in crate::world) fn on_datagram(&mut self, number: u32, sink: &mut AnySink<'_>) {
+        let datagram = self
+            .extensions
+            .detection_mut()
             .and_then(|detection| detection.datagrams.in_flight.remove(&number));
         let Some(Datagram {
             members: [sender, receiver],
@@ -209,7 +198,7 @@ impl World {
         } else if self.member_site(receiver) != (to, true) {
             DropReason::ReceiverDown
         } else {
-            let cause = self.emit(
+            let cause = self.timeline.emit(
                 sink,
                 to,
                 sent,
@@ -219,7 +208,7 @@ impl World {
                 protocol.on_message(cx, sender, &body)
             });
         };
-        self.emit(
+        self.timeline.emit(
             sink,
             to,
             sent,
@@ -236,33 +225,45 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         for node in (0..self.peer_count() as u16 - 1).map(NodeId) {
-            let Some(detection) = &mut state!(self).detection else { return };
+            let Some(detection) = self.extensions.detection_mut() else { return };
             let DetectionMethod::Peers(protocol) = &detection.detector.method else { return };
-            let suspicion = protocol.suspicion(node.index() + 1, self.now);
-            detection.add_suspicion_point(node, self.now, suspicion);
+            let suspicion = protocol.suspicion(node.index() + 1, self.timeline.now);
+            detection.add_suspicion_point(node, self.timeline.now, suspicion);
             let Some(member) =
-                self.control_nodes[control.index()].dispatcher.liveness.get_mut(node.index())
+                self.control_plane.dispatcher_mut(control).liveness.get_mut(node.index())
             else {
                 return;
             };
             // The `silence` reported in `NodeDown` counts from the last check that found the worker
             // unsuspected.
             if suspicion < NEGLIGIBLE_SUSPICION {
-                member.last_heard = self.now;
+                member.last_heard = self.timeline.now;
             }
             let command = match (suspicion >= 1.0, member.suspected) {
                 _ if member.removed => continue,
                 (true, false) => {
-                    Command::NodeDown { node, silence: self.now.since(member.last_heard) }
+                    Command::NodeDown { node, silence: self.timeline.now.since(member.last_heard) }
                 }
                 // A new table starts with every member alive, which must not revive a worker that
                 // is actually down.
-                (false, true) if self.workers[node.index()].is_healthy() => {
-                    Command::NodeUp { node }
-                }
+                (false, true) if self.workers[node].is_healthy() => Command::NodeUp { node },
                 _ => continue,
             };
             self.propose(control, command, ProposalContext::caused_by(cause), sink);
+        }
+    }
+}
+
+impl Extensions {
+    /// Returns the mean time until a membership protocol readmits a live worker that it has
+    /// declared down.
+    pub fn time_to_rejoin(&self) -> Duration {
+        let detector = self.detection().map(|detection| &detection.detector);
+        match detector.map(|detector| (&detector.method, detector.period)) {
+            Some((DetectionMethod::Peers(protocol), period)) => {
+                Duration(period.0.saturating_mul(protocol.periods_to_rejoin()))
+            }
+            _ => Duration(0),
         }
     }
 }

@@ -8,9 +8,9 @@
 //! A second counts as an outage when more than 10 % of its requests failed. An outage continues
 //! while requests are stalled and none is answered.
 
+use super::ClientPool;
 use super::requests::Request;
 use super::stalls::{RetryTreatment, StallAnalysis};
-use super::{Resilience, state};
 use crate::world::World;
 use switchyard_base::clock::{Duration, MICROS_PER_SECOND, Time};
 use switchyard_base::ids::RequestId;
@@ -61,31 +61,36 @@ impl World {
     /// clients.
     #[inline(never)]
     pub(in crate::world) fn update_outages(&mut self, now: Time) -> Time {
-        let Some(state) = self.resilience.as_deref().filter(|_| self.has_clients()) else {
+        let Some(clients) = self.extensions.clients().filter(|_| self.extensions.has_clients())
+        else {
             return Time::NEVER;
         };
-        let (mut outages, stalled) = self.outages_until(state, now);
-        let state = state!(self);
+        let (mut outages, stalled) = self.outages_until(clients, now);
+        let clients = self.extensions.expect_clients_mut();
         for id in stalled {
-            state.requests.modify(id, |request| request.is_stalled = true);
+            clients.requests.modify(id, |request| request.is_stalled = true);
         }
         outages.first_unmarked =
-            unmarked_requests(state).next().map_or(state.next_request, |(id, _)| id.0);
-        state.client_stats.outages = outages;
+            unmarked_requests(clients).next().map_or(clients.next_request, |(id, _)| id.0);
+        clients.stats.outages = outages;
         outages.end_of_current()
     }
 
     /// Returns the outages up to `now`, assuming that no state changes until then, and the requests
     /// that stall meanwhile.
-    pub(super) fn outages_until(&self, state: &Resilience, now: Time) -> (Outages, Vec<RequestId>) {
-        let mut outages = state.client_stats.outages;
+    pub(super) fn outages_until(
+        &self,
+        clients: &ClientPool,
+        now: Time,
+    ) -> (Outages, Vec<RequestId>) {
+        let mut outages = clients.stats.outages;
         let mut newly_stalled = Vec::new();
         if now < outages.end_of_current() {
             return (outages, newly_stalled);
         }
-        let analysis = StallAnalysis::new(self, state);
+        let analysis = StallAnalysis::new(self, clients);
         let requests =
-            analysis.may_be_stuck().then(|| unmarked_requests(state)).into_iter().flatten();
+            analysis.may_be_stuck().then(|| unmarked_requests(clients)).into_iter().flatten();
         let mut stuck = requests
             .filter(|(_, request)| analysis.is_stuck(request, RetryTreatment::Stuck))
             .peekable();
@@ -109,7 +114,7 @@ impl World {
 }
 
 /// Returns the open top-level requests that are not marked as stalled, oldest first.
-fn unmarked_requests(state: &Resilience) -> impl Iterator<Item = (RequestId, &Request)> {
-    let later = state.requests.iter_from(RequestId(state.client_stats.outages.first_unmarked));
+fn unmarked_requests(clients: &ClientPool) -> impl Iterator<Item = (RequestId, &Request)> {
+    let later = clients.requests.iter_from(RequestId(clients.stats.outages.first_unmarked));
     later.filter(|(_, request)| !request.is_stalled && request.spec.parent.is_none())
 }

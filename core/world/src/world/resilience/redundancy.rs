@@ -6,9 +6,10 @@
 //! standby see the same ticks. A worker that an input crashed or froze counts as down, and gets no
 //! repair crew.
 
-use super::{Timer, state};
 use crate::view::AvailabilityMetrics;
-use crate::world::World;
+use crate::world::timeline::Timeline;
+use crate::world::workers::table::Workers;
+use crate::world::{Timer, World};
 use std::collections::{BTreeMap, VecDeque};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::event_queue::TimerId;
@@ -92,6 +93,41 @@ impl RedundantUnits {
             .filter(|(_, unit)| unit.role != Role::Serving)
             .map(|(node, _)| NodeId(node))
     }
+
+    fn start_next_repair(&mut self, timeline: &mut Timeline) {
+        if self.busy_crews < self.spec.crews
+            && let Some(node) = self.unrepaired.pop_front()
+        {
+            self.busy_crews += 1;
+            let repair = self.all[node.index()].repair_time.unwrap_or_default();
+            timeline.set_timer_at(timeline.now + repair, Timer::Repaired(node));
+        }
+    }
+
+    fn record_outage_change(
+        &mut self,
+        cause: Option<Seq>,
+        timeline: &mut Timeline,
+        sink: &mut AnySink<'_>,
+    ) {
+        let now = timeline.now;
+        let serving = (self.all.len() - self.non_serving_nodes().count()) as u32;
+        let needed = self.spec.needed;
+        let incident = match self.down_since {
+            None if serving < needed => {
+                self.down_since = Some(now);
+                self.metrics.outages += 1;
+                ResilienceEvent::OutageBegan { serving, needed }
+            }
+            Some(since) if serving >= needed => {
+                self.down_since = None;
+                self.downtime += now.since(since);
+                ResilienceEvent::OutageEnded { length: now.since(since) }
+            }
+            _ => return,
+        };
+        timeline.emit_incident(sink, Site::Gateway, cause, incident);
+    }
 }
 
 fn exponential(rng: &mut Rng, mean: f64) -> Duration {
@@ -102,9 +138,9 @@ impl World {
     /// Returns the state of a unit, and the name of its zone or else of its region.
     #[doc(hidden)]
     pub fn redundant_unit_state(&self, node: NodeId) -> Option<(UnitState, Option<&str>)> {
-        let units = self.resilience.as_ref()?.units.as_ref()?;
+        let units = self.extensions.resilience()?.units.as_ref()?;
         let unit = units.all.get(node.index())?;
-        let worker = self.workers.get(node.index())?;
+        let worker = self.workers.get(node)?;
         let state = match unit.role {
             Role::Serving => UnitState::Serving,
             Role::TakingOver(..) => UnitState::TakingOver,
@@ -121,10 +157,6 @@ impl World {
             .chain(&[REGION])
             .find_map(|label| worker.attributes.labels.get(*label));
         Some((state, zone.map(String::as_str)))
-    }
-
-    fn units(&mut self) -> &mut RedundantUnits {
-        state!(self).units.as_mut().expect("only redundancy sets these timers")
     }
 
     pub(super) fn init_units(&mut self, spec: Redundancy) {
@@ -150,20 +182,20 @@ impl World {
             rng: stream("domain", index),
         };
         let mut domains: Vec<_> =
-            self.failure_domains(&spec).into_iter().enumerate().map(domain).collect();
+            self.workers.failure_domains(&spec).into_iter().enumerate().map(domain).collect();
         for (index, unit) in (0..).zip(&mut all) {
-            self.set_timer_at(
-                self.now + exponential(&mut unit.rng, spec.mttf.0 as f64),
+            self.timeline.set_timer_at(
+                self.timeline.now + exponential(&mut unit.rng, spec.mttf.0 as f64),
                 Timer::UnitFailure(NodeId(index)),
             );
         }
         for (index, domain) in (0..).zip(&mut domains) {
-            self.set_timer_at(
-                self.now + exponential(&mut domain.rng, domain.mttf),
+            self.timeline.set_timer_at(
+                self.timeline.now + exponential(&mut domain.rng, domain.mttf),
                 Timer::FailureDomain(index),
             );
         }
-        state!(self).units = Some(RedundantUnits {
+        self.extensions.expect_resilience_mut().units = Some(RedundantUnits {
             spec,
             spare,
             all,
@@ -177,32 +209,10 @@ impl World {
         });
     }
 
-    /// Returns the mean time to failure and the units of each domain that can fail: all units
-    /// together, each zone and each region. Workers without the zone or region label form one
-    /// domain.
-    fn failure_domains(&self, spec: &Redundancy) -> Vec<(f64, Vec<NodeId>)> {
-        let micros = |mttf: Option<Duration>| mttf.map(|mttf| mttf.0 as f64);
-        let kinds: [(_, &[&str]); 3] = [
-            ((spec.common_cause > 0.0).then(|| spec.mttf.0 as f64 / spec.common_cause), &[]),
-            (micros(spec.zone_mttf), &ZONE_LABELS),
-            (micros(spec.region_mttf), &[REGION]),
-        ];
-        let mut domains = Vec::new();
-        for (mttf, labels) in kinds {
-            let mut by_label: BTreeMap<_, Vec<_>> = BTreeMap::new();
-            for (node, worker) in (0..).zip(&self.workers) {
-                by_label
-                    .entry(labels.iter().find_map(|label| worker.attributes.labels.get(*label)))
-                    .or_default()
-                    .push(NodeId(node));
-            }
-            domains.extend(by_label.into_values().filter_map(|units| Some((mttf?, units))));
-        }
-        domains
-    }
-
-    pub(super) fn on_failure_timer(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
-        let RedundantUnits { spec, spare, all, unrepaired, busy_crews, .. } = self.units();
+    #[inline(never)]
+    pub(in crate::world) fn on_failure_timer(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
+        let RedundantUnits { spec, spare, all, unrepaired, busy_crews, .. } =
+            self.extensions.expect_units_mut();
         let are_failures_suspended = !spec.fails_while_down
             && unrepaired.len() + (*busy_crews + spec.needed) as usize > all.len();
         let unit = &mut all[node.index()];
@@ -216,33 +226,24 @@ impl World {
         {
             unit.repair_time = Some(repair);
             unrepaired.push_back(node);
-            self.start_next_repair();
+            self.extensions.expect_units_mut().start_next_repair(&mut self.timeline);
             self.crash_or_restart_unit(node, None, sink);
         }
-        self.set_timer_at(self.now + next_delay, Timer::UnitFailure(node));
+        self.timeline.set_timer_at(self.timeline.now + next_delay, Timer::UnitFailure(node));
     }
 
-    fn start_next_repair(&mut self) {
-        let units = self.units();
-        if units.busy_crews < units.spec.crews
-            && let Some(node) = units.unrepaired.pop_front()
-        {
-            units.busy_crews += 1;
-            let repair = units.all[node.index()].repair_time.unwrap_or_default();
-            self.set_timer_at(self.now + repair, Timer::Repaired(node));
-        }
-    }
-
-    pub(super) fn on_repaired(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
-        let units = self.units();
+    #[inline(never)]
+    pub(in crate::world) fn on_repaired(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
+        let units = self.extensions.expect_units_mut();
         units.busy_crews -= 1;
         units.all[node.index()].repair_time = None;
-        self.start_next_repair();
+        units.start_next_repair(&mut self.timeline);
         self.crash_or_restart_unit(node, None, sink);
     }
 
-    pub(super) fn on_failure_domain_timer(&mut self, index: u16, sink: &mut AnySink<'_>) {
-        let units = self.units();
+    #[inline(never)]
+    pub(in crate::world) fn on_failure_domain_timer(&mut self, index: u16, sink: &mut AnySink<'_>) {
+        let units = self.extensions.expect_units_mut();
         let domain = &mut units.domains[usize::from(index)];
         domain.down = !domain.down;
         let next_delay = exponential(
@@ -252,16 +253,19 @@ impl World {
         let nodes = domain.units.clone();
         let down = domain.down;
         let incident = ResilienceEvent::CommonFailure { units: nodes.len() as u32 };
-        let cause =
-            if down { self.emit_incident(sink, Site::Gateway, None, incident) } else { None };
+        let cause = if down {
+            self.timeline.emit_incident(sink, Site::Gateway, None, incident)
+        } else {
+            None
+        };
         nodes.into_iter().for_each(|node| self.crash_or_restart_unit(node, cause, sink));
-        self.set_timer_at(self.now + next_delay, Timer::FailureDomain(index));
+        self.timeline.set_timer_at(self.timeline.now + next_delay, Timer::FailureDomain(index));
     }
 
     /// Crashes the worker if it or one of its failure domains has failed, and restarts it
     /// otherwise.
     fn crash_or_restart_unit(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let units = self.units();
+        let units = self.extensions.expect_units_mut();
         let down = units.all[node.index()].repair_time.is_some()
             || units.domains.iter().any(|domain| domain.down && domain.units.contains(&node));
         self.on_input(
@@ -273,26 +277,37 @@ impl World {
 
     /// Takes failed units out of service and lets spares take over. Then notes whether the service
     /// is up.
-    pub(super) fn assign_unit_roles(&mut self, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let (now, Some(units)) = (self.now, &mut state!(self).units) else { return };
+    pub(in crate::world) fn assign_unit_roles(
+        &mut self,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let (now, Some(units)) =
+            (self.timeline.now, &mut self.extensions.expect_resilience_mut().units)
+        else {
+            return;
+        };
         let spare = units.spare;
         let mut units_needed =
             if spare.serves { units.all.len() } else { units.spec.needed as usize };
-        for (unit, worker) in
-            units.all.iter_mut().zip(&self.workers).filter(|(unit, _)| unit.role != Role::Idle)
+        for (unit, worker) in units
+            .all
+            .iter_mut()
+            .zip(self.workers.iter())
+            .filter(|(unit, _)| unit.role != Role::Idle)
         {
             if worker.is_healthy() && units_needed > 0 {
                 units_needed -= 1;
             } else if let Role::TakingOver(timer, _) = std::mem::replace(&mut unit.role, Role::Idle)
             {
-                self.event_queue.cancel(timer);
+                self.timeline.event_queue.cancel(timer);
             } else {
                 units.last_failure = now;
             }
         }
         let lost_writes = spare.data_loss(units.last_failure);
         let is_spare = |node: &NodeId| {
-            units.all[node.index()].role == Role::Idle && self.workers[node.index()].is_healthy()
+            units.all[node.index()].role == Role::Idle && self.workers[*node].is_healthy()
         };
         for node in
             units.non_serving_nodes().filter(is_spare).take(units_needed).collect::<Vec<_>>()
@@ -300,19 +315,26 @@ impl World {
             if spare.takeover.is_zero() {
                 self.promote(node, lost_writes, cause, sink);
             } else {
-                self.units().all[node.index()].role = Role::TakingOver(
-                    self.set_timer_at(now + spare.takeover, Timer::Takeover(node)),
+                self.extensions.expect_units_mut().all[node.index()].role = Role::TakingOver(
+                    self.timeline.set_timer_at(now + spare.takeover, Timer::Takeover(node)),
                     lost_writes,
                 );
             }
         }
-        self.record_outage_change(cause, sink);
+        self.extensions.expect_units_mut().record_outage_change(cause, &mut self.timeline, sink);
     }
 
-    pub(super) fn on_takeover(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
-        if let Role::TakingOver(_, lost_writes) = self.units().all[node.index()].role {
+    #[inline(never)]
+    pub(in crate::world) fn on_takeover(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
+        if let Role::TakingOver(_, lost_writes) =
+            self.extensions.expect_units_mut().all[node.index()].role
+        {
             let cause = self.promote(node, lost_writes, None, sink);
-            self.record_outage_change(cause, sink);
+            self.extensions.expect_units_mut().record_outage_change(
+                cause,
+                &mut self.timeline,
+                sink,
+            );
         }
     }
 
@@ -323,40 +345,45 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) -> Option<Seq> {
-        self.readmit_worker(node);
-        let units = self.units();
+        self.control_plane.readmit_worker(node, &mut self.stats.counts, self.timeline.now);
+        let units = self.extensions.expect_units_mut();
         units.all[node.index()].role = Role::Serving;
         if units.spare.serves {
             return cause;
         }
         units.metrics.failovers += 1;
         units.metrics.rpo = units.metrics.rpo.max(lost.as_secs_f64());
-        self.emit_incident(
+        self.timeline.emit_incident(
             sink,
             Site::Worker(node),
             cause,
             ResilienceEvent::TookOver { node, lost },
         )
     }
+}
 
-    fn record_outage_change(&mut self, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let now = self.now;
-        let units = self.units();
-        let serving = (units.all.len() - units.non_serving_nodes().count()) as u32;
-        let needed = units.spec.needed;
-        let incident = match units.down_since {
-            None if serving < needed => {
-                units.down_since = Some(now);
-                units.metrics.outages += 1;
-                ResilienceEvent::OutageBegan { serving, needed }
+impl Workers {
+    /// Returns the mean time to failure and the units of each domain that can fail: all units
+    /// together, each zone and each region. Workers without the zone or region label form one
+    /// domain.
+    fn failure_domains(&self, spec: &Redundancy) -> Vec<(f64, Vec<NodeId>)> {
+        let micros = |mttf: Option<Duration>| mttf.map(|mttf| mttf.0 as f64);
+        let kinds: [(_, &[&str]); 3] = [
+            ((spec.common_cause > 0.0).then(|| spec.mttf.0 as f64 / spec.common_cause), &[]),
+            (micros(spec.zone_mttf), &ZONE_LABELS),
+            (micros(spec.region_mttf), &[REGION]),
+        ];
+        let mut domains = Vec::new();
+        for (mttf, labels) in kinds {
+            let mut by_label: BTreeMap<_, Vec<_>> = BTreeMap::new();
+            for (node, worker) in (0..).zip(self.iter()) {
+                by_label
+                    .entry(labels.iter().find_map(|label| worker.attributes.labels.get(*label)))
+                    .or_default()
+                    .push(NodeId(node));
             }
-            Some(since) if serving >= needed => {
-                units.down_since = None;
-                units.downtime += now.since(since);
-                ResilienceEvent::OutageEnded { length: now.since(since) }
-            }
-            _ => return,
-        };
-        self.emit_incident(sink, Site::Gateway, cause, incident);
+            domains.extend(by_label.into_values().filter_map(|units| Some((mttf?, units))));
+        }
+        domains
     }
 }

@@ -5,12 +5,15 @@
 //! retried after a timeout may be worked on twice, as it is by a server that does not remember the
 //! ids of requests.
 
+use super::ClientPool;
 use super::calls::CallProgress;
 use super::client_groups::{ClientId, DrawPurpose};
-use super::{Resilience, Timer, state};
-use crate::world::World;
+use crate::world::clients::source::Tasks;
 use crate::world::network::message::MessageBody;
+use crate::world::scheduler::policies::ActivePolicies;
 use crate::world::setup::TaskAttributes;
+use crate::world::timeline::Timeline;
+use crate::world::{Timer, World};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::event_queue::TimerId;
 use switchyard_base::failure::Failure;
@@ -98,13 +101,132 @@ impl Attempt {
     }
 }
 
-impl Resilience {
+impl ClientPool {
     fn count_retry(&mut self, id: RequestId) {
         if let Some(request) = self.requests.get_mut(id).filter(|request| !request.retrying) {
             request.retrying = true;
             let client_id = request.spec.client;
             self.client_mut(client_id).view.retrying += 1;
             self.client_group_mut(client_id).metrics.retrying += 1;
+        }
+    }
+
+    /// Replaces the timer of a request.
+    pub(super) fn set_request_timer(
+        &mut self,
+        id: RequestId,
+        at: Time,
+        timer_kind: Timer,
+        timeline: &mut Timeline,
+    ) {
+        let timer = timeline.set_timer_at(at, timer_kind);
+        if let Some(request) = self.requests.get_mut(id) {
+            timeline.event_queue.cancel(std::mem::replace(&mut request.timer, timer));
+        }
+    }
+
+    /// Registers the next task as an attempt. Call it before submitting the task, because without
+    /// latency a task is served during its submission.
+    fn open_attempt(
+        &mut self,
+        id: RequestId,
+        cause: Option<Seq>,
+        tasks: &Tasks,
+        active_policies: &ActivePolicies,
+        timeline: &mut Timeline,
+    ) {
+        let task = tasks.next_id();
+        let client = active_policies.policies.client.unwrap_or_default();
+        let Some(request) = self.requests.get_mut(id) else { return };
+        request.live_attempts.push(task);
+        let Request {
+            spec: RequestSpec { client: client_id, class, key, .. },
+            attempts: number,
+            deadline,
+            ..
+        } = *request;
+        let load = &mut self.client_mut(client_id).load;
+        load.in_flight += 1;
+        load.unanswered += 1;
+        load.retrying += u32::from(number > 1);
+        let timeout = self
+            .client_group_mut(client_id)
+            .spec
+            .timeout
+            .or(client.timeout)
+            .map_or(Time::NEVER, |timeout| timeline.now + timeout);
+        let max_queue_wait = self.client_group_mut(client_id).spec.abandon_after.as_ref();
+        let reneges_at = max_queue_wait.map_or(Time::NEVER, |sampler| {
+            timeline.now + sampler.sample(&mut DrawPurpose::Patience.rng(key, number))
+        });
+        let attempt = Attempt {
+            request: id,
+            client: client_id,
+            class,
+            key,
+            number,
+            sent: timeline.now,
+            deadline: if client.propagate { deadline.min(timeout) } else { Time::NEVER },
+            timeout_timer: timeline.set_timer_at(timeout, Timer::Timeout(task)),
+            reneging_timer: timeline.set_timer_at(reneges_at, Timer::Renege(task)),
+            expiry_timer: TimerId::NONE,
+            awaited: true,
+            stage: AttemptStage::Open,
+            failure: None,
+            work_done: Duration::ZERO,
+            calls: CallProgress::default(),
+            cause,
+        };
+        self.attempts.insert(task, attempt);
+    }
+
+    /// Stops the client's wait for an attempt. `ok` is whether the attempt succeeded, or `None` if
+    /// the client withdrew it.
+    fn stop_waiting(
+        &mut self,
+        task: TaskId,
+        ok: Option<bool>,
+        timeline: &mut Timeline,
+    ) -> Option<Attempt> {
+        let attempt = self.attempts.get_mut(task).filter(|attempt| attempt.awaited)?;
+        attempt.awaited = false;
+        let attempt = *attempt;
+        timeline.event_queue.cancel(attempt.timeout_timer);
+        timeline.event_queue.cancel(attempt.reneging_timer);
+        if let Some(request) = self.requests.get_mut(attempt.request) {
+            request.live_attempts.retain(|other| *other != task);
+        }
+        let caller = self.client_mut(attempt.client);
+        for (_, guard) in &mut caller.guards {
+            match ok {
+                Some(ok) => guard.on_ended(&EndedAttempt {
+                    sent: attempt.sent,
+                    now: timeline.now,
+                    ok,
+                    in_flight: caller.load.in_flight,
+                }),
+                None => guard.on_withdrawn(attempt.sent),
+            }
+        }
+        caller.load.in_flight -= 1;
+        caller.load.retrying -= u32::from(attempt.number > 1);
+        Some(attempt)
+    }
+
+    /// Receives a reply at its client. The reply is handled in a separate step, since it may arrive
+    /// in the middle of a dispatcher's decision.
+    #[inline(never)]
+    pub fn on_client_message(
+        &mut self,
+        body: &MessageBody,
+        cause: Option<Seq>,
+        timeline: &mut Timeline,
+    ) {
+        if let MessageBody::Reply { task } = *body
+            && let Some(attempt) = self.attempts.get_mut(task)
+        {
+            attempt.cause = cause;
+            timeline.set_timer_at(timeline.now, Timer::Answer(task));
         }
     }
 }
@@ -119,16 +241,17 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let state = state!(self);
-        let id = RequestId(state.next_request);
-        state.next_request += 1;
-        state.count_request(&spec, self.now);
+        let clients = self.extensions.expect_clients_mut();
+        let id = RequestId(clients.next_request);
+        clients.next_request += 1;
+        clients.count_request(&spec, self.timeline.now);
         let time_limit = self.active_policies.policies.client.and_then(|client| client.deadline);
-        let deadline = time_limit
-            .map_or(upstream_deadline, |time_limit| upstream_deadline.min(self.now + time_limit));
+        let deadline = time_limit.map_or(upstream_deadline, |time_limit| {
+            upstream_deadline.min(self.timeline.now + time_limit)
+        });
         let request = Request {
             spec,
-            began: self.now,
+            began: self.timeline.now,
             is_stalled: false,
             deadline,
             attempts: 0,
@@ -136,62 +259,59 @@ impl World {
             retrying: false,
             last_delay: None,
             timer: TimerId::NONE,
-            deadline_timer: self.set_timer_at(deadline, Timer::GiveUp(id, Failure::Deadline)),
-            cause: self.emit_incident(
+            deadline_timer: self
+                .timeline
+                .set_timer_at(deadline, Timer::GiveUp(id, Failure::Deadline)),
+            cause: self.timeline.emit_incident(
                 sink,
                 Site::Client(spec.class),
                 cause,
                 ResilienceEvent::RequestStarted { request: id, client: spec.client.number },
             ),
         };
-        state!(self).requests.insert(id, request);
+        clients.requests.insert(id, request);
         self.try_attempt(id, sink);
-    }
-
-    /// Replaces the timer of a request.
-    pub(super) fn set_request_timer(&mut self, id: RequestId, at: Time, timer_kind: Timer) {
-        let timer = self.set_timer_at(at, timer_kind);
-        if let Some(request) = state!(self).requests.get_mut(id) {
-            self.event_queue.cancel(std::mem::replace(&mut request.timer, timer));
-        }
     }
 
     /// Sends the next attempt if the client's guards permit it. A request that is already waiting
     /// keeps its position.
-    pub(super) fn try_attempt(&mut self, id: RequestId, sink: &mut AnySink<'_>) {
-        let state = state!(self);
+    #[inline(never)]
+    pub(in crate::world) fn try_attempt(&mut self, id: RequestId, sink: &mut AnySink<'_>) {
+        let clients = self.extensions.expect_clients_mut();
         let Some(&Request { spec, attempts, cause, deadline, ref live_attempts, .. }) =
-            state.requests.get(id)
+            clients.requests.get(id)
         else {
             return;
         };
         let hedged = !live_attempts.is_empty();
-        if self.now >= deadline {
+        if self.timeline.now >= deadline {
             return self.end_request(id, Err((Failure::Deadline, None)), cause, sink);
         }
-        let caller = state.client_mut(spec.client);
+        let caller = clients.client_mut(spec.client);
         let waited = caller.held_requests.remove(&id);
         let held = if waited { 0 } else { caller.held_requests.len() as u32 };
-        let call = Call { now: self.now, retry: attempts > 0, held, ..caller.load };
+        let call = Call { now: self.timeline.now, retry: attempts > 0, held, ..caller.load };
         let (permit, guard) = caller.permit(&call);
-        self.emit_circuit_change(spec.client, cause, sink);
+        clients.emit_circuit_change(spec.client, cause, &mut self.timeline, sink);
         match permit {
             Permit::Send => self.send_attempt(id, &call, sink),
             _ if hedged => {}
             Permit::Refuse(reason) => self.end_request(id, Err((reason, Some(guard))), cause, sink),
             Permit::Wait(max_wait) => {
-                state!(self).client_mut(spec.client).held_requests.insert(id);
+                let clients = self.extensions.expect_clients_mut();
+                clients.client_mut(spec.client).held_requests.insert(id);
                 if !waited {
-                    self.emit_incident(
+                    self.timeline.emit_incident(
                         sink,
                         Site::Client(spec.class),
                         cause,
                         ResilienceEvent::RequestHeld { request: id, guard },
                     );
-                    self.set_request_timer(
+                    clients.set_request_timer(
                         id,
-                        self.now + max_wait,
+                        self.timeline.now + max_wait,
                         Timer::GiveUp(id, Failure::ConcurrencyLimit),
+                        &mut self.timeline,
                     );
                 }
             }
@@ -199,19 +319,23 @@ impl World {
     }
 
     fn send_attempt(&mut self, id: RequestId, call: &Call, sink: &mut AnySink<'_>) {
-        let state = state!(self);
-        let now = self.now;
-        let Some(request) = state.requests.get_mut(id) else { return };
+        let clients = self.extensions.expect_clients_mut();
+        let now = self.timeline.now;
+        let Some(request) = clients.requests.get_mut(id) else { return };
         request.attempts += 1;
         let Request { spec, attempts: number, mut cause, .. } = *request;
         let site = Site::Client(spec.class);
         let hedged = !request.live_attempts.is_empty();
-        state.count_attempt(&spec, now);
-        state.client_mut(spec.client).guards.iter_mut().for_each(|(_, guard)| guard.on_sent(call));
-        let retry = state.client_group_mut(spec.client).retry;
+        clients.count_attempt(&spec, now);
+        clients
+            .client_mut(spec.client)
+            .guards
+            .iter_mut()
+            .for_each(|(_, guard)| guard.on_sent(call));
+        let retry = clients.client_group_mut(spec.client).retry;
         if call.retry {
-            state.count_retry(id);
-            cause = self.emit_incident(
+            clients.count_retry(id);
+            cause = self.timeline.emit_incident(
                 sink,
                 site,
                 cause,
@@ -220,7 +344,8 @@ impl World {
         }
         if self.network.is_dead(site, Site::Gateway) {
             let ended = EndedAttempt { sent: now, now, ok: false, in_flight: call.in_flight + 1 };
-            state!(self)
+            self.extensions
+                .expect_clients_mut()
                 .client_mut(spec.client)
                 .guards
                 .iter_mut()
@@ -228,102 +353,30 @@ impl World {
             return self.on_attempt_failed(id, None, Failure::Unreachable, cause, sink);
         }
         let hedge_delay = retry.hedge.filter(|_| number < retry.attempts);
-        self.set_request_timer(
+        let clients = self.extensions.expect_clients_mut();
+        clients.set_request_timer(
             id,
             hedge_delay.map_or(Time::NEVER, |delay| now + delay),
             Timer::Attempt(id),
+            &mut self.timeline,
         );
-        self.open_attempt(id, cause);
+        clients.open_attempt(id, cause, &self.tasks, &self.active_policies, &mut self.timeline);
         let service =
-            state!(self).client_group_mut(spec.client).spec.service.as_ref().filter(|_| call.retry);
+            clients.client_group_mut(spec.client).spec.service.as_ref().filter(|_| call.retry);
         let work = service.map_or(spec.work, |service| {
             service.sample(&mut DrawPurpose::Work.rng(spec.key, number))
         });
         self.submit(spec.class, work, spec.attributes, spec.listed_position, cause, sink);
     }
 
-    /// Registers the next task as an attempt. Call it before submitting the task, because without
-    /// latency a task is served during its submission.
-    fn open_attempt(&mut self, id: RequestId, cause: Option<Seq>) {
-        let state = state!(self);
-        let task = self.tasks.next_id();
-        let client = self.active_policies.policies.client.unwrap_or_default();
-        let Some(request) = state.requests.get_mut(id) else { return };
-        request.live_attempts.push(task);
-        let Request {
-            spec: RequestSpec { client: client_id, class, key, .. },
-            attempts: number,
-            deadline,
-            ..
-        } = *request;
-        let load = &mut state.client_mut(client_id).load;
-        load.in_flight += 1;
-        load.unanswered += 1;
-        load.retrying += u32::from(number > 1);
-        let timeout = state
-            .client_group_mut(client_id)
-            .spec
-            .timeout
-            .or(client.timeout)
-            .map_or(Time::NEVER, |timeout| self.now + timeout);
-        let max_queue_wait = state.client_group_mut(client_id).spec.abandon_after.as_ref();
-        let reneges_at = max_queue_wait.map_or(Time::NEVER, |sampler| {
-            self.now + sampler.sample(&mut DrawPurpose::Patience.rng(key, number))
-        });
-        let attempt = Attempt {
-            request: id,
-            client: client_id,
-            class,
-            key,
-            number,
-            sent: self.now,
-            deadline: if client.propagate { deadline.min(timeout) } else { Time::NEVER },
-            timeout_timer: self.set_timer_at(timeout, Timer::Timeout(task)),
-            reneging_timer: self.set_timer_at(reneges_at, Timer::Renege(task)),
-            expiry_timer: TimerId::NONE,
-            awaited: true,
-            stage: AttemptStage::Open,
-            failure: None,
-            work_done: Duration::ZERO,
-            calls: CallProgress::default(),
-            cause,
-        };
-        state!(self).attempts.insert(task, attempt);
-    }
-
-    /// Stops the client's wait for an attempt. `ok` is whether the attempt succeeded, or `None` if
-    /// the client withdrew it.
-    fn stop_waiting(&mut self, task: TaskId, ok: Option<bool>) -> Option<Attempt> {
-        let state = state!(self);
-        let attempt = state.attempts.get_mut(task).filter(|attempt| attempt.awaited)?;
-        attempt.awaited = false;
-        let attempt = *attempt;
-        self.event_queue.cancel(attempt.timeout_timer);
-        self.event_queue.cancel(attempt.reneging_timer);
-        if let Some(request) = state.requests.get_mut(attempt.request) {
-            request.live_attempts.retain(|other| *other != task);
-        }
-        let caller = state.client_mut(attempt.client);
-        for (_, guard) in &mut caller.guards {
-            match ok {
-                Some(ok) => guard.on_ended(&EndedAttempt {
-                    sent: attempt.sent,
-                    now: self.now,
-                    ok,
-                    in_flight: caller.load.in_flight,
-                }),
-                None => guard.on_withdrawn(attempt.sent),
-            }
-        }
-        caller.load.in_flight -= 1;
-        caller.load.retrying -= u32::from(attempt.number > 1);
-        Some(attempt)
-    }
-
     /// Stops waiting for an attempt that has no reply. A `late` attempt is cancelled only if the
     /// client policy requires it; one that is no longer needed is always cancelled.
     fn abandon(&mut self, task: TaskId, late: bool, sink: &mut AnySink<'_>) -> Option<Attempt> {
-        let attempt = self.stop_waiting(task, late.then_some(false))?;
+        let attempt = self.extensions.expect_clients_mut().stop_waiting(
+            task,
+            late.then_some(false),
+            &mut self.timeline,
+        )?;
         if late && attempt.stage == AttemptStage::Open {
             self.signal_answer(task, false, attempt.cause, sink);
         }
@@ -339,12 +392,14 @@ impl World {
         Some(attempt)
     }
 
-    pub(super) fn on_timeout(&mut self, task: TaskId, sink: &mut AnySink<'_>) {
+    #[inline(never)]
+    pub(in crate::world) fn on_timeout(&mut self, task: TaskId, sink: &mut AnySink<'_>) {
         self.time_out(task, true, sink);
     }
 
     /// Withdraws an attempt that has not started within the client's maximum waiting time.
-    pub(super) fn on_renege(&mut self, task: TaskId, sink: &mut AnySink<'_>) {
+    #[inline(never)]
+    pub(in crate::world) fn on_renege(&mut self, task: TaskId, sink: &mut AnySink<'_>) {
         if self
             .tasks
             .get(task)
@@ -360,31 +415,20 @@ impl World {
         self.wake_held_requests(attempt.client, sink);
     }
 
-    /// Receives a reply at its client. The reply is handled in a separate step, since it may arrive
-    /// in the middle of a dispatcher's decision.
     #[inline(never)]
-    pub(in crate::world) fn on_client_message(&mut self, body: &MessageBody, cause: Option<Seq>) {
-        if let MessageBody::Reply { task } = *body
-            && let Some(attempt) = state!(self).attempts.get_mut(task)
-        {
-            attempt.cause = cause;
-            self.set_timer_at(self.now, Timer::Answer(task));
-        }
-    }
-
-    pub(super) fn on_reply(&mut self, task: TaskId, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn on_reply(&mut self, task: TaskId, sink: &mut AnySink<'_>) {
         let Some(&Attempt { request, client, class, awaited, failure, work_done, cause, .. }) =
-            state!(self).attempts.get(task)
+            self.extensions.expect_clients_mut().attempts.get(task)
         else {
             return;
         };
-        self.stop_waiting(task, Some(failure.is_none()));
-        let state = state!(self);
-        state.attempts.remove(task);
-        state.client_mut(client).load.unanswered -= 1;
+        let clients = self.extensions.expect_clients_mut();
+        clients.stop_waiting(task, Some(failure.is_none()), &mut self.timeline);
+        clients.attempts.remove(task);
+        clients.client_mut(client).load.unanswered -= 1;
         if (!awaited || failure.is_some()) && !work_done.is_zero() {
-            state.client_stats.wasted += work_done;
-            self.emit_incident(
+            clients.stats.wasted += work_done;
+            self.timeline.emit_incident(
                 sink,
                 Site::Client(class),
                 cause,
@@ -407,23 +451,26 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(&Request { spec, .. }) = state!(self).requests.get(id) else { return };
-        let cause = self.emit_incident(
+        let Some(&Request { spec, .. }) = self.extensions.expect_clients_mut().requests.get(id)
+        else {
+            return;
+        };
+        let cause = self.timeline.emit_incident(
             sink,
             Site::Client(spec.class),
             cause,
             ResilienceEvent::AttemptFailed { request: id, task, reason },
         );
-        self.emit_circuit_change(spec.client, cause, sink);
-        let state = state!(self);
-        let group = &mut state.client_groups[usize::from(spec.client.source)];
-        let Some(request) = state.requests.get_mut(id) else { return };
+        let clients = self.extensions.expect_clients_mut();
+        clients.emit_circuit_change(spec.client, cause, &mut self.timeline, sink);
+        let group = &mut clients.groups[usize::from(spec.client.source)];
+        let Some(request) = clients.requests.get_mut(id) else { return };
         let turn = PendingRetry {
             retry: request.attempts,
             previous: request.last_delay,
             draw: DrawPurpose::Jitter.rng(spec.key, request.attempts).next_f64(),
         };
-        let time_left = request.deadline.since(self.now).0 as f64;
+        let time_left = request.deadline.since(self.timeline.now).0 as f64;
         request.last_delay = match &mut group.retry_script {
             _ if !reason.is_retryable() => None,
             Some(delays) => delays.delay(turn, time_left),
@@ -432,8 +479,13 @@ impl World {
         request.cause = cause;
         match request.last_delay {
             Some(delay) => {
-                state.count_retry(id);
-                self.set_request_timer(id, self.now + Duration(delay as u64), Timer::Attempt(id));
+                clients.count_retry(id);
+                clients.set_request_timer(
+                    id,
+                    self.timeline.now + Duration(delay as u64),
+                    Timer::Attempt(id),
+                    &mut self.timeline,
+                );
             }
             None if request.live_attempts.is_empty() => {
                 self.end_request(id, Err((reason, None)), cause, sink)
@@ -442,13 +494,18 @@ impl World {
         }
     }
 
-    pub(super) fn give_up_request(
+    #[inline(never)]
+    pub(in crate::world) fn give_up_request(
         &mut self,
         id: RequestId,
         reason: Failure,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(&Request { spec, cause, .. }) = state!(self).requests.get(id) else { return };
+        let Some(&Request { spec, cause, .. }) =
+            self.extensions.expect_clients_mut().requests.get(id)
+        else {
+            return;
+        };
         self.end_request(id, Err((reason, None)), cause, sink);
         self.wake_held_requests(spec.client, sink);
     }
@@ -462,12 +519,14 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(request) = state!(self).requests.remove(id) else { return };
+        let Some(request) = self.extensions.expect_clients_mut().requests.remove(id) else {
+            return;
+        };
         let spec = request.spec;
         let attempts = request.attempts;
-        let latency = self.now.since(request.began);
-        self.event_queue.cancel(request.timer);
-        self.event_queue.cancel(request.deadline_timer);
+        let latency = self.timeline.now.since(request.began);
+        self.timeline.event_queue.cancel(request.timer);
+        self.timeline.event_queue.cancel(request.deadline_timer);
         let incident = match outcome {
             Ok((task, _)) => {
                 ResilienceEvent::RequestAnswered { request: id, task, attempts, latency }
@@ -476,34 +535,40 @@ impl World {
                 ResilienceEvent::RequestFailed { request: id, reason, attempts, guard }
             }
         };
-        let cause = self.emit_incident(sink, Site::Client(spec.class), cause, incident);
+        let cause = self.timeline.emit_incident(sink, Site::Client(spec.class), cause, incident);
         let outcome = outcome.map(|(_, work)| work).map_err(|(reason, _)| reason);
         for task in request.live_attempts {
             self.abandon(task, outcome == Err(Failure::Deadline), sink);
         }
-        self.emit_circuit_change(spec.client, cause, sink);
-        let state = state!(self);
-        state.client_mut(spec.client).held_requests.remove(&id);
-        state.count_request_end(spec.client, request.retrying, outcome.is_ok());
-        state.client_stats.outages.stalled -= u64::from(request.is_stalled);
+        let clients = self.extensions.expect_clients_mut();
+        clients.emit_circuit_change(spec.client, cause, &mut self.timeline, sink);
+        clients.client_mut(spec.client).held_requests.remove(&id);
+        clients.count_request_end(spec.client, request.retrying, outcome.is_ok());
+        clients.stats.outages.stalled -= u64::from(request.is_stalled);
         match spec.parent {
             Some(parent) => self.on_call_ended(parent, outcome.ok(), cause, sink),
             None => {
-                state.client_stats.record_end(self.now, latency, outcome, cause);
+                clients.stats.record_end(self.timeline.now, latency, outcome, cause);
                 if request.began >= self.setup.warm_up_end {
-                    state.client_stats.record_latency(outcome.is_ok().then_some(latency));
+                    clients.stats.record_latency(outcome.is_ok().then_some(latency));
                 }
             }
         }
         if spec.is_closed_loop {
-            self.start_think_time(spec.client, self.now);
+            self.extensions.expect_clients_mut().start_think_time(
+                spec.client,
+                self.timeline.now,
+                &mut self.timeline,
+            );
         }
     }
 
     /// Tries a client's held requests again, oldest first, since capacity may have become free.
     fn wake_held_requests(&mut self, client_id: ClientId, sink: &mut AnySink<'_>) {
         let mut last_tried = None;
-        while let Some(&first) = state!(self)
+        while let Some(&first) = self
+            .extensions
+            .expect_clients_mut()
             .client_mut(client_id)
             .held_requests
             .first()

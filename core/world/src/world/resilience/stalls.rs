@@ -7,7 +7,7 @@
 //! server which only waits for calls is blocked, and then releases each server that has a call
 //! which can still end, until nothing changes.
 
-use super::Resilience;
+use super::ClientPool;
 use super::requests::{AttemptStage, Request};
 use crate::view::TaskStatus;
 use crate::world::World;
@@ -27,7 +27,7 @@ pub(super) enum RetryTreatment {
 /// Decides which requests are stuck at one instant.
 pub(super) struct StallAnalysis<'a> {
     world: &'a World,
-    state: &'a Resilience,
+    clients: &'a ClientPool,
     /// The blocked servers. Invariant: sorted in ascending order.
     blocked_servers: Vec<ServerId>,
     /// Whether some node can still take a task from the central queue.
@@ -35,12 +35,12 @@ pub(super) struct StallAnalysis<'a> {
 }
 
 impl<'a> StallAnalysis<'a> {
-    pub fn new(world: &'a World, state: &'a Resilience) -> Self {
+    pub fn new(world: &'a World, clients: &'a ClientPool) -> Self {
         let mut analysis =
-            Self { world, state, blocked_servers: Vec::new(), has_working_node: false };
-        if state.client_groups.iter().any(|group| group.spec.holds_worker) {
-            let servers =
-                (0..world.workers.len() as u16).flat_map(|node| world.server_ids(NodeId(node)));
+            Self { world, clients, blocked_servers: Vec::new(), has_working_node: false };
+        if clients.groups.iter().any(|group| group.spec.holds_worker) {
+            let servers = (0..world.workers.len() as u16)
+                .flat_map(|node| world.workers.server_ids(NodeId(node)));
             let only_waits = |id: &ServerId| {
                 world.workers[*id].awaits_calls() && !world.workers[*id].has_pending_stop()
             };
@@ -49,7 +49,8 @@ impl<'a> StallAnalysis<'a> {
         // Each round but the last releases at least one server.
         loop {
             analysis.has_working_node = world
-                .dispatcher()
+                .control_plane
+                .shown_dispatcher()
                 .nodes
                 .iter()
                 .any(|node| node.up && analysis.is_working(ServerId::of_worker(node.id)));
@@ -64,11 +65,11 @@ impl<'a> StallAnalysis<'a> {
 
     /// Returns `false` if no request can be stuck, which saves searching a long queue.
     pub fn may_be_stuck(&self) -> bool {
-        let dispatcher = self.world.dispatcher();
+        let dispatcher = self.world.control_plane.shown_dispatcher();
         let is_faulty = |(worker, node): (&Worker, &NodeState)| {
             node.active > 0 && worker.servers().any(|server| server.is_suspended)
         };
-        self.state.client_groups.iter().any(|group| group.metrics.retrying > 0)
+        self.clients.groups.iter().any(|group| group.metrics.retrying > 0)
             || self.is_control_down()
             || !(dispatcher.parked.is_empty() && self.world.network.is_fault_free())
             || !self.has_working_node
@@ -81,8 +82,8 @@ impl<'a> StallAnalysis<'a> {
         let has_failed = retries == RetryTreatment::Stuck
             && request.attempts as usize > request.live_attempts.len();
         let is_attempt_stuck = |task: &TaskId| {
-            let Some(attempt) = self.state.attempts.get(*task) else { return false };
-            let mut calls = self.state.open_calls(attempt).peekable();
+            let Some(attempt) = self.clients.attempts.get(*task) else { return false };
+            let mut calls = self.clients.open_calls(attempt).peekable();
             if calls.peek().is_some() {
                 calls.any(|call| self.is_stuck(call, retries))
             } else if self.is_cut(Site::Client(attempt.class), Site::Gateway) {
@@ -91,7 +92,7 @@ impl<'a> StallAnalysis<'a> {
                 // The reply is in flight.
                 retries == RetryTreatment::Stuck && attempt.failure.is_some()
             } else {
-                self.is_stranded(*task) || has_failed && self.world.is_task_waiting(*task)
+                self.is_stranded(*task) || has_failed && self.world.tasks.is_waiting(*task)
             }
         };
         (has_failed || !request.live_attempts.is_empty())
@@ -100,9 +101,9 @@ impl<'a> StallAnalysis<'a> {
 
     fn holds_only_stuck_tasks(&self, server: ServerId) -> bool {
         self.world.workers[server].running.iter().all(|running| {
-            let attempt = self.state.attempts.get(running.item.task);
+            let attempt = self.clients.attempts.get(running.item.task);
             attempt.is_some_and(|attempt| {
-                self.state
+                self.clients
                     .open_calls(attempt)
                     .any(|call| self.is_stuck(call, RetryTreatment::NotStuck))
             })
@@ -118,16 +119,22 @@ impl<'a> StallAnalysis<'a> {
         } else if let Some(server) = world.assigned_server(task) {
             !self.is_reachable(server)
                 || self.is_blocked(server) && self.has_no_capacity_for(task, server)
-        } else if world.ledger().get(task).is_none() {
+        } else if world.control_plane.ledger().get(task).is_none() {
             world
+                .control_plane
                 .serving_control()
                 .is_none_or(|control| self.is_cut(Site::Gateway, Site::Control(control)))
         } else if world.active_policies.is_late_binding() {
             !self.has_working_node
         } else {
             // With early binding a task stays at the dispatcher only for lack of a candidate.
-            !world.dispatcher().parked.is_empty()
-                && world.unmet_dependencies_in(world.ledger(), task) == 0
+            !world.control_plane.shown_dispatcher().parked.is_empty()
+                && world.dependencies.count_unmet(
+                    world.control_plane.ledger(),
+                    task,
+                    &world.tasks,
+                    &world.setup,
+                ) == 0
         }
     }
 
@@ -145,7 +152,7 @@ impl<'a> StallAnalysis<'a> {
     }
 
     fn is_control_down(&self) -> bool {
-        self.world.replicated_plane.is_some() && !self.world.counts.can_commit.is_on()
+        self.world.control_plane.is_replicated() && !self.world.stats.counts.can_commit.is_on()
     }
 
     fn is_working(&self, server: ServerId) -> bool {
@@ -159,7 +166,10 @@ impl<'a> StallAnalysis<'a> {
     /// Returns whether `server` is up and connected to its control node.
     fn is_reachable(&self, server: ServerId) -> bool {
         !self.world.workers[server].is_suspended
-            && !self.is_cut(Site::Worker(server.node), self.world.presumed_leader_site(server.node))
+            && !self.is_cut(
+                Site::Worker(server.node),
+                self.world.control_plane.presumed_leader_site(server.node),
+            )
     }
 
     fn is_cut(&self, a: Site, b: Site) -> bool {
@@ -172,16 +182,13 @@ impl World {
     /// worker's.
     pub(super) fn assigned_server(&self, task: TaskId) -> Option<ServerId> {
         let node = self
+            .control_plane
             .ledger()
             .get(task)
             .filter(|record| record.status == Some(TaskStatus::Assigned))?
             .node?;
-        let replica = self.tasks.get(task).and_then(|task| self.server_of(node, task.container?));
+        let replica =
+            self.tasks.get(task).and_then(|task| self.workers.server_of(node, task.container?));
         Some(replica.unwrap_or(ServerId::of_worker(node)))
-    }
-
-    /// Returns whether `task` neither runs nor does I/O.
-    pub(super) fn is_task_waiting(&self, task: TaskId) -> bool {
-        self.tasks.get(task).is_some_and(|task| task.running_count == 0 && !task.in_io)
     }
 }

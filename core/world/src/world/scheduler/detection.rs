@@ -7,6 +7,7 @@ use crate::ledger::{Command, NodeRecord};
 use crate::world::control::propose::ProposalContext;
 use crate::world::scheduler::dispatch::{Dispatcher, NodeLiveness};
 use crate::world::scheduler::nodes::combine_resources;
+use crate::world::timeline::Timeline;
 use crate::world::workers::worker::Worker;
 use crate::world::{Timer, World};
 use switchyard_base::clock::{Duration, Time};
@@ -63,6 +64,17 @@ impl Dispatcher {
         }
         self.mark_capacity_may_have_grown();
     }
+
+    /// Cancels the heartbeat timeouts of all nodes.
+    pub fn cancel_liveness_timers(&mut self, timeline: &mut Timeline) {
+        for member in &mut self.liveness {
+            timeline.periodic_timers -= usize::from(
+                timeline
+                    .event_queue
+                    .cancel(std::mem::replace(&mut member.liveness_timer, TimerId::NONE)),
+            );
+        }
+    }
 }
 
 impl World {
@@ -82,11 +94,11 @@ impl World {
             return;
         }
         let Some(member) =
-            self.control_nodes[control.index()].dispatcher.liveness.get_mut(node.index())
+            self.control_plane.dispatcher_mut(control).liveness.get_mut(node.index())
         else {
             return;
         };
-        member.last_heard = self.now;
+        member.last_heard = self.timeline.now;
         if member.suspected && !member.removed {
             self.propose(
                 control,
@@ -106,13 +118,13 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let accepts = self.control_nodes[control.index()].ledger.node(node).accepts_work();
-        let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
+        let accepts = self.control_plane.nodes[control.index()].ledger.node(node).accepts_work();
+        let dispatcher = self.control_plane.dispatcher_mut(control);
         let member = &mut dispatcher.liveness[node.index()];
         member.suspected = false;
         dispatcher.nodes[node.index()].up = accepts;
         dispatcher.mark_capacity_may_have_grown();
-        self.cancel_evictions(node);
+        self.services.cancel_evictions(node);
         self.recall_orphans(control, node, cause, sink);
         self.recall_containers(control, node, cause, sink);
         self.arm_liveness_timer(control, node);
@@ -120,12 +132,19 @@ impl World {
 
     /// Returns the time at which `node` will have been silent for too long, or `None` if heartbeats
     /// are not monitored.
-    fn liveness_deadline(&self, control: ReplicaId, node: NodeId) -> Option<Time> {
+    pub(in crate::world) fn liveness_deadline(
+        &self,
+        control: ReplicaId,
+        node: NodeId,
+    ) -> Option<Time> {
         if self.active_policies.policies.detector.is_some() {
-            return self.monitor_deadline(control, node);
+            return self
+                .extensions
+                .detection()?
+                .monitor_deadline(node, self.control_plane.dispatcher(control));
         }
         Some(
-            self.control_nodes[control.index()].dispatcher.liveness.get(node.index())?.last_heard
+            self.control_plane.dispatcher(control).liveness.get(node.index())?.last_heard
                 + self.active_policies.heartbeat_policy()?.timeout,
         )
     }
@@ -134,17 +153,17 @@ impl World {
     /// removed.
     pub(in crate::world) fn arm_liveness_timer(&mut self, control: ReplicaId, node: NodeId) {
         if let Some(deadline) = self.liveness_deadline(control, node) {
-            let member = &mut self.control_nodes[control.index()].dispatcher.liveness[node.index()];
+            let member = &mut self.control_plane.dispatcher_mut(control).liveness[node.index()];
             if member.suspected || member.removed {
                 return;
             }
-            let at = deadline.max(self.now);
-            member.liveness_timer = self.event_queue.set_timer(
+            let at = deadline.max(self.timeline.now);
+            member.liveness_timer = self.timeline.event_queue.set_timer(
                 at,
                 EventRank::Timer,
                 Timer::LivenessCheck { control, node },
             );
-            self.periodic_timers += 1;
+            self.timeline.periodic_timers += 1;
         }
     }
 
@@ -154,30 +173,28 @@ impl World {
         node: NodeId,
         sink: &mut AnySink<'_>,
     ) {
-        self.periodic_timers -= 1;
+        self.timeline.periodic_timers -= 1;
         let Some(deadline) = self.liveness_deadline(control, node) else { return };
-        let Some(member) =
-            self.control_nodes[control.index()].dispatcher.liveness.get(node.index())
-        else {
+        let Some(member) = self.control_plane.dispatcher(control).liveness.get(node.index()) else {
             return;
         };
         if member.suspected || member.removed {
             return;
         }
-        if self.control_nodes[control.index()]
+        if self.control_plane.nodes[control.index()]
             .replica
             .as_ref()
             .is_some_and(|replica| replica.paused)
         {
             // A frozen node suspects no worker: the heartbeats may be in its inbox.
-            let member = &mut self.control_nodes[control.index()].dispatcher.liveness[node.index()];
-            member.last_heard = self.now;
+            let member = &mut self.control_plane.dispatcher_mut(control).liveness[node.index()];
+            member.last_heard = self.timeline.now;
             member.monitor = None;
             return self.arm_liveness_timer(control, node);
         }
-        let member = &self.control_nodes[control.index()].dispatcher.liveness[node.index()];
-        let silence = self.now.since(member.last_heard);
-        if self.now < deadline {
+        let member = &self.control_plane.dispatcher(control).liveness[node.index()];
+        let silence = self.timeline.now.since(member.last_heard);
+        if self.timeline.now < deadline {
             return self.arm_liveness_timer(control, node);
         }
         self.propose(
@@ -196,21 +213,11 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
+        let dispatcher = self.control_plane.dispatcher_mut(control);
         dispatcher.liveness[node.index()].suspected = true;
         dispatcher.nodes[node.index()].up = false;
         self.requeue_all(control, node, RequeueReason::NodeLost, cause, sink);
         self.displace_containers(control, node, DisplacementReason::NodeLost, cause, sink);
-    }
-
-    /// Cancels the heartbeat timeouts of all nodes.
-    pub(in crate::world) fn cancel_liveness_timers(&mut self, control: ReplicaId) {
-        for member in &mut self.control_nodes[control.index()].dispatcher.liveness {
-            self.periodic_timers -= usize::from(
-                self.event_queue
-                    .cancel(std::mem::replace(&mut member.liveness_timer, TimerId::NONE)),
-            );
-        }
     }
 
     /// Reacts to a committed `RemoveNode`: marks the node as removed in the dispatcher's table, and
@@ -222,7 +229,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
+        let dispatcher = self.control_plane.dispatcher_mut(control);
         if dispatcher.liveness.len() <= node.index() {
             return; // The node left before its join was recorded, so nothing was assigned to it.
         }
@@ -243,38 +250,38 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let members = &self.control_nodes[control.index()].dispatcher.liveness;
+        let members = &self.control_plane.dispatcher(control).liveness;
         // A worker that has never joined may have a placeholder in the table, which is marked as
         // removed.
         if boot_count > 1 && members.get(node.index()).is_some_and(|member| !member.removed) {
-            self.cancel_evictions(node);
+            self.services.cancel_evictions(node);
             self.requeue_all(control, node, RequeueReason::NodeRestarted, cause, sink);
             self.displace_containers(control, node, DisplacementReason::NodeRestarted, cause, sink);
         } else {
             self.add_node(control, node);
-            self.request_orchestration(control, cause);
+            self.control_plane.dispatcher_mut(control).request_orchestration(cause, &self.services);
         }
     }
 
     /// Puts a node that joined into the dispatcher's table.
     pub(in crate::world) fn add_node(&mut self, control: ReplicaId, node: NodeId) {
-        let control_node = &mut self.control_nodes[control.index()];
+        let control_node = &mut self.control_plane.nodes[control.index()];
         let record = control_node.ledger.node(node);
-        control_node.dispatcher.join(node, &self.workers[node.index()], &record, self.now);
+        control_node.dispatcher.join(node, &self.workers[node], &record, self.timeline.now);
         self.arm_liveness_timer(control, node);
     }
 
     /// Returns whether the ledger has the real state of every node, or no heartbeats are monitored.
     pub(in crate::world) fn detector_is_accurate(&self) -> bool {
         let cut_off = |node| {
-            self.replicated_plane.is_none()
+            !self.control_plane.is_replicated()
                 && self.network.is_dead(Site::Worker(node), Site::Control(ReplicaId(0)))
         };
         let is_accurate = |(index, worker): (u16, &Worker)| {
-            let believed = self.ledger().node(NodeId(index));
+            let believed = self.control_plane.ledger().node(NodeId(index));
             believed.removed || believed.down != (worker.is_healthy() && !cut_off(NodeId(index)))
         };
         self.active_policies.heartbeat_policy().is_none()
-            || (0..).zip(&self.workers).all(is_accurate)
+            || (0..).zip(self.workers.iter()).all(is_accurate)
     }
 }

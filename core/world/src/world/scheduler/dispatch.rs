@@ -7,14 +7,16 @@
 
 use crate::ledger::{Command, Outcome};
 use crate::world::World;
+use crate::world::clients::source::Tasks;
 use crate::world::containers::orchestrate::Orchestrator;
+use crate::world::control::node::ControlNode;
 use crate::world::control::propose::ProposalContext;
 use crate::world::network::message::MessageBody;
 use crate::world::scheduler::nodes::{Eligibility, NodeTable, UNLIMITED_RESOURCES};
 use crate::world::scheduler::placement::policy_request;
 use crate::world::scheduler::policies::build_queue;
 use crate::world::scheduler::route::{BalancerRngs, Balancers, Route, RoutedTasks};
-use crate::world::setup::to_thousandths;
+use crate::world::setup::{Setup, to_thousandths};
 use std::collections::VecDeque;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::event_queue::TimerId;
@@ -30,8 +32,7 @@ use switchyard_policies::queue::{
 };
 use switchyard_scenario::{Binding, Policies};
 use switchyard_trace::trace::{
-    AnySink, CandidateId, CandidateVerdict, DecisionCandidate, DecisionReason, EventKind,
-    RECORDED_CANDIDATES_MAX, RejectReason, RequeueReason, Rule, Site,
+    AnySink, DecisionReason, EventKind, RejectReason, RequeueReason, Rule, Site,
 };
 
 #[derive(Clone)]
@@ -230,6 +231,35 @@ impl Dispatcher {
         }
         need
     }
+
+    /// Predicts the work of `task` the first time that it is dispatched.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    fn predict(&self, task: TaskId, tasks: &mut Tasks) {
+        let Some(task) = tasks.get_mut(task).filter(|task| !task.is_predicted) else { return };
+        task.is_predicted = true;
+        task.predicted_work = self.predictor.predict(&task.attributes.features(task.class));
+    }
+
+    /// Trains the predictor with the actual work of a finished task.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn train_predictor(&mut self, task: TaskId, tasks: &Tasks) {
+        let Some(task) = tasks.get(task) else { return };
+        self.predictor.learn(&task.attributes.features(task.class), task.work);
+    }
+
+    /// Creates a placeholder dispatcher for a node that is not the serving leader.
+    pub fn placeholder(setup: &Setup) -> Dispatcher {
+        Dispatcher::new(
+            &setup.policies,
+            None,
+            BalancerRngs::new(Rng::stream(0, ""), 0),
+            Rng::stream(0, ""),
+        )
+    }
+
+    pub fn has_assigned_tasks(&self, node: NodeId) -> bool {
+        self.nodes.get(node.index()).is_some_and(|state| state.active > 0)
+    }
 }
 
 impl World {
@@ -242,7 +272,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        if self.resilience.is_some() && self.reject_if_dropped(control, task, sink) {
+        if self.extensions.is_active() && self.reject_if_dropped(control, task, sink) {
             return;
         }
         if !self.dependencies.is_empty() && self.hold_for_dependencies(control, task, cause, sink) {
@@ -260,11 +290,11 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let dispatcher = &self.control_nodes[control.index()].dispatcher;
+        let dispatcher = self.control_plane.dispatcher(control);
         if !dispatcher.is_late_binding {
             return self.bind_early(control, task, cause, sink);
         }
-        if self.is_batch_task(task) {
+        if self.batch.contains(task) {
             return self.queue_batch_task(control, task, cause, sink);
         }
         if dispatcher
@@ -285,7 +315,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        if self.resilience.is_some() && self.reject_if_dropped(control, task, sink) {
+        if self.extensions.is_active() && self.reject_if_dropped(control, task, sink) {
             return;
         }
         // A new leader inherits the task's state from its predecessor, except for a rejection that
@@ -299,12 +329,17 @@ impl World {
         if !self.active_policies.is_late_binding() {
             return self.bind_early(control, task, cause, sink);
         }
-        if self.is_batch_task(task) {
+        if self.batch.contains(task) {
             return self.queue_batch_task(control, task, cause, sink);
         }
-        let in_io = self.tasks.get(task).is_some_and(|task| task.io_until > self.now);
+        let in_io = self.tasks.get(task).is_some_and(|task| task.io_until > self.timeline.now);
         if in_io || reason == RequeueReason::Blocked {
-            return self.await_io(control, task);
+            return self.control_plane.dispatcher_mut(control).await_io(
+                control,
+                task,
+                &self.tasks,
+                &mut self.timeline,
+            );
         }
         let enqueue_reason = match reason {
             RequeueReason::Preempted => EnqueueReason::Preempted,
@@ -329,59 +364,31 @@ impl World {
             task.queue_mark = 0;
             task.unspent_slice = Duration::ZERO;
         }
-        self.predict(control, task);
-        let Some(mut item) = self.queue_item(control, task) else { return };
-        self.pass_burst_to_discipline(&mut item);
-        let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
-        dispatcher.central_queue.enqueue(self.now, item, reason);
+        self.control_plane.dispatcher(control).predict(task, &mut self.tasks);
+        let Some(mut item) = self.control_plane.nodes[control.index()].queue_item(
+            task,
+            &self.tasks,
+            self.timeline.now,
+        ) else {
+            return;
+        };
+        self.active_policies.pass_burst_to_discipline(&mut item, &self.tasks, &self.setup);
+        let dispatcher = self.control_plane.dispatcher_mut(control);
+        dispatcher.central_queue.enqueue(self.timeline.now, item, reason);
         dispatcher.needs_decision = true;
-        self.schedule_central_boost(control);
-        let dispatcher = &self.control_nodes[control.index()].dispatcher;
+        self.control_plane
+            .dispatcher_mut(control)
+            .schedule_central_boost(control, &mut self.timeline);
+        let dispatcher = self.control_plane.dispatcher(control);
         if sink.is_enabled {
             let length = dispatcher.central_queue.len() as u32;
-            self.emit_frequent(
+            self.timeline.emit_frequent(
                 sink,
                 Site::Control(control),
                 cause,
                 EventKind::TaskQueued { task, length },
             );
         }
-    }
-
-    /// Predicts the work of `task` the first time that it is dispatched.
-    #[cfg_attr(inline_hot_paths, inline(always))]
-    fn predict(&mut self, control: ReplicaId, task: TaskId) {
-        let Some(task) = self.tasks.get_mut(task).filter(|task| !task.is_predicted) else { return };
-        task.is_predicted = true;
-        task.predicted_work = self.control_nodes[control.index()]
-            .dispatcher
-            .predictor
-            .predict(&task.attributes.features(task.class));
-    }
-
-    /// Trains the predictor with the actual work of a finished task.
-    #[cfg_attr(inline_hot_paths, inline(always))]
-    pub(in crate::world) fn train_predictor(&mut self, control: ReplicaId, task: TaskId) {
-        let Some(task) = self.tasks.get(task) else { return };
-        self.control_nodes[control.index()]
-            .dispatcher
-            .predictor
-            .learn(&task.attributes.features(task.class), task.work);
-    }
-
-    /// Builds the queue `Item` of a task from its attributes and its ledger record.
-    #[cfg_attr(inline_hot_paths, inline(always))]
-    pub(in crate::world) fn queue_item(&self, control: ReplicaId, id: TaskId) -> Option<Item> {
-        let task = self.tasks.get(id)?;
-        let record = self.control_nodes[control.index()].ledger.get(id)?;
-        let mark = task.queue_mark;
-        let unspent = task.unspent_slice;
-        Some(Item {
-            queued: self.now,
-            mark,
-            unspent,
-            ..task.to_queue_item(id, record.remaining, record.attempt)
-        })
     }
 
     /// Early binding: chooses a node for a task now.
@@ -392,16 +399,24 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        self.predict(control, task);
-        let Some(item) = self.queue_item(control, task) else { return };
-        if self.resilience.is_some() {
-            self.exclude_ejected_workers(control);
-            if self.lacks_replicas(task) {
-                return self.control_nodes[control.index()].dispatcher.parked.push_back(task);
+        self.control_plane.dispatcher(control).predict(task, &mut self.tasks);
+        let Some(item) = self.control_plane.nodes[control.index()].queue_item(
+            task,
+            &self.tasks,
+            self.timeline.now,
+        ) else {
+            return;
+        };
+        if self.extensions.is_active() {
+            if let Some(resilience) = self.extensions.resilience() {
+                resilience.exclude_ejected_workers(self.control_plane.dispatcher_mut(control));
+            }
+            if self.extensions.lacks_replicas(task, &self.tasks) {
+                return self.control_plane.dispatcher_mut(control).parked.push_back(task);
             }
         }
         let mut route = self.route_for(control, &item);
-        let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
+        let dispatcher = self.control_plane.dispatcher_mut(control);
         let has_eligible = match &route {
             Some(route) => route.eligible_nodes().next().is_some(),
             None => dispatcher.mark_eligible(&item.demand),
@@ -420,7 +435,7 @@ impl World {
             return;
         }
         self.assign(control, &item, route.as_deref_mut(), cause, sink);
-        self.recycle_route(route);
+        self.routes.recycle(route);
     }
 
     /// Lets the balancer choose among the eligible nodes, reserves capacity there, and proposes the
@@ -434,24 +449,31 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        if self.resilience.is_some() {
-            self.exclude_hosts_of_copies(control, item.task, route.as_deref_mut());
+        if let Some(clients) = self.extensions.clients() {
+            clients.exclude_hosts_of_copies(
+                item.task,
+                route.as_deref_mut(),
+                &mut self.control_plane.nodes[control.index()],
+                &mut self.tasks,
+            );
         }
         let candidate_set = route.as_ref().map_or(0, |route| route.candidate_set);
         let request = policy_request(&self.keys, &self.tasks, &self.setup, item);
         let setup = &self.setup;
-        let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
+        let dispatcher = self.control_plane.dispatcher_mut(control);
         let Dispatcher { balancer, rng, nodes, .. } = dispatcher;
         let mut cx = Context {
-            now: self.now,
+            now: self.timeline.now,
             rng: rng.get_mut(candidate_set, item.left.class()),
             distance: &|a, b| setup.region_latency(a, b),
             kilometres: &|a, b| setup.kilometres(a, b),
-            why: if sink.is_enabled { Some(&mut self.candidates) } else { None },
+            why: if sink.is_enabled { Some(&mut self.timeline.decisions.candidates) } else { None },
         };
         // During a canary trial, the new balancer places a share of the tasks.
-        let canary =
-            self.resilience.as_mut().and_then(|state| state.canary_for(item.task, setup.seed));
+        let canary = self
+            .extensions
+            .resilience_mut()
+            .and_then(|state| state.healing.canary_for(item.task, setup.seed, &mut self.tasks));
         let is_canary = canary.is_some();
         let (balancer, policy_index) =
             canary.unwrap_or((balancer, self.active_policies.policies.balance.index()));
@@ -470,8 +492,15 @@ impl World {
             nodes.forget_changes(); // The regular balancer has not seen these changes.
         }
         let Some(picked) = picked else { return };
-        let node =
-            route.map_or(picked, |route| self.assign_through_route(control, item, route, picked));
+        let node = route.map_or(picked, |route| {
+            self.control_plane.dispatcher_mut(control).assign_through_route(
+                item,
+                route,
+                picked,
+                &mut self.tasks,
+                &mut self.timeline.decisions,
+            )
+        });
         let rule = Rule::Balance(policy_index as u8);
         self.propose_assignment(control, item, node, rule, cause, sink);
     }
@@ -488,25 +517,36 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let reserved = self.control_nodes[control.index()].dispatcher.reserve(item, node, self.now);
+        let reserved =
+            self.control_plane.dispatcher_mut(control).reserve(item, node, self.timeline.now);
         let Some(task) = self.tasks.get_mut(item.task) else { return };
         task.backlog_work = item.remaining;
-        task.dispatched_at = self.now;
+        task.dispatched_at = self.timeline.now;
         task.reserved = reserved;
         task.queue_mark = item.mark;
         task.unspent_slice = item.unspent;
         let mut context = ProposalContext::caused_by(cause);
         if sink.is_enabled {
-            let node_count = self.explain_nodes(control, node, &item.demand);
+            let node_count = self.timeline.decisions.explain_nodes(
+                node,
+                &item.demand,
+                self.control_plane.dispatcher(control),
+                &self.extensions,
+            );
             context.decision_reason = Some(DecisionReason { rule, among: node_count });
         }
         let command = Command::Assign { task: item.task, node };
-        if self.replicated_plane.is_some() {
-            return self.queue_proposal(control, command, context);
+        if self.control_plane.is_replicated() {
+            return self.control_plane.queue_proposal(
+                control,
+                command,
+                context,
+                &mut self.timeline.decisions,
+            );
         }
         // An unreplicated proposal is recorded at once. Applying it here avoids looking up `item`
         // again.
-        let outcome = self.control_nodes[control.index()].ledger.apply(&command);
+        let outcome = self.control_plane.nodes[control.index()].ledger.apply(&command);
         let Outcome::Applied { attempt } = outcome else { return };
         let cause = self.report_command(control, &command, outcome, context, sink);
         self.send_order(control, Item { attempt, ..*item }, node, cause, sink);
@@ -523,11 +563,21 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(item) = self.queue_item(control, task) else { return };
+        let Some(item) = self.control_plane.nodes[control.index()].queue_item(
+            task,
+            &self.tasks,
+            self.timeline.now,
+        ) else {
+            return;
+        };
         debug_assert_eq!(item.attempt, attempt, "the ledger counts attempts");
-        let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
+        let dispatcher = self.control_plane.dispatcher_mut(control);
         dispatcher.needs_decision |= std::mem::take(&mut dispatcher.recall_awaits_assignment);
-        let item = if self.batch.is_some() { self.resume_from_checkpoint(item) } else { item };
+        let item = if let Some(batch) = self.batch.get_mut() {
+            batch.resume_from_checkpoint(item, &self.workers, &self.tasks, self.timeline.now)
+        } else {
+            item
+        };
         self.send_order(control, item, node, cause, sink);
     }
 
@@ -540,7 +590,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let term = self.serving_term(control);
+        let term = self.control_plane.serving_term(control);
         self.send(
             Site::Control(control),
             Site::Worker(node),
@@ -548,66 +598,6 @@ impl World {
             cause,
             sink,
         );
-    }
-
-    /// Completes the balancer's list of candidates for the trace: the chosen node comes first, then
-    /// the bound of a search, and the nodes that were ruled out are appended. Returns the number of
-    /// nodes present.
-    fn explain_nodes(&mut self, control: ReplicaId, chosen: NodeId, demand: &Resources) -> u32 {
-        let has_bound =
-            self.candidates.first().is_some_and(|first| first.who == CandidateId::Bound);
-        let bound = has_bound.then(|| self.candidates.remove(0));
-        let is_chosen = |candidate: &DecisionCandidate| candidate.who == CandidateId::Node(chosen);
-        match self.candidates.iter().position(is_chosen) {
-            Some(index) => self.candidates.swap(0, index),
-            None => self.candidates.insert(0, DecisionCandidate::node(chosen, 0)),
-        }
-        self.candidates[0].verdict = CandidateVerdict::Chosen;
-        if let Some(bound) = bound {
-            self.candidates.insert(1, bound);
-        }
-        self.candidates.truncate(RECORDED_CANDIDATES_MAX);
-        let [present, ruled_out] =
-            self.control_nodes[control.index()].dispatcher.nodes.eligibility_counts();
-        if ruled_out > 0 {
-            self.explain_ruled_out(control, ruled_out, demand);
-        }
-        present as u32
-    }
-
-    /// Adds at most `ruled_out` ineligible nodes to the list of candidates, each with the reason.
-    fn explain_ruled_out(&mut self, control: ReplicaId, ruled_out: usize, demand: &Resources) {
-        let dispatcher = &self.control_nodes[control.index()].dispatcher;
-        let nodes = dispatcher
-            .nodes
-            .iter()
-            .zip(&dispatcher.liveness)
-            .filter(|(node, _)| !node.eligible && !node.removed);
-        for (node, member) in
-            nodes.take(ruled_out.min(RECORDED_CANDIDATES_MAX - self.candidates.len()))
-        {
-            let verdict = if member.suspected {
-                CandidateVerdict::Down
-            } else if !node.capacity.fits(demand) {
-                CandidateVerdict::TooSmall
-            } else if self.resilience.is_some()
-                && (!node.up || dispatcher.queue_limit.is_none() && node.free.fits(demand))
-            {
-                CandidateVerdict::Excluded
-            } else {
-                CandidateVerdict::NoRoom
-            };
-            self.candidates.push(DecisionCandidate {
-                verdict,
-                ..DecisionCandidate::node(node.id, i64::from(node.active))
-            });
-        }
-    }
-
-    /// Returns the time since `task` was dispatched, as far as the dispatcher knows.
-    #[cfg_attr(inline_hot_paths, inline(always))]
-    pub(in crate::world) fn response_time(&self, task: TaskId) -> Option<Duration> {
-        self.tasks.get(task).map(|task| self.now.since(task.dispatched_at))
     }
 
     /// Releases the reservation of a task that left `node`. `response` is its response time, or
@@ -625,7 +615,7 @@ impl World {
         else {
             return;
         };
-        let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
+        let dispatcher = self.control_plane.dispatcher_mut(control);
         let state = dispatcher.nodes.load_mut(node);
         state.active -= 1;
         // Saturate, because a deposed leader may have added a different amount.
@@ -639,7 +629,12 @@ impl World {
             (candidate_set, candidate) = dispatcher.routed.set_and_candidate(task, node);
             dispatcher.routed.release(task);
         }
-        dispatcher.balancer.for_set(candidate_set).finished(self.now, candidate, task, response);
+        dispatcher.balancer.for_set(candidate_set).finished(
+            self.timeline.now,
+            candidate,
+            task,
+            response,
+        );
         while let Some(index) =
             dispatcher.dispatched.iter().position(|dispatched| dispatched.item.task == task)
         {
@@ -647,35 +642,34 @@ impl World {
             dispatcher.recalled.retain(|recalled| *recalled != task);
         }
         dispatcher.mark_capacity_may_have_grown();
-        if self.batch.is_some() {
-            self.remove_batch_assignment(control, task);
+        if let Some(batch) = self.batch.get_mut() {
+            batch.remove_assignment(control, task);
         }
     }
 
     /// Runs the container orchestrator if it is due. Then dispatches as many tasks as possible
     /// under late binding, or retries the parked tasks under early binding.
     pub(in crate::world) fn dispatch(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        let control_index = control.index();
-        if self.resilience.is_some() {
-            self.exclude_ejected_workers(control);
+        if let Some(resilience) = self.extensions.resilience() {
+            resilience.exclude_ejected_workers(self.control_plane.dispatcher_mut(control));
         }
-        if self.control_nodes[control_index].dispatcher.orchestrator.is_due {
+        if self.control_plane.dispatcher(control).orchestrator.is_due {
             self.orchestrate(control, sink);
         }
-        for _ in 0..self.control_nodes[control_index].dispatcher.parked.len() {
-            if let Some(task) = self.control_nodes[control_index].dispatcher.parked.pop_front() {
+        for _ in 0..self.control_plane.dispatcher(control).parked.len() {
+            if let Some(task) = self.control_plane.dispatcher_mut(control).parked.pop_front() {
                 self.bind_early(control, task, None, sink);
             }
         }
         if !self.active_policies.is_late_binding() {
             return;
         }
-        if self.control_nodes[control_index].dispatcher.placer.defers() {
+        if self.control_plane.dispatcher(control).placer.defers() {
             self.balance_all(control, sink)
         } else {
             self.place_all(control, sink)
         }
-        if self.control_nodes[control_index].dispatcher.queue_limit == Some(0) {
+        if self.control_plane.dispatcher(control).queue_limit == Some(0) {
             self.reject_waiting(control, sink);
         }
     }
@@ -684,7 +678,7 @@ impl World {
     /// implements a central queue with a limit of 0.
     #[cold]
     fn reject_waiting(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
+        let dispatcher = self.control_plane.dispatcher_mut(control);
         let mut new_tasks = Vec::new();
         if dispatcher.recalled.is_empty() && !dispatcher.recall_awaits_assignment {
             dispatcher
@@ -702,10 +696,9 @@ impl World {
     /// as the head fits on a node.
     #[inline]
     fn balance_all(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        let control_index = control.index();
-        let now = self.now;
+        let now = self.timeline.now;
         loop {
-            let dispatcher = &mut self.control_nodes[control_index].dispatcher;
+            let dispatcher = self.control_plane.dispatcher_mut(control);
             dispatcher.pass_cluster_to_queue(now);
             let Some(head) = dispatcher.central_queue.peek(now) else {
                 return self.reclaim_for_tenants(control, sink);
@@ -727,34 +720,47 @@ impl World {
         task: TaskId,
         node: NodeId,
     ) {
-        let Some(item) = self.queue_item(control, task) else { return };
+        let Some(item) = self.control_plane.nodes[control.index()].queue_item(
+            task,
+            &self.tasks,
+            self.timeline.now,
+        ) else {
+            return;
+        };
         let host = (node, self.tasks.get(task).and_then(|task| task.container));
         if !self.active_policies.is_late_binding()
             && let Some(route) = self.route_for(control, &item)
             && let Some(index) = route.hosts.iter().position(|other| *other == host)
         {
-            self.control_nodes[control.index()].dispatcher.routed.record_assignment(
+            self.control_plane.dispatcher_mut(control).routed.record_assignment(
                 &item,
                 &route,
                 NodeId(index as u16),
             );
         }
         let mut previous_attempt = Item { attempt: item.attempt - 1, ..item };
-        let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
+        let dispatcher = self.control_plane.dispatcher_mut(control);
         let free = dispatcher.nodes[node.index()].free;
         // A ledger that lost the end of a task to a corrupted entry has more on a node than fits.
         if dispatcher.is_late_binding && !free.fits(&dispatcher.resources_to_reserve(&item.demand))
         {
             previous_attempt.demand = Resources::default();
         }
-        let reserved = dispatcher.reserve(&previous_attempt, node, self.now);
+        let reserved = dispatcher.reserve(&previous_attempt, node, self.timeline.now);
         if let Some(task) = self.tasks.get_mut(task) {
             task.backlog_work = item.remaining;
-            task.dispatched_at = self.now;
+            task.dispatched_at = self.timeline.now;
             task.reserved = reserved;
         }
-        if self.batch.is_some() {
-            self.record_batch_assignment(control, task, node, reserved);
+        if let Some(batch) = self.batch.get_mut() {
+            batch.record_assignment(
+                control,
+                task,
+                node,
+                reserved,
+                self.control_plane.dispatcher(control),
+                self.timeline.now,
+            );
         }
     }
 
@@ -770,6 +776,23 @@ impl World {
     ) {
         self.release_assignment(control, node, task, None);
         self.dispatch_returned(control, task, RequeueReason::NodeLost, cause, sink);
+    }
+}
+
+impl ControlNode {
+    /// Builds the queue `Item` of a task from its attributes and its ledger record.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn queue_item(&self, id: TaskId, tasks: &Tasks, now: Time) -> Option<Item> {
+        let task = tasks.get(id)?;
+        let record = self.ledger.get(id)?;
+        let mark = task.queue_mark;
+        let unspent = task.unspent_slice;
+        Some(Item {
+            queued: now,
+            mark,
+            unspent,
+            ..task.to_queue_item(id, record.remaining, record.attempt)
+        })
     }
 }
 

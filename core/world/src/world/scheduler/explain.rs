@@ -8,6 +8,7 @@
 use crate::view::{FunnelNode, FunnelStage, FunnelView};
 use crate::world::World;
 use crate::world::containers::orchestrate::PlacementRound;
+use crate::world::workers::table::Workers;
 use std::collections::VecDeque;
 use std::sync::Arc;
 use switchyard_algorithms::kube::{self, Filter, Funnel, Outcome, Profile, Scheduler};
@@ -86,14 +87,19 @@ impl World {
     /// container or task in event `seq`. Returns `None` for other events, for future ones, and for
     /// all but the last 1,000 decisions (fewer in clusters of more than 200 nodes).
     pub fn placement_explanation(&self, seq: Seq) -> Option<FunnelView> {
-        match self.recent_decisions.get(seq)? {
+        match self.timeline.decisions.recent.get(seq)? {
             PlacementDecision::Container { round, attempt } => {
                 Some(funnel_view(seq, round.funnel(*attempt)?, round.nodes(), round.profile()))
             }
             PlacementDecision::Task(snapshot) => {
                 let nodes: Vec<NodeId> =
                     snapshot.nodes.iter().map(|node_snapshot| node_snapshot.node).collect();
-                Some(funnel_view(seq, self.replay_placement(snapshot)?, &nodes, &snapshot.profile))
+                Some(funnel_view(
+                    seq,
+                    snapshot.replay_placement(&self.workers)?,
+                    &nodes,
+                    &snapshot.profile,
+                ))
             }
         }
     }
@@ -107,12 +113,12 @@ impl World {
     /// placed `task` now. Returns `None` if the task is not in the central queue or the placement
     /// policy gives no explanations.
     pub fn preview_placement(&self, task: TaskId) -> Option<FunnelView> {
-        let snapshot = self.placement_snapshot(task)?;
+        let snapshot = self.control_plane.placement_snapshot(task)?;
         let nodes: Vec<NodeId> =
             snapshot.nodes.iter().map(|node_snapshot| node_snapshot.node).collect();
         Some(funnel_view(
             self.next_seq(),
-            self.replay_placement(&snapshot)?,
+            snapshot.replay_placement(&self.workers)?,
             &nodes,
             &snapshot.profile,
         ))
@@ -125,7 +131,7 @@ impl World {
 
     /// Returns whether [`World::placement_explanation`] can explain event `seq`.
     pub fn has_placement_explanation(&self, seq: Seq) -> bool {
-        self.recent_decisions.get(seq).is_some()
+        self.timeline.decisions.recent.get(seq).is_some()
     }
 
     /// The older name of [`Self::has_placement_explanation`].
@@ -136,20 +142,22 @@ impl World {
     /// Returns the sequence numbers of the events that [`World::placement_explanation`] can
     /// explain, oldest first.
     pub fn explainable_placements(&self) -> impl DoubleEndedIterator<Item = Seq> {
-        self.recent_decisions.decisions.iter().map(|(seq, _)| *seq)
+        self.timeline.decisions.recent.decisions.iter().map(|(seq, _)| *seq)
     }
 
     /// The older name of [`Self::explainable_placements`].
     pub fn funnels(&self) -> impl DoubleEndedIterator<Item = Seq> {
         self.explainable_placements()
     }
+}
 
+impl PlacementSnapshot {
     /// Repeats the decision about a task with the full kube-scheduler, to obtain its explanation.
-    fn replay_placement(&self, snapshot: &PlacementSnapshot) -> Option<Funnel> {
+    fn replay_placement(&self, workers: &Workers) -> Option<Funnel> {
         use crate::world::containers::orchestrate::pod;
-        let mut scheduler = Scheduler::new(snapshot.profile.clone()).ok()?;
-        for node_snapshot in &snapshot.nodes {
-            let worker = &self.workers[node_snapshot.node.index()];
+        let mut scheduler = Scheduler::new(self.profile.clone()).ok()?;
+        for node_snapshot in &self.nodes {
+            let worker = &workers[node_snapshot.node];
             let node = kube::Node {
                 name: worker.name.to_string(),
                 allocatable: pod::quantities(&node_snapshot.capacity),
@@ -162,7 +170,7 @@ impl World {
             let template = scheduler.add_template(pod::tasks_template(&used)).ok()?;
             scheduler.bind(template, id, 0).ok()?;
         }
-        let template = scheduler.add_template(pod::tasks_template(&snapshot.demand)).ok()?;
+        let template = scheduler.add_template(pod::tasks_template(&self.demand)).ok()?;
         scheduler.schedule(template);
         scheduler.funnel(0)
     }

@@ -4,9 +4,12 @@
 use crate::world::World;
 use crate::world::clients::keys::KeyTable;
 use crate::world::clients::source::Tasks;
+use crate::world::control::plane::ControlPlane;
+use crate::world::scheduler::dispatch::Dispatcher;
 use crate::world::scheduler::explain::{NodeSnapshot, PlacementDecision, PlacementSnapshot};
 use crate::world::setup::Setup;
 use std::sync::Arc;
+use switchyard_base::clock::Time;
 use switchyard_base::ids::{ReplicaId, TaskId};
 use switchyard_policies::balance::{Context, Key, NodeState, Request};
 use switchyard_policies::queue::Item;
@@ -39,18 +42,20 @@ impl World {
     /// Dispatches tasks until the placement policy places no more.
     pub(in crate::world) fn place_all(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         loop {
-            let waiting = self.first_waiting(control);
+            let waiting =
+                self.control_plane.dispatcher_mut(control).first_waiting(self.timeline.now);
             if waiting.is_empty() {
                 return self.reclaim_for_tenants(control, sink);
             }
             // A discipline with reservations has already chosen the node.
-            if let Some(node) = self.control_nodes[control.index()].dispatcher.central_queue.place()
-            {
-                let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
+            if let Some(node) = self.control_plane.dispatcher(control).central_queue.place() {
+                let dispatcher = self.control_plane.dispatcher_mut(control);
                 if !dispatcher.mark_eligible(&waiting[0].demand) {
                     return self.preempt_for_head(control, sink);
                 }
-                let Some(item) = dispatcher.central_queue.dequeue(self.now) else { return };
+                let Some(item) = dispatcher.central_queue.dequeue(self.timeline.now) else {
+                    return;
+                };
                 let rule = Rule::Queue(self.active_policies.policies.queue.index() as u8);
                 self.propose_assignment(control, &item, node, rule, None, sink);
                 continue;
@@ -59,13 +64,17 @@ impl World {
             let requests =
                 waiting.iter().map(|item| policy_request(&self.keys, &self.tasks, setup, item));
             let requests: Vec<Request> = requests.collect();
-            let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
+            let dispatcher = self.control_plane.dispatcher_mut(control);
             let mut cx = Context {
-                now: self.now,
+                now: self.timeline.now,
                 rng: &mut dispatcher.rng.common,
                 distance: &|a, b| setup.region_latency(a, b),
                 kilometres: &|a, b| setup.kilometres(a, b),
-                why: if sink.is_enabled { Some(&mut self.candidates) } else { None },
+                why: if sink.is_enabled {
+                    Some(&mut self.timeline.decisions.candidates)
+                } else {
+                    None
+                },
             };
             if self.active_policies.policies.place.script().is_some() {
                 dispatcher.placer.set_next_item(&waiting[0]);
@@ -73,7 +82,7 @@ impl World {
             let profile = if sink.is_enabled { dispatcher.placer.profile() } else { None };
             let Some(placement) = dispatcher.placer.place(&mut cx, &requests, &dispatcher.nodes)
             else {
-                self.candidates.clear();
+                self.timeline.decisions.candidates.clear();
                 return self.preempt_for_head(control, sink);
             };
             let chosen = waiting[placement.task].task;
@@ -81,11 +90,12 @@ impl World {
                 let demand = requests[placement.task].demand;
                 let snapshot =
                     PlacementSnapshot { profile, demand, nodes: node_snapshots(&dispatcher.nodes) };
-                self.decision = Some(PlacementDecision::Task(Arc::new(snapshot)));
+                self.timeline.decisions.placement =
+                    Some(PlacementDecision::Task(Arc::new(snapshot)));
             }
             // `first_waiting` puts the head of the queue first.
             let item = match placement.task {
-                0 => dispatcher.central_queue.dequeue(self.now),
+                0 => dispatcher.central_queue.dequeue(self.timeline.now),
                 _ => dispatcher.central_queue.remove(chosen),
             };
             let Some(item) = item else { return };
@@ -96,11 +106,13 @@ impl World {
             self.propose_assignment(control, &item, placement.node, rule, None, sink);
         }
     }
+}
 
+impl ControlPlane {
     /// Returns the inputs for placing `task` now, if it is in the central queue and the placement
     /// policy can explain its decisions.
-    pub(in crate::world) fn placement_snapshot(&self, task: TaskId) -> Option<PlacementSnapshot> {
-        let dispatcher = self.dispatcher();
+    pub fn placement_snapshot(&self, task: TaskId) -> Option<PlacementSnapshot> {
+        let dispatcher = self.shown_dispatcher();
         let profile = dispatcher.placer.profile()?;
         let mut demand = None;
         dispatcher.central_queue.for_each(&mut |item| {
@@ -114,19 +126,19 @@ impl World {
             nodes: node_snapshots(&dispatcher.nodes),
         })
     }
+}
 
+impl Dispatcher {
     /// Returns the first tasks of the central queue, up to the placement policy's window size.
-    fn first_waiting(&mut self, control: ReplicaId) -> Vec<Item> {
-        let now = self.now;
-        let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
-        let window = dispatcher.placer.window();
-        dispatcher.pass_cluster_to_queue(now);
-        let head = dispatcher.central_queue.peek(now).copied();
+    fn first_waiting(&mut self, now: Time) -> Vec<Item> {
+        let window = self.placer.window();
+        self.pass_cluster_to_queue(now);
+        let head = self.central_queue.peek(now).copied();
         // A queue that inspects the nodes offers only the task that should run next.
-        if window == 1 || dispatcher.central_queue.watches() || dispatcher.central_queue.len() < 2 {
+        if window == 1 || self.central_queue.watches() || self.central_queue.len() < 2 {
             return head.into_iter().collect();
         }
-        let mut waiting = dispatcher.central_queue.first(now, window);
+        let mut waiting = self.central_queue.first(now, window);
         // The head that a discipline chooses may differ from the first task by key.
         if let Some(head) = head {
             waiting.retain(|item| item.task != head.task);
@@ -134,8 +146,8 @@ impl World {
             waiting.truncate(window);
             // A task that the head would preempt again must not get the capacity that was freed for
             // the head.
-            if dispatcher.has_preempted {
-                let key = |item: &Item| dispatcher.central_queue.key(now, item);
+            if self.has_preempted {
+                let key = |item: &Item| self.central_queue.key(now, item);
                 waiting.retain(|item| key(item) <= key(&head));
             }
         }

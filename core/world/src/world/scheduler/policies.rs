@@ -6,7 +6,9 @@
 use crate::ledger::Command;
 use crate::world::World;
 use crate::world::scheduler::dispatch::move_queue;
+use crate::world::setup::Setup;
 use crate::world::workers::server::ServerId;
+use crate::world::workers::table::Workers;
 use switchyard_base::clock::Duration;
 use switchyard_base::event_queue::TimerId;
 use switchyard_base::ids::{NodeId, ReplicaId, Seq};
@@ -21,6 +23,8 @@ use switchyard_trace::trace::{AnySink, EventKind, PolicyFamily, Rule, Site};
 #[derive(Clone)]
 pub(in crate::world) struct ActivePolicies {
     pub policies: Policies,
+    /// The policies chosen during the run, indexed by the `choice` number that the ledger records.
+    pub choices: Vec<PolicyChoice>,
     /// The interval between a worker's heartbeats, if workers send any.
     pub heartbeat: Option<Duration>,
     /// An instance of the active queue discipline. Invariant: it is empty.
@@ -37,6 +41,7 @@ impl ActivePolicies {
         let discipline = policies.queue.build();
         Self {
             policies: policies.clone(),
+            choices: Vec::new(),
             heartbeat,
             uses_cpu_bursts: discipline.tracks_bursts(),
             discipline,
@@ -66,6 +71,31 @@ impl ActivePolicies {
         self.discipline = policy.build();
         self.uses_cpu_bursts = self.discipline.tracks_bursts();
     }
+
+    /// Builds a server's queue: the active discipline, or FCFS under late binding, where tasks wait
+    /// at the control plane.
+    pub fn build_local_queue(
+        &self,
+        ServerId { node, slot }: ServerId,
+        boot_count: u32,
+        stream: usize,
+        setup: &Setup,
+    ) -> Box<dyn QueueDiscipline> {
+        if self.is_late_binding() {
+            return QueuePolicy::new("fcfs").expect("the table has fcfs").build();
+        }
+        // The first replica on a node uses the same random stream as the node itself.
+        let replica = if slot > 1 { format!("/{slot}") } else { String::new() };
+        let name = format!("queue/{node}/{boot_count}/{stream}{replica}");
+        let mut queue = build_queue(&self.policies.queue, Rng::stream(setup.seed, &name));
+        queue.set_local();
+        queue
+    }
+
+    /// Returns whether the workers monitor each other with a membership protocol.
+    pub fn uses_membership_protocol(&self) -> bool {
+        self.policies.detector.is_some() && self.heartbeat.is_none()
+    }
 }
 
 /// Makes a queue with its own random stream.
@@ -76,7 +106,7 @@ pub(in crate::world) fn build_queue(policy: &QueuePolicy, rng: Rng) -> Box<dyn Q
 }
 
 /// A policy that an input chose during the run. The ledger refers to it by its index in
-/// `World::policy_choices`.
+/// `ActivePolicies::choices`.
 #[derive(Clone, Debug, PartialEq)]
 pub(in crate::world) enum PolicyChoice {
     Queue(QueuePolicy),
@@ -97,26 +127,6 @@ impl PolicyChoice {
 }
 
 impl World {
-    /// Builds a server's queue: the active discipline, or FCFS under late binding, where tasks wait
-    /// at the control plane.
-    pub(in crate::world) fn build_local_queue(
-        &self,
-        ServerId { node, slot }: ServerId,
-        boot_count: u32,
-        stream: usize,
-    ) -> Box<dyn QueueDiscipline> {
-        if self.active_policies.is_late_binding() {
-            return QueuePolicy::new("fcfs").expect("the table has fcfs").build();
-        }
-        // The first replica on a node uses the same random stream as the node itself.
-        let replica = if slot > 1 { format!("/{slot}") } else { String::new() };
-        let name = format!("queue/{node}/{boot_count}/{stream}{replica}");
-        let mut queue =
-            build_queue(&self.active_policies.policies.queue, Rng::stream(self.setup.seed, &name));
-        queue.set_local();
-        queue
-    }
-
     /// Proposes the policy change of an input.
     pub(in crate::world) fn propose_policy(
         &mut self,
@@ -125,8 +135,8 @@ impl World {
     ) {
         choice.pass_names_to_script(&self.setup.classes, &self.setup.tenants);
         let family = choice.family();
-        let number = self.policy_choices.len() as u16;
-        self.policy_choices.push(choice);
+        let number = self.active_policies.choices.len() as u16;
+        self.active_policies.choices.push(choice);
         self.propose_for_input(Command::SetPolicy { family, choice: number }, None, sink);
     }
 
@@ -140,14 +150,14 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) -> Option<Seq> {
-        let choice = self.policy_choices.get(choice as usize).cloned()?;
+        let choice = self.active_policies.choices.get(choice as usize).cloned()?;
         let index = match &choice {
             PolicyChoice::Queue(policy) => policy.index() as u8,
             PolicyChoice::Balance(policy) => policy.index() as u8,
             PolicyChoice::Place(policy) => policy.index() as u8,
             PolicyChoice::Predict(policy) => policy.index() as u8,
         };
-        let cause = self.emit(
+        let cause = self.timeline.emit(
             sink,
             Site::Control(control),
             cause,
@@ -170,26 +180,32 @@ impl World {
         self.active_policies.set_queue(policy);
         let is_sharing = self.active_policies.discipline.shares();
         self.tasks.clear_queue_state();
-        let stream = self.policy_choices.len();
+        let stream = self.active_policies.choices.len();
         self.workers.iter_mut().for_each(|worker| worker.queue_stream = stream);
-        let servers: Vec<_> =
-            (0..self.workers.len() as u16).flat_map(|node| self.server_ids(NodeId(node))).collect();
+        let servers: Vec<_> = (0..self.workers.len() as u16)
+            .flat_map(|node| self.workers.server_ids(NodeId(node)))
+            .collect();
         for id in servers {
             if is_sharing != was_sharing {
                 self.preempt_all(id, rule, sink);
-                self.workers[id].set_sharing(is_sharing, self.now);
+                self.workers[id].set_sharing(is_sharing, self.timeline.now);
             }
             if !self.active_policies.is_late_binding() {
-                let queue =
-                    self.build_local_queue(id, self.workers[id.node.index()].boot_count, stream);
-                move_queue(&mut self.workers[id].queue, queue, self.now);
+                let queue = self.active_policies.build_local_queue(
+                    id,
+                    self.workers[id.node].boot_count,
+                    stream,
+                    &self.setup,
+                );
+                move_queue(&mut self.workers[id].queue, queue, self.timeline.now);
                 self.workers[id].clear_discipline_state();
-                self.event_queue
+                self.timeline
+                    .event_queue
                     .cancel(std::mem::replace(&mut self.workers[id].boost_timer, TimerId::NONE));
-                self.schedule_boost(id);
+                self.workers.schedule_boost(id, &mut self.timeline);
             }
             self.restart_slices(id);
-            self.request_scheduling(id.node);
+            self.workers.request_scheduling(id.node);
         }
     }
 
@@ -201,17 +217,21 @@ impl World {
         choice: u16,
     ) {
         let graph_info = self.setup.task_graph_info();
-        let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
-        match self.policy_choices.get(choice as usize) {
+        let is_replicated = self.control_plane.is_replicated();
+        let dispatcher = self.control_plane.dispatcher_mut(control);
+        match self.active_policies.choices.get(choice as usize) {
             Some(PolicyChoice::Place(policy)) => dispatcher.set_placer(policy, graph_info),
             Some(PolicyChoice::Balance(policy)) => dispatcher.set_balancer(policy),
             Some(PolicyChoice::Queue(policy)) => {
-                let name = format!("queue/{}/{choice}", self.replicated_plane.is_some());
+                let name = format!("queue/{is_replicated}/{choice}");
                 let rng = Rng::stream(self.setup.seed, &name);
-                self.event_queue
+                self.timeline
+                    .event_queue
                     .cancel(std::mem::replace(&mut dispatcher.boost_timer, TimerId::NONE));
-                dispatcher.set_queue(policy, rng, self.now);
-                self.schedule_central_boost(control);
+                dispatcher.set_queue(policy, rng, self.timeline.now);
+                self.control_plane
+                    .dispatcher_mut(control)
+                    .schedule_central_boost(control, &mut self.timeline);
             }
             Some(PolicyChoice::Predict(policy)) => dispatcher.predictor = policy.build(),
             None => {}
@@ -220,15 +240,21 @@ impl World {
             self.rebuild_dispatched_list(control);
         }
     }
+}
 
+impl Workers {
     /// Returns the discipline that governs a server's running tasks: its local queue, or the active
     /// discipline under late binding.
     #[inline]
-    pub(in crate::world) fn discipline_of(&self, id: ServerId) -> &dyn QueueDiscipline {
-        if self.active_policies.is_late_binding() {
-            &*self.active_policies.discipline
+    pub fn discipline_of<'a>(
+        &'a self,
+        id: ServerId,
+        active_policies: &'a ActivePolicies,
+    ) -> &'a dyn QueueDiscipline {
+        if active_policies.is_late_binding() {
+            &*active_policies.discipline
         } else {
-            &*self.workers[id].queue
+            &*self[id].queue
         }
     }
 }

@@ -20,15 +20,15 @@ impl World {
         control: ReplicaId,
         sink: &mut AnySink<'_>,
     ) {
-        let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
+        let dispatcher = self.control_plane.dispatcher_mut(control);
         if !dispatcher.central_queue.preemptive()
             || dispatcher.dispatched.is_empty()
             || !dispatcher.recalled.is_empty()
         {
             return;
         }
-        let Some(head) = dispatcher.central_queue.peek(self.now).copied() else { return };
-        let victims = dispatcher.victims(&head, self.now);
+        let Some(head) = dispatcher.central_queue.peek(self.timeline.now).copied() else { return };
+        let victims = dispatcher.victims(&head, self.timeline.now);
         let victims: Vec<_> = victims.iter().map(|index| dispatcher.dispatched[*index]).collect();
         dispatcher.has_preempted |= !victims.is_empty();
         self.recall_all(control, &victims, sink);
@@ -41,15 +41,14 @@ impl World {
         control: ReplicaId,
         sink: &mut AnySink<'_>,
     ) {
-        if !self.control_nodes[control.index()].dispatcher.dispatched.is_empty() {
+        if !self.control_plane.dispatcher(control).dispatched.is_empty() {
             self.recall_reclaimed(control, sink);
         }
     }
 
     #[inline(never)]
     fn recall_reclaimed(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        let Dispatcher { central_queue, recalled, .. } =
-            &self.control_nodes[control.index()].dispatcher;
+        let Dispatcher { central_queue, recalled, .. } = self.control_plane.dispatcher(control);
         let victims =
             central_queue.reclaimed().iter().filter(|held| !recalled.contains(&held.item.task));
         self.recall_all(control, &victims.copied().collect::<Vec<_>>(), sink);
@@ -57,7 +56,7 @@ impl World {
 
     /// Recalls all `victims` together, or none of them until all their assignments are recorded.
     fn recall_all(&mut self, control: ReplicaId, victims: &[PlacedTask], sink: &mut AnySink<'_>) {
-        let node = &mut self.control_nodes[control.index()];
+        let node = &mut self.control_plane.nodes[control.index()];
         if !victims.iter().all(|held| node.recallable_attempt(held.item.task, held.node).is_some())
         {
             return;
@@ -77,7 +76,8 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let orphans: Vec<_> = self.control_nodes[control.index()].ledger.orphans(node).collect();
+        let orphans: Vec<_> =
+            self.control_plane.nodes[control.index()].ledger.orphans(node).collect();
         for (task, attempt) in orphans {
             self.send_recall(control, node, task, attempt, cause, sink);
         }
@@ -92,7 +92,8 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let body = MessageBody::Recall { task, attempt, term: self.serving_term(control) };
+        let body =
+            MessageBody::Recall { task, attempt, term: self.control_plane.serving_term(control) };
         self.send(Site::Control(control), Site::Worker(node), body, cause, sink);
     }
 }
@@ -164,19 +165,25 @@ impl World {
     /// Rebuilds the list of dispatched tasks from the ledger after a change of discipline, if the
     /// new one inspects running tasks.
     pub(in crate::world) fn rebuild_dispatched_list(&mut self, control: ReplicaId) {
-        self.control_nodes[control.index()].dispatcher.dispatched.clear();
-        self.control_nodes[control.index()].dispatcher.recalled.clear();
+        self.control_plane.dispatcher_mut(control).dispatched.clear();
+        self.control_plane.dispatcher_mut(control).recalled.clear();
         if !self.active_policies.is_late_binding()
-            || !self.control_nodes[control.index()].dispatcher.tracks_dispatched()
+            || !self.control_plane.dispatcher(control).tracks_dispatched()
         {
             return;
         }
-        for node in (0..self.workers.len() as u16).map(NodeId) {
-            let held = self.control_nodes[control.index()].ledger.assigned_to(node);
-            let held = held.filter_map(|(task, _)| self.queue_item(control, task));
+        for node in self.workers.ids() {
+            let held = self.control_plane.nodes[control.index()].ledger.assigned_to(node);
+            let held = held.filter_map(|(task, _)| {
+                self.control_plane.nodes[control.index()].queue_item(
+                    task,
+                    &self.tasks,
+                    self.timeline.now,
+                )
+            });
             let dispatched: Vec<_> =
-                held.map(|item| PlacedTask { item, node, since: self.now }).collect();
-            self.control_nodes[control.index()].dispatcher.dispatched.extend(dispatched);
+                held.map(|item| PlacedTask { item, node, since: self.timeline.now }).collect();
+            self.control_plane.dispatcher_mut(control).dispatched.extend(dispatched);
         }
     }
 }

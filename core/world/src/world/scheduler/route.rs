@@ -6,6 +6,8 @@
 //! since a single round-robin position would starve some.
 
 use crate::world::World;
+use crate::world::clients::source::Tasks;
+use crate::world::decisions::Decisions;
 use crate::world::scheduler::dispatch::Dispatcher;
 use crate::world::scheduler::nodes::Eligibility;
 use std::collections::BTreeMap;
@@ -25,10 +27,26 @@ pub(in crate::world) type Host = (NodeId, Option<ContainerId>);
 
 /// A set of candidates. An empty list means all nodes.
 #[derive(Clone, Default, PartialEq)]
-pub(in crate::world) struct CandidateSet {
+struct CandidateSet {
     service: Option<ServiceId>,
     tier: Vec<NodeId>,
     suitable: Vec<NodeId>,
+}
+
+/// The state that routing keeps from one task to the next.
+#[derive(Clone)]
+pub(in crate::world) struct Routes {
+    /// The sets of candidates that load balancers have chosen among, indexed by set number.
+    candidate_sets: Vec<CandidateSet>,
+    /// The candidates of the last task that ran in a tier, kept for reuse. No decision depends on
+    /// them.
+    reusable: Option<Box<Route>>,
+}
+
+impl Default for Routes {
+    fn default() -> Self {
+        Self { candidate_sets: vec![CandidateSet::default()], reusable: None }
+    }
 }
 
 /// The candidates for one task.
@@ -187,9 +205,8 @@ impl World {
         control: ReplicaId,
         item: &Item,
     ) -> Option<Box<Route>> {
-        let fits_all =
-            self.control_nodes[control.index()].dispatcher.min_capacity.fits(&item.demand);
-        if fits_all && self.resilience.is_none() {
+        let fits_all = self.control_plane.dispatcher(control).min_capacity.fits(&item.demand);
+        if fits_all && !self.extensions.is_active() {
             None
         } else {
             self.find_route(control, item, fits_all)
@@ -203,11 +220,16 @@ impl World {
         item: &Item,
         fits_all: bool,
     ) -> Option<Box<Route>> {
-        let spare = self.reusable_route.take();
-        let dispatcher = &self.control_nodes[control.index()].dispatcher;
-        let endpoints = self.task_endpoints(item.task);
-        let tier = self.source_workers(item.task);
-        let holders = self.readable_replicas(control, item.task);
+        let spare = self.routes.reusable.take();
+        let dispatcher = self.control_plane.dispatcher(control);
+        let endpoints = self.extensions.task_endpoints(item.task, &self.tasks);
+        let tier = self.extensions.source_workers(item.task);
+        let holders = self.extensions.readable_replicas(
+            item.task,
+            &self.control_plane.nodes[control.index()].ledger,
+            &self.tasks,
+            &self.keys,
+        );
         let is_unrestricted = endpoints.is_none()
             && tier.is_empty()
             && holders.is_none()
@@ -219,8 +241,10 @@ impl World {
             return None;
         }
         let mut route = match endpoints {
-            Some(endpoints) => Route::new(self.replica_candidates(control, endpoints)),
-            None => self.node_route(control, tier, spare),
+            Some(endpoints) => Route::new(
+                endpoints.candidates(self.control_plane.dispatcher(control), &self.extensions),
+            ),
+            None => self.control_plane.dispatcher(control).node_route(tier, spare),
         };
         let rule = dispatcher.eligibility(&item.demand);
         let mut suitable = Vec::new();
@@ -246,7 +270,7 @@ impl World {
             suitable.clear();
         }
         let tier = if tier.len() < self.workers.len() { tier.to_vec() } else { Vec::new() };
-        route.candidate_set = self.intern_candidate_set(CandidateSet {
+        route.candidate_set = self.routes.intern_candidate_set(CandidateSet {
             service: endpoints.map(|endpoints| endpoints.service),
             tier,
             suitable,
@@ -254,19 +278,16 @@ impl World {
         route.fits_without_queue_limit = fits_without_queue_limit;
         Some(route)
     }
+}
 
+impl Dispatcher {
     /// Builds a route over the nodes of `tier`, or all nodes if it is empty. Their load excludes
     /// requests to their replicas, which wait in other queues.
     ///
     /// Balancers identify nodes by ID, so the table has every node. The previous table, `spare`, is
     /// reused to avoid copying the nodes of all other tiers for each task.
-    fn node_route(
-        &self,
-        control: ReplicaId,
-        tier: &[NodeId],
-        spare: Option<Box<Route>>,
-    ) -> Box<Route> {
-        let Dispatcher { nodes, routed, .. } = &self.control_nodes[control.index()].dispatcher;
+    fn node_route(&self, tier: &[NodeId], spare: Option<Box<Route>>) -> Box<Route> {
+        let Dispatcher { nodes, routed, .. } = self;
         let fresh =
             || Route::new((nodes.to_vec(), nodes.iter().map(|node| (node.id, None)).collect()));
         let mut route = spare
@@ -292,11 +313,48 @@ impl World {
         route
     }
 
+    /// Records a task's assignment to the `chosen` candidate and returns its node. It also converts
+    /// the decision's explanation from candidates to nodes, keeping one candidate per node.
+    #[inline(never)]
+    pub fn assign_through_route(
+        &mut self,
+        item: &Item,
+        route: &Route,
+        chosen: NodeId,
+        tasks: &mut Tasks,
+        decisions: &mut Decisions,
+    ) -> NodeId {
+        let (node, container) = route.hosts[chosen.index()];
+        self.routed.record_assignment(item, route, chosen);
+        if let Some(task) = tasks.get_mut(item.task) {
+            task.container = container;
+        }
+        self.nodes.iter_mut().for_each(|node| node.eligible = false);
+        for node in route.eligible_nodes() {
+            self.nodes[node.index()].eligible = true;
+        }
+        if container.is_some() {
+            let mut is_listed = vec![false; self.nodes.len()];
+            is_listed[node.index()] = true;
+            decisions.candidates.retain_mut(|DecisionCandidate { who: candidate_id, .. }| {
+                let CandidateId::Node(id) = candidate_id else { return true };
+                let is_chosen = std::mem::replace(id, route.hosts[id.index()].0) == chosen;
+                is_chosen
+                    || is_listed
+                        .get_mut(id.index())
+                        .is_some_and(|listed| !std::mem::replace(listed, true))
+            });
+        }
+        node
+    }
+}
+
+impl Routes {
     /// Keeps `route`, if it is limited to a tier, so that the next task can reuse its table.
     #[inline]
-    pub(in crate::world) fn recycle_route(&mut self, route: Option<Box<Route>>) {
+    pub fn recycle(&mut self, route: Option<Box<Route>>) {
         if route.as_ref().is_some_and(|route| !route.tier.is_empty()) {
-            self.reusable_route = route;
+            self.reusable = route;
         }
     }
 
@@ -311,40 +369,5 @@ impl World {
                 self.candidate_sets.len() - 1
             }
         }
-    }
-
-    /// Records a task's assignment to the `chosen` candidate and returns its node. It also converts
-    /// the decision's explanation from candidates to nodes, keeping one candidate per node.
-    #[inline(never)]
-    pub(in crate::world) fn assign_through_route(
-        &mut self,
-        control: ReplicaId,
-        item: &Item,
-        route: &Route,
-        chosen: NodeId,
-    ) -> NodeId {
-        let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
-        let (node, container) = route.hosts[chosen.index()];
-        dispatcher.routed.record_assignment(item, route, chosen);
-        if let Some(task) = self.tasks.get_mut(item.task) {
-            task.container = container;
-        }
-        dispatcher.nodes.iter_mut().for_each(|node| node.eligible = false);
-        for node in route.eligible_nodes() {
-            dispatcher.nodes[node.index()].eligible = true;
-        }
-        if container.is_some() {
-            let mut is_listed = vec![false; dispatcher.nodes.len()];
-            is_listed[node.index()] = true;
-            self.candidates.retain_mut(|DecisionCandidate { who: candidate_id, .. }| {
-                let CandidateId::Node(id) = candidate_id else { return true };
-                let is_chosen = std::mem::replace(id, route.hosts[id.index()].0) == chosen;
-                is_chosen
-                    || is_listed
-                        .get_mut(id.index())
-                        .is_some_and(|listed| !std::mem::replace(listed, true))
-            });
-        }
-        node
     }
 }

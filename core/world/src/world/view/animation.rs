@@ -15,14 +15,16 @@ impl World {
     /// order while they are in flight.
     pub fn messages(&self) -> impl Iterator<Item = MessageView> {
         let on_the_wire = self.network.in_flight().filter(|flight| !flight.awaits_resend);
-        on_the_wire.map(|flight| self.message_view(flight)).chain(self.consensus_message_views())
+        on_the_wire
+            .map(|flight| self.message_view(flight))
+            .chain(self.control_plane.consensus_message_views(&self.network))
     }
 
     /// Returns the completed fraction of a task's work, from 0 to 1, or `None` if it is not running
     /// on `node`.
     pub fn task_progress(&self, node: NodeId, task: TaskId) -> Option<f64> {
-        let (server, running) = self.running_on(node, task)?;
-        let left = server.remaining_work(running, self.now);
+        let (server, running) = self.workers.running_on(node, task)?;
+        let left = server.remaining_work(running, self.timeline.now);
         Some(1.0 - left.0 as f64 / self.tasks.get(task)?.work.0.max(1) as f64)
     }
 
@@ -34,21 +36,28 @@ impl World {
     /// Returns a control node's election timer if it is set, or else the lease that the node holds
     /// or has granted.
     pub fn election_timer(&self, id: ReplicaId) -> Option<TimerView> {
-        let replica = self.control_nodes.get(id.index())?.replica.as_deref()?;
+        let replica = self.control_plane.nodes.get(id.index())?.replica.as_deref()?;
         timer_view(replica, TimerPurpose::Election).or_else(|| lease_view(replica))
     }
 
     /// Returns the term of a control node, whether up or down, or 0 if it has none.
     pub fn current_term(&self, id: ReplicaId) -> u64 {
-        let replica = self.control_nodes.get(id.index()).and_then(|node| node.replica.as_deref());
+        let replica =
+            self.control_plane.nodes.get(id.index()).and_then(|node| node.replica.as_deref());
         let on_disk = replica.map_or(0, |replica| Process::stored(&replica.disk.storage).term.0);
-        on_disk.max(self.control_nodes.get(id.index()).map_or(0, |_| self.term_of(id).0))
+        on_disk.max(
+            self.control_plane
+                .nodes
+                .get(id.index())
+                .map_or(0, |_| self.control_plane.term_of(id).0),
+        )
     }
 
     /// Returns the ordinal of a control node's leadership period (term, view or ballot round),
     /// counted from 1. The ballots of one round count as one period.
     pub fn period_ordinal(&self, id: ReplicaId) -> u64 {
-        self.replicated_plane
+        self.control_plane
+            .replicated
             .as_ref()
             .map_or(0, |plane| plane.protocol.numbering.ordinal(Term(self.current_term(id))))
     }
@@ -77,7 +86,7 @@ impl World {
             sent: flight.sent,
             due: flight.due,
             what: envelope.body.kind(),
-            task: task.and_then(|task| Some((task, self.class_of(task)?))),
+            task: task.and_then(|task| Some((task, self.tasks.class_of(task)?))),
             lost,
             granted: envelope.body.is_granted(),
         }

@@ -1,37 +1,40 @@
 //! Builds the view of services and containers.
 
-use crate::ledger::ContainerRecord;
+use crate::ledger::{ContainerRecord, Ledger};
 use crate::view::{
     ContainerCounts, ContainerStatus, ContainerView, DependencyView, DrainBlockerView, ServiceView,
 };
 use crate::world::World;
 use crate::world::containers::orchestrate::ContainerCensus;
+use crate::world::containers::services::Services;
+use crate::world::control::plane::ControlPlane;
 use crate::world::faults::input::to_scenario_units;
+use crate::world::setup::Setup;
 use crate::world::workers::agent::{HostedContainer, Phase};
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{ContainerId, ServiceId};
 
 impl World {
     pub(in crate::world) fn container_views(&self) -> Vec<ContainerView> {
-        let containers = self.ledger().containers().iter();
+        let containers = self.control_plane.ledger().containers().iter();
         containers.map(|(container, record)| self.container_view(container, record)).collect()
     }
 
     fn container_view(&self, id: ContainerId, record: &ContainerRecord) -> ContainerView {
         let hosted = record.node.and_then(|node| {
-            let hosted = self.workers[node.index()].agent.hosted.iter();
+            let hosted = self.workers[node].agent.hosted.iter();
             hosted.clone().find(|hosted| hosted.id == id && hosted.attempt == record.attempt)
         });
         let is_waiting = |hosted: &&HostedContainer| {
             matches!(hosted.phase, Phase::Pulling | Phase::BackingOff | Phase::Terminating(_))
         };
-        let orchestrator = &self.dispatcher().orchestrator;
+        let orchestrator = &self.control_plane.shown_dispatcher().orchestrator;
         ContainerView {
             id,
             name: self.replica_name(record.service, record.replica),
             service: record.service,
             version: record.version,
-            image: self.image_name(record.service, record.version),
+            image: self.services.image_name(record.service, record.version),
             status: if record.lost { ContainerStatus::Lost } else { record.status },
             node: record.node,
             attempt: record.attempt,
@@ -56,19 +59,21 @@ impl World {
             demand: to_scenario_units(&self.setup.services[record.service.index()].demand),
         }
     }
+}
 
+impl Services {
     fn image_name(&self, service: ServiceId, version: u16) -> String {
-        self.services.images[self.services.get(service, version).image as usize].0.to_string()
+        self.images[self.get(service, version).image as usize].0.to_string()
     }
 
-    pub(in crate::world) fn service_views(&self) -> Vec<ServiceView> {
-        let census = ContainerCensus::new(self.ledger().containers(), &self.setup.services);
+    pub fn views(&self, ledger: &Ledger, setup: &Setup) -> Vec<ServiceView> {
+        let census = ContainerCensus::new(ledger.containers(), &setup.services);
         let count =
             |index: usize, predicate: fn(&ContainerRecord) -> bool| census.count(index, predicate);
         let view = |index: usize| {
-            let setup = &self.setup.services[index];
+            let service_setup = &setup.services[index];
             let record = census.containers.services()[index];
-            let metrics = &self.services.metrics[index];
+            let metrics = &self.metrics[index];
             let id = ServiceId(index as u16);
             let dependency = |(service, condition): &(ServiceId, _)| DependencyView {
                 service: *service,
@@ -77,9 +82,9 @@ impl World {
             };
             ServiceView {
                 id,
-                name: setup.spec.name.clone(),
-                kind: setup.spec.kind,
-                wave: setup.wave,
+                name: service_setup.spec.name.clone(),
+                kind: service_setup.spec.kind,
+                wave: service_setup.wave,
                 image: self.image_name(id, record.version),
                 version: record.version,
                 desired: record.replicas,
@@ -93,14 +98,14 @@ impl World {
                 time_to_ready: metrics.ready_at.map(Time::as_secs_f64),
                 opened: record.opened,
                 gave_up: record.failed,
-                depends_on: setup.depends_on.iter().map(dependency).collect(),
+                depends_on: service_setup.depends_on.iter().map(dependency).collect(),
             }
         };
-        (0..self.setup.services.len()).map(view).collect()
+        (0..setup.services.len()).map(view).collect()
     }
 
-    pub(in crate::world) fn container_tally(&self) -> ContainerCounts {
-        let containers = self.ledger().containers();
+    pub fn container_tally(&self, control_plane: &ControlPlane) -> ContainerCounts {
+        let containers = control_plane.ledger().containers();
         let count = |predicate: fn(&ContainerRecord) -> bool| {
             containers.iter().filter(|(_, record)| predicate(record)).count() as u64
         };
@@ -111,14 +116,16 @@ impl World {
             completed: count(|record| record.status == ContainerStatus::Completed),
             failed: count(|record| record.status == ContainerStatus::Failed),
             pending: count(|record| record.status == ContainerStatus::Pending),
-            restarts: self.services.metrics.iter().map(|metrics| metrics.restarts).sum(),
-            displaced: self.services.displaced,
-            evicted: self.services.evicted,
-            blocked: self.dispatcher().orchestrator.drain_blockers.len() as u64,
+            restarts: self.metrics.iter().map(|metrics| metrics.restarts).sum(),
+            displaced: self.displaced,
+            evicted: self.evicted,
+            blocked: control_plane.shown_dispatcher().orchestrator.drain_blockers.len() as u64,
         }
     }
+}
 
-    pub(in crate::world) fn drain_blocker_views(&self) -> Vec<DrainBlockerView> {
-        self.dispatcher().orchestrator.drain_blockers.clone()
+impl ControlPlane {
+    pub fn drain_blocker_views(&self) -> Vec<DrainBlockerView> {
+        self.shown_dispatcher().orchestrator.drain_blockers.clone()
     }
 }

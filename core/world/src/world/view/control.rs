@@ -5,10 +5,14 @@ use crate::ledger::{Command, ContainerCommand};
 use crate::view::{
     ControlCounts, ControlView, EntryKind, EntryView, Health, MessageView, TimerView,
 };
-use crate::world::World;
 use crate::world::control::host::Process;
 use crate::world::control::node::{ControlNode, Replica};
+use crate::world::control::plane::ControlPlane;
 use crate::world::network::datagram;
+use crate::world::network::link::Network;
+use crate::world::setup::Setup;
+use crate::world::statistics::Counts;
+use switchyard_base::clock::Time;
 use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::{
     Index, MessagePurpose, Outbox, Payload, Protocol as _, ProtocolTimer as _, Role, StartupConfig,
@@ -16,36 +20,35 @@ use switchyard_consensus::{
 };
 use switchyard_trace::trace::Site;
 
-impl World {
-    pub(in crate::world) fn control_views(&self) -> Vec<ControlView> {
+impl ControlPlane {
+    pub fn node_views(&self, setup: &Setup) -> Vec<ControlView> {
         let views = self
-            .control_nodes
+            .nodes
             .iter()
             .zip(0..)
-            .filter_map(|(node, id)| self.control_view(ReplicaId(id), node));
+            .filter_map(|(node, id)| self.node_view(ReplicaId(id), node, setup));
         views.collect()
     }
 
-    pub(in crate::world) fn control_tally(&self) -> ControlCounts {
-        let terms =
-            (0..self.control_nodes.len() as u8).map(|index| self.term_of(ReplicaId(index)).0);
+    pub fn tally(&self, counts: &Counts, now: Time) -> ControlCounts {
+        let terms = (0..self.nodes.len() as u8).map(|index| self.term_of(ReplicaId(index)).0);
         ControlCounts {
             term: terms.max().unwrap_or(0),
-            offices: self.counts.leaderships,
-            refused: self.counts.stale_term_refusals,
-            stale_reads: self.counts.stale_reads,
-            broken: self.counts.violations,
+            offices: counts.leaderships,
+            refused: counts.stale_term_refusals,
+            stale_reads: counts.stale_reads,
+            broken: counts.violations,
             leaderless_us: self
-                .replicated_plane
+                .replicated
                 .as_ref()
-                .map_or(0, |_| self.now.0 - self.counts.has_leader.total_until(self.now).0),
-            entries: self.replicated_plane.as_ref().map_or(0, |plane| plane.last_applied.0),
+                .map_or(0, |_| now.0 - counts.has_leader.total_until(now).0),
+            entries: self.replicated.as_ref().map_or(0, |plane| plane.last_applied.0),
         }
     }
 
-    fn control_view(&self, id: ReplicaId, node: &ControlNode) -> Option<ControlView> {
+    fn node_view(&self, id: ReplicaId, node: &ControlNode, setup: &Setup) -> Option<ControlView> {
         let replica = node.replica.as_deref()?;
-        let plane = self.replicated_plane.as_ref()?;
+        let plane = self.replicated.as_ref()?;
         // Show a node that is down with the state that a restart would recover.
         let restarted = replica.process.is_none().then(|| {
             let storage = replica.disk.storage.clone();
@@ -63,7 +66,7 @@ impl World {
             id,
             name: replica.name.to_string(),
             region: replica.region,
-            region_name: self.setup.regions[replica.region.index()].clone(),
+            region_name: setup.regions[replica.region.index()].clone(),
             health: if !replica.is_up() {
                 Health::Crashed
             } else if replica.paused {
@@ -104,12 +107,12 @@ impl World {
     }
 
     /// Returns the messages in flight between control nodes, except those for reads.
-    pub(in crate::world) fn consensus_message_views(&self) -> impl Iterator<Item = MessageView> {
+    pub fn consensus_message_views(&self, network: &Network) -> impl Iterator<Item = MessageView> {
         let view = move |packet: &datagram::Packet| {
             let from = Site::Control(packet.from);
             let to = Site::Control(packet.to);
             let lost = packet.drop_reason.is_some()
-                || self.network.is_cut(from, to)
+                || network.is_cut(from, to)
                 || !self.accepts_packet(packet.to, &packet.content);
             MessageView {
                 id: packet.sent_seq.unwrap_or_default(),
@@ -123,7 +126,7 @@ impl World {
                 granted: packet.content.is_granted(),
             }
         };
-        let packets = self.replicated_plane.iter().flat_map(|plane| plane.packets.iter());
+        let packets = self.replicated.iter().flat_map(|plane| plane.packets.iter());
         packets.filter(|packet| packet.kind.purpose() != Some(MessagePurpose::Read)).map(view)
     }
 }

@@ -2,9 +2,10 @@
 //! when needed.
 
 use crate::expect::sampled_metric;
+use crate::ledger::Ledger;
 use crate::view::TaskStatus;
 use crate::world::World;
-use crate::world::control::node::{ControlNode, Replica};
+use crate::world::control::node::Replica;
 use crate::world::workers::worker::Worker;
 use switchyard_base::ids::{NodeId, TaskId};
 use switchyard_consensus::{Protocol as _, Role, Status};
@@ -12,15 +13,16 @@ use switchyard_trace::predicate::{Facts, NodeGauge, NodeGroup, NodeState, TaskSt
 
 impl Facts for World {
     fn time(&self) -> f64 {
-        self.now.as_secs_f64()
+        self.timeline.now.as_secs_f64()
     }
 
     fn events(&self) -> u64 {
-        self.next_seq.0
+        self.timeline.next_seq.0
     }
 
     fn queue(&self) -> u64 {
-        (self.dispatcher().central_queue.len() + self.dispatcher().parked().count()) as u64
+        (self.control_plane.shown_dispatcher().central_queue.len()
+            + self.control_plane.shown_dispatcher().parked().count()) as u64
     }
 
     fn count(&self, group: NodeGroup, state: Option<NodeState>) -> u64 {
@@ -29,12 +31,15 @@ impl Facts for World {
             NodeGroup::Workers => {
                 let is_match = |(index, worker): &(u16, &Worker)| match state {
                     None => !worker.removed,
-                    Some(state) => is_true(self.is_worker_in_state(*index, worker, state)),
+                    Some(state) => {
+                        is_true(worker.is_in_state(*index, state, self.control_plane.ledger()))
+                    }
                 };
-                (0..).zip(&self.workers).filter(is_match).count()
+                (0..).zip(self.workers.iter()).filter(is_match).count()
             }
             NodeGroup::Control => {
-                let replicas = self.control_nodes.iter().filter_map(|node| node.replica.as_deref());
+                let replicas =
+                    self.control_plane.nodes.iter().filter_map(|node| node.replica.as_deref());
                 replicas
                     .filter(|replica| {
                         state.is_none_or(|state| is_true(is_replica_in_state(replica, state)))
@@ -46,15 +51,15 @@ impl Facts for World {
     }
 
     fn node(&self, name: &str, state: NodeState) -> Option<bool> {
-        match self.worker_named(name) {
-            Some((index, worker)) => self.is_worker_in_state(index, worker, state),
-            None => is_replica_in_state(self.control_named(name)?, state),
+        match self.workers.worker_named(name) {
+            Some((index, worker)) => worker.is_in_state(index, state, self.control_plane.ledger()),
+            None => is_replica_in_state(self.control_plane.replica_named(name)?, state),
         }
     }
 
     fn gauge(&self, gauge: NodeGauge, name: &str) -> Option<f64> {
-        let worker = || self.worker_named(name).map(|(_, worker)| worker);
-        let control = || self.control_named(name);
+        let worker = || self.workers.worker_named(name).map(|(_, worker)| worker);
+        let control = || self.control_plane.replica_named(name);
         let status = || {
             control().map(|replica| {
                 replica.process.as_ref().map_or_else(Status::default, |process| process.status())
@@ -64,7 +69,7 @@ impl Facts for World {
             NodeGauge::Queue => worker()?.waiting_count() as f64,
             NodeGauge::Running => worker()?.running().count() as f64,
             NodeGauge::Finished => worker()?.finished_count as f64,
-            NodeGauge::Utilisation => worker()?.utilisation(self.now),
+            NodeGauge::Utilisation => worker()?.utilisation(self.timeline.now),
             NodeGauge::Speed => f64::from(worker()?.speed.0) / 1_000.0,
             NodeGauge::Term => status()?.term.0 as f64,
             NodeGauge::Log => control()?.last_index().0 as f64,
@@ -78,7 +83,7 @@ impl Facts for World {
             // The task ended so long ago that it is no longer stored.
             return Some(matches!(state, TaskState::Arrived | TaskState::Finished));
         };
-        let status = self.ledger().get(id).and_then(|record| record.status);
+        let status = self.control_plane.ledger().get(id).and_then(|record| record.status);
         Some(match state {
             TaskState::Arrived => true,
             TaskState::Waiting => {
@@ -91,26 +96,30 @@ impl Facts for World {
             TaskState::Late => task
                 .attributes
                 .deadline
-                .is_some_and(|due| task.arrival + due < task.ended_at.unwrap_or(self.now)),
+                .is_some_and(|due| task.arrival + due < task.ended_at.unwrap_or(self.timeline.now)),
         })
     }
 
     fn metric(&self, name: &str) -> Option<f64> {
         match name {
-            "tally.completed" => Some(self.counts.completed as f64),
-            "tally.arrived" => Some(self.counts.arrived as f64),
-            "tally.rejected" => Some(self.counts.rejected as f64),
+            "tally.completed" => Some(self.stats.counts.completed as f64),
+            "tally.arrived" => Some(self.stats.counts.arrived as f64),
+            "tally.rejected" => Some(self.stats.counts.rejected as f64),
             // The released views have no field for these.
-            "tally.interrupted" => Some((self.counts.preempted + self.counts.slices_ended) as f64),
-            "control.failovers" => self.failovers().map(|failovers| failovers.count() as f64),
+            "tally.interrupted" => {
+                Some((self.stats.counts.preempted + self.stats.counts.slices_ended) as f64)
+            }
+            "control.failovers" => {
+                self.control_plane.failovers().map(|failovers| failovers.count() as f64)
+            }
             "control.reads" => {
-                self.replicated_plane.as_ref().map(|plane| plane.read_indices.len() as f64)
+                self.control_plane.replicated.as_ref().map(|plane| plane.read_indices.len() as f64)
             }
             _ if let Some(service) = name
                 .strip_prefix("autoscalers.")
                 .and_then(|rest| rest.strip_suffix(".mean_replicas")) =>
             {
-                self.mean_replicas(service)
+                self.extensions.mean_replicas(service)
             }
             _ if let Some(value) = self.statistic(name) => value,
             name => sampled_metric(&self.view(), name),
@@ -124,57 +133,53 @@ impl World {
     fn statistic(&self, name: &str) -> Option<Option<f64>> {
         let (group, statistic) = name.rsplit_once('.')?;
         Some(match group.rsplit_once('.')? {
-            ("requests", "latency") => self.request_latency(statistic),
+            ("requests", "latency") => {
+                self.extensions.request_latency(statistic, &self.setup, self.timeline.now)
+            }
             ("probe", "latency") => self
-                .replicated_plane
+                .control_plane
+                .replicated
                 .as_ref()
                 .and_then(|plane| plane.probe.as_ref()?.latencies.latency(statistic, 0)),
             ("control", "failover") => self
+                .control_plane
                 .failovers()
-                .and_then(|failovers| failovers.durations(self.now).latency(statistic, 0)),
+                .and_then(|failovers| failovers.durations(self.timeline.now).latency(statistic, 0)),
             _ if statistic != "p999" => return None,
-            ("clients", "latency") => self.answered_latency(statistic),
-            ("all", field) => self.all_stats().statistic(field, statistic, 0),
-            (class, field) => self.class_stats
-                [self.class_by_name(class.strip_prefix("classes.")?)?.index()]
+            ("clients", "latency") => self.extensions.answered_latency(statistic),
+            ("all", field) => self.stats.all_classes().statistic(field, statistic, 0),
+            (class, field) => self.stats.by_class
+                [self.setup.class_by_name(class.strip_prefix("classes.")?)?.index()]
             .statistic(field, statistic, 0),
         })
-    }
-
-    fn worker_named(&self, name: &str) -> Option<(u16, &Worker)> {
-        (0..).zip(&self.workers).find(|(_, worker)| *worker.name == *name)
-    }
-
-    fn control_named(&self, name: &str) -> Option<&Replica> {
-        let mut replicas =
-            self.control_nodes.iter().filter_map(|node: &ControlNode| node.replica.as_deref());
-        replicas.find(|replica| *replica.name == *name)
     }
 
     /// Returns the task called `name`, if it has arrived.
     fn task_named(&self, name: &str) -> Option<TaskId> {
         let numbered =
             name.strip_prefix('T').and_then(|number| number.parse::<u32>().ok()?.checked_sub(1));
-        let arrived = |id: &u32| u64::from(*id) < self.counts.arrived;
+        let arrived = |id: &u32| u64::from(*id) < self.stats.counts.arrived;
         match numbered.filter(arrived).map(TaskId) {
             // A task with an explicit name cannot be referred to by its number.
             Some(id) if self.tasks.get(id).is_none() || self.name_of_task(id) == name => Some(id),
             _ => self.tasks.find_id(|id| self.name_of_task(id) == name),
         }
     }
+}
 
-    fn is_worker_in_state(&self, index: u16, worker: &Worker, state: NodeState) -> Option<bool> {
-        let record = || self.ledger().node(NodeId(index));
+impl Worker {
+    fn is_in_state(&self, index: u16, state: NodeState, ledger: &Ledger) -> Option<bool> {
+        let record = || ledger.node(NodeId(index));
         Some(match state {
-            NodeState::Up => worker.is_healthy(),
-            NodeState::Down => !worker.up && !worker.removed,
-            NodeState::Paused => worker.up && worker.paused,
-            NodeState::Slow => worker.up && worker.speed < worker.nominal_speed,
-            NodeState::Removed => worker.removed,
+            NodeState::Up => self.is_healthy(),
+            NodeState::Down => !self.up && !self.removed,
+            NodeState::Paused => self.up && self.paused,
+            NodeState::Slow => self.up && self.speed < self.nominal_speed,
+            NodeState::Removed => self.removed,
             NodeState::Suspected => record().down,
             NodeState::Draining => record().cordoned,
-            NodeState::Busy => worker.is_healthy() && worker.running().next().is_some(),
-            NodeState::Idle => worker.is_healthy() && worker.running().next().is_none(),
+            NodeState::Busy => self.is_healthy() && self.running().next().is_some(),
+            NodeState::Idle => self.is_healthy() && self.running().next().is_none(),
             NodeState::Leader | NodeState::Candidate | NodeState::Follower => return None,
         })
     }

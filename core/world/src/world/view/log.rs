@@ -19,8 +19,8 @@ pub struct ReplicaLog<'a> {
 impl World {
     /// Returns the log of node `id` of a replicated control plane.
     pub fn replica_log(&self, id: ReplicaId) -> Option<ReplicaLog<'_>> {
-        let plane = self.replicated_plane.as_ref()?;
-        let replica = self.control_nodes.get(id.index())?.replica.as_deref()?;
+        let plane = self.control_plane.replicated.as_ref()?;
+        let replica = self.control_plane.nodes.get(id.index())?.replica.as_deref()?;
         let restarted = (!replica.is_up() || replica.pending_write_count() > 0).then(|| {
             let storage = replica.disk.storage.clone();
             let boot = StartupConfig {

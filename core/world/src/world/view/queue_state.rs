@@ -2,7 +2,6 @@
 //! lacks.
 
 use crate::world::World;
-use crate::world::workers::server::{RunningTask, Server};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, TaskId};
 use switchyard_policies::queue::Item;
@@ -14,22 +13,23 @@ impl World {
     pub fn queue_keys(&self, node: NodeId, tasks: &[TaskId]) -> Vec<Option<i64>> {
         let mut keys = vec![None; tasks.len()];
         let mut missing = tasks.len();
-        let Some(worker) = self.workers.get(node.index()) else { return keys };
-        let central = &*self.dispatcher().central_queue;
+        let Some(worker) = self.workers.get(node) else { return keys };
+        let central = &*self.control_plane.shown_dispatcher().central_queue;
         for server in worker.servers() {
             let discipline =
                 if self.active_policies.is_late_binding() { central } else { &*server.queue };
             let mut record_key = |item: &Item| {
                 if let Some(index) = tasks.iter().position(|task| *task == item.task) {
-                    missing -=
-                        usize::from(keys[index].replace(discipline.key(self.now, item)).is_none());
+                    missing -= usize::from(
+                        keys[index].replace(discipline.key(self.timeline.now, item)).is_none(),
+                    );
                 }
                 missing == 0
             };
             let _found_all = server
                 .running
                 .iter()
-                .any(|running| record_key(&server.current_item(running, self.now)))
+                .any(|running| record_key(&server.current_item(running, self.timeline.now)))
                 || server.blocked.iter().any(|blocked| record_key(&blocked.item))
                 || server.queue.any(&mut record_key)
                 || central.any(&mut record_key);
@@ -40,8 +40,8 @@ impl World {
     /// Returns the full and the remaining time slice of a running task, or `None` if it has no
     /// slice.
     pub fn time_slice(&self, node: NodeId, task: TaskId) -> Option<[Duration; 2]> {
-        let (server, running) = self.running_on(node, task)?;
-        let left = running.slice.map(|_| server.unspent_slice(running, self.now))?;
+        let (server, running) = self.workers.running_on(node, task)?;
+        let left = running.slice.map(|_| server.unspent_slice(running, self.timeline.now))?;
         let discipline = if self.active_policies.is_late_binding() {
             &self.active_policies.discipline
         } else {
@@ -53,11 +53,11 @@ impl World {
     /// Returns the time at which a running task will end if it keeps a processor of `node` to
     /// itself at the current speed.
     pub fn projected_end(&self, node: NodeId, task: TaskId) -> Option<Time> {
-        let (server, running) = self.running_on(node, task)?;
+        let (server, running) = self.workers.running_on(node, task)?;
         Some(
-            running.since.max(self.now)
+            running.since.max(self.timeline.now)
                 + server
-                    .time_for_work(server.remaining_work(running, self.now))
+                    .time_for_work(server.remaining_work(running, self.timeline.now))
                     .min(Duration::LONGEST),
         )
     }
@@ -65,21 +65,21 @@ impl World {
     /// Returns the time that a task needs to fetch the outputs of its dependencies before it can
     /// work on `node`.
     pub fn fetch_time(&self, node: NodeId, task: TaskId) -> Duration {
-        if self.dependencies.is_empty() { Duration::ZERO } else { self.time_to_fetch(task, node) }
+        if self.dependencies.is_empty() {
+            Duration::ZERO
+        } else {
+            self.dependencies.time_to_fetch(task, node, &self.tasks, &self.setup)
+        }
     }
 
     /// Returns how long a task has waited so far: its time in the system minus the time that it ran
     /// or did I/O.
     pub fn time_waited(&self, id: TaskId) -> Option<Duration> {
-        self.tasks.get(id).map(|task| task.wait_time(self.now))
+        self.tasks.get(id).map(|task| task.wait_time(self.timeline.now))
     }
 
     /// Returns a task's weight, which is its number of tickets in proportional-share scheduling.
     pub fn task_weight(&self, id: TaskId) -> Option<u32> {
         self.tasks.get(id).map(|task| task.to_queue_item(id, task.work, 0).weight)
-    }
-
-    pub(super) fn running_on(&self, node: NodeId, task: TaskId) -> Option<(&Server, &RunningTask)> {
-        self.workers.get(node.index())?.running().find(|(_, running)| running.item.task == task)
     }
 }

@@ -27,11 +27,11 @@ impl World {
             return Vec::new();
         }
         // The key of these disciplines is the planned start.
-        let queue = &self.dispatcher().central_queue;
+        let queue = &self.control_plane.shown_dispatcher().central_queue;
         let starts = queue
-            .first(self.now, MAX_ITEMS_SHOWN)
+            .first(self.timeline.now, MAX_ITEMS_SHOWN)
             .into_iter()
-            .map(|item| (item.task, queue.key(self.now, &item)));
+            .map(|item| (item.task, queue.key(self.timeline.now, &item)));
         starts
             .filter(|(_, key)| *key < i64::MAX)
             .map(|(task, key)| (task, Time(key as u64)))

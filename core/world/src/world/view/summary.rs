@@ -1,14 +1,15 @@
 //! Builds the view of the world: the plain data of [`crate::view`].
 
-use crate::stats::{ClassStats, CpuMeters, jain_index};
+use crate::stats::{CpuMeters, jain_index};
 use crate::view::{
-    BlockedView, ClassView, Health, MAX_ITEMS_SHOWN, Metrics, PolicyView, QueueView, Series,
-    TaskCounts, TaskDetail, TaskStatus, TaskView, View, WorkerView,
+    BlockedView, ClassView, Health, MAX_ITEMS_SHOWN, Metrics, PolicyView, QueueView, TaskCounts,
+    TaskDetail, TaskStatus, TaskView, View, WorkerView,
 };
 use crate::world::World;
 use crate::world::clients::keys::TaskKey;
 use crate::world::clients::source::Task;
 use crate::world::faults::input::to_scenario_units;
+use crate::world::scripts::with_view_budget;
 use crate::world::workers::worker::Worker;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{ClassId, NodeId, TaskId};
@@ -19,8 +20,8 @@ impl World {
     /// Returns a snapshot of the world's current state.
     pub fn view(&self) -> View {
         View {
-            now: self.now,
-            next: self.next_seq,
+            now: self.timeline.now,
+            next: self.timeline.next_seq,
             until: self.setup.until,
             over: self.is_over(),
             binding: self.active_policies.policies.binding,
@@ -29,21 +30,25 @@ impl World {
             place_policy: PolicyView::from_policy(&self.active_policies.policies.place),
             predict_policy: PolicyView::from_policy(&self.active_policies.policies.predict),
             classes: self.class_views(),
-            control: self.control_views(),
-            broken: self.violation,
-            broken_at: self.violation_seq,
-            gateway_leader: self.replicated_plane.as_ref().map(|plane| plane.gateway.leader),
-            protocol: self.replicated_plane.as_ref().map(|plane| plane.protocol),
-            control_tally: self.control_tally(),
+            control: self.control_plane.node_views(&self.setup),
+            broken: self.stats.violation,
+            broken_at: self.stats.violation_seq,
+            gateway_leader: self
+                .control_plane
+                .replicated
+                .as_ref()
+                .map(|plane| plane.gateway.leader),
+            protocol: self.control_plane.replicated.as_ref().map(|plane| plane.protocol),
+            control_tally: self.control_plane.tally(&self.stats.counts, self.timeline.now),
             cuts: self.network.cuts().to_vec(),
-            central: Self::with_view_budget(|| self.central_view()),
-            workers: Self::with_view_budget(|| {
-                (0..self.workers.len()).map(|index| self.worker_view(index)).collect()
+            central: with_view_budget(|| self.central_view()),
+            workers: with_view_budget(|| {
+                self.workers.ids().map(|node| self.worker_view(node)).collect()
             }),
-            services: self.service_views(),
+            services: self.services.views(self.control_plane.ledger(), &self.setup),
             containers: self.container_views(),
-            container_tally: self.container_tally(),
-            protected: self.drain_blocker_views(),
+            container_tally: self.services.container_tally(&self.control_plane),
+            protected: self.control_plane.drain_blocker_views(),
             messages: self.oldest_messages(),
             tally: self.tally(),
             metrics: self.metrics(),
@@ -53,28 +58,14 @@ impl World {
     /// Returns whether the run has reached its end time, a script error has stopped it, or nothing
     /// is left to happen.
     pub fn is_over(&self) -> bool {
-        self.now >= self.setup.until
+        self.timeline.now >= self.setup.until
             || self.script_fault().is_some()
             || (!self.must_decide() && self.can_stop())
     }
 
     /// Returns the task counts by state and outcome.
     pub fn tally(&self) -> TaskCounts {
-        let counts = &self.counts;
-        let submitting = counts.arrived - counts.submits_applied;
-        TaskCounts {
-            arrived: counts.arrived,
-            submitting,
-            // Saturate, because a task may be running whose record a faulty disk has lost.
-            waiting: (self.flow.waiting() + self.flow.blocked()).saturating_sub(submitting),
-            running: self.flow.running(),
-            completed: counts.completed,
-            rejected: counts.rejected,
-            requeued: counts.requeued,
-            fenced: counts.fenced,
-            moved: counts.keys_moved,
-            preempted: counts.preempted,
-        }
+        self.stats.tally()
     }
 
     /// Returns the processor seconds that a worker has used, and those that it has had, since it
@@ -83,84 +74,59 @@ impl World {
     pub fn cpu_seconds(&self, worker: NodeId) -> [f64; 2] {
         /// The meters count thousandths of a processor times microseconds.
         const UNITS_PER_CPU_SECOND: f64 = 1e9;
-        self.workers[worker.index()]
-            .cpu_meters(self.now)
+        self.workers[worker]
+            .cpu_meters(self.timeline.now)
             .map(|units| units as f64 / UNITS_PER_CPU_SECOND)
     }
 
     /// Returns the metrics of the run so far.
     pub fn metrics(&self) -> Metrics {
-        let all = self.all_stats();
+        let all = self.stats.all_classes();
         let overdue = self.overdue_tasks();
-        let [mean_waiting, mean_running, mean_blocked] = self.mean_counts();
-        let utilisation = |worker: &Worker| worker.utilisation(self.now);
+        let [mean_waiting, mean_running, mean_blocked] =
+            self.stats.mean_counts(&self.setup, self.timeline.now);
+        let utilisation = |worker: &Worker| worker.utilisation(self.timeline.now);
         let in_service = || self.workers.iter().filter(|worker| !worker.removed);
-        let CpuMeters { used, owned } = self.meters(self.now);
-        let seconds = self.now.since(self.setup.warm_up_end).as_secs_f64();
+        let CpuMeters { used, owned } = self.workers.meters(self.timeline.now);
+        let seconds = self.timeline.now.since(self.setup.warm_up_end).as_secs_f64();
         let all = all.summary_with_overdue(overdue.iter().map(|(_, lateness)| *lateness));
-        let costs =
-            || self.workers.iter().map(|worker| (worker.cost(self.now), utilisation(worker)));
+        let costs = || {
+            self.workers.iter().map(|worker| (worker.cost(self.timeline.now), utilisation(worker)))
+        };
         Metrics {
-            makespan: self
-                .last_completion
-                .since(self.first_arrival.unwrap_or_default())
-                .as_secs_f64(),
+            makespan: self.stats.makespan().as_secs_f64(),
             throughput: if seconds > 0.0 { all.tasks as f64 / seconds } else { 0.0 },
             utilisation: if owned > 0 { used as f64 / owned as f64 } else { 0.0 },
             mean_in_system: mean_waiting + mean_running + mean_blocked,
             mean_waiting,
-            prediction_error: self.prediction_error.mean(),
+            prediction_error: self.stats.prediction_error.mean(),
             balance: jain_index(in_service().map(utilisation)),
-            fairness: self.fairness(all.fairness),
-            missed: self.counts.deadlines_missed + overdue.len() as u64,
+            fairness: self.stats.fairness(all.fairness),
+            missed: self.stats.counts.deadlines_missed + overdue.len() as u64,
             cost: costs().map(|(cost, _)| cost).sum(),
             cost_used: costs().map(|(cost, busy)| cost * busy).sum(),
             probe: self
-                .replicated_plane
+                .control_plane
+                .replicated
                 .as_ref()
                 .and_then(|plane| plane.probe.as_ref())
-                .map(|probe| probe.metrics(self.now, self.setup.until, self.violation.is_some())),
-            resilience: self.resilience.as_ref().and_then(|state| self.resilience_view(state)),
-            elastic: self.resilience.as_ref().and_then(|_| self.elastic_view()),
-            batch: self.batch.as_ref().map(|_| self.batch_view()),
-            disks: self.disk_metrics(),
-            series: self.series(),
+                .map(|probe| {
+                    probe.metrics(
+                        self.timeline.now,
+                        self.setup.until,
+                        self.stats.violation.is_some(),
+                    )
+                }),
+            resilience: self.extensions.resilience().map(|state| self.resilience_view(state)),
+            elastic: self.extensions.elastic().map(|elastic| {
+                elastic.view(self.control_plane.ledger(), &self.workers, self.timeline.now)
+            }),
+            batch: self.batch.get().map(|batch| {
+                batch.view(&self.control_plane, &self.workers, &self.tasks, self.timeline.now)
+            }),
+            disks: self.control_plane.disk_metrics(&self.stats.counts),
+            series: self.stats.series(&self.workers, self.timeline.now),
             all,
-        }
-    }
-
-    pub(super) fn all_stats(&self) -> ClassStats {
-        let mut all = ClassStats::default();
-        self.class_stats.iter().for_each(|class| all.merge(class));
-        all
-    }
-
-    /// Returns the mean numbers of tasks that wait, run and do I/O, since the end of the warm-up.
-    fn mean_counts(&self) -> [f64; 3] {
-        let from = self.setup.warm_up_end;
-        let length = self.now.since(self.setup.warm_up_end);
-        match (from, length) {
-            (Time::ZERO, _) => self.flow.mean_counts_with_blocked(self.now),
-            (_, Duration::ZERO) => [0.0; 3],
-            _ => {
-                let before = self.warm_up_times.unwrap_or_else(|| self.task_times(from));
-                let all = self.task_times(self.now);
-                [0, 1, 2].map(|index| (all[index] - before[index]).max(0.0) / length.0 as f64)
-            }
-        }
-    }
-
-    /// Returns the total microseconds that tasks have waited, run and done I/O until `at`, assuming
-    /// no state change before then.
-    fn task_times(&self, at: Time) -> [f64; 3] {
-        self.flow.mean_counts_with_blocked(at).map(|mean| mean * at.0 as f64)
-    }
-
-    fn series(&self) -> Series {
-        Series {
-            busy: self.usage.utilisation_series(self.now, |at| self.meters(at)),
-            latency: self.latency_percentiles.latency(self.now),
-            ..self.flow.series(self.now)
         }
     }
 
@@ -168,36 +134,9 @@ impl World {
     /// changes at `now`.
     #[cold]
     pub(in crate::world) fn read_meters(&mut self, now: Time) {
-        let mut usage = std::mem::take(&mut self.usage);
-        usage.close_buckets(now, |at| self.meters(at));
-        self.next_meter_reading = usage.bucket_end().min(self.update_outages(now));
-        self.usage = usage;
-        match self.setup.warm_up_end {
-            end if now < end => self.next_meter_reading = self.next_meter_reading.min(end),
-            end if self.warm_up_times.is_none() => self.warm_up_times = Some(self.task_times(end)),
-            _ => {}
-        }
-    }
-
-    /// Returns the used and available processor time of all workers until `at`, assuming no state
-    /// change before then.
-    fn meters(&self, at: Time) -> CpuMeters {
-        let add = |sum: CpuMeters, worker: &Worker| {
-            let [used, owned] = worker.cpu_meters(at);
-            CpuMeters { used: sum.used + used, owned: sum.owned + owned }
-        };
-        self.workers.iter().fold(CpuMeters::default(), add)
-    }
-
-    /// Returns Jain's fairness index between tenants, or `task_fairness` if fewer than two tenants
-    /// can be compared.
-    fn fairness(&self, task_fairness: f64) -> f64 {
-        let means = self
-            .tenant_slowdowns
-            .iter()
-            .filter(|(tasks, _)| *tasks > 0)
-            .map(|(tasks, sum)| *sum as f64 / *tasks as f64);
-        if means.clone().count() < 2 { task_fairness } else { jain_index(means) }
+        let second_end = self.update_outages(now);
+        self.stats.record_usage(now, &self.workers, &self.setup);
+        self.stats.next_meter_reading = self.stats.next_meter_reading.min(second_end);
     }
 
     /// Returns the class and the lateness so far of each open task that has already missed its
@@ -207,8 +146,8 @@ impl World {
             let due = task.arrival + task.attributes.deadline?;
             let has_work =
                 || self.task_detail(id).is_some_and(|detail| !detail.task.remaining.is_zero());
-            (due < self.now || due == self.now && has_work())
-                .then(|| (task.class, self.now.since(due).max(Duration(1))))
+            (due < self.timeline.now || due == self.timeline.now && has_work())
+                .then(|| (task.class, self.timeline.now.since(due).max(Duration(1))))
         };
         self.tasks.unfinished().filter_map(late).collect()
     }
@@ -216,13 +155,13 @@ impl World {
     /// Returns the details of a task, or `None` if it does not exist or ended long ago.
     pub fn task_detail(&self, id: TaskId) -> Option<TaskDetail> {
         let task = self.tasks.get(id)?;
-        let record = self.ledger().get(id);
+        let record = self.control_plane.ledger().get(id);
         let status = record.and_then(|record| record.status).unwrap_or(TaskStatus::Waiting);
         let attempt = record.map_or(0, |record| record.attempt);
         let is_current_attempt = |item: &Item| item.task == id && item.attempt == attempt;
         let begun = self.workers.iter().find_map(|worker| {
             worker
-                .current_items(self.now)
+                .current_items(self.timeline.now)
                 .chain(worker.blocked().map(|blocked| blocked.item))
                 .find(is_current_attempt)
         });
@@ -247,9 +186,7 @@ impl World {
 
     /// Returns a node's name.
     pub fn node_name(&self, node: NodeId) -> String {
-        self.workers
-            .get(node.index())
-            .map_or_else(|| node.to_string(), |worker| worker.name.to_string())
+        self.workers.name_of(node)
     }
 
     /// Returns a class's name.
@@ -259,12 +196,12 @@ impl World {
 
     /// Returns a task's class.
     pub fn class_of(&self, task: TaskId) -> Option<ClassId> {
-        self.tasks.get(task).map(|task| task.class)
+        self.tasks.class_of(task)
     }
 
     fn class_views(&self) -> Vec<ClassView> {
         let overdue = self.overdue_tasks();
-        let views = self.setup.classes.iter().zip(&self.class_stats).enumerate();
+        let views = self.setup.classes.iter().zip(&self.stats.by_class).enumerate();
         views
             .map(|(index, (name, stats))| ClassView {
                 id: ClassId(index as u16),
@@ -280,19 +217,20 @@ impl World {
     }
 
     fn central_view(&self) -> QueueView {
-        let mut view = self.queue_view(&*self.dispatcher().central_queue);
+        let mut view = self.queue_view(&*self.control_plane.shown_dispatcher().central_queue);
         let parked = self
-            .dispatcher()
+            .control_plane
+            .shown_dispatcher()
             .parked()
             .filter_map(|task| self.task_detail(task))
             .map(|detail| detail.task);
         let parked: Vec<_> = parked.take(MAX_ITEMS_SHOWN).collect();
-        view.length += self.dispatcher().parked.len();
+        view.length += self.control_plane.shown_dispatcher().parked.len();
         view.tasks.extend(parked);
         if self.batch.is_some() {
             self.add_batch_tasks_to_view(&mut view);
         }
-        let blocked = self.dispatcher().blocked.iter();
+        let blocked = self.control_plane.shown_dispatcher().blocked.iter();
         let blocked =
             blocked.filter_map(|(task, until)| Some((self.task_detail(*task)?.task, *until)));
         view.blocked = blocked_views(blocked);
@@ -308,7 +246,8 @@ impl World {
         let local =
             on_workers.filter(|blocked| blocked.item.task == task).map(|blocked| blocked.until);
         let central = self
-            .dispatcher()
+            .control_plane
+            .shown_dispatcher()
             .blocked
             .iter()
             .filter(|(other, _)| *other == task)
@@ -321,9 +260,11 @@ impl World {
         if self.active_policies.policies.queue.script().is_some() {
             // A script's keys are expensive to compute and more precise than integer scores, so use
             // the queue's own order.
-            items.extend(queue.first(self.now, usize::MAX).into_iter().map(|item| (0, item)));
+            items.extend(
+                queue.first(self.timeline.now, usize::MAX).into_iter().map(|item| (0, item)),
+            );
         } else {
-            queue.for_each(&mut |item| items.push((queue.key(self.now, item), *item)));
+            queue.for_each(&mut |item| items.push((queue.key(self.timeline.now, item), *item)));
             sort_by_key(&mut items, |(key, _)| (unsigned_key(*key), 0));
         }
         let tasks = items
@@ -334,9 +275,10 @@ impl World {
         QueueView { length: items.len(), limit: None, tasks, blocked: Vec::new() }
     }
 
-    fn worker_view(&self, index: usize) -> WorkerView {
-        let worker = &self.workers[index];
-        let running = worker.current_items(self.now).filter_map(|item| self.task_view(&item));
+    fn worker_view(&self, node: NodeId) -> WorkerView {
+        let worker = &self.workers[node];
+        let running =
+            worker.current_items(self.timeline.now).filter_map(|item| self.task_view(&item));
         let mut running: Vec<_> = running.take(MAX_ITEMS_SHOWN).collect();
         sort_by_key(&mut running, |task| (task.id.0.into(), 0));
         let mut used = worker.host_server.capacity;
@@ -361,10 +303,11 @@ impl World {
         queue.blocked = blocked_views(
             blocked.filter_map(|blocked| Some((self.task_view(&blocked.item)?, blocked.until))),
         );
-        let outbox = self.replicated_plane.as_ref().map(|plane| &plane.outboxes[index]);
-        let results = self.stored_results(NodeId(index as u16));
+        let outbox =
+            self.control_plane.replicated.as_ref().map(|plane| &plane.outboxes[node.index()]);
+        let results = self.control_plane.stored_results(node);
         WorkerView {
-            id: NodeId(index as u16),
+            id: node,
             name: worker.name.to_string(),
             region: worker.region,
             region_name: self.setup.regions[worker.region.index()].clone(),
@@ -384,8 +327,8 @@ impl World {
             unacknowledged: outbox.map_or(0, |outbox| outbox.unacked.len() as u32),
             results: results.len() as u32,
             results_corrupted: results.iter().filter(|result| result.corrupted).count() as u32,
-            suspected: self.ledger().node(NodeId(index as u16)).down,
-            cordoned: self.ledger().node(NodeId(index as u16)).cordoned,
+            suspected: self.control_plane.ledger().node(node).down,
+            cordoned: self.control_plane.ledger().node(node).cordoned,
             taints: worker.attributes.taints.iter().map(ToString::to_string).collect(),
             speed: f64::from(worker.speed.0) / 1_000.0,
             nominal_speed: f64::from(worker.nominal_speed.0) / 1_000.0,
@@ -396,7 +339,7 @@ impl World {
             used: to_scenario_units(&used),
             running,
             queue,
-            utilisation: worker.utilisation(self.now),
+            utilisation: worker.utilisation(self.timeline.now),
             finished: worker.finished_count,
         }
     }

@@ -11,13 +11,18 @@ mod run;
 
 use crate::ledger::ContainerReport;
 use crate::view::ContainerStatus;
+use crate::world::containers::services::{ServiceSetup, Services};
 use crate::world::network::message::MessageBody;
+use crate::world::setup::Setup;
+use crate::world::timeline::Timeline;
 use crate::world::workers::replica::ServingState;
 use crate::world::workers::server::ServerId;
+use crate::world::workers::table::Workers;
+use crate::world::workers::worker::Worker;
 use crate::world::{Timer, World};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::event_queue::{EventRank, TimerId};
-use switchyard_base::ids::{ContainerId, NodeId, Resources, Seq, ServiceId};
+use switchyard_base::ids::{ContainerId, NodeId, Seq, ServiceId};
 use switchyard_trace::trace::{AnySink, EventKind, ExitReason, Site};
 
 /// A worker's containers and images.
@@ -114,63 +119,6 @@ impl HostedContainer {
 }
 
 impl World {
-    pub(in crate::world) fn hosted_container(
-        &mut self,
-        node: NodeId,
-        container: ContainerId,
-    ) -> Option<&mut HostedContainer> {
-        self.workers[node.index()].agent.hosted.iter_mut().find(|hosted| hosted.id == container)
-    }
-
-    fn service_demand(&self, service: ServiceId) -> Resources {
-        self.setup.services[service.index()].demand
-    }
-
-    /// Handles the control plane's order to run a container on `node`.
-    pub(in crate::world) fn on_run_container(
-        &mut self,
-        node: NodeId,
-        (id, attempt): (ContainerId, u32),
-        (service, replica, version): (ServiceId, u16, u16),
-    ) {
-        if let Some(hosted) = self.hosted_container(node, id) {
-            if hosted.attempt >= attempt {
-                return; // A new leader repeated the order.
-            }
-            self.drop_hosted(node, id);
-        }
-        let hosted = HostedContainer::new((id, attempt), (service, replica, version));
-        self.workers[node.index()].agent.hosted.push(hosted);
-        self.request_scheduling(node);
-    }
-
-    /// Adds a container that is already running and ready when the simulation begins. It must fit
-    /// on `node`.
-    pub(in crate::world) fn host_initial_container(
-        &mut self,
-        node: NodeId,
-        id: ContainerId,
-        (service, replica): (ServiceId, u16),
-    ) {
-        let now = self.now;
-        let demand = self.service_demand(service);
-        let image = self.services.get(service, 0).image;
-        let mut hosted = HostedContainer::new((id, 1), (service, replica, 0));
-        hosted.phase = Phase::Running;
-        hosted.reported.status = ContainerStatus::Ready;
-        hosted.run = self.new_container_run(&hosted);
-        hosted.run.serves_at = now;
-        hosted.run.mark_checks_passing();
-        let worker = &mut self.workers[node.index()];
-        worker.host_server.accrue_busy_time(now);
-        worker.host_server.free.reserve(&demand);
-        if !worker.agent.images.iter().any(|(cached, _)| *cached == image) {
-            worker.agent.images.push((image, now));
-        }
-        worker.agent.hosted.push(hosted);
-        self.arm_container_timer(node, id);
-    }
-
     /// Admits the containers that wait for capacity. Returns whether any are still waiting.
     pub(in crate::world) fn admit_containers(
         &mut self,
@@ -179,21 +127,20 @@ impl World {
     ) -> bool {
         loop {
             let is_waiting = |hosted: &&HostedContainer| hosted.phase == Phase::Waiting;
-            let Some(hosted) = self.workers[node.index()].agent.hosted.iter().find(is_waiting)
-            else {
+            let Some(hosted) = self.workers[node].agent.hosted.iter().find(is_waiting) else {
                 return false;
             };
             let id = hosted.id;
-            let demand = self.service_demand(hosted.service);
-            let now = self.now;
-            let worker = &mut self.workers[node.index()];
+            let demand = self.setup.service_demand(hosted.service);
+            let now = self.timeline.now;
+            let worker = &mut self.workers[node];
             if !worker.host_server.free.fits(&demand) {
                 return true;
             }
             worker.host_server.accrue_busy_time(now);
             worker.host_server.free.reserve(&demand);
             worker.must_recheck_fit = true;
-            self.arm_sharing_timer(ServerId::of_worker(node));
+            self.workers.arm_sharing_timer(ServerId::of_worker(node), &mut self.timeline);
             self.pull_image(node, id, sink);
         }
     }
@@ -201,13 +148,13 @@ impl World {
     /// Starts pulling the image of a container, or starts the container at once if the image needs
     /// no more time.
     fn pull_image(&mut self, node: NodeId, container: ContainerId, sink: &mut AnySink<'_>) {
-        let Some(hosted) = self.hosted_container(node, container) else { return };
+        let Some(hosted) = self.workers.hosted_container(node, container) else { return };
         let service = hosted.service;
         let version = hosted.version;
         let &crate::world::containers::services::Version { image, pull_time, .. } =
             self.services.get(service, version);
-        let now = self.now;
-        let images = &mut self.workers[node.index()].agent.images;
+        let now = self.timeline.now;
+        let images = &mut self.workers[node].agent.images;
         let pulled_at = match images.iter().find(|(cached, _)| *cached == image) {
             Some((_, pulled_at)) => *pulled_at,
             None => {
@@ -218,37 +165,14 @@ impl World {
         if pulled_at <= now {
             return self.launch_container(node, container, None, sink);
         }
-        let cause = self.emit(
+        let cause = self.timeline.emit(
             sink,
             Site::Worker(node),
             None,
             EventKind::ContainerPulling { container, node, due: pulled_at },
         );
-        self.set_phase(node, container, Phase::Pulling, pulled_at);
+        self.workers.set_phase(node, container, Phase::Pulling, pulled_at, &mut self.timeline);
         self.report_container_state(node, container, ContainerStatus::Pulling, cause, sink);
-    }
-
-    /// Puts a container into another phase, until `due`.
-    fn set_phase(&mut self, node: NodeId, container: ContainerId, phase: Phase, due: Time) {
-        let Some(hosted) = self.workers[node.index()]
-            .agent
-            .hosted
-            .iter_mut()
-            .find(|hosted| hosted.id == container)
-        else {
-            return;
-        };
-        self.event_queue.cancel(hosted.timer);
-        hosted.phase = phase;
-        hosted.due = due;
-        hosted.timer = match due {
-            Time::NEVER => TimerId::NONE,
-            due => self.event_queue.set_timer(
-                due,
-                EventRank::Completion,
-                Timer::Container { node, container },
-            ),
-        };
     }
 
     /// Advances a container whose timer has fired.
@@ -259,7 +183,7 @@ impl World {
         container: ContainerId,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(hosted) = self.hosted_container(node, container) else { return };
+        let Some(hosted) = self.workers.hosted_container(node, container) else { return };
         hosted.timer = TimerId::NONE;
         hosted.due = Time::NEVER;
         match hosted.phase {
@@ -283,24 +207,32 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(hosted) =
-            self.hosted_container(node, container).filter(|hosted| hosted.attempt == attempt)
+        let Some(hosted) = self
+            .workers
+            .hosted_container(node, container)
+            .filter(|hosted| hosted.attempt == attempt)
         else {
             return;
         };
         let service = hosted.service;
         match hosted.phase {
             Phase::Running => {
-                self.stop_serving(node, container, ServingState::Draining);
+                self.workers.stop_serving(
+                    node,
+                    container,
+                    ServingState::Draining,
+                    &mut self.timeline,
+                );
                 let stop_delay = self.setup.services[service.index()].spec.stop;
                 if stop_delay.is_zero() {
                     self.on_container_exit(node, container, ExitReason::Told, sink)
                 } else {
-                    self.set_phase(
+                    self.workers.set_phase(
                         node,
                         container,
                         Phase::Terminating(ExitReason::Told),
-                        self.now + stop_delay,
+                        self.timeline.now + stop_delay,
+                        &mut self.timeline,
                     )
                 }
             }
@@ -321,18 +253,18 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(hosted) = self.hosted_container(node, container) else { return };
+        let Some(hosted) = self.workers.hosted_container(node, container) else { return };
         let service = hosted.service;
         let holds_resources = hosted.phase != Phase::Waiting;
-        self.set_phase(node, container, Phase::Terminated, Time::NEVER);
+        self.workers.set_phase(node, container, Phase::Terminated, Time::NEVER, &mut self.timeline);
         if holds_resources {
-            let now = self.now;
-            let demand = self.service_demand(service);
-            let worker = &mut self.workers[node.index()];
+            let now = self.timeline.now;
+            let demand = self.setup.service_demand(service);
+            let worker = &mut self.workers[node];
             worker.host_server.accrue_busy_time(now);
             worker.host_server.free.release(&demand);
-            self.arm_sharing_timer(ServerId::of_worker(node));
-            self.request_scheduling(node);
+            self.workers.arm_sharing_timer(ServerId::of_worker(node), &mut self.timeline);
+            self.workers.request_scheduling(node);
         }
         self.report_container_state(node, container, status, cause, sink);
     }
@@ -346,14 +278,14 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(hosted) = self.hosted_container(node, container) else { return };
+        let Some(hosted) = self.workers.hosted_container(node, container) else { return };
         let serial = hosted.reported.serial + 1;
         hosted.reported = ContainerReport { status, restarts: hosted.restarts, serial };
         let attempt = hosted.attempt;
         let state = hosted.reported;
         let is_terminated = hosted.phase == Phase::Terminated;
-        if is_terminated && self.replicated_plane.is_none() {
-            self.workers[node.index()].agent.hosted.retain(|hosted| hosted.id != container);
+        if is_terminated && !self.control_plane.is_replicated() {
+            self.workers[node].agent.hosted.retain(|hosted| hosted.id != container);
         }
         self.send_report(
             node,
@@ -371,13 +303,19 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(hosted) = self.hosted_container(node, container) else { return };
+        let Some(hosted) = self.workers.hosted_container(node, container) else { return };
         let body = MessageBody::ContainerState {
             container,
             attempt: hosted.attempt,
             state: hosted.reported,
         };
-        self.send(Site::Worker(node), self.presumed_leader_site(node), body, cause, sink);
+        self.send(
+            Site::Worker(node),
+            self.control_plane.presumed_leader_site(node),
+            body,
+            cause,
+            sink,
+        );
     }
 
     /// Sends the last report of every container to a new leader, which recalls those that should
@@ -389,44 +327,151 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let containers: Vec<_> =
-            self.workers[node.index()].agent.hosted.iter().map(|hosted| hosted.id).collect();
+            self.workers[node].agent.hosted.iter().map(|hosted| hosted.id).collect();
         for container in containers {
             self.resend_container_state(node, container, cause, sink);
         }
     }
+}
 
-    /// Handles the acknowledgement of a container's report, and forgets the container if that
-    /// report was its final one.
-    pub(in crate::world) fn on_container_state_acked(
+impl Workers {
+    pub fn hosted_container(
         &mut self,
         node: NodeId,
         container: ContainerId,
-        serial: u32,
+    ) -> Option<&mut HostedContainer> {
+        self[node].agent.hosted.iter_mut().find(|hosted| hosted.id == container)
+    }
+
+    /// Handles the control plane's order to run a container on `node`.
+    pub fn on_run_container(
+        &mut self,
+        node: NodeId,
+        (id, attempt): (ContainerId, u32),
+        (service, replica, version): (ServiceId, u16, u16),
+        setup: &Setup,
+        timeline: &mut Timeline,
     ) {
+        if let Some(hosted) = self.hosted_container(node, id) {
+            if hosted.attempt >= attempt {
+                return; // A new leader repeated the order.
+            }
+            self.drop_hosted(node, id, setup, timeline);
+        }
+        let hosted = HostedContainer::new((id, attempt), (service, replica, version));
+        self[node].agent.hosted.push(hosted);
+        self.request_scheduling(node);
+    }
+
+    /// Adds a container that is already running and ready when the simulation begins. It must fit
+    /// on `node`.
+    pub fn host_initial_container(
+        &mut self,
+        node: NodeId,
+        id: ContainerId,
+        (service, replica): (ServiceId, u16),
+        services: &Services,
+        setup: &Setup,
+        timeline: &mut Timeline,
+    ) {
+        let now = timeline.now;
+        let demand = setup.service_demand(service);
+        let image = services.get(service, 0).image;
+        let mut hosted = HostedContainer::new((id, 1), (service, replica, 0));
+        hosted.phase = Phase::Running;
+        hosted.reported.status = ContainerStatus::Ready;
+        hosted.run = hosted.new_container_run(services, setup, timeline.now);
+        hosted.run.serves_at = now;
+        hosted.run.mark_checks_passing();
+        let worker = &mut self[node];
+        worker.host_server.accrue_busy_time(now);
+        worker.host_server.free.reserve(&demand);
+        if !worker.agent.images.iter().any(|(cached, _)| *cached == image) {
+            worker.agent.images.push((image, now));
+        }
+        worker.agent.hosted.push(hosted);
+        self.arm_container_timer(node, id, setup, timeline);
+    }
+
+    /// Puts a container into another phase, until `due`.
+    fn set_phase(
+        &mut self,
+        node: NodeId,
+        container: ContainerId,
+        phase: Phase,
+        due: Time,
+        timeline: &mut Timeline,
+    ) {
+        let Some(hosted) = self[node].agent.hosted.iter_mut().find(|hosted| hosted.id == container)
+        else {
+            return;
+        };
+        timeline.event_queue.cancel(hosted.timer);
+        hosted.phase = phase;
+        hosted.due = due;
+        hosted.timer = match due {
+            Time::NEVER => TimerId::NONE,
+            due => timeline.event_queue.set_timer(
+                due,
+                EventRank::Completion,
+                Timer::Container { node, container },
+            ),
+        };
+    }
+
+    /// Handles the acknowledgement of a container's report, and forgets the container if that
+    /// report was its final one.
+    pub fn on_container_state_acked(&mut self, node: NodeId, container: ContainerId, serial: u32) {
         let done = |hosted: &HostedContainer| {
             hosted.id == container
                 && hosted.phase == Phase::Terminated
                 && hosted.reported.serial <= serial
         };
-        self.workers[node.index()].agent.hosted.retain(|hosted| !done(hosted));
+        self[node].agent.hosted.retain(|hosted| !done(hosted));
     }
 
     /// Removes a container from its worker without reporting it.
-    fn drop_hosted(&mut self, node: NodeId, container: ContainerId) {
+    fn drop_hosted(
+        &mut self,
+        node: NodeId,
+        container: ContainerId,
+        setup: &Setup,
+        timeline: &mut Timeline,
+    ) {
         let Some(hosted) = self.hosted_container(node, container) else { return };
         let service = hosted.service;
         let timer = hosted.timer;
         let phase = hosted.phase;
-        self.event_queue.cancel(timer);
-        self.stop_serving(node, container, ServingState::Killed);
-        let now = self.now;
-        let demand = self.service_demand(service);
-        let worker = &mut self.workers[node.index()];
+        timeline.event_queue.cancel(timer);
+        self.stop_serving(node, container, ServingState::Killed, timeline);
+        let now = timeline.now;
+        let demand = setup.service_demand(service);
+        let worker = &mut self[node];
         worker.agent.hosted.retain(|hosted| hosted.id != container);
         if !matches!(phase, Phase::Waiting | Phase::Terminated) {
             worker.host_server.accrue_busy_time(now);
             worker.host_server.free.release(&demand);
-            self.arm_sharing_timer(ServerId::of_worker(node));
+            self.arm_sharing_timer(ServerId::of_worker(node), timeline);
         }
+    }
+
+    /// Returns whether one more container of a service fits on `node` with those that it already
+    /// hosts.
+    pub fn has_capacity(&self, node: NodeId, service_setup: &ServiceSetup, setup: &Setup) -> bool {
+        let Worker { attributes, agent, host_server, .. } = &self[node];
+        let used = |name: &String| -> u64 {
+            let services =
+                agent.hosted.iter().map(|hosted| &setup.services[hosted.service.index()].spec);
+            services.filter_map(|spec| spec.extended_resources().get(name)).sum()
+        };
+        let capacity =
+            |name: &String| attributes.extended_resources.get(name).copied().unwrap_or(0);
+        host_server.free.fits(&service_setup.demand)
+            && attributes.containers_max.is_none_or(|max| agent.hosted.len() < max as usize)
+            && service_setup
+                .spec
+                .extended_resources()
+                .iter()
+                .all(|(name, amount)| used(name) + amount <= capacity(name))
     }
 }

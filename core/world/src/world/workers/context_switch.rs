@@ -4,7 +4,10 @@
 //! charts.
 
 use crate::world::World;
+use crate::world::scheduler::policies::ActivePolicies;
+use crate::world::timeline::Timeline;
 use crate::world::workers::server::{RunningTask, Server, ServerId};
+use crate::world::workers::table::Workers;
 use switchyard_base::ids::{Seq, TaskId};
 use switchyard_policies::queue::Item;
 use switchyard_trace::trace::{AnySink, DecisionCandidate, DecisionReason};
@@ -34,27 +37,6 @@ impl Server {
 
 impl World {
     #[cold]
-    pub(super) fn begin_context_switch(
-        &mut self,
-        id: ServerId,
-        running: RunningTask,
-        reason: DecisionReason,
-        cause: Option<Seq>,
-    ) {
-        let server = &mut self.workers[id];
-        let item = running.item;
-        server.switches.push(ContextSwitch {
-            to: (item.task, item.attempt),
-            reason,
-            candidates: std::mem::take(&mut self.candidates),
-            cause,
-        });
-        server.switching_cpu += item.demand.cpu;
-        server.add_running(RunningTask { start_event: cause, ..running });
-        self.arm_run_timer(id, self.workers[id].running.len() - 1);
-    }
-
-    #[cold]
     pub(super) fn end_context_switch(
         &mut self,
         id: ServerId,
@@ -62,14 +44,39 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let server = &mut self.workers[id];
-        server.accrue_busy_time(self.now);
-        let RunningTask { item, slice, .. } = server.remove_running(index, self.now);
+        server.accrue_busy_time(self.timeline.now);
+        let RunningTask { item, slice, .. } = server.remove_running(index, self.timeline.now);
         let Some(ContextSwitch { reason, candidates, cause, .. }) = server.take_switch(&item)
         else {
             return;
         };
-        self.candidates = candidates;
+        self.timeline.decisions.candidates = candidates;
         self.begin_run(id, &item, slice, reason, cause, sink);
-        self.candidates.clear();
+        self.timeline.decisions.candidates.clear();
+    }
+}
+
+impl Workers {
+    #[cold]
+    pub(super) fn begin_context_switch(
+        &mut self,
+        id: ServerId,
+        running: RunningTask,
+        reason: DecisionReason,
+        cause: Option<Seq>,
+        active_policies: &ActivePolicies,
+        timeline: &mut Timeline,
+    ) {
+        let server = &mut self[id];
+        let item = running.item;
+        server.switches.push(ContextSwitch {
+            to: (item.task, item.attempt),
+            reason,
+            candidates: std::mem::take(&mut timeline.decisions.candidates),
+            cause,
+        });
+        server.switching_cpu += item.demand.cpu;
+        server.add_running(RunningTask { start_event: cause, ..running });
+        self.arm_run_timer(id, self[id].running.len() - 1, active_policies, timeline);
     }
 }

@@ -10,10 +10,14 @@
 //! order, so a burst's end is known when it is requested, and time in the device's queue counts as
 //! I/O. A request is never cancelled.
 
-use crate::world::clients::source::Task;
+use crate::world::clients::source::{Task, Tasks};
 use crate::world::network::message::ReturnReason;
+use crate::world::scheduler::dispatch::Dispatcher;
+use crate::world::scheduler::policies::ActivePolicies;
 use crate::world::setup::Setup;
+use crate::world::timeline::Timeline;
 use crate::world::workers::server::ServerId;
+use crate::world::workers::table::Workers;
 use crate::world::{Timer, World};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::event_queue::EventRank;
@@ -83,45 +87,6 @@ fn split(bursts: &[IoBurst], done: Duration) -> (&[IoBurst], &[IoBurst]) {
 }
 
 impl World {
-    /// Returns whether a task with `left` work remaining is at a listed I/O burst that precedes or
-    /// follows all of its work.
-    #[inline]
-    pub(in crate::world) fn has_leading_or_trailing_io(&self, item: &Item, left: Duration) -> bool {
-        let is_listed = |task: &&Task| matches!(task.attributes.io, IoPlan::Bursts(_));
-        let task = (!self.setup.bursts.is_empty())
-            .then(|| self.tasks.get(item.task).filter(is_listed))
-            .flatten();
-        let task = task.filter(|task| left.is_zero() || left == task.work);
-        task.is_some_and(|task| {
-            task.attributes.io.burst_at(&self.setup, task.work.saturating_sub(left)).is_some()
-        })
-    }
-
-    /// Passes the end of the task's current CPU burst to the active discipline, if it uses bursts.
-    #[inline]
-    pub(in crate::world) fn pass_burst_to_discipline(&self, item: &mut Item) {
-        if self.active_policies.uses_cpu_bursts {
-            self.pass_burst_end(item);
-        }
-    }
-
-    #[inline(never)]
-    fn pass_burst_end(&self, item: &mut Item) {
-        if let Some(task) = self.tasks.get(item.task) {
-            let rest =
-                task.attributes.io.work_left_at_next_io(&self.setup, task.work, item.left.get());
-            // The discipline sees predicted lengths, so the burst is the same share of the
-            // predicted work.
-            let burst =
-                u128::from(item.left.get().saturating_sub(rest).0) * u128::from(item.work.0);
-            let burst = burst
-                .checked_div(task.work.0.into())
-                .filter(|_| !matches!(task.attributes.io, IoPlan::Never));
-            let end = burst.map(|burst| item.done + Duration(burst as u64));
-            self.active_policies.discipline.set_burst_end(item, end);
-        }
-    }
-
     /// Takes the running task at `index` off its processor and begins its next I/O.
     pub(in crate::world) fn block_on_io(
         &mut self,
@@ -129,32 +94,20 @@ impl World {
         index: usize,
         sink: &mut AnySink<'_>,
     ) {
-        let (mut item, start_event) = self.deschedule(id, index);
+        let (mut item, start_event) = self.workers.deschedule(
+            id,
+            index,
+            &mut self.tasks,
+            &mut self.stats.flow,
+            &mut self.timeline,
+        );
         if let Some(task_state) =
             self.tasks.get(item.task).filter(|_| self.active_policies.is_late_binding())
         {
             item.mark = task_state.queue_mark;
         }
-        self.discipline_of(id).block(&mut item);
+        self.workers.discipline_of(id, &self.active_policies).block(&mut item);
         self.begin_io(id, item, start_event, sink);
-    }
-
-    /// Reserves the device for the I/O that a task requests now. Returns the time at which the I/O
-    /// ends.
-    fn reserve_io(&mut self, item: &Item) -> Time {
-        let burst = |task: &Task| {
-            task.attributes.io.burst_at(&self.setup, task.work.saturating_sub(item.left.get()))
-        };
-        let (length, device) = self.tasks.get(item.task).and_then(burst).unwrap_or_default();
-        if device.is_empty() {
-            return self.now + length;
-        }
-        let busy_until = match self.device_busy_until.get_mut(device) {
-            Some(busy_until) => busy_until,
-            None => self.device_busy_until.entry(device.to_owned()).or_default(),
-        };
-        *busy_until = self.now.max(*busy_until) + length;
-        *busy_until
     }
 
     /// Begins the I/O of a task that holds no processor.
@@ -168,12 +121,16 @@ impl World {
         let Item { task, attempt, .. } = item;
         let remaining = item.left.get();
         let is_late_binding = self.active_policies.is_late_binding();
-        let until = self.reserve_io(&item);
+        let until = self.workers.reserve_io(&item, &self.tasks, &self.setup, self.timeline.now);
         let kind = EventKind::TaskBlocked { task, node: id.node, attempt, remaining, until };
-        let cause = self.emit(sink, Site::Worker(id.node), start_event, kind);
-        self.event_queue.push(until, EventRank::Unblock, Timer::Unblock { node: id.node, task });
+        let cause = self.timeline.emit(sink, Site::Worker(id.node), start_event, kind);
+        self.timeline.event_queue.push(
+            until,
+            EventRank::Unblock,
+            Timer::Unblock { node: id.node, task },
+        );
         if let Some(task_state) = self.tasks.get_mut(task) {
-            task_state.begin_io(&mut self.flow, self.now, until);
+            task_state.begin_io(&mut self.stats.flow, self.timeline.now, until);
             if is_late_binding && task_state.attempt == attempt {
                 task_state.queue_mark = item.mark;
                 task_state.unspent_slice = item.unspent;
@@ -183,10 +140,10 @@ impl World {
         if is_late_binding {
             self.return_to_dispatcher(id, &item, ReturnReason::Blocked, cause, sink);
         } else {
-            item.queued = self.now;
+            item.queued = self.timeline.now;
             self.workers[id].blocked.push(BlockedTask { item, until, cause });
         }
-        self.request_scheduling(id.node);
+        self.workers.request_scheduling(id.node);
     }
 
     /// Handles the end of a task's I/O. Under early binding, the task returns to its server's
@@ -198,28 +155,29 @@ impl World {
         task: TaskId,
         sink: &mut AnySink<'_>,
     ) {
-        let now = self.now;
+        let now = self.timeline.now;
         // A later attempt may be in an I/O of its own.
         let is_over = |task_state: &&mut Task| task_state.io_ends <= now;
         if let Some(task_state) = self.tasks.get_mut(task).filter(is_over) {
-            task_state.end_io(&mut self.flow, now);
+            task_state.end_io(&mut self.stats.flow, now);
         }
         let due = |blocked: &BlockedTask| blocked.item.task == task && blocked.until <= now;
         let Some((id, index)) =
-            self.find_in_servers(node, |server| server.blocked.iter().position(due))
+            self.workers.find_in_servers(node, |server| server.blocked.iter().position(due))
         else {
             return;
         };
         let left = self.workers[id].blocked[index].item.left.get();
         if left.is_zero() && self.workers[id].is_suspended {
-            return self.event_queue.push(
+            return self.timeline.event_queue.push(
                 now + FROZEN_RETRY_DELAY,
                 EventRank::Unblock,
                 Timer::Unblock { node, task },
             );
         }
         let BlockedTask { item, cause, .. } = self.workers[id].blocked.swap_remove(index);
-        let cause = self.emit(sink, Site::Worker(node), cause, EventKind::TaskUnblocked { task });
+        let cause =
+            self.timeline.emit(sink, Site::Worker(node), cause, EventKind::TaskUnblocked { task });
         if left.is_zero() {
             return self.report_finished(id, task, item.attempt, cause, sink);
         }
@@ -227,20 +185,8 @@ impl World {
         let reason =
             if item.done.is_zero() { EnqueueReason::Arrived } else { EnqueueReason::Unblocked };
         self.enqueue_local(id, Item { queued: now, ..item }, reason);
-        self.schedule_boost(id);
-        self.request_scheduling(node);
-    }
-
-    /// Makes the dispatcher wait for the I/O of a returned task. With network latency, the I/O may
-    /// be done already.
-    pub(in crate::world) fn await_io(&mut self, control: ReplicaId, task: TaskId) {
-        let Some(until) = self.tasks.get(task).map(|task| task.io_until) else { return };
-        self.control_nodes[control.index()].dispatcher.blocked.push((task, until));
-        self.event_queue.push(
-            until.max(self.now),
-            EventRank::Unblock,
-            Timer::CentralUnblock { control, task },
-        );
+        self.workers.schedule_boost(id, &mut self.timeline);
+        self.workers.request_scheduling(node);
     }
 
     /// Puts a task whose I/O is done into the central queue. A dispatcher that no longer awaits the
@@ -252,10 +198,10 @@ impl World {
         task: TaskId,
         sink: &mut AnySink<'_>,
     ) {
-        let node = &mut self.control_nodes[control.index()];
+        let node = &mut self.control_plane.nodes[control.index()];
         if node.replica.as_ref().is_some_and(|replica| replica.paused) {
-            return self.event_queue.push(
-                self.now + FROZEN_RETRY_DELAY,
+            return self.timeline.event_queue.push(
+                self.timeline.now + FROZEN_RETRY_DELAY,
                 EventRank::Unblock,
                 Timer::CentralUnblock { control, task },
             );
@@ -264,11 +210,96 @@ impl World {
             .dispatcher
             .blocked
             .iter()
-            .position(|(other, until)| *other == task && *until <= self.now);
+            .position(|(other, until)| *other == task && *until <= self.timeline.now);
         let Some(index) = position else { return };
         node.dispatcher.blocked.swap_remove(index);
-        let cause =
-            self.emit(sink, Site::Control(control), None, EventKind::TaskUnblocked { task });
+        let cause = self.timeline.emit(
+            sink,
+            Site::Control(control),
+            None,
+            EventKind::TaskUnblocked { task },
+        );
         self.enqueue_central(control, task, EnqueueReason::Unblocked, cause, sink);
+    }
+}
+
+impl Tasks {
+    /// Returns whether a task with `left` work remaining is at a listed I/O burst that precedes or
+    /// follows all of its work.
+    #[inline]
+    pub fn has_leading_or_trailing_io(&self, item: &Item, left: Duration, setup: &Setup) -> bool {
+        let is_listed = |task: &&Task| matches!(task.attributes.io, IoPlan::Bursts(_));
+        let task =
+            (!setup.bursts.is_empty()).then(|| self.get(item.task).filter(is_listed)).flatten();
+        let task = task.filter(|task| left.is_zero() || left == task.work);
+        task.is_some_and(|task| {
+            task.attributes.io.burst_at(setup, task.work.saturating_sub(left)).is_some()
+        })
+    }
+}
+
+impl ActivePolicies {
+    /// Passes the end of the task's current CPU burst to the active discipline, if it uses bursts.
+    #[inline]
+    pub fn pass_burst_to_discipline(&self, item: &mut Item, tasks: &Tasks, setup: &Setup) {
+        if self.uses_cpu_bursts {
+            self.pass_burst_end(item, tasks, setup);
+        }
+    }
+
+    #[inline(never)]
+    fn pass_burst_end(&self, item: &mut Item, tasks: &Tasks, setup: &Setup) {
+        if let Some(task) = tasks.get(item.task) {
+            let rest = task.attributes.io.work_left_at_next_io(setup, task.work, item.left.get());
+            // The discipline sees predicted lengths, so the burst is the same share of the
+            // predicted work.
+            let burst =
+                u128::from(item.left.get().saturating_sub(rest).0) * u128::from(item.work.0);
+            let burst = burst
+                .checked_div(task.work.0.into())
+                .filter(|_| !matches!(task.attributes.io, IoPlan::Never));
+            let end = burst.map(|burst| item.done + Duration(burst as u64));
+            self.discipline.set_burst_end(item, end);
+        }
+    }
+}
+
+impl Workers {
+    /// Reserves the device for the I/O that a task requests now. Returns the time at which the I/O
+    /// ends.
+    fn reserve_io(&mut self, item: &Item, tasks: &Tasks, setup: &Setup, now: Time) -> Time {
+        let burst = |task: &Task| {
+            task.attributes.io.burst_at(setup, task.work.saturating_sub(item.left.get()))
+        };
+        let (length, device) = tasks.get(item.task).and_then(burst).unwrap_or_default();
+        if device.is_empty() {
+            return now + length;
+        }
+        let busy_until = match self.device_busy_until.get_mut(device) {
+            Some(busy_until) => busy_until,
+            None => self.device_busy_until.entry(device.to_owned()).or_default(),
+        };
+        *busy_until = now.max(*busy_until) + length;
+        *busy_until
+    }
+}
+
+impl Dispatcher {
+    /// Makes the dispatcher wait for the I/O of a returned task. With network latency, the I/O may
+    /// be done already.
+    pub fn await_io(
+        &mut self,
+        control: ReplicaId,
+        task: TaskId,
+        tasks: &Tasks,
+        timeline: &mut Timeline,
+    ) {
+        let Some(until) = tasks.get(task).map(|task| task.io_until) else { return };
+        self.blocked.push((task, until));
+        timeline.event_queue.push(
+            until.max(timeline.now),
+            EventRank::Unblock,
+            Timer::CentralUnblock { control, task },
+        );
     }
 }

@@ -7,9 +7,10 @@
 //! two is noticed at the later one. Its excess service is credited to the other tasks, as if it had
 //! left on time.
 
-use crate::world::Timer;
-use crate::world::World;
+use crate::world::timeline::Timeline;
 use crate::world::workers::server::{FULL_SPEED, RunningTask, Server, ServerId};
+use crate::world::workers::table::Workers;
+use crate::world::{Timer, World};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::event_queue::{EventRank, TimerId};
@@ -247,37 +248,6 @@ impl Server {
 }
 
 impl World {
-    /// Sets the single timer of a processor-sharing server to the time at which its next task
-    /// stops.
-    #[inline]
-    pub(in crate::world) fn arm_sharing_timer(&mut self, id: ServerId) {
-        if self.workers[id].processor_share.is_some() {
-            self.arm_next_stop(id);
-        }
-    }
-
-    fn arm_next_stop(&mut self, id: ServerId) {
-        let now = self.now;
-        let server = &mut self.workers[id];
-        let next = server.next_stop(now).filter(|_| !server.is_suspended);
-        let Some(share) = &mut server.processor_share else { return };
-        self.event_queue.cancel(std::mem::replace(&mut share.timer, TimerId::NONE));
-        if let Some(((task, attempt), time)) = next {
-            share.timer = self.event_queue.set_timer(
-                now + time,
-                EventRank::Completion,
-                Timer::TaskStop { node: id.node, task, attempt: attempt as u8 },
-            );
-        }
-    }
-
-    /// Cancels the timer of a processor-sharing server.
-    pub(in crate::world) fn cancel_sharing_timer(&mut self, id: ServerId) {
-        if let Some(share) = &mut self.workers[id].processor_share {
-            self.event_queue.cancel(std::mem::replace(&mut share.timer, TimerId::NONE));
-        }
-    }
-
     /// Preempts all running tasks of a server.
     pub(in crate::world) fn preempt_all(
         &mut self,
@@ -295,6 +265,39 @@ impl World {
                 None,
                 sink,
             );
+        }
+    }
+}
+
+impl Workers {
+    /// Sets the single timer of a processor-sharing server to the time at which its next task
+    /// stops.
+    #[inline]
+    pub fn arm_sharing_timer(&mut self, id: ServerId, timeline: &mut Timeline) {
+        if self[id].processor_share.is_some() {
+            self.arm_next_stop(id, timeline);
+        }
+    }
+
+    fn arm_next_stop(&mut self, id: ServerId, timeline: &mut Timeline) {
+        let now = timeline.now;
+        let server = &mut self[id];
+        let next = server.next_stop(now).filter(|_| !server.is_suspended);
+        let Some(share) = &mut server.processor_share else { return };
+        timeline.event_queue.cancel(std::mem::replace(&mut share.timer, TimerId::NONE));
+        if let Some(((task, attempt), time)) = next {
+            share.timer = timeline.event_queue.set_timer(
+                now + time,
+                EventRank::Completion,
+                Timer::TaskStop { node: id.node, task, attempt: attempt as u8 },
+            );
+        }
+    }
+
+    /// Cancels the timer of a processor-sharing server.
+    pub fn cancel_sharing_timer(&mut self, id: ServerId, timeline: &mut Timeline) {
+        if let Some(share) = &mut self[id].processor_share {
+            timeline.event_queue.cancel(std::mem::replace(&mut share.timer, TimerId::NONE));
         }
     }
 }

@@ -7,9 +7,12 @@
 
 use crate::stats::Gauge;
 use crate::world::network::message::ReturnReason;
-use crate::world::setup::to_thousandths;
+use crate::world::scheduler::policies::ActivePolicies;
+use crate::world::setup::{Setup, to_thousandths};
+use crate::world::timeline::Timeline;
 use crate::world::workers::agent::Phase;
 use crate::world::workers::server::{FULL_SPEED, Server, ServerId};
+use crate::world::workers::table::Workers;
 use crate::world::{Timer, World};
 use switchyard_base::clock::Duration;
 use switchyard_base::event_queue::EventRank;
@@ -58,38 +61,20 @@ impl ContainerServer {
 }
 
 impl World {
-    /// Returns the replica that owns server `id`, or `None` for a worker's own server.
-    pub(in crate::world) fn replica_at(&self, id: ServerId) -> Option<&ContainerServer> {
-        self.workers[id.node.index()].replicas.get(usize::from(id.slot.checked_sub(1)?))
-    }
-
-    /// Returns the server of a running container. It exists once the container has had a request.
-    pub(in crate::world) fn server_of(
-        &self,
-        node: NodeId,
-        container: ContainerId,
-    ) -> Option<ServerId> {
-        self.server_ids(node).find(|id| {
-            self.replica_at(*id)
-                .is_some_and(|replica| replica.container == container && replica.accepts_requests())
-        })
-    }
-
     /// Returns the server for a request, creating it if needed. It belongs to the container that
     /// the dispatcher chose or, if that has ended, to another of the same service.
     #[inline(never)]
     pub(super) fn replica_for(&mut self, node: NodeId, task: TaskId) -> Option<ServerId> {
-        let endpoints = self.task_endpoints(task)?;
+        let endpoints = self.extensions.task_endpoints(task, &self.tasks)?;
         let chosen = self.tasks.get(task)?.container;
-        let worker = &self.workers[node.index()];
+        let worker = &self.workers[node];
         let service = endpoints.service;
-        let serving = worker
-            .agent
-            .hosted
-            .iter()
-            .filter(|hosted| hosted.service == service && hosted.is_listening(self.now));
+        let serving =
+            worker.agent.hosted.iter().filter(|hosted| {
+                hosted.service == service && hosted.is_listening(self.timeline.now)
+            });
         let hosted = serving.min_by_key(|hosted| Some(hosted.id) != chosen)?;
-        if let Some(id) = self.server_of(node, hosted.id) {
+        if let Some(id) = self.workers.server_of(node, hosted.id) {
             return Some(id);
         }
         let vacant = worker
@@ -101,10 +86,15 @@ impl World {
         let mut server = Server::new(
             capacity,
             worker.speed,
-            self.build_local_queue(id, worker.boot_count, worker.queue_stream),
-            self.now,
+            self.active_policies.build_local_queue(
+                id,
+                worker.boot_count,
+                worker.queue_stream,
+                &self.setup,
+            ),
+            self.timeline.now,
         );
-        server.set_sharing(self.active_policies.discipline.shares(), self.now);
+        server.set_sharing(self.active_policies.discipline.shares(), self.timeline.now);
         server.is_suspended = hosted.run.hung;
         let state = if hosted.run.hung { ServingState::Hung } else { ServingState::Serving };
         let [busy, cpu] = [Gauge::default(); 2];
@@ -117,10 +107,11 @@ impl World {
             busy,
             cpu,
         };
-        let replicas = &mut self.workers[node.index()].replicas;
+        let replicas = &mut self.workers[node].replicas;
         match vacant {
             Some(index) => {
-                self.event_queue
+                self.timeline
+                    .event_queue
                     .cancel(std::mem::replace(&mut replicas[index], replica).server.boost_timer);
             }
             None => replicas.push(replica),
@@ -130,19 +121,19 @@ impl World {
 
     /// Returns the requests that found no container to the dispatcher.
     pub(super) fn return_refused(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
-        let worker = &mut self.workers[node.index()];
+        let worker = &mut self.workers[node];
         if worker.refused_requests.is_empty() {
             return;
         }
-        if self.now < worker.next_refusal {
-            self.event_queue.push(
+        if self.timeline.now < worker.next_refusal {
+            self.timeline.event_queue.push(
                 worker.next_refusal,
                 EventRank::Timer,
                 Timer::ReturnRefused(node),
             );
             return;
         }
-        worker.next_refusal = self.now + REFUSAL_GAP;
+        worker.next_refusal = self.timeline.now + REFUSAL_GAP;
         for item in std::mem::take(&mut worker.refused_requests) {
             self.return_to_dispatcher(
                 ServerId::of_worker(node),
@@ -154,31 +145,14 @@ impl World {
         }
     }
 
-    /// Marks a container's server as hung or ending. Its requests move in the worker's next
-    /// scheduling pass, so the dispatcher learns of the end first.
-    pub(super) fn stop_serving(
-        &mut self,
-        node: NodeId,
-        container: ContainerId,
-        state: ServingState,
-    ) {
-        let Some(id) = self.server_of(node, container) else { return };
-        let replica = &mut self.workers[node.index()].replicas[usize::from(id.slot) - 1];
-        replica.state =
-            if replica.state == ServingState::Hung { ServingState::Killed } else { state };
-        if state != ServingState::Draining {
-            self.suspend_server(id);
-        }
-        self.request_scheduling(node);
-    }
-
     #[inline(never)]
     pub(super) fn schedule_replicas(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
-        if !self.workers[node.index()].is_healthy() {
+        if !self.workers[node].is_healthy() {
             return;
         }
-        for id in self.server_ids(node).skip(1) {
-            let Some(replica) = self.replica_at(id).filter(|replica| !replica.accepts_requests())
+        for id in self.workers.server_ids(node).skip(1) {
+            let Some(replica) =
+                self.workers.replica_at(id).filter(|replica| !replica.accepts_requests())
             else {
                 self.start_queued(id, sink);
                 continue;
@@ -199,43 +173,88 @@ impl World {
                 self.on_recall(node, item.task, item.attempt, None, sink);
             }
         }
-        self.share_cpu(node);
+        self.workers.share_cpu(node, &self.active_policies, &self.setup, &mut self.timeline);
+    }
+}
+
+impl Workers {
+    /// Returns the replica that owns server `id`, or `None` for a worker's own server.
+    pub fn replica_at(&self, id: ServerId) -> Option<&ContainerServer> {
+        self[id.node].replicas.get(usize::from(id.slot.checked_sub(1)?))
+    }
+
+    /// Returns the server of a running container. It exists once the container has had a request.
+    pub fn server_of(&self, node: NodeId, container: ContainerId) -> Option<ServerId> {
+        self.server_ids(node).find(|id| {
+            self.replica_at(*id)
+                .is_some_and(|replica| replica.container == container && replica.accepts_requests())
+        })
+    }
+
+    /// Marks a container's server as hung or ending. Its requests move in the worker's next
+    /// scheduling pass, so the dispatcher learns of the end first.
+    pub(super) fn stop_serving(
+        &mut self,
+        node: NodeId,
+        container: ContainerId,
+        state: ServingState,
+        timeline: &mut Timeline,
+    ) {
+        let Some(id) = self.server_of(node, container) else { return };
+        let replica = &mut self[node].replicas[usize::from(id.slot) - 1];
+        replica.state =
+            if replica.state == ServingState::Hung { ServingState::Killed } else { state };
+        if state != ServingState::Draining {
+            self.suspend_server(id, timeline);
+        }
+        self.request_scheduling(node);
     }
 
     /// Divides a worker's processors among its replicas, and sets their speeds.
-    pub(super) fn share_cpu(&mut self, node: NodeId) {
-        let worker = &self.workers[node.index()];
-        let services = &self.setup.services;
-        let now = self.now;
+    pub(super) fn share_cpu(
+        &mut self,
+        node: NodeId,
+        active_policies: &ActivePolicies,
+        setup: &Setup,
+        timeline: &mut Timeline,
+    ) {
+        let worker = &self[node];
+        let services = &setup.services;
+        let now = timeline.now;
         let holding = worker
             .agent
             .hosted
             .iter()
             .filter(|hosted| !matches!(hosted.phase, Phase::Waiting | Phase::Terminated));
         let holding = holding.map(|hosted| &services[hosted.service.index()]);
-        let reserved: u32 =
-            holding.filter(|setup| !setup.is_job()).map(|setup| setup.demand.cpu).sum();
+        let reserved: u32 = holding
+            .filter(|service_setup| !service_setup.is_job())
+            .map(|service_setup| service_setup.demand.cpu)
+            .sum();
         let idle = worker.host_server.capacity.cpu - worker.host_server.cpu_in_use();
         let claim = |ContainerServer { server, service, .. }: &ContainerServer| {
-            let setup = &services[service.index()];
+            let service_setup = &services[service.index()];
             let limit = if server.is_suspended {
                 0
             } else {
-                setup.spec.limits.cpu.map_or(u32::MAX, to_thousandths)
+                service_setup.spec.limits.cpu.map_or(u32::MAX, to_thousandths)
             };
             // Demands and grants are in millionths of a processor; other CPU amounts are in
             // thousandths.
-            (u64::from(server.cpu_in_use().min(limit)) * 1_000, u64::from(setup.demand.cpu.max(1)))
+            (
+                u64::from(server.cpu_in_use().min(limit)) * 1_000,
+                u64::from(service_setup.demand.cpu.max(1)),
+            )
         };
         let claims: Vec<_> = worker.replicas.iter().map(claim).collect();
         let mut reserved_busy = 0;
         for (slot, granted) in (1..).zip(fair_shares(u64::from(idle + reserved) * 1_000, &claims)) {
-            let replica = &mut self.workers[node.index()].replicas[usize::from(slot) - 1];
+            let replica = &mut self[node].replicas[usize::from(slot) - 1];
             let used = (granted / 1_000) as u32;
             replica.busy.set(now, replica.server.running.len() as u32);
             replica.cpu.set(now, used);
             let request = if replica.accepts_requests() {
-                self.setup.services[replica.service.index()].demand.cpu
+                setup.services[replica.service.index()].demand.cpu
             } else {
                 0
             };
@@ -245,11 +264,11 @@ impl World {
                 .filter(|cpu_share| *cpu_share != replica.cpu_share && !replica.server.is_suspended)
             {
                 replica.cpu_share = cpu_share;
-                self.suspend_server(ServerId { node, slot });
-                self.resume_server(ServerId { node, slot });
+                self.suspend_server(ServerId { node, slot }, timeline);
+                self.resume_server(ServerId { node, slot }, active_policies, timeline);
             }
         }
-        let server = &mut self.workers[node.index()].host_server;
+        let server = &mut self[node].host_server;
         if server.cpu_beyond_requests != reserved_busy.min(idle) {
             server.accrue_busy_time(now);
             server.cpu_beyond_requests = reserved_busy.min(idle);

@@ -12,6 +12,7 @@
 //! was sent, rather than since the worker's last check.
 
 use crate::world::control::leader_search::LeaderSearch;
+use crate::world::control::plane::ControlPlane;
 use crate::world::network::link::Envelope;
 use crate::world::network::message::MessageBody;
 use crate::world::workers::results::StoredResult;
@@ -159,7 +160,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        if self.replicated_plane.is_some() {
+        if self.control_plane.is_replicated() {
             self.report_replicated(node, body, cause, sink)
         } else {
             self.send(Site::Worker(node), Site::Control(ReplicaId(0)), body, cause, sink)
@@ -174,7 +175,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        if let Some(plane) = &mut self.replicated_plane {
+        if let Some(plane) = &mut self.control_plane.replicated {
             let outbox = &mut plane.outboxes[node.index()];
             if let MessageBody::ContainerState { container, .. } = body {
                 // Only a container's latest state matters.
@@ -184,7 +185,7 @@ impl World {
             outbox.unacked.push(UnackedReport {
                 body,
                 notified: ReplicaSet::EMPTY.with(outbox.leader),
-                sent_at: self.now,
+                sent_at: self.timeline.now,
             });
             if let MessageBody::Report { task, attempt, corrupted } = body
                 && plane.disks.is_some_and(|disks| disks.results)
@@ -198,40 +199,39 @@ impl World {
                 }
             }
             if !std::mem::replace(&mut outbox.has_timer, true) {
-                self.event_queue.push_to_lane(
+                self.timeline.event_queue.push_to_lane(
                     Lane::Retransmission,
-                    self.now + TIMEOUT,
+                    self.timeline.now + TIMEOUT,
                     Timer::ResendReports(node),
                 );
             }
         }
-        self.send(Site::Worker(node), self.presumed_leader_site(node), body, cause, sink);
-    }
-
-    /// Returns the control node to which a worker sends its messages.
-    #[inline]
-    pub(in crate::world) fn presumed_leader_site(&self, node: NodeId) -> Site {
-        Site::Control(
-            self.replicated_plane
-                .as_ref()
-                .map_or(ReplicaId(0), |plane| plane.outboxes[node.index()].leader),
-        )
+        self.send(
+            Site::Worker(node),
+            self.control_plane.presumed_leader_site(node),
+            body,
+            cause,
+            sink,
+        );
     }
 
     /// Handles a worker's resend timer: repeats the unacknowledged reports if necessary, and sets
     /// the timer again.
     #[inline(never)]
     pub(in crate::world) fn on_resend_reports(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
-        let node_count = self.control_nodes.len() as u8;
-        let Some(plane) = &mut self.replicated_plane else { return };
+        let node_count = self.control_plane.nodes.len() as u8;
+        let Some(plane) = &mut self.control_plane.replicated else { return };
         let outbox = &mut plane.outboxes[node.index()];
-        outbox.has_timer = !outbox.unacked.is_empty() && self.workers[node.index()].is_reachable();
+        outbox.has_timer = !outbox.unacked.is_empty() && self.workers[node].is_reachable();
         if !outbox.has_timer {
             return;
         }
-        let is_healthy = self.workers[node.index()].is_healthy();
-        let target =
-            if is_healthy { outbox.choose_resend_target(self.now, node_count) } else { None };
+        let is_healthy = self.workers[node].is_healthy();
+        let target = if is_healthy {
+            outbox.choose_resend_target(self.timeline.now, node_count)
+        } else {
+            None
+        };
         // The next check is due when the oldest report that can still be answered times out.
         let since = outbox
             .unacked
@@ -239,8 +239,12 @@ impl World {
             .map(|report| report.sent_at)
             .min()
             .filter(|_| is_healthy && target.is_none());
-        let next = since.unwrap_or(self.now) + TIMEOUT;
-        self.event_queue.push_to_lane(Lane::Retransmission, next, Timer::ResendReports(node));
+        let next = since.unwrap_or(self.timeline.now) + TIMEOUT;
+        self.timeline.event_queue.push_to_lane(
+            Lane::Retransmission,
+            next,
+            Timer::ResendReports(node),
+        );
         if let Some(leader) = target {
             outbox.redirect_count = 0;
             outbox.leader = leader;
@@ -263,7 +267,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        if let Some(plane) = &mut self.replicated_plane {
+        if let Some(plane) = &mut self.control_plane.replicated {
             plane.outboxes[node.index()].leader = leader;
         }
         self.resend_reports(node, |report, leader| !report.notified.contains(leader), cause, sink);
@@ -276,34 +280,17 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(plane) = &mut self.replicated_plane else { return };
+        let Some(plane) = &mut self.control_plane.replicated else { return };
         let outbox = &mut plane.outboxes[node.index()];
         let leader = outbox.leader;
         let mut bodies = Vec::new();
         for report in outbox.unacked.iter_mut().filter(|report| should_resend(report, leader)) {
             report.notified = report.notified.with(leader);
-            report.sent_at = self.now;
+            report.sent_at = self.timeline.now;
             bodies.push(report.body);
         }
         for body in bodies {
             self.send(Site::Worker(node), Site::Control(leader), body, cause, sink);
-        }
-    }
-
-    /// Counts a worker's heartbeat. After too many unanswered ones, the worker tries the next
-    /// control node.
-    #[inline(never)]
-    pub(in crate::world) fn count_heartbeat(&mut self, node: NodeId) {
-        let node_count = self.control_nodes.len() as u8;
-        let Some(plane) = &mut self.replicated_plane else { return };
-        let outbox = &mut plane.outboxes[node.index()];
-        outbox.unanswered_heartbeats += 1;
-        if outbox.unanswered_heartbeats > UNANSWERED_HEARTBEATS_MAX {
-            outbox.unanswered_heartbeats = 0;
-            outbox.redirect_count = 0;
-            outbox.acknowledged_by = None;
-            outbox.leader =
-                outbox.search.on_timeout(ReplicaId((outbox.leader.0 + 1) % node_count), node_count);
         }
     }
 
@@ -318,7 +305,7 @@ impl World {
     ) -> bool {
         let cause = envelope.cause;
         let Site::Control(from) = envelope.from else { return false };
-        let Some(plane) = &mut self.replicated_plane else { return true };
+        let Some(plane) = &mut self.control_plane.replicated else { return true };
         let outbox = &mut plane.outboxes[node.index()];
         outbox.on_message_from(from);
         let refusal = |task, attempt, term, kind| {
@@ -365,7 +352,7 @@ impl World {
                 };
                 outbox.remove_settled(is_acked);
                 outbox.on_acknowledged(from);
-                self.on_container_state_acked(node, container, serial);
+                self.workers.on_container_state_acked(node, container, serial);
                 false
             }
             MessageBody::Ack { task, attempt } => {
@@ -432,12 +419,12 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) -> bool {
-        let Some(plane) = &mut self.replicated_plane else { return true };
+        let Some(plane) = &mut self.control_plane.replicated else { return true };
         let outbox = &mut plane.outboxes[node.index()];
         let current = outbox.term;
         if term < current {
-            self.counts.stale_term_refusals += 1;
-            self.emit(sink, Site::Worker(node), cause, refusal(current));
+            self.stats.counts.stale_term_refusals += 1;
+            self.timeline.emit(sink, Site::Worker(node), cause, refusal(current));
             return false;
         }
         outbox.term = term;
@@ -458,7 +445,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) -> bool {
         let Item { task, attempt, .. } = *item;
-        let Some(plane) = &mut self.replicated_plane else { return true };
+        let Some(plane) = &mut self.control_plane.replicated else { return true };
         let outbox = &mut plane.outboxes[node.index()];
         if outbox.highest_task < Some(task) {
             outbox.highest_task = Some(task);
@@ -471,17 +458,52 @@ impl World {
             .find(|body| attempt_of(body) == Some((task, attempt)));
         if report.is_some() || outbox.ended_attempts.contains(&(task, attempt)) {
             if let Some(report) = report {
-                self.send(Site::Worker(node), self.presumed_leader_site(node), report, cause, sink);
+                self.send(
+                    Site::Worker(node),
+                    self.control_plane.presumed_leader_site(node),
+                    report,
+                    cause,
+                    sink,
+                );
             }
             return false;
         }
-        match self.find_in_servers(node, |server| server.find(|item| item.task == task)) {
+        match self.workers.find_in_servers(node, |server| server.find(|item| item.task == task)) {
             Some((_, held)) if held.attempt >= attempt => false,
             Some((id, _)) => {
                 self.drop_attempt(id, task, cause, sink);
                 true
             }
             None => true,
+        }
+    }
+}
+
+impl ControlPlane {
+    /// Returns the control node to which a worker sends its messages.
+    #[inline]
+    pub fn presumed_leader_site(&self, node: NodeId) -> Site {
+        Site::Control(
+            self.replicated
+                .as_ref()
+                .map_or(ReplicaId(0), |plane| plane.outboxes[node.index()].leader),
+        )
+    }
+
+    /// Counts a worker's heartbeat. After too many unanswered ones, the worker tries the next
+    /// control node.
+    #[inline(never)]
+    pub fn count_heartbeat(&mut self, node: NodeId) {
+        let node_count = self.nodes.len() as u8;
+        let Some(plane) = &mut self.replicated else { return };
+        let outbox = &mut plane.outboxes[node.index()];
+        outbox.unanswered_heartbeats += 1;
+        if outbox.unanswered_heartbeats > UNANSWERED_HEARTBEATS_MAX {
+            outbox.unanswered_heartbeats = 0;
+            outbox.redirect_count = 0;
+            outbox.acknowledged_by = None;
+            outbox.leader =
+                outbox.search.on_timeout(ReplicaId((outbox.leader.0 + 1) % node_count), node_count);
         }
     }
 }

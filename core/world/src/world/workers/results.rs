@@ -6,7 +6,9 @@
 //! again.
 
 use crate::world::World;
+use crate::world::control::plane::ControlPlane;
 use crate::world::network::message::MessageBody;
+use crate::world::timeline::Timeline;
 use switchyard_base::ids::{NodeId, Seq, TaskId};
 use switchyard_scenario::ChecksumPolicy;
 use switchyard_text::localise;
@@ -21,12 +23,13 @@ pub(in crate::world) struct StoredResult {
 }
 
 impl World {
-    pub(in crate::world) fn stored_results(&self, node: NodeId) -> &[StoredResult] {
-        self.replicated_plane.as_ref().map_or(&[], |plane| &plane.outboxes[node.index()].results)
-    }
-
     pub(in crate::world) fn check_has_intact_result(&self, name: &str) -> Result<(), String> {
-        if self.stored_results(self.node_by_name(name)?).iter().all(|result| result.corrupted) {
+        if self
+            .control_plane
+            .stored_results(self.workers.node_by_name(name)?)
+            .iter()
+            .all(|result| result.corrupted)
+        {
             Err(localise!(
                 "the disk of {name} has no intact result",
                 "{name} 的磁盘上没有完好的结果"
@@ -34,22 +37,6 @@ impl World {
         } else {
             Ok(())
         }
-    }
-
-    #[inline(never)]
-    pub(in crate::world) fn corrupt_results(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
-        let Some(plane) = &mut self.replicated_plane else { return };
-        let mut results = 0;
-        for result in &mut plane.outboxes[node.index()].results {
-            results += u32::from(!result.corrupted);
-            result.corrupted = true;
-        }
-        self.report_disk_event(
-            Site::Worker(node),
-            DiskEvent::ResultsCorrupted { node, results },
-            None,
-            sink,
-        );
     }
 
     /// Reports the results on the disk of a worker that is starting.
@@ -60,17 +47,18 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let has_checksums = self.disk_settings().checksums != ChecksumPolicy::None;
-        let Some(plane) = &mut self.replicated_plane else { return };
+        let has_checksums = self.control_plane.disk_settings().checksums != ChecksumPolicy::None;
+        let Some(plane) = &mut self.control_plane.replicated else { return };
         // `send_report` stores each result again.
         for StoredResult { task, attempt, corrupted } in
             std::mem::take(&mut plane.outboxes[node.index()].results)
         {
             if corrupted && has_checksums {
-                self.report_disk_event(
+                self.control_plane.report_disk_event(
                     Site::Worker(node),
                     DiskEvent::ResultDiscarded { task, node },
                     cause,
+                    &mut self.timeline,
                     sink,
                 );
             } else {
@@ -82,5 +70,33 @@ impl World {
                 );
             }
         }
+    }
+}
+
+impl ControlPlane {
+    pub fn stored_results(&self, node: NodeId) -> &[StoredResult] {
+        self.replicated.as_ref().map_or(&[], |plane| &plane.outboxes[node.index()].results)
+    }
+
+    #[inline(never)]
+    pub fn corrupt_results(
+        &mut self,
+        node: NodeId,
+        timeline: &mut Timeline,
+        sink: &mut AnySink<'_>,
+    ) {
+        let Some(plane) = &mut self.replicated else { return };
+        let mut results = 0;
+        for result in &mut plane.outboxes[node.index()].results {
+            results += u32::from(!result.corrupted);
+            result.corrupted = true;
+        }
+        self.report_disk_event(
+            Site::Worker(node),
+            DiskEvent::ResultsCorrupted { node, results },
+            None,
+            timeline,
+            sink,
+        );
     }
 }

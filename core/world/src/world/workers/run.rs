@@ -4,8 +4,13 @@
 //! whichever comes first. Any change to its rate of progress (its worker freezes or slows down, or
 //! the discipline changes) accounts for the work done so far and sets the timer again.
 
+use crate::stats::TaskFlow;
+use crate::world::clients::source::Tasks;
 use crate::world::network::message::{MessageBody, ReturnReason};
+use crate::world::scheduler::policies::ActivePolicies;
+use crate::world::timeline::Timeline;
 use crate::world::workers::server::{RunningTask, ServerId};
+use crate::world::workers::table::Workers;
 use crate::world::{Timer, World};
 use switchyard_base::clock::Duration;
 use switchyard_base::event_queue::EventRank;
@@ -20,7 +25,7 @@ impl World {
     /// Lets a worker start whatever it can start now.
     #[inline]
     pub(in crate::world) fn schedule_worker(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
-        let worker = &self.workers[node.index()];
+        let worker = &self.workers[node];
         // Containers go before tasks.
         if worker.agent.hosted.is_empty()
             || !worker.is_healthy()
@@ -28,11 +33,11 @@ impl World {
         {
             self.start_queued(ServerId::of_worker(node), sink);
         }
-        let worker = &self.workers[node.index()];
+        let worker = &self.workers[node];
         if worker.must_recheck_fit && worker.is_healthy() {
             self.recheck_fit(node, sink);
         }
-        if !self.workers[node.index()].replicas.is_empty() {
+        if !self.workers[node].replicas.is_empty() {
             self.schedule_replicas(node, sink);
         }
     }
@@ -41,7 +46,7 @@ impl World {
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn start_queued(&mut self, id: ServerId, sink: &mut AnySink<'_>) {
         loop {
-            let now = self.now;
+            let now = self.timeline.now;
             let server = &mut self.workers[id];
             if server.is_suspended {
                 return;
@@ -53,7 +58,11 @@ impl World {
             if server.has_capacity(&head.demand) {
                 let mut decision = DecisionReason { rule: Rule::Order, among: 1 };
                 if sink.is_enabled && !self.active_policies.is_late_binding() {
-                    server.queue.record_candidates(now, &head, &mut self.candidates);
+                    server.queue.record_candidates(
+                        now,
+                        &head,
+                        &mut self.timeline.decisions.candidates,
+                    );
                     let rule = Rule::Queue(self.active_policies.policies.queue.index() as u8);
                     decision = DecisionReason { rule, among: server.queue.len() as u32 };
                 }
@@ -69,7 +78,7 @@ impl World {
     /// Returns whether it did.
     #[inline(never)]
     fn preempt(&mut self, id: ServerId, head: &Item, sink: &mut AnySink<'_>) -> bool {
-        let now = self.now;
+        let now = self.timeline.now;
         let server = &self.workers[id];
         let head_key = server.queue.key(now, head);
         let with_key = |(index, running): (usize, &RunningTask)| {
@@ -89,11 +98,11 @@ impl World {
             let index =
                 self.workers[id].running.iter().position(|running| running.item.task == *task);
             if sink.is_enabled {
-                self.candidates.push(DecisionCandidate {
+                self.timeline.decisions.candidates.push(DecisionCandidate {
                     verdict: CandidateVerdict::Chosen,
                     ..DecisionCandidate::task(head.task, head_key)
                 });
-                self.candidates.push(DecisionCandidate::task(*task, *key));
+                self.timeline.decisions.candidates.push(DecisionCandidate::task(*task, *key));
             }
             if let Some(index) = index {
                 self.stop_task(
@@ -120,11 +129,11 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        if self.resilience.is_some() && self.try_decline_task(id, item, sink) {
+        if self.extensions.is_active() && self.try_decline_task(id, item, sink) {
             return;
         }
-        let now = self.now;
-        let is_batch_task = self.is_batch_task(item.task);
+        let now = self.timeline.now;
+        let is_batch_task = self.batch.contains(item.task);
         let server = &mut self.workers[id];
         server.accrue_busy_time(now);
         server.free.reserve(&server.effective_demand(&item.demand));
@@ -139,11 +148,13 @@ impl World {
             if needs_switch { self.active_policies.context_switch_cost() } else { Duration::ZERO };
         server.last_task = Some(item.task);
         if !switch_time.is_zero() {
-            return self.begin_context_switch(
+            return self.workers.begin_context_switch(
                 id,
                 RunningTask::new(item, slice, now, now + switch_time),
                 decision,
                 cause,
+                &self.active_policies,
+                &mut self.timeline,
             );
         }
         self.begin_run(id, item, slice, decision, cause, sink);
@@ -160,16 +171,16 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let now = self.now;
+        let now = self.timeline.now;
         let node = id.node;
         let mut fetch = if self.dependencies.is_empty() {
             Duration::ZERO
         } else {
-            self.time_to_fetch(item.task, node)
+            self.dependencies.time_to_fetch(item.task, node, &self.tasks, &self.setup)
         };
         let mut work_left_at_io = Duration::ZERO;
         if let Some(task) = self.tasks.get_mut(item.task) {
-            task.begin_run(&mut self.flow, now);
+            task.begin_run(&mut self.stats.flow, now);
             work_left_at_io =
                 task.attributes.io.work_left_at_next_io(&self.setup, task.work, item.left.get());
         }
@@ -180,9 +191,16 @@ impl World {
             remaining: item.left.get(),
             why: decision,
         };
-        let start_event = self.emit_frequent(sink, Site::Worker(node), cause, kind);
-        if self.is_batch_task(item.task) {
-            fetch = self.fetch_input(item.task, node, start_event, sink);
+        let start_event = self.timeline.emit_frequent(sink, Site::Worker(node), cause, kind);
+        if self.batch.contains(item.task) {
+            fetch = self.batch.expect_jobs_mut().fetch_input(
+                item.task,
+                node,
+                start_event,
+                &self.setup,
+                &mut self.timeline,
+                sink,
+            );
         }
         let server = &mut self.workers[id];
         let service_goal = server.served_target(item.left.get() + fetch, now);
@@ -193,24 +211,269 @@ impl World {
             start_event,
             ..RunningTask::new(item, slice, now, now + fetch)
         });
-        self.arm_run_timer(id, index);
+        self.workers.arm_run_timer(id, index, &self.active_policies, &mut self.timeline);
     }
 
+    /// Handles the timer of a running task, which finishes, blocks for I/O, or reaches the end of
+    /// its slice or context switch.
+    #[inline]
+    pub(in crate::world) fn on_task_timer(
+        &mut self,
+        node: NodeId,
+        task: TaskId,
+        attempt: u8,
+        sink: &mut AnySink<'_>,
+    ) {
+        let now = self.timeline.now;
+        let on_own_server = self.workers[node]
+            .host_server
+            .index_of_due(task, attempt)
+            .map(|index| (ServerId::of_worker(node), index));
+        let Some((id, index)) = on_own_server.or_else(|| {
+            self.workers.find_in_servers(node, |server| server.index_of_due(task, attempt))
+        }) else {
+            return;
+        };
+        let server = &self.workers[id];
+        let running = &server.running[index];
+        if server.switch_index(&running.item).is_some() {
+            return self.end_context_switch(id, index, sink);
+        }
+        match server.remaining_work(running, now) {
+            Duration::ZERO
+                if self.tasks.has_leading_or_trailing_io(
+                    &running.item,
+                    Duration::ZERO,
+                    &self.setup,
+                ) =>
+            {
+                self.block_on_io(id, index, sink)
+            }
+            Duration::ZERO => {
+                if !(self.extensions.has_resilience() && self.hold_for_calls(id, index, sink)) {
+                    self.finish_running_task(id, index, sink);
+                }
+            }
+            left if left == running.left_at_io => self.block_on_io(id, index, sink),
+            _ => self.on_slice_end(id, index, sink),
+        }
+    }
+
+    fn on_slice_end(&mut self, id: ServerId, index: usize, sink: &mut AnySink<'_>) {
+        let now = self.timeline.now;
+        let server = &self.workers[id];
+        let item = server.current_item(&server.running[index], now);
+        let is_late_binding = self.active_policies.is_late_binding();
+        // Without network latency, a server may inspect the central queue directly.
+        let has_waiting_tasks = if is_late_binding {
+            !self.control_plane.nodes[0].dispatcher.central_queue.is_empty()
+        } else {
+            !server.queue.is_empty()
+        };
+        if has_waiting_tasks
+            || self.workers.discipline_of(id, &self.active_policies).requeues_alone()
+            || is_late_binding && self.network.has_latency()
+        {
+            self.stop_task(id, index, None, Rule::Slice, ReturnReason::SliceOver, None, sink);
+            return;
+        }
+        // No other task is waiting, so this one continues with a new slice.
+        let item = Item { unspent: Duration::ZERO, ..item };
+        let slice = if is_late_binding {
+            self.control_plane.nodes[0].dispatcher.central_queue.renew(now, &item)
+        } else {
+            self.workers[id].queue.renew(now, &item)
+        };
+        let server = &mut self.workers[id];
+        server.running[index] =
+            RunningTask { item, since: now, slice, ..server.running[index].clone() };
+        self.workers.arm_run_timer(id, index, &self.active_policies, &mut self.timeline);
+    }
+
+    #[inline]
+    fn finish_running_task(&mut self, id: ServerId, index: usize, sink: &mut AnySink<'_>) {
+        let now = self.timeline.now;
+        let server = &mut self.workers[id];
+        server.accrue_busy_time(now);
+        let RunningTask { item: Item { task, attempt, demand, .. }, start_event, .. } =
+            server.running[index];
+        server.remove_running(index, now);
+        server.free.release(&server.effective_demand(&demand));
+        self.tasks.end_run(task, &mut self.stats.flow, self.timeline.now);
+        self.report_finished(id, task, attempt, start_event, sink);
+    }
+
+    /// Reports the completion of a task that has already released its resources.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub(super) fn report_finished(
+        &mut self,
+        id: ServerId,
+        task: TaskId,
+        attempt: u32,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        self.workers[id.node].finished_count += 1;
+        let kind = EventKind::TaskFinished { task, node: id.node, attempt };
+        let cause = self.timeline.emit_frequent(sink, Site::Worker(id.node), cause, kind);
+        self.workers.arm_sharing_timer(id, &mut self.timeline);
+        self.workers.cancel_boost_if_idle(id, &mut self.timeline);
+        self.send_report(
+            id.node,
+            MessageBody::Report { task, attempt, corrupted: false },
+            cause,
+            sink,
+        );
+        let worker = &self.workers[id.node];
+        if !worker.host_server.queue.is_empty()
+            || !worker.agent.hosted.is_empty()
+            || !worker.replicas.is_empty()
+        {
+            self.workers.request_scheduling(id.node);
+        }
+    }
+
+    /// Stops a running task before its end and puts it where it waits next.
+    #[allow(clippy::too_many_arguments)]
+    pub(in crate::world) fn stop_task(
+        &mut self,
+        id: ServerId,
+        index: usize,
+        preempted_by: Option<TaskId>,
+        rule: Rule,
+        return_reason: ReturnReason,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let now = self.timeline.now;
+        let is_late_binding = self.active_policies.is_late_binding();
+        let (mut item, start_event) = self.workers.deschedule(
+            id,
+            index,
+            &mut self.tasks,
+            &mut self.stats.flow,
+            &mut self.timeline,
+        );
+        if self.batch.is_some() {
+            item = self.roll_back_task(id.node, item, cause.or(start_event), sink);
+        }
+        self.stats.counts.preempted += u64::from(return_reason == ReturnReason::Recalled);
+        self.stats.counts.slices_ended += u64::from(return_reason == ReturnReason::SliceOver);
+        let Item { task, attempt, unspent, .. } = item;
+        let remaining = item.left.get();
+        let decision =
+            DecisionReason { rule, among: self.timeline.decisions.candidates.len() as u32 };
+        let cause = cause.or(start_event);
+        let kind = EventKind::TaskPreempted {
+            task,
+            node: id.node,
+            attempt,
+            remaining,
+            by: preempted_by,
+            why: decision,
+        };
+        let cause = self.timeline.emit(sink, Site::Worker(id.node), cause, kind);
+        if is_late_binding || rule == Rule::Order {
+            if let Some(task_state) =
+                self.tasks.get_mut(task).filter(|task_state| task_state.attempt == attempt)
+            {
+                task_state.unspent_slice = unspent;
+            }
+            self.return_to_dispatcher(id, &item, return_reason, cause, sink);
+        } else {
+            item.queued = now;
+            let reason =
+                if rule == Rule::Slice { EnqueueReason::Expired } else { EnqueueReason::Preempted };
+            self.enqueue_local(id, item, reason);
+        }
+        self.workers.request_scheduling(id.node);
+    }
+
+    /// Discards an outdated attempt at `task` without notifying the dispatcher.
+    pub(in crate::world) fn drop_attempt(
+        &mut self,
+        id: ServerId,
+        task: TaskId,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        self.workers[id].queue.remove(task);
+        self.workers[id].blocked.retain(|blocked| blocked.item.task != task);
+        if let Some(index) =
+            self.workers[id].running.iter().position(|running| running.item.task == task)
+        {
+            let (Item { attempt, left, .. }, _) = self.workers.deschedule(
+                id,
+                index,
+                &mut self.tasks,
+                &mut self.stats.flow,
+                &mut self.timeline,
+            );
+            let decision = DecisionReason { rule: Rule::Order, among: 0 };
+            let kind = EventKind::TaskPreempted {
+                task,
+                node: id.node,
+                attempt,
+                remaining: left.get(),
+                by: None,
+                why: decision,
+            };
+            self.timeline.emit(sink, Site::Worker(id.node), cause, kind);
+            self.workers.request_scheduling(id.node);
+        }
+    }
+
+    /// Discards all running, blocked and waiting tasks of a server. Returns their number.
+    pub(super) fn discard_server_tasks(&mut self, id: ServerId) -> usize {
+        let worker = &self.workers[id.node];
+        let queue = self.active_policies.build_local_queue(
+            id,
+            worker.boot_count + 1,
+            worker.queue_stream,
+            &self.setup,
+        );
+        let server = &mut self.workers[id];
+        server.accrue_busy_time(self.timeline.now);
+        let lost = server.running.len()
+            + server.blocked.len()
+            + std::mem::replace(&mut server.queue, queue).len();
+        while let Some(last) = self.workers[id].running.len().checked_sub(1) {
+            self.workers.deschedule(
+                id,
+                last,
+                &mut self.tasks,
+                &mut self.stats.flow,
+                &mut self.timeline,
+            );
+        }
+        self.workers[id].blocked.clear();
+        self.workers.cancel_boost_if_idle(id, &mut self.timeline);
+        lost
+    }
+}
+
+impl Workers {
     /// Sets the timer of a running task: to its end or its next I/O, or to the end of its slice if
     /// that comes first.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub(in crate::world) fn arm_run_timer(&mut self, id: ServerId, index: usize) {
-        let server = &self.workers[id];
+    pub fn arm_run_timer(
+        &mut self,
+        id: ServerId,
+        index: usize,
+        active_policies: &ActivePolicies,
+        timeline: &mut Timeline,
+    ) {
+        let server = &self[id];
         let running = &server.running[index];
         if server.processor_share.is_some() && running.is_sharing() {
-            return self.arm_sharing_timer(id);
+            return self.arm_sharing_timer(id, timeline);
         }
         let time_to_stop =
             server.time_for_work(running.item.left.get().saturating_sub(running.left_at_io));
         // An I/O at the end of a slice also ends the slice, so it is ordered against simultaneous
         // arrivals in the same way.
         let slice_rank = |default_rank| {
-            if self.discipline_of(id).arrival_first() {
+            if self.discipline_of(id, active_policies).arrival_first() {
                 default_rank
             } else {
                 EventRank::EarlySlice
@@ -231,187 +494,22 @@ impl World {
             task: running.item.task,
             attempt: running.item.attempt as u8,
         };
-        let timer = self.event_queue.set_timer(running.since.max(self.now) + time, rank, timer);
-        self.workers[id].running[index].timer = timer;
-    }
-
-    /// Handles the timer of a running task, which finishes, blocks for I/O, or reaches the end of
-    /// its slice or context switch.
-    #[inline]
-    pub(in crate::world) fn on_task_timer(
-        &mut self,
-        node: NodeId,
-        task: TaskId,
-        attempt: u8,
-        sink: &mut AnySink<'_>,
-    ) {
-        let now = self.now;
-        let on_own_server = self.workers[node.index()]
-            .host_server
-            .index_of_due(task, attempt)
-            .map(|index| (ServerId::of_worker(node), index));
-        let Some((id, index)) = on_own_server
-            .or_else(|| self.find_in_servers(node, |server| server.index_of_due(task, attempt)))
-        else {
-            return;
-        };
-        let server = &self.workers[id];
-        let running = &server.running[index];
-        if server.switch_index(&running.item).is_some() {
-            return self.end_context_switch(id, index, sink);
-        }
-        match server.remaining_work(running, now) {
-            Duration::ZERO if self.has_leading_or_trailing_io(&running.item, Duration::ZERO) => {
-                self.block_on_io(id, index, sink)
-            }
-            Duration::ZERO => {
-                if !(self.resilience.is_some() && self.hold_for_calls(id, index, sink)) {
-                    self.finish_running_task(id, index, sink);
-                }
-            }
-            left if left == running.left_at_io => self.block_on_io(id, index, sink),
-            _ => self.on_slice_end(id, index, sink),
-        }
-    }
-
-    fn on_slice_end(&mut self, id: ServerId, index: usize, sink: &mut AnySink<'_>) {
-        let now = self.now;
-        let server = &self.workers[id];
-        let item = server.current_item(&server.running[index], now);
-        let is_late_binding = self.active_policies.is_late_binding();
-        // Without network latency, a server may inspect the central queue directly.
-        let has_waiting_tasks = if is_late_binding {
-            !self.control_nodes[0].dispatcher.central_queue.is_empty()
-        } else {
-            !server.queue.is_empty()
-        };
-        if has_waiting_tasks
-            || self.discipline_of(id).requeues_alone()
-            || is_late_binding && self.network.has_latency()
-        {
-            self.stop_task(id, index, None, Rule::Slice, ReturnReason::SliceOver, None, sink);
-            return;
-        }
-        // No other task is waiting, so this one continues with a new slice.
-        let item = Item { unspent: Duration::ZERO, ..item };
-        let slice = if is_late_binding {
-            self.control_nodes[0].dispatcher.central_queue.renew(now, &item)
-        } else {
-            self.workers[id].queue.renew(now, &item)
-        };
-        let server = &mut self.workers[id];
-        server.running[index] =
-            RunningTask { item, since: now, slice, ..server.running[index].clone() };
-        self.arm_run_timer(id, index);
-    }
-
-    #[inline]
-    fn finish_running_task(&mut self, id: ServerId, index: usize, sink: &mut AnySink<'_>) {
-        let now = self.now;
-        let server = &mut self.workers[id];
-        server.accrue_busy_time(now);
-        let RunningTask { item: Item { task, attempt, demand, .. }, start_event, .. } =
-            server.running[index];
-        server.remove_running(index, now);
-        server.free.release(&server.effective_demand(&demand));
-        self.end_run(task);
-        self.report_finished(id, task, attempt, start_event, sink);
-    }
-
-    /// Reports the completion of a task that has already released its resources.
-    #[cfg_attr(inline_hot_paths, inline(always))]
-    pub(super) fn report_finished(
-        &mut self,
-        id: ServerId,
-        task: TaskId,
-        attempt: u32,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
-        self.workers[id.node.index()].finished_count += 1;
-        let kind = EventKind::TaskFinished { task, node: id.node, attempt };
-        let cause = self.emit_frequent(sink, Site::Worker(id.node), cause, kind);
-        self.arm_sharing_timer(id);
-        self.cancel_boost_if_idle(id);
-        self.send_report(
-            id.node,
-            MessageBody::Report { task, attempt, corrupted: false },
-            cause,
-            sink,
-        );
-        let worker = &self.workers[id.node.index()];
-        if !worker.host_server.queue.is_empty()
-            || !worker.agent.hosted.is_empty()
-            || !worker.replicas.is_empty()
-        {
-            self.request_scheduling(id.node);
-        }
-    }
-
-    #[inline]
-    fn end_run(&mut self, task: TaskId) {
-        if let Some(task) = self.tasks.get_mut(task) {
-            task.end_run(&mut self.flow, self.now);
-        }
-    }
-
-    /// Stops a running task before its end and puts it where it waits next.
-    #[allow(clippy::too_many_arguments)]
-    pub(in crate::world) fn stop_task(
-        &mut self,
-        id: ServerId,
-        index: usize,
-        preempted_by: Option<TaskId>,
-        rule: Rule,
-        return_reason: ReturnReason,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
-        let now = self.now;
-        let is_late_binding = self.active_policies.is_late_binding();
-        let (mut item, start_event) = self.deschedule(id, index);
-        if self.batch.is_some() {
-            item = self.roll_back_task(id.node, item, cause.or(start_event), sink);
-        }
-        self.counts.preempted += u64::from(return_reason == ReturnReason::Recalled);
-        self.counts.slices_ended += u64::from(return_reason == ReturnReason::SliceOver);
-        let Item { task, attempt, unspent, .. } = item;
-        let remaining = item.left.get();
-        let decision = DecisionReason { rule, among: self.candidates.len() as u32 };
-        let cause = cause.or(start_event);
-        let kind = EventKind::TaskPreempted {
-            task,
-            node: id.node,
-            attempt,
-            remaining,
-            by: preempted_by,
-            why: decision,
-        };
-        let cause = self.emit(sink, Site::Worker(id.node), cause, kind);
-        if is_late_binding || rule == Rule::Order {
-            if let Some(task_state) =
-                self.tasks.get_mut(task).filter(|task_state| task_state.attempt == attempt)
-            {
-                task_state.unspent_slice = unspent;
-            }
-            self.return_to_dispatcher(id, &item, return_reason, cause, sink);
-        } else {
-            item.queued = now;
-            let reason =
-                if rule == Rule::Slice { EnqueueReason::Expired } else { EnqueueReason::Preempted };
-            self.enqueue_local(id, item, reason);
-        }
-        self.request_scheduling(id.node);
+        let timer =
+            timeline.event_queue.set_timer(running.since.max(timeline.now) + time, rank, timer);
+        self[id].running[index].timer = timer;
     }
 
     /// Takes a running task off its processor. Returns its up-to-date item and its start event.
-    pub(in crate::world) fn deschedule(
+    pub fn deschedule(
         &mut self,
         id: ServerId,
         index: usize,
+        tasks: &mut Tasks,
+        flow: &mut TaskFlow,
+        timeline: &mut Timeline,
     ) -> (Item, Option<Seq>) {
-        let now = self.now;
-        let server = &mut self.workers[id];
+        let now = timeline.now;
+        let server = &mut self[id];
         server.accrue_busy_time(now);
         let running = &server.running[index];
         let item = Item {
@@ -420,56 +518,11 @@ impl World {
         };
         let running = server.remove_running(index, now);
         server.free.release(&server.effective_demand(&item.demand));
-        self.event_queue.cancel(running.timer);
+        timeline.event_queue.cancel(running.timer);
         if server.take_switch(&item).is_none() {
-            self.end_run(item.task);
+            tasks.end_run(item.task, flow, timeline.now);
         }
-        self.arm_sharing_timer(id);
+        self.arm_sharing_timer(id, timeline);
         (item, running.start_event)
-    }
-
-    /// Discards an outdated attempt at `task` without notifying the dispatcher.
-    pub(in crate::world) fn drop_attempt(
-        &mut self,
-        id: ServerId,
-        task: TaskId,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
-        self.workers[id].queue.remove(task);
-        self.workers[id].blocked.retain(|blocked| blocked.item.task != task);
-        if let Some(index) =
-            self.workers[id].running.iter().position(|running| running.item.task == task)
-        {
-            let (Item { attempt, left, .. }, _) = self.deschedule(id, index);
-            let decision = DecisionReason { rule: Rule::Order, among: 0 };
-            let kind = EventKind::TaskPreempted {
-                task,
-                node: id.node,
-                attempt,
-                remaining: left.get(),
-                by: None,
-                why: decision,
-            };
-            self.emit(sink, Site::Worker(id.node), cause, kind);
-            self.request_scheduling(id.node);
-        }
-    }
-
-    /// Discards all running, blocked and waiting tasks of a server. Returns their number.
-    pub(super) fn discard_server_tasks(&mut self, id: ServerId) -> usize {
-        let worker = &self.workers[id.node.index()];
-        let queue = self.build_local_queue(id, worker.boot_count + 1, worker.queue_stream);
-        let server = &mut self.workers[id];
-        server.accrue_busy_time(self.now);
-        let lost = server.running.len()
-            + server.blocked.len()
-            + std::mem::replace(&mut server.queue, queue).len();
-        while let Some(last) = self.workers[id].running.len().checked_sub(1) {
-            self.deschedule(id, last);
-        }
-        self.workers[id].blocked.clear();
-        self.cancel_boost_if_idle(id);
-        lost
     }
 }

@@ -6,8 +6,6 @@
 use crate::world::workers::context_switch::ContextSwitch;
 use crate::world::workers::io::BlockedTask;
 use crate::world::workers::processor_sharing::SharingState;
-use crate::world::workers::worker::Worker;
-use std::ops::{Index, IndexMut};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::event_queue::TimerId;
 use switchyard_base::ids::{NodeId, Resources, Seq, Speed, TaskId};
@@ -29,32 +27,6 @@ impl ServerId {
     #[inline]
     pub fn of_worker(node: NodeId) -> Self {
         Self { node, slot: 0 }
-    }
-}
-
-impl Index<ServerId> for Vec<Worker> {
-    type Output = Server;
-
-    #[inline]
-    fn index(&self, id: ServerId) -> &Server {
-        let worker = &self[id.node.index()];
-        if id.slot == 0 {
-            &worker.host_server
-        } else {
-            &worker.replicas[usize::from(id.slot) - 1].server
-        }
-    }
-}
-
-impl IndexMut<ServerId> for Vec<Worker> {
-    #[inline]
-    fn index_mut(&mut self, id: ServerId) -> &mut Server {
-        let worker = &mut self[id.node.index()];
-        if id.slot == 0 {
-            &mut worker.host_server
-        } else {
-            &mut worker.replicas[usize::from(id.slot) - 1].server
-        }
     }
 }
 

@@ -12,11 +12,14 @@
 use crate::world::network::link::Envelope;
 use crate::world::network::message::{MessageBody, ReturnReason};
 use crate::world::scheduler::dispatch::node_capacity;
+use crate::world::scheduler::policies::ActivePolicies;
 use crate::world::setup::to_thousandths;
+use crate::world::timeline::Timeline;
 use crate::world::workers::agent::Agent;
 use crate::world::workers::io::BlockedTask;
 use crate::world::workers::replica::ContainerServer;
 use crate::world::workers::server::{RunningTask, Server, ServerId};
+use crate::world::workers::table::Workers;
 use crate::world::{Timer, World};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -26,6 +29,12 @@ use switchyard_base::ids::{NodeId, RegionId, Seq, Speed, TaskId};
 use switchyard_policies::queue::{EnqueueReason, Item, QueueDiscipline};
 use switchyard_scenario::{HOSTNAME, NodeGroup, NodeSpec, REGION, Taint};
 use switchyard_trace::trace::{AnySink, DecisionReason, EventKind, Rule, Site};
+
+/// The number of evenly spaced offsets within the heartbeat interval at which new workers send
+/// their first heartbeat.
+const HEARTBEAT_PHASES: u16 = 16;
+/// The longest delay before the first heartbeat of a worker that has restarted or resumed.
+const RESUME_HEARTBEAT_DELAY: Duration = Duration::from_millis(1);
 
 #[derive(Clone)]
 pub(in crate::world) struct Worker {
@@ -55,7 +64,7 @@ pub(in crate::world) struct Worker {
     pub removed: bool,
     /// Messages that arrived while the worker was frozen.
     pub inbox: Vec<Envelope>,
-    /// Whether the worker is in `World::undecided_workers`.
+    /// Whether the worker is in `Workers::undecided`.
     pub needs_scheduling: bool,
     /// Requests that found no container. They are returned in the next scheduling pass. If they
     /// were returned at once, the dispatcher could send them again before it has handled the
@@ -216,24 +225,6 @@ impl Worker {
 }
 
 impl World {
-    pub(in crate::world) fn server_ids(
-        &self,
-        node: NodeId,
-    ) -> impl Iterator<Item = ServerId> + use<> {
-        (0..=self.workers[node.index()].replicas.len() as u16)
-            .map(move |slot| ServerId { node, slot })
-    }
-
-    /// Returns the first server of `node` for which `find` returns a value, together with that
-    /// value.
-    pub(in crate::world) fn find_in_servers<T>(
-        &self,
-        node: NodeId,
-        find: impl Fn(&Server) -> Option<T>,
-    ) -> Option<(ServerId, T)> {
-        self.server_ids(node).find_map(|id| Some((id, find(&self.workers[id])?)))
-    }
-
     /// Handles a message from the control plane at a worker.
     #[inline]
     pub(in crate::world) fn on_control_message(
@@ -242,7 +233,7 @@ impl World {
         envelope: &Envelope,
         sink: &mut AnySink<'_>,
     ) {
-        let worker = &mut self.workers[node.index()];
+        let worker = &mut self.workers[node];
         if !worker.is_reachable() {
             return;
         }
@@ -250,7 +241,7 @@ impl World {
             worker.inbox.push(*envelope);
             return;
         }
-        if self.replicated_plane.is_some() && !self.accept_from_leader(node, envelope, sink) {
+        if self.control_plane.is_replicated() && !self.accept_from_leader(node, envelope, sink) {
             return;
         }
         match &envelope.body {
@@ -261,7 +252,13 @@ impl World {
             &MessageBody::RunContainer {
                 container, attempt, service, replica, version, ..
             } => {
-                self.on_run_container(node, (container, attempt), (service, replica, version));
+                self.workers.on_run_container(
+                    node,
+                    (container, attempt),
+                    (service, replica, version),
+                    &self.setup,
+                    &mut self.timeline,
+                );
             }
             &MessageBody::StopContainer { container, attempt, .. } => {
                 self.on_stop_container(node, container, attempt, envelope.cause, sink)
@@ -273,38 +270,38 @@ impl World {
     #[inline]
     fn on_order(&mut self, node: NodeId, item: &Item, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let is_late_binding = self.active_policies.is_late_binding();
-        let worker = &self.workers[node.index()];
+        let worker = &self.workers[node];
         let mut id = ServerId::of_worker(node);
         if is_late_binding
             && worker.host_server.queue.is_empty()
             && worker.host_server.has_capacity(&item.demand)
-            && !self.lacks_capacity(worker, item)
+            && !worker.lacks_capacity(item, &self.setup)
         {
             self.start_task(id, item, DecisionReason { rule: Rule::Order, among: 1 }, cause, sink);
             return;
         }
-        if self.resilience.is_some() && self.is_request(item.task) {
+        if self.extensions.is_elastic() && self.extensions.is_request(item.task, &self.tasks) {
             let Some(replica) = self.replica_for(node, item.task) else {
-                self.workers[node.index()].refused_requests.push(*item);
-                return self.request_fit_check(node);
+                self.workers[node].refused_requests.push(*item);
+                return self.workers.request_fit_check(node);
             };
             id = replica;
         }
-        if self.has_leading_or_trailing_io(item, item.left.get()) {
+        if self.tasks.has_leading_or_trailing_io(item, item.left.get(), &self.setup) {
             return self.begin_io(id, *item, cause, sink);
         }
-        self.enqueue_local(id, Item { queued: self.now, ..*item }, EnqueueReason::Arrived);
-        self.schedule_boost(id);
+        self.enqueue_local(id, Item { queued: self.timeline.now, ..*item }, EnqueueReason::Arrived);
+        self.workers.schedule_boost(id, &mut self.timeline);
         if sink.is_enabled {
             let length = self.workers[id].queue.len() as u32;
-            self.emit_frequent(
+            self.timeline.emit_frequent(
                 sink,
                 Site::Worker(node),
                 cause,
                 EventKind::TaskQueued { task: item.task, length },
             );
         }
-        self.request_scheduling(node);
+        self.workers.request_scheduling(node);
     }
 
     /// Sends a recalled attempt back to the dispatcher, if the worker has it.
@@ -317,7 +314,8 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let is_recalled = |item: &Item| item.task == task && item.attempt == attempt;
-        let Some((id, _)) = self.find_in_servers(node, |server| server.find(is_recalled)) else {
+        let Some((id, _)) = self.workers.find_in_servers(node, |server| server.find(is_recalled))
+        else {
             return;
         };
         let server = &mut self.workers[id];
@@ -358,9 +356,10 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let lost = self
+            .workers
             .replica_at(id)
             .filter(|replica| replica.is_killed())
-            .and_then(|_| self.ledger().get(task));
+            .and_then(|_| self.control_plane.ledger().get(task));
         let remaining = lost.map_or(left.get(), |record| record.remaining);
         self.send_report(
             id.node,
@@ -370,44 +369,73 @@ impl World {
         );
     }
 
-    #[inline]
-    pub(in crate::world) fn request_scheduling(&mut self, node: NodeId) {
-        let worker = &mut self.workers[node.index()];
-        if !worker.needs_scheduling {
-            worker.needs_scheduling = true;
-            self.undecided_workers.push(node);
-        }
-    }
-
     pub(in crate::world) fn on_heartbeat_due(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
-        self.periodic_timers -= 1;
-        let worker = &mut self.workers[node.index()];
+        self.timeline.periodic_timers -= 1;
+        let worker = &mut self.workers[node];
         worker.heartbeat_pending = false;
         if !worker.is_healthy() {
             return;
         }
-        if self.resilience.is_some() {
-            self.count_detector_message();
+        if let Some(detection) = self.extensions.detection_mut() {
+            detection.messages += 1;
         }
-        self.count_heartbeat(node);
+        self.control_plane.count_heartbeat(node);
         self.send(
             Site::Worker(node),
-            self.presumed_leader_site(node),
-            MessageBody::Heartbeat { sent: self.now },
+            self.control_plane.presumed_leader_site(node),
+            MessageBody::Heartbeat { sent: self.timeline.now },
             None,
             sink,
         );
         if let Some(heartbeat) = self.active_policies.heartbeat {
-            self.arm_heartbeat(node, heartbeat);
+            self.workers.arm_heartbeat(node, heartbeat, &mut self.timeline);
+        }
+    }
+}
+
+impl Workers {
+    /// Sets the timer for a worker's next heartbeat, unless one is already set.
+    pub fn arm_heartbeat(&mut self, node: NodeId, after: Duration, timeline: &mut Timeline) {
+        if !self[node].heartbeat_pending {
+            self[node].heartbeat_pending = true;
+            timeline.event_queue.push(
+                timeline.now + after,
+                EventRank::Timer,
+                Timer::Heartbeat(node),
+            );
+            timeline.periodic_timers += 1;
         }
     }
 
-    /// Sets the timer for a worker's next heartbeat, unless one is already set.
-    pub(in crate::world) fn arm_heartbeat(&mut self, node: NodeId, after: Duration) {
-        if !self.workers[node.index()].heartbeat_pending {
-            self.workers[node.index()].heartbeat_pending = true;
-            self.event_queue.push(self.now + after, EventRank::Timer, Timer::Heartbeat(node));
-            self.periodic_timers += 1;
+    /// Schedules a worker's first heartbeat, staggered so that workers created together do not all
+    /// send at once.
+    pub fn schedule_first_heartbeat(
+        &mut self,
+        node: NodeId,
+        active_policies: &ActivePolicies,
+        timeline: &mut Timeline,
+    ) {
+        if let Some(heartbeat) = active_policies.heartbeat {
+            self.arm_heartbeat(
+                node,
+                Duration(
+                    (heartbeat.0 * u64::from(node.0 % HEARTBEAT_PHASES + 1)
+                        / u64::from(HEARTBEAT_PHASES))
+                    .max(1),
+                ),
+                timeline,
+            );
+        }
+    }
+
+    pub fn start_heartbeats(
+        &mut self,
+        node: NodeId,
+        active_policies: &ActivePolicies,
+        timeline: &mut Timeline,
+    ) {
+        if let Some(heartbeat) = active_policies.heartbeat {
+            self.arm_heartbeat(node, Duration(heartbeat.0.min(RESUME_HEARTBEAT_DELAY.0)), timeline);
         }
     }
 }

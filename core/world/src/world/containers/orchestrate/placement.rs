@@ -64,7 +64,7 @@ impl<'a> RoundBuilder<'a> {
         census: &ContainerCensus,
         excluded: &[NodeId],
     ) -> Self {
-        let dispatcher = &world.control_nodes[control.index()].dispatcher;
+        let dispatcher = world.control_plane.dispatcher(control);
         let included_nodes = || {
             dispatcher
                 .nodes
@@ -72,7 +72,7 @@ impl<'a> RoundBuilder<'a> {
                 .zip(&dispatcher.liveness)
                 .filter(|(state, liveness)| !liveness.removed && !excluded.contains(&state.id))
         };
-        let attributes = |node: NodeId| &world.workers[node.index()].attributes;
+        let attributes = |node: NodeId| &world.workers[node].attributes;
         let mut taints: Vec<&str> = included_nodes()
             .flat_map(|(state, _)| &attributes(state.id).taints)
             .map(|taint| taint.key.as_str())
@@ -133,14 +133,14 @@ impl<'a> RoundBuilder<'a> {
         liveness: &NodeLiveness,
     ) -> kube::Node {
         let world = self.world;
-        let worker = &world.workers[node.index()];
+        let worker = &world.workers[node];
         let unreachable = kube::Taint {
             key: UNREACHABLE.into(),
             value: String::new(),
             effect: Effect::NoSchedule,
         };
         let pulled_images =
-            worker.agent.images.iter().filter(|(_, pulled_at)| *pulled_at <= world.now);
+            worker.agent.images.iter().filter(|(_, pulled_at)| *pulled_at <= world.timeline.now);
         let services = &world.services;
         kube::Node {
             name: name.to_owned(),
@@ -162,7 +162,7 @@ impl<'a> RoundBuilder<'a> {
                     (name.to_string(), *bytes)
                 })
                 .collect_ordered(),
-            unschedulable: world.control_nodes[control.index()].ledger.node(node).cordoned,
+            unschedulable: world.control_plane.nodes[control.index()].ledger.node(node).cordoned,
         }
     }
 
@@ -187,9 +187,8 @@ impl<'a> RoundBuilder<'a> {
         }
         if setup.is_daemon() {
             template.tolerations.push(pod::unschedulable_toleration());
-            let node = daemon_node
-                .checked_sub(1)
-                .and_then(|node| self.world.workers.get(usize::from(node)));
+            let node =
+                daemon_node.checked_sub(1).and_then(|node| self.world.workers.get(NodeId(node)));
             template.node_name = node.map(|worker| worker.name.to_string());
         }
         let template =
@@ -211,7 +210,7 @@ impl<'a> RoundBuilder<'a> {
         let Some(node) = self.round.scheduler.schedule(template).node else {
             return (None, attempt);
         };
-        let pod = self.round.scheduler.bind(template, node, self.world.now.0 as i64);
+        let pod = self.round.scheduler.bind(template, node, self.world.timeline.now.0 as i64);
         // The pod is not added to `containers`, so it can be preempted only from the next round on.
         drop(pod);
         (Some(self.round.nodes[node.0 as usize]), attempt)

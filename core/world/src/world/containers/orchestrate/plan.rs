@@ -4,9 +4,10 @@
 use super::census::ContainerCensus;
 use super::placement::{ComparedNodes, MAX_PLACEMENTS_PER_ROUND, PlacementRound, RoundBuilder};
 use super::rollout;
-use crate::ledger::{ContainerCommand, ContainerRecord};
+use crate::ledger::{ContainerCommand, ContainerRecord, Ledger};
 use crate::view::{ContainerStatus, DrainBlockerView};
 use crate::world::World;
+use crate::world::workers::table::Workers;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, ServiceId};
@@ -46,7 +47,7 @@ impl ReconcilePlan {
 
 impl World {
     pub(super) fn reconcile_plan(&self, control: ReplicaId) -> ReconcilePlan {
-        let ledger = &self.control_nodes[control.index()].ledger;
+        let ledger = &self.control_plane.nodes[control.index()].ledger;
         let mut census = ContainerCensus::new(ledger.containers(), &self.setup.services);
         let is_member = |node: &NodeId| ledger.node(*node).boot > 0 && !ledger.node(*node).removed;
         let daemons = self.services.daemon_nodes.iter();
@@ -63,67 +64,22 @@ impl World {
         if !changes.is_empty() {
             return ReconcilePlan::from_changes(changes);
         }
-        let (changes, blocked) = self.plan_drains(control, &census);
+        let (changes, blocked) =
+            census.plan_drains(&self.control_plane.nodes[control.index()].ledger);
         let mut plan = if changes.is_empty() {
             self.plan_placements(control, &census)
         } else {
             ReconcilePlan::from_changes(changes)
         };
         if plan.steps.is_empty() {
-            plan.steps =
-                ReconcilePlan::from_changes(self.completion_commands(control, &census)).steps;
+            plan.steps = ReconcilePlan::from_changes(census.completion_commands(
+                &self.control_plane.nodes[control.index()].ledger,
+                &self.workers,
+            ))
+            .steps;
         }
         plan.drain_blockers = Some(blocked);
         plan
-    }
-
-    /// Returns the evictions from cordoned nodes that disruption budgets allow, and the containers
-    /// that the budgets protect.
-    fn plan_drains(
-        &self,
-        control: ReplicaId,
-        census: &ContainerCensus,
-    ) -> (Vec<ContainerCommand>, Vec<DrainBlockerView>) {
-        let ledger = &self.control_nodes[control.index()].ledger;
-        let mut changes = Vec::new();
-        let mut blocked = Vec::new();
-        let movable = census
-            .by_service
-            .iter()
-            .enumerate()
-            .filter(|(index, _)| !census.setup[*index].is_daemon());
-        for (index, containers) in movable {
-            let spec = &census.setup[index].spec;
-            let must_stay = spec.budget.map_or(0, |budget| budget.min_ready(census.desired(index)));
-            let mut ready = census.count(index, |record| record.is_ready());
-            for (container, record) in containers {
-                let Some(node) = record.occupied_node().filter(|node| ledger.node(*node).cordoned)
-                else {
-                    continue;
-                };
-                if record.stop.is_some() {
-                    continue;
-                }
-                // Evicting a container that is not ready uses no budget, as long as the required
-                // number are ready.
-                let ready_after = ready.saturating_sub(u16::from(record.is_ready()));
-                if spec.budget.is_some() && ready_after < must_stay {
-                    blocked.push(DrainBlockerView {
-                        container: *container,
-                        node,
-                        ready,
-                        must_stay,
-                    });
-                    continue;
-                }
-                ready = ready_after;
-                changes.push(ContainerCommand::Stop {
-                    container: *container,
-                    reason: StopReason::Evicted,
-                });
-            }
-        }
-        (changes, blocked)
     }
 
     /// Plans the placement of pending containers, highest priority first, and preempts others for
@@ -196,7 +152,7 @@ impl World {
         nodes: &[NodeId],
     ) -> Vec<ServiceId> {
         let census = ContainerCensus::new(
-            self.control_nodes[control.index()].ledger.containers(),
+            self.control_plane.nodes[control.index()].ledger.containers(),
             &self.setup.services,
         );
         let mut builder = RoundBuilder::new(self, control, &census, nodes);
@@ -213,24 +169,63 @@ impl World {
         }
         unplaced_services
     }
+}
+
+impl ContainerCensus<'_> {
+    /// Returns the evictions from cordoned nodes that disruption budgets allow, and the containers
+    /// that the budgets protect.
+    fn plan_drains(&self, ledger: &Ledger) -> (Vec<ContainerCommand>, Vec<DrainBlockerView>) {
+        let mut changes = Vec::new();
+        let mut blocked = Vec::new();
+        let movable =
+            self.by_service.iter().enumerate().filter(|(index, _)| !self.setup[*index].is_daemon());
+        for (index, containers) in movable {
+            let spec = &self.setup[index].spec;
+            let must_stay = spec.budget.map_or(0, |budget| budget.min_ready(self.desired(index)));
+            let mut ready = self.count(index, |record| record.is_ready());
+            for (container, record) in containers {
+                let Some(node) = record.occupied_node().filter(|node| ledger.node(*node).cordoned)
+                else {
+                    continue;
+                };
+                if record.stop.is_some() {
+                    continue;
+                }
+                // Evicting a container that is not ready uses no budget, as long as the required
+                // number are ready.
+                let ready_after = ready.saturating_sub(u16::from(record.is_ready()));
+                if spec.budget.is_some() && ready_after < must_stay {
+                    blocked.push(DrainBlockerView {
+                        container: *container,
+                        node,
+                        ready,
+                        must_stay,
+                    });
+                    continue;
+                }
+                ready = ready_after;
+                changes.push(ContainerCommand::Stop {
+                    container: *container,
+                    reason: StopReason::Evicted,
+                });
+            }
+        }
+        (changes, blocked)
+    }
 
     /// Returns the commands that record completed rollouts and completed drains.
-    fn completion_commands(
-        &self,
-        control: ReplicaId,
-        census: &ContainerCensus,
-    ) -> Vec<ContainerCommand> {
+    fn completion_commands(&self, ledger: &Ledger, workers: &Workers) -> Vec<ContainerCommand> {
         let mut changes = Vec::new();
-        for (index, record) in census.containers.services().iter().enumerate() {
+        for (index, record) in self.containers.services().iter().enumerate() {
             let version = record.version;
-            let settled = census.count(index, |container| {
-                if census.setup[index].is_job() {
+            let settled = self.count(index, |container| {
+                if self.setup[index].is_job() {
                     container.status == ContainerStatus::Completed
                 } else {
                     container.is_ready() && container.version == version
                 }
             });
-            let total = census.by_service[index].len();
+            let total = self.by_service[index].len();
             let done =
                 settled >= record.replicas && total == usize::from(record.replicas) && settled > 0;
             if done && record.settled != Some(version) {
@@ -238,12 +233,11 @@ impl World {
                     .push(ContainerCommand::Settle { service: ServiceId(index as u16), version });
             }
         }
-        let ledger = &self.control_nodes[control.index()].ledger;
-        for node in (0..self.workers.len() as u16).map(NodeId) {
+        for node in workers.ids() {
             let record = ledger.node(node);
             let is_movable =
-                |container: &ContainerRecord| !census.setup[container.service.index()].is_daemon();
-            let mut on_node = census
+                |container: &ContainerRecord| !self.setup[container.service.index()].is_daemon();
+            let mut on_node = self
                 .containers
                 .iter()
                 .filter(|(_, container)| container.occupied_node() == Some(node));

@@ -1,36 +1,39 @@
 //! Worker faults and containers: a crash kills them, and a pause suspends them.
 
-use super::{Phase, World};
+use super::Phase;
+use crate::world::setup::Setup;
+use crate::world::timeline::Timeline;
+use crate::world::workers::table::Workers;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::NodeId;
 
-impl World {
+impl Workers {
     /// Discards a worker's containers and partly pulled images. Returns the number of containers
     /// that had not terminated.
-    pub(in crate::world) fn lose_containers(&mut self, node: NodeId) -> usize {
-        let now = self.now;
-        let agent = &mut self.workers[node.index()].agent;
+    pub fn lose_containers(&mut self, node: NodeId, timeline: &mut Timeline) -> usize {
+        let now = timeline.now;
+        let agent = &mut self[node].agent;
         agent.frozen_since = None;
         agent.images.retain(|(_, pulled_at)| *pulled_at <= now);
         let lost = std::mem::take(&mut agent.hosted);
         for hosted in &lost {
-            self.event_queue.cancel(hosted.timer);
+            timeline.event_queue.cancel(hosted.timer);
         }
         lost.iter().filter(|hosted| hosted.phase != Phase::Terminated).count()
     }
 
     /// Suspends the timers of a worker's containers, because the worker freezes or its speed is
     /// about to change.
-    pub(in crate::world) fn suspend_containers(&mut self, node: NodeId) {
-        let worker = &mut self.workers[node.index()];
+    pub fn suspend_containers(&mut self, node: NodeId, timeline: &mut Timeline) {
+        let worker = &mut self[node];
         if worker.agent.hosted.is_empty() || worker.agent.frozen_since.is_some() {
             return;
         }
-        let now = self.now;
+        let now = timeline.now;
         worker.agent.frozen_since = Some(now);
         let mut hosted = std::mem::take(&mut worker.agent.hosted);
         for hosted in &mut hosted {
-            self.event_queue.cancel(hosted.timer);
+            timeline.event_queue.cancel(hosted.timer);
             hosted.run.remaining = worker.work_left(hosted, now);
             hosted.run.since = now;
         }
@@ -39,14 +42,13 @@ impl World {
 
     /// Resumes a worker's containers, postponing all their events by the time for which they were
     /// suspended.
-    pub(in crate::world) fn resume_containers(&mut self, node: NodeId) {
-        let now = self.now;
-        let Some(frozen_at) = self.workers[node.index()].agent.frozen_since.take() else { return };
+    pub fn resume_containers(&mut self, node: NodeId, setup: &Setup, timeline: &mut Timeline) {
+        let now = timeline.now;
+        let Some(frozen_at) = self[node].agent.frozen_since.take() else { return };
         let postpone =
             |time: Time| if time == Time::NEVER { time } else { time + now.since(frozen_at) };
-        let containers: Vec<_> =
-            self.workers[node.index()].agent.hosted.iter().map(|hosted| hosted.id).collect();
-        for (_, pulled_at) in &mut self.workers[node.index()].agent.images {
+        let containers: Vec<_> = self[node].agent.hosted.iter().map(|hosted| hosted.id).collect();
+        for (_, pulled_at) in &mut self[node].agent.images {
             if *pulled_at > frozen_at {
                 *pulled_at = postpone(*pulled_at);
             }
@@ -62,8 +64,8 @@ impl World {
             let phase = hosted.phase;
             let due = postpone(hosted.due);
             match phase {
-                Phase::Running => self.arm_container_timer(node, container),
-                phase => self.set_phase(node, container, phase, due),
+                Phase::Running => self.arm_container_timer(node, container, setup, timeline),
+                phase => self.set_phase(node, container, phase, due, timeline),
             }
         }
     }

@@ -9,6 +9,8 @@
 
 use super::{ContainerRun, Phase, World};
 use crate::view::ContainerStatus;
+use crate::world::setup::Setup;
+use crate::world::workers::table::Workers;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{ContainerId, NodeId};
 use switchyard_scenario::{Health, ServiceSpec, Unhealthy};
@@ -161,32 +163,6 @@ impl ContainerRun {
 }
 
 impl World {
-    /// Makes a container hang, and resumes the skipped checks so that they detect it.
-    pub(super) fn hang_container(&mut self, node: NodeId, container: ContainerId) {
-        let now = self.now;
-        let Some(hosted) = self.workers[node.index()]
-            .agent
-            .hosted
-            .iter_mut()
-            .find(|hosted| hosted.id == container)
-        else {
-            return;
-        };
-        let spec = &self.setup.services[hosted.service.index()].spec;
-        hosted.run.hung = true;
-        // `KINDS[0]` is the startup check, which does not run again.
-        for kind in &KINDS[1..] {
-            let check = &mut hosted.run.checks[*kind as usize];
-            if let Some(health) = kind.settings(spec).filter(|_| check.is_passing) {
-                // Checks fall on multiples of the interval after the last one that passed.
-                let elapsed = now.since(check.last_pass_at).0;
-                let interval = health.interval.0;
-                check.next =
-                    check.last_pass_at + Duration(elapsed.div_ceil(interval).max(1) * interval);
-            }
-        }
-    }
-
     /// Runs a check that is due or has timed out. Returns `false` if the caller must still set the
     /// container's timer, and `true` if it is set or the container is being stopped.
     pub(super) fn run_health_check(
@@ -195,12 +171,9 @@ impl World {
         container: ContainerId,
         sink: &mut AnySink<'_>,
     ) -> bool {
-        let now = self.now;
-        let Some(hosted) = self.workers[node.index()]
-            .agent
-            .hosted
-            .iter_mut()
-            .find(|hosted| hosted.id == container)
+        let now = self.timeline.now;
+        let Some(hosted) =
+            self.workers[node].agent.hosted.iter_mut().find(|hosted| hosted.id == container)
         else {
             return true;
         };
@@ -233,12 +206,9 @@ impl World {
         (kind, health): (Kind, &Health),
         sink: &mut AnySink<'_>,
     ) -> bool {
-        let now = self.now;
-        let Some(hosted) = self.workers[node.index()]
-            .agent
-            .hosted
-            .iter_mut()
-            .find(|hosted| hosted.id == container)
+        let now = self.timeline.now;
+        let Some(hosted) =
+            self.workers[node].agent.hosted.iter_mut().find(|hosted| hosted.id == container)
         else {
             return true;
         };
@@ -261,14 +231,14 @@ impl World {
         }
         let mut cause = None;
         if status == ContainerStatus::Ready {
-            cause = self.emit(
+            cause = self.timeline.emit(
                 sink,
                 Site::Worker(node),
                 None,
                 EventKind::ContainerHealthy { container, node },
             );
         }
-        self.arm_container_timer(node, container);
+        self.workers.arm_container_timer(node, container, &self.setup, &mut self.timeline);
         self.report_container_state(node, container, status, cause, sink);
         true
     }
@@ -280,12 +250,9 @@ impl World {
         (kind, health): (Kind, &Health),
         sink: &mut AnySink<'_>,
     ) -> bool {
-        let now = self.now;
-        let Some(hosted) = self.workers[node.index()]
-            .agent
-            .hosted
-            .iter_mut()
-            .find(|hosted| hosted.id == container)
+        let now = self.timeline.now;
+        let Some(hosted) =
+            self.workers[node].agent.hosted.iter_mut().find(|hosted| hosted.id == container)
         else {
             return true;
         };
@@ -306,7 +273,7 @@ impl World {
         let site = Site::Worker(node);
         let event =
             EventKind::HealthCheckFailed { container, node, failures, retries: health.retries };
-        let cause = self.emit(sink, site, None, event);
+        let cause = self.timeline.emit(sink, site, None, event);
         if !reached_threshold {
             return false;
         }
@@ -314,24 +281,63 @@ impl World {
             if status == before {
                 return false;
             }
-            let cause =
-                self.emit(sink, site, cause, EventKind::ContainerUnready { container, node });
-            self.arm_container_timer(node, container);
+            let cause = self.timeline.emit(
+                sink,
+                site,
+                cause,
+                EventKind::ContainerUnready { container, node },
+            );
+            self.workers.arm_container_timer(node, container, &self.setup, &mut self.timeline);
             self.report_container_state(node, container, status, cause, sink);
             return true;
         }
-        let cause = self.emit(sink, site, cause, EventKind::ContainerUnhealthy { container, node });
+        let cause = self.timeline.emit(
+            sink,
+            site,
+            cause,
+            EventKind::ContainerUnhealthy { container, node },
+        );
         if stop_delay.is_zero() {
             self.on_container_exit(node, container, ExitReason::Unhealthy, sink);
         } else {
-            self.set_phase(
+            self.workers.set_phase(
                 node,
                 container,
                 Phase::Terminating(ExitReason::Unhealthy),
                 now + stop_delay,
+                &mut self.timeline,
             );
             self.report_container_state(node, container, ContainerStatus::Unhealthy, cause, sink);
         }
         true
+    }
+}
+
+impl Workers {
+    /// Makes a container hang, and resumes the skipped checks so that they detect it.
+    pub(super) fn hang_container(
+        &mut self,
+        node: NodeId,
+        container: ContainerId,
+        setup: &Setup,
+        now: Time,
+    ) {
+        let Some(hosted) = self[node].agent.hosted.iter_mut().find(|hosted| hosted.id == container)
+        else {
+            return;
+        };
+        let spec = &setup.services[hosted.service.index()].spec;
+        hosted.run.hung = true;
+        // `KINDS[0]` is the startup check, which does not run again.
+        for kind in &KINDS[1..] {
+            let check = &mut hosted.run.checks[*kind as usize];
+            if let Some(health) = kind.settings(spec).filter(|_| check.is_passing) {
+                // Checks fall on multiples of the interval after the last one that passed.
+                let elapsed = now.since(check.last_pass_at).0;
+                let interval = health.interval.0;
+                check.next =
+                    check.last_pass_at + Duration(elapsed.div_ceil(interval).max(1) * interval);
+            }
+        }
     }
 }

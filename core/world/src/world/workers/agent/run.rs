@@ -2,7 +2,10 @@
 
 use super::{ContainerRun, HostedContainer, Phase, ServingState, World};
 use crate::view::ContainerStatus;
-use crate::world::containers::services::ServiceSetup;
+use crate::world::containers::services::{ServiceSetup, Services};
+use crate::world::setup::Setup;
+use crate::world::timeline::Timeline;
+use crate::world::workers::table::Workers;
 use crate::world::workers::worker::Worker;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{ContainerId, NodeId, Seq};
@@ -22,33 +25,6 @@ impl Worker {
 }
 
 impl World {
-    /// Creates the state of a container run that begins now.
-    pub(super) fn new_container_run(&self, hosted: &HostedContainer) -> ContainerRun {
-        let now = self.now;
-        let HostedContainer {
-            service, replica, version, attempt, restarts, total_failures, ..
-        } = *hosted;
-        let setup = &self.setup.services[service.index()];
-        let failure_model = self
-            .services
-            .get(service, version)
-            .failure_model
-            .as_ref()
-            .filter(|failure_model| total_failures < failure_model.times);
-        let fails_at = failure_model.map_or(Time::NEVER, |failure_model| {
-            let mut rng = self.services.failure_rng(&setup.spec.name, replica, attempt, restarts);
-            now + failure_model.after.sample(&mut rng)
-        });
-        ContainerRun {
-            started: now,
-            serves_at: now + setup.spec.start,
-            fails_at,
-            remaining: setup.spec.work.unwrap_or_default(),
-            since: now,
-            ..ContainerRun::default()
-        }
-    }
-
     /// Starts a container whose image has been pulled.
     pub(super) fn launch_container(
         &mut self,
@@ -57,41 +33,22 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let found =
-            self.workers[node.index()].agent.hosted.iter().find(|hosted| hosted.id == container);
+        let found = self.workers[node].agent.hosted.iter().find(|hosted| hosted.id == container);
         let Some(hosted) = found else { return };
         let service = hosted.service;
         let restarts = hosted.restarts;
-        let mut run = self.new_container_run(hosted);
+        let mut run = hosted.new_container_run(&self.services, &self.setup, self.timeline.now);
         let spec = &self.setup.services[service.index()].spec;
         run.begin_checks(spec);
         let status = run.status(spec);
-        if let Some(hosted) = self.hosted_container(node, container) {
+        if let Some(hosted) = self.workers.hosted_container(node, container) {
             hosted.run = run;
             hosted.phase = Phase::Running;
         }
         let kind = EventKind::ContainerStarted { container, node, restarts };
-        let cause = self.emit(sink, Site::Worker(node), cause, kind);
-        self.arm_container_timer(node, container);
+        let cause = self.timeline.emit(sink, Site::Worker(node), cause, kind);
+        self.workers.arm_container_timer(node, container, &self.setup, &mut self.timeline);
         self.report_container_state(node, container, status, cause, sink);
-    }
-
-    /// Sets the timer of a running container to whatever happens to it next.
-    pub(super) fn arm_container_timer(&mut self, node: NodeId, container: ContainerId) {
-        let worker = &self.workers[node.index()];
-        let Some(hosted) = worker.agent.hosted.iter().find(|hosted| hosted.id == container) else {
-            return;
-        };
-        let run = &hosted.run;
-        let end = if self.setup.services[hosted.service.index()].is_job() {
-            run.since + worker.host_server.time_for_work(run.remaining)
-        } else {
-            Time::NEVER
-        };
-        let fails_at = if run.hung { Time::NEVER } else { run.fails_at };
-        let serves_at = if run.is_starting { run.serves_at } else { Time::NEVER };
-        let due = end.min(fails_at).min(serves_at).min(run.next_check());
-        self.set_phase(node, container, Phase::Running, due);
     }
 
     /// Handles the timer of a running container, which completes its work, fails, finishes starting
@@ -102,8 +59,8 @@ impl World {
         container: ContainerId,
         sink: &mut AnySink<'_>,
     ) {
-        let now = self.now;
-        let worker = &self.workers[node.index()];
+        let now = self.timeline.now;
+        let worker = &self.workers[node];
         let Some(hosted) = worker.agent.hosted.iter().find(|hosted| hosted.id == container) else {
             return;
         };
@@ -121,24 +78,25 @@ impl World {
                 .failure_model
                 .as_ref()
                 .map(|failure_model| failure_model.how);
-            let Some(hosted) = self.hosted_container(node, container) else { return };
+            let Some(hosted) = self.workers.hosted_container(node, container) else { return };
             hosted.total_failures += 1;
             if failure_mode == Some(Failure::Exit) {
                 return self.on_container_exit(node, container, ExitReason::Error, sink);
             }
-            self.hang_container(node, container);
-            self.stop_serving(node, container, ServingState::Hung);
+            self.workers.hang_container(node, container, &self.setup, self.timeline.now);
+            self.workers.stop_serving(node, container, ServingState::Hung, &mut self.timeline);
         } else if run.is_starting && run.serves_at <= now {
-            self.hosted_container(node, container)
+            self.workers
+                .hosted_container(node, container)
                 .into_iter()
                 .for_each(|hosted| hosted.run.is_starting = false);
-            let cause = self.emit(
+            let cause = self.timeline.emit(
                 sink,
                 Site::Worker(node),
                 None,
                 EventKind::ContainerHealthy { container, node },
             );
-            self.arm_container_timer(node, container);
+            self.workers.arm_container_timer(node, container, &self.setup, &mut self.timeline);
             return self.report_container_state(
                 node,
                 container,
@@ -149,7 +107,7 @@ impl World {
         } else if run.next_check() <= now && self.run_health_check(node, container, sink) {
             return;
         }
-        self.arm_container_timer(node, container);
+        self.workers.arm_container_timer(node, container, &self.setup, &mut self.timeline);
     }
 
     /// Handles a container's exit: either terminates it permanently or restarts it after a backoff.
@@ -160,11 +118,11 @@ impl World {
         exit: ExitReason,
         sink: &mut AnySink<'_>,
     ) {
-        let now = self.now;
-        self.stop_serving(node, container, ServingState::Killed);
+        let now = self.timeline.now;
+        self.workers.stop_serving(node, container, ServingState::Killed, &mut self.timeline);
         let kind = EventKind::ContainerExited { container, node, exit };
-        let cause = self.emit(sink, Site::Worker(node), None, kind);
-        let Some(hosted) = self.hosted_container(node, container) else { return };
+        let cause = self.timeline.emit(sink, Site::Worker(node), None, kind);
+        let Some(hosted) = self.workers.hosted_container(node, container) else { return };
         let service = hosted.service;
         let restarts = hosted.restarts;
         let run = hosted.run;
@@ -193,7 +151,7 @@ impl World {
             }
             ExitReason::Error | ExitReason::Unhealthy if gives_up => {
                 let kind = EventKind::ContainerGivenUp { container, node, restarts };
-                let cause = self.emit(sink, Site::Worker(node), cause, kind);
+                let cause = self.timeline.emit(sink, Site::Worker(node), cause, kind);
                 return self.finish_container(
                     node,
                     container,
@@ -204,7 +162,7 @@ impl World {
             }
             ExitReason::Error | ExitReason::Unhealthy => {}
         }
-        let Some(hosted) = self.hosted_container(node, container) else { return };
+        let Some(hosted) = self.workers.hosted_container(node, container) else { return };
         if now.since(run.started) >= policy.reset {
             hosted.consecutive_failures = 0;
         }
@@ -212,8 +170,67 @@ impl World {
         let failures = hosted.consecutive_failures;
         let delay = policy.delay(failures);
         let kind = EventKind::ContainerBackedOff { container, node, failures, delay };
-        let cause = self.emit(sink, Site::Worker(node), cause, kind);
-        self.set_phase(node, container, Phase::BackingOff, now + delay);
+        let cause = self.timeline.emit(sink, Site::Worker(node), cause, kind);
+        self.workers.set_phase(node, container, Phase::BackingOff, now + delay, &mut self.timeline);
         self.report_container_state(node, container, ContainerStatus::BackingOff, cause, sink);
+    }
+}
+
+impl HostedContainer {
+    /// Creates the state of a container run that begins now.
+    pub(super) fn new_container_run(
+        &self,
+        services: &Services,
+        setup: &Setup,
+        now: Time,
+    ) -> ContainerRun {
+        let HostedContainer {
+            service, replica, version, attempt, restarts, total_failures, ..
+        } = *self;
+        let service_setup = &setup.services[service.index()];
+        let failure_model = services
+            .get(service, version)
+            .failure_model
+            .as_ref()
+            .filter(|failure_model| total_failures < failure_model.times);
+        let fails_at = failure_model.map_or(Time::NEVER, |failure_model| {
+            let mut rng =
+                services.failure_rng(&service_setup.spec.name, replica, attempt, restarts);
+            now + failure_model.after.sample(&mut rng)
+        });
+        ContainerRun {
+            started: now,
+            serves_at: now + service_setup.spec.start,
+            fails_at,
+            remaining: service_setup.spec.work.unwrap_or_default(),
+            since: now,
+            ..ContainerRun::default()
+        }
+    }
+}
+
+impl Workers {
+    /// Sets the timer of a running container to whatever happens to it next.
+    pub(super) fn arm_container_timer(
+        &mut self,
+        node: NodeId,
+        container: ContainerId,
+        setup: &Setup,
+        timeline: &mut Timeline,
+    ) {
+        let worker = &self[node];
+        let Some(hosted) = worker.agent.hosted.iter().find(|hosted| hosted.id == container) else {
+            return;
+        };
+        let run = &hosted.run;
+        let end = if setup.services[hosted.service.index()].is_job() {
+            run.since + worker.host_server.time_for_work(run.remaining)
+        } else {
+            Time::NEVER
+        };
+        let fails_at = if run.hung { Time::NEVER } else { run.fails_at };
+        let serves_at = if run.is_starting { run.serves_at } else { Time::NEVER };
+        let due = end.min(fails_at).min(serves_at).min(run.next_check());
+        self.set_phase(node, container, Phase::Running, due, timeline);
     }
 }

@@ -1,16 +1,51 @@
-//! Events: numbers each one and hands it to the sink, with the candidates that its decision
-//! compared.
+//! The timeline: the clock, the timers that are still to fire, and the emission of events.
 
-use super::World;
+use crate::world::decisions::Decisions;
+use crate::world::timer::Timer;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::event_queue::{EventQueue, EventRank, TimerId};
 use switchyard_base::ids::Seq;
 use switchyard_consensus::AnyNote;
-use switchyard_trace::trace::{AnySink, Event, EventKind, Site};
+use switchyard_trace::trace::{AnySink, Event, EventKind, ResilienceEvent, Site};
 
-impl World {
+/// The clock of a run with its event queue. The timeline also numbers each event and hands it to
+/// the sink, with the candidates that its decision compared.
+#[derive(Clone, Default)]
+pub(super) struct Timeline {
+    pub now: Time,
+    /// The sequence number of the next event.
+    pub next_seq: Seq,
+    pub steps: u64,
+    pub event_queue: EventQueue<Timer>,
+    /// The number of recurring timers in `event_queue`: heartbeats and their timeouts.
+    pub periodic_timers: usize,
+    pub decisions: Decisions,
+}
+
+impl Timeline {
+    /// Sets a timer, unless `at` is beyond the longest possible run. At equal times, answers come
+    /// before timeouts.
+    pub fn set_timer_at(&mut self, at: Time, timer: Timer) -> TimerId {
+        let rank = if matches!(timer, Timer::Answer(_) | Timer::CallNextLayer(_)) {
+            EventRank::Completion
+        } else {
+            EventRank::Timer
+        };
+        if at.0 >= switchyard_base::clock::LONGEST_MICROS {
+            TimerId::NONE
+        } else {
+            self.event_queue.set_timer(at.max(self.now), rank, timer)
+        }
+    }
+
+    pub fn set_timer_after(&mut self, delay: Duration, timer: Timer) {
+        self.set_timer_at(self.now + delay, timer);
+    }
+
     /// Emits an event and returns its sequence number, for use as the cause of later events.
     /// Returns `None` if the sink is off.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub(super) fn emit(
+    pub fn emit(
         &mut self,
         sink: &mut AnySink<'_>,
         site: Site,
@@ -24,7 +59,7 @@ impl World {
     /// fingerprint. It generates several times as much code, so it is meant for events that every
     /// task or message has.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub(super) fn emit_frequent(
+    pub fn emit_frequent(
         &mut self,
         sink: &mut AnySink<'_>,
         site: Site,
@@ -37,7 +72,7 @@ impl World {
         let mut hash = *fingerprint;
         hash.hash_header(self.next_seq, self.now, site, cause);
         hash.hash_kind(kind);
-        hash.hash_candidates(&self.candidates);
+        hash.hash_candidates(&self.decisions.candidates);
         *fingerprint = hash;
         Some(self.count_event())
     }
@@ -45,7 +80,7 @@ impl World {
     /// Emits a consensus protocol's `note` about a decision, with the fast path of
     /// [`Self::emit_frequent`]. Protocols produce notes only if the sink is on.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub(super) fn emit_note(
+    pub fn emit_note(
         &mut self,
         sink: &mut AnySink<'_>,
         site: Site,
@@ -57,8 +92,22 @@ impl World {
         };
         fingerprint.hash_header(self.next_seq, self.now, site, cause);
         fingerprint.hash_note(note);
-        fingerprint.hash_candidates(&self.candidates);
+        fingerprint.hash_candidates(&self.decisions.candidates);
         self.count_event()
+    }
+
+    pub fn emit_incident(
+        &mut self,
+        sink: &mut AnySink<'_>,
+        site: Site,
+        cause: Option<Seq>,
+        incident: ResilienceEvent,
+    ) -> Option<Seq> {
+        if sink.is_enabled {
+            self.emit(sink, site, cause, EventKind::Resilience(Box::new(incident)))
+        } else {
+            None
+        }
     }
 
     #[cfg_attr(inline_hot_paths, inline(always))]
@@ -69,7 +118,10 @@ impl World {
         cause: Option<Seq>,
         kind: EventKind,
     ) -> Seq {
-        sink.emit(Event { seq: self.next_seq, at: self.now, site, cause, kind }, &self.candidates);
+        sink.emit(
+            Event { seq: self.next_seq, at: self.now, site, cause, kind },
+            &self.decisions.candidates,
+        );
         self.count_event()
     }
 
@@ -79,17 +131,7 @@ impl World {
     fn count_event(&mut self) -> Seq {
         let seq = self.next_seq;
         self.next_seq.0 += 1;
-        self.candidates.clear();
-        if self.decision.is_some() {
-            self.keep_decision(seq);
-        }
+        self.decisions.finish(seq);
         seq
-    }
-
-    #[cold]
-    fn keep_decision(&mut self, seq: Seq) {
-        if let Some(decision) = self.decision.take() {
-            self.recent_decisions.push(seq, decision);
-        }
     }
 }

@@ -1,55 +1,63 @@
-//! The steps of the scenario's script that could not be taken at their time, such as the restart of
-//! a node that is up.
+//! The scheduled inputs, and the steps of the scenario's script that could not be taken at their
+//! time, such as the restart of a node that is up.
 
 use crate::world::World;
-use switchyard_scenario::Note;
+use switchyard_scenario::{Note, Step};
 use switchyard_text::localise;
 use switchyard_trace::trace::AnySink;
 
 /// The maximum number of skipped steps that get a note.
 const NOTES_MAX: usize = 20;
 
+/// The inputs that are scheduled for a run.
 #[derive(Clone, Default)]
-pub(in crate::world) struct SkippedSteps {
+pub(in crate::world) struct Inputs {
+    pub script: Vec<Step>,
+    /// Whether the caller may still schedule inputs beyond the script. If so, the run does not stop
+    /// when it becomes idle.
+    pub expects_input: bool,
+    /// Whether the run would have stopped as idle if `expects_input` had not been set.
+    pub skipped_quiescence: bool,
     /// The length of the scenario's script. Random faults and a user's inputs follow it, and get no
     /// note.
-    steps: usize,
+    scenario_steps: usize,
+    /// The notes about skipped steps.
     notes: Vec<Note>,
 }
 
-impl SkippedSteps {
-    pub fn new(steps: usize) -> Self {
-        Self { steps, notes: Vec::new() }
+impl Inputs {
+    pub fn new(scenario_steps: usize) -> Self {
+        Self { scenario_steps, ..Self::default() }
     }
 }
 
 impl World {
     /// Returns a note with the reason for each script step that has been skipped so far, up to 20.
     pub fn skipped_steps(&self) -> &[Note] {
-        &self.skipped_steps.notes
+        &self.inputs.notes
     }
 
     /// Returns all notes of the run: the given `notes` about the input, followed by those about
     /// skipped steps.
     #[doc(hidden)]
     pub fn append_skipped_step_notes(&self, mut notes: Vec<Note>) -> Vec<Note> {
-        notes.extend_from_slice(&self.skipped_steps.notes);
+        notes.extend_from_slice(&self.inputs.notes);
         notes
     }
 
     #[inline(never)]
     pub(in crate::world) fn on_script_step(&mut self, index: usize, sink: &mut AnySink<'_>) {
-        let input = self.script[index].input.clone();
+        let input = self.inputs.script[index].input.clone();
         if let Err(cause) = self.try_input(&input, None, sink)
-            && index < self.skipped_steps.steps
-            && self.skipped_steps.notes.len() < NOTES_MAX
+            && index < self.inputs.scenario_steps
+            && self.inputs.notes.len() < NOTES_MAX
         {
             let reason = localise!(
                 "was skipped at {}, because {cause}",
                 "在 {} 被跳过，因为{cause}",
-                self.now
+                self.timeline.now
             );
-            self.skipped_steps.notes.push(Note::new(format!("script.{index}"), reason));
+            self.inputs.notes.push(Note::new(format!("script.{index}"), reason));
         }
     }
 }

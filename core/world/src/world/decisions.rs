@@ -1,0 +1,122 @@
+//! The explanation of the decision in progress, which the next event carries.
+
+use crate::world::extensions::Extensions;
+use crate::world::scheduler::dispatch::Dispatcher;
+use crate::world::scheduler::explain::{PlacementDecision, RecentDecisions};
+use switchyard_base::ids::{NodeId, Resources, Seq};
+use switchyard_trace::trace::{
+    CandidateId, CandidateVerdict, DecisionCandidate, RECORDED_CANDIDATES_MAX,
+};
+
+/// The data that explains the decision in progress, and the latest placements.
+#[derive(Clone, Default)]
+pub(super) struct Decisions {
+    /// The candidates of the decision in progress. Empty between steps.
+    pub candidates: Vec<DecisionCandidate>,
+    /// The data needed to explain the decision in progress, if it follows the kube-scheduler's
+    /// rules. `None` between steps.
+    pub placement: Option<PlacementDecision>,
+    pub recent: RecentDecisions,
+    /// A pool of candidate vectors for reuse, so that a proposal does not allocate.
+    candidate_list_pool: Vec<Vec<DecisionCandidate>>,
+}
+
+impl Decisions {
+    /// Ends the decision in progress, which event `seq` has reported.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn finish(&mut self, seq: Seq) {
+        self.candidates.clear();
+        if self.placement.is_some() {
+            self.keep_placement(seq);
+        }
+    }
+
+    /// Takes the candidates of the last decision, to keep them until its command is recorded.
+    #[inline]
+    pub fn take_candidates(&mut self) -> Vec<DecisionCandidate> {
+        if self.candidates.is_empty() {
+            return Vec::new();
+        }
+        std::mem::replace(&mut self.candidates, self.candidate_list_pool.pop().unwrap_or_default())
+    }
+
+    /// Sets the candidates that the next event reports.
+    #[inline]
+    pub fn restore_candidates(&mut self, candidates: Vec<DecisionCandidate>) {
+        self.candidates.clear();
+        if !candidates.is_empty() {
+            self.candidate_list_pool.push(std::mem::replace(&mut self.candidates, candidates));
+        }
+    }
+
+    /// Completes the balancer's list of candidates for the trace: the chosen node comes first, then
+    /// the bound of a search, and the nodes that were ruled out are appended. Returns the number of
+    /// nodes present.
+    pub fn explain_nodes(
+        &mut self,
+        chosen: NodeId,
+        demand: &Resources,
+        dispatcher: &Dispatcher,
+        extensions: &Extensions,
+    ) -> u32 {
+        let has_bound =
+            self.candidates.first().is_some_and(|first| first.who == CandidateId::Bound);
+        let bound = has_bound.then(|| self.candidates.remove(0));
+        let is_chosen = |candidate: &DecisionCandidate| candidate.who == CandidateId::Node(chosen);
+        match self.candidates.iter().position(is_chosen) {
+            Some(index) => self.candidates.swap(0, index),
+            None => self.candidates.insert(0, DecisionCandidate::node(chosen, 0)),
+        }
+        self.candidates[0].verdict = CandidateVerdict::Chosen;
+        if let Some(bound) = bound {
+            self.candidates.insert(1, bound);
+        }
+        self.candidates.truncate(RECORDED_CANDIDATES_MAX);
+        let [present, ruled_out] = dispatcher.nodes.eligibility_counts();
+        if ruled_out > 0 {
+            self.explain_ruled_out(ruled_out, demand, dispatcher, extensions);
+        }
+        present as u32
+    }
+
+    /// Adds at most `ruled_out` ineligible nodes to the list of candidates, each with the reason.
+    fn explain_ruled_out(
+        &mut self,
+        ruled_out: usize,
+        demand: &Resources,
+        dispatcher: &Dispatcher,
+        extensions: &Extensions,
+    ) {
+        let nodes = dispatcher
+            .nodes
+            .iter()
+            .zip(&dispatcher.liveness)
+            .filter(|(node, _)| !node.eligible && !node.removed);
+        for (node, member) in
+            nodes.take(ruled_out.min(RECORDED_CANDIDATES_MAX - self.candidates.len()))
+        {
+            let verdict = if member.suspected {
+                CandidateVerdict::Down
+            } else if !node.capacity.fits(demand) {
+                CandidateVerdict::TooSmall
+            } else if extensions.is_active()
+                && (!node.up || dispatcher.queue_limit.is_none() && node.free.fits(demand))
+            {
+                CandidateVerdict::Excluded
+            } else {
+                CandidateVerdict::NoRoom
+            };
+            self.candidates.push(DecisionCandidate {
+                verdict,
+                ..DecisionCandidate::node(node.id, i64::from(node.active))
+            });
+        }
+    }
+
+    #[cold]
+    fn keep_placement(&mut self, seq: Seq) {
+        if let Some(decision) = self.placement.take() {
+            self.recent.push(seq, decision);
+        }
+    }
+}

@@ -1,0 +1,169 @@
+//! Extensions: the parts that most runs do without, and the hooks that they share.
+//!
+//! A run without extensions pays one test of a pointer at each hook. Elasticity exists from the
+//! start or not at all, whereas an input can add resilience at any time. No extension is ever
+//! removed, so the handlers of its own timers and hooks may use the `expect_` accessors.
+
+use crate::ledger::Command;
+use crate::world::World;
+use crate::world::elastic::Elastic;
+use crate::world::resilience::Resilience;
+use switchyard_base::ids::{NodeId, Seq, TaskId};
+use switchyard_policies::heal::Signal;
+use switchyard_trace::trace::{AnySink, RequeueReason};
+
+/// The state of the `resilience` and `elastic` modules, behind one pointer.
+#[derive(Clone, Default)]
+pub(super) struct Extensions(Option<Box<ActiveExtensions>>);
+
+/// The extensions that a run uses. Invariant: at least one is present.
+#[derive(Clone, Default)]
+struct ActiveExtensions {
+    resilience: Option<Resilience>,
+    elastic: Option<Elastic>,
+}
+
+impl Extensions {
+    /// Adds resilience with no feature configured, unless the run has it already.
+    pub fn enable_resilience(&mut self) {
+        self.0.get_or_insert_default().resilience.get_or_insert_default();
+    }
+
+    pub fn enable_elastic(&mut self, elastic: Elastic) {
+        self.0.get_or_insert_default().elastic = Some(elastic);
+    }
+
+    /// Returns whether the run has any extension.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn is_active(&self) -> bool {
+        self.0.is_some()
+    }
+
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn has_resilience(&self) -> bool {
+        self.resilience().is_some()
+    }
+
+    /// Returns whether the run has autoscalers, sharded data, or containers that serve a task class.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn is_elastic(&self) -> bool {
+        self.elastic().is_some()
+    }
+
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn resilience(&self) -> Option<&Resilience> {
+        self.0.as_ref()?.resilience.as_ref()
+    }
+
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn resilience_mut(&mut self) -> Option<&mut Resilience> {
+        self.0.as_mut()?.resilience.as_mut()
+    }
+
+    pub fn expect_resilience_mut(&mut self) -> &mut Resilience {
+        self.resilience_mut().expect("the run has resilience")
+    }
+
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn elastic(&self) -> Option<&Elastic> {
+        self.0.as_ref()?.elastic.as_ref()
+    }
+
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn elastic_mut(&mut self) -> Option<&mut Elastic> {
+        self.0.as_mut()?.elastic.as_mut()
+    }
+
+    pub fn expect_elastic(&self) -> &Elastic {
+        self.elastic().expect("the run is elastic")
+    }
+
+    pub fn expect_elastic_mut(&mut self) -> &mut Elastic {
+        self.elastic_mut().expect("the run is elastic")
+    }
+
+    /// Returns the approximate size of a clone in bytes.
+    pub fn size_bytes(&self, workers: usize) -> usize {
+        self.resilience().map_or(0, |resilience| resilience.size_bytes(workers))
+            + self.elastic().map_or(0, Elastic::size_bytes)
+    }
+}
+
+impl World {
+    /// Reacts to `command` being applied for the first time. `cause` is the event emitted for it.
+    #[inline(never)]
+    pub(super) fn update_extensions(
+        &mut self,
+        command: Command,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        if let Some(elastic) = self.extensions.elastic_mut() {
+            elastic.on_recorded(
+                command,
+                self.control_plane.ledger(),
+                &self.workers,
+                &mut self.tasks,
+                &self.timeline,
+            );
+        }
+        match command {
+            Command::Finish { task, node, .. } => self.on_task_ended(task, Some(node), cause, sink),
+            Command::Reject { task } => self.on_task_ended(task, None, cause, sink),
+            Command::Requeue { task, reason, .. } if reason != RequeueReason::NodeRemoved => {
+                self.on_task_lost(task, cause, sink)
+            }
+            Command::NodeDown { node, .. } => {
+                if let Some(detection) = self.extensions.detection_mut() {
+                    detection.count_declared_dead(node, self.timeline.now);
+                }
+                self.signal_healers(Signal::Down(node), cause, sink);
+            }
+            Command::NodeUp { node }
+            | Command::Join { node, .. }
+            | Command::RemoveNode { node } => self.signal_healers(Signal::Up(node), cause, sink),
+            _ => {}
+        }
+    }
+
+    /// Reacts to a worker crashing, freezing, leaving or coming back.
+    pub(super) fn on_health_changed(
+        &mut self,
+        node: NodeId,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        self.stats.counts.last_change_at = self.timeline.now;
+        if let Some(detection) = self.extensions.detection_mut() {
+            detection.record_worker_health(node, &self.workers, self.timeline.now);
+        }
+        if self.extensions.has_resilience() {
+            self.assign_unit_roles(cause, sink);
+        }
+        if let Some(store) = self.extensions.shards_mut() {
+            store.on_shard_holder_changed(
+                node,
+                cause,
+                &self.workers,
+                &self.network,
+                &mut self.timeline,
+                sink,
+            );
+        }
+    }
+
+    /// Reacts to the end of `task`, which `worker` has completed, or which was rejected if `worker`
+    /// is `None`.
+    fn on_task_ended(
+        &mut self,
+        task: TaskId,
+        worker: Option<NodeId>,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        if self.extensions.has_resilience() {
+            self.record_task_outcome(task, worker, cause, sink);
+        }
+        self.tasks.flags.remove(&task);
+    }
+}

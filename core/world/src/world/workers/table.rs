@@ -1,0 +1,187 @@
+//! The table of all workers: their lookup by ID and by name, and those with a decision to make.
+
+use crate::stats::CpuMeters;
+use crate::world::network::link::Network;
+use crate::world::workers::server::{RunningTask, Server, ServerId};
+use crate::world::workers::worker::Worker;
+use std::collections::BTreeMap;
+use std::ops::{Index, IndexMut};
+use switchyard_base::clock::Time;
+use switchyard_base::ids::{NodeId, TaskId};
+use switchyard_text::localise;
+use switchyard_trace::trace::Site;
+
+/// All workers that a run has had, including the removed ones. A [`NodeId`] indexes a worker, and
+/// a [`ServerId`] one of its servers.
+#[derive(Clone, Default)]
+pub(in crate::world) struct Workers {
+    by_id: Vec<Worker>,
+    /// The workers in the order of their names.
+    by_name: Vec<NodeId>,
+    /// The workers that have to decide what to run, in the order in which the need arose.
+    undecided: Vec<NodeId>,
+    /// The time until which each I/O device is busy.
+    pub(super) device_busy_until: BTreeMap<String, Time>,
+}
+
+impl Workers {
+    #[inline]
+    pub fn len(&self) -> usize {
+        self.by_id.len()
+    }
+
+    pub fn get(&self, node: NodeId) -> Option<&Worker> {
+        self.by_id.get(node.index())
+    }
+
+    /// Returns the IDs of the workers that exist now, in ascending order.
+    pub fn ids(&self) -> impl Iterator<Item = NodeId> + use<> {
+        (0..self.len() as u16).map(NodeId)
+    }
+
+    #[inline]
+    pub fn iter(&self) -> std::slice::Iter<'_, Worker> {
+        self.by_id.iter()
+    }
+
+    pub fn iter_mut(&mut self) -> std::slice::IterMut<'_, Worker> {
+        self.by_id.iter_mut()
+    }
+
+    /// Adds `worker` under the next ID. No other worker may have its name.
+    pub fn push(&mut self, worker: Worker) {
+        let (Ok(index) | Err(index)) = self.index_by_name(&worker.name);
+        self.by_name.insert(index, NodeId(self.len() as u16));
+        self.by_id.push(worker);
+    }
+
+    /// Returns whether a worker is called `name`.
+    pub fn contains_name(&self, name: &str) -> bool {
+        self.index_by_name(name).is_ok()
+    }
+
+    /// Returns the name of `node`, or its ID as text if there is no such worker.
+    pub fn name_of(&self, node: NodeId) -> String {
+        self.get(node).map_or_else(|| node.to_string(), |worker| worker.name.to_string())
+    }
+
+    /// Returns whether any worker has to decide what to run.
+    #[inline]
+    pub fn has_undecided(&self) -> bool {
+        !self.undecided.is_empty()
+    }
+
+    /// Takes the worker that decides next, which is the last one that requested it.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn pop_undecided(&mut self) -> Option<NodeId> {
+        let node = self.undecided.pop()?;
+        self[node].needs_scheduling = false;
+        Some(node)
+    }
+
+    #[inline]
+    pub fn request_scheduling(&mut self, node: NodeId) {
+        let worker = &mut self[node];
+        if !worker.needs_scheduling {
+            worker.needs_scheduling = true;
+            self.undecided.push(node);
+        }
+    }
+
+    pub fn server_ids(&self, node: NodeId) -> impl Iterator<Item = ServerId> + use<> {
+        (0..=self[node].replicas.len() as u16).map(move |slot| ServerId { node, slot })
+    }
+
+    /// Returns the first server of `node` for which `find` returns a value, together with that
+    /// value.
+    pub fn find_in_servers<T>(
+        &self,
+        node: NodeId,
+        find: impl Fn(&Server) -> Option<T>,
+    ) -> Option<(ServerId, T)> {
+        self.server_ids(node).find_map(|id| Some((id, find(&self[id])?)))
+    }
+
+    /// Returns the used and available processor time of all workers until `at`, assuming no state
+    /// change before then.
+    pub fn meters(&self, at: Time) -> CpuMeters {
+        let add = |sum: CpuMeters, worker: &Worker| {
+            let [used, owned] = worker.cpu_meters(at);
+            CpuMeters { used: sum.used + used, owned: sum.owned + owned }
+        };
+        self.iter().fold(CpuMeters::default(), add)
+    }
+
+    /// Returns the ID of the worker called `name`.
+    pub fn node_by_name(&self, name: &str) -> Result<NodeId, String> {
+        self.index_by_name(name)
+            .map(|index| self.by_name[index])
+            .map_err(|_| localise!("there is no node {name:?}", "没有节点“{name}”"))
+    }
+
+    /// Returns the index of `name` in `by_name`, or else the index at which it would be
+    /// inserted.
+    fn index_by_name(&self, name: &str) -> Result<usize, usize> {
+        self.by_name.binary_search_by(|node| self[*node].name.as_ref().cmp(name))
+    }
+
+    pub fn is_connected(&self, from: NodeId, to: NodeId, network: &Network) -> bool {
+        [from, to].iter().all(|node| self[*node].is_healthy())
+            && !network.is_dead(Site::Worker(from), Site::Worker(to))
+    }
+
+    /// Returns whether `node` has tasks that run outside containers.
+    pub fn has_tasks_outside_containers(&self, node: NodeId) -> bool {
+        self[node].host_server.has_tasks()
+    }
+
+    pub fn worker_named(&self, name: &str) -> Option<(u16, &Worker)> {
+        (0..).zip(self.iter()).find(|(_, worker)| *worker.name == *name)
+    }
+
+    pub fn running_on(&self, node: NodeId, task: TaskId) -> Option<(&Server, &RunningTask)> {
+        self.get(node)?.running().find(|(_, running)| running.item.task == task)
+    }
+}
+
+impl Index<NodeId> for Workers {
+    type Output = Worker;
+
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    fn index(&self, node: NodeId) -> &Worker {
+        &self.by_id[node.index()]
+    }
+}
+
+impl IndexMut<NodeId> for Workers {
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    fn index_mut(&mut self, node: NodeId) -> &mut Worker {
+        &mut self.by_id[node.index()]
+    }
+}
+
+impl Index<ServerId> for Workers {
+    type Output = Server;
+
+    #[inline]
+    fn index(&self, id: ServerId) -> &Server {
+        let worker = &self[id.node];
+        if id.slot == 0 {
+            &worker.host_server
+        } else {
+            &worker.replicas[usize::from(id.slot) - 1].server
+        }
+    }
+}
+
+impl IndexMut<ServerId> for Workers {
+    #[inline]
+    fn index_mut(&mut self, id: ServerId) -> &mut Server {
+        let worker = &mut self[id.node];
+        if id.slot == 0 {
+            &mut worker.host_server
+        } else {
+            &mut worker.replicas[usize::from(id.slot) - 1].server
+        }
+    }
+}
