@@ -1,7 +1,7 @@
 //! The explanation of the decision in progress, which the next event carries.
 
 use crate::world::extensions::Extensions;
-use crate::world::scheduler::dispatch::Dispatcher;
+use crate::world::scheduler::dispatcher::Dispatcher;
 use crate::world::scheduler::explain::{PlacementDecision, RecentDecisions};
 use switchyard_base::ids::{NodeId, Resources, Seq};
 use switchyard_trace::trace::{

@@ -4,7 +4,9 @@
 //! | --- | --- |
 //! | `policies` | the active policies, and changes to them |
 //! | `nodes` | the table of nodes, and which are eligible |
+//! | `dispatcher` | a dispatcher's state |
 //! | `dispatch` | early and late binding |
+//! | `assign` | the choice of a node, and the reservation of its capacity |
 //! | `route` | the candidates for a task that not every node may run |
 //! | `placement` | placement of several waiting tasks at once |
 //! | `explain` | the recorded inputs of filter-and-score decisions |
@@ -15,7 +17,9 @@
 pub(super) mod policies;
 pub(super) mod nodes;
 pub(super) mod route;
-pub(super) mod dispatch;
+pub(super) mod dispatcher;
+mod dispatch;
+mod assign;
 pub(super) mod placement;
 pub(super) mod explain;
 pub(super) mod detection;

@@ -465,3 +465,12 @@ fn intern(names: &mut Vec<String>, name: &str) -> u16 {
     });
     index as u16
 }
+
+/// Returns a node's resources in thousandths, the simulation's units.
+pub(in crate::world) fn node_capacity(spec: &switchyard_scenario::NodeSpec) -> Resources {
+    Resources {
+        cpu: to_thousandths(spec.cpu),
+        memory: to_thousandths(spec.memory),
+        disk: to_thousandths(spec.disk),
+    }
+}

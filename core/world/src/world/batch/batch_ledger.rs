@@ -8,7 +8,7 @@ use super::Batch;
 use crate::view::{MAX_ITEMS_SHOWN, QueueView};
 use crate::world::World;
 use crate::world::control::plane::ControlPlane;
-use crate::world::scheduler::dispatch::Dispatcher;
+use crate::world::scheduler::dispatcher::Dispatcher;
 use crate::world::timeline::Timeline;
 use std::collections::VecDeque;
 use switchyard_base::clock::{Duration, Time};

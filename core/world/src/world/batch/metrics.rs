@@ -4,7 +4,7 @@ use crate::view::{BatchJobView, BatchQueueView, BatchStageView, BatchStatus, Bat
 use crate::world::batch::Batch;
 use crate::world::clients::source::Tasks;
 use crate::world::control::plane::ControlPlane;
-use crate::world::scheduler::dispatch::Dispatcher;
+use crate::world::scheduler::dispatcher::Dispatcher;
 use crate::world::workers::table::Workers;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::ReplicaId;

@@ -14,7 +14,7 @@ use super::plan::StagePlan;
 use super::{Batch, BatchTask};
 use crate::progress::Cause;
 use crate::world::control::plane::ControlPlane;
-use crate::world::scheduler::dispatch::Dispatcher;
+use crate::world::scheduler::dispatcher::Dispatcher;
 use crate::world::{Timer, World};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::event_queue::TimerId;

@@ -21,7 +21,7 @@ use crate::world::World;
 use crate::world::containers::services::Services;
 use crate::world::control::node::ControlNode;
 use crate::world::control::propose::ProposalContext;
-use crate::world::scheduler::dispatch::Dispatcher;
+use crate::world::scheduler::dispatcher::Dispatcher;
 use crate::world::scheduler::explain::PlacementDecision;
 use crate::world::setup::Setup;
 use crate::world::timeline::Timeline;

@@ -10,7 +10,7 @@ use crate::world::World;
 use crate::world::clients::probe::Probe;
 use crate::world::control::node::{ControlNode, ProposalReason};
 use crate::world::control::plane::ControlPlane;
-use crate::world::scheduler::dispatch::Dispatcher;
+use crate::world::scheduler::dispatcher::Dispatcher;
 use crate::world::setup::Setup;
 use std::collections::BTreeMap;
 use std::sync::Arc;

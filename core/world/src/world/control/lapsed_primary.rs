@@ -9,7 +9,7 @@
 use crate::ledger::Ledger;
 use crate::world::control::node::{ControlNode, Replica};
 use crate::world::control::plane::ControlPlane;
-use crate::world::scheduler::dispatch::Dispatcher;
+use crate::world::scheduler::dispatcher::Dispatcher;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, ReplicaId};
 use switchyard_consensus::{Index, Protocol as _, Term};

@@ -16,7 +16,7 @@ use crate::world::control::lapsed_primary::LapsedPrimary;
 use crate::world::control::plane::ControlPlane;
 use crate::world::control::propose::ProposalContext;
 use crate::world::network::message::MessageBody;
-use crate::world::scheduler::dispatch::Dispatcher;
+use crate::world::scheduler::dispatcher::Dispatcher;
 use crate::world::scheduler::policies::{ActivePolicies, PolicyChoice};
 use crate::world::scheduler::route::BalancerRngs;
 use crate::world::setup::Setup;

@@ -11,7 +11,7 @@ use crate::world::control::host::{Effect, Process};
 use crate::world::control::inbox::DeferredInput;
 use crate::world::control::lapsed_primary::LapsedPrimary;
 use crate::world::control::repair::RepairState;
-use crate::world::scheduler::dispatch::Dispatcher;
+use crate::world::scheduler::dispatcher::Dispatcher;
 use std::collections::VecDeque;
 use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};

@@ -3,7 +3,7 @@
 use crate::ledger::Ledger;
 use crate::world::control::host::ReplicatedPlane;
 use crate::world::control::node::{ControlNode, Replica};
-use crate::world::scheduler::dispatch::Dispatcher;
+use crate::world::scheduler::dispatcher::Dispatcher;
 use crate::world::statistics::Counts;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{NodeId, ReplicaId};

@@ -9,7 +9,7 @@ use crate::ledger::Ledger;
 use crate::stats::Gauge;
 use crate::world::clients::source::Tasks;
 use crate::world::extensions::Extensions;
-use crate::world::scheduler::dispatch::Dispatcher;
+use crate::world::scheduler::dispatcher::Dispatcher;
 use crate::world::scheduler::nodes::combine_resources;
 use crate::world::scheduler::route::Host;
 use crate::world::setup::{Setup, to_thousandths};

@@ -5,7 +5,7 @@ use super::client_metrics::ratio;
 use super::membership_protocol::Datagrams;
 use crate::stats::{Mean, TrendBuilder};
 use crate::view::DetectorMetrics;
-use crate::world::scheduler::dispatch::Dispatcher;
+use crate::world::scheduler::dispatcher::Dispatcher;
 use crate::world::workers::table::Workers;
 use crate::world::{Timer, World};
 use std::collections::{BTreeMap, VecDeque};

@@ -18,7 +18,7 @@ use crate::world::elastic::ShardRead;
 use crate::world::extensions::Extensions;
 use crate::world::network::message::{MessageBody, ReturnReason};
 use crate::world::resilience::inputs::DeferredAction;
-use crate::world::scheduler::dispatch::Dispatcher;
+use crate::world::scheduler::dispatcher::Dispatcher;
 use crate::world::scheduler::policies::ActivePolicies;
 use crate::world::scheduler::route::{Host, Route};
 use crate::world::workers::server::ServerId;

@@ -5,7 +5,7 @@
 
 use crate::ledger::{Command, NodeRecord};
 use crate::world::control::propose::ProposalContext;
-use crate::world::scheduler::dispatch::{Dispatcher, NodeLiveness};
+use crate::world::scheduler::dispatcher::{Dispatcher, NodeLiveness};
 use crate::world::scheduler::nodes::combine_resources;
 use crate::world::timeline::Timeline;
 use crate::world::workers::worker::Worker;

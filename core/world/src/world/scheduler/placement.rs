@@ -5,7 +5,7 @@ use crate::world::World;
 use crate::world::clients::keys::KeyTable;
 use crate::world::clients::source::Tasks;
 use crate::world::control::plane::ControlPlane;
-use crate::world::scheduler::dispatch::Dispatcher;
+use crate::world::scheduler::dispatcher::Dispatcher;
 use crate::world::scheduler::explain::{NodeSnapshot, PlacementDecision, PlacementSnapshot};
 use crate::world::setup::Setup;
 use std::sync::Arc;

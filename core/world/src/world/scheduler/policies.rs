@@ -5,18 +5,18 @@
 
 use crate::ledger::Command;
 use crate::world::World;
-use crate::world::scheduler::dispatch::move_queue;
 use crate::world::setup::Setup;
 use crate::world::workers::server::ServerId;
 use crate::world::workers::table::Workers;
-use switchyard_base::clock::Duration;
+use switchyard_base::clock::{Duration, Time};
 use switchyard_base::event_queue::TimerId;
 use switchyard_base::ids::{NodeId, ReplicaId, Seq};
+use switchyard_base::order::sort_by_key;
 use switchyard_base::rng::Rng;
 use switchyard_policies::balance::BalancePolicy;
 use switchyard_policies::place::PlacePolicy;
 use switchyard_policies::predict::PredictPolicy;
-use switchyard_policies::queue::{QueueDiscipline, QueuePolicy};
+use switchyard_policies::queue::{EnqueueReason, Item, QueueDiscipline, QueuePolicy};
 use switchyard_scenario::{Binding, Detect, Policies};
 use switchyard_trace::trace::{AnySink, EventKind, PolicyFamily, Rule, Site};
 
@@ -256,5 +256,21 @@ impl Workers {
         } else {
             &*self[id].queue
         }
+    }
+}
+
+/// Replaces the queue `from` with `to`, moving all waiting tasks in the order in which they were
+/// enqueued.
+pub(in crate::world) fn move_queue(
+    from: &mut Box<dyn QueueDiscipline>,
+    to: Box<dyn QueueDiscipline>,
+    now: Time,
+) {
+    let mut items: Vec<Item> = Vec::with_capacity(from.len());
+    from.for_each(&mut |item| items.push(*item));
+    sort_by_key(&mut items, |item| (item.queued.0, item.task.0));
+    *from = to;
+    for item in items {
+        from.enqueue(now, Item { mark: 0, ..item }, EnqueueReason::Arrived);
     }
 }

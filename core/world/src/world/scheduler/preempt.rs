@@ -5,7 +5,7 @@ use crate::view::TaskStatus;
 use crate::world::World;
 use crate::world::control::node::ControlNode;
 use crate::world::network::message::MessageBody;
-use crate::world::scheduler::dispatch::Dispatcher;
+use crate::world::scheduler::dispatcher::Dispatcher;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
 use switchyard_base::order::sort_descending;

@@ -4,7 +4,7 @@
 //! A boost timer is set only while there is a task that the boost would affect.
 
 use crate::world::control::node::ControlNode;
-use crate::world::scheduler::dispatch::Dispatcher;
+use crate::world::scheduler::dispatcher::Dispatcher;
 use crate::world::scheduler::policies::ActivePolicies;
 use crate::world::timeline::Timeline;
 use crate::world::workers::server::ServerId;

@@ -8,7 +8,7 @@
 use crate::world::World;
 use crate::world::clients::source::Tasks;
 use crate::world::decisions::Decisions;
-use crate::world::scheduler::dispatch::Dispatcher;
+use crate::world::scheduler::dispatcher::Dispatcher;
 use crate::world::scheduler::nodes::Eligibility;
 use std::collections::BTreeMap;
 use switchyard_base::clock::Duration;

@@ -12,7 +12,7 @@
 
 use crate::world::clients::source::{Task, Tasks};
 use crate::world::network::message::ReturnReason;
-use crate::world::scheduler::dispatch::Dispatcher;
+use crate::world::scheduler::dispatcher::Dispatcher;
 use crate::world::scheduler::policies::ActivePolicies;
 use crate::world::setup::Setup;
 use crate::world::timeline::Timeline;

@@ -11,9 +11,8 @@
 
 use crate::world::network::link::Envelope;
 use crate::world::network::message::{MessageBody, ReturnReason};
-use crate::world::scheduler::dispatch::node_capacity;
 use crate::world::scheduler::policies::ActivePolicies;
-use crate::world::setup::to_thousandths;
+use crate::world::setup::{node_capacity, to_thousandths};
 use crate::world::timeline::Timeline;
 use crate::world::workers::agent::Agent;
 use crate::world::workers::io::BlockedTask;

@@ -11,15 +11,14 @@ use super::census::ContainerCensus;
 use super::pod;
 use crate::world::World;
 use crate::world::containers::services::ServiceSetup;
-use crate::world::scheduler::dispatch::NodeLiveness;
+use crate::world::scheduler::dispatcher::NodeLiveness;
 use std::collections::BTreeMap;
 use switchyard_algorithms::kube::{
     self, DisruptionBudget, Effect, Filter, Funnel, NodeVerdict, Outcome, PodId, Reason, Scheduler,
     TemplateId,
 };
 use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, Resources, ServiceId};
-use switchyard_base::order::CollectOrdered as _;
-use switchyard_base::order::Sort as _;
+use switchyard_base::order::{CollectOrdered as _, Sort as _};
 use switchyard_policies::balance::NodeState;
 use switchyard_trace::trace::{CandidateVerdict, DecisionCandidate};
 

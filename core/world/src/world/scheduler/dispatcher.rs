@@ -1,0 +1,259 @@
+//! The state of a dispatcher: its policies, its central queue and its view of the nodes.
+//!
+//! A dispatcher's knowledge of a node comes only from the ledger and from heartbeats.
+
+use crate::world::clients::source::Tasks;
+use crate::world::containers::orchestrate::Orchestrator;
+use crate::world::scheduler::nodes::{Eligibility, NodeTable, UNLIMITED_RESOURCES};
+use crate::world::scheduler::policies::{build_queue, move_queue};
+use crate::world::scheduler::route::{BalancerRngs, Balancers, RoutedTasks};
+use crate::world::setup::Setup;
+use std::collections::VecDeque;
+use switchyard_base::clock::Time;
+use switchyard_base::event_queue::TimerId;
+use switchyard_base::ids::{ContainerId, NodeId, Resources, TaskId};
+use switchyard_base::rng::Rng;
+use switchyard_policies::balance::{BalancePolicy, NodeState};
+use switchyard_policies::detect::Monitor;
+use switchyard_policies::place::{PlacePolicy, Placer, TaskGraphInfo};
+use switchyard_policies::predict::Predictor;
+use switchyard_policies::queue::{
+    Cluster, Item, Machine, PlacedTask, QueueDiscipline, QueuePolicy,
+};
+use switchyard_scenario::{Binding, Policies};
+
+#[derive(Clone)]
+pub(in crate::world) struct Dispatcher {
+    pub is_late_binding: bool,
+    /// Maximum number of tasks in a queue.
+    pub queue_limit: Option<u32>,
+    pub central_queue: Box<dyn QueueDiscipline>,
+    pub balancer: Balancers,
+    pub placer: Box<dyn Placer>,
+    pub rng: BalancerRngs,
+    pub predictor: Box<dyn Predictor>,
+    pub nodes: NodeTable,
+    /// A lower bound on the capacity of every node.
+    pub min_capacity: Resources,
+    pub routed: RoutedTasks,
+    /// The liveness of each node, indexed by node ID.
+    pub liveness: Vec<NodeLiveness>,
+    /// Tasks for which no node is currently eligible, under early binding.
+    pub parked: VecDeque<TaskId>,
+    /// The dispatched tasks. They are tracked only under late binding, for disciplines that inspect
+    /// them.
+    pub dispatched: Vec<PlacedTask>,
+    /// The tasks in `dispatched` that are being recalled.
+    pub recalled: Vec<TaskId>,
+    /// Whether tasks were recalled for the head of the central queue and the placement policy has
+    /// placed no task since.
+    pub has_preempted: bool,
+    /// Whether a recall is waiting for its task's assignment to be recorded.
+    pub recall_awaits_assignment: bool,
+    /// Whether there may be a scheduling decision to make.
+    pub needs_decision: bool,
+    /// Tasks that are blocked on I/O and will return to the central queue, each with the end time
+    /// of its I/O.
+    pub blocked: Vec<(TaskId, Time)>,
+    /// Timer for the central queue's next priority boost.
+    pub boost_timer: TimerId,
+    /// A demand that fitted on no node in the last search. It is cleared when any node may have
+    /// gained capacity.
+    pub no_capacity_for: Option<Resources>,
+    pub orchestrator: Orchestrator,
+}
+
+/// The dispatcher's view of whether a node is alive.
+#[derive(Clone)]
+pub(in crate::world) struct NodeLiveness {
+    pub suspected: bool,
+    pub removed: bool,
+    pub last_heard: Time,
+    /// Timer for the next check of the node's heartbeat deadline.
+    pub liveness_timer: TimerId,
+    /// The containers that the node had when it was declared dead, each with its attempt number.
+    pub lost_containers: Vec<(ContainerId, u32)>,
+    /// The state that the failure detector policy has built from the node's heartbeats.
+    pub monitor: Option<Box<dyn Monitor>>,
+}
+
+impl Dispatcher {
+    /// Creates a dispatcher without nodes. `rng` holds the balancer's random streams.
+    pub fn new(
+        policies: &Policies,
+        graph_info: Option<TaskGraphInfo>,
+        rng: BalancerRngs,
+        queue_rng: Rng,
+    ) -> Self {
+        Self {
+            placer: new_placer(&policies.place, graph_info),
+            is_late_binding: policies.binding == Binding::Late,
+            queue_limit: policies.queue_limit,
+            central_queue: build_queue(&policies.queue, queue_rng),
+            balancer: Balancers::new(&policies.balance),
+            predictor: policies.predict.build(),
+            rng,
+            nodes: NodeTable::default(),
+            min_capacity: UNLIMITED_RESOURCES,
+            routed: RoutedTasks::default(),
+            liveness: Vec::new(),
+            parked: VecDeque::new(),
+            dispatched: Vec::new(),
+            recalled: Vec::new(),
+            has_preempted: false,
+            recall_awaits_assignment: false,
+            needs_decision: false,
+            blocked: Vec::new(),
+            boost_timer: TimerId::NONE,
+            no_capacity_for: None,
+            orchestrator: Orchestrator::default(),
+        }
+    }
+
+    /// Creates a placeholder dispatcher for a node that is not the serving leader.
+    pub fn placeholder(setup: &Setup) -> Dispatcher {
+        Dispatcher::new(
+            &setup.policies,
+            None,
+            BalancerRngs::new(Rng::stream(0, ""), 0),
+            Rng::stream(0, ""),
+        )
+    }
+
+    pub fn set_balancer(&mut self, policy: &BalancePolicy) {
+        self.balancer = Balancers::new(policy);
+    }
+
+    pub fn set_placer(&mut self, policy: &PlacePolicy, graph_info: Option<TaskGraphInfo>) {
+        self.placer = new_placer(policy, graph_info);
+        self.needs_decision = true;
+    }
+
+    /// Switches the queue discipline. Waiting tasks move to the new queue in the order in which
+    /// they were enqueued.
+    pub fn set_queue(&mut self, policy: &QueuePolicy, queue_rng: Rng, now: Time) {
+        if self.is_late_binding {
+            move_queue(&mut self.central_queue, build_queue(policy, queue_rng), now);
+            self.mark_capacity_may_have_grown();
+        }
+    }
+
+    /// Returns the tasks that wait at the control plane because no node is eligible for them.
+    pub fn parked(&self) -> impl Iterator<Item = TaskId> {
+        self.parked.iter().copied()
+    }
+
+    /// Returns the resources to reserve for `demand`. CPU is excluded under processor sharing.
+    pub fn resources_to_reserve(&self, demand: &Resources) -> Resources {
+        self.eligibility(demand).required
+    }
+
+    /// Returns the conditions that a node must meet to take a task with `demand`.
+    #[inline]
+    pub fn eligibility(&self, demand: &Resources) -> Eligibility {
+        let shares_cpu = self.is_late_binding && self.central_queue.shares();
+        let need = if shares_cpu { demand.without_cpu() } else { *demand };
+        Eligibility {
+            required: need,
+            queue_limit: self.queue_limit.filter(|_| !self.is_late_binding),
+            shares_cpu,
+        }
+    }
+
+    /// Marks the nodes that are eligible for a task with `demand`. Returns whether there is any.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn mark_eligible(&mut self, demand: &Resources) -> bool {
+        let rule = self.eligibility(demand);
+        if self.no_capacity_for.is_some_and(|unmet_demand| rule.required.fits(&unmet_demand)) {
+            return false;
+        }
+        let has_eligible = self.nodes.mark_eligible(rule);
+        self.no_capacity_for = (!has_eligible).then_some(rule.required);
+        has_eligible
+    }
+
+    /// Returns whether the central queue's discipline inspects the dispatched tasks.
+    #[inline]
+    pub fn tracks_dispatched(&self) -> bool {
+        self.central_queue.preemptive() || self.central_queue.watches()
+    }
+
+    /// Passes the nodes and the dispatched tasks to the central queue, if its discipline uses them.
+    #[inline]
+    pub fn pass_cluster_to_queue(&mut self, now: Time) {
+        if !self.central_queue.watches() {
+            return;
+        }
+        let machine = |state: &NodeState| Machine {
+            node: state.id,
+            up: state.up,
+            capacity: state.capacity,
+            free: state.free,
+            speed: state.speed,
+        };
+        let machines: Vec<_> = self.nodes.iter().map(machine).collect();
+        self.central_queue.watch(now, &Cluster { machines: &machines, held: &self.dispatched });
+    }
+
+    /// Restricts the eligible nodes to the one that the central queue has chosen for its first
+    /// task, if any.
+    #[inline]
+    pub fn restrict_to_queue_choice(&mut self) {
+        if let Some(chosen) = self.central_queue.place() {
+            self.nodes.iter_mut().for_each(|node| node.eligible &= node.id == chosen);
+        }
+    }
+
+    /// Records that a node may have gained capacity, so that waiting work is considered again.
+    #[inline]
+    pub fn mark_capacity_may_have_grown(&mut self) {
+        self.needs_decision = true;
+        self.no_capacity_for = None;
+        self.orchestrator.is_due |= !self.orchestrator.unplaced.is_empty();
+    }
+
+    /// Adds a task to the load of `node`. Returns the resources reserved for it.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn reserve(&mut self, item: &Item, node: NodeId, now: Time) -> Resources {
+        let need = self.resources_to_reserve(&item.demand);
+        let state = self.nodes.load_mut(node);
+        state.active += 1;
+        state.backlog += item.remaining;
+        if self.is_late_binding {
+            state.free.reserve(&need);
+            if self.tracks_dispatched() {
+                let item = Item { attempt: item.attempt + 1, ..*item };
+                self.dispatched.push(PlacedTask { item, node, since: now });
+            }
+        }
+        need
+    }
+
+    /// Predicts the work of `task` the first time that it is dispatched.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn predict(&self, task: TaskId, tasks: &mut Tasks) {
+        let Some(task) = tasks.get_mut(task).filter(|task| !task.is_predicted) else { return };
+        task.is_predicted = true;
+        task.predicted_work = self.predictor.predict(&task.attributes.features(task.class));
+    }
+
+    /// Trains the predictor with the actual work of a finished task.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn train_predictor(&mut self, task: TaskId, tasks: &Tasks) {
+        let Some(task) = tasks.get(task) else { return };
+        self.predictor.learn(&task.attributes.features(task.class), task.work);
+    }
+
+    pub fn has_assigned_tasks(&self, node: NodeId) -> bool {
+        self.nodes.get(node.index()).is_some_and(|state| state.active > 0)
+    }
+}
+
+/// Builds a placement policy and passes it the task dependency graph, if there is one.
+fn new_placer(policy: &PlacePolicy, graph_info: Option<TaskGraphInfo>) -> Box<dyn Placer> {
+    let mut placer = policy.build();
+    if let Some(graph_info) = graph_info {
+        placer.prepare(&graph_info);
+    }
+    placer
+}
