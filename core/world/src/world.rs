@@ -77,7 +77,7 @@ use control::plane::ControlPlane;
 use extensions::Extensions;
 use faults::schedule::Inputs;
 use network::link::Network;
-use scheduler::dispatch::Dispatcher;
+use scheduler::dispatcher::Dispatcher;
 use scheduler::policies::ActivePolicies;
 use scheduler::route::{BalancerRngs, Routes};
 use setup::Setup;

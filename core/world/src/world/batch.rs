@@ -87,7 +87,7 @@ impl OptionalBatch {
         if self.is_some() { Some(self.expect_jobs_mut()) } else { None }
     }
 
-    /// Returns the state to a handler that only batch jobs lead to.
+    /// Returns the state of a run that is known to have batch jobs.
     pub fn expect_jobs(&self) -> &Batch {
         self.get().expect("the run has batch jobs")
     }

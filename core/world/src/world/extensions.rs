@@ -44,7 +44,7 @@ impl Extensions {
         self.resilience().is_some()
     }
 
-    /// Returns whether the run has autoscalers, sharded data, or containers that serve a task class.
+    /// Returns whether the run has autoscalers, sharded data, or containers that serve a class.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn is_elastic(&self) -> bool {
         self.elastic().is_some()

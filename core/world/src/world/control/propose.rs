@@ -127,12 +127,10 @@ impl World {
                     }
                 }
                 match context.decision_reason {
-                    Some(reason) => self.timeline.emit_frequent(
-                        sink,
-                        site,
-                        cause,
-                        EventKind::TaskAssigned { task, node, attempt, why: reason },
-                    ),
+                    Some(reason) => {
+                        let kind = EventKind::TaskAssigned { task, node, attempt, why: reason };
+                        self.timeline.emit_frequent(sink, site, cause, kind)
+                    }
                     None => cause,
                 }
             }
@@ -152,33 +150,21 @@ impl World {
             Command::Return { task, .. } => {
                 self.stats.counts.last_return_at = self.timeline.now;
                 let reason = requeue_reason(context);
-                self.timeline.emit(
-                    sink,
-                    site,
-                    cause,
-                    EventKind::TaskRequeued { task, attempt, reason },
-                )
+                let kind = EventKind::TaskRequeued { task, attempt, reason };
+                self.timeline.emit(sink, site, cause, kind)
             }
             Command::Requeue { task, reason, .. } => {
                 self.stats.counts.requeued += 1;
-                self.timeline.emit(
-                    sink,
-                    site,
-                    cause,
-                    EventKind::TaskRequeued { task, attempt, reason },
-                )
+                let kind = EventKind::TaskRequeued { task, attempt, reason };
+                self.timeline.emit(sink, site, cause, kind)
             }
             Command::NodeDown { node, silence } => {
                 let timeout = self
                     .active_policies
                     .heartbeat_policy()
                     .map_or(silence, |detect| detect.timeout);
-                self.timeline.emit(
-                    sink,
-                    site,
-                    cause,
-                    EventKind::NodeDown { node, silence, timeout },
-                )
+                let kind = EventKind::NodeDown { node, silence, timeout };
+                self.timeline.emit(sink, site, cause, kind)
             }
             Command::NodeUp { node } => {
                 self.stats.counts.last_change_at = self.timeline.now;
@@ -190,12 +176,10 @@ impl World {
             Command::Container(ref change) => {
                 self.report_container_command(control, change, attempt, context, sink)
             }
-            Command::Register { session } => self.timeline.emit(
-                sink,
-                site,
-                cause,
-                EventKind::SessionOpened { session: session.0 },
-            ),
+            Command::Register { session } => {
+                let kind = EventKind::SessionOpened { session: session.0 };
+                self.timeline.emit(sink, site, cause, kind)
+            }
             Command::Join { .. } | Command::RemoveNode { .. } | Command::Write { .. } => cause,
         };
         if self.extensions.is_active() {

@@ -121,32 +121,20 @@ impl World {
             Input::Drift { node, rate } => self.with_control(node, |world, node| {
                 let rate = ((rate * 1_000.0 + 0.5) as u32).max(1);
                 world.control_plane.update_replica(node, |replica| replica.clock_rate = rate);
-                world.timeline.emit(
-                    sink,
-                    Site::Control(node),
-                    None,
-                    EventKind::ClockChanged { rate },
-                );
+                let kind = EventKind::ClockChanged { rate };
+                world.timeline.emit(sink, Site::Control(node), None, kind);
             }),
             Input::SlowDisk { node, sync } => self.with_control(node, |world, node| {
                 world.control_plane.update_replica(node, |replica| replica.disk.sync_time = *sync);
-                world.timeline.emit(
-                    sink,
-                    Site::Control(node),
-                    None,
-                    EventKind::DiskSlowed { sync: *sync },
-                );
+                let kind = EventKind::DiskSlowed { sync: *sync };
+                world.timeline.emit(sink, Site::Control(node), None, kind);
             }),
             Input::LyingDisk { node, writes } => self.with_control(node, |world, node| {
                 world
                     .control_plane
                     .update_replica(node, |replica| replica.disk.set_unsynced_max(*writes));
-                world.timeline.emit(
-                    sink,
-                    Site::Control(node),
-                    None,
-                    EventKind::DiskLies { writes: *writes },
-                );
+                let kind = EventKind::DiskLies { writes: *writes };
+                world.timeline.emit(sink, Site::Control(node), None, kind);
             }),
             Input::CorruptDisk { node, back: from_end } => {
                 self.with_control(node, |world, node| {
@@ -160,21 +148,13 @@ impl World {
                 .is_ok(),
             Input::FillDisk(name) => self.with_control(name, |world, node| {
                 world.control_plane.update_replica(node, |replica| replica.disk.full = true);
-                world.timeline.emit(
-                    sink,
-                    Site::Control(node),
-                    None,
-                    EventKind::DiskChanged { full: true },
-                );
+                let kind = EventKind::DiskChanged { full: true };
+                world.timeline.emit(sink, Site::Control(node), None, kind);
             }),
             Input::FreeDisk(name) => self.with_control(name, |world, node| {
                 world.control_plane.update_replica(node, |replica| replica.disk.full = false);
-                world.timeline.emit(
-                    sink,
-                    Site::Control(node),
-                    None,
-                    EventKind::DiskChanged { full: false },
-                );
+                let kind = EventKind::DiskChanged { full: false };
+                world.timeline.emit(sink, Site::Control(node), None, kind);
                 world.on_synced(node, sink);
             }),
             Input::Snapshot(name) => self.with_control(name, |world, node| {

@@ -1,4 +1,4 @@
-//! Dispatching: the way of a recorded task to its assignment.
+//! Dispatching: the steps from the record of a task to its assignment.
 //!
 //! Under early binding, the dispatcher assigns a task to a node as soon as the task is recorded.
 //! Under late binding, it keeps recorded tasks in one central queue and dispatches the next one

@@ -63,8 +63,8 @@ impl Worker {
         !self.agent.hosted.is_empty() && !self.fits_beside_containers(&item.demand, setup)
     }
 
-    /// Returns whether `demand` fits on the worker once its other tasks, and the containers that were
-    /// ordered to stop, have ended.
+    /// Returns whether `demand` fits on the worker once its other tasks, and the containers that
+    /// were ordered to stop, have ended.
     #[inline(never)]
     pub fn fits_beside_containers(&self, demand: &Resources, setup: &Setup) -> bool {
         let mut available = self.host_server.capacity;

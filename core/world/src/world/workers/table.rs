@@ -119,12 +119,6 @@ impl Workers {
             .map_err(|_| localise!("there is no node {name:?}", "没有节点“{name}”"))
     }
 
-    /// Returns the index of `name` in `by_name`, or else the index at which it would be
-    /// inserted.
-    fn index_by_name(&self, name: &str) -> Result<usize, usize> {
-        self.by_name.binary_search_by(|node| self[*node].name.as_ref().cmp(name))
-    }
-
     pub fn is_connected(&self, from: NodeId, to: NodeId, network: &Network) -> bool {
         [from, to].iter().all(|node| self[*node].is_healthy())
             && !network.is_dead(Site::Worker(from), Site::Worker(to))
@@ -141,6 +135,12 @@ impl Workers {
 
     pub fn running_on(&self, node: NodeId, task: TaskId) -> Option<(&Server, &RunningTask)> {
         self.get(node)?.running().find(|(_, running)| running.item.task == task)
+    }
+
+    /// Returns the index of `name` in `by_name`, or else the index at which it would be
+    /// inserted.
+    fn index_by_name(&self, name: &str) -> Result<usize, usize> {
+        self.by_name.binary_search_by(|node| self[*node].name.as_ref().cmp(name))
     }
 }
 
