@@ -97,7 +97,6 @@ pub use self::check_expectations as claims;
 
 /// Returns the [`expectation_value`] of a metric or condition, or `None` for a statistic without
 /// samples.
-#[doc(hidden)]
 pub fn measured_value(view: &View, facts: &dyn Facts, name: &str) -> Option<f64> {
     expectation_value(view, facts, name)
         .filter(|_| !has_no_samples(view, &canonical_metric_key(name)))
@@ -157,7 +156,6 @@ pub fn expectation_value(view: &View, facts: &dyn Facts, name: &str) -> Option<f
 pub use self::expectation_value as value;
 
 /// Returns the unit of a metric, or `None` for anything else that an expectation may name.
-#[doc(hidden)]
 pub fn metric_unit(name: &str) -> Option<Unit> {
     metrics::label_and_unit(&canonical_metric_key(name)).map(|(_, unit)| unit)
 }

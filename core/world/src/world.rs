@@ -157,7 +157,9 @@ impl World {
 
     /// Creates a world from a [`RunConfig`], adding `seed_offset` to the seed of everything but the
     /// tasks.
-    #[doc(hidden)]
+    ///
+    /// # Errors
+    /// Returns an error if the configuration is invalid, as [`World::new`] does.
     pub fn from_config_with_seed_offset(
         config: &RunConfig,
         seed_offset: u64,

@@ -456,7 +456,6 @@ impl World {
     }
 
     /// Returns the name of the container with number `replica` in `service`.
-    #[doc(hidden)]
     pub fn replica_name(&self, service: ServiceId, replica: u16) -> String {
         format!("{}-{replica}", self.service_name(service))
     }

@@ -70,7 +70,9 @@ impl World {
 
     /// Returns the processor seconds that a worker has used, and those that it has had, since it
     /// joined.
-    #[doc(hidden)]
+    ///
+    /// # Panics
+    /// Panics if the run has no such worker.
     pub fn cpu_seconds(&self, worker: NodeId) -> [f64; 2] {
         /// The meters count thousandths of a processor times microseconds.
         const UNITS_PER_CPU_SECOND: f64 = 1e9;
