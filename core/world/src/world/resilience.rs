@@ -59,7 +59,7 @@ pub(super) struct Resilience {
     pub healing: healing::Healing,
     alarms: Vec<alarms::Alarm>,
     units: Option<RedundantUnits>,
-    /// Deferred actions and their causing events, keyed by the number in [`Timer::Action`].
+    /// Deferred actions and their causing events, keyed by the number in `Timer::DeferredAction`.
     actions: BTreeMap<u32, (inputs::DeferredAction, Option<Seq>)>,
 }
 
