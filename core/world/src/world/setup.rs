@@ -10,7 +10,7 @@ use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::dist::{ArrivalSampler, KeySampler, Sampler};
 use switchyard_base::graph::Graph;
-use switchyard_base::ids::{ClassId, RegionId, Resources, TenantId};
+use switchyard_base::ids::{ClassId, RegionId, Resources, ServiceId, TenantId};
 use switchyard_base::order::sort_by_key;
 use switchyard_policies::balance::geoproximity::{EARTH_RADIUS_KM, central_angle};
 use switchyard_policies::place::TaskGraphInfo;
@@ -18,6 +18,7 @@ use switchyard_policies::predict::TaskFeatures;
 use switchyard_scenario::{
     Additions, Arrivals, Batch, DeclaredAttributes, IoBurst, Policies, Scenario, Source, TaskSpec,
 };
+use switchyard_text::localise;
 
 pub(in crate::world) struct Setup {
     pub until: Time,
@@ -326,7 +327,7 @@ impl Setup {
         {
             if !self.tenant_ids.contains_key(tenant) {
                 let id = u16::try_from(self.tenants.len())
-                    .map_err(|_| "more than 65535 tenants".to_owned())?;
+                    .map_err(|_| localise!("more than 65535 tenants", "租户超过 65535 个"))?;
                 self.tenant_ids.insert(tenant.clone(), TenantId(id));
                 self.tenants.push(tenant.clone());
             }
@@ -358,8 +359,9 @@ impl Setup {
                 end: source.end.unwrap_or(Time::NEVER),
             }),
             (Some(_), None) => {
-                return Err(format!(
+                return Err(localise!(
                     "class {}: arrivals need a service distribution",
+                    "类别 {}：有 arrivals 就要有 service 分布",
                     source.class
                 ));
             }
@@ -406,6 +408,27 @@ impl Setup {
         sort_by_key(&mut listed_tasks, |task| (task.arrival.0, 0));
         Ok(SourceSetup { class, generator, service, listed_tasks, attributes })
     }
+
+    pub fn class_by_name(&self, name: &str) -> Option<ClassId> {
+        self.classes.iter().position(|class| class == name).map(|index| ClassId(index as u16))
+    }
+
+    /// Returns the ID of the service called `name`.
+    pub fn service_by_name(&self, name: &str) -> Result<ServiceId, String> {
+        let index = self.services.iter().position(|service| service.spec.name == name);
+        index
+            .map(|index| ServiceId(index as u16))
+            .ok_or_else(|| localise!("there is no service {name:?}", "没有服务“{name}”"))
+    }
+
+    /// Returns the mean round-trip time between the regions that are furthest apart.
+    pub fn longest_round_trip(&self) -> Duration {
+        Duration(self.longest_latency().0.saturating_mul(2))
+    }
+
+    pub fn service_demand(&self, service: ServiceId) -> Resources {
+        self.services[service.index()].demand
+    }
 }
 
 impl TaskAttributes {
@@ -441,4 +464,13 @@ fn intern(names: &mut Vec<String>, name: &str) -> u16 {
         names.len() - 1
     });
     index as u16
+}
+
+/// Returns a node's resources in thousandths, the simulation's units.
+pub(in crate::world) fn node_capacity(spec: &switchyard_scenario::NodeSpec) -> Resources {
+    Resources {
+        cpu: to_thousandths(spec.cpu),
+        memory: to_thousandths(spec.memory),
+        disk: to_thousandths(spec.disk),
+    }
 }

@@ -8,10 +8,10 @@ use crate::world::workers::reports::ReportOutbox;
 use crate::world::workers::server::ServerId;
 use crate::world::workers::worker::Worker;
 use std::sync::Arc;
-use switchyard_base::clock::Duration;
-use switchyard_base::ids::{ClassId, NodeId, ReplicaId, Resources, Seq, Speed};
+use switchyard_base::ids::{NodeId, ReplicaId, Resources, Seq, Speed};
 use switchyard_consensus::ProtocolParams as _;
 use switchyard_scenario::{Input, NodeSpec, Slow, Submit};
+use switchyard_text::{Phrase, localise, phrase};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 /// The maximum number of workers in a world.
@@ -19,13 +19,6 @@ pub const NODES_MAX: usize = 10_000;
 
 /// The maximum number of tasks that one input may submit.
 pub const SUBMIT_MAX: u32 = 10_000;
-
-/// The number of evenly spaced offsets within the heartbeat interval at which new workers send
-/// their first heartbeat.
-const HEARTBEAT_PHASES: u16 = 16;
-
-/// The longest delay before the first heartbeat of a worker that has restarted or resumed.
-const RESUME_HEARTBEAT_DELAY: Duration = Duration::from_millis(1);
 
 impl World {
     /// Applies `input`, or ignores it if it is no longer valid. `cause` is the event of the alarm
@@ -60,8 +53,8 @@ impl World {
     }
 
     fn apply_input(&mut self, input: &Input, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        self.counts.last_change_at = self.now;
-        if (self.resilience.is_some() || input.resilience_key().is_some())
+        self.stats.counts.last_change_at = self.timeline.now;
+        if (self.extensions.has_resilience() || input.resilience_key().is_some())
             && self.on_resilience_input(input, cause, sink)
         {
             return;
@@ -70,12 +63,16 @@ impl World {
             input,
             Input::Crash(_) | Input::Pause(_) | Input::Partition(_) | Input::Isolate(_)
         );
-        let leader = self.leader().filter(|_| may_affect_leader);
+        let leader = self.control_plane.leader().filter(|_| may_affect_leader);
         if self.on_outage_input(input, sink) || self.on_injection(input, sink) {
             if let Some(leader) = leader {
                 self.record_leader_fault(leader);
             }
-            self.update_availability();
+            self.control_plane.update_availability(
+                &self.network,
+                &mut self.stats.counts,
+                self.timeline.now,
+            );
             return;
         }
         if self.on_service_input(input, sink) || self.on_membership_input(input, sink) {
@@ -104,13 +101,13 @@ impl World {
             Input::AddNode(spec) => {
                 for copy in 0..spec.count {
                     if let Ok(node) = self.add_worker(spec, copy) {
-                        let cause = self.emit(
+                        let cause = self.timeline.emit(
                             sink,
                             Site::Worker(node),
                             cause,
                             EventKind::NodeAdded { node },
                         );
-                        if self.replicated_plane.is_some() {
+                        if self.control_plane.is_replicated() {
                             self.send_report(node, MessageBody::Hello { boot: 1 }, cause, sink);
                         }
                     }
@@ -137,7 +134,7 @@ impl World {
         if self.has_selector(input) {
             return self.check_selected(input);
         }
-        if let Some(plane) = &self.replicated_plane {
+        if let Some(plane) = &self.control_plane.replicated {
             input.check_supported(plane.params.abilities())?;
         }
         if input.resilience_key().is_some() {
@@ -145,16 +142,23 @@ impl World {
         }
         let verdict = self.check_outage_input(input).or_else(|| self.check_injection(input));
         let verdict = verdict
-            .or_else(|| self.check_service_input(input))
+            .or_else(|| {
+                self.services.check_input(
+                    input,
+                    self.control_plane.ledger(),
+                    &self.workers,
+                    &self.setup,
+                )
+            })
             .or_else(|| self.check_membership_input(input));
         if let Some(verdict) = verdict {
             return verdict;
         }
-        let require = |name: &str, condition: fn(&Worker) -> bool, error: &str| {
-            let node = self.node_by_name(name)?;
-            let worker = &self.workers[node.index()];
+        let require = |name: &str, condition: fn(&Worker) -> bool, error: Phrase| {
+            let node = self.workers.node_by_name(name)?;
+            let worker = &self.workers[node];
             if worker.removed {
-                Err(format!("{name} was taken out of service"))
+                Err(localise!("{name} was taken out of service", "{name} 已被移除"))
             } else if condition(worker) {
                 Ok(())
             } else {
@@ -162,43 +166,59 @@ impl World {
             }
         };
         match input {
-            Input::Crash(name) => require(name, |worker| worker.up, "is down already"),
-            Input::Restart(name) => require(name, |worker| !worker.up, "is not down"),
-            Input::Pause(name) => {
-                require(name, |worker| worker.up && !worker.paused, "is down or paused already")
+            Input::Crash(name) => {
+                require(name, |worker| worker.up, phrase!("is down already", "已经宕机"))
             }
-            Input::Resume(name) => require(name, |worker| worker.paused, "is not paused"),
-            Input::RemoveNode(name) => require(name, |_| true, ""),
+            Input::Restart(name) => {
+                require(name, |worker| !worker.up, phrase!("is not down", "没有宕机"))
+            }
+            Input::Pause(name) => require(
+                name,
+                |worker| worker.up && !worker.paused,
+                phrase!("is down or paused already", "已经宕机或暂停"),
+            ),
+            Input::Resume(name) => {
+                require(name, |worker| worker.paused, phrase!("is not paused", "没有暂停"))
+            }
+            Input::RemoveNode(name) => require(name, |_| true, Phrase::EMPTY),
             Input::Slow(Slow { node, factor: Some(factor), delay: None }) => {
                 if !(*factor > 0.0 && *factor <= 100.0) {
-                    return Err(format!("a factor of {factor}: expected more than 0, at most 100"));
+                    return Err(localise!(
+                        "a factor of {factor}: expected more than 0, at most 100",
+                        "倍数 {factor}：应大于 0，不超过 100"
+                    ));
                 }
-                require(node, |worker| worker.up, "is down")
+                require(node, |worker| worker.up, phrase!("is down", "已宕机"))
             }
-            Input::Slow(Slow { node, .. }) => self.node_by_name(node).and_then(|_| {
-                Err(format!("{node} is a worker: expected a factor, and nothing else"))
+            Input::Slow(Slow { node, .. }) => self.workers.node_by_name(node).and_then(|_| {
+                Err(localise!(
+                    "{node} is a worker: expected a factor, and nothing else",
+                    "{node} 是工作节点：只需写 factor"
+                ))
             }),
             Input::AddNode(spec) => {
                 let duplicate_name = (0..spec.count)
                     .filter_map(|copy| node_name(spec, copy))
-                    .find(|name| self.node_by_name(name).is_ok());
+                    .find(|name| self.workers.contains_name(name));
                 match duplicate_name {
-                    Some(name) => Err(format!("there is a node {name} already")),
+                    Some(name) => {
+                        Err(localise!("there is a node {name} already", "已经有节点 {name}"))
+                    }
                     None if self.workers.len() + spec.count as usize > NODES_MAX => {
-                        Err(format!("more than {NODES_MAX} nodes"))
+                        Err(localise!("more than {NODES_MAX} nodes", "节点超过 {NODES_MAX} 个"))
                     }
                     None => Ok(()),
                 }
             }
             Input::Submit(submit) => self.check_submit(submit),
             Input::SetQueue(policy) if *policy == self.active_policies.policies.queue => {
-                Err("this queue discipline is in force already".to_owned())
+                Err(localise!("this queue discipline is in force already", "这个排队规则已在使用"))
             }
             Input::SetBalance(policy) if *policy == self.active_policies.policies.balance => {
-                Err("this balancer is in force already".to_owned())
+                Err(localise!("this balancer is in force already", "这个负载均衡算法已在使用"))
             }
             Input::SetPlace(policy) if *policy == self.active_policies.policies.place => {
-                Err("this placement rule is in force already".to_owned())
+                Err(localise!("this placement rule is in force already", "这个放置规则已在使用"))
             }
             Input::SetPlace(policy) => self
                 .active_policies
@@ -206,7 +226,7 @@ impl World {
                 .check_place_policy(policy)
                 .map_err(|problem| problem.message),
             Input::SetPredict(policy) if *policy == self.active_policies.policies.predict => {
-                Err("this predictor is in force already".to_owned())
+                Err(localise!("this predictor is in force already", "这个预测算法已在使用"))
             }
             _ => Ok(()),
         }
@@ -214,10 +234,15 @@ impl World {
 
     fn check_submit(&self, submit: &Submit) -> Result<(), String> {
         let class = self
+            .setup
             .class_by_name(&submit.class)
-            .ok_or_else(|| format!("there is no class {:?}", submit.class))?;
+            .ok_or_else(|| localise!("there is no class {:?}", "没有类别“{}”", submit.class))?;
         if submit.count == 0 || submit.count > SUBMIT_MAX {
-            return Err(format!("{} tasks: expected 1 to {SUBMIT_MAX}", submit.count));
+            return Err(localise!(
+                "{} tasks: expected 1 to {SUBMIT_MAX}",
+                "{} 个任务：应为 1 到 {SUBMIT_MAX} 个",
+                submit.count
+            ));
         }
         let attributes = self
             .setup
@@ -226,31 +251,16 @@ impl World {
             !worker.removed && worker.host_server.capacity.fits(&attributes.demand)
         };
         if !self.workers.iter().any(fits) {
-            return Err("no node is large enough for such a task".to_owned());
+            return Err(localise!(
+                "no node is large enough for such a task",
+                "没有节点放得下这样的任务"
+            ));
         }
         Ok(())
     }
 
-    pub(in crate::world) fn class_by_name(&self, name: &str) -> Option<ClassId> {
-        self.setup.classes.iter().position(|class| class == name).map(|index| ClassId(index as u16))
-    }
-
-    /// Returns the ID of the worker called `name`.
-    pub(in crate::world) fn node_by_name(&self, name: &str) -> Result<NodeId, String> {
-        self.index_by_name(name)
-            .map(|index| self.workers_by_name[index])
-            .map_err(|_| format!("there is no node {name:?}"))
-    }
-
-    /// Returns the index of `name` in `workers_by_name`, or else the index at which it would be
-    /// inserted.
-    fn index_by_name(&self, name: &str) -> Result<usize, usize> {
-        self.workers_by_name
-            .binary_search_by(|node| self.workers[node.index()].name.as_ref().cmp(name))
-    }
-
     fn with_node(&mut self, name: &str, action: impl FnOnce(&mut Self, NodeId)) {
-        if let Ok(node) = self.node_by_name(name) {
+        if let Ok(node) = self.workers.node_by_name(name) {
             action(self, node);
         }
     }
@@ -263,32 +273,36 @@ impl World {
         copy: u16,
     ) -> Result<NodeId, String> {
         if self.workers.len() >= NODES_MAX {
-            return Err(format!("more than {NODES_MAX} nodes"));
+            return Err(localise!("more than {NODES_MAX} nodes", "节点超过 {NODES_MAX} 个"));
         }
         let node = NodeId(self.workers.len() as u16);
         let name: Arc<str> = node_name(spec, copy).unwrap_or_else(|| node.to_string()).into();
-        let Err(index) = self.index_by_name(&name) else {
-            return Err(format!("there are two nodes named {name:?}"));
-        };
-        self.workers_by_name.insert(index, node);
+        if self.workers.contains_name(&name) {
+            return Err(localise!("there are two nodes named {name:?}", "有两个节点都叫“{name}”"));
+        }
         let region = self.setup.region(spec.region.as_deref());
-        let queue_stream = self.policy_choices.len();
-        let queue = self.build_local_queue(ServerId::of_worker(node), 1, queue_stream);
+        let queue_stream = self.active_policies.choices.len();
+        let queue = self.active_policies.build_local_queue(
+            ServerId::of_worker(node),
+            1,
+            queue_stream,
+            &self.setup,
+        );
         let mut worker =
-            Worker { queue_stream, ..Worker::new(name, spec, region, queue, self.now) };
-        worker.host_server.set_sharing(self.active_policies.discipline.shares(), self.now);
+            Worker { queue_stream, ..Worker::new(name, spec, region, queue, self.timeline.now) };
+        worker.host_server.set_sharing(self.active_policies.discipline.shares(), self.timeline.now);
         self.workers.push(worker);
         for image in &spec.images {
             let image = self.services.intern_image(image);
-            self.workers[node.index()].agent.images.push((image, self.now));
+            self.workers[node].agent.images.push((image, self.timeline.now));
         }
-        self.schedule_first_heartbeat(node);
-        if let Some(plane) = &mut self.replicated_plane {
+        self.workers.schedule_first_heartbeat(node, &self.active_policies, &mut self.timeline);
+        if let Some(plane) = &mut self.control_plane.replicated {
             plane.outboxes.push(ReportOutbox::default());
         } else {
             // Joining emits no event, so apply the command directly instead of going through
             // `propose` and all its side effects.
-            self.control_nodes[0].ledger.apply(&Command::Join { node, boot: 1 });
+            self.control_plane.nodes[0].ledger.apply(&Command::Join { node, boot: 1 });
             self.add_node(ReplicaId(0), node);
         }
         Ok(node)
@@ -296,96 +310,93 @@ impl World {
 
     fn crash(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let lost = self.discard_tasks_and_containers(node, sink);
-        let worker = &mut self.workers[node.index()];
+        let worker = &mut self.workers[node];
         worker.up = false;
         worker.paused = false;
-        let cause =
-            self.emit(sink, Site::Worker(node), cause, EventKind::NodeCrashed { node, lost });
+        let cause = self.timeline.emit(
+            sink,
+            Site::Worker(node),
+            cause,
+            EventKind::NodeCrashed { node, lost },
+        );
         self.on_health_changed(node, cause, sink);
     }
 
     fn restart(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let worker = &mut self.workers[node.index()];
+        let worker = &mut self.workers[node];
         worker.up = true;
         worker.boot_count += 1;
         worker.speed = worker.nominal_speed;
         let boot = worker.boot_count;
-        self.resume_worker(node);
-        let cause = self.emit(sink, Site::Worker(node), cause, EventKind::NodeRestarted { node });
+        self.workers.resume_worker(node, &self.active_policies, &self.setup, &mut self.timeline);
+        let cause =
+            self.timeline.emit(sink, Site::Worker(node), cause, EventKind::NodeRestarted { node });
         self.on_health_changed(node, cause, sink);
-        if !self.stored_results(node).is_empty() {
+        if !self.control_plane.stored_results(node).is_empty() {
             self.report_stored_results(node, cause, sink);
         }
         self.send_report(node, MessageBody::Hello { boot }, cause, sink);
-        self.start_heartbeats(node);
+        self.workers.start_heartbeats(node, &self.active_policies, &mut self.timeline);
     }
 
     fn pause(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        self.suspend_worker(node);
-        self.workers[node.index()].paused = true;
-        let cause = self.emit(sink, Site::Worker(node), cause, EventKind::NodePaused { node });
+        self.workers.suspend_worker(node, &self.active_policies, &self.setup, &mut self.timeline);
+        self.workers[node].paused = true;
+        let cause =
+            self.timeline.emit(sink, Site::Worker(node), cause, EventKind::NodePaused { node });
         self.on_health_changed(node, cause, sink);
     }
 
     fn resume(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let worker = &mut self.workers[node.index()];
+        let worker = &mut self.workers[node];
         worker.paused = false;
         let inbox = std::mem::take(&mut worker.inbox);
-        let cause = self.emit(sink, Site::Worker(node), cause, EventKind::NodeResumed { node });
+        let cause =
+            self.timeline.emit(sink, Site::Worker(node), cause, EventKind::NodeResumed { node });
         self.on_health_changed(node, cause, sink);
-        self.resume_worker(node);
+        self.workers.resume_worker(node, &self.active_policies, &self.setup, &mut self.timeline);
         for envelope in inbox {
             self.on_control_message(node, &envelope, sink);
         }
-        self.start_heartbeats(node);
-        self.request_scheduling(node);
-    }
-
-    /// Schedules a worker's first heartbeat, staggered so that workers created together do not all
-    /// send at once.
-    pub(in crate::world) fn schedule_first_heartbeat(&mut self, node: NodeId) {
-        if let Some(heartbeat) = self.active_policies.heartbeat {
-            self.arm_heartbeat(
-                node,
-                Duration(
-                    (heartbeat.0 * u64::from(node.0 % HEARTBEAT_PHASES + 1)
-                        / u64::from(HEARTBEAT_PHASES))
-                    .max(1),
-                ),
-            );
-        }
-    }
-
-    fn start_heartbeats(&mut self, node: NodeId) {
-        if let Some(heartbeat) = self.active_policies.heartbeat {
-            self.arm_heartbeat(node, Duration(heartbeat.0.min(RESUME_HEARTBEAT_DELAY.0)));
-        }
+        self.workers.start_heartbeats(node, &self.active_policies, &mut self.timeline);
+        self.workers.request_scheduling(node);
     }
 
     fn slow(&mut self, node: NodeId, factor: f64, sink: &mut AnySink<'_>) {
-        self.suspend_worker(node);
-        let worker = &mut self.workers[node.index()];
+        self.workers.suspend_worker(node, &self.active_policies, &self.setup, &mut self.timeline);
+        let worker = &mut self.workers[node];
         let speed = Speed(((f64::from(worker.nominal_speed.0) * factor + 0.5) as u32).max(1));
         worker.speed = speed;
         if worker.is_healthy() {
-            self.resume_worker(node);
+            self.workers.resume_worker(
+                node,
+                &self.active_policies,
+                &self.setup,
+                &mut self.timeline,
+            );
         }
-        self.emit(sink, Site::Worker(node), None, EventKind::NodeSlowed { node, speed: speed.0 });
+        self.timeline.emit(
+            sink,
+            Site::Worker(node),
+            None,
+            EventKind::NodeSlowed { node, speed: speed.0 },
+        );
     }
 
     fn remove(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         self.discard_tasks_and_containers(node, sink);
-        let now = self.now;
-        let worker = &mut self.workers[node.index()];
+        let now = self.timeline.now;
+        let worker = &mut self.workers[node];
         worker.removed = true;
         worker.left_at = Some(now);
-        let cause = self.emit(sink, Site::Worker(node), cause, EventKind::NodeRemoved { node });
+        let cause =
+            self.timeline.emit(sink, Site::Worker(node), cause, EventKind::NodeRemoved { node });
         self.on_health_changed(node, cause, sink);
         self.propose_for_input(Command::RemoveNode { node }, cause, sink);
     }
 
     fn submit_from_input(&mut self, submit: &Submit, sink: &mut AnySink<'_>) {
-        let Some(class) = self.class_by_name(&submit.class) else { return };
+        let Some(class) = self.setup.class_by_name(&submit.class) else { return };
         let mut attributes = self
             .setup
             .task_attributes(submit.declared_attributes(), self.setup.class_attributes(class));

@@ -6,8 +6,6 @@
 use crate::world::workers::context_switch::ContextSwitch;
 use crate::world::workers::io::BlockedTask;
 use crate::world::workers::processor_sharing::SharingState;
-use crate::world::workers::worker::Worker;
-use std::ops::{Index, IndexMut};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::event_queue::TimerId;
 use switchyard_base::ids::{NodeId, Resources, Seq, Speed, TaskId};
@@ -32,32 +30,7 @@ impl ServerId {
     }
 }
 
-impl Index<ServerId> for Vec<Worker> {
-    type Output = Server;
-
-    #[inline]
-    fn index(&self, id: ServerId) -> &Server {
-        let worker = &self[id.node.index()];
-        if id.slot == 0 {
-            &worker.host_server
-        } else {
-            &worker.replicas[usize::from(id.slot) - 1].server
-        }
-    }
-}
-
-impl IndexMut<ServerId> for Vec<Worker> {
-    #[inline]
-    fn index_mut(&mut self, id: ServerId) -> &mut Server {
-        let worker = &mut self[id.node.index()];
-        if id.slot == 0 {
-            &mut worker.host_server
-        } else {
-            &mut worker.replicas[usize::from(id.slot) - 1].server
-        }
-    }
-}
-
+#[derive(Clone)]
 pub(in crate::world) struct Server {
     pub capacity: Resources,
     pub free: Resources,
@@ -125,19 +98,6 @@ impl RunningTask {
     /// Returns whether the task takes part in processor sharing.
     pub fn is_sharing(&self) -> bool {
         self.item.demand.cpu > 0
-    }
-}
-
-impl Clone for Server {
-    fn clone(&self) -> Self {
-        Self {
-            queue: self.queue.boxed_clone(),
-            running: self.running.clone(),
-            switches: self.switches.clone(),
-            blocked: self.blocked.clone(),
-            processor_share: self.processor_share.clone(),
-            ..*self
-        }
     }
 }
 
