@@ -32,6 +32,7 @@ pub mod interpreter;
 #[doc(hidden)]
 pub mod quantity;
 pub mod policy;
+pub mod custom_keys;
 pub mod failure;
 pub mod event_queue;
 pub mod dist;

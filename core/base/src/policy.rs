@@ -3,8 +3,9 @@
 //!
 //! A family (queue disciplines, balancers, ...) is a marker type with one `const` table. The web
 //! page's menus, `switchyard list`, scenario parsing, the schema, the docs and the tests all read
-//! that table and nothing else.
+//! that table and nothing else. A program adds a policy of its own with [`Policy::custom`].
 
+mod custom;
 mod keyed;
 mod param;
 mod protocols;
@@ -13,18 +14,19 @@ mod read;
 pub mod script;
 mod stack;
 
+pub use custom::{CUSTOM_INDEX, Extensible};
 pub use keyed::KeyedValues;
 pub use param::{LIST_MAX, Param, ParamKind, Value, Values};
 #[doc(hidden)]
 pub use protocols::Protocols;
 pub use stack::{STACK_MAX, Stack};
 
+use crate::custom_keys::{self, CustomEntry};
 use crate::hint::spelling_hint;
 use script::{Script, ScriptSupport};
 use serde::ser::SerializeMap;
 use serde::{Serialize, Serializer};
 use std::fmt;
-use std::marker::PhantomData;
 use switchyard_text::localise;
 
 /// A table of policies that all build the same type of object.
@@ -48,7 +50,8 @@ pub trait Family: 'static {
     #[doc(hidden)]
     const ABBREVIATIONS: &'static [(&'static str, &'static str)] = &[];
 
-    /// Returns the entry with this [`Policy::index`], which may be the entry for scripts.
+    /// Returns the entry with this [`Policy::index`], which may be the entry for scripts. A custom
+    /// policy has none here; use [`Policy::entry`].
     fn entry_at(index: usize) -> Option<&'static Entry<Self::Object>> {
         Self::TABLE
             .get(index)
@@ -125,15 +128,14 @@ pub use self::ScoreUnit as Measure;
 
 /// A policy of family `F` with the parameter values that a scenario or a user chose.
 ///
-/// Invariant: the family has an entry at `index`, and `values` holds one valid value for each of
-/// its parameters.
+/// Invariant: `values` holds one valid value for each parameter of the entry.
 pub struct Policy<F: Family> {
     index: usize,
     values: Values,
     /// The policy's script if `index` is [`script::INDEX`]. Otherwise an unrelated script that is
     /// only stored here; see [`Policy::script_slot`].
     script: Option<Script>,
-    family: PhantomData<F>,
+    entry: &'static Entry<F::Object>,
 }
 
 impl<F: Family> Policy<F> {
@@ -141,9 +143,12 @@ impl<F: Family> Policy<F> {
     /// key.
     pub fn new(key: &str) -> Option<Self> {
         let index = F::TABLE.iter().position(|entry| entry.key == key)?;
-        let values =
-            Values(F::TABLE[index].params.iter().map(|param| param.kind.default()).collect());
-        Some(Self { index, values, script: None, family: PhantomData })
+        Some(Self::with_defaults(index, &F::TABLE[index]))
+    }
+
+    fn with_defaults(index: usize, entry: &'static Entry<F::Object>) -> Self {
+        let values = Values(entry.params.iter().map(|param| param.kind.default()).collect());
+        Self { index, values, script: None, entry }
     }
 
     /// Creates a scripted policy, or returns `None` if the family does not support scripts. A
@@ -151,7 +156,7 @@ impl<F: Family> Policy<F> {
     pub fn scripted(script: Script) -> Option<Self> {
         let index = script::INDEX;
         let values = Values(Vec::new());
-        F::SCRIPTED.map(|_| Self { index, values, script: Some(script), family: PhantomData })
+        Some(Self { index, values, script: Some(script), entry: &F::SCRIPTED?.entry })
     }
 
     /// Returns the script, if this is a scripted policy.
@@ -173,7 +178,6 @@ impl<F: Family> Policy<F> {
     }
 
     /// Returns each parameter with its value.
-    #[doc(hidden)]
     pub fn params(&self) -> impl Iterator<Item = (&'static Param, &Value)> + Clone {
         self.entry().params.iter().zip(&self.values.0)
     }
@@ -230,10 +234,11 @@ impl<F: Family> Policy<F> {
 
     /// Returns the policy's table entry.
     pub fn entry(&self) -> &'static Entry<F::Object> {
-        F::entry_at(self.index).expect("a policy is made of an entry")
+        self.entry
     }
 
-    /// Returns the policy's index in the family's table, or 255 for a script.
+    /// Returns the policy's index in the family's table, [`CUSTOM_INDEX`] for a custom policy, or
+    /// 255 for a script.
     pub fn index(&self) -> usize {
         self.index
     }
@@ -268,14 +273,18 @@ impl<F: Family> Clone for Policy<F> {
             index: self.index,
             values: self.values.clone(),
             script: self.script.clone(),
-            family: PhantomData,
+            entry: self.entry,
         }
     }
 }
 
 impl<F: Family> PartialEq for Policy<F> {
     fn eq(&self, other: &Self) -> bool {
-        self.index == other.index && self.values == other.values && self.script == other.script
+        // A table is a constant, so the addresses of built-in entries may differ between uses.
+        self.index == other.index
+            && (!self.is_custom() || std::ptr::eq(self.entry, other.entry))
+            && self.values == other.values
+            && self.script == other.script
     }
 }
 
@@ -303,11 +312,14 @@ impl<F: Family> Serialize for Policy<F> {
             !(F::LATER_PARAMS.contains(&param.key) && param.is_default(value))
         };
         let written: Vec<_> = self.params().filter(is_written).collect();
+        let custom = CustomEntry { family: F::NAME, key: self.key(), entry: self.entry };
+        let custom_key = self.is_custom().then(|| custom_keys::write(custom));
+        let key = custom_key.as_deref().unwrap_or(self.key());
         if written.is_empty() {
-            return serializer.serialize_str(self.key());
+            return serializer.serialize_str(key);
         }
         let mut map = serializer.serialize_map(Some(1))?;
-        map.serialize_entry(self.key(), &ParamsOut(written))?;
+        map.serialize_entry(key, &ParamsOut(written))?;
         map.end()
     }
 }

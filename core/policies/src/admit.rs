@@ -19,7 +19,7 @@ mod priority_shedding;
 use dyn_clone::DynClone;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::failure::Failure;
-use switchyard_base::policy::{Entry, Family, Param};
+use switchyard_base::policy::{Entry, Extensible, Family, Param};
 
 /// An attempt at the gateway.
 #[derive(Clone, Copy, Debug, Default)]
@@ -78,6 +78,8 @@ dyn_clone::clone_trait_object!(Admitter);
 /// The family of admission rules.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Admit;
+
+impl Extensible for Admit {}
 
 impl Family for Admit {
     type Object = dyn Admitter;

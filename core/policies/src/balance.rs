@@ -57,7 +57,7 @@ use switchyard_base::candidate::{CandidateId, CandidateVerdict, DecisionCandidat
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, RegionId, Resources, TaskId};
 use switchyard_base::policy::script::ScriptSupport;
-use switchyard_base::policy::{Entry, Family, Policy};
+use switchyard_base::policy::{Entry, Extensible, Family, Policy};
 use switchyard_base::rng::Rng;
 
 /// The dispatcher's view of a node, derived from its ledger of assignments.
@@ -234,6 +234,8 @@ pub struct Balance;
 
 /// A balancer with its parameters.
 pub type BalancePolicy = Policy<Balance>;
+
+impl Extensible for Balance {}
 
 impl Family for Balance {
     type Object = dyn Balancer;

@@ -16,7 +16,7 @@ pub mod gossip;
 use dyn_clone::DynClone;
 use swim::Status;
 use switchyard_base::clock::{Duration, Time};
-use switchyard_base::policy::{Entry, Family, Param, Policy};
+use switchyard_base::policy::{Entry, Extensible, Family, Param, Policy};
 use switchyard_base::rng::Rng;
 
 /// A failure detector.
@@ -208,6 +208,8 @@ pub struct Detection;
 
 /// A failure detector with its parameters.
 pub type DetectPolicy = Policy<Detection>;
+
+impl Extensible for Detection {}
 
 impl Family for Detection {
     type Object = Detector;

@@ -23,7 +23,7 @@ use dyn_clone::DynClone;
 use serde::Serialize;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::failure::Failure;
-use switchyard_base::policy::{Entry, Family};
+use switchyard_base::policy::{Entry, Extensible, Family};
 
 /// An attempt that a client is about to send.
 #[derive(Clone, Copy, Debug, Default)]
@@ -132,6 +132,8 @@ dyn_clone::clone_trait_object!(Gate);
 /// The family of guards.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Guard;
+
+impl Extensible for Guard {}
 
 impl Family for Guard {
     type Object = dyn Gate;

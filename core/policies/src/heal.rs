@@ -22,7 +22,7 @@ use dyn_clone::DynClone;
 use serde::Serialize;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, TaskId};
-use switchyard_base::policy::{Entry, Family};
+use switchyard_base::policy::{Entry, Extensible, Family};
 
 /// An event that is reported to a healing rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -106,6 +106,8 @@ dyn_clone::clone_trait_object!(Healer);
 /// The family of healing rules.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Heal;
+
+impl Extensible for Heal {}
 
 impl Family for Heal {
     type Object = dyn Healer;

@@ -39,7 +39,7 @@ use switchyard_base::clock::Duration;
 use switchyard_base::graph::Graph;
 use switchyard_base::ids::{NodeId, Resources};
 use switchyard_base::policy::script::ScriptSupport;
-use switchyard_base::policy::{Entry, Family, Policy};
+use switchyard_base::policy::{Entry, Extensible, Family, Policy};
 
 /// A decision of a placement rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -110,6 +110,8 @@ pub struct Place;
 
 /// A placement rule with its parameters.
 pub type PlacePolicy = Policy<Place>;
+
+impl Extensible for Place {}
 
 impl Family for Place {
     type Object = dyn Placer;

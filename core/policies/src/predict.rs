@@ -20,7 +20,7 @@ mod growth;
 
 use switchyard_base::clock::{Duration, LONGEST_MICROS};
 use switchyard_base::ids::{ClassId, Resources, TenantId};
-use switchyard_base::policy::{Entry, Family, Policy};
+use switchyard_base::policy::{Entry, Extensible, Family, Policy};
 
 /// The attributes of a task that are known before it runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -57,6 +57,8 @@ pub struct Predict;
 
 /// A predictor with its parameters.
 pub type PredictPolicy = Policy<Predict>;
+
+impl Extensible for Predict {}
 
 impl Family for Predict {
     type Object = dyn Predictor;

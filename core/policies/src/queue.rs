@@ -60,7 +60,7 @@ use switchyard_base::candidate::{CandidateVerdict, DecisionCandidate, RECORDED_C
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{ClassId, NodeId, Resources, TaskId, TenantId};
 use switchyard_base::policy::script::ScriptSupport;
-use switchyard_base::policy::{Entry, Family, Policy};
+use switchyard_base::policy::{Entry, Extensible, Family, Policy};
 use switchyard_base::rng::Rng;
 
 /// A task as a queue sees it.
@@ -355,6 +355,8 @@ pub struct Queue;
 
 /// A queue discipline with its parameters.
 pub type QueuePolicy = Policy<Queue>;
+
+impl Extensible for Queue {}
 
 impl Family for Queue {
     type Object = dyn QueueDiscipline;

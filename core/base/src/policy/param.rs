@@ -19,14 +19,13 @@ pub struct Param {
 impl Param {
     /// Declares a duration parameter without an upper bound. `min` and `default` are in
     /// milliseconds.
-    #[doc(hidden)]
     pub const fn millis(key: &'static str, min: u64, default: u64, help: &'static str) -> Self {
         let min = Duration::from_millis(min);
         let default = Duration::from_millis(default);
         Self { key, help, kind: ParamKind::Duration { min, max: Duration::LONGEST, default } }
     }
 
-    #[doc(hidden)]
+    /// Declares an integer parameter with inclusive bounds.
     pub const fn integer(
         key: &'static str,
         min: i64,
@@ -37,7 +36,7 @@ impl Param {
         Self { key, help, kind: ParamKind::Integer { min, max, default } }
     }
 
-    #[doc(hidden)]
+    /// Declares a real-valued parameter with inclusive bounds.
     pub const fn real(
         key: &'static str,
         min: f64,
@@ -49,7 +48,6 @@ impl Param {
     }
 
     /// Declares a choice parameter whose default is the first option.
-    #[doc(hidden)]
     pub const fn choice(
         key: &'static str,
         options: &'static [&'static str],
@@ -191,7 +189,6 @@ pub struct Values(pub Vec<Value>);
 
 impl Param {
     /// Returns whether `value` is this parameter's default.
-    #[doc(hidden)]
     pub fn is_default(&self, value: &Value) -> bool {
         *value == self.kind.default()
     }
@@ -208,13 +205,11 @@ impl Values {
     }
 
     /// Returns the duration at `index`, in microseconds.
-    #[doc(hidden)]
     pub fn micros(&self, index: usize) -> f64 {
         self.duration(index).0 as f64
     }
 
     /// Returns the integer at `index`, whose bounds must fit in a `u32`.
-    #[doc(hidden)]
     pub fn count(&self, index: usize) -> u32 {
         self.integer(index) as u32
     }

@@ -3,8 +3,9 @@
 //! was expected.
 
 use super::script::{self, Script};
-use super::{Entry, Family, LIST_MAX, Param, ParamKind, Policy, Value};
+use super::{CUSTOM_INDEX, Entry, Family, LIST_MAX, Param, ParamKind, Policy, Value};
 use crate::clock::Duration;
+use crate::custom_keys;
 use crate::hint::{spelling_hint, truncate_for_message};
 use serde::de::{
     self, Deserialize, DeserializeSeed, Deserializer, IntoDeserializer, MapAccess, SeqAccess,
@@ -39,6 +40,10 @@ impl<'de, F: Family> Visitor<'de> for PolicyVisitor<F> {
                 "a script needs its source: {script: {source: ...}}",
                 "脚本需要源代码：{script: {source: ...}}"
             )));
+        }
+        let custom = custom_keys::read(F::NAME, key).map_err(E::custom)?;
+        if let Some(entry) = custom.and_then(|entry| entry.downcast_ref()) {
+            return Ok(Policy::with_defaults(CUSTOM_INDEX, entry));
         }
         let normalized = || Policy::new(&key.to_lowercase().replace(['-', ' '], "_"));
         let abbreviated = || {
