@@ -64,7 +64,7 @@ pub use model::{Textbook, TextbookModel};
 pub use replicas::{EtcdTrace, Step};
 pub use report::{About, Counterexample, Counterexample as Catch, LabInputInfo};
 pub use schedule::Schedule;
-pub use switchyard_diagram::{Exploration, Outcome, PropertyOutcome};
+pub use switchyard_diagram::{Exploration, Outcome, PropertyOutcome, Recording};
 pub use switchyard_explore::{Limits, Progress, SearchLimits};
 
 // An alias kept for compatibility with earlier releases.

@@ -188,7 +188,8 @@ impl RunConfig {
         crate::check::additions::check(&self.additions, &self.scenario)
     }
 
-    /// Returns YAML that [`RunConfig::parse`] reads back as an equal configuration.
+    /// Returns YAML that [`RunConfig::parse`] reads back as an equal configuration, unless there is
+    /// a custom policy; see [`RunConfig::try_to_yaml`].
     pub fn to_yaml(&self) -> String {
         to_yaml(self)
     }

@@ -8,6 +8,7 @@ use serde::de::value::{MapAccessDeserializer, StrDeserializer};
 use serde::de::{self, DeserializeSeed, MapAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize};
 use std::fmt;
+use switchyard_base::custom_keys;
 use switchyard_base::policy::{Family as _, Policy, Stack};
 use switchyard_policies::admit::Admit;
 use switchyard_policies::balance::BalancePolicy;
@@ -256,14 +257,15 @@ const FIRST_KEYS: [&str; 2 + Detection::TABLE.len()] = {
 };
 
 impl<'de> DeserializeSeed<'de> for DetectSpecVisitor {
-    type Value = &'static str;
+    type Value = String;
 
     fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Self::Value, D::Error> {
         let key = String::deserialize(deserializer)?;
-        FIRST_KEYS
-            .into_iter()
-            .find(|candidate| *candidate == key)
-            .ok_or_else(|| de::Error::unknown_field(&key, &FIRST_KEYS))
+        if FIRST_KEYS.contains(&key.as_str()) || custom_keys::is_custom(Detection::NAME, &key) {
+            Ok(key)
+        } else {
+            Err(de::Error::unknown_field(&key, &FIRST_KEYS))
+        }
     }
 }
 
@@ -284,17 +286,19 @@ impl<'de> Visitor<'de> for DetectSpecVisitor {
 
     fn visit_map<A: MapAccess<'de>>(self, mut rest: A) -> Result<DetectSpec, A::Error> {
         let first = rest.next_key_seed(self)?;
+        let is_timeout = matches!(first.as_deref(), None | Some("heartbeat" | "timeout"));
         let map = MapAccessDeserializer::new(PeekedMap { first, rest });
-        match first.and_then(DetectPolicy::new) {
-            Some(_) => DetectPolicy::deserialize(map).map(DetectSpec::Policy),
-            None => Detect::deserialize(map).map(DetectSpec::Timeout),
+        if is_timeout {
+            Detect::deserialize(map).map(DetectSpec::Timeout)
+        } else {
+            DetectPolicy::deserialize(map).map(DetectSpec::Policy)
         }
     }
 }
 
 /// A map whose first key was read already.
 struct PeekedMap<A> {
-    first: Option<&'static str>,
+    first: Option<String>,
     rest: A,
 }
 
@@ -306,7 +310,7 @@ impl<'de, A: MapAccess<'de>> MapAccess<'de> for PeekedMap<A> {
         seed: K,
     ) -> Result<Option<K::Value>, A::Error> {
         match self.first.take() {
-            Some(key) => seed.deserialize(StrDeserializer::new(key)).map(Some),
+            Some(key) => seed.deserialize(StrDeserializer::new(&key)).map(Some),
             None => self.rest.next_key_seed(seed),
         }
     }

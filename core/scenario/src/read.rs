@@ -11,6 +11,7 @@ use super::{Additions, Problem, RunConfig, Scenario, Source, VERSION};
 use serde::Deserialize;
 use std::borrow::Cow;
 use std::fmt;
+use switchyard_base::custom_keys::RoundTrip;
 use switchyard_base::hint::truncate_for_message;
 use switchyard_base::yaml::{self, Node, NodeDeserializer, Pair, ReadError, SourcePosition, Value};
 use switchyard_text::{localise, message, phrase};
@@ -216,6 +217,7 @@ fn apply_overrides(
         let tasks: Vec<_> = config.scenario.workload.iter_mut().map(take).collect();
         (tasks, std::mem::take(&mut config.additions.workload))
     });
+    let _keeps_custom_policies = RoundTrip::begin();
     let json = serde_json::to_string(&config).expect("scenarios have text keys");
     let json = escape_json(&json);
     let changed =

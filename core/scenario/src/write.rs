@@ -2,8 +2,8 @@
 //!
 //! Parsing the output gives an equal scenario.
 
-use super::Scenario;
 use super::repair::escape_json;
+use super::{RunConfig, Scenario, ScenarioError};
 use serde::Serialize;
 use std::fmt::Write;
 use switchyard_base::yaml::{Node, Value, parse, parse_trusted};
@@ -15,6 +15,23 @@ impl Scenario {
     /// Returns YAML that [`Scenario::parse`] reads back as an equal scenario.
     pub fn to_yaml(&self) -> String {
         to_yaml(self)
+    }
+}
+
+impl RunConfig {
+    /// Returns the YAML of [`RunConfig::to_yaml`], after checking that it can be read back.
+    ///
+    /// # Errors
+    /// Returns an error if the configuration is invalid, or has a
+    /// [custom policy](switchyard_base::policy::Policy::custom). The error has a path but no line.
+    pub fn try_to_yaml(&self) -> Result<String, ScenarioError> {
+        let yaml = self.to_yaml();
+        Self::parse_long(&yaml, &[]).map_err(|error| ScenarioError {
+            line: 0,
+            column: 0,
+            ..error
+        })?;
+        Ok(yaml)
     }
 }
 

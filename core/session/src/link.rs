@@ -214,6 +214,17 @@ impl RunLink {
             .text()
     }
 
+    /// Returns the text of [`RunLink::encode`], after checking that it can be decoded.
+    ///
+    /// # Errors
+    /// Returns an error if the link is too long, if its scenario is invalid, or if it has a
+    /// [custom policy](switchyard_base::policy::Policy::custom).
+    pub fn try_encode(&self) -> Result<String, LinkError> {
+        let text = self.encode();
+        Self::decode(&text)?;
+        Ok(text)
+    }
+
     /// Decodes a link from its text, with or without `#`, or from a whole URL.
     ///
     /// # Errors

@@ -13,6 +13,7 @@
 //! A lane cannot win by leaving work undone: see [`shortfalls`].
 
 mod setting;
+mod named_lanes;
 mod metric;
 mod estimate;
 mod percentiles;
@@ -124,7 +125,10 @@ impl Race {
         seeds: u32,
     ) -> Result<Self, RaceError> {
         setting::check_seeds(seeds)?;
-        let lanes = lane_configs(base, settings)?;
+        Self::start(lane_configs(base, settings)?, seeds)
+    }
+
+    fn start(lanes: Vec<LaneConfig>, seeds: u32) -> Result<Self, RaceError> {
         let seed_run = Some(SeedRun::new(&lanes, lanes[0].config.scenario.seed)?);
         Ok(Self { lanes, seeds, outcomes: Vec::new(), seed_run })
     }

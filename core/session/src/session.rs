@@ -40,6 +40,7 @@ pub use watch::{AdvanceOutcome, Advanced, BreakpointHit, Hit, Watch};
 use branch::{Branch, Snapshot};
 use comparison::Comparison;
 use history::UndoHistory;
+use std::fmt;
 use std::rc::Rc;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{ClassId, ContainerId, NodeId, Seq, ServiceId, TaskId};
@@ -87,6 +88,14 @@ impl NextIds {
 /// The reason why an action was rejected, as a message for the user.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ActionRejected(pub String);
+
+impl fmt::Display for ActionRejected {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.0)
+    }
+}
+
+impl std::error::Error for ActionRejected {}
 
 /// The older name of [`ActionRejected`].
 pub use self::ActionRejected as Rejected;

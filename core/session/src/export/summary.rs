@@ -3,11 +3,7 @@
 use super::Report;
 use super::services::write_services;
 use std::fmt::Write;
-use switchyard_base::policy::{Family, ParamKind, Value};
-use switchyard_policies::balance::Balance;
-use switchyard_policies::place::Place;
-use switchyard_policies::predict::Predict;
-use switchyard_policies::queue::Queue;
+use switchyard_base::policy::{Family, ParamKind, Policy, Value};
 use switchyard_scenario::{Binding, Scenario};
 use switchyard_text::count_with_noun;
 use switchyard_world::expect::ExpectationResult;
@@ -49,7 +45,7 @@ pub fn text_with_progress(
         if !view.services.is_empty() {
             out.push('\n');
         }
-        let _ = write_tasks(&mut out, view, progress);
+        let _ = write_tasks(&mut out, scenario, view, progress);
     }
     let _ = write_workers(&mut out, scenario, &view.workers);
     if !omit_tasks {
@@ -73,7 +69,7 @@ fn write_header(out: &mut String, scenario: &Scenario, view: &View) -> std::fmt:
         Binding::Early => "early binding",
         Binding::Late => "late binding",
     };
-    let queue = describe_policy::<Queue>(&view.queue_policy);
+    let queue = describe_policy(&view.queue_policy, &scenario.policies.queue);
     let node_selection = match view.place_policy.key {
         _ if scenario.workload.is_empty() && scenario.batch.is_some() => {
             "nodes by the batch scheduler".to_owned()
@@ -81,8 +77,10 @@ fn write_header(out: &mut String, scenario: &Scenario, view: &View) -> std::fmt:
         _ if view.binding.queue_chooses_nodes(view.queue_policy.key) => {
             "nodes by backfilling".to_owned()
         }
-        "balancer" => format!("balance {}", describe_policy::<Balance>(&view.balance_policy)),
-        _ => format!("place {}", describe_policy::<Place>(&view.place_policy)),
+        "balancer" => {
+            format!("balance {}", describe_policy(&view.balance_policy, &scenario.policies.balance))
+        }
+        _ => format!("place {}", describe_policy(&view.place_policy, &scenario.policies.place)),
     };
     writeln!(
         out,
@@ -91,11 +89,15 @@ fn write_header(out: &mut String, scenario: &Scenario, view: &View) -> std::fmt:
     )
 }
 
-fn describe_policy<F: Family>(policy: &PolicyView) -> String {
-    let entry = F::TABLE.iter().find(|entry| entry.key == policy.key);
-    let kinds = entry.into_iter().flat_map(|entry| entry.params).map(|param| param.kind);
-    let formatted = kinds.zip(&policy.params).map(|(kind, (key, value))| match (kind, value) {
-        (ParamKind::Choice { options, .. }, Value::Choice(index)) => {
+/// Formats a policy with its parameters. A custom policy is in no table, so its choices are named
+/// only if it is the scenario's `initial` policy, and are numbered otherwise.
+fn describe_policy<F: Family>(policy: &PolicyView, initial: &Policy<F>) -> String {
+    let entry = F::entry_of(policy.key).or((initial.key() == policy.key).then(|| initial.entry()));
+    let mut kinds = entry.into_iter().flat_map(|entry| entry.params).map(|param| param.kind);
+    let formatted = policy.params.iter().map(|(key, value)| match (kinds.next(), value) {
+        (Some(ParamKind::Choice { options, .. }), Value::Choice(index))
+            if *index < options.len() =>
+        {
             format!("{key} {}", options[*index])
         }
         _ => format!("{key} {}", format_value(value)),
@@ -122,7 +124,12 @@ fn unquoted(value: &serde_json::Value) -> String {
     }
 }
 
-fn write_tasks(out: &mut String, view: &View, progress: &Progress) -> std::fmt::Result {
+fn write_tasks(
+    out: &mut String,
+    scenario: &Scenario,
+    view: &View,
+    progress: &Progress,
+) -> std::fmt::Result {
     writeln!(
         out,
         "{:<20}{:>8}  {:<11}{:>10}{:>10}{:>10}{:>10}{:>10}",
@@ -199,7 +206,7 @@ fn write_tasks(out: &mut String, view: &View, progress: &Progress) -> std::fmt::
         writeln!(
             out,
             "work predicted by {}, mean error {error}",
-            describe_policy::<Predict>(&view.predict_policy)
+            describe_policy(&view.predict_policy, &scenario.policies.predict)
         )?;
     }
     Ok(())

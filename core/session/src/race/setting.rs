@@ -277,7 +277,7 @@ impl Setting {
 }
 
 /// Removes the scripted inputs that would replace a policy under comparison.
-fn remove_policy_changes(lanes: &mut [LaneConfig]) {
+pub(super) fn remove_policy_changes(lanes: &mut [LaneConfig]) {
     for Replaceable { path, is_equal, is_replaced } in REPLACEABLE {
         let first = &lanes[0].config.scenario.policies;
         let differs = lanes.iter().any(|lane| !is_equal(first, &lane.config.scenario.policies));

@@ -68,8 +68,9 @@ pub struct FirstDifference {
 }
 
 impl Row {
-    /// Returns the mean of the metric named `key`, if the lane has it.
-    pub(crate) fn mean(&self, key: &str) -> Option<f64> {
+    /// Returns the mean of the metric named `key`, such as `wait_mean`, if the lane has it.
+    /// [`RACE_METRICS`] lists the keys.
+    pub fn mean(&self, key: &str) -> Option<f64> {
         Some(
             self.figures
                 .get(RACE_METRICS.iter().position(|metric| metric.key == key)?)?

@@ -1,0 +1,56 @@
+//! Races whose lanes are given as values instead of as overrides in text.
+
+use super::setting::{check_seeds, remove_policy_changes};
+use super::{Race, RaceError, Setting, lane_configs, settings_from_policies};
+use switchyard_scenario::{Policies, RunConfig};
+
+impl Race {
+    /// Creates a race with a lane for each pair of a name and the policies that replace those of
+    /// `base`. Unlike a [`Setting`], a lane can have a
+    /// [custom policy](switchyard_base::policy::Policy::custom).
+    ///
+    /// ```
+    /// # mod switchyard {
+    /// #     pub use {switchyard_policies::queue, switchyard_scenario as scenario};
+    /// #     pub use switchyard_session::race;
+    /// # }
+    /// use switchyard::scenario::{Policies, RunConfig};
+    /// use switchyard::{queue::QueuePolicy, race::Race};
+    ///
+    /// let config = RunConfig::parse(
+    ///     "{version: 1, nodes: [{}], workload: [{tasks: [{work: 8s}, {work: 2s}]}]}",
+    /// )?;
+    /// let before = config.scenario.policies.clone();
+    /// let after = Policies { queue: QueuePolicy::new("sjf").unwrap(), ..before.clone() };
+    /// let mut race = Race::from_policies(&config, &[("before", before), ("after", after)], 1)?;
+    /// while !race.advance(10_000)? {}
+    /// assert_eq!(race.table().lanes[0].mean("wait_mean"), Some(4.0));
+    /// assert_eq!(race.table().lanes[1].mean("wait_mean"), Some(1.0));
+    /// # Ok::<(), Box<dyn std::error::Error>>(())
+    /// ```
+    ///
+    /// # Errors
+    /// Returns an error if the lanes or seeds are invalid, as for [`Race::new`].
+    pub fn from_policies(
+        base: &RunConfig,
+        lanes: &[(&str, Policies)],
+        seeds: u32,
+    ) -> Result<Self, RaceError> {
+        check_seeds(seeds)?;
+        let (unchanged, policies): (Vec<_>, Vec<_>) = lanes
+            .iter()
+            .cloned()
+            .map(|(name, policies)| (Setting { name: name.to_owned(), sets: Vec::new() }, policies))
+            .unzip();
+        let mut lanes = lane_configs(base, &unchanged)?;
+        for ((lane, setting), policies) in
+            lanes.iter_mut().zip(settings_from_policies(&policies)).zip(policies)
+        {
+            // The overrides only describe the lane. Applying them would fail for a custom policy.
+            lane.setting.sets = setting.sets;
+            lane.config.scenario.policies = policies;
+        }
+        remove_policy_changes(&mut lanes);
+        Self::start(lanes, seeds)
+    }
+}
