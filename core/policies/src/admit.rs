@@ -68,7 +68,7 @@ pub trait Admitter: DynClone + Send {
     /// Returns the rule's state as `[current, maximum]`, if it has one: tokens, delayed attempts,
     /// or its view of the queue length.
     #[doc(hidden)]
-    fn level(&self, _arrival: &Arrival) -> Option<[f64; 2]> {
+    fn gauge_reading(&self, _arrival: &Arrival) -> Option<[f64; 2]> {
         None
     }
 }

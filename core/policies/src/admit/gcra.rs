@@ -54,7 +54,7 @@ impl Admitter for Gcra {
         reject_if(!self.arrive(arrival.now).is_zero(), Failure::RateLimited)
     }
 
-    fn level(&self, arrival: &Arrival) -> Option<[f64; 2]> {
+    fn gauge_reading(&self, arrival: &Arrival) -> Option<[f64; 2]> {
         let bucket = self.interval + self.tolerance;
         let left = bucket.saturating_sub(self.theoretical_arrival.since(arrival.now));
         Some([left, bucket].map(|span| span.0 as f64 / self.interval.0.max(1) as f64))

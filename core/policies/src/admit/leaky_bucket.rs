@@ -49,7 +49,7 @@ impl Admitter for Bucket {
         Ok(delay)
     }
 
-    fn level(&self, arrival: &Arrival) -> Option<[f64; 2]> {
+    fn gauge_reading(&self, arrival: &Arrival) -> Option<[f64; 2]> {
         let gaps = (self.next_departure - arrival.now.0 as f64) / self.gap;
         Some([(gaps - 1e-9).max(0.0).floor(), self.queue_limit])
     }

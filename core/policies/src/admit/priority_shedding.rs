@@ -49,7 +49,7 @@ impl Admitter for Shedder {
         reject_if(arrival.queue >= self.limit_at(priority), Failure::Shed)
     }
 
-    fn level(&self, arrival: &Arrival) -> Option<[f64; 2]> {
+    fn gauge_reading(&self, arrival: &Arrival) -> Option<[f64; 2]> {
         Some([arrival.queue, self.limit_at(arrival.priority)].map(f64::from))
     }
 }

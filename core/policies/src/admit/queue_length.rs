@@ -25,7 +25,7 @@ impl Admitter for TailDrop {
         reject_if(arrival.queue >= self.0, Failure::Shed)
     }
 
-    fn level(&self, arrival: &Arrival) -> Option<[f64; 2]> {
+    fn gauge_reading(&self, arrival: &Arrival) -> Option<[f64; 2]> {
         Some([arrival.queue, self.0].map(f64::from))
     }
 }

@@ -65,7 +65,7 @@ impl Admitter for Red {
         reject_if(drops, Failure::Shed)
     }
 
-    fn level(&self, _arrival: &Arrival) -> Option<[f64; 2]> {
+    fn gauge_reading(&self, _arrival: &Arrival) -> Option<[f64; 2]> {
         Some([self.average, self.random_drop_range.end])
     }
 }

@@ -61,7 +61,7 @@ impl Admitter for TokenBucket {
         reject_if(self.take(arrival.now, 1.0).is_err(), Failure::RateLimited)
     }
 
-    fn level(&self, arrival: &Arrival) -> Option<[f64; 2]> {
+    fn gauge_reading(&self, arrival: &Arrival) -> Option<[f64; 2]> {
         Some([self.tokens_at(arrival.now), self.burst])
     }
 }

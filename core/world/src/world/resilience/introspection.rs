@@ -89,7 +89,7 @@ impl<'a> ClientGroupView<'a> {
             draw: 1.0,
         };
         let (_, rule) = self.state.admission_rules.get(self.tier_depth())?.get(index)?;
-        rule.level(&arrival)
+        rule.gauge_reading(&arrival)
     }
 }
 

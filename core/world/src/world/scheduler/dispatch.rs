@@ -483,7 +483,8 @@ impl World {
         let (balancer, policy_index) =
             canary.unwrap_or((balancer, self.active_policies.policies.balance.index()));
         let balancer = balancer.for_set(candidate_set);
-        if policy_index == switchyard_policies::script::INDEX {
+        // Only custom and scripted balancers, which have the highest indices, use the record.
+        if policy_index >= switchyard_base::policy::CUSTOM_INDEX {
             balancer.set_next_item(item);
         }
         let picked = nodes.pick_with_changes(|nodes, changed| {

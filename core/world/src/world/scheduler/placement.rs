@@ -67,7 +67,8 @@ impl World {
                 kilometres: &|a, b| setup.kilometres(a, b),
                 why: if sink.is_enabled { Some(&mut self.candidates) } else { None },
             };
-            if self.active_policies.policies.place.script().is_some() {
+            if self.active_policies.policies.place.index() >= switchyard_base::policy::CUSTOM_INDEX
+            {
                 dispatcher.placer.set_next_item(&waiting[0]);
             }
             let profile = if sink.is_enabled { dispatcher.placer.profile() } else { None };
