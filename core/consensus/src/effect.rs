@@ -118,7 +118,6 @@ impl<P: Protocol> Outbox<P> {
     }
 
     /// Sets whether notes are recorded from now on.
-    #[doc(hidden)]
     pub fn keep_notes(&mut self, notes: bool) {
         self.keeps_notes = notes;
     }

@@ -60,7 +60,7 @@ pub enum Edit<C, S> {
     serde(bound(deserialize = "C: Clone + serde::Deserialize<'de>, S: serde::Deserialize<'de>"))
 )]
 pub struct Journal<C, S> {
-    #[doc(hidden)]
+    /// The entries that are not compacted yet.
     pub log: Log<C>,
     checkpoint: Option<Checkpoint<S>>,
 }
@@ -72,7 +72,7 @@ impl<C, S> Default for Journal<C, S> {
 }
 
 impl<C: Value, S: Value> Journal<C, S> {
-    #[doc(hidden)]
+    /// Applies `edit` to the log and the checkpoint.
     pub fn edit(&mut self, edit: Edit<C, S>) {
         match edit {
             Edit::Append(entries) => drop(self.log.append(self.log.last_index(), entries)),

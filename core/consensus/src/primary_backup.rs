@@ -47,15 +47,13 @@ const PING_BITS: u32 = 32;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Durable {
-    #[doc(hidden)]
+    /// The latest view that the replica knows.
     pub view: View,
     /// At a backup: the latest view whose state it has. At the primary: the latest view whose state
     /// every backup has. At the view service: the latest view that the primary has acknowledged.
-    #[doc(hidden)]
     pub synced_view: Term,
     /// The number of times that the server has started. Distinguishes pings from before and after a
     /// restart.
-    #[doc(hidden)]
     pub start_count: u64,
 }
 

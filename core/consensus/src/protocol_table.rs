@@ -63,7 +63,6 @@ pub fn profile(key: &str) -> Option<&'static Profile> {
 }
 
 /// Returns the protocol's word for a term, such as `ballot` or `view`.
-#[doc(hidden)]
 pub fn term_noun(control: &ControlPolicy) -> &'static str {
     match control.term_numbering() {
         Numbering::Ballots => "ballot",

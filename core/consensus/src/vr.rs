@@ -41,13 +41,11 @@ use view_change::Responses;
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Numbers {
     /// The number of times that the replica has started, which serves as its recovery nonce.
-    #[doc(hidden)]
     pub starts: u64,
-    #[doc(hidden)]
+    /// The replica's view number.
     pub view: u64,
     /// The last view in which the replica's mode was normal. The copy on disk is current only with
     /// the parameter `disk`.
-    #[doc(hidden)]
     pub last_normal_view: u64,
 }
 

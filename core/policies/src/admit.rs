@@ -6,13 +6,10 @@
 //! work and is answered at once.
 
 mod queue_length;
-#[doc(hidden)]
-pub mod token_bucket;
+pub(crate) mod token_bucket;
 mod leaky_bucket;
-#[doc(hidden)]
-pub mod gcra;
-#[doc(hidden)]
-pub mod red;
+pub(crate) mod gcra;
+pub(crate) mod red;
 mod codel;
 mod priority_shedding;
 
@@ -67,7 +64,6 @@ pub trait Admitter: DynClone + Send {
 
     /// Returns the rule's state as `[current, maximum]`, if it has one: tokens, delayed attempts,
     /// or its view of the queue length.
-    #[doc(hidden)]
     fn gauge_reading(&self, _arrival: &Arrival) -> Option<[f64; 2]> {
         None
     }

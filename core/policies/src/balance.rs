@@ -17,34 +17,23 @@ mod power_of_d_choices;
 mod peak_ewma;
 mod weighted_least_request;
 mod modulo_hash;
-#[doc(hidden)]
-pub mod ketama;
-#[doc(hidden)]
-pub mod ring_hash;
+pub(crate) mod ketama;
+pub(crate) mod ring_hash;
 mod bounded_load;
-#[doc(hidden)]
-pub mod maglev;
+pub(crate) mod maglev;
 mod rendezvous;
-#[doc(hidden)]
-pub mod jump_hash;
-#[doc(hidden)]
-pub mod geoproximity;
+pub(crate) mod jump_hash;
+pub(crate) mod geoproximity;
 mod locality_weighted;
-#[doc(hidden)]
-pub mod priority_failover;
-#[doc(hidden)]
-pub mod bandit;
+pub(crate) mod priority_failover;
+pub(crate) mod bandit;
 
-#[doc(hidden)]
-pub mod hash;
-#[doc(hidden)]
-pub mod ring;
-#[doc(hidden)]
-pub mod circle;
+pub(crate) mod hash;
+pub(crate) mod ring;
+pub(crate) mod circle;
 mod hash_fallback;
 mod tiers;
-#[doc(hidden)]
-pub mod locality;
+pub(crate) mod locality;
 #[cfg(test)]
 mod test_driver;
 #[cfg(all(test, not(target_arch = "wasm32")))]
@@ -221,8 +210,8 @@ pub trait Balancer: Send {
     /// completion, or `None` if the task was taken off the node unfinished.
     fn finished(&mut self, _now: Time, _node: NodeId, _task: TaskId, _response: Option<Duration>) {}
 
-    /// Passes the queue's full record of the next task to a scripted balancer.
-    #[doc(hidden)]
+    /// Receives the queue's full record of a task, such as its priority and deadline, just before
+    /// the balancer picks its node. Built-in balancers do not get this call.
     fn set_next_item(&mut self, _item: &Item) {}
 
     /// Returns a boxed copy of the balancer, including its state.

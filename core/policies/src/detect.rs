@@ -5,13 +5,10 @@
 //! [`OBSERVER`], whose table decides. Consensus protocols keep their own timers.
 
 mod fixed_timeout;
-#[doc(hidden)]
-pub mod phi_accrual;
+pub(crate) mod phi_accrual;
 mod chen;
-#[doc(hidden)]
-pub mod swim;
-#[doc(hidden)]
-pub mod gossip;
+pub(crate) mod swim;
+pub(crate) mod gossip;
 
 use dyn_clone::DynClone;
 use swim::Status;

@@ -6,17 +6,13 @@
 //! no guard records it, and it is not retried.
 
 pub(crate) mod finagle_budget;
-#[doc(hidden)]
-pub mod grpc_budget;
-#[doc(hidden)]
-pub mod envoy_budget;
+pub(crate) mod grpc_budget;
+pub(crate) mod envoy_budget;
 mod circuit_breaker;
-#[doc(hidden)]
-pub mod consecutive_breaker;
+pub(crate) mod consecutive_breaker;
 mod bulkhead;
 mod aimd;
-#[doc(hidden)]
-pub mod gradient;
+pub(crate) mod gradient;
 mod backpressure;
 
 use dyn_clone::DynClone;
@@ -121,7 +117,6 @@ pub trait Gate: DynClone + Send {
     /// - Closed breaker: failures, and the calls evaluated or the failures in a row that open it.
     /// - Open breaker: seconds waited, and the full wait.
     /// - Half-open breaker: trial calls sent, and all trial calls.
-    #[doc(hidden)]
     fn gauge_reading(&self, call: &Call) -> [f64; 2] {
         [call.in_flight, self.limit().unwrap_or(0)].map(f64::from)
     }

@@ -11,12 +11,12 @@ mod replace;
 mod migrate;
 mod consecutive_errors;
 mod quarantine;
-#[doc(hidden)]
-pub mod success_rate;
+pub(crate) mod success_rate;
 mod drain;
 mod canary;
 
 mod ejection;
+pub(crate) mod replay;
 
 use dyn_clone::DynClone;
 use serde::Serialize;
@@ -124,29 +124,6 @@ impl Family for Heal {
     ];
 }
 
-/// Feeds timed `signals` to `rule` outside a simulation, and returns its remedies. Signals come
-/// before a [`Signal::Due`] at the same instant.
-#[doc(hidden)]
-pub fn replay_signals(
-    rule: &mut dyn Healer,
-    loads: &[(NodeId, u32)],
-    signals: &[(Time, Signal)],
-    until: Time,
-) -> Vec<(Time, Remedy)> {
-    let mut signals = signals.iter().copied().peekable();
-    let mut remedies = Vec::new();
-    loop {
-        let due = rule.next().unwrap_or(Time::NEVER);
-        let (now, signal) = signals.next_if(|&(at, _)| at <= due).unwrap_or((due, Signal::Due));
-        if now > until {
-            return remedies;
-        }
-        let mut cx = Context { now, nodes: loads.len(), loads, remedies: Vec::new() };
-        rule.on(&mut cx, signal);
-        remedies.extend(cx.remedies.into_iter().map(|remedy| (now, remedy)));
-    }
-}
-
 /// Returns the second and name of each remedy within 100 seconds. There are five workers, and
 /// worker i has 3 × i tasks.
 #[cfg(test)]
@@ -154,7 +131,7 @@ fn remedy_log(policy: &str, signals: &[(u64, Signal)]) -> String {
     let signals: Vec<_> =
         signals.iter().map(|&(second, signal)| (Time(second * 1_000_000), signal)).collect();
     let loads = [0, 1, 2, 3, 4].map(|node| (NodeId(node), 3 * u32::from(node)));
-    let remedies = replay_signals(
+    let remedies = replay::replay_signals(
         &mut *crate::testing::build_policy::<Heal>(policy),
         &loads,
         &signals,

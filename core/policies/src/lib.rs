@@ -18,6 +18,7 @@ pub mod scale;
 pub mod partition;
 pub mod batch;
 pub mod script;
+pub mod internals;
 #[cfg(test)]
 mod testing;
 

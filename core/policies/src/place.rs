@@ -97,8 +97,8 @@ pub trait Placer: Send {
         None
     }
 
-    /// Passes the queue's full record of the next task to a scripted rule.
-    #[doc(hidden)]
+    /// Receives the queue's full record of the first waiting task, such as its priority and
+    /// deadline, just before [`Placer::place`]. Built-in rules do not get this call.
     fn set_next_item(&mut self, _item: &Item) {}
 
     /// Returns a boxed copy of the rule, including its state.

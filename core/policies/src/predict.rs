@@ -8,11 +8,9 @@
 
 mod exact;
 mod estimate;
-#[doc(hidden)]
-pub mod exponential_average;
+pub(crate) mod exponential_average;
 mod percentile;
-#[doc(hidden)]
-pub mod least_squares;
+pub(crate) mod least_squares;
 
 mod per_scope;
 #[cfg(all(test, not(target_arch = "wasm32")))]

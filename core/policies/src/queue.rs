@@ -18,7 +18,7 @@ mod hrrn;
 mod levels;
 mod lottery;
 mod tickets;
-mod mlfq;
+pub(crate) mod mlfq;
 pub(crate) mod task_heap;
 mod top_k;
 mod kinetic;
@@ -53,8 +53,6 @@ mod machine_harness;
 mod worker_harness;
 
 pub use levels::{level_of, level_of_key};
-#[doc(hidden)]
-pub use mlfq::LevelDiscipline;
 
 use switchyard_base::candidate::{CandidateVerdict, DecisionCandidate, RECORDED_CANDIDATES_MAX};
 use switchyard_base::clock::{Duration, Time};
@@ -113,17 +111,17 @@ pub struct RemainingWork {
 }
 
 impl RemainingWork {
-    #[doc(hidden)]
+    /// Creates the remaining work of a task of the first class, to build an [`Item`] in a test.
     pub fn new(left: Duration) -> Self {
         Self::with_class(left, ClassId(0))
     }
 
-    #[doc(hidden)]
+    /// Creates the remaining work of a task of `class`.
     pub fn with_class(work: Duration, class: ClassId) -> Self {
         Self { work, class }
     }
 
-    #[doc(hidden)]
+    /// Returns the task's class.
     pub fn class(self) -> ClassId {
         self.class
     }
@@ -233,9 +231,8 @@ pub trait QueueDiscipline: Send {
     /// are as of `now` and `item.queued` is when it last started running.
     fn key(&self, now: Time, item: &Item) -> i64;
 
-    /// Records the candidates of the decision for `head`: that task, then the first few others. It
-    /// is a trait method so that it is compiled with each discipline's own `any` and `key`.
-    #[doc(hidden)]
+    /// Records the candidates of the decision for `head`: that task, then the first few others.
+    // As a trait method, this is compiled with each discipline's own `any` and `key`.
     fn record_candidates(&self, now: Time, head: &Item, candidates: &mut Vec<DecisionCandidate>) {
         candidates.push(DecisionCandidate {
             verdict: CandidateVerdict::Chosen,
@@ -312,14 +309,12 @@ pub trait QueueDiscipline: Send {
     fn block(&self, _item: &mut Item) {}
 
     /// Returns whether the discipline needs [`Self::set_burst_end`] to be called.
-    #[doc(hidden)]
     fn tracks_bursts(&self) -> bool {
         false
     }
 
     /// Records the current CPU burst of a task that is about to be enqueued. The burst ends when
     /// the task has done `end` of its work; `None` means that it is the last burst.
-    #[doc(hidden)]
     fn set_burst_end(&self, _item: &mut Item, _end: Option<Duration>) {}
 
     /// Returns the first time after `now` at which the queue reorders itself, as in a priority

@@ -22,9 +22,7 @@
 mod role;
 mod names;
 mod examples;
-#[doc(hidden)]
 pub mod records;
-#[doc(hidden)]
 pub mod meter;
 mod runner;
 mod unused;
@@ -32,9 +30,7 @@ mod key_reads;
 pub(crate) mod queue;
 pub(crate) mod balance;
 pub(crate) mod place;
-#[doc(hidden)]
 pub mod retry;
-#[doc(hidden)]
 pub mod autoscaler;
 
 pub use examples::Example;
@@ -42,7 +38,6 @@ pub use names::{Name, ScriptIdentifier};
 pub use role::Role;
 pub use switchyard_base::interpreter::{Fault, ScriptError, Slider};
 pub use switchyard_base::policy::script::{INDEX, KEY, Script};
-#[doc(hidden)]
 pub use unused::unused_definitions;
 
 use std::fmt;
@@ -63,7 +58,6 @@ pub fn score_to_number(score: i64) -> f64 {
 pub use self::score_to_number as number;
 
 /// Returns the first line of `script` with the operator `^`, if the script compiles.
-#[doc(hidden)]
 pub fn xor_line(role: Role, script: &Script) -> Option<u32> {
     runner::compile(role, script).ok()?.xor_line
 }

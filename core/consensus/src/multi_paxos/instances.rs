@@ -54,7 +54,7 @@ impl<C> Run<C> {
 /// An acceptor's durable state.
 #[derive(Clone, Debug)]
 pub struct Storage<C, S> {
-    #[doc(hidden)]
+    /// The highest ballot that the acceptor has promised.
     pub promised: Ballot,
     pub(super) checkpoint: Option<Checkpoint<S>>,
     /// The instances that have a value. Invariant: the runs ascend, do not overlap, and lie after
@@ -81,7 +81,7 @@ pub enum Write<C, S> {
 }
 
 impl<C: Value, S: Value> Storage<C, S> {
-    #[doc(hidden)]
+    /// Applies `write` to the storage, as [`crate::Protocol::write`] does.
     pub fn write(&mut self, write: Write<C, S>) {
         match write {
             Write::Promise(ballot) => self.promised = ballot,

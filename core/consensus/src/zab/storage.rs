@@ -11,13 +11,13 @@ use crate::{Edit, Journal, Term, Value};
     serde(bound(deserialize = "C: Clone + serde::Deserialize<'de>, S: serde::Deserialize<'de>"))
 )]
 pub struct Storage<C, S> {
-    #[doc(hidden)]
+    /// The latest epoch that the replica has accepted from a prospective leader.
     pub accepted_epoch: Term,
-    #[doc(hidden)]
+    /// The epoch of the latest leader with which the replica has synchronized.
     pub current_epoch: Term,
-    #[doc(hidden)]
+    /// The transactions that the replica has accepted.
     pub history: Journal<C, S>,
-    #[doc(hidden)]
+    /// The ID of the last transaction in the history.
     pub last_zxid: Zxid,
 }
 

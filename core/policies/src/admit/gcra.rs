@@ -22,14 +22,17 @@ pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
     build: |values| Box::new(Gcra::new(values)),
 };
 
+/// A rate limiter that follows the generic cell rate algorithm.
 #[derive(Clone)]
 pub struct Gcra {
     interval: Duration,
     tolerance: Duration,
+    /// The time at which the next attempt is due at the long-term rate.
     pub theoretical_arrival: Time,
 }
 
 impl Gcra {
+    /// Creates the limiter from the parameters of `gcra`.
     pub fn new(values: &Values) -> Self {
         let values = values.by_key(ENTRY.params);
         Self {

@@ -23,6 +23,7 @@ pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
     build: |values| Box::new(Red::new(values)),
 };
 
+/// The state of random early detection.
 #[derive(Clone)]
 pub struct Red {
     weight: f64,
@@ -32,10 +33,12 @@ pub struct Red {
     count: f64,
     /// Range of average queue lengths in which drops are random.
     pub random_drop_range: std::ops::Range<f64>,
+    /// The moving average of the queue length.
     pub average: f64,
 }
 
 impl Red {
+    /// Creates the rule from the parameters of `red`.
     pub fn new(values: &Values) -> Self {
         let values = values.by_key(ENTRY.params);
         let weight = values.real("weight");

@@ -18,15 +18,18 @@ pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
     build: |values| Box::new(TokenBucket::new(values)),
 };
 
+/// A token bucket.
 #[derive(Clone)]
 pub struct TokenBucket {
     rate: f64,
     burst: f64,
     refilled_at: Time,
+    /// The number of tokens as of the last refill.
     pub tokens: f64,
 }
 
 impl TokenBucket {
+    /// Creates a full bucket from the parameters of `token_bucket`.
     pub fn new(values: &Values) -> Self {
         let values = values.by_key(ENTRY.params);
         Self {

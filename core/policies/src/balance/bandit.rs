@@ -125,6 +125,7 @@ pub struct ArmStatistics {
 }
 
 impl ArmStatistics {
+    /// Creates `count` arms that have not been tried.
     pub fn new(count: usize) -> Self {
         Self { plays: vec![0.0; count], sums: vec![0.0; count] }
     }

@@ -25,7 +25,9 @@ pub(super) fn murmur3(mut bytes: &[u8]) -> u32 {
 /// The hash function of a ring. The variants are in the order of [`RING_HASH_NAMES`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RingHash {
+    /// The 64-bit xxHash.
     XxHash64,
+    /// The 64-bit MurmurHash2.
     Murmur2,
 }
 

@@ -69,6 +69,7 @@ impl Balancer for Maglev {
     }
 }
 
+/// Returns whether `number` is prime, as the size of a Maglev table must be.
 pub fn is_prime(number: u64) -> bool {
     number >= 2
         && (2..)
@@ -81,8 +82,11 @@ pub fn is_prime(number: u64) -> bool {
 pub struct TableMember {
     /// Index into the list of hosts.
     pub host: usize,
+    /// The host's weight.
     pub weight: u32,
+    /// The slot that the host prefers first.
     pub offset: u64,
+    /// The distance from one preferred slot to the next.
     pub skip: u64,
 }
 

@@ -14,7 +14,9 @@ pub const POINTS_MAX: u64 = 1 << 20;
 /// A virtual node: a position on the ring and the node that owns it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Point {
+    /// The point's position on the ring.
     pub at: u64,
+    /// The node that owns the point.
     pub node: NodeId,
 }
 
@@ -36,6 +38,7 @@ impl Ring {
         Self(points.into())
     }
 
+    /// Returns the points in the order of their positions.
     pub fn points(&self) -> &[Point] {
         &self.0
     }

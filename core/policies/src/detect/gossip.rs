@@ -45,17 +45,21 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
 /// A member's heartbeat counter, and the time of its last increase on the table owner's clock.
 #[derive(Clone, Copy)]
 pub struct HeartbeatEntry {
+    /// The member's heartbeat counter.
     pub counter: u64,
+    /// The time at which the counter was last adopted.
     pub renewed_at: Time,
 }
 
 impl HeartbeatEntry {
+    /// Adopts a gossiped `counter` if it is higher, or if the row is old enough to be forgotten.
     pub fn merge(&mut self, counter: u64, now: Time, cleanup_timeout: Duration) {
         if counter > self.counter || now.since(self.renewed_at) >= cleanup_timeout {
             *self = Self { counter, renewed_at: now };
         }
     }
 
+    /// Returns whether the row was renewed within the last `fail_timeout`.
     pub fn is_alive(self, now: Time, fail_timeout: Duration) -> bool {
         now.since(self.renewed_at) < fail_timeout
     }

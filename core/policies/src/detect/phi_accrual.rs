@@ -45,6 +45,7 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
     },
 };
 
+/// The names of the formulas for φ in scenario files.
 pub const FORMULAS: &[&str] = &["akka", "exact_normal", "cassandra"];
 const AKKA: usize = 0;
 const EXACT: usize = 1;
@@ -67,6 +68,7 @@ pub fn phi(formula: usize, silence: f64, mean: f64, deviation: f64) -> f64 {
     }
 }
 
+/// The φ accrual monitor of one node.
 #[derive(Clone)]
 pub struct PhiAccrual {
     formula: usize,
@@ -80,6 +82,7 @@ pub struct PhiAccrual {
 }
 
 impl PhiAccrual {
+    /// Creates the monitor from the parameters of `phi_accrual`.
     pub fn new(values: &Values) -> Self {
         let values = values.by_key(ENTRY.params);
         let heartbeat = values.duration("heartbeat").0 as i64;
@@ -105,6 +108,7 @@ impl PhiAccrual {
         }
     }
 
+    /// Returns φ for the silence from the last heartbeat until `now`.
     pub fn phi(&self, now: Time) -> f64 {
         let (mean, deviation) = self.interval_mean_and_deviation();
         self.last_heartbeat

@@ -56,19 +56,26 @@ const RETRANSMIT_MULTIPLIER: u32 = 4;
 /// On average, one in this many pings is blind: it may go to any member, even one confirmed dead.
 const PINGS_PER_BLIND: u64 = 10;
 
+/// The status of a member in another member's view.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Status {
+    /// The member is believed to be up.
     #[default]
     Alive,
+    /// The member is suspected, and can still refute that.
     Suspect,
+    /// The member is confirmed dead.
     Confirm,
 }
 
 /// The believed state of a member.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Belief {
+    /// A number that the member raises when it rejoins after being confirmed dead.
     pub generation: u32,
+    /// A number that the member raises to refute a suspicion.
     pub incarnation: u32,
+    /// The member's status in this incarnation.
     pub status: Status,
 }
 

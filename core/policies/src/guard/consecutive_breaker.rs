@@ -37,15 +37,22 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     build: |values| Box::new(Breaker::new(values)),
 };
 
+/// The calls that a breaker has seen since it last changed its state or began an interval.
 #[derive(Clone, Copy, Default)]
 pub struct Counts {
+    /// The number of calls sent.
     pub requests: u32,
+    /// The number of calls that succeeded.
     pub successes: u32,
+    /// The number of calls that failed.
     pub failures: u32,
+    /// The number of successes since the last failure.
     pub successes_in_a_row: u32,
+    /// The number of failures since the last success.
     pub failures_in_a_row: u32,
 }
 
+/// A circuit breaker that opens after consecutive failures.
 #[derive(Clone, Default)]
 pub struct Breaker {
     failures: u32,
@@ -54,11 +61,14 @@ pub struct Breaker {
     interval: Duration,
     ratio: f64,
     state_since: Time,
+    /// The state of the circuit.
     pub state: Circuit,
+    /// The calls seen in this state.
     pub counts: Counts,
 }
 
 impl Breaker {
+    /// Creates a closed breaker from the parameters of `consecutive_breaker`.
     pub fn new(values: &Values) -> Self {
         let values = values.by_key(ENTRY.params);
         let failures = values.count("failures");
@@ -74,6 +84,7 @@ impl Breaker {
         }
     }
 
+    /// Ends the wait of an open breaker, or the interval of a closed one, if it is over at `now`.
     pub fn advance(&mut self, now: Time) {
         match self.state {
             Circuit::Open if now > self.state_since + self.wait => {

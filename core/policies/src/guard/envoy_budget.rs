@@ -26,6 +26,7 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     build: |values| Box::new(Budget::new(values)),
 };
 
+/// The retry budget of Envoy.
 #[derive(Clone)]
 pub struct Budget {
     percent: f64,
@@ -33,11 +34,13 @@ pub struct Budget {
 }
 
 impl Budget {
+    /// Creates the budget from the parameters of `envoy_budget`.
     pub fn new(values: &Values) -> Self {
         let values = values.by_key(ENTRY.params);
         Self { percent: values.real("percent"), minimum: values.count("minimum") }
     }
 
+    /// Returns the number of concurrent retries allowed with `in_flight` attempts.
     pub fn retry_limit(&self, in_flight: u32) -> u32 {
         floor_with_tolerance(self.percent * f64::from(in_flight) / 100.0).max(self.minimum)
     }

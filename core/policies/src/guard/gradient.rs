@@ -34,6 +34,7 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     build: |values| Box::new(Gradient::new(values)),
 };
 
+/// A concurrency limit that follows the gradient of the round-trip time.
 #[derive(Clone, Default)]
 pub struct Gradient {
     limit: u32,
@@ -47,6 +48,7 @@ pub struct Gradient {
 }
 
 impl Gradient {
+    /// Creates the limiter from the parameters of `gradient`.
     pub fn new(values: &Values) -> Self {
         let values = values.by_key(ENTRY.params);
         let limit = values.count("initial");

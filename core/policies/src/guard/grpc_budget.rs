@@ -26,15 +26,18 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     build: |values| Box::new(Throttle::new(values)),
 };
 
+/// The retry throttle of gRPC.
 #[derive(Clone)]
 pub struct Throttle {
     /// Tokens in the bucket, in thousandths, as are `max` and `ratio`.
+    /// The tokens left, in thousandths.
     pub tokens: u32,
     max: u32,
     ratio: u32,
 }
 
 impl Throttle {
+    /// Creates the budget from the parameters of `grpc_budget`.
     pub fn new(values: &Values) -> Self {
         let values = values.by_key(ENTRY.params);
         let max = floor_with_tolerance(values.real("tokens") * 1e3);

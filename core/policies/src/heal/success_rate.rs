@@ -40,6 +40,7 @@ pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     build: |values| Box::new(SuccessRate::new(values)),
 };
 
+/// A rule that ejects the workers whose success rate is an outlier.
 #[derive(Clone)]
 pub struct SuccessRate {
     ejections: Ejections,
@@ -49,6 +50,7 @@ pub struct SuccessRate {
 }
 
 impl SuccessRate {
+    /// Creates the rule from the parameters of `success_rate`.
     pub fn new(values: &Values) -> Self {
         let values = values.by_key(ENTRY.params);
         let volume = values.count("volume").max(1);
