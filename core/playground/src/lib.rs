@@ -12,6 +12,7 @@ pub use switchyard_base::{clock, dist, event_queue, failure, graph, hint, ids, p
 pub use switchyard_cluster as cluster;
 pub use switchyard_consensus as consensus;
 pub use switchyard_import as import;
+pub use switchyard_policies::internals as policy_internals;
 pub use switchyard_policies::{
     admit, balance, batch, detect, guard, heal, partition, place, predict, queue, retry, scale,
     script, standby,

@@ -6,9 +6,7 @@ use super::answer::Answer;
 use super::fraction::read_fraction;
 use super::json_input::JsonInput;
 use switchyard_base::order::Sort as _;
-use switchyard_policies::balance::bandit::ArmStatistics;
-use switchyard_policies::predict::exponential_average;
-use switchyard_policies::predict::least_squares::LinearModel;
+use switchyard_policies::internals::{ArmStatistics, LinearModel, next_average};
 
 /// The maximum length of a list in one case.
 const NUMBERS_MAX: usize = 100_000;
@@ -24,7 +22,7 @@ pub(super) fn exponential_average(case: &JsonInput) -> Result<Answer, Problem> {
     let mut average = case.field("initial", "a number")?.as_number()?;
     let mut predictions = vec![Answer::Number(average)];
     for observed in numbers(case, "observations")? {
-        average = exponential_average::next_average(weight, average, observed);
+        average = next_average(weight, average, observed);
         predictions.push(Answer::Number(average));
     }
     Ok(Answer::Record(vec![("predictions", Answer::List(predictions))]))

@@ -5,7 +5,8 @@ use super::{Discipline, SchedulingRules};
 use crate::markup::Lang;
 use switchyard_base::clock::Duration;
 use switchyard_base::policy::{Family, Policy, Value};
-use switchyard_policies::queue::{LevelDiscipline, Queue, QueuePolicy};
+use switchyard_policies::internals::LevelDiscipline;
+use switchyard_policies::queue::{Queue, QueuePolicy};
 
 /// The maximum number of levels in a feedback queue, so that it can be solved by hand.
 const LEVELS_MAX: usize = 8;

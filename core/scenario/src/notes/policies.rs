@@ -4,7 +4,7 @@ use super::{Context, NO_TASKS_REASON, Note};
 use crate::steps::StepPath;
 use crate::{Binding, Input, Policies, Scenario};
 use switchyard_base::policy::{Family, Param, ParamKind, Policy, Stack, Value};
-use switchyard_policies::queue::LevelDiscipline;
+use switchyard_policies::internals::LevelDiscipline;
 use switchyard_text::localise;
 
 /// Returns the reason why `policy` has no effect, or `None` if it may have one.

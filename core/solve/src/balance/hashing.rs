@@ -8,12 +8,10 @@ use serde_json::Value;
 use switchyard_base::ids::NodeId;
 use switchyard_base::order::CollectOrdered as _;
 use switchyard_policies::balance::NodeState;
-use switchyard_policies::balance::hash::{RING_HASH_NAMES, RingHash};
-use switchyard_policies::balance::jump_hash::jump_bucket;
-use switchyard_policies::balance::ketama::POINTS_PER_WEIGHT;
-use switchyard_policies::balance::maglev::{self, TableMember, is_prime, table_members};
-use switchyard_policies::balance::ring::POINTS_MAX;
-use switchyard_policies::balance::ring_hash;
+use switchyard_policies::internals::{
+    POINTS_MAX, POINTS_PER_WEIGHT, RING_HASH_NAMES, RingHash, TableMember, build_maglev_table,
+    build_ring, is_prime, jump_bucket, ring_scale, table_members,
+};
 
 /// The maximum number of servers, hosts or nodes.
 const HOSTS_MAX: usize = 10_000;
@@ -81,7 +79,7 @@ pub(in super::super) fn ring_hash(case: &JsonInput) -> Result<Answer, Problem> {
     let minimum = case.integer("minimum_ring_size", 1, POINTS_MAX as i64)?;
     let maximum = case.optional_field("maximum_ring_size")?;
     let maximum = maximum.map(|input| input.as_integer(minimum, POINTS_MAX as i64)).transpose()?;
-    let size = ring_hash::ring_scale(
+    let size = ring_scale(
         weights.iter().copied(),
         minimum as u64,
         maximum.map_or(u64::MAX, |max| max as u64),
@@ -99,12 +97,8 @@ pub(in super::super) fn ring_hash(case: &JsonInput) -> Result<Answer, Problem> {
         .zip(weights)
         .map(|((id, name), weight)| (id, name, weight))
         .collect();
-    let ring = ring_hash::build_ring(
-        function,
-        &hosts,
-        minimum as u64,
-        maximum.map_or(POINTS_MAX, |max| max as u64),
-    );
+    let ring =
+        build_ring(function, &hosts, minimum as u64, maximum.map_or(POINTS_MAX, |max| max as u64));
     let pair = |at: u64, node: NodeId| {
         Answer::List(vec![Answer::Text(at.to_string()), number(node.index())])
     };
@@ -138,7 +132,7 @@ pub(in super::super) fn maglev(case: &JsonInput) -> Result<Answer, Problem> {
         }
     };
     check_steps(case, "M", members.len(), slots)?;
-    let table = maglev::build_table(&members, slots).into_iter().map(number).collect();
+    let table = build_maglev_table(&members, slots).into_iter().map(number).collect();
     Ok(Answer::Record(vec![("table", Answer::List(table))]))
 }
 

@@ -3,9 +3,9 @@
 use super::super::Problem;
 use super::super::answer::{Answer, number_record};
 use super::super::json_input::JsonInput;
-use switchyard_policies::balance::geoproximity::central_angle;
-use switchyard_policies::balance::locality::{apportion_percentages, health_percent};
-use switchyard_policies::balance::priority_failover::loads_from_healths;
+use switchyard_policies::internals::{
+    apportion_percentages, central_angle, health_percent, loads_from_healths,
+};
 
 /// Envoy's overprovisioning factor, in percent.
 const OVERPROVISIONING: u64 = 140;

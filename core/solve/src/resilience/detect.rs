@@ -6,10 +6,10 @@ use super::{
 };
 use std::collections::BTreeMap;
 use switchyard_base::clock::{LONGEST_MICROS, Time};
-use switchyard_policies::detect::gossip::HeartbeatEntry;
-use switchyard_policies::detect::phi_accrual::{self, FORMULAS, PhiAccrual};
-use switchyard_policies::detect::swim::{self, Belief, Status};
 use switchyard_policies::detect::{Detection, DetectionMethod, Monitor as _};
+use switchyard_policies::internals::{
+    Belief, FORMULAS, HeartbeatEntry, PhiAccrual, Status, accrual_phi, periods_to_detection,
+};
 
 /// Converts `phi` to an answer. Infinity becomes a string, because JSON has no such number.
 fn phi_value(phi: f64) -> Answer {
@@ -22,7 +22,7 @@ pub(crate) fn phi(case: &JsonInput) -> SolveResult {
         if FORMULAS[formula] == "cassandra" { 1.0 } else { case.positive_number("sd_ms")? };
     let silence = case.read("t_ms", JsonInput::as_non_negative)?;
     let mean = case.read("mean_ms", JsonInput::as_non_negative)?;
-    record_answer([("phi", phi_value(phi_accrual::phi(formula, silence, mean, deviation)))])
+    record_answer([("phi", phi_value(accrual_phi(formula, silence, mean, deviation)))])
 }
 
 pub(crate) fn phi_accrual_script(case: &JsonInput) -> SolveResult {
@@ -95,7 +95,7 @@ pub(crate) fn chen(case: &JsonInput) -> SolveResult {
 pub(crate) fn first_detection(case: &JsonInput) -> SolveResult {
     record_answer([(
         "first_detection_expected_periods",
-        Answer::Number(swim::periods_to_detection(case.integer("n", 2, 1_000_000_000)? as f64)),
+        Answer::Number(periods_to_detection(case.integer("n", 2, 1_000_000_000)? as f64)),
     )])
 }
 

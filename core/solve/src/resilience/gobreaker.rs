@@ -9,8 +9,8 @@ use super::{Answer, JsonInput, Problem, SolveResult, list_answer, record_answer,
 use crate::answer::number_record;
 use switchyard_base::clock::{Duration, Time, seconds_per_unit};
 use switchyard_base::policy::{Policy, Value};
-use switchyard_policies::guard::consecutive_breaker::Breaker;
 use switchyard_policies::guard::{EndedAttempt, Gate as _, Guard};
+use switchyard_policies::internals::Breaker;
 
 /// The maximum repeat count of one entry.
 const REPEATS_MAX: u32 = 10_000;

@@ -7,9 +7,8 @@ use super::{
 use std::collections::BTreeSet;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::order::CollectOrdered as _;
-use switchyard_policies::guard::{
-    Call, Circuit, EndedAttempt, Gate, Guard, Permit, envoy_budget, gradient, grpc_budget,
-};
+use switchyard_policies::guard::{Call, Circuit, EndedAttempt, Gate, Guard, Permit};
+use switchyard_policies::internals::{Budget, Gradient, Throttle};
 
 /// The maximum number of requests and retries in one case.
 const CALLS_MAX: u32 = 10_000_000;
@@ -53,7 +52,7 @@ fn finagle(case: &JsonInput) -> SolveResult {
 }
 
 fn grpc(case: &JsonInput) -> SolveResult {
-    let mut gate = grpc_budget::Throttle::new(
+    let mut gate = Throttle::new(
         read_mapped_policy::<Guard>(
             "grpc_budget",
             Some(case),
@@ -81,7 +80,7 @@ fn envoy(case: &JsonInput) -> SolveResult {
         Some(case),
         "budgetPercent:percent minRetryConcurrency:minimum",
     )?;
-    let mut gate = envoy_budget::Budget::new(policy.values());
+    let mut gate = Budget::new(policy.values());
     let in_flight = case.read("active", JsonInput::as_small_count)?
         + case.read("pending", JsonInput::as_small_count)?;
     let call = Call {
@@ -162,9 +161,8 @@ pub(crate) fn concurrency_limit(case: &JsonInput) -> SolveResult {
             Ok(gate.limit().unwrap_or(0))
         })
     } else {
-        let mut gate = gradient::Gradient::new(
-            read_mapped_policy::<Guard>("gradient", Some(case), names)?.values(),
-        );
+        let mut gate =
+            Gradient::new(read_mapped_policy::<Guard>("gradient", Some(case), names)?.values());
         case.map_list("samples", |sample| Ok(gate.update_limit(sample.as_non_negative()? * 1e3)))
     };
     record_answer([("limits", list_answer(limits?, number_answer))])

@@ -5,9 +5,8 @@ use super::{
     read_mapped_policy, record_answer, time_answer,
 };
 use switchyard_base::clock::Time;
-use switchyard_policies::admit::{
-    Admit, Admitter as _, Arrival, QueueHead, gcra::Gcra, red::Red, token_bucket::TokenBucket,
-};
+use switchyard_policies::admit::{Admit, Admitter as _, Arrival, QueueHead};
+use switchyard_policies::internals::{Gcra, Red, TokenBucket};
 
 fn read_ordered_times(case: &JsonInput, key: &str) -> Result<Vec<Time>, Problem> {
     let mut clock = Time::ZERO;

@@ -7,7 +7,8 @@ use super::{
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::NodeId;
 use switchyard_base::policy::Value;
-use switchyard_policies::heal::{Heal, Remedy, Signal, replay_signals, success_rate::SuccessRate};
+use switchyard_policies::heal::{Heal, Remedy, Signal};
+use switchyard_policies::internals::{SuccessRate, replay_signals};
 
 /// The limit on the number of ejection sweeps times the number of hosts.
 const EFFORT_MAX: u64 = 10_000_000;

@@ -12,7 +12,7 @@ use switchyard_base::dist::{ArrivalSampler, KeySampler, Sampler};
 use switchyard_base::graph::Graph;
 use switchyard_base::ids::{ClassId, RegionId, Resources, TenantId};
 use switchyard_base::order::sort_by_key;
-use switchyard_policies::balance::geoproximity::{EARTH_RADIUS_KM, central_angle};
+use switchyard_policies::internals::{EARTH_RADIUS_KM, central_angle};
 use switchyard_policies::place::TaskGraphInfo;
 use switchyard_policies::predict::TaskFeatures;
 use switchyard_scenario::{

@@ -12,7 +12,7 @@ use crate::wording::caption::StageCaption;
 use crate::wording::sentence;
 use switchyard::clock::{Duration, Time};
 use switchyard::detect::MemberView;
-use switchyard::detect::swim::Status;
+use switchyard::policy_internals::Status;
 use switchyard::trace::{Event, EventKind, ResilienceEvent};
 use switchyard::view::{AvailabilityMetrics, DetectorMetrics};
 use switchyard::world::UnitState;

@@ -11,7 +11,7 @@ use crate::subject::recent_events;
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
 use std::f64::consts::TAU;
-use switchyard::detect::swim::Status;
+use switchyard::policy_internals::Status;
 use switchyard::view::{Health, WorkerView};
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle, svg_number};
 

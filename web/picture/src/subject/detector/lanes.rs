@@ -11,7 +11,7 @@ use crate::subject::canvas::keyed_group;
 use crate::subject::recent_events;
 use crate::text::Text;
 use switchyard::clock::Time;
-use switchyard::detect::swim::Status;
+use switchyard::policy_internals::Status;
 use switchyard::view::WorkerView;
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 

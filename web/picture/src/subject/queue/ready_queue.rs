@@ -13,7 +13,7 @@ use crate::subject::gantt_helpers::{duration_label, truncate_name};
 use crate::text::Text;
 use switchyard::clock::Duration;
 use switchyard::policy::ScoreUnit;
-use switchyard::queue::LevelDiscipline;
+use switchyard::policy_internals::LevelDiscipline;
 use switchyard::view::{Health, Outcome, TaskPhase, TaskView};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 

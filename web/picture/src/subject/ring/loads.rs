@@ -9,7 +9,7 @@ use crate::subject::balance::columns::visible_workers;
 use crate::subject::canvas::keyed_group;
 use crate::text::Text;
 use crate::ticks;
-use switchyard::balance::circle::task_limit;
+use switchyard::policy_internals::task_limit;
 use switchyard::view::WorkerView;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
