@@ -1,64 +1,128 @@
-//! Switchyard simulates a distributed scheduler: clients, a control plane with its ledger, a
-//! network and workers.
+//! Switchyard simulates a distributed scheduler: clients, a replicated control plane, a network and
+//! workers. You describe a system, choose or write its policies, and measure what happens.
 //!
-//! The same scenario, seed and inputs give the same trace, byte for byte, natively and in a
-//! browser. This library uses no browser API, wall clock or file, and no result depends on the
-//! threads of a race or a search. The manual for users is in `static/manual`.
+//! The same scenario, seed and inputs give the same events, byte for byte, natively and in a
+//! browser. The library uses no wall clock, file or browser API.
+//!
+//! # Run a scenario
+//!
+//! A [`RunConfig`](scenario::RunConfig) is a checked scenario, and a [`World`](world::World)
+//! simulates it. The manual lists the fields of a scenario in `static/manual/fields.md`.
 //!
 //! ```
-//! use switchyard::{clock::Time, scenario::Scenario, trace::Fingerprint, world::World};
+//! use switchyard::{clock::Time, scenario::RunConfig, world::World};
 //!
-//! let scenario = Scenario::parse("
+//! let config = RunConfig::parse("
 //! version: 1
 //! nodes: [{count: 2}]
 //! policies: {queue: sjf, balance: least_connections}
 //! workload: [{arrivals: {poisson: {rate: 1.5}}, service: {exponential: {mean: 1s}}, limit: 100}]
-//! ").unwrap();
-//! let mut world = World::new(&scenario).unwrap();
-//! let mut fingerprint = Fingerprint::default();
-//! world.run(Time::NEVER, &mut fingerprint);
+//! ")?;
+//! let mut world = World::from_config(&config)?;
+//! world.run(Time::NEVER, &mut ());
 //! assert_eq!(world.tally().completed, 100);
+//! println!("mean wait: {} s", world.metrics().all.wait.mean);
+//! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
-//! # The map
+//! `Time::NEVER` means to the end, so give arrivals a `limit` or the scenario an `until`. The
+//! second argument is a [`Sink`](trace::Sink), which receives every event: `()` ignores them,
+//! [`Trace`](trace::Trace) stores them, and [`Fingerprint`](trace::Fingerprint) hashes them.
 //!
-//! This crate contains the command line and a facade that re-exports the library. The library's
-//! code is in the crates `switchyard-NAME`, in the folders `core/NAME`, so that the compiler
-//! enforces the layers and an edit is tested by its own crate. Internal imports name the defining
-//! crate. Only the facade's paths are stable; an item with `#[doc(hidden)]` is public only because
-//! another crate of the workspace uses it.
+//! | To | Use |
+//! | --- | --- |
+//! | describe a system | [`scenario`], [`builtin`], [`import`] |
+//! | give times, IDs and distributions | [`clock`], [`ids`], [`dist`], [`graph`] |
+//! | simulate | [`world`]; [`swarm`] for random faults |
+//! | read the state and the metrics | [`view`], [`ledger`], [`stats`], [`cost`] |
+//! | follow and explain events | [`trace`], [`causality`], [`failure`] |
+//! | check a run | [`expect`], [`predicate`], [`check`], [`progress`] |
+//! | write tables, traces and summaries | [`export`] |
 //!
-//! ```text
-//! base ─┬─ consensus ─────────────┐                     ┌─ import ── cluster ──┐
-//!       └─ algorithms ── policies ┴─ trace ── scenario ─┴─ world ─┬─ session ──┼─ playground
-//!                                                                 └─ solve     └─ laboratory (on session alone)
+//! # Write a policy and race it
+//!
+//! Implement the trait of a policy family, describe the policy in a static
+//! [`Entry`](policy::Entry), and pass that to [`Policy::custom`](policy::Policy::custom). The
+//! result goes wherever a built-in policy does. A [`race`] runs the same tasks under each policy:
+//!
+//! ```
+//! use switchyard::balance::{BalancePolicy, Balancer, Context, NodeState, Request};
+//! use switchyard::scenario::{Policies, RunConfig};
+//! use switchyard::{ids::NodeId, policy::Entry, race::Race};
+//!
+//! struct Fastest;
+//!
+//! impl Balancer for Fastest {
+//!     fn pick(&mut self, _: &mut Context, _: &Request, nodes: &[NodeState]) -> Option<NodeId> {
+//!         Some(nodes.iter().filter(|node| node.eligible).max_by_key(|node| node.speed)?.id)
+//!     }
+//!     fn boxed_clone(&self) -> Box<dyn Balancer> {
+//!         Box::new(Self)
+//!     }
+//! }
+//!
+//! static FASTEST: Entry<dyn Balancer> = Entry::new("fastest", &[], |_| Box::new(Fastest));
+//!
+//! let config = RunConfig::parse("
+//! version: 1
+//! nodes: [{speed: 1}, {speed: 4}]
+//! workload: [{tasks: [{work: 8s}, {work: 8s}]}]
+//! ")?;
+//! let default = config.scenario.policies.clone();
+//! let fastest = Policies { balance: BalancePolicy::custom(&FASTEST), ..default.clone() };
+//! let mut race = Race::from_policies(&config, &[("default", default), ("fastest", fastest)], 1)?;
+//! while !race.advance(10_000)? {}
+//! assert_eq!(race.table().lanes[0].mean("makespan"), Some(8.0));
+//! assert_eq!(race.table().lanes[1].mean("makespan"), Some(4.0));
+//! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
-//! | crate | modules | contents | must not depend on |
-//! | --- | --- | --- | --- |
-//! | `base` | [`clock`], [`ids`], [`rng`], [`dist`], [`event_queue`], [`graph`], [`failure`], [`hint`], [`policy`] | time, identifiers, random streams, distributions, the event queue, dependency graphs, YAML with source positions, policy tables | any policy, protocol or scenario |
-//! | `consensus` | [`consensus`] | Raft, Paxos, Multi-Paxos, Zab, Viewstamped Replication and primary-backup, as pure state machines | a clock, a network, a disk, the scheduler |
-//! | `algorithms` | [`optimize`], [`kube`] | packing, assignment and shop schedules; the rules of the kube-scheduler and the horizontal autoscaler | policies, the passing of time |
-//! | `policies` | [`queue`], [`balance`], [`place`], [`predict`], [`retry`], [`guard`], [`admit`], [`detect`], [`heal`], [`standby`], [`scale`], [`partition`], [`batch`] | the policy families: for each a trait, a table, and one file per policy | traces, scenarios, the world |
-//! | `trace` | [`trace`], [`predicate`], [`check`] | events with their reasons, sinks, the fingerprint; predicates and invariants | scenarios, the world |
-//! | `scenario` | [`scenario`] | the configuration of a run, parsed from YAML and validated; [`scenario::RunConfig`] takes new keys | how it runs, other formats |
-//! | `world` | [`world`], [`ledger`], [`stats`], [`swarm`], [`view`], [`expect`], [`progress`] | the simulation; its replicated state machine, statistics and random faults; read models, expectations and their metrics, liveness | built-in scenarios, rewinding, file formats |
-//! | `import` | [`import`] | scenarios from tables, logs, graphs, Compose files and manifests | the world |
-//! | `cluster` | [`cluster`] | a cluster as `kubectl` printed it: why a pod is pending, what if, how much more fits | the world |
-//! | `session` | [`session`], [`builtin`], [`link`], [`causality`], [`race`], [`cost`], [`exercise`], [`export`] | runs that are rewound, branched, shared, explained, raced, graded and exported; the built-in scenarios | importers |
-//! | `solve` | [`solve`] | textbook exercises: cases in, answers out | sessions, importers |
-//! | `laboratory` | [`lab`] | simulated key-value stores, protocols step by step, searches for counterexamples; the host of `switchyard test` | importers, processes |
-//! | `playground` | [`jobs`], [`subject`], [`homework`], [`class`], [`markup`] | a table of jobs on one processor; homework sheets made from it, and the completion codes of a class; the subject of a scenario, which selects its picture; the page is built on this crate | `solve` and `lab`, so that building the page does not wait for them |
-//! | `text` | none | the language, a text in both languages, templates | any other crate |
-//! | `office` | none | workbooks, GBK and archives of submissions as plain text, for `grade`, `class` and the guide | exercises |
-//! | `serve` | none | the web server of `switchyard serve`, on loopback | the simulator |
-//! | `script` | `script::install` | the interpreter of the policies in [`script`]: Rhai, bounded and deterministic; depends only on `base` | what a script is for |
-//! | `history`, `diagram`, `explore` | their own | consistency checkers, space-time diagrams, a model checker | the simulator |
+//! | To decide | Implement |
+//! | --- | --- |
+//! | which task runs next | [`queue::QueueDiscipline`] |
+//! | which node gets a task | [`balance::Balancer`], [`place::Placer`] |
+//! | how long a task will take | [`predict::Predictor`] |
+//! | whether a client sends an attempt | [`guard::Gate`] |
+//! | whether a server accepts it | [`admit::Admitter`] |
+//! | when a node counts as down | [`detect::Monitor`], [`detect::Membership`] |
+//! | what to do about a failure | [`heal::Healer`] |
 //!
-//! A policy depends only on its family's trait and on plain values, never on the `World`. To add a
-//! policy, write one file with an `ENTRY` and the trait's methods, then add its `mod` line and its
-//! row in the family's table. The policy menus, `switchyard list`, the scenario parser, the schema
-//! and the tests all read that table.
+//! Each trait has an example, and [`policy`] declares parameters. The policies in [`retry`],
+//! [`standby`], [`scale`], [`partition`] and [`batch`] have no trait. A policy that must be stored
+//! in a file or a link can be a [`script`].
+//!
+//! # Rewind and intervene
+//!
+//! A [`Session`](session::Session) is a run that remembers its past. It seeks to any time, and
+//! takes an [`Input`](scenario::Input) such as a crash or another policy. An input in the past
+//! opens a branch. A [`link`] shares the session, with all its branches.
+//!
+//! # Replicate with Raft
+//!
+//! [`consensus`] has Raft, Paxos, Multi-Paxos, Zab, Viewstamped Replication and primary-backup as
+//! state machines without I/O, which also run outside the simulator. Its page begins with a cluster
+//! of three replicas. [`lab`] runs protocols step by step, and searches for counterexamples.
+//!
+//! # Other tasks
+//!
+//! | To | Use |
+//! | --- | --- |
+//! | ask about a Kubernetes cluster | [`cluster`], [`kube`] |
+//! | solve textbook problems | [`solve`], [`optimize`], [`jobs`] |
+//! | set and grade exercises | [`exercise`], [`homework`], [`class`], [`markup`], [`subject`] |
+//! | build another simulator | [`event_queue`], [`rng`], [`hint`] |
+//!
+//! # Examples and features
+//!
+//! `core/examples` has complete programs: `custom_queue`, `observe_events`, `rewind` and
+//! `raft_cluster`. Run one with `cargo run -p switchyard --example rewind`.
+//!
+//! No feature is on by default. `script` adds the interpreter of scripted policies, `schema` the
+//! JSON Schema of scenarios, `history` the exercises about histories and stores, and
+//! `consensus-serde` serde for the protocols' messages and storage.
+//!
+//! Depend on this crate alone: its documented paths are stable, and those of the crates
+//! `switchyard-NAME` behind it are not.
 
 pub use switchyard_laboratory as lab;
 pub use switchyard_playground::{

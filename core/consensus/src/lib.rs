@@ -7,6 +7,52 @@
 //! delay, a message is a value, and state that must survive a crash is emitted as
 //! [`Effect::Persist`].
 //!
+//! # Example
+//!
+//! Three Raft replicas elect a leader and replicate a value. This host only passes messages, which
+//! is enough while nothing fails. `core/examples/raft_cluster.rs` adds timers, disks and a crash.
+//!
+//! ```
+//! # mod switchyard { pub use {switchyard_base::ids, switchyard_consensus as consensus}; }
+//! use std::collections::VecDeque;
+//! use switchyard::consensus::raft::{Params, Raft};
+//! use switchyard::consensus::{
+//!     Effect, Entry, Membership, Outbox, Proposal, Protocol, ReplicaSet, Request, RequestId,
+//!     Stamp, StartupConfig,
+//! };
+//! use switchyard::ids::ReplicaId;
+//!
+//! let voters = ReplicaSet::first_n(3);
+//! let membership = Membership::from_voters(voters);
+//! // Followers would otherwise learn of a commit from the next heartbeat, which needs a timer.
+//! let params = Params { eager_commit: true, ..Params::default() };
+//! let startup = |id| StartupConfig { id, params, membership, storage: Default::default() };
+//! // Commands are numbers, and there are no snapshots.
+//! let mut replicas: Vec<Raft<u64, ()>> =
+//!     voters.iter().map(|id| Raft::start(startup(id), &mut Outbox::default())).collect();
+//! let mut applied: [Vec<u64>; 3] = Default::default();
+//!
+//! let proposal = Proposal { id: RequestId(1), stamp: Stamp::default(), command: 42 };
+//! let mut out = Outbox::default();
+//! for request in [Request::Campaign, Request::Propose(proposal)] {
+//!     replicas[0].on_request(request, &mut out);
+//!     let mut effects: VecDeque<_> = out.drain().map(|effect| (ReplicaId(0), effect)).collect();
+//!     while let Some((id, effect)) = effects.pop_front() {
+//!         match effect {
+//!             Effect::Send { to, message } => {
+//!                 replicas[to.index()].on_message(id, message, &mut out);
+//!                 effects.extend(out.drain().map(|effect| (to, effect)));
+//!             }
+//!             Effect::Apply { entries, .. } => {
+//!                 applied[id.index()].extend(entries.iter().filter_map(Entry::command));
+//!             }
+//!             _ => {}
+//!         }
+//!     }
+//! }
+//! assert_eq!(applied, [[42], [42], [42]]);
+//! ```
+//!
 //! # The host's contract
 //!
 //! The command `switchyard node` is a complete host with a real clock and a real disk.

@@ -48,6 +48,30 @@ pub struct QueueHead {
 pub use self::QueueHead as Head;
 
 /// A rule that admits or rejects attempts.
+///
+/// [`Policy::custom`](switchyard_base::policy::Policy::custom) makes an element of
+/// `policies.admit`:
+///
+/// ```
+/// # mod switchyard { pub use {switchyard_base::*, switchyard_policies::*}; }
+/// use switchyard::admit::{Admit, Admitter, Arrival};
+/// use switchyard::failure::Failure;
+/// use switchyard::policy::{Entry, Param, Policy, Stack, Value};
+///
+/// #[derive(Clone)]
+/// struct Shed(f64);
+///
+/// impl Admitter for Shed {
+///     fn admit(&mut self, arrival: &Arrival) -> Result<f64, Failure> {
+///         if arrival.draw < self.0 { Err(Failure::Shed) } else { Ok(0.0) }
+///     }
+/// }
+///
+/// const PARAMS: &[Param] = &[Param::real("share", 0.0, 1.0, 0.1, "Share of attempts to reject.")];
+/// static SHED: Entry<dyn Admitter> =
+///     Entry::new("shed", PARAMS, |values| Box::new(Shed(values.by_key(PARAMS).real("share"))));
+/// let admit = Stack(vec![Policy::<Admit>::custom(&SHED).with("share", Value::Real(0.5))]);
+/// ```
 pub trait Admitter: DynClone + Send {
     /// Admits an attempt, and returns how many microseconds the gateway delays it.
     ///

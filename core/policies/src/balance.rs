@@ -190,6 +190,29 @@ impl Context<'_> {
 }
 
 /// A policy that chooses a node for each task.
+///
+/// [`Policy::custom`] makes a value for `policies.balance`:
+///
+/// ```
+/// # mod switchyard { pub use {switchyard_base::*, switchyard_policies::*}; }
+/// use switchyard::balance::{BalancePolicy, Balancer, Context, NodeState, Request};
+/// use switchyard::{ids::NodeId, policy::Entry};
+///
+/// struct Cheapest;
+///
+/// impl Balancer for Cheapest {
+///     fn pick(&mut self, _: &mut Context, _: &Request, nodes: &[NodeState]) -> Option<NodeId> {
+///         let eligible = nodes.iter().filter(|node| node.eligible);
+///         eligible.min_by_key(|node| (node.price, node.active)).map(|node| node.id)
+///     }
+///     fn boxed_clone(&self) -> Box<dyn Balancer> {
+///         Box::new(Self)
+///     }
+/// }
+///
+/// static CHEAPEST: Entry<dyn Balancer> = Entry::new("cheapest", &[], |_| Box::new(Cheapest));
+/// let balance = BalancePolicy::custom(&CHEAPEST);
+/// ```
 pub trait Balancer: Send {
     /// Chooses one of the eligible nodes. Returns `None` only if no node is eligible.
     fn pick(&mut self, cx: &mut Context, request: &Request, nodes: &[NodeState]) -> Option<NodeId>;

@@ -19,7 +19,7 @@ use switchyard_base::rng::Rng;
 /// A failure detector.
 #[derive(Clone)]
 pub struct Detector {
-    /// The time between two heartbeats, or the protocol's period.
+    /// The time between two heartbeats, or the protocol's period; at least 1 ms.
     pub period: Duration,
     /// The way in which workers are monitored.
     pub method: DetectionMethod,
@@ -38,6 +38,40 @@ pub enum DetectionMethod {
 pub use self::DetectionMethod as Method;
 
 /// A failure detector for one node, based on its heartbeats.
+///
+/// The scenario needs an `until`. [`Policy::custom`] makes a value for `policies.detector`:
+///
+/// ```
+/// # mod switchyard { pub use {switchyard_base::*, switchyard_policies::*}; }
+/// use switchyard::clock::{Duration, Time};
+/// use switchyard::detect::{DetectPolicy, DetectionMethod, Detector, Monitor};
+/// use switchyard::policy::Entry;
+///
+/// const LEASE: Duration = Duration::from_secs(3);
+///
+/// /// A lease that begins when a heartbeat is sent, not when it arrives.
+/// #[derive(Clone)]
+/// struct Lease(Time);
+///
+/// impl Monitor for Lease {
+///     fn on_heartbeat(&mut self, sent: Time, _now: Time) -> bool {
+///         self.0 = self.0.max(sent);
+///         true
+///     }
+///     fn deadline(&self) -> f64 {
+///         (self.0 + LEASE).0 as f64
+///     }
+///     fn suspicion(&self, now: Time) -> f64 {
+///         now.since(self.0).as_secs_f64() / LEASE.as_secs_f64()
+///     }
+/// }
+///
+/// static LEASES: Entry<Detector> = Entry::new("leases", &[], |_| {
+///     let method = DetectionMethod::Heartbeats(Box::new(Lease(Time::ZERO)));
+///     Box::new(Detector { period: Duration::SECOND, method })
+/// });
+/// let detector = Some(DetectPolicy::custom(&LEASES));
+/// ```
 pub trait Monitor: DynClone + Send {
     /// Handles a heartbeat that was sent at `sent` on the sender's clock. Returns `false` if it is
     /// ignored.
@@ -113,6 +147,41 @@ impl Context<'_> {
 
 /// A membership protocol, holding the state of all members. A step changes only the state of
 /// `cx.me`. The periods of all members are synchronised.
+///
+/// A custom protocol runs like a custom [`Monitor`], with [`DetectionMethod::Peers`]:
+///
+/// ```
+/// # mod switchyard { pub use {switchyard_base::*, switchyard_policies::*}; }
+/// use std::collections::BTreeMap;
+/// use switchyard::clock::Time;
+/// use switchyard::detect::{
+///     Context, DetectionMethod, Membership, Message, OBSERVER, PeerMessageKind,
+/// };
+///
+/// /// The number of periods since each member last reported to the observer.
+/// #[derive(Clone, Default)]
+/// struct RollCall(BTreeMap<usize, u32>);
+///
+/// impl Membership for RollCall {
+///     fn on_period(&mut self, cx: &mut Context) {
+///         if cx.me == OBSERVER {
+///             (1..cx.members).for_each(|member| *self.0.entry(member).or_default() += 1);
+///         } else {
+///             let kind = PeerMessageKind::Ack;
+///             let ack = Message { kind, origin: OBSERVER, target: cx.me, news: Vec::new() };
+///             cx.sends.push((OBSERVER, ack));
+///         }
+///     }
+///     fn on_message(&mut self, _: &mut Context, from: usize, _: &Message) {
+///         self.0.remove(&from);
+///     }
+///     fn suspicion(&self, member: usize, _: Time) -> f64 {
+///         self.0.get(&member).map_or(0.0, |&periods| f64::from(periods) / 3.0)
+///     }
+/// }
+///
+/// let method = DetectionMethod::Peers(Box::new(RollCall::default()));
+/// ```
 pub trait Membership: DynClone + Send {
     /// Handles the start of a protocol period.
     fn on_period(&mut self, cx: &mut Context);

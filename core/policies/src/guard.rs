@@ -86,6 +86,29 @@ pub enum Circuit {
 }
 
 /// A guard that keeps a client from making an overload worse.
+///
+/// [`Policy::custom`](switchyard_base::policy::Policy::custom) makes an element of
+/// `policies.guard`:
+///
+/// ```
+/// # mod switchyard { pub use {switchyard_base::*, switchyard_policies::*}; }
+/// use switchyard::failure::Failure;
+/// use switchyard::guard::{Call, Gate, Guard, Permit};
+/// use switchyard::policy::{Entry, Policy, Stack};
+///
+/// #[derive(Clone)]
+/// struct OneRetry;
+///
+/// impl Gate for OneRetry {
+///     fn permit(&mut self, call: &Call) -> Permit {
+///         let is_second_retry = call.retry && call.retrying > 0;
+///         if is_second_retry { Permit::Refuse(Failure::BudgetSpent) } else { Permit::Send }
+///     }
+/// }
+///
+/// static ONE_RETRY: Entry<dyn Gate> = Entry::new("one_retry", &[], |_| Box::new(OneRetry));
+/// let guard = Stack(vec![Policy::<Guard>::custom(&ONE_RETRY)]);
+/// ```
 pub trait Gate: DynClone + Send {
     /// Decides whether an attempt may be sent.
     fn permit(&mut self, call: &Call) -> Permit;

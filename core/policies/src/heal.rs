@@ -91,11 +91,35 @@ pub struct Context<'a> {
 }
 
 /// A self-healing rule.
+///
+/// The scenario needs an `until`. [`Policy::custom`](switchyard_base::policy::Policy::custom) makes
+/// an element of `policies.heal`:
+///
+/// ```
+/// # mod switchyard { pub use {switchyard_base::*, switchyard_policies::*}; }
+/// use switchyard::heal::{Context, Heal, Healer, Remedy, Signal};
+/// use switchyard::policy::{Entry, Policy, Stack};
+///
+/// #[derive(Clone)]
+/// struct ReplaceEarly;
+///
+/// impl Healer for ReplaceEarly {
+///     fn on(&mut self, cx: &mut Context, signal: Signal) {
+///         if let Signal::Warned(node) = signal {
+///             cx.remedies.push(Remedy::Replace { node });
+///         }
+///     }
+/// }
+///
+/// static EARLY: Entry<dyn Healer> = Entry::new("replace_early", &[], |_| Box::new(ReplaceEarly));
+/// let heal = Stack(vec![Policy::<Heal>::custom(&EARLY)]);
+/// ```
 pub trait Healer: DynClone + Send {
     /// Handles `signal`, adding any remedies to `cx`.
     fn on(&mut self, cx: &mut Context, signal: Signal);
 
-    /// Returns when the rule next needs [`Signal::Due`]. A time in the past means now.
+    /// Returns when the rule next needs [`Signal::Due`]. A time in the past means now, so the
+    /// rule must move or clear this time when it handles the signal.
     fn next(&self) -> Option<Time> {
         None
     }

@@ -67,6 +67,35 @@ pub struct TaskGraphInfo<'a> {
 pub use self::TaskGraphInfo as Outline;
 
 /// A policy that chooses waiting tasks and their nodes.
+///
+/// The scenario needs `binding: late`. [`Policy::custom`] makes a value for `policies.place`:
+///
+/// ```
+/// # mod switchyard { pub use {switchyard_base::*, switchyard_policies::*}; }
+/// use switchyard::place::{Context, NodeState, PlacePolicy, Placement, Placer, Request};
+/// use switchyard::policy::Entry;
+///
+/// struct LastFit;
+///
+/// impl Placer for LastFit {
+///     fn place(
+///         &mut self,
+///         _: &mut Context,
+///         waiting: &[Request],
+///         nodes: &[NodeState],
+///     ) -> Option<Placement> {
+///         let head = waiting.first()?;
+///         let node = nodes.iter().rfind(|node| node.can_take(head))?;
+///         Some(Placement { task: 0, node: node.id })
+///     }
+///     fn boxed_clone(&self) -> Box<dyn Placer> {
+///         Box::new(Self)
+///     }
+/// }
+///
+/// static LAST_FIT: Entry<dyn Placer> = Entry::new("last_fit", &[], |_| Box::new(LastFit));
+/// let placement = PlacePolicy::custom(&LAST_FIT);
+/// ```
 pub trait Placer: Send {
     /// Returns whether this rule leaves the choice to the balancer.
     fn defers(&self) -> bool {

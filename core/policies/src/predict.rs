@@ -39,6 +39,32 @@ pub struct TaskFeatures {
 pub use self::TaskFeatures as Features;
 
 /// A predictor of execution times.
+///
+/// [`Policy::custom`] makes a value for `policies.predict`:
+///
+/// ```
+/// # mod switchyard { pub use {switchyard_base::*, switchyard_policies::*}; }
+/// use switchyard::predict::{PredictPolicy, Predictor, TaskFeatures};
+/// use switchyard::{clock::Duration, policy::Entry};
+///
+/// struct LastWork(Duration);
+///
+/// impl Predictor for LastWork {
+///     fn predict(&self, _: &TaskFeatures) -> Option<Duration> {
+///         Some(self.0)
+///     }
+///     fn learn(&mut self, _: &TaskFeatures, work: Duration) {
+///         self.0 = work;
+///     }
+///     fn boxed_clone(&self) -> Box<dyn Predictor> {
+///         Box::new(Self(self.0))
+///     }
+/// }
+///
+/// static LAST_WORK: Entry<dyn Predictor> =
+///     Entry::new("last_work", &[], |_| Box::new(LastWork(Duration::SECOND)));
+/// let predict = PredictPolicy::custom(&LAST_WORK);
+/// ```
 pub trait Predictor: Send {
     /// Returns the predicted work of `task`, or `None` to use its true work.
     fn predict(&self, task: &TaskFeatures) -> Option<Duration>;

@@ -188,6 +188,54 @@ pub struct Cluster<'a> {
 ///
 /// Unless the queue changes in between, `dequeue(now)` returns the task that `peek(now)` returned.
 /// A queue that is not empty may return nothing if no task should run yet.
+///
+/// Eight methods are required. [`key`](Self::key) defines the order, which [`peek`](Self::peek) and
+/// [`dequeue`](Self::dequeue) must follow. [`enqueue`](Self::enqueue), [`remove`](Self::remove),
+/// [`len`](Self::len) and [`any`](Self::any) manage the waiting tasks, and
+/// [`boxed_clone`](Self::boxed_clone) lets a run be rewound. The other methods add preemption, time
+/// slices and reservations. [`Policy::custom`] makes a value for `policies.queue`:
+///
+/// ```
+/// # mod switchyard { pub use {switchyard_base::*, switchyard_policies::*}; }
+/// use std::collections::BTreeMap;
+/// use switchyard::queue::{EnqueueReason, Item, QueueDiscipline, QueuePolicy};
+/// use switchyard::{clock::Time, ids::TaskId, policy::Entry};
+///
+/// #[derive(Clone, Default)]
+/// struct HeaviestFirst(BTreeMap<(i64, Time, TaskId), Item>);
+///
+/// impl QueueDiscipline for HeaviestFirst {
+///     fn key(&self, _: Time, item: &Item) -> i64 {
+///         -i64::from(item.weight)
+///     }
+///     fn enqueue(&mut self, now: Time, item: Item, _: EnqueueReason) {
+///         self.0.insert((self.key(now, &item), item.arrival, item.task), item);
+///     }
+///     fn peek(&mut self, _: Time) -> Option<&Item> {
+///         self.0.values().next()
+///     }
+///     fn dequeue(&mut self, _: Time) -> Option<Item> {
+///         self.0.pop_first().map(|(_, item)| item)
+///     }
+///     fn remove(&mut self, task: TaskId) -> Option<Item> {
+///         let key = *self.0.keys().find(|(_, _, id)| *id == task)?;
+///         self.0.remove(&key)
+///     }
+///     fn len(&self) -> usize {
+///         self.0.len()
+///     }
+///     fn any(&self, predicate: &mut dyn FnMut(&Item) -> bool) -> bool {
+///         self.0.values().any(predicate)
+///     }
+///     fn boxed_clone(&self) -> Box<dyn QueueDiscipline> {
+///         Box::new(self.clone())
+///     }
+/// }
+///
+/// static HEAVIEST_FIRST: Entry<dyn QueueDiscipline> =
+///     Entry::new("heaviest_first", &[], |_| Box::new(HeaviestFirst::default()));
+/// let queue = QueuePolicy::custom(&HEAVIEST_FIRST);
+/// ```
 pub trait QueueDiscipline: Send {
     /// Adds `item` to the queue.
     fn enqueue(&mut self, now: Time, item: Item, reason: EnqueueReason);
@@ -204,14 +252,22 @@ pub trait QueueDiscipline: Send {
     /// Returns the number of waiting tasks.
     fn len(&self) -> usize;
 
+    /// Returns whether any waiting task satisfies `predicate`. Tasks are visited in any order,
+    /// stopping at the first match.
+    fn any(&self, predicate: &mut dyn FnMut(&Item) -> bool) -> bool;
+
+    /// Returns the sort key of `item`; the smallest runs first. A running task is passed as
+    /// `dequeue` returned it, including its `mark`, except that `item.remaining` and `item.done`
+    /// are as of `now` and `item.queued` is when it last started running.
+    fn key(&self, now: Time, item: &Item) -> i64;
+
+    /// Returns a boxed copy of the queue, including its waiting tasks.
+    fn boxed_clone(&self) -> Box<dyn QueueDiscipline>;
+
     /// Returns whether no task is waiting.
     fn is_empty(&self) -> bool {
         self.len() == 0
     }
-
-    /// Returns whether any waiting task satisfies `predicate`. Tasks are visited in any order,
-    /// stopping at the first match.
-    fn any(&self, predicate: &mut dyn FnMut(&Item) -> bool) -> bool;
 
     /// Calls `visit` on every waiting task, in the order of [`Self::any`].
     fn for_each(&self, visit: &mut dyn FnMut(&Item)) {
@@ -225,11 +281,6 @@ pub trait QueueDiscipline: Send {
     fn first(&self, now: Time, count: usize) -> Vec<Item> {
         top_k::smallest_by_key(count, &|item| self.key(now, item), &|predicate| self.any(predicate))
     }
-
-    /// Returns the sort key of `item`; the smallest runs first. A running task is passed as
-    /// `dequeue` returned it, including its `mark`, except that `item.remaining` and `item.done`
-    /// are as of `now` and `item.queued` is when it last started running.
-    fn key(&self, now: Time, item: &Item) -> i64;
 
     /// Records the candidates of the decision for `head`: that task, then the first few others.
     // As a trait method, this is compiled with each discipline's own `any` and `key`.
@@ -340,9 +391,6 @@ pub trait QueueDiscipline: Send {
     fn arrival_first(&self) -> bool {
         true
     }
-
-    /// Returns a boxed copy of the queue, including its waiting tasks.
-    fn boxed_clone(&self) -> Box<dyn QueueDiscipline>;
 }
 
 /// The family of queue disciplines.
