@@ -118,6 +118,14 @@ pub type FileLoader<'a> = &'a dyn Fn(&str) -> Option<Vec<u8>>;
 
 /// Imports a file in any supported format, detected from its extension or else from its content.
 ///
+/// ```
+/// # mod switchyard { pub use switchyard_import as import; }
+/// let table = b"name,arrival,burst\nP1,0,24\nP2,0,3\n";
+/// let scenario = switchyard::import::open("jobs.csv", table)?.scenario;
+/// assert_eq!(scenario.workload[0].tasks[1].work.to_string(), "3s");
+/// # Ok::<(), Box<dyn std::error::Error>>(())
+/// ```
+///
 /// # Errors
 /// Returns an error if the file is invalid, with the position of the problem. For an unsupported
 /// format, the error describes what the file appears to be.

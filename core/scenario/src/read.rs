@@ -185,6 +185,17 @@ impl RunConfig {
 
     /// Returns this configuration with `overrides` applied, as in [`Scenario::into_overridden`].
     ///
+    /// ```
+    /// # mod switchyard { pub use switchyard_scenario as scenario; }
+    /// use switchyard::scenario::RunConfig;
+    ///
+    /// let config = RunConfig::parse("{version: 1, nodes: [{count: 2}]}")?
+    ///     .into_overridden(&[("nodes.0.count", "5"), ("policies.queue", "sjf")])?;
+    /// assert_eq!(config.scenario.nodes[0].count, 5);
+    /// assert_eq!(config.scenario.policies.queue.key(), "sjf");
+    /// # Ok::<(), Box<dyn std::error::Error>>(())
+    /// ```
+    ///
     /// # Errors
     /// Returns an error if an override or the resulting configuration is invalid. The error has a
     /// path but no line.

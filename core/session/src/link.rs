@@ -133,6 +133,23 @@ impl Link {
 }
 
 /// The complete contents of a link.
+///
+/// ```
+/// # mod switchyard { pub use {switchyard_scenario as scenario, switchyard_session::*}; }
+/// use switchyard::{link::RunLink, scenario::RunConfig, session::Session};
+///
+/// let config = RunConfig::parse(
+///     "{version: 1, nodes: [{name: cpu}], workload: [{tasks: [{work: 8s}, {work: 2s}]}]}",
+/// )?;
+/// let mut session = Session::from_config(config)?;
+/// session.seek("9s".parse()?);
+/// // The playground opens this text after `play/#`.
+/// let text = RunLink::from_session(&session).try_encode()?;
+///
+/// let (replayed, _divergence) = RunLink::decode(&text)?.open()?;
+/// assert_eq!(replayed.fingerprint(), session.fingerprint());
+/// # Ok::<(), Box<dyn std::error::Error>>(())
+/// ```
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct RunLink {

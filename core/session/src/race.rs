@@ -76,23 +76,24 @@ pub use self::WorkerAction as Doing;
 #[cfg(not(target_arch = "wasm32"))]
 const PROGRESS_STEPS: u64 = 20_000;
 
-/// A race that the caller advances incrementally.
+/// A race that the caller advances incrementally. To race a policy that your program implements,
+/// use [`Race::from_policies`].
 ///
 /// ```
 /// # mod switchyard { pub use {switchyard_session::race, switchyard_scenario as scenario}; }
 /// use switchyard::race::{Race, axis, product};
-/// use switchyard::scenario::Scenario;
+/// use switchyard::scenario::RunConfig;
 ///
-/// let scenario = Scenario::parse("
+/// let config = RunConfig::parse("
 /// version: 1
 /// nodes: [{}]
 /// workload: [{tasks: [{work: 24s}, {work: 3s}, {work: 3s}]}]
 /// ").unwrap();
 /// let settings = product(&[axis("queue=fcfs,sjf").unwrap()]).unwrap();
-/// let mut race = Race::new(&scenario, &settings, 1).unwrap();
+/// let mut race = Race::from_config(&config, &settings, 1).unwrap();
 /// while !race.advance(1_000).unwrap() {}
 /// let table = race.table();
-/// let turnaround = [0, 1].map(|lane| table.lanes[lane].figures[2].unwrap().mean);
+/// let turnaround = [0, 1].map(|lane| table.lanes[lane].mean("turnaround_mean").unwrap());
 /// assert_eq!(turnaround, [27.0, 13.0]);
 /// ```
 pub struct Race {

@@ -47,11 +47,34 @@ use switchyard_base::ids::{ClassId, ContainerId, NodeId, Seq, ServiceId, TaskId}
 use switchyard_scenario::{Input, Problem, RunConfig, Scenario, Step};
 use switchyard_trace::trace::{Event, EventKind, Fingerprint, Trace};
 use switchyard_world::view::{FunnelView, Span, TaskDetail, VertexProgress, VertexView, View};
+#[cfg(doc)]
+use switchyard_world::world::World;
 
 /// The maximum number of events that the trace of a branch retains.
 pub const EVENTS_MAX: usize = 200_000;
 
 /// A run of a scenario with its past and its branches.
+///
+/// ```
+/// # mod switchyard { pub use {switchyard_scenario as scenario, switchyard_session::session}; }
+/// use switchyard::scenario::{Input, RunConfig};
+/// use switchyard::session::Session;
+///
+/// let config = RunConfig::parse(
+///     "{version: 1, nodes: [{name: cpu}], workload: [{tasks: [{work: 8s}, {work: 2s}]}]}",
+/// )?;
+/// let mut session = Session::from_config(config)?;
+/// session.seek("9s".parse()?);
+/// assert_eq!(session.view().tally.completed, 1);
+///
+/// // An input in the past opens a second branch.
+/// session.seek("5s".parse()?);
+/// session.apply_input(Input::Crash("cpu".to_owned()))?;
+/// session.seek("9s".parse()?);
+/// assert_eq!(session.view().tally.completed, 0);
+/// assert_eq!(session.branches().len(), 2);
+/// # Ok::<(), Box<dyn std::error::Error>>(())
+/// ```
 pub struct Session {
     config: Rc<RunConfig>,
     /// The ID of the current run. Each replacement of the scenario gets a new one.

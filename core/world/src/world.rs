@@ -117,6 +117,25 @@ struct Counts {
 }
 
 /// The state of a whole simulated system. A clone continues exactly like the original.
+///
+/// ```
+/// # mod switchyard {
+/// #     pub use {switchyard_base::clock, switchyard_scenario as scenario};
+/// #     pub use switchyard_world::world;
+/// # }
+/// use switchyard::{clock::Time, scenario::RunConfig, world::World};
+///
+/// let config = RunConfig::parse(
+///     "{version: 1, nodes: [{name: cpu}], workload: [{tasks: [{work: 8s}, {work: 2s}]}]}",
+/// )?;
+/// let mut world = World::from_config(&config)?;
+/// // The sink `()` ignores the events.
+/// world.run("9s".parse()?, &mut ());
+/// assert_eq!(world.tally().completed, 1);
+/// world.run(Time::NEVER, &mut ());
+/// assert_eq!(world.metrics().all.wait.mean, 4.0);
+/// # Ok::<(), Box<dyn std::error::Error>>(())
+/// ```
 #[derive(Clone)]
 pub struct World {
     setup: Arc<Setup>,
