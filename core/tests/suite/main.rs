@@ -16,6 +16,7 @@ mod cluster_cli;
 mod coding;
 mod control_metrics_cli;
 mod conventions_cli;
+mod custom_policies;
 mod solutions;
 mod database_edits_cli;
 mod file_kinds_cli;
