@@ -51,8 +51,8 @@ const ENGLISH_ONLY_NOTE: &str = "<p class=\"english-only\" lang=\"zh-Hans\">æœ¬ç
 const EXAMPLE_NODE_SOURCES: [(&str, &str); 5] =
     [("python", "py"), ("javascript", "mjs"), ("rust", "rs"), ("go", "go"), ("go", "mod")];
 
-/// Copies the plot and the example nodes into the site at `out`, next to the manual's language
-/// folders.
+/// Copies the plot, the example nodes and the library's examples into the site at `out`, next to
+/// the manual's language folders.
 ///
 /// # Errors
 /// Returns an error if a file cannot be read or written.
@@ -63,12 +63,19 @@ pub fn copy_files(out: &Path) -> Result<()> {
     )?;
     for (language, extension) in EXAMPLE_NODE_SOURCES {
         let out = out.join(BOOK.section.folder()).join("nodes").join(language);
-        fs::create_dir_all(&out)?;
-        for entry in fs::read_dir(static_folder().join("manual/nodes").join(language))? {
-            let entry = entry?;
-            if entry.path().extension().is_some_and(|found| found == extension) {
-                fs::copy(entry.path(), out.join(entry.file_name()))?;
-            }
+        copy_folder(&static_folder().join("manual/nodes").join(language), extension, &out)?;
+    }
+    let examples = static_folder().join("../core/examples");
+    copy_folder(&examples, "rs", &out.join(BOOK.section.folder()).join("examples"))
+}
+
+/// Copies the files of `folder` that have `extension` into the folder `out`.
+fn copy_folder(folder: &Path, extension: &str, out: &Path) -> Result<()> {
+    fs::create_dir_all(out)?;
+    for entry in fs::read_dir(folder)? {
+        let entry = entry?;
+        if entry.path().extension().is_some_and(|found| found == extension) {
+            fs::copy(entry.path(), out.join(entry.file_name()))?;
         }
     }
     Ok(())
