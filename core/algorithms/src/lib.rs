@@ -1,8 +1,7 @@
 //! Combinatorial optimisation, and the rules of Kubernetes' scheduler and autoscaler.
 //!
 //! This crate must not depend on policies or on the passing of simulated time. Programs use it
-//! through the crate `switchyard`, whose documentation gives an overview of the crates. Used
-//! directly, it makes no compatibility promise.
+//! through the crate `switchyard`. Used directly, it makes no compatibility promise.
 
 pub mod optimize;
 pub mod kube;

@@ -2,7 +2,7 @@
 //! policy tables.
 //!
 //! The crate must not depend on any policy, protocol or scenario. Programs use it through the crate
-//! `switchyard`, which has an overview of all crates; on its own it promises no compatibility.
+//! `switchyard`; on its own it promises no compatibility.
 
 /// Includes the text of a file under the `static` folder, which the calling crate's `build.rs`
 /// locates.

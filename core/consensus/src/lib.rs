@@ -135,8 +135,7 @@
 //! (majorities), `journal` (checkpoints, applying) and `request_handling` (requests).
 //!
 //! The crate must not depend on a clock, a network, a disk or the scheduler. Programs use it
-//! through the crate `switchyard`, whose documentation gives an overview of all crates; on its own
-//! it promises no compatibility.
+//! through the crate `switchyard`; on its own it promises no compatibility.
 
 pub mod quorum;
 pub mod raft;

@@ -6,8 +6,7 @@
 //! the same files.
 //!
 //! This crate must not depend on the simulator in the `world` crate. Programs use it through the
-//! `switchyard` crate, which documents the overall structure; on its own it promises no
-//! compatibility.
+//! `switchyard` crate; on its own it promises no compatibility.
 
 mod defaults;
 mod compose;

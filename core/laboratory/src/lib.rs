@@ -30,8 +30,8 @@
 //! | `hunt` | the random search for counterexamples |
 //! | `lab_input` | the one interface to all of them |
 //!
-//! This crate must not depend on the importers. Programs use it through the `switchyard` crate,
-//! which has an overview of all crates; used directly, it has no compatibility guarantee.
+//! This crate must not depend on the importers. Programs use it through the `switchyard` crate;
+//! used directly, it has no compatibility guarantee.
 
 mod guarantee;
 mod condition;

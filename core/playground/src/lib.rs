@@ -2,8 +2,7 @@
 //! optimal schedules), and tools for teachers (homework sheets and grading).
 //!
 //! This crate must not depend on `solve` or `lab`, so that building the page does not wait for
-//! them. Programs use it through the `switchyard` crate, which documents the overall structure; on
-//! its own it promises no compatibility.
+//! them. Programs use it through the `switchyard` crate; on its own it promises no compatibility.
 
 pub use switchyard_algorithms::{kube, optimize};
 #[doc(hidden)]

@@ -1,8 +1,7 @@
 //! The policy families. Each has a trait, a table, and one module per policy.
 //!
 //! The crate must not depend on traces, scenarios or the simulated world. Programs use it through
-//! the crate `switchyard`, which has an overview of all crates; on its own it promises no
-//! compatibility.
+//! the crate `switchyard`; on its own it promises no compatibility.
 
 pub mod retry;
 pub mod guard;

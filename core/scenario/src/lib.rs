@@ -10,8 +10,7 @@
 //! has no default for an optional field, the comment ends with the default.
 //!
 //! This crate must not depend on how a scenario runs, or on any other file format. Programs use it
-//! through the crate `switchyard`, whose documentation gives an overview of the crates. Used
-//! directly, it makes no compatibility promise.
+//! through the crate `switchyard`. Used directly, it makes no compatibility promise.
 
 mod batch;
 mod bounds;

@@ -7,8 +7,8 @@
 //! scheduling cases run a simulation, and balancing cases use the same policy implementations as
 //! scenarios. File and terminal I/O is left to the command line.
 //!
-//! This crate must not depend on sessions or importers. Use it through the `switchyard` crate,
-//! which has an overview of all crates. Its own API has no compatibility guarantee.
+//! This crate must not depend on sessions or importers. Use it through the `switchyard` crate. Its
+//! own API has no compatibility guarantee.
 
 mod answer;
 mod balance;
