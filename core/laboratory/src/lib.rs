@@ -30,8 +30,8 @@
 //! | `hunt` | the random search for counterexamples |
 //! | `lab_input` | the one interface to all of them |
 //!
-//! This crate must not depend on the importers. Programs use it through the `switchyard` crate,
-//! which has an overview of all crates; used directly, it has no compatibility guarantee.
+//! This crate must not depend on the importers. Programs use it through the `switchyard` crate;
+//! used directly, it has no compatibility guarantee.
 
 mod guarantee;
 mod condition;
@@ -64,7 +64,7 @@ pub use model::{Textbook, TextbookModel};
 pub use replicas::{EtcdTrace, Step};
 pub use report::{About, Counterexample, Counterexample as Catch, LabInputInfo};
 pub use schedule::Schedule;
-pub use switchyard_diagram::{Exploration, Outcome, PropertyOutcome};
+pub use switchyard_diagram::{Exploration, Outcome, PropertyOutcome, Recording};
 pub use switchyard_explore::{Limits, Progress, SearchLimits};
 
 // An alias kept for compatibility with earlier releases.

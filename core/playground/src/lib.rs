@@ -2,8 +2,7 @@
 //! optimal schedules), and tools for teachers (homework sheets and grading).
 //!
 //! This crate must not depend on `solve` or `lab`, so that building the page does not wait for
-//! them. Programs use it through the `switchyard` crate, which documents the overall structure; on
-//! its own it promises no compatibility.
+//! them. Programs use it through the `switchyard` crate; on its own it promises no compatibility.
 
 pub use switchyard_algorithms::{kube, optimize};
 #[doc(hidden)]
@@ -12,6 +11,7 @@ pub use switchyard_base::{clock, dist, event_queue, failure, graph, hint, ids, p
 pub use switchyard_cluster as cluster;
 pub use switchyard_consensus as consensus;
 pub use switchyard_import as import;
+pub use switchyard_policies::internals as policy_internals;
 pub use switchyard_policies::{
     admit, balance, batch, detect, guard, heal, partition, place, predict, queue, retry, scale,
     script, standby,

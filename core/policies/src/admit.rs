@@ -6,20 +6,17 @@
 //! work and is answered at once.
 
 mod queue_length;
-#[doc(hidden)]
-pub mod token_bucket;
+pub(crate) mod token_bucket;
 mod leaky_bucket;
-#[doc(hidden)]
-pub mod gcra;
-#[doc(hidden)]
-pub mod red;
+pub(crate) mod gcra;
+pub(crate) mod red;
 mod codel;
 mod priority_shedding;
 
 use dyn_clone::DynClone;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::failure::Failure;
-use switchyard_base::policy::{Entry, Family, Param};
+use switchyard_base::policy::{Entry, Extensible, Family, Param};
 
 /// An attempt at the gateway.
 #[derive(Clone, Copy, Debug, Default)]
@@ -51,6 +48,30 @@ pub struct QueueHead {
 pub use self::QueueHead as Head;
 
 /// A rule that admits or rejects attempts.
+///
+/// [`Policy::custom`](switchyard_base::policy::Policy::custom) makes an element of
+/// `policies.admit`:
+///
+/// ```
+/// # mod switchyard { pub use {switchyard_base::*, switchyard_policies::*}; }
+/// use switchyard::admit::{Admit, Admitter, Arrival};
+/// use switchyard::failure::Failure;
+/// use switchyard::policy::{Entry, Param, Policy, Stack, Value};
+///
+/// #[derive(Clone)]
+/// struct Shed(f64);
+///
+/// impl Admitter for Shed {
+///     fn admit(&mut self, arrival: &Arrival) -> Result<f64, Failure> {
+///         if arrival.draw < self.0 { Err(Failure::Shed) } else { Ok(0.0) }
+///     }
+/// }
+///
+/// const PARAMS: &[Param] = &[Param::real("share", 0.0, 1.0, 0.1, "Share of attempts to reject.")];
+/// static SHED: Entry<dyn Admitter> =
+///     Entry::new("shed", PARAMS, |values| Box::new(Shed(values.by_key(PARAMS).real("share"))));
+/// let admit = Stack(vec![Policy::<Admit>::custom(&SHED).with("share", Value::Real(0.5))]);
+/// ```
 pub trait Admitter: DynClone + Send {
     /// Admits an attempt, and returns how many microseconds the gateway delays it.
     ///
@@ -67,8 +88,7 @@ pub trait Admitter: DynClone + Send {
 
     /// Returns the rule's state as `[current, maximum]`, if it has one: tokens, delayed attempts,
     /// or its view of the queue length.
-    #[doc(hidden)]
-    fn level(&self, _arrival: &Arrival) -> Option<[f64; 2]> {
+    fn gauge_reading(&self, _arrival: &Arrival) -> Option<[f64; 2]> {
         None
     }
 }
@@ -78,6 +98,8 @@ dyn_clone::clone_trait_object!(Admitter);
 /// The family of admission rules.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Admit;
+
+impl Extensible for Admit {}
 
 impl Family for Admit {
     type Object = dyn Admitter;

@@ -17,34 +17,23 @@ mod power_of_d_choices;
 mod peak_ewma;
 mod weighted_least_request;
 mod modulo_hash;
-#[doc(hidden)]
-pub mod ketama;
-#[doc(hidden)]
-pub mod ring_hash;
+pub(crate) mod ketama;
+pub(crate) mod ring_hash;
 mod bounded_load;
-#[doc(hidden)]
-pub mod maglev;
+pub(crate) mod maglev;
 mod rendezvous;
-#[doc(hidden)]
-pub mod jump_hash;
-#[doc(hidden)]
-pub mod geoproximity;
+pub(crate) mod jump_hash;
+pub(crate) mod geoproximity;
 mod locality_weighted;
-#[doc(hidden)]
-pub mod priority_failover;
-#[doc(hidden)]
-pub mod bandit;
+pub(crate) mod priority_failover;
+pub(crate) mod bandit;
 
-#[doc(hidden)]
-pub mod hash;
-#[doc(hidden)]
-pub mod ring;
-#[doc(hidden)]
-pub mod circle;
+pub(crate) mod hash;
+pub(crate) mod ring;
+pub(crate) mod circle;
 mod hash_fallback;
 mod tiers;
-#[doc(hidden)]
-pub mod locality;
+pub(crate) mod locality;
 #[cfg(test)]
 mod test_driver;
 #[cfg(all(test, not(target_arch = "wasm32")))]
@@ -57,7 +46,7 @@ use switchyard_base::candidate::{CandidateId, CandidateVerdict, DecisionCandidat
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, RegionId, Resources, TaskId};
 use switchyard_base::policy::script::ScriptSupport;
-use switchyard_base::policy::{Entry, Family, Policy};
+use switchyard_base::policy::{Entry, Extensible, Family, Policy};
 use switchyard_base::rng::Rng;
 
 /// The dispatcher's view of a node, derived from its ledger of assignments.
@@ -201,6 +190,29 @@ impl Context<'_> {
 }
 
 /// A policy that chooses a node for each task.
+///
+/// [`Policy::custom`] makes a value for `policies.balance`:
+///
+/// ```
+/// # mod switchyard { pub use {switchyard_base::*, switchyard_policies::*}; }
+/// use switchyard::balance::{BalancePolicy, Balancer, Context, NodeState, Request};
+/// use switchyard::{ids::NodeId, policy::Entry};
+///
+/// struct Cheapest;
+///
+/// impl Balancer for Cheapest {
+///     fn pick(&mut self, _: &mut Context, _: &Request, nodes: &[NodeState]) -> Option<NodeId> {
+///         let eligible = nodes.iter().filter(|node| node.eligible);
+///         eligible.min_by_key(|node| (node.price, node.active)).map(|node| node.id)
+///     }
+///     fn boxed_clone(&self) -> Box<dyn Balancer> {
+///         Box::new(Self)
+///     }
+/// }
+///
+/// static CHEAPEST: Entry<dyn Balancer> = Entry::new("cheapest", &[], |_| Box::new(Cheapest));
+/// let balance = BalancePolicy::custom(&CHEAPEST);
+/// ```
 pub trait Balancer: Send {
     /// Chooses one of the eligible nodes. Returns `None` only if no node is eligible.
     fn pick(&mut self, cx: &mut Context, request: &Request, nodes: &[NodeState]) -> Option<NodeId>;
@@ -221,8 +233,8 @@ pub trait Balancer: Send {
     /// completion, or `None` if the task was taken off the node unfinished.
     fn finished(&mut self, _now: Time, _node: NodeId, _task: TaskId, _response: Option<Duration>) {}
 
-    /// Passes the queue's full record of the next task to a scripted balancer.
-    #[doc(hidden)]
+    /// Receives the queue's full record of a task, such as its priority and deadline, just before
+    /// the balancer picks its node. Built-in balancers do not get this call.
     fn set_next_item(&mut self, _item: &Item) {}
 
     /// Returns a boxed copy of the balancer, including its state.
@@ -240,6 +252,8 @@ pub struct Balance;
 
 /// A balancer with its parameters.
 pub type BalancePolicy = Policy<Balance>;
+
+impl Extensible for Balance {}
 
 impl Family for Balance {
     type Object = dyn Balancer;

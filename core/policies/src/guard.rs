@@ -6,24 +6,20 @@
 //! no guard records it, and it is not retried.
 
 pub(crate) mod finagle_budget;
-#[doc(hidden)]
-pub mod grpc_budget;
-#[doc(hidden)]
-pub mod envoy_budget;
+pub(crate) mod grpc_budget;
+pub(crate) mod envoy_budget;
 mod circuit_breaker;
-#[doc(hidden)]
-pub mod consecutive_breaker;
+pub(crate) mod consecutive_breaker;
 mod bulkhead;
 mod aimd;
-#[doc(hidden)]
-pub mod gradient;
+pub(crate) mod gradient;
 mod backpressure;
 
 use dyn_clone::DynClone;
 use serde::Serialize;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::failure::Failure;
-use switchyard_base::policy::{Entry, Family};
+use switchyard_base::policy::{Entry, Extensible, Family};
 
 /// An attempt that a client is about to send.
 #[derive(Clone, Copy, Debug, Default)]
@@ -90,6 +86,29 @@ pub enum Circuit {
 }
 
 /// A guard that keeps a client from making an overload worse.
+///
+/// [`Policy::custom`](switchyard_base::policy::Policy::custom) makes an element of
+/// `policies.guard`:
+///
+/// ```
+/// # mod switchyard { pub use {switchyard_base::*, switchyard_policies::*}; }
+/// use switchyard::failure::Failure;
+/// use switchyard::guard::{Call, Gate, Guard, Permit};
+/// use switchyard::policy::{Entry, Policy, Stack};
+///
+/// #[derive(Clone)]
+/// struct OneRetry;
+///
+/// impl Gate for OneRetry {
+///     fn permit(&mut self, call: &Call) -> Permit {
+///         let is_second_retry = call.retry && call.retrying > 0;
+///         if is_second_retry { Permit::Refuse(Failure::BudgetSpent) } else { Permit::Send }
+///     }
+/// }
+///
+/// static ONE_RETRY: Entry<dyn Gate> = Entry::new("one_retry", &[], |_| Box::new(OneRetry));
+/// let guard = Stack(vec![Policy::<Guard>::custom(&ONE_RETRY)]);
+/// ```
 pub trait Gate: DynClone + Send {
     /// Decides whether an attempt may be sent.
     fn permit(&mut self, call: &Call) -> Permit;
@@ -121,7 +140,6 @@ pub trait Gate: DynClone + Send {
     /// - Closed breaker: failures, and the calls evaluated or the failures in a row that open it.
     /// - Open breaker: seconds waited, and the full wait.
     /// - Half-open breaker: trial calls sent, and all trial calls.
-    #[doc(hidden)]
     fn gauge_reading(&self, call: &Call) -> [f64; 2] {
         [call.in_flight, self.limit().unwrap_or(0)].map(f64::from)
     }
@@ -132,6 +150,8 @@ dyn_clone::clone_trait_object!(Gate);
 /// The family of guards.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Guard;
+
+impl Extensible for Guard {}
 
 impl Family for Guard {
     type Object = dyn Gate;

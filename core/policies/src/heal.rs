@@ -11,18 +11,18 @@ mod replace;
 mod migrate;
 mod consecutive_errors;
 mod quarantine;
-#[doc(hidden)]
-pub mod success_rate;
+pub(crate) mod success_rate;
 mod drain;
 mod canary;
 
 mod ejection;
+pub(crate) mod replay;
 
 use dyn_clone::DynClone;
 use serde::Serialize;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, TaskId};
-use switchyard_base::policy::{Entry, Family};
+use switchyard_base::policy::{Entry, Extensible, Family};
 
 /// An event that is reported to a healing rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -91,11 +91,35 @@ pub struct Context<'a> {
 }
 
 /// A self-healing rule.
+///
+/// The scenario needs an `until`. [`Policy::custom`](switchyard_base::policy::Policy::custom) makes
+/// an element of `policies.heal`:
+///
+/// ```
+/// # mod switchyard { pub use {switchyard_base::*, switchyard_policies::*}; }
+/// use switchyard::heal::{Context, Heal, Healer, Remedy, Signal};
+/// use switchyard::policy::{Entry, Policy, Stack};
+///
+/// #[derive(Clone)]
+/// struct ReplaceEarly;
+///
+/// impl Healer for ReplaceEarly {
+///     fn on(&mut self, cx: &mut Context, signal: Signal) {
+///         if let Signal::Warned(node) = signal {
+///             cx.remedies.push(Remedy::Replace { node });
+///         }
+///     }
+/// }
+///
+/// static EARLY: Entry<dyn Healer> = Entry::new("replace_early", &[], |_| Box::new(ReplaceEarly));
+/// let heal = Stack(vec![Policy::<Heal>::custom(&EARLY)]);
+/// ```
 pub trait Healer: DynClone + Send {
     /// Handles `signal`, adding any remedies to `cx`.
     fn on(&mut self, cx: &mut Context, signal: Signal);
 
-    /// Returns when the rule next needs [`Signal::Due`]. A time in the past means now.
+    /// Returns when the rule next needs [`Signal::Due`]. A time in the past means now, so the
+    /// rule must move or clear this time when it handles the signal.
     fn next(&self) -> Option<Time> {
         None
     }
@@ -106,6 +130,8 @@ dyn_clone::clone_trait_object!(Healer);
 /// The family of healing rules.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Heal;
+
+impl Extensible for Heal {}
 
 impl Family for Heal {
     type Object = dyn Healer;
@@ -122,29 +148,6 @@ impl Family for Heal {
     ];
 }
 
-/// Feeds timed `signals` to `rule` outside a simulation, and returns its remedies. Signals come
-/// before a [`Signal::Due`] at the same instant.
-#[doc(hidden)]
-pub fn replay_signals(
-    rule: &mut dyn Healer,
-    loads: &[(NodeId, u32)],
-    signals: &[(Time, Signal)],
-    until: Time,
-) -> Vec<(Time, Remedy)> {
-    let mut signals = signals.iter().copied().peekable();
-    let mut remedies = Vec::new();
-    loop {
-        let due = rule.next().unwrap_or(Time::NEVER);
-        let (now, signal) = signals.next_if(|&(at, _)| at <= due).unwrap_or((due, Signal::Due));
-        if now > until {
-            return remedies;
-        }
-        let mut cx = Context { now, nodes: loads.len(), loads, remedies: Vec::new() };
-        rule.on(&mut cx, signal);
-        remedies.extend(cx.remedies.into_iter().map(|remedy| (now, remedy)));
-    }
-}
-
 /// Returns the second and name of each remedy within 100 seconds. There are five workers, and
 /// worker i has 3 × i tasks.
 #[cfg(test)]
@@ -152,7 +155,7 @@ fn remedy_log(policy: &str, signals: &[(u64, Signal)]) -> String {
     let signals: Vec<_> =
         signals.iter().map(|&(second, signal)| (Time(second * 1_000_000), signal)).collect();
     let loads = [0, 1, 2, 3, 4].map(|node| (NodeId(node), 3 * u32::from(node)));
-    let remedies = replay_signals(
+    let remedies = replay::replay_signals(
         &mut *crate::testing::build_policy::<Heal>(policy),
         &loads,
         &signals,

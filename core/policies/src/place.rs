@@ -39,7 +39,7 @@ use switchyard_base::clock::Duration;
 use switchyard_base::graph::Graph;
 use switchyard_base::ids::{NodeId, Resources};
 use switchyard_base::policy::script::ScriptSupport;
-use switchyard_base::policy::{Entry, Family, Policy};
+use switchyard_base::policy::{Entry, Extensible, Family, Policy};
 
 /// A decision of a placement rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -67,6 +67,35 @@ pub struct TaskGraphInfo<'a> {
 pub use self::TaskGraphInfo as Outline;
 
 /// A policy that chooses waiting tasks and their nodes.
+///
+/// The scenario needs `binding: late`. [`Policy::custom`] makes a value for `policies.place`:
+///
+/// ```
+/// # mod switchyard { pub use {switchyard_base::*, switchyard_policies::*}; }
+/// use switchyard::place::{Context, NodeState, PlacePolicy, Placement, Placer, Request};
+/// use switchyard::policy::Entry;
+///
+/// struct LastFit;
+///
+/// impl Placer for LastFit {
+///     fn place(
+///         &mut self,
+///         _: &mut Context,
+///         waiting: &[Request],
+///         nodes: &[NodeState],
+///     ) -> Option<Placement> {
+///         let head = waiting.first()?;
+///         let node = nodes.iter().rfind(|node| node.can_take(head))?;
+///         Some(Placement { task: 0, node: node.id })
+///     }
+///     fn boxed_clone(&self) -> Box<dyn Placer> {
+///         Box::new(Self)
+///     }
+/// }
+///
+/// static LAST_FIT: Entry<dyn Placer> = Entry::new("last_fit", &[], |_| Box::new(LastFit));
+/// let placement = PlacePolicy::custom(&LAST_FIT);
+/// ```
 pub trait Placer: Send {
     /// Returns whether this rule leaves the choice to the balancer.
     fn defers(&self) -> bool {
@@ -97,8 +126,8 @@ pub trait Placer: Send {
         None
     }
 
-    /// Passes the queue's full record of the next task to a scripted rule.
-    #[doc(hidden)]
+    /// Receives the queue's full record of the first waiting task, such as its priority and
+    /// deadline, just before [`Placer::place`]. Built-in rules do not get this call.
     fn set_next_item(&mut self, _item: &Item) {}
 
     /// Returns a boxed copy of the rule, including its state.
@@ -116,6 +145,8 @@ pub struct Place;
 
 /// A placement rule with its parameters.
 pub type PlacePolicy = Policy<Place>;
+
+impl Extensible for Place {}
 
 impl Family for Place {
     type Object = dyn Placer;

@@ -8,11 +8,9 @@
 
 mod exact;
 mod estimate;
-#[doc(hidden)]
-pub mod exponential_average;
+pub(crate) mod exponential_average;
 mod percentile;
-#[doc(hidden)]
-pub mod least_squares;
+pub(crate) mod least_squares;
 
 mod per_scope;
 #[cfg(all(test, not(target_arch = "wasm32")))]
@@ -20,7 +18,7 @@ mod growth;
 
 use switchyard_base::clock::{Duration, LONGEST_MICROS};
 use switchyard_base::ids::{ClassId, Resources, TenantId};
-use switchyard_base::policy::{Entry, Family, Policy};
+use switchyard_base::policy::{Entry, Extensible, Family, Policy};
 
 /// The attributes of a task that are known before it runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,6 +39,32 @@ pub struct TaskFeatures {
 pub use self::TaskFeatures as Features;
 
 /// A predictor of execution times.
+///
+/// [`Policy::custom`] makes a value for `policies.predict`:
+///
+/// ```
+/// # mod switchyard { pub use {switchyard_base::*, switchyard_policies::*}; }
+/// use switchyard::predict::{PredictPolicy, Predictor, TaskFeatures};
+/// use switchyard::{clock::Duration, policy::Entry};
+///
+/// struct LastWork(Duration);
+///
+/// impl Predictor for LastWork {
+///     fn predict(&self, _: &TaskFeatures) -> Option<Duration> {
+///         Some(self.0)
+///     }
+///     fn learn(&mut self, _: &TaskFeatures, work: Duration) {
+///         self.0 = work;
+///     }
+///     fn boxed_clone(&self) -> Box<dyn Predictor> {
+///         Box::new(Self(self.0))
+///     }
+/// }
+///
+/// static LAST_WORK: Entry<dyn Predictor> =
+///     Entry::new("last_work", &[], |_| Box::new(LastWork(Duration::SECOND)));
+/// let predict = PredictPolicy::custom(&LAST_WORK);
+/// ```
 pub trait Predictor: Send {
     /// Returns the predicted work of `task`, or `None` to use its true work.
     fn predict(&self, task: &TaskFeatures) -> Option<Duration>;
@@ -63,6 +87,8 @@ pub struct Predict;
 
 /// A predictor with its parameters.
 pub type PredictPolicy = Policy<Predict>;
+
+impl Extensible for Predict {}
 
 impl Family for Predict {
     type Object = dyn Predictor;

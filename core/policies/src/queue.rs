@@ -18,7 +18,7 @@ mod hrrn;
 mod levels;
 mod lottery;
 mod tickets;
-mod mlfq;
+pub(crate) mod mlfq;
 pub(crate) mod task_heap;
 mod top_k;
 mod kinetic;
@@ -53,14 +53,12 @@ mod machine_harness;
 mod worker_harness;
 
 pub use levels::{level_of, level_of_key};
-#[doc(hidden)]
-pub use mlfq::LevelDiscipline;
 
 use switchyard_base::candidate::{CandidateVerdict, DecisionCandidate, RECORDED_CANDIDATES_MAX};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{ClassId, NodeId, Resources, TaskId, TenantId};
 use switchyard_base::policy::script::ScriptSupport;
-use switchyard_base::policy::{Entry, Family, Policy};
+use switchyard_base::policy::{Entry, Extensible, Family, Policy};
 use switchyard_base::rng::Rng;
 
 /// A task as a queue sees it.
@@ -113,17 +111,17 @@ pub struct RemainingWork {
 }
 
 impl RemainingWork {
-    #[doc(hidden)]
+    /// Creates the remaining work of a task of the first class, to build an [`Item`] in a test.
     pub fn new(left: Duration) -> Self {
         Self::with_class(left, ClassId(0))
     }
 
-    #[doc(hidden)]
+    /// Creates the remaining work of a task of `class`.
     pub fn with_class(work: Duration, class: ClassId) -> Self {
         Self { work, class }
     }
 
-    #[doc(hidden)]
+    /// Returns the task's class.
     pub fn class(self) -> ClassId {
         self.class
     }
@@ -190,6 +188,54 @@ pub struct Cluster<'a> {
 ///
 /// Unless the queue changes in between, `dequeue(now)` returns the task that `peek(now)` returned.
 /// A queue that is not empty may return nothing if no task should run yet.
+///
+/// Eight methods are required. [`key`](Self::key) defines the order, which [`peek`](Self::peek) and
+/// [`dequeue`](Self::dequeue) must follow. [`enqueue`](Self::enqueue), [`remove`](Self::remove),
+/// [`len`](Self::len) and [`any`](Self::any) manage the waiting tasks, and
+/// [`boxed_clone`](Self::boxed_clone) lets a run be rewound. The other methods add preemption, time
+/// slices and reservations. [`Policy::custom`] makes a value for `policies.queue`:
+///
+/// ```
+/// # mod switchyard { pub use {switchyard_base::*, switchyard_policies::*}; }
+/// use std::collections::BTreeMap;
+/// use switchyard::queue::{EnqueueReason, Item, QueueDiscipline, QueuePolicy};
+/// use switchyard::{clock::Time, ids::TaskId, policy::Entry};
+///
+/// #[derive(Clone, Default)]
+/// struct HeaviestFirst(BTreeMap<(i64, Time, TaskId), Item>);
+///
+/// impl QueueDiscipline for HeaviestFirst {
+///     fn key(&self, _: Time, item: &Item) -> i64 {
+///         -i64::from(item.weight)
+///     }
+///     fn enqueue(&mut self, now: Time, item: Item, _: EnqueueReason) {
+///         self.0.insert((self.key(now, &item), item.arrival, item.task), item);
+///     }
+///     fn peek(&mut self, _: Time) -> Option<&Item> {
+///         self.0.values().next()
+///     }
+///     fn dequeue(&mut self, _: Time) -> Option<Item> {
+///         self.0.pop_first().map(|(_, item)| item)
+///     }
+///     fn remove(&mut self, task: TaskId) -> Option<Item> {
+///         let key = *self.0.keys().find(|(_, _, id)| *id == task)?;
+///         self.0.remove(&key)
+///     }
+///     fn len(&self) -> usize {
+///         self.0.len()
+///     }
+///     fn any(&self, predicate: &mut dyn FnMut(&Item) -> bool) -> bool {
+///         self.0.values().any(predicate)
+///     }
+///     fn boxed_clone(&self) -> Box<dyn QueueDiscipline> {
+///         Box::new(self.clone())
+///     }
+/// }
+///
+/// static HEAVIEST_FIRST: Entry<dyn QueueDiscipline> =
+///     Entry::new("heaviest_first", &[], |_| Box::new(HeaviestFirst::default()));
+/// let queue = QueuePolicy::custom(&HEAVIEST_FIRST);
+/// ```
 pub trait QueueDiscipline: Send {
     /// Adds `item` to the queue.
     fn enqueue(&mut self, now: Time, item: Item, reason: EnqueueReason);
@@ -206,14 +252,22 @@ pub trait QueueDiscipline: Send {
     /// Returns the number of waiting tasks.
     fn len(&self) -> usize;
 
+    /// Returns whether any waiting task satisfies `predicate`. Tasks are visited in any order,
+    /// stopping at the first match.
+    fn any(&self, predicate: &mut dyn FnMut(&Item) -> bool) -> bool;
+
+    /// Returns the sort key of `item`; the smallest runs first. A running task is passed as
+    /// `dequeue` returned it, including its `mark`, except that `item.remaining` and `item.done`
+    /// are as of `now` and `item.queued` is when it last started running.
+    fn key(&self, now: Time, item: &Item) -> i64;
+
+    /// Returns a boxed copy of the queue, including its waiting tasks.
+    fn boxed_clone(&self) -> Box<dyn QueueDiscipline>;
+
     /// Returns whether no task is waiting.
     fn is_empty(&self) -> bool {
         self.len() == 0
     }
-
-    /// Returns whether any waiting task satisfies `predicate`. Tasks are visited in any order,
-    /// stopping at the first match.
-    fn any(&self, predicate: &mut dyn FnMut(&Item) -> bool) -> bool;
 
     /// Calls `visit` on every waiting task, in the order of [`Self::any`].
     fn for_each(&self, visit: &mut dyn FnMut(&Item)) {
@@ -228,14 +282,8 @@ pub trait QueueDiscipline: Send {
         top_k::smallest_by_key(count, &|item| self.key(now, item), &|predicate| self.any(predicate))
     }
 
-    /// Returns the sort key of `item`; the smallest runs first. A running task is passed as
-    /// `dequeue` returned it, including its `mark`, except that `item.remaining` and `item.done`
-    /// are as of `now` and `item.queued` is when it last started running.
-    fn key(&self, now: Time, item: &Item) -> i64;
-
-    /// Records the candidates of the decision for `head`: that task, then the first few others. It
-    /// is a trait method so that it is compiled with each discipline's own `any` and `key`.
-    #[doc(hidden)]
+    /// Records the candidates of the decision for `head`: that task, then the first few others.
+    // As a trait method, this is compiled with each discipline's own `any` and `key`.
     fn record_candidates(&self, now: Time, head: &Item, candidates: &mut Vec<DecisionCandidate>) {
         candidates.push(DecisionCandidate {
             verdict: CandidateVerdict::Chosen,
@@ -312,14 +360,12 @@ pub trait QueueDiscipline: Send {
     fn block(&self, _item: &mut Item) {}
 
     /// Returns whether the discipline needs [`Self::set_burst_end`] to be called.
-    #[doc(hidden)]
     fn tracks_bursts(&self) -> bool {
         false
     }
 
     /// Records the current CPU burst of a task that is about to be enqueued. The burst ends when
     /// the task has done `end` of its work; `None` means that it is the last burst.
-    #[doc(hidden)]
     fn set_burst_end(&self, _item: &mut Item, _end: Option<Duration>) {}
 
     /// Returns the first time after `now` at which the queue reorders itself, as in a priority
@@ -345,9 +391,6 @@ pub trait QueueDiscipline: Send {
     fn arrival_first(&self) -> bool {
         true
     }
-
-    /// Returns a boxed copy of the queue, including its waiting tasks.
-    fn boxed_clone(&self) -> Box<dyn QueueDiscipline>;
 }
 
 impl Clone for Box<dyn QueueDiscipline> {
@@ -361,6 +404,8 @@ pub struct Queue;
 
 /// A queue discipline with its parameters.
 pub type QueuePolicy = Policy<Queue>;
+
+impl Extensible for Queue {}
 
 impl Family for Queue {
     type Object = dyn QueueDiscipline;

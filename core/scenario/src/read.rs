@@ -11,6 +11,7 @@ use super::{Additions, Problem, RunConfig, Scenario, Source, VERSION};
 use serde::Deserialize;
 use std::borrow::Cow;
 use std::fmt;
+use switchyard_base::custom_keys::RoundTrip;
 use switchyard_base::hint::truncate_for_message;
 use switchyard_base::yaml::{self, Node, NodeDeserializer, Pair, ReadError, SourcePosition, Value};
 use switchyard_text::{localise, message, phrase};
@@ -184,6 +185,17 @@ impl RunConfig {
 
     /// Returns this configuration with `overrides` applied, as in [`Scenario::into_overridden`].
     ///
+    /// ```
+    /// # mod switchyard { pub use switchyard_scenario as scenario; }
+    /// use switchyard::scenario::RunConfig;
+    ///
+    /// let config = RunConfig::parse("{version: 1, nodes: [{count: 2}]}")?
+    ///     .into_overridden(&[("nodes.0.count", "5"), ("policies.queue", "sjf")])?;
+    /// assert_eq!(config.scenario.nodes[0].count, 5);
+    /// assert_eq!(config.scenario.policies.queue.key(), "sjf");
+    /// # Ok::<(), Box<dyn std::error::Error>>(())
+    /// ```
+    ///
     /// # Errors
     /// Returns an error if an override or the resulting configuration is invalid. The error has a
     /// path but no line.
@@ -216,6 +228,7 @@ fn apply_overrides(
         let tasks: Vec<_> = config.scenario.workload.iter_mut().map(take).collect();
         (tasks, std::mem::take(&mut config.additions.workload))
     });
+    let _keeps_custom_policies = RoundTrip::begin();
     let json = serde_json::to_string(&config).expect("scenarios have text keys");
     let json = escape_json(&json);
     let changed =

@@ -133,6 +133,23 @@ impl Link {
 }
 
 /// The complete contents of a link.
+///
+/// ```
+/// # mod switchyard { pub use {switchyard_scenario as scenario, switchyard_session::*}; }
+/// use switchyard::{link::RunLink, scenario::RunConfig, session::Session};
+///
+/// let config = RunConfig::parse(
+///     "{version: 1, nodes: [{name: cpu}], workload: [{tasks: [{work: 8s}, {work: 2s}]}]}",
+/// )?;
+/// let mut session = Session::from_config(config)?;
+/// session.seek("9s".parse()?);
+/// // The playground opens this text after `play/#`.
+/// let text = RunLink::from_session(&session).try_encode()?;
+///
+/// let (replayed, _divergence) = RunLink::decode(&text)?.open()?;
+/// assert_eq!(replayed.fingerprint(), session.fingerprint());
+/// # Ok::<(), Box<dyn std::error::Error>>(())
+/// ```
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct RunLink {
@@ -212,6 +229,17 @@ impl RunLink {
     pub fn encode(&self) -> String {
         LinkPayload { additions: self.additions.clone(), ..LinkPayload::from_link(&self.link) }
             .text()
+    }
+
+    /// Returns the text of [`RunLink::encode`], after checking that it can be decoded.
+    ///
+    /// # Errors
+    /// Returns an error if the link is too long, if its scenario is invalid, or if it has a
+    /// [custom policy](switchyard_base::policy::Policy::custom).
+    pub fn try_encode(&self) -> Result<String, LinkError> {
+        let text = self.encode();
+        Self::decode(&text)?;
+        Ok(text)
     }
 
     /// Decodes a link from its text, with or without `#`, or from a whole URL.

@@ -22,14 +22,17 @@ pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
     build: |values| Box::new(Gcra::new(values)),
 };
 
+/// A rate limiter that follows the generic cell rate algorithm.
 #[derive(Clone)]
 pub struct Gcra {
     interval: Duration,
     tolerance: Duration,
+    /// The time at which the next attempt is due at the long-term rate.
     pub theoretical_arrival: Time,
 }
 
 impl Gcra {
+    /// Creates the limiter from the parameters of `gcra`.
     pub fn new(values: &Values) -> Self {
         let values = values.by_key(ENTRY.params);
         Self {
@@ -54,7 +57,7 @@ impl Admitter for Gcra {
         reject_if(!self.arrive(arrival.now).is_zero(), Failure::RateLimited)
     }
 
-    fn level(&self, arrival: &Arrival) -> Option<[f64; 2]> {
+    fn gauge_reading(&self, arrival: &Arrival) -> Option<[f64; 2]> {
         let bucket = self.interval + self.tolerance;
         let left = bucket.saturating_sub(self.theoretical_arrival.since(arrival.now));
         Some([left, bucket].map(|span| span.0 as f64 / self.interval.0.max(1) as f64))
