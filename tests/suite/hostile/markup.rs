@@ -98,7 +98,9 @@ fn the_page_has_no_way_to_make_html_from_a_text() {
     let root =
         Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("the tests lie in the workspace");
     let mut files = Vec::new();
-    for folder in ["web/src", "web/picture/src", "web/browser/src", "web/site/src", "static"] {
+    for folder in
+        ["web/src", "web/picture/src", "web/text/src", "web/browser/src", "web/site/src", "static"]
+    {
         sources(&root.join(folder), &mut files);
     }
     assert!(files.len() > 80, "few sources were found: {}", files.len());

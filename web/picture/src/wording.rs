@@ -5,6 +5,7 @@ mod scaling;
 mod disk;
 mod job;
 mod end_summary;
+pub(crate) mod unfinished_work;
 pub mod container;
 pub mod incident;
 mod invariant;

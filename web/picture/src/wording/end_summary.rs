@@ -6,10 +6,11 @@
 
 use super::StageCaption;
 use super::status::{describe_current_violation, describe_leadership};
+use super::unfinished_work::unfinished_sentence;
 use super::{describe_disk_faults, fill_text, incident};
 use crate::frame::{Frame, StageSide};
 use crate::numbers::{format_decimal, format_duration, format_seconds};
-use crate::text::{Lang, Text, unfinished_sentence};
+use crate::text::{Lang, Text};
 use switchyard::clock::{Duration, Time};
 use switchyard::scenario::Input;
 use switchyard::view::View;

@@ -3,8 +3,9 @@
 use super::model::{Logs, RECENT_EVENTS_MAX, Row};
 use crate::frame::{Frame, StageSide};
 use crate::numbers::format_bytes;
-use crate::text::{Lang, Text, unfinished_sentence};
+use crate::text::{Lang, Text};
 use crate::wording::caption::StageCaption;
+use crate::wording::unfinished_work::unfinished_sentence;
 use crate::wording::vocabulary::Vocabulary;
 use crate::wording::{describe_disk_faults, describe_violation, event_headline, invariant_text};
 use switchyard::clock::Duration;

@@ -6,8 +6,9 @@ use super::decree::{
 };
 use crate::frame::{Frame, StageSide};
 use crate::numbers::format_duration;
-use crate::text::{Lang, Text, unfinished_sentence};
+use crate::text::{Lang, Text};
 use crate::wording::caption::StageCaption;
+use crate::wording::unfinished_work::unfinished_sentence;
 use crate::wording::{event_headline, vocabulary};
 use switchyard::clock::Time;
 use switchyard::consensus::{Ballot, Datum};

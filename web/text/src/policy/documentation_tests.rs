@@ -5,7 +5,7 @@
 //! To cover a new policy family, add a line to `every_policy_is_explained`.
 
 use super::{policy_name, policy_summary};
-use crate::text::{Lang, scenario_title};
+use crate::{Lang, scenario_title};
 use std::fs;
 use std::path::Path;
 use switchyard::admit::Admit;

@@ -69,7 +69,7 @@ fn pseudo_localise(text: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::text::Text;
+    use crate::Text;
 
     #[test]
     fn every_string_is_two_fifths_longer_with_its_placeholders() {

@@ -1,7 +1,7 @@
 //! The sentence that explains unfinished work. The English version comes from the core.
 
-use super::{Lang, fill_template};
 use crate::numbers::format_time;
+use crate::text::{Lang, fill_template};
 use switchyard::progress::{Cause, UnfinishedWork};
 
 /// Returns a sentence stating how many tasks are unfinished, since when, and why.

@@ -20,7 +20,7 @@ pub fn scenario_headline(lang: Lang, key: &str) -> Option<&'static str> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::text::scenario_summary;
+    use crate::scenario_summary;
     use switchyard::builtin::{self, TITLES};
 
     /// Phrases that refer to another scenario.
