@@ -280,8 +280,8 @@ mod tests {
 
     #[test]
     fn a_label_has_at_most_one_definition() {
-        for text in Text::ALL {
-            let lines = DEFINITIONS.iter().filter(|line| line.0.contains(text)).count();
+        for text in Text::all() {
+            let lines = DEFINITIONS.iter().filter(|line| line.0.contains(&text)).count();
             assert!(lines <= 1, "{text:?} has {lines}");
         }
         assert_eq!(glossary_definition(Lang::En, Text::Close), None);

@@ -37,7 +37,6 @@ mod scenario;
 mod script;
 pub mod pseudo_locale;
 
-use switchyard_text::Template;
 pub use switchyard_text::fill_template;
 
 pub use class::class_name;
@@ -49,52 +48,3 @@ pub use protocol::{reason_template, translate_protocol_phrase};
 pub use scenario::{SCENARIO_GROUPS, scenario_group, scenario_summary, scenario_title};
 pub use script::{example_title, script_name_help};
 pub use switchyard_text::Language as Lang;
-
-impl Template for Text {
-    fn words(self, lang: Lang) -> &'static str {
-        match lang {
-            Lang::En => pseudo_locale::apply(self.english()),
-            Lang::Zh => self.chinese(),
-        }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    /// Returns the placeholders in `text`, sorted and deduplicated.
-    fn placeholders(text: &str) -> Vec<String> {
-        let mut found: Vec<_> = text
-            .split('{')
-            .skip(1)
-            .filter_map(|part| part.split_once('}'))
-            .map(|(name, _)| name.to_owned())
-            .collect();
-        found.sort();
-        found.dedup();
-        found
-    }
-
-    #[test]
-    fn every_text_has_both_languages_with_the_same_placeholders() {
-        for text in Text::ALL {
-            let english = text.english();
-            let chinese = text.chinese();
-            assert!(!english.trim().is_empty(), "{text:?}");
-            assert!(!chinese.trim().is_empty(), "{text:?}");
-            assert_eq!(placeholders(english), placeholders(chinese), "{text:?}");
-        }
-    }
-
-    #[test]
-    fn placeholders_are_filled_in_the_order_of_each_language() {
-        let values = ["report", "w3", "1", "2"];
-        assert!(Lang::En.translate_with(Text::EventFenced, &values).starts_with("report from w3"));
-        assert!(
-            Lang::Zh
-                .translate_with(Text::EventFenced, &values)
-                .starts_with("拒绝来自 w3 的 report")
-        );
-    }
-}

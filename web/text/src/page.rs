@@ -1,99 +1,220 @@
-//! The string catalogue: every string of the page, with English and Simplified Chinese side by
-//! side, in sections.
+//! Every label and sentence of the page, with English and Simplified Chinese side by side.
 //!
-//! Each submodule holds the sections of one topic as a macro, which appends them to its input and
-//! calls the next submodule's macro. The last macro turns all sections into one enum.
+//! Each submodule is a section about one topic, and adds its constants to [`Text`]. A new section
+//! needs a `mod` line and a line in `SECTIONS`.
+//!
+//! The sections are joined at compile time into one table for each language, and a `Text` is a
+//! row number. A pointer to each pair of strings would make the download larger: it takes more
+//! bytes at every use, and alternating languages compress worse.
 
-macro_rules! catalogue {
-    ($({ $($key:ident: $english:literal, $chinese:literal;)* })*) => {
-        /// The key of a translatable string of the page.
-        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-        #[allow(missing_docs)]
-        pub enum Text { $($($key,)*)* }
+/// Defines a section, and a constant of [`Text`] for each line `Key: "English", "Chinese";`.
+macro_rules! texts {
+    ($($key:ident: $english:literal, $chinese:literal;)*) => {
+        use crate::page::{Entry, Section, Text};
 
+        pub(in crate::page) const SECTION: Section = Section {
+            module: module_path!(),
+            entries: &[$(Entry { english: $english, chinese: $chinese }),*],
+            #[cfg(test)]
+            keys: &[$(stringify!($key)),*],
+        };
+
+        const FIRST_ROW: usize = SECTION.first_row();
+
+        /// The position of each text within this section.
+        #[allow(clippy::enum_variant_names)]
+        enum Offset { $($key),* }
+
+        // The constants are used like the variants of an enum, and are named like them.
+        #[allow(missing_docs, non_upper_case_globals)]
         impl Text {
-            /// All keys, in catalogue order.
-            pub const ALL: &'static [Self] = &[$($(Self::$key,)*)*];
-
-            /// Returns the English text.
-            pub fn english(self) -> &'static str {
-                const TABLE: &[&str] = &[$($($english,)*)*];
-                TABLE[self as usize]
-            }
-
-            /// Returns the Chinese text.
-            pub fn chinese(self) -> &'static str {
-                const TABLE: &[&str] = &[$($($chinese,)*)*];
-                TABLE[self as usize]
-            }
+            $(pub const $key: Self = Self::from_row(FIRST_ROW + Offset::$key as usize);)*
         }
     };
 }
 
-/// Defines a macro `$name` that appends a file's sections to its input and calls the next macro in
-/// the chain.
-macro_rules! sections {
-    ($dollar:tt $name:ident: $($sections:tt)*) => {
-        macro_rules! $name {
-            ([$dollar next:ident $dollar($dollar rest:ident)*] $dollar($dollar before:tt)*) => {
-                $dollar next! { [$dollar($dollar rest)*] $dollar($dollar before)* $($sections)* }
-            };
-        }
-    };
-}
-
-#[macro_use]
 mod page_layout;
-#[macro_use]
 mod stage;
-#[macro_use]
 mod time;
-#[macro_use]
 mod inspector;
-#[macro_use]
 mod panels;
-#[macro_use]
 mod control_plane;
-#[macro_use]
 mod disks;
-#[macro_use]
 mod containers;
-#[macro_use]
 mod events;
-#[macro_use]
 mod race;
-#[macro_use]
 mod jobs;
-#[macro_use]
 mod files;
-#[macro_use]
 mod embed;
-#[macro_use]
 mod exercise_editor;
-#[macro_use]
 mod builder;
-#[macro_use]
 mod script;
-#[macro_use]
 mod presentation;
-#[macro_use]
 mod protocols;
-#[macro_use]
 mod resilience;
-#[macro_use]
 mod elastic;
-#[macro_use]
 mod batch;
-#[macro_use]
 mod cluster;
-#[macro_use]
 mod database;
-#[macro_use]
-mod subject;
+mod subject {
+    pub mod common;
+    pub mod queue;
+    pub mod balance;
+    pub mod ring;
+    pub mod packing;
+    pub mod job;
+    pub mod autoscale;
+    pub mod requests;
+    pub mod detector;
+    pub mod paxos;
+    pub mod logs;
+}
+#[cfg(test)]
+mod tests;
 
-/// Ends the macro chain by passing all collected sections to `catalogue!`.
-macro_rules! gathered {
-    ([] $($sections:tt)*) => { catalogue! { $($sections)* } };
+use crate::{Lang, pseudo_locale};
+use std::fmt;
+use std::num::NonZeroU16;
+use switchyard_text::Template;
+
+const SECTIONS: &[Section] = &[
+    page_layout::SECTION,
+    stage::SECTION,
+    time::SECTION,
+    inspector::SECTION,
+    panels::SECTION,
+    control_plane::SECTION,
+    disks::SECTION,
+    containers::SECTION,
+    events::SECTION,
+    race::SECTION,
+    jobs::SECTION,
+    files::SECTION,
+    embed::SECTION,
+    exercise_editor::SECTION,
+    builder::SECTION,
+    script::SECTION,
+    presentation::SECTION,
+    protocols::SECTION,
+    resilience::SECTION,
+    elastic::SECTION,
+    batch::SECTION,
+    cluster::SECTION,
+    database::SECTION,
+    subject::common::SECTION,
+    subject::queue::SECTION,
+    subject::balance::SECTION,
+    subject::ring::SECTION,
+    subject::packing::SECTION,
+    subject::job::SECTION,
+    subject::autoscale::SECTION,
+    subject::requests::SECTION,
+    subject::detector::SECTION,
+    subject::paxos::SECTION,
+    subject::logs::SECTION,
+];
+
+/// The key of a translatable string of the page. Two keys differ even if their words are the same.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub struct Text {
+    /// The row in the tables, counted from 1 so that an `Option<Text>` takes no extra space.
+    number: NonZeroU16,
 }
 
-frame! { [stage time inspector panels plane disks containers events race jobs files embed maker builder script present protocols resilience elastic batch cluster database subject queue_picture balance_picture ring_picture packing_picture job_picture autoscale_picture requests_picture detector_picture paxos_picture logs_picture gathered] }
+impl Text {
+    /// Returns the English text.
+    pub fn english(self) -> &'static str {
+        static TABLE: [&str; ROW_COUNT] = join_sections(Lang::En);
+        TABLE[self.row()]
+    }
+
+    /// Returns the Chinese text.
+    pub fn chinese(self) -> &'static str {
+        static TABLE: [&str; ROW_COUNT] = join_sections(Lang::Zh);
+        TABLE[self.row()]
+    }
+
+    /// Returns all texts, in the order of their sections.
+    #[cfg(test)]
+    pub(crate) fn all() -> impl Iterator<Item = Self> {
+        (0..ROW_COUNT).map(Self::from_row)
+    }
+
+    const fn from_row(row: usize) -> Self {
+        Self { number: NonZeroU16::new(row as u16 + 1).expect("numbers begin at 1") }
+    }
+
+    fn row(self) -> usize {
+        usize::from(self.number.get()) - 1
+    }
+}
+
+impl Template for Text {
+    fn words(self, lang: Lang) -> &'static str {
+        match lang {
+            Lang::En => pseudo_locale::apply(self.english()),
+            Lang::Zh => self.chinese(),
+        }
+    }
+}
+
+impl fmt::Debug for Text {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(formatter, "Text({:?})", self.english())
+    }
+}
+
+/// The texts of one submodule.
+struct Section {
+    /// The path of the submodule, which identifies the section.
+    module: &'static str,
+    entries: &'static [Entry],
+    /// The names of the constants, in the order of `entries`.
+    #[cfg(test)]
+    keys: &'static [&'static str],
+}
+
+struct Entry {
+    english: &'static str,
+    chinese: &'static str,
+}
+
+impl Section {
+    /// Returns the row of this section's first text in the joined tables.
+    const fn first_row(&self) -> usize {
+        let mut row = 0;
+        let mut index = 0;
+        // `==` cannot compare strings at compile time.
+        while !SECTIONS[index].module.eq_ignore_ascii_case(self.module) {
+            row += SECTIONS[index].entries.len();
+            index += 1;
+            assert!(index < SECTIONS.len(), "add this section to `SECTIONS`");
+        }
+        row
+    }
+}
+
+const ROW_COUNT: usize = {
+    let last = &SECTIONS[SECTIONS.len() - 1];
+    last.first_row() + last.entries.len()
+};
+
+/// Returns the strings of all sections in `lang`.
+const fn join_sections(lang: Lang) -> [&'static str; ROW_COUNT] {
+    let mut table = [""; ROW_COUNT];
+    let mut row = 0;
+    let mut sections = SECTIONS;
+    while let [section, later_sections @ ..] = sections {
+        let mut entries = section.entries;
+        while let [entry, later_entries @ ..] = entries {
+            table[row] = match lang {
+                Lang::En => entry.english,
+                Lang::Zh => entry.chinese,
+            };
+            row += 1;
+            entries = later_entries;
+        }
+        sections = later_sections;
+    }
+    table
+}

@@ -73,7 +73,7 @@ mod tests {
 
     #[test]
     fn every_string_is_two_fifths_longer_with_its_placeholders() {
-        for text in Text::ALL {
+        for text in Text::all() {
             let plain = text.english();
             let long = pseudo_localise(text.english());
             assert!(long.chars().count() * 10 >= plain.chars().count() * 14, "{long}");

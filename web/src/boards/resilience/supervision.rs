@@ -64,20 +64,16 @@ pub(super) fn suspicion_chart(scene: &Scene, trend: &Trend) -> Html {
 }
 
 pub(super) fn healing_counts(scene: &Scene, metrics: &HealingMetrics) -> Html {
-    use Text::{
-        HealDrains, HealEjections, HealMigrations, HealPromotions, HealQuarantines,
-        HealReplacements, HealRestarts, HealRollbacks, HealWithheld,
-    };
     let labels = [
-        HealRestarts,
-        HealReplacements,
-        HealMigrations,
-        HealEjections,
-        HealQuarantines,
-        HealDrains,
-        HealPromotions,
-        HealRollbacks,
-        HealWithheld,
+        Text::HealRestarts,
+        Text::HealReplacements,
+        Text::HealMigrations,
+        Text::HealEjections,
+        Text::HealQuarantines,
+        Text::HealDrains,
+        Text::HealPromotions,
+        Text::HealRollbacks,
+        Text::HealWithheld,
     ];
     let performed =
         metrics.named_counts().into_iter().zip(labels).filter(|((_, count), _)| *count > 0);

@@ -1,7 +1,6 @@
 //! Strings for batch jobs: stages, gangs, team queues and speculative copies.
 
-sections! { $ batch:
-    {
+texts! {
     RuleBatch: "a node that holds its input, else the one with the most free processors", "优先选存有输入的节点，否则选空闲处理器最多的";
     BatchDone: "jobs done", "已完成作业";
     BatchTurnaround: "job turnaround", "作业周转时间";
@@ -40,5 +39,4 @@ sections! { $ batch:
     EventTaskOfFailedJob: "{0} is cancelled: its job has failed", "所属作业已失败，{0} 被取消";
     EventBatchJobDone: "Job “{0}” finishes, {1} after it arrived", "作业“{0}”完成，用时 {1}";
     EventBatchJobFailed: "Job {0} fails after {1}: one of its tasks was rejected", "作业 {0} 有任务被拒绝，在 {1} 后失败";
-    }
 }

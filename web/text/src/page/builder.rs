@@ -1,7 +1,6 @@
 //! Strings for the scenario builder.
 
-sections! { $ builder:
-    {
+texts! {
     // Templates.
     BuildNew: "New", "新建";
     BuildTitle: "New system", "新建系统";
@@ -15,8 +14,7 @@ sections! { $ builder:
     BuildSchedulerHint: "3 control nodes agree by Raft which worker runs each task.", "3 个控制节点用 Raft 商定每个任务交给哪个工作节点。";
     BuildCurrentScenario: "This scenario", "当前场景";
     BuildCurrentScenarioHint: "Go on from the one that runs. What has no control is kept.", "在正在运行的场景上继续。没有控件的设置原样保留。";
-    }
-    {
+
     // The diagram.
     BuildDiagram: "Diagram", "结构图";
     BuildWatch: "Watch the run", "观看运行";
@@ -41,8 +39,7 @@ sections! { $ builder:
     BuildDown: "down", "已崩溃";
     BuildPaused: "paused", "已暂停";
     BuildSlowed: "slow", "变慢";
-    }
-    {
+
     // The controls.
     BuildTier: "Tier {0}", "{0} 层";
     BuildName: "Name", "名称";
@@ -80,8 +77,7 @@ sections! { $ builder:
     BuildWorkerHoldTime: "Without queueing, a request holds a worker for {0}.", "不计排队，每个请求占用线程 {0}。";
     BuildTimeInTier: "{0} here", "本层 {0}";
     BuildLoadFormula: "{0} × {1} = {2} of {3} workers.", "{0} × {1} = {2} 个线程，共有 {3} 个。";
-    }
-    {
+
     // Distributions.
     BuildExponential: "Exponential", "指数分布";
     BuildFixed: "Fixed", "固定值";
@@ -104,8 +100,7 @@ sections! { $ builder:
     BuildBurstGap: "Pause", "间歇时长";
     BuildAmplitude: "Swing", "振幅";
     BuildPeriod: "Period", "周期";
-    }
-    {
+
     // Faults.
     BuildFault: "Fault", "故障";
     BuildCrash: "Crash a replica", "让一个副本崩溃";
@@ -121,8 +116,7 @@ sections! { $ builder:
     BuildDuration: "Duration", "持续时间";
     BuildToTheEnd: "to the end", "直到结束";
     BuildFaultHint: "Drag its bar on the timeline to move it, and its end to stretch it. Keys: arrows, with Shift to stretch.", "在时间轴上拖动色条可移动，拖动末端可伸缩。键盘：方向键移动，按住 Shift 伸缩。";
-    }
-    {
+
     // The goal and the search.
     BuildGoal: "Goal", "目标";
     BuildMean: "mean", "平均值";
@@ -156,5 +150,4 @@ sections! { $ builder:
     BuildNoneMeetsWhy: "Not even {0}. The time is lost elsewhere: in another tier, a fault or the service time itself.", "{0}也不够。时间耗在别处：另一层、某个故障，或服务时间本身。";
     BuildUse: "Use {0}", "采用 {0}";
     BuildSearching: "Searching", "正在搜索";
-    }
 }

@@ -1,12 +1,10 @@
 //! Strings for the Kubernetes cluster view. Its answers are worded by the core and translated in
 //! `cluster/chinese.rs`.
 
-sections! { $ cluster:
-    {
+texts! {
     // Navigation to the view.
     ClusterTitle: "Your Kubernetes cluster", "你的 Kubernetes 集群";
-    }
-    {
+
     // Labels around the answers.
     ClusterSize: "{0}, {1}, {2} pending", "{0}，{1}，{2} 个待调度";
     ClusterOnePod: "{0} pod", "{0} 个 Pod";
@@ -84,5 +82,4 @@ sections! { $ cluster:
     ClusterCopy: "Copy the link", "复制链接";
     ClusterSave: "Save as a file", "存为文件";
     ClusterNoLink: "This cluster is too large for a link. The file opens here in the same way.", "集群太大，链接装不下。可以存为文件，同样能在这里打开。";
-    }
 }

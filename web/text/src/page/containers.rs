@@ -1,7 +1,6 @@
 //! Strings for containers, their services and the nodes that host them, and for the task graph.
 
-sections! { $ containers:
-    {
+texts! {
     // Containers.
     RuledOutCordoned: "being drained", "正在排空";
     RuledOutTainted: "has a taint that is not tolerated", "有不能容忍的污点";
@@ -160,5 +159,4 @@ sections! { $ containers:
     ContainerStateCompleted: "completed", "已完成";
     ContainerStateFailed: "failed", "失败";
     ContainerStateLost: "on a lost node", "节点失联";
-    }
 }

@@ -1,7 +1,6 @@
 //! Strings for the replicated control plane: its ring diagram, panels, user actions and events.
 
-sections! { $ plane:
-    {
+texts! {
     // The worker map, the charts, the panel controls and the space-time diagram.
     Log: "Log", "日志";
     Terms: "Terms", "任期";
@@ -48,9 +47,7 @@ sections! { $ plane:
     NoLog: "The control plane of this run is one node: there is no replicated log.", "本次运行的控制平面只有一个节点：没有需要复制的日志。";
     LogLegend: "Colour: term. Dashed: not known to be committed. Line: applied. ● the leader knows that the logs agree up to here. ↑ what it sends next. Hatched: in the snapshot.", "颜色：任期。虚线：尚未确认提交。横线：已应用。● 领导者确认日志到此一致。↑ 下一个要发送的条目。斜纹：已在快照中。";
     TermsLegend: "Colour: term. Solid: leader. Striped: candidate. Thin: follower. Dotted: down. A click goes to where it began.", "颜色：任期。实心：领导者。条纹：候选人。细线：跟随者。点线：宕机。点击可跳到其开始处。";
-    }
 
-    {
     // The ring diagram of the control nodes, and their roles.
     Follower: "follower", "跟随者";
     PreCandidate: "pre-candidate", "预候选人";
@@ -68,9 +65,7 @@ sections! { $ plane:
     ReplicaLabel: ", term {0}, {1}", "，任期 {0}，{1}";
     EventLeadershipStarted: "{0} starts to schedule as the leader of term {1}", "{0} 作为任期 {1} 的领导者开始调度";
     EventLeadershipStartedWithTasks: "{0} starts to schedule as the leader of term {1}; unfinished tasks: {2}", "{0} 作为任期 {1} 的领导者开始调度，接手 {2} 个未完成的任务";
-    }
 
-    {
     // The state of control nodes, user actions on them, their events and messages, and the safety
     // properties.
     RoleInTerm: "{0}, term {1}", "{0}，任期 {1}";
@@ -194,5 +189,4 @@ sections! { $ plane:
     ViolationShowEvent: "See the event", "查看该事件";
     DiskLies: "disk", "磁盘";
     DiskUnsyncedWrites: "writes falsely reported as durable: {0}", "{0} 次写入报告为已落盘，其实没有";
-    }
 }

@@ -1,7 +1,6 @@
 //! Strings for databases of runs and parameter sweeps.
 
-sections! { $ database:
-    {
+texts! {
     Database: "Database", "数据库";
     BackToDatabase: "Back to the database", "返回数据库";
     DatabaseRuns: "Runs", "运行";
@@ -53,5 +52,4 @@ sections! { $ database:
     DatabaseWalOnly: "It is only the write-ahead log of a database. Open it together with {0}.", "这只是数据库的预写日志，请与 {0} 一起打开。";
     DataDatabase: "Database (SQLite)", "数据库 (SQLite)";
     DatabaseTooLong: "the run is too long for the page. The command line saves it with --store.", "此运行过长，页面无法保存。可在命令行中用 --store 保存。";
-    }
 }

@@ -1,11 +1,9 @@
 //! Strings for disks that corrupt log entries and task results.
 
-sections! { $ disks:
-    {
+texts! {
     CorruptDisk: "Corrupt the last entry", "损坏最后一个条目";
     CorruptResults: "Corrupt the results on disk", "损坏磁盘上的结果";
-    }
-    {
+
     EventEntryCorrupted: "the disk of {0} corrupts entry {1}; {0} will read it at its next restart", "{0} 磁盘上的条目 {1} 损坏；{0} 下次重启时才会读到它";
     EventEntryMisread: "{0} has no checksums and accepts the corrupted entry {1}", "{0} 没有校验和，把读到的错误内容当作条目 {1}";
     EventChecksumCrash: "the checksum of entry {1} fails at {0}, which stays down", "{0} 的条目 {1} 校验失败，节点保持宕机";
@@ -32,5 +30,4 @@ sections! { $ disks:
     DisksDown: "nodes kept down", "未能启动的节点";
     DisksTruncated: "entries truncated", "截断的条目";
     DisksWrongResults: "wrong results", "错误的结果";
-    }
 }

@@ -1,7 +1,6 @@
 //! Strings for autoscalers, costs and sharded data.
 
-sections! { $ elastic:
-    {
+texts! {
     NodeCountOne: "{0} node", "{0} 个节点";
     NodeCount: "{0} nodes", "{0} 个节点";
     ReplicaCountOne: "{0} replica", "{0} 个副本";
@@ -51,5 +50,4 @@ sections! { $ elastic:
     EventShardRestored: "A lost replica of shard {0} is restored on {1}", "分片 {0} 丢失的副本已在 {1} 上恢复";
     EventShardsLost: "Shards that lost their last replica with {0}: {1}", "{1} 个分片的最后一个副本随 {0} 丢失";
     EventMisdirected: "{0} does not find shard {1} on {2} and is requeued", "{0} 在 {2} 上没有找到分片 {1}，退回重新分配";
-    }
 }

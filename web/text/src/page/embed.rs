@@ -1,7 +1,6 @@
 //! Strings for figures embedded in other pages, and for exercises.
 
-sections! { $ embed:
-    {
+texts! {
     // A figure in another page.
     EmbedFailed: "This figure cannot be shown with these settings.", "此图无法按页面的要求显示。";
     Reset: "Reset", "重置";
@@ -32,9 +31,7 @@ sections! { $ embed:
     GoalPending: "not reached yet", "尚未达到";
     GoalReached: "reached", "已达到";
     GoalMissed: "missed", "未达到";
-    }
 
-    {
     // The controls for embedding a run in another page.
     EmbedDialogAction: "Embed this figure, or save it as one file", "嵌入此图，或存为单个文件";
     AlreadyEmbedded: "Open the figure in Switchyard first", "请先在 Switchyard 中打开此图";
@@ -84,5 +81,4 @@ sections! { $ embed:
     EmbedDialogCopy: "Copy the snippet", "复制代码";
     EmbedDialogCopied: "Copied", "已复制";
     EmbedDialogNotCopied: "The browser did not let the page copy. Select the text instead.", "浏览器不允许复制。请选中文字自行复制。";
-    }
 }

@@ -1,7 +1,6 @@
 //! Sentence templates for events and for the decisions of control nodes.
 
-sections! { $ events:
-    {
+texts! {
     // Events, as sentences.
     EventArrived: "{0} arrives: {1} of work", "{0} 到达：工作量 {1}";
     EventSubmitted: "{0} is recorded in the ledger", "{0} 记入账本";
@@ -59,9 +58,7 @@ sections! { $ events:
     SiteClient: "client {0}", "客户端 {0}";
     SiteControl: "the control plane", "控制平面";
     SiteGateway: "the gateway", "网关";
-    }
 
-    {
     // The reasons for a control node's decisions.
     WhyFollowStarted: "{0} starts as a follower in term {1}", "{0} 以跟随者身份启动，任期 {1}";
     WhyFollowTerm: "{0} becomes a follower: another node is in term {1} already", "{0} 成为跟随者：已有节点进入任期 {1}";
@@ -124,5 +121,4 @@ sections! { $ events:
     WhyQuorumChecked: "{0} has heard from {1} of {2} voters since its last check", "{0} 自上次检查以来收到 {2} 个投票成员中 {1} 个的消息";
     WhyLeaseEnded: "the lease of {0} ends", "{0} 的租约到期";
     WhyIgnored: "{0} ignores an outdated message", "{0} 忽略一条过时的消息";
-    }
 }

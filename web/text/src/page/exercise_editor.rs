@@ -1,7 +1,6 @@
 //! Strings for the exercises and prediction questions that teachers create.
 
-sections! { $ maker:
-    {
+texts! {
     // The form.
     MakeTitle: "Make an exercise", "制作练习";
     MakeExercise: "Exercise: reach goals", "练习：达成目标";
@@ -78,9 +77,7 @@ sections! { $ maker:
     SuggestedConditionFenced: "A late result is refused", "迟到的结果被拒绝";
     SuggestedConditionAllDone: "Every task is done", "所有任务都已完成";
     SuggestedConditionShortWait: "The mean wait is below 1 s", "平均等待时间低于 1 秒";
-    }
 
-    {
     // A prediction beside its figure.
     PredictionTitle: "Predict", "预测";
     PredictionSkip: "Skip to the answer", "跳到答案";
@@ -88,5 +85,4 @@ sections! { $ maker:
     PredictionWrong: "Not this time.", "没有答对。";
     PredictionAnswer: "At {0}: {1}", "在 {0}：{1}";
     PredictionChanged: "You changed the run, so the answer may be another. Start over.", "你改变了这次运行，答案可能不同。请重新开始。";
-    }
 }

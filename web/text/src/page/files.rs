@@ -1,7 +1,6 @@
 //! Strings for opening, editing, saving and exporting files.
 
-sections! { $ files:
-    {
+texts! {
     // The editor and files.
     EditorTitle: "Scenario as text", "场景文本";
     InManual: "Manual: ", "用户手册：";
@@ -21,9 +20,7 @@ sections! { $ files:
     RefusedAction: "That was not possible: {0}", "无法执行：{0}";
     LinkDivergesAt: "Up to {0} it is the run that was shared, {1} events long; after that events differ. The link was made by version {2}.", "到 {0} 为止（共 {1} 个事件）与分享的运行相同，此后事件有所不同。链接由版本 {2} 生成。";
     LinkTooLong: "Nothing was copied: this run makes a link of {0} characters, and {1} are the most.", "未复制：此运行的链接长达 {0} 个字符，上限为 {1}。";
-    }
 
-    {
     // The columns of a table.
     ColumnsTitle: "Choose columns", "指定各列";
     ColumnsIntro: "Say which heading of the table is which. Only the length is required.", "请指明表格中各列的含义，只有运行时间是必选项。";
@@ -41,9 +38,7 @@ sections! { $ files:
     ColumnsMemory: "Memory", "内存";
     ColumnsClass: "Class", "类别";
     ColumnsWeight: "Weight", "权重";
-    }
 
-    {
     // Saved runs.
     SavedRuns: "Saved runs", "已保存的运行";
     SaveAction: "Save this run", "保存此运行";
@@ -86,9 +81,7 @@ sections! { $ files:
     StoreRunTooLong: "The run makes a text of {0} characters, and {1} are the most.", "此运行的文本长达 {0} 个字符，上限为 {1}。";
     StoreGone: "It does not exist any more.", "它已不存在。";
     StoreFailed: "The browser's storage failed: {0}", "浏览器存储出错：{0}";
-    }
 
-    {
     // Static figures and other exports.
     ExportAction: "Save a figure or data", "保存图或数据";
     ExportTitle: "Figure and data", "图与数据";
@@ -131,5 +124,4 @@ sections! { $ files:
     FigureMatch: "agrees with the leader up to here", "到此与领导者一致";
     FigureNext: "what the leader sends next", "领导者下一个要发送的条目";
     LogAltText: "the log of {0} reaches entry {1}, committed up to {2}", "{0} 的日志到第 {1} 条，已提交到第 {2} 条";
-    }
 }

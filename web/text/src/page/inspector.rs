@@ -1,7 +1,6 @@
 //! Strings for the inspector and for the explanations of decisions.
 
-sections! { $ inspector:
-    {
+texts! {
     // The inspector.
     Inspector: "Inspector", "详情面板";
     System: "The system", "系统";
@@ -99,9 +98,7 @@ sections! { $ inspector:
     GatewayTitle: "gateway", "网关";
     GatewayHint: "Tasks enter here and are passed on to the control plane. Once a task is recorded in the ledger, it cannot be lost.", "任务由此进入，再转交控制平面。任务一旦记入账本，就不会丢失。";
     ControlHint: "The ledger records every decision before a worker hears of it. The dispatcher reads it and decides.", "每个决定先记入账本，再告知工作节点。调度器依据账本做决定。";
-    }
 
-    {
     // Cards that explain a decision.
     WhyAssigned: "{0} was assigned to {1}", "{0} 分配给 {1}";
     WhyStarted: "{0} began on {1}", "{0} 在 {1} 上开始运行";
@@ -136,5 +133,4 @@ sections! { $ inspector:
     ScoreTurn: "turn", "轮次";
     ScoreBanditArm: "balancer used", "由第几个策略决定";
     ScoreDistance: "distance", "距离";
-    }
 }

@@ -1,7 +1,6 @@
 //! Strings for the table of jobs.
 
-sections! { $ jobs:
-    {
+texts! {
     // The table of jobs.
     JobsJob: "Job", "作业";
     JobsArrival: "Arrival", "到达时间";
@@ -115,5 +114,4 @@ sections! { $ jobs:
     PracticeRuleMlfq: "The highest level runs, and a job that uses up its quantum moves down. A preempted job stays at the front, with the rest of its quantum.", "最高一级的作业先运行，用完时间片就降一级。被抢占的作业留在队首，下次用完剩余的时间片。";
     PracticeRuleMlfqPreemptedToBack: "The highest level runs, and a job that uses up its quantum moves down. A preempted job goes to the back of its level, and gets a fresh quantum.", "最高一级的作业先运行，用完时间片就降一级。被抢占的作业回到本级队尾，下次得到完整的时间片。";
     PracticeRuleSwitch: "The next job is chosen when a switch begins.", "下一个作业在切换开始时选定。";
-    }
 }

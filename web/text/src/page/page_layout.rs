@@ -1,7 +1,6 @@
 //! Strings for the page's outer layout, its help and its crash messages.
 
-sections! { $ frame:
-    {
+texts! {
     // The outer layout of the page.
     Scenario: "Scenario", "场景";
     CustomScenario: "Your own scenario", "自定义场景";
@@ -49,9 +48,7 @@ sections! { $ frame:
     Dismiss: "Dismiss", "知道了";
     SkipToStage: "Skip to the stage", "跳到主视图";
     DropHere: "Drop a scenario, a log, a table, a manifest or a graph", "松开以打开场景、日志、表格、清单或图";
-    }
 
-    {
     // The help sheet.
     HelpTitle: "How to use Switchyard", "如何使用 Switchyard";
     HelpIntro: "Tasks arrive on the left, the control plane records them and assigns them to workers. Crash a worker, change a policy, go back in time: if you change the past, a new branch begins.", "任务从左侧到达，由控制平面记录并分配给工作节点。你可以使节点宕机、更换策略，也可以回到过去；在过去的时刻执行操作会新建分支。";
@@ -76,13 +73,10 @@ sections! { $ frame:
     Deselect: "Close, or look at the whole system", "关闭，或查看整个系统";
     ShareAction: "Copy a link to this moment", "复制当前时刻的链接";
     EditAction: "Edit the scenario", "编辑场景";
-    }
 
-    {
     // Messages shown when the page crashes.
     PanicTitle: "Switchyard stopped", "Switchyard 停止了运行";
     PanicText: "This is a bug. Please send the text below with your report. Reloading starts from the beginning.", "这是程序缺陷。请把下面的文字附在报告中。重新加载可从头开始。";
     CopyText: "Copy the text", "复制文字";
     Reload: "Reload", "重新加载";
-    }
 }

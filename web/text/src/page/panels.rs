@@ -1,7 +1,6 @@
 //! Strings for the panels below the main picture.
 
-sections! { $ panels:
-    {
+texts! {
     // Tabs.
     Panels: "Panels", "面板";
     Details: "Details", "详情";
@@ -50,5 +49,4 @@ sections! { $ panels:
     Follow: "Follow", "跟随";
     FollowHint: "Keeps the present moment in view", "始终显示当前时刻";
     AnyNode: "anywhere", "任何地方";
-    }
 }

@@ -1,7 +1,6 @@
 //! Strings for presentation mode: its actions and the questions for the audience.
 
-sections! { $ present:
-    {
+texts! {
     PresentAction: "Present to a class", "课堂演示";
     PresentEnd: "Stop presenting", "结束演示";
     PresentOnlyHint: "Only while presenting: press Z first", "仅在演示时可用：请先按 Z";
@@ -20,5 +19,4 @@ sections! { $ present:
     AskSafety: "Does the protocol stay safe?", "协议的安全性还成立吗？";
     AskBreakpoint: "Will this become true: {0}?", "这个条件会成立吗：{0}？";
     AnswerBreakpoint: "It has become true: {0}", "条件已成立：{0}";
-    }
 }

@@ -1,8 +1,7 @@
 //! Strings for comparing and choosing consensus protocols, and for deliberately broken protocol
 //! rules.
 
-sections! { $ protocols:
-    {
+texts! {
     Protocols: "Protocols", "共识协议";
     ProtocolsAction: "Choose or compare protocols", "选择或比较共识协议";
     ProtocolsHint: "Choose one protocol for the control plane, or several to run side by side under the same faults.", "选一个协议作为控制平面；选多个，则在同样的故障下并排运行。";
@@ -48,5 +47,4 @@ sections! { $ protocols:
     InvariantLease: "one lease at a time", "同时只有一份租约";
     ViolationTermOrder: "{0} holds entry {2} from after term {1}, the last that it promised", "{0} 的条目 {2} 晚于它最后承诺的任期 {1}";
     ViolationLease: "{0} serves in term {1} while the lease of another node is still running", "{0} 在任期 {1} 开始服务，而另一个节点的租约还没有到期";
-    }
 }

@@ -1,7 +1,6 @@
 //! Strings for the race, which compares policies on the same scenario.
 
-sections! { $ race:
-    {
+texts! {
     // The race.
     RaceAction: "Race policies", "策略竞赛";
     RaceAgainstExactLengths: "What did the prediction cost?", "预测的代价是多少？";
@@ -68,5 +67,4 @@ sections! { $ race:
     SweepUndone: "{0} leaves up to {1} % of its work undone, first at ρ = {2}. It cannot win where it does.", "{0} 最多有 {1}% 的工作未完成（最早出现在 ρ = {2}），在这些负载下不参与评比。";
     SweepNumbers: "As a table", "数值";
     LoadAxis: "offered load ρ", "负载 ρ";
-    }
 }

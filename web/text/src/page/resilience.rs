@@ -1,7 +1,6 @@
 //! Strings for clients, failure detection, healing, alarms and availability.
 
-sections! { $ resilience:
-    {
+texts! {
     Resilience: "Resilience", "容错";
     ResilienceNone: "This run has no clients, failure detector metrics or spares. Choose some under Resilience in the details.", "本次运行没有等待答复的客户端、检测器指标或备机。可以在详情的“容错”一栏里选用。";
     RetryFamily: "Retry", "重试";
@@ -20,8 +19,7 @@ sections! { $ resilience:
     ErrorRate: "Error rate", "错误率";
     ChangePolicies: "Change policies", "更改策略";
     Unchanged: "As it is", "保持原样";
-    }
-    {
+
     Attempts: "attempts", "尝试";
     Served: "served", "已处理";
     InTime: "answered in time", "按时答复";
@@ -163,5 +161,4 @@ sections! { $ resilience:
     WhyQuarantined: "too many workers were lost while they ran it", "运行它的节点接连失联";
     FailCancelled: "cancelled", "已取消";
     WhyCancelled: "the client withdrew it", "客户端撤回了它";
-    }
 }

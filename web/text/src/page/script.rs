@@ -1,7 +1,6 @@
 //! Strings for policies that the user writes as scripts.
 
-sections! { $ script:
-    {
+texts! {
     // Links to the editor, and labels for a script outside the editor.
     ScriptTitle: "Write your own policy", "自己写策略";
     ScriptWrite: "Write your own", "自己写";
@@ -18,9 +17,7 @@ sections! { $ script:
     ScriptHalted: "The script stopped the run at {0}. {1}", "脚本出错，运行停在 {0}。{1}";
     ScriptNoRole: "it defines none of the functions key, pick, score, delay and replicas", "其中没有定义 key、pick、score、delay、replicas 中的任何一个函数";
     ScriptOtherRole: "this exercise asks for another function", "这个练习要求写的是另一个函数";
-    }
 
-    {
     // The editor.
     ScriptHeadlineQueue: "Write your own scheduler: the task with the smallest key runs next.", "自己写调度器：键值最小的任务先运行。";
     ScriptHeadlineBalance: "Write your own balancer: each task goes to the node that you pick.", "自己写负载均衡器：每个任务交给你选出的节点。";
@@ -91,5 +88,4 @@ sections! { $ script:
     CodePassed: "{0} of {1} tests pass.", "{1} 项测试通过了 {0} 项。";
     CodeSolved: "Solved: every test passes. Hand in the script or the link.", "已完成：全部测试通过。请提交脚本或链接。";
     CodeCopy: "Copy the script", "复制脚本";
-    }
 }

@@ -1,7 +1,6 @@
 //! Strings for the stage (the main picture), its headline and its caption.
 
-sections! { $ stage:
-    {
+texts! {
     // The stage.
     Stage: "Stage", "主视图";
     Arrivals: "Arrivals", "到达";
@@ -26,9 +25,7 @@ sections! { $ stage:
     Cpu: "CPU", "处理器";
     Memory: "memory", "内存";
     Disk: "disk", "磁盘";
-    }
 
-    {
     // The legend.
     Legend: "Legend", "图例";
     Request: "request", "请求";
@@ -38,9 +35,7 @@ sections! { $ stage:
     Granted: "granted", "同意";
     Refused: "refused", "拒绝";
     CutFrom: "cut off from {0}", "与 {0} 网络不通";
-    }
 
-    {
     // Narration.
     NarrateTaskCounts: "Running {0}, waiting {1}, done {2}.", "运行 {0} 个，等待 {1} 个，已完成 {2} 个。";
     FullStop: ".", "。";
@@ -50,9 +45,7 @@ sections! { $ stage:
     NarrateRequeued: "{0} is not responding: its {1} tasks are requeued", "{0} 失去联系：它的 {1} 个任务将重新分配";
     NarrateRequeuedOne: "{0} is not responding: its task is requeued", "{0} 失去联系：它的 1 个任务将重新分配";
     NarratePlaybackLags: "This computer cannot keep up with {0}; the run is slower than asked.", "这台电脑跟不上 {0}，实际速度较慢。";
-    }
 
-    {
     // The headline above the stage, the caption below it, and the menu.
     HeadlineCustomScenario: "Your own scenario", "自定义场景";
     HeadlineCrash: "Crash the leader", "让领导者宕机";
@@ -92,9 +85,7 @@ sections! { $ stage:
     Menu: "Menu", "菜单";
     SlowedDown: "slowed down", "已放慢";
     SlowElections: "Slow down for elections", "选举时放慢";
-    }
 
-    {
     // The current status.
     ControlStatusLeads: "{0} leads in term {1}.", "{0} 是任期 {1} 的领导者。";
     ControlStatusLeadsTwo: "{0} leads in term {1}, but {2} still believes that it does.", "{0} 是任期 {1} 的领导者，而 {2} 仍以为自己是领导者。";
@@ -108,9 +99,7 @@ sections! { $ stage:
     ControlStatusOneDown: "{0} is down. Busy workers: {1} of the other {2}.", "{0} 已宕机，其余 {2} 个工作节点中有 {1} 个在忙。";
     ControlStatusDown: "{0} of {1} workers are down.", "{1} 个工作节点中有 {0} 个宕机。";
     ControlStatusViolated: "Safety violated: {0} ({1}).", "安全性被违反：{0}（{1}）。";
-    }
 
-    {
     // The result of a run.
     EndTasks: "{0} of {1} tasks done in {2}, with a mean wait of {3}.", "{1} 个任务完成了 {0} 个，用时 {2}，平均等待 {3}。";
     EndNoneDone: "0 of {0} tasks done.", "{0} 个任务一个也没有完成。";
@@ -143,5 +132,4 @@ sections! { $ stage:
     EndEvicted: "Drains evicted {0} containers.", "排空共驱逐了 {0} 个容器。";
     EndAvailable: "The service was up {0} % of the time; outages: {1}.", "服务的可用率为 {0}%，共中断 {1} 次。";
     EndStopped: "All containers have stopped. {0} was the last service to become ready, after {1}.", "所有容器都已停止。最后就绪的服务是 {0}，用时 {1}。";
-    }
 }

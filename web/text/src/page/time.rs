@@ -1,7 +1,6 @@
 //! Strings for navigating in time: playback controls, branches, breakpoints and jumps.
 
-sections! { $ time:
-    {
+texts! {
     // The playback controls.
     PlaybackControls: "Playback", "播放控制";
     ToStart: "To the start", "回到开头";
@@ -70,9 +69,7 @@ sections! { $ time:
     NothingLeft: "Nothing more will happen", "不会再有事件发生";
     FastestAlready: "This is the fastest", "已是最快";
     SlowestAlready: "This is the slowest", "已是最慢";
-    }
 
-    {
     // Undo, branches and the comparison of two branches.
     Undo: "Undo", "撤销";
     Redo: "Redo", "重做";
@@ -80,9 +77,7 @@ sections! { $ time:
     Redone: "Redone: {0}", "已重做：{0}";
     NothingToUndo: "There is nothing to undo", "没有可撤销的操作";
     NothingToRedo: "There is nothing to redo", "没有可重做的操作";
-    }
 
-    {
     ActionOpened: "opening a branch", "新建分支";
     ActionSwitched: "going to another branch", "切换分支";
     ActionRenamed: "renaming a branch", "重命名分支";
@@ -136,9 +131,7 @@ sections! { $ time:
     CompareThroughput: "Throughput, tasks/s", "吞吐量（任务/秒）";
     CompareUtilisation: "Utilisation", "利用率";
     CompareMissed: "Deadlines missed", "错过截止时间的任务";
-    }
 
-    {
     // Breakpoints and jumps.
     Breakpoints: "Breakpoints and jumps", "断点与跳转";
     BreakpointsAction: "Breakpoints: pause on a condition", "断点：当条件成立时暂停";
@@ -165,5 +158,4 @@ sections! { $ time:
     JumpTargetDeadlineMiss: "deadline miss", "错过截止时间";
     JumpTargetViolation: "violation", "违反安全性";
     JumpTargetCrash: "crash", "宕机";
-    }
 }

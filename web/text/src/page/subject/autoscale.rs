@@ -1,7 +1,6 @@
 //! The picture `autoscale`.
 
-sections! { $ autoscale_picture:
-    {
+texts! {
     AutoscaleLoad: "Load", "负载";
     AutoscaleLoadUnit: "containers", "个容器的量";
     AutoscaleRequests: "{0} running, {1} waiting", "请求：处理中 {0}，等待 {1}";
@@ -100,5 +99,4 @@ sections! { $ autoscale_picture:
     AutoscaleOff: "Off", "关";
     AutoscaleKnobBackOff: "Longest back-off", "最长退避时间";
     AutoscaleKnobSurge: "Surge: extra containers in an update", "更新时最多超出的容器数";
-    }
 }

@@ -1,7 +1,6 @@
 //! The picture `balance`.
 
-sections! { $ balance_picture:
-    {
+texts! {
     // The drawing.
     BalanceBalancer: "Load balancer", "负载均衡器";
     BalanceCentral: "Central queue: {0}", "中央队列：{0}";
@@ -34,9 +33,7 @@ sections! { $ balance_picture:
     BalanceUp: "{0} of {1} workers up", "{0}/{1} 个节点在线";
     BalanceClients: "clients", "客户端";
     BalanceLocalShare: "{0} % stay here", "{0}% 留在本地";
-    }
 
-    {
     // Explanations of a routing decision. The placeholders are the task, the worker, its score,
     // another worker and that worker's score.
     BalanceRouted: "{0} went to {1}.", "{0} 分给了 {1}。";
@@ -55,9 +52,7 @@ sections! { $ balance_picture:
     BalanceRoutedTie: "{0} went to {1}, which tied with {3} ({2}).", "{1} 与 {3} 不相上下（{2}），{0} 分给了 {1}。";
     BalanceRoutedCredit: "{0} went to {1}, which had the most credit: {2}, against {4} at {3}.", "{0} 分给了积分最高的 {1}：{2} 分，而 {3} 是 {4} 分。";
     BalanceRoutedMoved: "{0} was moved from {2} to {1}.", "{0} 从 {2} 迁到了 {1}。";
-    }
 
-    {
     // The current status and the final result.
     BalanceStart: "No task has gone to a worker yet.", "还没有任务分配给工作节点。";
     BalanceRule: "Balancer: {0}. Workers: {1}.", "负载均衡算法：{0}。工作节点：{1} 个。";
@@ -73,9 +68,7 @@ sections! { $ balance_picture:
     BalanceEndNone: "Of {0} tasks, 0 were done.", "共 {0} 个任务，完成 0 个。";
     BalanceEndFailed: "{0} of {1} requests failed; ejections: {2}.", "{1} 个请求中有 {0} 个失败，共摘除节点 {2} 次。";
     BalanceEndBusy: "The busiest worker, {0}, was busy {1} % of the time; {2} was busy {3} %.", "最忙的 {0} 利用率为 {1}%，最闲的 {2} 为 {3}%。";
-    }
 
-    {
     // The knob.
     BalanceKnobChoices: "Workers sampled per task", "每个任务比较几个节点";
     BalanceKnobEjected: "Most workers ejected at once", "同时最多摘除的节点";
@@ -84,5 +77,4 @@ sections! { $ balance_picture:
     BalanceKnobQueues: "Where tasks wait", "任务在哪里排队";
     BalanceKnobLate: "One central queue", "一个中央队列";
     BalanceKnobEarly: "A queue for each worker", "每个节点一个队列";
-    }
 }

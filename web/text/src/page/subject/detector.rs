@@ -1,7 +1,6 @@
 //! The picture `detector`.
 
-sections! { $ detector_picture:
-    {
+texts! {
     DetectorMonitor: "monitor", "监控方";
     DetectorAlive: "alive", "存活";
     DetectorSuspect: "suspect", "可疑";
@@ -41,8 +40,7 @@ sections! { $ detector_picture:
     DetectorDescribeHeartbeats: "Each worker sends a heartbeat to the monitor every {0}.", "每个节点每隔 {0} 向监控方发送一次心跳。";
     DetectorDescribeSwim: "Every {0} each member pings another, and asks others to try if no answer comes.", "每个成员每隔 {0} 探测另一个成员，没有应答就请别人代为探测。";
     DetectorDescribeGossip: "Every {0} each member sends its table of heartbeat counters to another.", "每个成员每隔 {0} 把自己的心跳计数表发给另一个成员。";
-    }
-    {
+
     DetectorAvailable: "availability", "可用率";
     DetectorOutages: "outages", "中断次数";
     DetectorSpares: "Spares", "备机数";
@@ -75,5 +73,4 @@ sections! { $ detector_picture:
     DetectorCaptionAgo: "{0} ago: {1}.", "{0} 前：{1}。";
     DetectorServiceResult: "The service was available {0} % of the time. Outages: {1}.", "服务可用率为 {0}%，共中断 {1} 次。";
     DetectorServiceCosts: "The formula expects {0} %. Mean time to recover: {1}. Most writes lost: {2}.", "公式值为 {0}%；平均恢复时间 {1}，最多丢失 {2} 的写入。";
-    }
 }

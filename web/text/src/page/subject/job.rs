@@ -1,7 +1,6 @@
 //! The picture `job`.
 
-sections! { $ job_picture:
-    {
+texts! {
     JobCritical: "critical path: {0} of work", "关键路径：工作量 {0}";
     JobCriticalPathSentence: "The critical path has {0} of work, in these tasks.", "关键路径的工作量为 {0}，由以下任务组成。";
     JobLegendCritical: "red: on the critical path", "红色：关键路径上的任务";
@@ -45,5 +44,4 @@ sections! { $ job_picture:
     JobKnobNever: "Never", "从不";
     JobKnobSpeculate: "Speculate", "推测执行";
     JobKnobSpeed: "Speed of {0}", "{0} 的速度";
-    }
 }

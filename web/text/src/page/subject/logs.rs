@@ -1,7 +1,6 @@
 //! The picture `logs`.
 
-sections! { $ logs_picture:
-    {
+texts! {
     LogsHint: "Each cell is a log entry; a number is its term.", "每格是一个日志条目，数字是它的任期。";
     LogsIndex: "index", "索引";
     LogsTerm: "term", "任期";
@@ -59,5 +58,4 @@ sections! { $ logs_picture:
     LogsKnobTerm: "a whole term", "整个任期";
     LogsKnobSnapshot: "Entries between snapshots", "每隔多少条目做一次快照";
     LogsKnobNever: "no snapshots", "不做快照";
-    }
 }

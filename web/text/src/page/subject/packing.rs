@@ -1,7 +1,6 @@
 //! The picture `packing`.
 
-sections! { $ packing_picture:
-    {
+texts! {
     PackingProcessors: "Processors", "处理器";
     PackingAxes: "Height: processors. Width: memory", "高度是处理器，宽度是内存";
     PackingWidth: "Width: memory", "宽度是内存";
@@ -79,5 +78,4 @@ sections! { $ packing_picture:
     PackingReclaimed: "Reclaimed at once", "立即收回";
     PackingWithReclaim: "{0}, with preemption", "{0}，可抢占";
     PackingKnobPercentile: "Percentile for runtime prediction", "用于预测时长的百分位";
-    }
 }

@@ -1,7 +1,6 @@
 //! The picture `paxos`.
 
-sections! { $ paxos_picture:
-    {
+texts! {
     PaxosProposer: "Proposer", "提议者";
     PaxosAcceptors: "Acceptors", "接受者";
     PaxosAcceptor: "Acceptor {0}", "接受者 {0}";
@@ -61,5 +60,4 @@ sections! { $ paxos_picture:
     PaxosKnobRule: "The rule in question", "所考察的规则";
     PaxosKnobKept: "kept", "遵守";
     PaxosKnobBroken: "broken", "违反";
-    }
 }

@@ -1,7 +1,6 @@
 //! The picture `queue`.
 
-sections! { $ queue_picture:
-    {
+texts! {
     QueueReady: "Ready queue: {0}", "就绪队列：{0}";
     QueueByArrival: "first come, first served", "先来先服务";
     QueueByTurn: "each in turn, for one time slice", "按时间片轮转";
@@ -100,5 +99,4 @@ sections! { $ queue_picture:
     QueueKnobSliceCarriesOver: "Carries over", "继续累计";
     QueueKnobNever: "never", "从不";
     QueueKnobRate: "Arrival rate", "到达率";
-    }
 }

@@ -1,7 +1,6 @@
 //! The picture `requests`.
 
-sections! { $ requests_picture:
-    {
+texts! {
     RequestsGoodput: "Goodput", "有效吞吐量";
     RequestsOfRequested: "of {0} asked", "请求 {0}";
     RequestsClients: "{0} clients", "{0} 个客户端";
@@ -53,8 +52,7 @@ sections! { $ requests_picture:
     RequestsReaction: "Time to react to the alert", "告警后的响应时间";
     RequestsDeadline: "Deadline {0}", "截止时间 {0}";
     RequestsKnobAttempts: "Attempts per request", "每个请求的尝试次数";
-    }
-    {
+
     RequestsNoneYet: "0 requests so far: the queue is empty.", "目前有 0 个请求，队列是空的。";
     RequestsResult: "Requests: {0}. Answered in time: {1}. Failed: {2}.", "共 {0} 个请求：{1} 个按时得到答复，{2} 个失败。";
     RequestsCosts: "Attempts per request: {0}. Work wasted: {1} %. p99 latency: {2}.", "平均每个请求尝试 {0} 次，{1}% 的工作白做，答复时延 p99 为 {2}。";
@@ -84,5 +82,4 @@ sections! { $ requests_picture:
     RequestsDescribeWindow: "Requests flow from clients through guards and a queue to servers. Rates are over the last {0}.", "请求从客户端出发，经过防护和队列到达服务器。速率按最近 {0} 统计。";
     RequestsDescribeLayer: "{0}: requests {1}, attempts {2}, served {3}, answered in time {4}, wasted {5}; {6} waiting, {7} of them abandoned.", "{0}：请求 {1}，尝试 {2}，处理 {3}，按时答复 {4}，白做 {5}；{6} 个排队，其中 {7} 个已被放弃。";
     RequestsDescribeState: "{0}: {1}.", "{0}：{1}。";
-    }
 }

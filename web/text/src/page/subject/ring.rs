@@ -1,7 +1,6 @@
 //! The picture `ring`.
 
-sections! { $ ring_picture:
-    {
+texts! {
     // The drawing.
     RingKeys: "keys", "键";
     RingShards: "shards", "分片";
@@ -30,9 +29,7 @@ sections! { $ ring_picture:
     RingByJump: "Jump hash", "跳跃哈希";
     RingByModulo: "Modulo", "取模";
     RingByRanges: "Ranges", "范围分区";
-    }
 
-    {
     // The caption.
     RingJoined: "{0} joined", "{0} 加入";
     RingLeft: "{0} left", "{0} 离开";
@@ -50,13 +47,10 @@ sections! { $ ring_picture:
     RingEndKeys: "Of {1} tasks, {0} went to another node than the one before with their key.", "{1} 个任务中，有 {0} 个没有发往同一个键上次所在的节点。";
     RingEndData: "{0} % of the data was copied. Shards lost: {1}. Failed reads: {2}.", "共复制了 {0}% 的数据；丢失分片 {1} 个，读取失败 {2} 次。";
     RingOwns: "{0} owns {1} {2}; before, {3}.", "{0} 拥有 {1} 个{2}，此前为 {3} 个。";
-    }
 
-    {
     // The knob.
     RingKnobMethod: "Where a key goes", "键的分配方法";
     RingKnobPartitioner: "Where a shard goes", "分片的分配方法";
     RingKnobReplicas: "Replicas of each shard", "每个分片的副本数";
     RingKnobFactor: "Load bound, times the mean", "节点负载上限（平均值的倍数）";
-    }
 }

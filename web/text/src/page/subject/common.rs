@@ -1,28 +1,6 @@
-//! Strings shared by the topic-specific pictures. Each picture's own strings are in a submodule.
+//! Strings shared by the topic-specific pictures. Each picture also has a file of its own.
 
-#[macro_use]
-mod queue;
-#[macro_use]
-mod balance;
-#[macro_use]
-mod ring;
-#[macro_use]
-mod packing;
-#[macro_use]
-mod job;
-#[macro_use]
-mod autoscale;
-#[macro_use]
-mod requests;
-#[macro_use]
-mod detector;
-#[macro_use]
-mod paxos;
-#[macro_use]
-mod logs;
-
-sections! { $ subject:
-    {
+texts! {
     ShowCluster: "Whole cluster", "整个集群";
     Picture: "Picture", "示意图";
     SwitchStage: "Switch between picture and whole cluster", "在示意图和整个集群之间切换";
@@ -55,5 +33,4 @@ sections! { $ subject:
     KnobReruns: "Runs the same seed again", "用同一个种子重新运行";
     KnobOriginalValue: "as written", "原设定";
     PictureMore: "+{0} more", "另有 {0} 个";
-    }
 }
