@@ -16,20 +16,8 @@
 // Import the subset of the library without `solve` and `lab` under the name of the full library.
 extern crate switchyard_playground as switchyard;
 
-/// Defines a table of texts for built-in scenarios, and a function `get` that looks one up by the
-/// scenario's key.
-macro_rules! by_scenario {
-    ($($key:literal: $text:literal;)*) => {
-        pub(super) fn get(key: &str) -> Option<&'static str> {
-            const TABLE: &[(&str, &str)] = &[$(($key, $text)),*];
-            TABLE.iter().find(|(scenario, _)| *scenario == key).map(|(_, text)| *text)
-        }
-    };
-}
-
 mod class;
 mod glossary;
-mod headline;
 mod page;
 mod policy;
 mod protocol;
@@ -41,10 +29,11 @@ pub use switchyard_text::fill_template;
 
 pub use class::class_name;
 pub use glossary::glossary_definition;
-pub use headline::scenario_headline;
 pub use page::Text;
 pub use policy::{param_help, param_name, policy_name, policy_name_by_key, policy_summary};
 pub use protocol::{reason_template, translate_protocol_phrase};
-pub use scenario::{SCENARIO_GROUPS, scenario_group, scenario_summary, scenario_title};
+pub use scenario::{
+    SCENARIO_GROUPS, scenario_group, scenario_headline, scenario_summary, scenario_title,
+};
 pub use script::{example_title, script_name_help};
 pub use switchyard_text::Language as Lang;

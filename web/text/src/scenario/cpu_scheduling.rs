@@ -1,0 +1,111 @@
+//! The built-in scenarios in the group "CPU scheduling".
+
+use super::Entry;
+
+pub(super) const ENTRIES: &[Entry] = &[
+    Entry {
+        key: "convoy-fcfs",
+        title_zh: "护航效应",
+        summary_zh: "一个长任务和两个短任务同时到达，长任务在前。先来先服务使两个短任务一直等到它完成，平均等待时间 17 秒。",
+        headline_en: "Convoy effect: under first come, first served, two short tasks wait behind one long task.",
+        headline_zh: "护航效应：先来先服务时，两个短任务只能排在一个长任务后面。",
+    },
+    Entry {
+        key: "convoy-sjf",
+        title_zh: "避免护航效应",
+        summary_zh: "一个长任务和两个短任务同时到达，采用短作业优先：长任务最后运行，平均等待时间从先来先服务的 17 秒降到 3 秒，而全部完成的时刻不变。",
+        headline_en: "Shortest job first: the short tasks go before the long one, and the mean wait falls from 17 s to 3 s.",
+        headline_zh: "短作业优先：短任务先于长任务运行，平均等待时间从 17 秒降到 3 秒。",
+    },
+    Entry {
+        key: "shortest-remaining-time",
+        title_zh: "最短剩余时间优先",
+        summary_zh: "四个任务相隔一秒到达。P2 的剩余时间更短，抢占了 P1。平均等待时间 6.5 秒；非抢占的短作业优先是 7.75 秒。",
+        headline_en: "Shortest remaining time first: a new task preempts the running one if it has less work left.",
+        headline_zh: "最短剩余时间优先：新任务的剩余时间更短，就抢占正在运行的任务。",
+    },
+    Entry {
+        key: "round-robin-quantum",
+        title_zh: "时间片轮转，时间片 4 秒",
+        summary_zh: "一个长任务和两个短任务以 4 秒为时间片轮流运行。7 秒后每个任务都已开始，平均等待时间 5.67 秒。时间片越短响应越快，切换也越频繁。",
+        headline_en: "Round robin: tasks take turns of 4 s, so a long task cannot hold up the short ones for long.",
+        headline_zh: "时间片轮转：任务轮流运行，每次 4 秒，长任务不会久占处理器。",
+    },
+    Entry {
+        key: "starvation",
+        title_zh: "饥饿",
+        summary_zh: "紧急任务几乎占满一个节点，而且总是优先运行。少数非紧急任务要等到没有紧急任务时才能运行，有的要等几分钟。",
+        headline_en: "Starvation: urgent tasks always go first, so tasks of low priority wait for minutes.",
+        headline_zh: "饥饿：紧急任务总是优先，低优先级的任务一等就是几分钟。",
+    },
+    Entry {
+        key: "aging",
+        title_zh: "用老化避免饥饿",
+        summary_zh: "紧急任务几乎占满了唯一的节点，但等待中的任务每 3 秒优先级提高一级。非紧急任务得以运行，紧急任务则要多等一些。",
+        headline_en: "Aging: a waiting task gains one priority level every 3 s, so no task starves.",
+        headline_zh: "老化：等待中的任务每 3 秒提高一级优先级，不会再有任务饿死。",
+    },
+    Entry {
+        key: "highest-response-ratio",
+        title_zh: "高响应比优先",
+        summary_zh: "Stallings 教科书中的五个任务。C 完成后，E 最短，响应比最高，所以先运行；D 虽然先到，但更长，排在它后面。短作业优先还会让 E 排到 C 前面。",
+        headline_en: "Highest response ratio next: the task that has waited longest for its length goes first.",
+        headline_zh: "高响应比优先：等待时间与自身长度之比最大的任务先运行。",
+    },
+    Entry {
+        key: "multilevel-feedback",
+        title_zh: "多级反馈队列",
+        summary_zh: "短任务到达时，长任务已降到三级队列中的最低级。短任务从最高级进入，立刻得到处理器，在降到最低级之前就已完成，不需要事先知道它的长度。",
+        headline_en: "Multilevel feedback queue: a long task sinks to the lowest level, so a new short task runs at once.",
+        headline_zh: "多级反馈队列：长任务逐级降到最低一级，新来的短任务立即运行。",
+    },
+    Entry {
+        key: "interactive",
+        title_zh: "交互式任务与批处理作业",
+        summary_zh: "两个编辑器各运行 100 毫秒，再等待键盘输入 900 毫秒；两个批处理作业一直需要处理器。编辑器从不用完时间片，一直留在最高级，能立刻得到响应；批处理作业分享其余时间。每 10 秒把所有任务提升到最高级，使批处理作业不会饥饿。",
+        headline_en: "Interactive tasks in a multilevel feedback queue: they wait for I/O early, stay on top and are served first.",
+        headline_zh: "多级反馈队列中的交互式任务：时间片没用完就等待 I/O，因此留在最高一级，优先得到响应。",
+    },
+    Entry {
+        key: "gaming",
+        title_zh: "欺骗调度器",
+        summary_zh: "第一个任务利用了 I/O 之后时间片重新计算这一点：每个时间片快用完时做一次极短的 I/O，从不降级，几乎独占处理器。关闭“I/O 后重置”，它用掉的时间就会累计。",
+        headline_en: "Gaming a multilevel feedback queue: a task that does I/O just before its time slice ends never drops a level.",
+        headline_zh: "欺骗多级反馈队列：任务总在时间片用完之前发起 I/O，就永远不会降级。",
+    },
+    Entry {
+        key: "feedback",
+        title_zh: "时间片递增的多级反馈",
+        summary_zh: "Stallings 教科书中的五个任务，长度未知。每用完一个时间片就降一级，时间片逐级加倍。新任务立刻得到响应，长任务最后完成。",
+        headline_en: "Multilevel feedback queue: a task that uses its whole time slice drops a level, so new and short tasks go first.",
+        headline_zh: "多级反馈队列：用完时间片的任务降一级，新任务和短任务因此优先。",
+    },
+    Entry {
+        key: "lottery",
+        title_zh: "彩票调度",
+        summary_zh: "三个同样长的任务分别持有 100、200、700 张彩票，每 100 毫秒抽一次。彩票最多的任务最先完成，用了 19.4 秒，按份额精确计算是 20 秒。误差是随机的，换一个种子，结果也不同。",
+        headline_en: "Lottery scheduling: a ticket is drawn for each time slice, so a task's share of the CPU follows its tickets.",
+        headline_zh: "彩票调度：每个时间片抽一次签，任务分到的处理器时间大致与彩票数成正比。",
+    },
+    Entry {
+        key: "stride",
+        title_zh: "步长调度",
+        summary_zh: "A、B、C 持有 100、50、250 张彩票，步长为 100、200、40。每运行一次，行程增加一个步长；行程最小的先运行：A B C C C A C C。各自的份额精确到一个时间片，彩票调度则只有长期平均才准确。",
+        headline_en: "Stride scheduling: the task with the lowest pass runs next, so shares follow tickets without randomness.",
+        headline_zh: "步长调度：行程值最小的任务先运行，不靠随机也能按彩票数分配处理器。",
+    },
+    Entry {
+        key: "completely-fair",
+        title_zh: "完全公平调度",
+        summary_zh: "nice 值为 −5 的 A 与 nice 值为 0 的 B 按权重分享 48 毫秒的调度周期，分别得到 36 和 12 毫秒。2 秒后又来四个 nice 值为 0 的任务：时间片缩短以保持周期不变，但不短于 6 毫秒。任何时刻，各任务得到的时间都与按权重应得的份额相差不超过约一个时间片。",
+        headline_en: "Completely Fair Scheduler (CFS): the task with the least virtual runtime runs next, so shares follow weights.",
+        headline_zh: "完全公平调度（CFS）：虚拟运行时间最少的任务先运行，处理器时间按权重分配。",
+    },
+    Entry {
+        key: "processor-sharing",
+        title_zh: "处理器共享",
+        summary_zh: "一个长任务和两个短任务共享处理器，各以三分之一的速度运行。短任务 9 秒后完成，几乎不受长任务影响，也没有任务等待。时间片轮转的时间片越短，就越接近这种情形。",
+        headline_en: "Processor sharing: all tasks run at once at a fraction of the speed, so none ever waits.",
+        headline_zh: "处理器共享：所有任务同时运行，平分处理器的速度，谁也不用等待。",
+    },
+];
