@@ -1,5 +1,5 @@
 //! A dedicated picture for each scenario topic ([`PictureKind`]), with its caption, its text
-//! description and its knob (the one setting that the user can adjust beside it).
+//! description, its outcome and its knob (the one setting that the user can adjust beside it).
 //!
 //! A picture is a pure function of one [`Frame`]. It has no state, so it rewinds with the run and
 //! looks the same on the page, in presentations, in embeds and in exported images. The page redraws
@@ -11,6 +11,7 @@ mod canvas;
 #[cfg(test)]
 mod test_support;
 mod knob;
+mod metric_reader;
 mod recent_events;
 mod gantt_helpers;
 mod waiting_chart;
@@ -35,6 +36,7 @@ pub use outcome::{FinalMetrics, MetricChange};
 use crate::frame::Frame;
 use crate::text::Lang;
 use crate::wording::caption::StageCaption;
+use metric_reader::{Metric, MetricReader};
 use switchyard::scenario::Scenario;
 use switchyard::subject::PictureKind;
 use switchyard_diagram::svg::SvgBuilder;
@@ -61,6 +63,8 @@ pub struct Picture {
     pub describe: fn(&Frame, Lang) -> Vec<String>,
     /// Returns the control for the scenario's most important setting.
     pub knob: fn(&Scenario, Lang) -> Option<Knob>,
+    /// Selects the metrics by which two finished runs are compared, the most relevant first.
+    outcome: fn(&MetricReader) -> Vec<Option<Metric>>,
 }
 
 impl Picture {

@@ -14,9 +14,14 @@ mod knob;
 #[cfg(test)]
 mod tests;
 
+use super::metric_reader::{Metric, MetricReader};
 use super::{Canvas, Picture};
 use crate::drawing::GAP;
+use crate::numbers::format_seconds;
+use crate::text::Text;
+use crate::wording::metrics::format_value;
 use model::AutoscaleModel;
+use switchyard::race::Unit;
 use switchyard_diagram::svg::{Area, SvgBuilder};
 
 pub const PICTURE: Picture = Picture {
@@ -26,6 +31,7 @@ pub const PICTURE: Picture = Picture {
     caption: captions::caption,
     describe: captions::describe,
     knob: knob::for_scenario,
+    outcome,
 };
 
 fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
@@ -81,4 +87,18 @@ fn draw_history(svg: &mut SvgBuilder, canvas: &Canvas, model: &AutoscaleModel, a
         Some(elastic) => chart::draw(svg, canvas, model, elastic, area),
         None => lifetimes::draw(svg, model, area),
     }
+}
+
+fn outcome(metrics: &MetricReader) -> Vec<Option<Metric>> {
+    let view = &metrics.frame.view;
+    let bill = view.metrics.elastic.as_ref().map(|elastic| elastic.bill.total);
+    let time_to_ready =
+        view.services.iter().filter_map(|service| service.time_to_ready).reduce(f64::max);
+    vec![
+        metrics.by_key("elastic_reversals").filter(|_| view.tally.arrived > 0),
+        metrics.p99_latency(),
+        bill.map(|bill| (Text::MetricBill, format_value(Unit::Money, bill))),
+        Some((Text::MetricRestarts, view.container_tally.restarts.to_string())),
+        time_to_ready.map(|seconds| (Text::MetricReady, format_seconds(seconds))),
+    ]
 }

@@ -15,6 +15,7 @@ pub(super) mod knob;
 #[cfg(test)]
 mod tests;
 
+use super::metric_reader::{Metric, MetricReader};
 use super::{Canvas, Picture};
 use crate::drawing::{GAP, draw_card_background};
 use recent::RecentPicks;
@@ -27,6 +28,7 @@ pub const PICTURE: Picture = Picture {
     caption: captions::caption,
     describe: captions::describe,
     knob: knob::knob,
+    outcome,
 };
 
 fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
@@ -90,4 +92,8 @@ fn metrics_card(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, are
     };
     charts::draw_latency_histogram(svg, canvas, first);
     charts::draw_decision_history(svg, canvas, recent, second);
+}
+
+fn outcome(metrics: &MetricReader) -> Vec<Option<Metric>> {
+    vec![metrics.failed_requests(), metrics.mean_latency(), metrics.p99_latency()]
 }

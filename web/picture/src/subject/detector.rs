@@ -13,6 +13,7 @@ mod captions;
 mod tests;
 
 use super::canvas::keyed_group;
+use super::metric_reader::{Metric, MetricReader};
 use super::requests::knob::parameter_knob;
 use super::{Canvas, Knob, KnobChoice, Picture};
 use crate::drawing::{
@@ -34,6 +35,7 @@ pub const PICTURE: Picture = Picture {
     caption: captions::caption,
     describe: captions::describe,
     knob,
+    outcome,
 };
 
 /// Each detector's key, its most important parameter, and preset values for that parameter.
@@ -47,7 +49,7 @@ const KEY_PARAMS: [(&str, &str, &[f64]); 5] = [
 ];
 
 /// A name, a value and its colour.
-type Metric = (Text, String, Colour);
+type CardMetric = (Text, String, Colour);
 
 fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     if let Some(metrics) = canvas.frame.view.metrics.availability() {
@@ -141,7 +143,12 @@ fn draw_redundancy(svg: &mut SvgBuilder, canvas: &Canvas, counts: &AvailabilityM
 }
 
 /// Draws `metrics` at the top of `area`, as cards or in one line. Returns the area below them.
-fn draw_metrics(svg: &mut SvgBuilder, canvas: &Canvas, metrics: &[Metric; 3], area: Area) -> Area {
+fn draw_metrics(
+    svg: &mut SvgBuilder,
+    canvas: &Canvas,
+    metrics: &[CardMetric; 3],
+    area: Area,
+) -> Area {
     let has_cards = canvas.area.height >= 480.0 && !canvas.is_narrow();
     let (row, rest) =
         area.split_top(if has_cards { 74.0 } else { 22.0 }, if has_cards { GAP } else { 4.0 });
@@ -232,4 +239,14 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
             )
         },
     ))
+}
+
+fn outcome(metrics: &MetricReader) -> Vec<Option<Metric>> {
+    vec![
+        metrics.by_key("availability_downtime"),
+        metrics.by_key("availability_price"),
+        metrics.by_key("detector_time"),
+        metrics.by_key("detector_false_alarms"),
+        metrics.by_key("detector_messages"),
+    ]
 }

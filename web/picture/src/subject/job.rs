@@ -13,6 +13,7 @@ mod knob;
 #[cfg(test)]
 mod tests;
 
+use super::metric_reader::{Metric, MetricReader};
 use super::{Canvas, Picture};
 use crate::drawing::GAP;
 use model::{JobModel, JobStructure};
@@ -25,6 +26,7 @@ pub const PICTURE: Picture = Picture {
     caption: captions::caption,
     describe: captions::describe,
     knob: knob::knob,
+    outcome,
 };
 
 fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
@@ -56,4 +58,8 @@ fn draw_structure(svg: &mut SvgBuilder, model: &JobModel, area: Area) {
         JobStructure::Stages(batch) => stages::draw(svg, model, batch, area),
         JobStructure::Independent => independent_tasks::draw(svg, model, area),
     }
+}
+
+fn outcome(metrics: &MetricReader) -> Vec<Option<Metric>> {
+    vec![metrics.makespan(), metrics.by_key("batch_wasted"), metrics.by_key("wait_mean")]
 }

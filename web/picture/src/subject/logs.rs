@@ -11,6 +11,7 @@ mod captions;
 #[cfg(test)]
 mod tests;
 
+use super::metric_reader::control_plane_outcome;
 use super::{Knob, KnobChoice, Picture};
 use crate::text::{Lang, Text};
 use switchyard::consensus::{AnyParams, ControlPlaneConfig, ControlPolicy};
@@ -23,6 +24,7 @@ pub const PICTURE: Picture = Picture {
     caption: captions::caption,
     describe: captions::describe,
     knob,
+    outcome: control_plane_outcome,
 };
 
 /// Returns the picture's adjustable setting: that of a disk fault if there is one; otherwise a log

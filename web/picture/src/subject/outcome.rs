@@ -1,21 +1,16 @@
 //! The final metrics of a run, selected by the kind of picture that shows it, and their comparison
 //! with an earlier run.
 
-use super::{paxos, ring};
+use super::Picture;
+use super::metric_reader::{Metric, MetricReader, control_plane_outcome};
 use crate::frame::Frame;
-use crate::numbers::{format_duration, format_seconds, format_trimmed};
+use crate::numbers::format_trimmed;
 use crate::text::{Lang, Text};
-use crate::wording::metrics::{format_value, metric_label};
-use switchyard::clock::{Duration, Time};
-use switchyard::race::{RACE_METRICS, Unit, WorkCounts, shortfalls};
-use switchyard::subject::PictureKind;
+use switchyard::race::{WorkCounts, shortfalls};
 
 /// Metrics that count losses, which a run cannot improve by leaving work unfinished.
 const LOSS_METRICS: [Text; 4] =
     [Text::DisksSafetyViolations, Text::MetricShardsLost, Text::Outage, Text::MetricFailed];
-
-/// A metric's label and formatted value. Values that are formatted alike count as equal.
-type Metric = (Text, String);
 
 /// The metrics of a finished run, the most relevant first.
 #[derive(Clone, Debug, PartialEq)]
@@ -41,11 +36,13 @@ impl FinalMetrics {
     pub fn from_final_frame(final_frame: &Frame) -> Self {
         let work = WorkCounts::from_view(&final_frame.view);
         let undone = (Text::MetricUndone, format_trimmed(work.undone, 0));
-        let is_outage_open =
-            final_frame.view.metrics.clients().is_some_and(|clients| !clients.has_recovered());
-        let measures =
-            metrics(final_frame, is_outage_open).into_iter().flatten().chain([undone]).collect();
-        Self { metrics: measures, work, is_outage_open }
+        let reader = MetricReader { frame: final_frame };
+        let outcome = match Picture::of_kind(final_frame.picture_kind) {
+            Some(picture) => (picture.outcome)(&reader),
+            None => control_plane_outcome(&reader),
+        };
+        let metrics = outcome.into_iter().flatten().chain([undone]).collect();
+        Self { metrics, work, is_outage_open: reader.is_outage_open() }
     }
 
     /// Returns the formatted value of the metric with this `label`.
@@ -116,122 +113,9 @@ impl FinalMetrics {
     }
 }
 
-fn metrics(final_frame: &Frame, is_outage_open: bool) -> Vec<Option<Metric>> {
-    let view = &final_frame.view;
-    let metrics = &final_frame.view.metrics;
-    let labelled_metric = |label: Text, key: &str| {
-        let definition = RACE_METRICS.iter().find(|definition| definition.key == key)?;
-        Some((label, format_value(definition.unit, definition.value(metrics, &view.tally)?)))
-    };
-    let metric = |key: &str| labelled_metric(metric_label(key)?, key);
-    let count = |label: Text, count: u64| Some((label, count.to_string()));
-    let time =
-        |label: Text, value: f64| (metrics.all.tasks > 0).then(|| (label, format_seconds(value)));
-    let wait = metric("wait_mean");
-    let longest_wait = time(Text::MetricLongestWait, metrics.all.wait.max);
-    let latency = labelled_metric(Text::MetricLatency, "turnaround_mean");
-    let p99_latency = labelled_metric(Text::ClientP99, "turnaround_p99");
-    let makespan = labelled_metric(Text::Makespan, "makespan");
-    let violations = count(Text::DisksSafetyViolations, view.control_tally.broken);
-    match final_frame.picture_kind {
-        PictureKind::Queue => vec![
-            labelled_metric(Text::MetricMissed, "missed").filter(|_| metrics.all.due > 0),
-            longest_wait.clone().filter(|_| view.queue_policy.key == "priority"),
-            wait,
-            labelled_metric(Text::MetricResponse, "response_mean"),
-            longest_wait.filter(|_| view.queue_policy.key != "priority"),
-            time(Text::MetricWeighted, metrics.all.weighted_turnaround),
-            count(Text::MetricPreemptions, view.tally.preempted),
-        ],
-        PictureKind::Balance => {
-            vec![labelled_metric(Text::MetricFailed, "clients_failed"), latency, p99_latency]
-        }
-        PictureKind::Ring => vec![
-            metrics
-                .elastic
-                .as_ref()
-                .and_then(|elastic| count(Text::MetricShardsLost, elastic.data?.lost.into())),
-            metric("elastic_moved").or_else(|| {
-                Some((
-                    Text::MetricKeysMoved,
-                    format_value(Unit::Share, ring::moved_share(final_frame)?),
-                ))
-            }),
-            metric("elastic_imbalance"),
-            latency,
-            p99_latency,
-        ],
-        PictureKind::Packing => {
-            vec![
-                metric("batch_done"),
-                metric("batch_starved"),
-                metric("batch_turnaround"),
-                wait,
-                longest_wait,
-                makespan,
-            ]
-        }
-        PictureKind::Job => vec![makespan, metric("batch_wasted"), wait],
-        PictureKind::Autoscale => vec![
-            metric("elastic_reversals").filter(|_| view.tally.arrived > 0),
-            p99_latency,
-            metrics
-                .elastic
-                .as_ref()
-                .map(|elastic| (Text::MetricBill, format_value(Unit::Money, elastic.bill.total))),
-            count(Text::MetricRestarts, view.container_tally.restarts),
-            view.services
-                .iter()
-                .filter_map(|service| service.time_to_ready)
-                .reduce(f64::max)
-                .map(|seconds| (Text::MetricReady, format_seconds(seconds))),
-        ],
-        PictureKind::Requests => vec![
-            metrics.clients().map(|clients| {
-                (
-                    Text::Outage,
-                    [if is_outage_open { "≥ " } else { "" }, &format_seconds(clients.outage)]
-                        .concat(),
-                )
-            }),
-            labelled_metric(Text::MetricFailed, "clients_failed"),
-            metric("clients_p99"),
-            metric("clients_amplification"),
-            latency,
-        ],
-        PictureKind::Detector => {
-            let keys = [
-                "availability_downtime",
-                "availability_price",
-                "detector_time",
-                "detector_false_alarms",
-            ];
-            keys.into_iter().chain(["detector_messages"]).map(metric).collect()
-        }
-        _ => vec![
-            violations,
-            (final_frame.picture_kind == PictureKind::Paxos).then(|| {
-                let never = || format!("> {}", format_duration(view.now.since(Time::ZERO)));
-                (
-                    Text::MetricTimeToChoose,
-                    paxos::chosen_at(final_frame)
-                        .map_or_else(never, |at| format_duration(at.since(Time::ZERO))),
-                )
-            }),
-            metric("disks_down"),
-            count(Text::MetricDone, view.tally.completed).filter(|_| view.tally.arrived > 0),
-            Some((
-                Text::MetricLeaderless,
-                format_duration(Duration(view.control_tally.leaderless_us)),
-            )),
-        ],
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::subject::Picture;
     use crate::subject::test_support::player;
 
     fn sentences_after_choosing(key: &str, label: &str) -> [String; 2] {

@@ -15,6 +15,7 @@ mod knob;
 #[cfg(test)]
 mod tests;
 
+use super::metric_reader::{Metric, MetricReader};
 use super::{Canvas, Picture};
 use crate::drawing::GAP;
 use model::{Model, Topic};
@@ -27,6 +28,7 @@ pub const PICTURE: Picture = Picture {
     caption: captions::caption,
     describe: captions::describe,
     knob: knob::for_scenario,
+    outcome,
 };
 
 /// The minimum height at which both the bins and the schedule are legible.
@@ -92,4 +94,15 @@ fn draw_main(svg: &mut SvgBuilder, model: &Model, area: Area, as_schedule: bool)
         area.split_left((share * area.width).max(if as_schedule { 66.0 } else { 76.0 }), GAP / 2.0);
     bins::draw_queue(svg, model, queue);
     if as_schedule { schedule::draw(svg, model, rest) } else { bins::draw(svg, model, rest) }
+}
+
+fn outcome(metrics: &MetricReader) -> Vec<Option<Metric>> {
+    vec![
+        metrics.by_key("batch_done"),
+        metrics.by_key("batch_starved"),
+        metrics.by_key("batch_turnaround"),
+        metrics.by_key("wait_mean"),
+        metrics.longest_wait(),
+        metrics.makespan(),
+    ]
 }

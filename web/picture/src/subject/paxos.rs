@@ -12,6 +12,7 @@ mod captions;
 #[cfg(test)]
 mod tests;
 
+use super::metric_reader::{Metric, MetricReader, control_plane_outcome};
 use super::{Canvas, Knob, KnobChoice, Picture};
 use crate::drawing::GAP;
 use crate::numbers::format_duration;
@@ -29,10 +30,11 @@ pub const PICTURE: Picture = Picture {
     caption: captions::caption,
     describe: captions::describe,
     knob,
+    outcome,
 };
 
 /// Returns the time at which the latest decree's value was chosen, if it has been.
-pub fn chosen_at(frame: &crate::frame::Frame) -> Option<Time> {
+fn chosen_at(frame: &crate::frame::Frame) -> Option<Time> {
     DecreeHistory::from_frame(frame).chosen()?.chosen_at
 }
 
@@ -137,4 +139,15 @@ pub(super) fn deliberate_bug_knob(protocol: &str, mistake: &str, lang: Lang) -> 
             lang.translate(if key == "none" { Text::PaxosKnobKept } else { Text::PaxosKnobBroken });
         KnobChoice::new(label, &format!("control.{protocol}.mistake"), key)
     })
+}
+
+fn outcome(metrics: &MetricReader) -> Vec<Option<Metric>> {
+    let time_to_choose = match chosen_at(metrics.frame) {
+        Some(at) => format_duration(at.since(Time::ZERO)),
+        None => format!("> {}", format_duration(metrics.frame.view.now.since(Time::ZERO))),
+    };
+    let mut outcome = control_plane_outcome(metrics);
+    // Only a safety violation matters more.
+    outcome.insert(1, Some((Text::MetricTimeToChoose, time_to_choose)));
+    outcome
 }

@@ -13,8 +13,10 @@ mod knob;
 #[cfg(test)]
 mod tests;
 
+use super::metric_reader::{Metric, MetricReader};
 use super::{Canvas, Picture};
 use crate::drawing::GAP;
+use crate::text::Text;
 use model::Model;
 use switchyard_diagram::svg::SvgBuilder;
 
@@ -25,6 +27,7 @@ pub const PICTURE: Picture = Picture {
     caption: captions::caption,
     describe: captions::describe,
     knob: knob::knob,
+    outcome,
 };
 
 fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
@@ -44,4 +47,19 @@ fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let (above, _) = canvas.area.split_top(height, 0.0);
     ready_queue::draw(svg, canvas, &model, above);
     above.height
+}
+
+fn outcome(metrics: &MetricReader) -> Vec<Option<Metric>> {
+    let view = &metrics.frame.view;
+    let has_priorities = view.queue_policy.key == "priority";
+    vec![
+        metrics.labelled(Text::MetricMissed, "missed").filter(|_| view.metrics.all.due > 0),
+        // Priorities can starve a task, which the longest wait shows best.
+        metrics.longest_wait().filter(|_| has_priorities),
+        metrics.by_key("wait_mean"),
+        metrics.labelled(Text::MetricResponse, "response_mean"),
+        metrics.longest_wait().filter(|_| !has_priorities),
+        metrics.task_time(Text::MetricWeighted, view.metrics.all.weighted_turnaround),
+        Some((Text::MetricPreemptions, view.tally.preempted.to_string())),
+    ]
 }

@@ -16,8 +16,10 @@ pub(super) mod knob;
 mod tests;
 
 use super::canvas::keyed_group;
+use super::metric_reader::{Metric, MetricReader};
 use super::{Canvas, Picture};
 use crate::drawing::{GAP, draw_label, heading_style, small_style, text_width};
+use crate::numbers::format_seconds;
 use crate::text::Text;
 use model::{Model, format_per_second};
 use switchyard_diagram::svg::{Area, SvgBuilder, TextStyle};
@@ -29,6 +31,7 @@ pub const PICTURE: Picture = Picture {
     caption: captions::caption,
     describe: captions::describe,
     knob: knob::knob,
+    outcome,
 };
 
 /// The maximum height of a pipeline that is drawn alone.
@@ -101,4 +104,18 @@ fn draw_goodput_line(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area:
         area.right() - x,
         &canvas.fill(Text::RequestsOfRequested, &[&format_per_second(layer.requested)]),
     );
+}
+
+fn outcome(metrics: &MetricReader) -> Vec<Option<Metric>> {
+    let outage = metrics.frame.view.metrics.clients().map(|clients| {
+        let prefix = if metrics.is_outage_open() { "≥ " } else { "" };
+        (Text::Outage, [prefix, &format_seconds(clients.outage)].concat())
+    });
+    vec![
+        outage,
+        metrics.failed_requests(),
+        metrics.by_key("clients_p99"),
+        metrics.by_key("clients_amplification"),
+        metrics.mean_latency(),
+    ]
 }

@@ -19,12 +19,15 @@ mod tests;
 
 use super::balance::knob::{balancer_knob, balancer_param_knob};
 use super::balance::recent::RecentPicks;
+use super::metric_reader::{Metric, MetricReader};
 use super::{Canvas, Knob, KnobChoice, Picture, balance};
 use crate::drawing::{GAP, draw_card_background};
 use crate::frame::Frame;
 use crate::text::{Lang, Text};
+use crate::wording::metrics::format_value;
 use owners::Owners;
 use std::rc::Rc;
+use switchyard::race::Unit;
 use switchyard::scenario::{Input, Scenario};
 use switchyard_diagram::svg::{Area, SvgBuilder};
 
@@ -35,6 +38,7 @@ pub const PICTURE: Picture = Picture {
     caption: captions::caption,
     describe: captions::describe,
     knob,
+    outcome,
 };
 
 /// Returns the owners of the shards or keys, or `None` if nothing has an owner.
@@ -45,7 +49,7 @@ fn owners_of(frame: &Frame) -> Option<Rc<Owners>> {
 
 /// Returns the share of keys or shard replicas that the last membership change moved, or `None` if
 /// nothing has an owner or the membership has not changed.
-pub fn moved_share(frame: &Frame) -> Option<f64> {
+fn moved_share(frame: &Frame) -> Option<f64> {
     Some(
         owners_of(frame)
             .filter(|owners| owners.has_membership_changed())?
@@ -156,4 +160,17 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         &partitioners.map(|(_, key, _)| key),
         choice,
     ))
+}
+
+fn outcome(metrics: &MetricReader) -> Vec<Option<Metric>> {
+    let shards = metrics.frame.view.metrics.elastic.as_ref().and_then(|elastic| elastic.data);
+    let keys_moved =
+        || Some((Text::MetricKeysMoved, format_value(Unit::Share, moved_share(metrics.frame)?)));
+    vec![
+        shards.map(|shards| (Text::MetricShardsLost, shards.lost.to_string())),
+        metrics.by_key("elastic_moved").or_else(keys_moved),
+        metrics.by_key("elastic_imbalance"),
+        metrics.mean_latency(),
+        metrics.p99_latency(),
+    ]
 }

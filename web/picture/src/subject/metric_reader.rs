@@ -1,0 +1,72 @@
+//! Reads and formats the metrics of a finished run, from which each picture selects its outcome.
+
+use crate::frame::Frame;
+use crate::numbers::{format_duration, format_seconds};
+use crate::text::Text;
+use crate::wording::metrics::{format_value, metric_label};
+use switchyard::clock::Duration;
+use switchyard::race::RACE_METRICS;
+
+/// A metric's label and formatted value. Values that are formatted alike count as equal.
+pub type Metric = (Text, String);
+
+/// The metrics of a finished run. A method returns `None` if the run does not have its metric.
+pub struct MetricReader<'a> {
+    /// The run's final frame.
+    pub frame: &'a Frame,
+}
+
+impl MetricReader<'_> {
+    /// Returns the metric with this `key` in [`RACE_METRICS`], under its label in a race.
+    pub fn by_key(&self, key: &str) -> Option<Metric> {
+        self.labelled(metric_label(key)?, key)
+    }
+
+    /// Returns the metric with this `key` in [`RACE_METRICS`], under `label`.
+    pub fn labelled(&self, label: Text, key: &str) -> Option<Metric> {
+        let view = &self.frame.view;
+        let definition = RACE_METRICS.iter().find(|definition| definition.key == key)?;
+        Some((label, format_value(definition.unit, definition.value(&view.metrics, &view.tally)?)))
+    }
+
+    /// Formats a time that was measured over the finished tasks, if there are any.
+    pub fn task_time(&self, label: Text, seconds: f64) -> Option<Metric> {
+        (self.frame.view.metrics.all.tasks > 0).then(|| (label, format_seconds(seconds)))
+    }
+
+    pub fn longest_wait(&self) -> Option<Metric> {
+        self.task_time(Text::MetricLongestWait, self.frame.view.metrics.all.wait.max)
+    }
+
+    pub fn mean_latency(&self) -> Option<Metric> {
+        self.labelled(Text::MetricLatency, "turnaround_mean")
+    }
+
+    pub fn p99_latency(&self) -> Option<Metric> {
+        self.labelled(Text::ClientP99, "turnaround_p99")
+    }
+
+    pub fn makespan(&self) -> Option<Metric> {
+        self.labelled(Text::Makespan, "makespan")
+    }
+
+    pub fn failed_requests(&self) -> Option<Metric> {
+        self.labelled(Text::MetricFailed, "clients_failed")
+    }
+
+    /// Returns whether the clients' outage was still going on when the run ended.
+    pub fn is_outage_open(&self) -> bool {
+        self.frame.view.metrics.clients().is_some_and(|clients| !clients.has_recovered())
+    }
+}
+
+/// Returns the outcome of a run that is about the control plane. Safety violations come first.
+pub fn control_plane_outcome(metrics: &MetricReader) -> Vec<Option<Metric>> {
+    let view = &metrics.frame.view;
+    vec![
+        Some((Text::DisksSafetyViolations, view.control_tally.broken.to_string())),
+        metrics.by_key("disks_down"),
+        (view.tally.arrived > 0).then(|| (Text::MetricDone, view.tally.completed.to_string())),
+        Some((Text::MetricLeaderless, format_duration(Duration(view.control_tally.leaderless_us)))),
+    ]
+}
