@@ -19,55 +19,21 @@ mod presentation;
 mod racing;
 mod protocols;
 mod script;
+mod view;
 
 use crate::background::{BackgroundWorker, SearchPool, WorkerMessage};
 use crate::browser::ResizeWatcher;
-use crate::dialogs::branches::Branches;
-use crate::dialogs::breakpoints::BreakpointsDialog;
-use crate::dialogs::columns::column_mapping_dialog;
-use crate::dialogs::database::database_dialog;
-use crate::dialogs::editor::ScenarioEditor;
-use crate::dialogs::embed::EmbedDialog;
-use crate::dialogs::exercise_maker::ExerciseMaker;
-use crate::dialogs::export::ExportDialog;
-use crate::dialogs::help::help_dialog;
-use crate::dialogs::menu::menu_dialog;
-use crate::dialogs::palette::Palette;
-use crate::dialogs::saved_runs::SavedRunsDialog;
-use crate::dialogs::templates::templates_dialog;
-use crate::inspector::inspector;
-use crate::modes::builder::{FaultBars, builder, fault_menu};
-use crate::modes::cluster::{allows_shortcut, cluster};
-use crate::modes::compare::compare;
-use crate::modes::exercise;
-use crate::modes::jobs::jobs;
-use crate::modes::present::present;
-use crate::modes::protocols::{ProtocolChooser, broken_rule_notice, protocols};
-use crate::modes::race::race;
-use crate::modes::script::editor;
-use crate::panels::panels;
+use crate::modes::cluster::allows_shortcut;
 use crate::shell::announcer::Announcer;
-use crate::shell::files::{has_files, open_dropped};
-use crate::shell::headline::headline;
 use crate::shell::keyboard;
-use crate::shell::offer::offer_bar;
-use crate::shell::playback_bar::playback_bar;
-use crate::shell::tooltip::Tooltip;
-use crate::shell::topbar::top_bar;
 use crate::stage::paint::Painter;
 use crate::stage::picture::PicturePainter;
-use crate::stage::stage;
 use crate::state::action::ActionContext;
-use crate::state::column_mapping::{ColumnDialog, Request as ColumnsRequest};
+use crate::state::column_mapping::ColumnDialog;
 use crate::state::knob::KnobComparison;
 use crate::state::tiles::Tiles;
-use crate::state::{Banner, Command, Dialog, Layout, Mode, Pane, Scene, SelectedItem, Ui};
+use crate::state::{Command, Layout, Mode, Overlay, Pane, Scene, SelectedItem, Ui};
 use crate::widgets::animation_frame::AnimationFrame;
-use crate::widgets::dialog::Modal;
-use crate::widgets::field_link::field_link;
-use crate::widgets::notes;
-use crate::widgets::script::halt_notice;
-use crate::widgets::stylesheet::Stylesheet;
 use crate::{browser, page_url, panic_report};
 use autosave::Autosave;
 use embedding::Embedding;
@@ -79,11 +45,11 @@ use switchyard_picture::embed::host_messages::HostCommand;
 use switchyard_picture::frame::{Frame, StageSide};
 use switchyard_picture::library::OpenResult;
 use switchyard_picture::player::Player;
-use switchyard_picture::text::{Lang, Text, pseudo_locale};
+use switchyard_picture::text::{Lang, pseudo_locale};
 use switchyard_picture::theme::Theme;
 use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
-use yew::{Callback, Component, Context, DragEvent, Html, classes, html};
+use yew::{Callback, Component, Context, Html};
 
 /// A message to the root component.
 pub enum Msg {
@@ -373,105 +339,7 @@ impl Component for App {
         let emit = self.emit.clone();
         let tiles = self.tiles.clone();
         let scene = Scene { frame, ui, knob_comparison: self.knob_comparison.clone(), emit, tiles };
-        let dialog = match self.ui.dialog {
-            // The cluster view renders this dialog itself.
-            Dialog::None | Dialog::Cluster => html! {},
-            Dialog::Help => help_dialog(&scene),
-            Dialog::Templates => templates_dialog(&scene),
-            Dialog::Menu => menu_dialog(&scene),
-            Dialog::Editor => {
-                html! { <Modal scene={scene.clone()} title={Text::EditorTitle} name="editor"><ScenarioEditor ..scene.clone() /></Modal> }
-            }
-            Dialog::Branches => html! { <Branches ..scene.clone() /> },
-            Dialog::Breakpoints => html! { <BreakpointsDialog ..scene.clone() /> },
-            Dialog::Export => html! { <ExportDialog ..scene.clone() /> },
-            Dialog::Embed => html! { <EmbedDialog ..scene.clone() /> },
-            Dialog::ExerciseMaker => html! { <ExerciseMaker ..scene.clone() /> },
-            Dialog::Palette => html! { <Palette ..scene.clone() /> },
-            Dialog::Protocols => html! { <ProtocolChooser ..scene.clone() /> },
-            Dialog::Database => database_dialog(&scene),
-            Dialog::Columns => column_mapping_dialog(&scene),
-            Dialog::SavedRuns => html! { <SavedRunsDialog ..scene.clone() /> },
-        };
-        let is_covered =
-            self.ui.race.is_some() || self.frame.compared.is_some() || self.ui.editor.is_some();
-        let embed = self.ui.embed;
-        let active_exercise = self.ui.exercise.as_ref().filter(|_| !is_covered);
-        if let Some(presentation) = self.ui.presentation {
-            return html! {
-                <div class="page" data-closer="true" data-playing={self.frame.playing.to_string()}>
-                    <Stylesheet text={self.ui.selection().style()} />
-                    { broken_rule_notice(&scene) }{ halt_notice(&scene) }
-                    { present(&scene, presentation) }
-                    { dialog }
-                    { banner(&scene) }
-                    { toast_view(&scene) }
-                </div>
-            };
-        }
-        // The panels and the inspector are hidden until requested, but a selection still opens the
-        // inspector.
-        let shows_details = self.ui.shows_details() && !self.ui.shows_protocols(&self.frame);
-        // An embedded player keeps its dimensions regardless of the selection.
-        let dense = shows_details && embed.is_none() || active_exercise.is_some();
-        let mode = Mode::current(&self.frame, &self.ui);
-        let content = match mode {
-            Mode::Cluster(dump) => html! { <>{ cluster(&scene, dump) }</> },
-            Mode::Jobs(table) => html! { <>{ jobs(&scene, table) }</> },
-            Mode::Race(race_state) => html! { <>{ race(&scene, race_state) }</> },
-            Mode::Compare(compared) => html! { <>{ compare(&scene, compared) }</> },
-            Mode::Script(editor_state) => html! {
-                <>
-                    { editor(&scene, editor_state) }
-                    if embed.is_none() && self.ui.selected != SelectedItem::System { { inspector(&scene) } }
-                </>
-            },
-            Mode::Builder(state) => html! { <>{ builder(&scene, state) }</> },
-            Mode::Protocols => html! {
-                <>
-                    { protocols(&scene) }
-                    if embed.is_some_and(|embed| embed.panel.is_some()) { { panels(&scene) } }
-                </>
-            },
-            Mode::Run => html! {
-                <>
-                    if embed.is_none() && active_exercise.is_none() { { headline(&scene) } }
-                    if embed.is_none_or(|embed| embed.stage) { { stage(&scene) } }
-                    if let Some(active_exercise) = active_exercise { { exercise::sidebar(&scene, active_exercise) } }
-                    if embed.is_none() && (shows_details || active_exercise.is_none() && self.ui.selected != SelectedItem::System) { { inspector(&scene) } }
-                    if embed.map_or(shows_details, |embed| embed.panel.is_some()) { { panels(&scene) } }
-                </>
-            },
-        };
-        let faults = match mode {
-            Mode::Builder(state) => {
-                [html! { <FaultBars ..scene.clone() /> }, fault_menu(&scene, state)]
-            }
-            _ => Default::default(),
-        };
-        html! {
-            <div class="page" data-closer={dense.to_string()} data-embed={embed.map(|embed| embed.embed_attribute())} data-task={active_exercise.map(|_| "")} ~style={self.ui.layout.style()} data-pane={self.ui.pane.key()} data-wide={self.ui.has_wide_panel.then_some("")} data-playing={self.frame.playing.to_string()}
-                ondragover={on_drag(&scene, true)} ondragleave={on_drag(&scene, false)} ondrop={drop_file(&scene)}>
-                <Stylesheet text={self.ui.selection().style()} />
-                { broken_rule_notice(&scene) }{ halt_notice(&scene) }{ notes::bar(&scene) }
-                if embed.is_none() { { top_bar(&scene) } }
-                <main class="parts">
-                    if embed.is_some() { { embedding::heading(&scene) } }
-                    { content }
-                </main>
-                if mode.shows_run() && embed.is_none_or(|embed| embed.controls) { { playback_bar(&scene, faults) } }
-                if embed.is_some() { { embedding::footer(&scene) } }
-                <p class="unseen" role="status" data-testid="aloud">{ &self.announcer.message }</p>
-                <Tooltip ..scene.clone() />
-                { dialog }
-                { banner(&scene) }
-                { offer_bar(&scene) }
-                { toast_view(&scene) }
-                if self.ui.is_dragging_file {
-                    <p class="drop">{ scene.translate(Text::DropHere) }</p>
-                }
-            </div>
-        }
+        view::page(&scene, &self.announcer.message)
     }
 
     fn rendered(&mut self, cx: &Context<Self>, is_first_render: bool) {
@@ -486,15 +354,17 @@ impl Component for App {
         let is_presented = self.ui.presentation.is_some();
         let single_stage =
             if self.ui.shows_picture(&self.frame) { Stages::Picture } else { Stages::One };
-        let stages = match Mode::current(&self.frame, &self.ui) {
+        let stages = match (self.ui.overlay(&self.frame), &self.ui.mode) {
             _ if is_presented && self.frame.protocol_frames.is_empty() => single_stage,
             _ if is_presented => Stages::Protocols,
-            Mode::Cluster(_) | Mode::Jobs(_) | Mode::Race(_) | Mode::Builder(_) => Stages::None,
-            Mode::Compare(_) => Stages::Two,
-            Mode::Protocols => Stages::Protocols,
-            Mode::Script(_) | Mode::Run => single_stage,
+            (Some(Overlay::Race(_)), _) => Stages::None,
+            (Some(Overlay::Compare(_)), _) => Stages::Two,
+            (None, Mode::Cluster { .. } | Mode::Jobs(_) | Mode::Builder(_)) => Stages::None,
+            (None, Mode::Run) if self.ui.shows_protocols(&self.frame) => Stages::Protocols,
+            (None, Mode::Script(_) | Mode::Run) => single_stage,
         };
-        let drawn = DrawnStages { stages, is_presented, has_editor: self.ui.editor.is_some() };
+        let drawn =
+            DrawnStages { stages, is_presented, has_editor: self.ui.mode.editor().is_some() };
         if drawn != self.drawn_stages {
             self.drawn_stages = drawn;
             let resized = || cx.link().callback(|()| Msg::Resized);
@@ -526,7 +396,7 @@ impl App {
     /// builder, the exercise grade and the events for the host page.
     fn refresh_frame(&mut self) {
         self.frame = self.player.frame();
-        if Mode::current(&self.frame, &self.ui).shows_run() {
+        if self.ui.mode.shows_run() {
             self.knob_comparison.update(&self.frame, self.ui.knob.as_ref(), self.ui.lang);
         }
         self.sync_builder_with_run();
@@ -621,51 +491,4 @@ fn listeners(cx: &Context<App>, embedded: bool) -> Vec<EventListener> {
     listeners.extend(embedded.then(|| embedding::host_command_listener(cx)).flatten());
     listeners.extend(page_url::is_on_slide().then(|| keyboard::forward_slide_keys(&document)));
     listeners
-}
-
-fn on_drag(scene: &Scene, is_over: bool) -> Callback<DragEvent> {
-    let emit = scene.emit.clone();
-    let was_dragging = scene.ui.is_dragging_file;
-    Callback::from(move |event: DragEvent| {
-        event.prevent_default();
-        // `dragleave` also fires when the pointer moves between elements of the page, which does
-        // not end the drag.
-        let is_over = is_over && has_files(&event)
-            || !is_over && event.related_target().is_some() && was_dragging;
-        if is_over != was_dragging {
-            emit.emit(Command::DragFile(is_over));
-        }
-    })
-}
-
-fn drop_file(scene: &Scene) -> Callback<DragEvent> {
-    let emit = scene.emit.clone();
-    Callback::from(move |event: DragEvent| {
-        event.prevent_default();
-        emit.emit(Command::DragFile(false));
-        open_dropped(&event, emit.clone());
-    })
-}
-
-fn toast_view(scene: &Scene) -> Html {
-    let note = |note| html! { <p class="note" role="status" data-testid="note">{ note }</p> };
-    scene.ui.toast.as_ref().map(note).unwrap_or_default()
-}
-
-fn banner(scene: &Scene) -> Html {
-    scene.ui.banner.as_ref().map(|banner| banner_view(scene, banner)).unwrap_or_default()
-}
-
-fn banner_view(scene: &Scene, banner: &Banner) -> Html {
-    html! {
-        <div class={classes!("banner", banner.is_notice.then_some("calm"))} role={if banner.is_notice { "status" } else { "alert" }} data-testid="banner">
-            <p><strong>{ &banner.title }</strong><span>{ &banner.detail }</span>
-                if !banner.field.is_empty() { { field_link(scene, &banner.field, "error-field") } }
-                if banner.offers_columns {
-                    <button class="plain boxed" data-testid="choose-columns" onclick={scene.command_callback(Command::Columns(ColumnsRequest::Show))}>{ scene.translate(Text::ColumnsTitle) }</button>
-                }
-            </p>
-            <button class="plain boxed" data-testid="dismiss" onclick={scene.command_callback(Command::DismissBanner)}>{ scene.translate(Text::Dismiss) }</button>
-        </div>
-    }
 }

@@ -19,8 +19,8 @@ pub mod present;
 pub mod saved;
 pub mod offer;
 pub mod tiles;
-mod ui;
 mod mode;
+mod ui;
 mod command;
 mod scene;
 pub mod action;
@@ -29,7 +29,7 @@ pub mod share;
 pub use command::Command;
 pub use direction::Direction;
 pub use layout::Layout;
-pub use mode::Mode;
+pub use mode::{Mode, Overlay};
 pub use scene::{Scene, filter_callback};
 pub use selection::{
     SelectedItem, Selection, data_about_for_event, data_about_for_log_entry, data_about_token,

@@ -7,7 +7,7 @@ use crate::browser;
 use crate::state::builder::{
     BuildRequest, BuilderState, CapacitySearch, SEARCH_SEED_COUNT, SystemPart,
 };
-use crate::state::{Banner, Command, Dialog};
+use crate::state::{Banner, Command, Dialog, Mode};
 use std::rc::Rc;
 use switchyard::race::MinimumSearchPlan;
 use switchyard_picture::builder::{Edit, RunOutcome, TEMPLATES, TieredSystem};
@@ -19,7 +19,7 @@ impl App {
     pub(super) fn on_builder_request(&mut self, cx: &Context<Self>, request: BuildRequest) {
         match request {
             BuildRequest::Open(template) => self.open_builder(template),
-            BuildRequest::Close => self.ui_mut().builder = None,
+            BuildRequest::Close => self.ui_mut().mode = Mode::Run,
             BuildRequest::Select(part) => self.with_builder(|builder| {
                 builder.selected = part;
                 builder.is_sheet_open = true;
@@ -40,7 +40,7 @@ impl App {
     }
 
     fn with_builder(&mut self, change: impl FnOnce(&mut BuilderState)) {
-        if let Some(builder) = &mut self.ui_mut().builder {
+        if let Some(builder) = self.ui_mut().mode.builder_mut() {
             change(builder);
         }
     }
@@ -54,16 +54,13 @@ impl App {
         }
         let builder = BuilderState::new(&self.player.session().borrow(), self.player.run_id());
         let ui = self.ui_mut();
-        ui.builder = Some(builder);
+        ui.mode = Mode::Builder(builder);
         ui.dialog = Dialog::None;
-        ui.jobs = None;
-        ui.cluster = None;
-        ui.editor = None;
     }
 
     /// Synchronises the builder with the run, regardless of how the run was changed.
     pub(super) fn sync_builder_with_run(&mut self) {
-        if let Some(old) = &self.ui.builder {
+        if let Some(old) = self.ui.mode.builder() {
             let session = self.frame.session();
             let is_stale = old.run_id != self.frame.run_id || old.inputs != session.inputs();
             let mut new = is_stale.then(|| old.carried_over(&session, self.frame.run_id));
@@ -80,18 +77,17 @@ impl App {
             if old.is_search_due {
                 self.emit.emit(Command::Build(BuildRequest::StartSearch));
             }
-            if new.is_some() {
-                self.ui_mut().builder = new;
+            if let Some(new) = new {
+                self.with_builder(|builder| *builder = new);
             }
         }
-        if self.ui.builder.as_ref().is_none_or(|builder| builder.search.is_none()) {
+        if self.ui.mode.builder().is_none_or(|builder| builder.search.is_none()) {
             self.search_pool = None;
         }
     }
 
     fn edit_system(&mut self, edit: &Edit) {
-        let Some(system) = self.ui.builder.as_ref().map(|builder| Rc::clone(&builder.system))
-        else {
+        let Some(system) = self.ui.mode.builder().map(|builder| Rc::clone(&builder.system)) else {
             return;
         };
         let config = self.player.session().borrow().to_config();
@@ -121,7 +117,7 @@ impl App {
 
     fn start_search(&mut self, cx: &Context<Self>) {
         self.with_builder(|builder| builder.is_search_due = false);
-        let Some(builder) = &self.ui.builder else { return };
+        let Some(builder) = self.ui.mode.builder() else { return };
         let Some((variable, goal)) = builder.search_variable().zip(builder.system.goal.clone())
         else {
             return;
@@ -174,7 +170,7 @@ impl App {
     /// because they hold for every value of that parameter.
     fn apply_search_result(&mut self) {
         let Some((search, path)) =
-            self.ui.builder.as_ref().and_then(|builder| {
+            self.ui.mode.builder().and_then(|builder| {
                 builder.search.clone().zip(builder.search_variable_path.clone())
             })
         else {

@@ -23,8 +23,10 @@ impl App {
         self.player.compare_branch(None);
         self.player.set_playing(false);
         let ui = self.ui_mut();
-        ui.cluster = dump;
-        ui.jobs = None;
+        match dump {
+            Some(dump) => ui.mode.open_cluster(dump),
+            None => ui.mode.return_to_run(),
+        }
         ui.banner = None;
         ui.dialog = Dialog::None;
         browser::focus_soon("stage".to_owned());
@@ -57,7 +59,7 @@ impl App {
                 | Command::CloseTopmost
         );
         if !keeps_cluster_open {
-            self.ui_mut().cluster = None;
+            self.ui_mut().mode.return_to_run();
         }
     }
 }

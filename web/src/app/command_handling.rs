@@ -9,9 +9,10 @@ use crate::state::exercise::ActiveExercise;
 use crate::state::jobs::{JobTable, JobsRequest};
 use crate::state::offer::Offer;
 use crate::state::present::PresentRequest;
-use crate::state::script::EditorState;
 use crate::state::share::{self, LoadedLink};
-use crate::state::{Banner, Command, Dialog, Layout, Pane, SelectedItem, Ui, data_about_token};
+use crate::state::{
+    Banner, Command, Dialog, Layout, Mode, Pane, SelectedItem, Ui, data_about_token,
+};
 use crate::{browser, page_url, panic_report};
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
@@ -38,7 +39,7 @@ pub fn initial_playground_player(ui: &mut Ui) -> Player {
     if let Some(jobs) = JobTable::from_fragment(&fragment)
         && let Ok(player) = Player::new(jobs.config())
     {
-        ui.jobs = Some(jobs);
+        ui.mode = Mode::Jobs(Box::new(jobs));
         return player;
     }
     if let Some(key) = page_url::exercise_parameter()
@@ -56,10 +57,9 @@ pub fn initial_playground_player(ui: &mut Ui) -> Player {
         return player;
     }
     let fragment = if builtin_index.is_some() { String::new() } else { fragment };
-    if !fragment.is_empty() {
-        ui.cluster = ClusterDump::from_link(&fragment);
-    }
-    if !fragment.is_empty() && ui.cluster.is_none() {
+    if let Some(dump) = ClusterDump::from_link(&fragment) {
+        ui.mode.open_cluster(dump);
+    } else if !fragment.is_empty() {
         match share::open_fragment(&fragment) {
             Ok(loaded) => return apply_loaded_link(ui, loaded),
             Err(detail) => {
@@ -75,7 +75,7 @@ pub fn initial_playground_player(ui: &mut Ui) -> Player {
     if builtin_index.is_some() {
         ui.tab = panel::initial_tab(ui.tab, &player.session().borrow());
     }
-    if ui.cluster.is_some() {
+    if ui.mode.cluster().is_some() {
         player.set_playing(false);
     }
     (ui.builtin_index, ui.scaled_workers) = identify_builtin(&player);
@@ -97,12 +97,12 @@ fn open_exercise(ui: &mut Ui, key: &str) -> Option<Player> {
             ui.lang.translate_error(&detail),
         )
     });
-    let exercise = opened.map_err(|banner| ui.banner = Some(banner)).ok()?;
+    let exercise = Rc::new(opened.map_err(|banner| ui.banner = Some(banner)).ok()?);
     let mut player = Player::new(exercise.assignment.config()).ok()?;
     player.open_exercise_at(exercise.assignment.file().at);
     ui.tab = panel::initial_tab(ui.tab, &player.session().borrow());
-    ui.editor = EditorState::for_run(exercise.scenario(), Some(&exercise));
-    ui.exercise = Some(Rc::new(exercise));
+    ui.exercise = Some(Rc::clone(&exercise));
+    ui.choose_mode_for(exercise.scenario());
     panic_report::remember_seed(player.session().borrow().scenario().seed);
     Some(player)
 }
@@ -122,22 +122,9 @@ fn apply_loaded_link(ui: &mut Ui, mut loaded: LoadedLink) -> Player {
         ui.exercise.as_deref(),
     )
     .map(Rc::new);
-    let editor =
-        EditorState::for_run(loaded.player.session().borrow().scenario(), exercise.as_deref());
-    loaded.ui.builder.take_if(|_| exercise.is_some());
-    let editor = editor.filter(|_| loaded.ui.builder.is_none());
     let Ui { lang, theme, layout, .. } = *ui;
-    *ui = Ui {
-        builtin_index,
-        scaled_workers,
-        lang,
-        theme,
-        layout,
-        banner,
-        exercise,
-        editor,
-        ..loaded.ui
-    };
+    *ui = Ui { builtin_index, scaled_workers, lang, theme, layout, banner, exercise, ..loaded.ui };
+    ui.choose_mode_for(loaded.player.session().borrow().scenario());
     panic_report::remember_seed(loaded.player.session().borrow().scenario().seed);
     loaded.player
 }
@@ -148,7 +135,7 @@ impl App {
     pub(super) fn on_command(&mut self, cx: &Context<Self>, command: Command) {
         panic_report::record_action(describe_command(&command));
         self.track_command(&command);
-        if self.ui.cluster.is_some() {
+        if self.ui.mode.cluster().is_some() {
             self.close_cluster_view_if_needed(&command);
         }
         match command {
@@ -192,7 +179,9 @@ impl App {
             Command::Saved(request) => self.on_save_command(cx, request),
             Command::Database(request) => self.on_database_request(cx, request),
 
-            Command::Share if self.ui.cluster.is_some() => self.ui_mut().dialog = Dialog::Cluster,
+            Command::Share if self.ui.mode.cluster().is_some() => {
+                self.ui_mut().dialog = Dialog::Cluster
+            }
             Command::Share => self.share(),
             Command::LinkCopied(true) => {
                 self.show_toast(cx, self.ui.lang.translate(Text::Copied).to_owned())
@@ -334,9 +323,9 @@ impl App {
             self.player.compare_branch(None)
         } else if self.ui.race.is_some() {
             self.set_race_open(false)
-        } else if self.ui.jobs.is_some() {
+        } else if self.ui.mode.jobs().is_some() {
             self.on_jobs_request(JobsRequest::Close)
-        } else if self.ui.builder.is_some() {
+        } else if self.ui.mode.builder().is_some() {
             self.on_builder_request(cx, BuildRequest::CloseSheet)
         } else {
             let ui = self.ui_mut();
@@ -416,17 +405,13 @@ impl App {
             self.ui.exercise.as_deref(),
         )
         .map(Rc::new);
-        let editor =
-            EditorState::for_run(self.player.session().borrow().scenario(), exercise.as_deref());
-        let ui = self.ui_mut();
-        ui.builder.take_if(|_| exercise.is_some());
+        let ui = Rc::make_mut(&mut self.ui);
         ui.exercise = exercise;
-        ui.editor = editor.filter(|_| ui.builder.is_none());
+        ui.mode.return_to_run();
+        ui.choose_mode_for(self.player.session().borrow().scenario());
         ui.tab = tab;
         ui.forget_selection();
         ui.prefers_picture = None;
-        ui.jobs = None;
-        ui.cluster = None;
         ui.banner = None;
         panic_report::remember_seed(self.player.session().borrow().scenario().seed);
         self.carry_over_race();
@@ -461,8 +446,8 @@ impl App {
     pub(super) fn write_url_fragment(&mut self) -> Result<String, usize> {
         let fragment = self
             .ui
-            .cluster
-            .as_ref()
+            .mode
+            .cluster()
             .map_or_else(|| share::fragment_of(&self.player, &self.ui), ClusterDump::fragment);
         let fragment =
             if fragment.len() > FRAGMENT_LENGTH_MAX { Err(fragment.len()) } else { Ok(fragment) };
@@ -494,7 +479,8 @@ impl App {
             return self.player.set_playing(!browser::prefers_reduced_motion());
         }
         if fragment.is_empty()
-            || self.ui.cluster.is_none() && fragment == share::fragment_of(&self.player, &self.ui)
+            || self.ui.mode.cluster().is_none()
+                && fragment == share::fragment_of(&self.player, &self.ui)
         {
             return;
         }

@@ -6,7 +6,6 @@ use super::{App, Msg};
 use crate::shell::host_messages;
 use crate::shell::topbar::title;
 use crate::state::exercise::ActiveExercise;
-use crate::state::script::EditorState;
 use crate::state::{Banner, Command, Scene, Ui, share};
 use crate::widgets::knob::parameter_knob;
 use crate::{browser, page_url, panic_report};
@@ -87,9 +86,9 @@ fn apply_view(ui: &mut Ui, view: ViewRequest, player: &Player, options: &EmbedOp
         ..requested_ui
     };
     // An embedded player shows only the run of a script. The editor opens only for an exercise.
-    ui.editor = ui.exercise.as_deref().and_then(|exercise| {
-        EditorState::for_run(player.session().borrow().scenario(), Some(exercise))
-    });
+    if ui.exercise.is_some() {
+        ui.choose_mode_for(player.session().borrow().scenario());
+    }
     panic_report::remember_seed(player.session().borrow().scenario().seed);
 }
 
@@ -265,7 +264,7 @@ impl App {
 
     fn post_all(&mut self, is_first_post: bool) {
         let (Some(_), Some(options)) = (self.ui.embed, &self.embedding.options) else { return };
-        let height = match &self.ui.editor {
+        let height = match self.ui.mode.editor() {
             Some(_) => editor_height(browser::window_width()),
             None => options.height(
                 browser::window_width(),
@@ -383,7 +382,7 @@ pub fn footer(scene: &Scene) -> Html {
     html! {
         <nav class="embed-foot" aria-label="Switchyard">
             <button class="plain" data-testid="reset" onclick={scene.command_callback(Command::Reset)}>{ lang.translate(Text::Reset) }</button>
-            if scene.ui.embed.is_some_and(|embed| embed.controls && embed.knob && !embed.main_only) && scene.ui.editor.is_none() && scene.ui.exercise.is_none() { { parameter_knob(scene) } }
+            if scene.ui.embed.is_some_and(|embed| embed.controls && embed.knob && !embed.main_only) && scene.ui.mode.editor().is_none() && scene.ui.exercise.is_none() { { parameter_knob(scene) } }
             if !page_url::site_root_url().is_empty() {
                 <a href={page_url::playground_url("")} target="_blank" rel="noopener" data-testid="outside" {onclick}>{ lang.translate(Text::OpenInSwitchyard) }</a>
             }

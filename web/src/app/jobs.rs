@@ -5,7 +5,7 @@ use super::App;
 use crate::browser;
 use crate::modes::jobs::results_tsv;
 use crate::state::jobs::{JobTable, JobsRequest};
-use crate::state::{Command, SelectedItem};
+use crate::state::{Command, Mode, SelectedItem};
 use switchyard_picture::player::Player;
 use switchyard_picture::text::Text;
 use wasm_bindgen_futures::spawn_local;
@@ -20,11 +20,11 @@ impl App {
                 browser::focus_soon("stage".to_owned());
             }
             JobsRequest::Close => {
-                self.ui_mut().jobs = None;
+                self.ui_mut().mode.return_to_run();
                 self.player.replay();
             }
             JobsRequest::Copy => {
-                let text = self.ui.jobs.as_ref().and_then(|jobs| results_tsv(self.ui.lang, jobs));
+                let text = self.ui.mode.jobs().and_then(|jobs| results_tsv(self.ui.lang, jobs));
                 let is_copied = text.map(|text| browser::copy_to_clipboard(&text));
                 let emit = self.emit.clone();
                 let lang = self.ui.lang;
@@ -45,8 +45,12 @@ impl App {
     }
 
     pub(super) fn edit_jobs(&mut self, request: JobsRequest) {
-        let Some(mut jobs) = self.ui.jobs.clone() else { return };
-        if jobs.change(request) { self.apply_jobs(jobs) } else { self.ui_mut().jobs = Some(jobs) }
+        let Some(mut jobs) = self.ui.mode.jobs().cloned() else { return };
+        if jobs.change(request) {
+            self.apply_jobs(jobs)
+        } else {
+            self.ui_mut().mode = Mode::Jobs(Box::new(jobs))
+        }
     }
 
     /// Shows the table `jobs` and makes its jobs the current run. An empty table leaves the run
@@ -65,8 +69,6 @@ impl App {
         let ui = self.ui_mut();
         ui.selected = SelectedItem::System;
         ui.banner = None;
-        ui.jobs = Some(jobs);
-        ui.cluster = None;
-        ui.editor = None;
+        ui.mode = Mode::Jobs(Box::new(jobs));
     }
 }

@@ -25,12 +25,12 @@ impl App {
                 };
                 self.set_race_open(false);
                 self.player.compare_branch(None);
-                if self.ui.jobs.is_some() {
+                if self.ui.mode.jobs().is_some() {
                     // The run of a job table is positioned at its end, so rewind it.
                     self.player.seek(Time::ZERO);
                 }
                 let ui = self.ui_mut();
-                ui.jobs = None;
+                ui.mode.return_to_run();
                 ui.dialog = Dialog::None;
                 ui.banner = None;
                 ui.pane = Pane::Stage;

@@ -5,7 +5,7 @@ use super::App;
 use crate::shell::host_messages;
 use crate::state::draft::Draft;
 use crate::state::script::{EditorState, ScriptRequest, ScriptStatus};
-use crate::state::{Banner, SelectedItem, Ui};
+use crate::state::{Banner, Mode, SelectedItem, Ui};
 use crate::{browser, page_url};
 use std::rc::Rc;
 use switchyard::clock::Time;
@@ -22,7 +22,7 @@ pub fn initial_player(ui: &mut Ui, key: &str, requested: Option<Scenario>) -> Op
     let role = parse_role(key)?;
     let (scenario, at) =
         requested.map_or_else(|| sample_scenario(role), |requested| (requested, Time::ZERO));
-    ui.editor = Some(EditorState::for_role(
+    ui.mode = Mode::Script(EditorState::for_role(
         Some(&scenario).filter(|scenario| scenario.has_decisions_for(role))?,
         role,
     ));
@@ -43,7 +43,7 @@ impl App {
             ScriptRequest::Open(role) => self.open_editor(role),
             ScriptRequest::OpenSample(role) => self.open_sample(role),
             ScriptRequest::Close => {
-                self.ui_mut().editor = None;
+                self.ui_mut().mode = Mode::Run;
                 browser::focus_soon("stage".to_owned());
             }
             ScriptRequest::TrySource(source) => self.try_source(source),
@@ -74,7 +74,7 @@ impl App {
         let source =
             String::from_utf8_lossy(bytes).trim_start_matches('\u{feff}').replace("\r\n", "\n");
         let lang = self.ui.lang;
-        let open_role = self.ui.editor.as_ref().map(|editor| editor.role);
+        let open_role = self.ui.mode.editor().map(|editor| editor.role);
         let error_banner = |reason| {
             Some(Banner::error(
                 lang.translate_with(Text::FileFailed, &[name]),
@@ -90,7 +90,7 @@ impl App {
             }
             self.open_editor(role);
         }
-        self.ui_mut().editor = Some(EditorState::untried(role, &source));
+        self.ui_mut().mode = Mode::Script(EditorState::untried(role, &source));
     }
 
     fn open_editor(&mut self, role: Role) {
@@ -110,11 +110,9 @@ impl App {
             return self.open_sample(role);
         }
         let ui = self.ui_mut();
-        ui.jobs = None;
-        ui.cluster = None;
         ui.knob = None;
         ui.selected = SelectedItem::System;
-        ui.editor = Some(EditorState::for_role(&scenario, role));
+        ui.mode = Mode::Script(EditorState::for_role(&scenario, role));
         browser::focus_soon("script".to_owned());
     }
 
@@ -125,19 +123,19 @@ impl App {
         if self.begin_scenario(Ok(scenario), "") {
             self.player.seek(at);
             self.player.set_playing(false);
-            self.ui_mut().editor = Some(editor);
+            self.ui_mut().mode = Mode::Script(editor);
             self.ui_mut().exercise = None;
         }
     }
 
     /// Returns the editor's role and the run's script for that role.
     fn active_script(&self) -> Option<(Role, Script)> {
-        let role = self.ui.editor.as_ref()?.role;
+        let role = self.ui.mode.editor()?.role;
         Some((role, self.player.session().borrow().scenario().policies.script(role)?.clone()))
     }
 
     fn try_source(&mut self, source: Rc<str>) {
-        let Some(role) = self.ui.editor.as_ref().map(|editor| editor.role) else { return };
+        let Some(role) = self.ui.mode.editor().map(|editor| editor.role) else { return };
         let old = self.active_script().map(|(_, script)| script);
         let outcome = compile(role, &source, old.as_ref()).and_then(|script| {
             if old.as_ref() == Some(&script) {
@@ -162,7 +160,7 @@ impl App {
             Draft::rebase(&key, old_base, base, &source);
         }
         let status = outcome.map_or_else(ScriptStatus::Faulty, |()| ScriptStatus::Running);
-        self.ui_mut().editor = Some(EditorState { role, source, status });
+        self.ui_mut().mode = Mode::Script(EditorState { role, source, status });
     }
 
     /// Returns the current run's configuration, including manual inputs, with `script` as the
@@ -199,7 +197,7 @@ impl App {
     }
 
     fn report_error(&mut self, outcome: Result<(), ScriptError>) {
-        if let (Err(fault), Some(editor)) = (outcome, &mut self.ui_mut().editor) {
+        if let (Err(fault), Mode::Script(editor)) = (outcome, &mut self.ui_mut().mode) {
             editor.status = ScriptStatus::Faulty(fault);
         }
     }

@@ -44,8 +44,8 @@ pub fn top_bar(scene: &Scene) -> Html {
 }
 
 fn scenario_selector(scene: &Scene) -> Html {
-    let shows_cluster = scene.ui.cluster.is_some();
-    let is_editing_jobs = scene.ui.jobs.is_some();
+    let shows_cluster = scene.ui.mode.cluster().is_some();
+    let is_editing_jobs = scene.ui.mode.jobs().is_some();
     let chosen = scene.ui.builtin_index.filter(|_| !shows_cluster);
     let onchange = filter_callback(&scene.emit, |event: Event| {
         let key = browser::selected_value(&event)?;

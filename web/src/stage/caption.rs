@@ -43,7 +43,8 @@ fn picture_buttons(scene: &Scene) -> Html {
     let is_shown = scene.ui.shows_picture(&scene.frame);
     let (label, icon_name) =
         if is_shown { (Text::ShowCluster, "protocols") } else { (Text::Picture, "export") };
-    let role = role_for_picture(scene.frame.picture_kind).filter(|_| scene.ui.editor.is_none());
+    let role =
+        role_for_picture(scene.frame.picture_kind).filter(|_| scene.ui.mode.editor().is_none());
     html! {
         <>
             { role.map(|role| editor_button(scene, role, "picture-write")) }
@@ -102,7 +103,7 @@ impl Component for Caption {
             <div class="caption">
                 <p data-testid="narration"><strong>{ text }</strong>if !detail.is_empty() { { " " }<span>{ detail }</span> }</p>
                 if scene.ui.has_picture(&scene.frame) { { picture_buttons(scene) } }
-                if scene.ui.embed.is_none() && scene.ui.exercise.is_none() && scene.ui.editor.is_none() {
+                if scene.ui.embed.is_none() && scene.ui.exercise.is_none() && scene.ui.mode.editor().is_none() {
                     <button class="plain boxed" data-testid="closer" aria-pressed={layout.shows_details.to_string()} onclick={scene.command_callback(Command::SetLayout(toggled_layout))}>
                         { scene.translate(label) }{ icon(if layout.shows_details { "down" } else { "up" }) }
                     </button>

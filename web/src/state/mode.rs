@@ -1,52 +1,130 @@
-//! The mode: the one view that fills the page between its bars.
+//! The mode, which decides what fills the page between its bars, and the overlays that cover it.
 //!
-//! The mode is derived rather than stored, because one mode may cover another: a race opened behind
-//! the job table appears when the table is closed. Presenting and embedding are not modes; they
-//! wrap one.
+//! Opening a mode replaces the previous one. Presenting and embedding are not modes; they wrap one.
 
 use super::builder::BuilderState;
 use super::cluster::ClusterDump;
 use super::jobs::JobTable;
 use super::race::Race;
 use super::script::EditorState;
-use super::ui::Ui;
-use switchyard_picture::frame::{ComparedBranch, Frame};
+use std::mem;
+use switchyard_picture::frame::ComparedBranch;
 
-/// The view that fills the page, with its state. Earlier variants take precedence over later ones.
-#[derive(Clone, Copy)]
-pub enum Mode<'a> {
-    /// A Kubernetes cluster.
-    Cluster(&'a ClusterDump),
+/// The view that fills the page, with its state.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub enum Mode {
+    /// The stage with inspector and panels, or protocols side by side if the run compares them.
+    #[default]
+    Run,
+    /// The editor of a script beside the stage.
+    Script(EditorState),
+    /// The visual system builder.
+    Builder(BuilderState),
     /// The table of jobs.
-    Jobs(&'a JobTable),
+    Jobs(Box<JobTable>),
+    /// A Kubernetes cluster, which leaves the run untouched.
+    Cluster {
+        /// The cluster that is shown.
+        dump: ClusterDump,
+        /// The mode to return to. Invariant: `suspended.shows_run()`.
+        suspended: Box<Self>,
+    },
+}
+
+/// A comparison that covers a mode of the run. The mode returns when the comparison is closed.
+#[derive(Clone, Copy)]
+pub enum Overlay<'a> {
     /// A race, which runs the same tasks under several policies.
     Race(&'a Race),
     /// Two branches side by side.
     Compare(&'a ComparedBranch),
-    /// The editor of a script beside the stage.
-    Script(&'a EditorState),
-    /// The visual system builder.
-    Builder(&'a BuilderState),
-    /// Protocols side by side.
-    Protocols,
-    /// The stage, with inspector and panels.
-    Run,
 }
 
-impl<'a> Mode<'a> {
-    /// Returns the mode that is currently shown.
-    pub fn current(frame: &'a Frame, ui: &'a Ui) -> Self {
-        (ui.cluster.as_ref().map(Self::Cluster))
-            .or(ui.jobs.as_ref().map(Self::Jobs))
-            .or(ui.race.as_ref().map(Self::Race))
-            .or(frame.compared.as_ref().map(Self::Compare))
-            .or(ui.editor.as_ref().map(Self::Script))
-            .or(ui.builder.as_ref().map(Self::Builder))
-            .unwrap_or(if ui.shows_protocols(frame) { Self::Protocols } else { Self::Run })
+impl Mode {
+    /// Returns whether the run is visible, along with its playback and parameter controls.
+    pub fn shows_run(&self) -> bool {
+        !matches!(self, Self::Cluster { .. } | Self::Jobs(_))
     }
 
-    /// Returns whether the run is visible, along with its playback and parameter controls.
-    pub fn shows_run(self) -> bool {
-        !matches!(self, Self::Cluster(_) | Self::Jobs(_))
+    /// Returns the cluster, if one is shown.
+    pub fn cluster(&self) -> Option<&ClusterDump> {
+        if let Self::Cluster { dump, .. } = self { Some(dump) } else { None }
+    }
+
+    /// Returns the job table, if it is shown.
+    pub fn jobs(&self) -> Option<&JobTable> {
+        if let Self::Jobs(table) = self { Some(table) } else { None }
+    }
+
+    /// Returns the open script editor, even if a cluster has suspended it.
+    pub fn editor(&self) -> Option<&EditorState> {
+        match self {
+            Self::Script(editor) => Some(editor),
+            Self::Cluster { suspended, .. } => suspended.editor(),
+            _ => None,
+        }
+    }
+
+    /// Returns the open builder, even if a cluster has suspended it.
+    pub fn builder(&self) -> Option<&BuilderState> {
+        match self {
+            Self::Builder(builder) => Some(builder),
+            Self::Cluster { suspended, .. } => suspended.builder(),
+            _ => None,
+        }
+    }
+
+    /// Returns the open builder for modification. A suspended builder's search keeps running.
+    pub fn builder_mut(&mut self) -> Option<&mut BuilderState> {
+        match self {
+            Self::Builder(builder) => Some(builder),
+            Self::Cluster { suspended, .. } => suspended.builder_mut(),
+            _ => None,
+        }
+    }
+
+    /// Shows the cluster in `dump`, and suspends an open script editor or builder.
+    pub fn open_cluster(&mut self, dump: ClusterDump) {
+        self.return_to_run();
+        *self = Self::Cluster { dump, suspended: Box::new(mem::take(self)) };
+    }
+
+    /// Closes the job table or the cluster, so that the run is visible.
+    pub fn return_to_run(&mut self) {
+        match self {
+            Self::Jobs(_) => *self = Self::Run,
+            Self::Cluster { suspended, .. } => *self = mem::take(suspended),
+            Self::Run | Self::Script(_) | Self::Builder(_) => {}
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::state::cluster::DumpSource;
+    use switchyard::script::Role;
+
+    fn example_cluster() -> ClusterDump {
+        ClusterDump::new(DumpSource::Example)
+    }
+
+    #[test]
+    fn the_editor_returns_after_several_clusters() {
+        let editing = Mode::Script(EditorState::untried(Role::Queue, "fn key("));
+        let mut mode = editing.clone();
+        mode.open_cluster(example_cluster());
+        mode.open_cluster(example_cluster());
+        assert!(!mode.shows_run());
+        mode.return_to_run();
+        assert_eq!(mode, editing);
+    }
+
+    #[test]
+    fn a_cluster_replaces_the_job_table() {
+        let mut mode = Mode::Jobs(Box::new(JobTable::example()));
+        mode.open_cluster(example_cluster());
+        mode.return_to_run();
+        assert_eq!(mode, Mode::Run);
     }
 }

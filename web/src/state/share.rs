@@ -3,6 +3,7 @@
 use super::builder::BuilderState;
 use super::jobs::JobTable;
 use super::knob::KnobState;
+use super::mode::Mode;
 use super::present::Presentation;
 use super::race::Race;
 use super::selection::{data_about_token, parse_data_about_token};
@@ -42,11 +43,11 @@ pub fn link_of(session: &Session, ui: &Ui) -> RunLink {
         ("event", ui.selected_event.map(|event| event.0.to_string())),
         ("present", ui.presentation.map(|present| present.link_token().to_owned())),
         ("knob", ui.knob.as_ref().and_then(KnobState::link_token)),
-        ("build", ui.builder.as_ref().map(BuilderState::link_token)),
-        ("jobs", ui.jobs.as_ref().map(|jobs| jobs.settings.to_link_value())),
+        ("build", ui.mode.builder().map(BuilderState::link_token)),
+        ("jobs", ui.mode.jobs().map(|jobs| jobs.settings.to_link_value())),
         (
             "practice",
-            ui.jobs.as_ref().and_then(|jobs| Some(jobs.practice.as_ref()?.seed.to_string())),
+            ui.mode.jobs().and_then(|jobs| Some(jobs.practice.as_ref()?.seed.to_string())),
         ),
     ];
     link.view =
@@ -98,6 +99,11 @@ pub fn ui_for(request: ViewRequest, player: &Player) -> Ui {
     let session = player.session().borrow();
     let param = |key: &str| request.params.get(key).map(String::as_str);
     let tab = param("tab").and_then(Tab::from_key);
+    let jobs = param("jobs")
+        .and_then(|rules| JobTable::from_config(session.config(), rules, param("practice")));
+    let builder = param("build")
+        .filter(|_| request.embed.is_none())
+        .map(|value| BuilderState::from_link_token(value, &session, player.run_id()));
     let mut ui = Ui {
         tab: tab.unwrap_or_else(|| panel::initial_tab(Tab::default(), &session)),
         selected: param("on").and_then(parse_data_about_token).unwrap_or_default(),
@@ -107,12 +113,8 @@ pub fn ui_for(request: ViewRequest, player: &Player) -> Ui {
         selected_event: param("event").and_then(|value| value.parse().ok()).map(Seq),
         presentation: param("present")
             .map(|value| Presentation { dark: value == "dark", blank: false }),
-        jobs: param("jobs")
-            .and_then(|rules| JobTable::from_config(session.config(), rules, param("practice"))),
         knob: param("knob").and_then(|value| KnobState::from_link_token(value, session.config())),
-        builder: param("build")
-            .filter(|_| request.embed.is_none())
-            .map(|value| BuilderState::from_link_token(value, &session, player.run_id())),
+        mode: jobs.map(Box::new).map(Mode::Jobs).or(builder.map(Mode::Builder)).unwrap_or_default(),
         race: request.lanes.map(Race::new),
         ..Ui::default()
     };
@@ -168,11 +170,9 @@ mod tests {
         )));
         let mut player = Player::new(jobs.config()).unwrap();
         player.seek(Time::NEVER);
-        let loaded_ui =
-            open_fragment(&fragment_of(&player, &Ui { jobs: Some(jobs.clone()), ..Ui::default() }))
-                .unwrap()
-                .ui;
-        assert_eq!(loaded_ui.jobs, Some(JobTable { rows_before_practice: None, ..jobs }));
+        let ui = Ui { mode: Mode::Jobs(Box::new(jobs.clone())), ..Ui::default() };
+        let loaded_ui = open_fragment(&fragment_of(&player, &ui)).unwrap().ui;
+        assert_eq!(loaded_ui.mode.jobs(), Some(&JobTable { rows_before_practice: None, ..jobs }));
     }
 
     #[test]

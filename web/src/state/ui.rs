@@ -1,13 +1,11 @@
 //! UI state: the user's choices, none of which change the run.
 
-use super::builder::BuilderState;
-use super::cluster::ClusterDump;
 use super::column_mapping::ColumnDialog;
 use super::database::OpenedDatabase;
 use super::exercise::ActiveExercise;
-use super::jobs::JobTable;
 use super::knob::KnobState;
 use super::layout::Layout;
+use super::mode::{Mode, Overlay};
 use super::offer::Offer;
 use super::present::Presentation;
 use super::race::Race;
@@ -16,6 +14,7 @@ use super::selection::{SelectedItem, Selection};
 use std::rc::Rc;
 use switchyard::ids::Seq;
 use switchyard::predicate::{EventCategory, ParseError};
+use switchyard::scenario::Scenario;
 use switchyard_picture::embed_layout::EmbedLayout;
 use switchyard_picture::frame::Frame;
 use switchyard_picture::library;
@@ -157,23 +156,17 @@ pub struct Ui {
     /// The layout when embedded as a figure in another page, or `None` in the standalone
     /// playground.
     pub embed: Option<EmbedLayout>,
-    /// The job table, shown instead of the stage and panels.
-    pub jobs: Option<JobTable>,
-    /// The Kubernetes cluster, shown instead of the stage and panels.
-    pub cluster: Option<ClusterDump>,
+    /// The view that fills the page.
+    pub mode: Mode,
     /// The database that was opened last.
     pub database: Option<OpenedDatabase>,
     /// The last table whose headings were not all understood.
     pub column_mapping: Option<Rc<ColumnDialog>>,
     /// The exercise that the run is for.
     pub exercise: Option<Rc<ActiveExercise>>,
-    /// The script editor, while it is open.
-    pub editor: Option<EditorState>,
-    /// The builder, while it is open.
-    pub builder: Option<BuilderState>,
     /// The presentation settings, while presentation mode is on.
     pub presentation: Option<Presentation>,
-    /// The race (policy comparison), shown instead of the stage and panels.
+    /// The race (policy comparison), which is an overlay on the mode.
     pub race: Option<Race>,
     /// The category of events that the jump actions seek to.
     pub jump_target: EventCategory,
@@ -182,6 +175,13 @@ pub struct Ui {
 }
 
 impl Ui {
+    /// Returns the overlay that covers the mode. An overlay is hidden while the run is, so a race
+    /// that is opened behind the job table appears when the table is closed.
+    pub fn overlay<'a>(&'a self, frame: &'a Frame) -> Option<Overlay<'a>> {
+        let race = self.race.as_ref().map(Overlay::Race);
+        race.or(frame.compared.as_ref().map(Overlay::Compare)).filter(|_| self.mode.shows_run())
+    }
+
     /// Returns the selected item and event.
     pub fn selection(&self) -> Selection {
         Selection { selected: self.selected, event: self.selected_event }
@@ -192,7 +192,7 @@ impl Ui {
     pub fn shows_details(&self) -> bool {
         let is_requested =
             self.layout.shows_details || self.selected_event.is_some() || self.pane == Pane::Panel;
-        is_requested && self.editor.is_none() && self.builder.is_none()
+        is_requested && self.mode.editor().is_none() && self.mode.builder().is_none()
     }
 
     /// Returns whether the timeline grows with the run. That suits the introductory scenario, which
@@ -209,13 +209,16 @@ impl Ui {
     pub fn precomputes_run(&self) -> bool {
         let may_pose_question =
             self.embed.is_some() || self.exercise.is_some() || self.presentation.is_some();
-        let is_hidden = self.cluster.is_some() || self.jobs.is_some();
-        !(may_pose_question || is_hidden || self.editor.is_some() || self.is_intro_scenario())
+        let is_hidden = !self.mode.shows_run();
+        !(may_pose_question
+            || is_hidden
+            || self.mode.editor().is_some()
+            || self.is_intro_scenario())
     }
 
     /// Returns whether the introductory scenario is shown, outside the builder.
     fn is_intro_scenario(&self) -> bool {
-        self.builtin_index == Some(0) && self.builder.is_none()
+        self.builtin_index == Some(0) && self.mode.builder().is_none()
     }
 
     /// Returns the index of the running built-in scenario, even if its knob has been changed.
@@ -233,9 +236,9 @@ impl Ui {
         let lang = self.lang;
         let session = frame.session();
         let title = Some(session.scenario().title.as_str()).filter(|title| !title.is_empty());
-        (self.cluster.as_ref().map(|_| lang.translate(Text::ClusterTitle)))
+        (self.mode.cluster().map(|_| lang.translate(Text::ClusterTitle)))
             .or_else(|| self.exercise.as_ref()?.title(lang))
-            .or_else(|| self.editor.as_ref().map(|_| lang.translate(Text::ScriptTitle)))
+            .or_else(|| self.mode.editor().map(|_| lang.translate(Text::ScriptTitle)))
             .or_else(|| scenario_title(lang, self.base_builtin_key()?))
             .or(title)
             .unwrap_or(lang.translate(Text::CustomScenario))
@@ -253,7 +256,8 @@ impl Ui {
     /// always expect the whole cluster.
     pub fn has_picture(&self, frame: &Frame) -> bool {
         frame.picture_kind != switchyard::subject::PictureKind::Cluster
-            && (self.editor.is_some() || self.embed.is_none_or(|embed| embed.starts_with_picture))
+            && (self.mode.editor().is_some()
+                || self.embed.is_none_or(|embed| embed.starts_with_picture))
     }
 
     /// Returns whether the stage currently shows the topic-specific picture.
@@ -280,8 +284,21 @@ impl Ui {
     pub fn show_panel(&mut self, tab: Tab) {
         self.tab = tab;
         self.pane = Pane::Panel;
-        self.builder = None;
-        self.editor.take_if(|_| self.exercise.is_none());
+        match self.mode {
+            Mode::Builder(_) => self.mode = Mode::Run,
+            Mode::Script(_) if self.exercise.is_none() => self.mode = Mode::Run,
+            _ => {}
+        }
+    }
+
+    /// Opens the script editor if the newly loaded `scenario` or the exercise has a script, and
+    /// closes it otherwise. The builder takes precedence over the editor, except in an exercise.
+    pub fn choose_mode_for(&mut self, scenario: &Scenario) {
+        let keeps_builder = self.mode.builder().is_some() && self.exercise.is_none();
+        if self.mode.shows_run() && !keeps_builder {
+            let editor = EditorState::for_run(scenario, self.exercise.as_deref());
+            self.mode = editor.map_or(Mode::Run, Mode::Script);
+        }
     }
 
     /// Records the focused item on the stage, so that Tab returns to it.

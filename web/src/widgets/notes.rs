@@ -1,7 +1,7 @@
 //! Notes about settings that have no effect or do not fit together: as a list, and as a bar above
 //! the page that unfolds to that list.
 
-use crate::state::{Mode, Scene};
+use crate::state::Scene;
 use switchyard::scenario::Note;
 use switchyard_picture::text::{Lang, Text, TranslateError as _};
 use switchyard_text::capitalised;
@@ -13,10 +13,8 @@ use yew::{Html, html};
 pub fn bar(scene: &Scene) -> Html {
     let is_shown = !scene.frame.unused_setting_notes.is_empty()
         && scene.ui.embed.is_none()
-        && matches!(
-            Mode::current(&scene.frame, &scene.ui),
-            Mode::Run | Mode::Script(_) | Mode::Builder(_) | Mode::Protocols
-        );
+        && scene.ui.mode.shows_run()
+        && scene.ui.overlay(&scene.frame).is_none();
     if is_shown {
         collapsible_bar(scene)
     } else {

@@ -15,7 +15,7 @@ pub fn editor_button(scene: &Scene, role: Role, id: &str) -> Html {
     let has_script = scene.frame.session().scenario().policies.script(role).is_some();
     let label = scene.translate(if has_script { Text::ScriptEdit } else { Text::ScriptWrite });
     let name = format!("{label}: {}", scene.translate(role_texts(role)[0]));
-    let is_open = scene.ui.editor.as_ref().is_some_and(|editor| editor.role == role);
+    let is_open = scene.ui.mode.editor().is_some_and(|editor| editor.role == role);
     html! {
         if scene.ui.embed.is_none() && scene.ui.exercise.is_none() && !is_open {
             <button class="plain boxed write" data-testid={format!("{id}-{}", role.key())} title={name.clone()} aria-label={name}
@@ -32,7 +32,8 @@ pub fn halt_notice(scene: &Scene) -> Html {
 }
 
 fn notice(scene: &Scene, role: Role) -> Html {
-    let is_edited = matches!(Mode::current(&scene.frame, &scene.ui), Mode::Script(editor) if editor.role == role);
+    let is_edited = scene.ui.overlay(&scene.frame).is_none()
+        && matches!(&scene.ui.mode, Mode::Script(editor) if editor.role == role);
     if is_edited && scene.ui.presentation.is_none() {
         return html! {};
     }

@@ -167,7 +167,7 @@ pub fn FaultBars(scene: &Scene) -> Html {
         let watcher = element.and_then(watch);
         move || drop(watcher)
     });
-    let Some(state) = &scene.ui.builder else { return html! {} };
+    let Some(state) = scene.ui.mode.builder() else { return html! {} };
     let form = Form { scene, system: &state.system };
     let faults = &state.system.faults;
     let end = scene.frame.timeline_end;

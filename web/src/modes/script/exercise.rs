@@ -141,7 +141,7 @@ impl Tests {
             <div class="solved">
                 <p><strong>{ scene.translate(Text::CodeSolved) }</strong></p>
                 <button class="plain boxed" data-testid="copy-script" onclick={copy}>{ scene.translate(Text::CodeCopy) }</button>
-                { scene.ui.editor.as_ref().map(|editor| super::download_button(scene, editor)) }
+                { scene.ui.mode.editor().map(|editor| super::download_button(scene, editor)) }
             </div>
         }
     }
