@@ -1,0 +1,220 @@
+//! Every label and sentence of the page, with English and Simplified Chinese side by side.
+//!
+//! Each submodule is a section about one topic, and adds its constants to [`Text`]. A new section
+//! needs a `mod` line and a line in `SECTIONS`.
+//!
+//! The sections are joined at compile time into one table for each language, and a `Text` is a
+//! row number. A pointer to each pair of strings would make the download larger: it takes more
+//! bytes at every use, and alternating languages compress worse.
+
+/// Defines a section, and a constant of [`Text`] for each line `Key: "English", "Chinese";`.
+macro_rules! texts {
+    ($($key:ident: $english:literal, $chinese:literal;)*) => {
+        use crate::page::{Entry, Section, Text};
+
+        pub(in crate::page) const SECTION: Section = Section {
+            module: module_path!(),
+            entries: &[$(Entry { english: $english, chinese: $chinese }),*],
+            #[cfg(test)]
+            keys: &[$(stringify!($key)),*],
+        };
+
+        const FIRST_ROW: usize = SECTION.first_row();
+
+        /// The position of each text within this section.
+        #[allow(clippy::enum_variant_names)]
+        enum Offset { $($key),* }
+
+        // The constants are used like the variants of an enum, and are named like them.
+        #[allow(missing_docs, non_upper_case_globals)]
+        impl Text {
+            $(pub const $key: Self = Self::from_row(FIRST_ROW + Offset::$key as usize);)*
+        }
+    };
+}
+
+mod page_layout;
+mod stage;
+mod time;
+mod inspector;
+mod panels;
+mod control_plane;
+mod disks;
+mod containers;
+mod events;
+mod race;
+mod jobs;
+mod files;
+mod embed;
+mod exercise_editor;
+mod builder;
+mod script;
+mod presentation;
+mod protocols;
+mod resilience;
+mod elastic;
+mod batch;
+mod cluster;
+mod database;
+mod subject {
+    pub mod common;
+    pub mod queue;
+    pub mod balance;
+    pub mod ring;
+    pub mod packing;
+    pub mod job;
+    pub mod autoscale;
+    pub mod requests;
+    pub mod detector;
+    pub mod paxos;
+    pub mod logs;
+}
+#[cfg(test)]
+mod tests;
+
+use crate::{Lang, pseudo_locale};
+use std::fmt;
+use std::num::NonZeroU16;
+use switchyard_text::Template;
+
+const SECTIONS: &[Section] = &[
+    page_layout::SECTION,
+    stage::SECTION,
+    time::SECTION,
+    inspector::SECTION,
+    panels::SECTION,
+    control_plane::SECTION,
+    disks::SECTION,
+    containers::SECTION,
+    events::SECTION,
+    race::SECTION,
+    jobs::SECTION,
+    files::SECTION,
+    embed::SECTION,
+    exercise_editor::SECTION,
+    builder::SECTION,
+    script::SECTION,
+    presentation::SECTION,
+    protocols::SECTION,
+    resilience::SECTION,
+    elastic::SECTION,
+    batch::SECTION,
+    cluster::SECTION,
+    database::SECTION,
+    subject::common::SECTION,
+    subject::queue::SECTION,
+    subject::balance::SECTION,
+    subject::ring::SECTION,
+    subject::packing::SECTION,
+    subject::job::SECTION,
+    subject::autoscale::SECTION,
+    subject::requests::SECTION,
+    subject::detector::SECTION,
+    subject::paxos::SECTION,
+    subject::logs::SECTION,
+];
+
+/// The key of a translatable string of the page. Two keys differ even if their words are the same.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub struct Text {
+    /// The row in the tables, counted from 1 so that an `Option<Text>` takes no extra space.
+    number: NonZeroU16,
+}
+
+impl Text {
+    /// Returns the English text.
+    pub fn english(self) -> &'static str {
+        static TABLE: [&str; ROW_COUNT] = join_sections(Lang::En);
+        TABLE[self.row()]
+    }
+
+    /// Returns the Chinese text.
+    pub fn chinese(self) -> &'static str {
+        static TABLE: [&str; ROW_COUNT] = join_sections(Lang::Zh);
+        TABLE[self.row()]
+    }
+
+    /// Returns all texts, in the order of their sections.
+    #[cfg(test)]
+    pub(crate) fn all() -> impl Iterator<Item = Self> {
+        (0..ROW_COUNT).map(Self::from_row)
+    }
+
+    const fn from_row(row: usize) -> Self {
+        Self { number: NonZeroU16::new(row as u16 + 1).expect("numbers begin at 1") }
+    }
+
+    fn row(self) -> usize {
+        usize::from(self.number.get()) - 1
+    }
+}
+
+impl Template for Text {
+    fn words(self, lang: Lang) -> &'static str {
+        match lang {
+            Lang::En => pseudo_locale::apply(self.english()),
+            Lang::Zh => self.chinese(),
+        }
+    }
+}
+
+impl fmt::Debug for Text {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(formatter, "Text({:?})", self.english())
+    }
+}
+
+/// The texts of one submodule.
+struct Section {
+    /// The path of the submodule, which identifies the section.
+    module: &'static str,
+    entries: &'static [Entry],
+    /// The names of the constants, in the order of `entries`.
+    #[cfg(test)]
+    keys: &'static [&'static str],
+}
+
+struct Entry {
+    english: &'static str,
+    chinese: &'static str,
+}
+
+impl Section {
+    /// Returns the row of this section's first text in the joined tables.
+    const fn first_row(&self) -> usize {
+        let mut row = 0;
+        let mut index = 0;
+        // `==` cannot compare strings at compile time.
+        while !SECTIONS[index].module.eq_ignore_ascii_case(self.module) {
+            row += SECTIONS[index].entries.len();
+            index += 1;
+            assert!(index < SECTIONS.len(), "add this section to `SECTIONS`");
+        }
+        row
+    }
+}
+
+const ROW_COUNT: usize = {
+    let last = &SECTIONS[SECTIONS.len() - 1];
+    last.first_row() + last.entries.len()
+};
+
+/// Returns the strings of all sections in `lang`.
+const fn join_sections(lang: Lang) -> [&'static str; ROW_COUNT] {
+    let mut table = [""; ROW_COUNT];
+    let mut row = 0;
+    let mut sections = SECTIONS;
+    while let [section, later_sections @ ..] = sections {
+        let mut entries = section.entries;
+        while let [entry, later_entries @ ..] = entries {
+            table[row] = match lang {
+                Lang::En => entry.english,
+                Lang::Zh => entry.chinese,
+            };
+            row += 1;
+            entries = later_entries;
+        }
+        sections = later_sections;
+    }
+    table
+}

@@ -1,0 +1,84 @@
+//! Strings for figures embedded in other pages, and for exercises.
+
+texts! {
+    // A figure in another page.
+    EmbedFailed: "This figure cannot be shown with these settings.", "此图无法按页面的要求显示。";
+    Reset: "Reset", "重置";
+    OpenInSwitchyard: "Open in Switchyard", "在 Switchyard 中打开";
+    EmbedGuide: "How to embed it", "怎样把它放进页面";
+    Solved: "Solved. This is your completion code:", "已完成。这是你的完成码：";
+    ExerciseTitle: "Exercise", "练习";
+    ExerciseRestart: "Start over", "重新开始";
+    ExerciseSelect: "Choose a node first.", "请先选择一个节点。";
+    ExerciseNode: "Choose a node", "选择节点";
+    ExerciseActionsLeft: "{0} of {1} actions left", "还可操作 {0} 次（共 {1} 次）";
+    ExerciseNoActionsLeft: "No actions left. Start over.", "操作次数已用完：请重新开始。";
+    ExerciseTooManyActions: "Too many actions: the limit is {0}. Start over.", "操作超过了允许的 {0} 次。请重新开始。";
+    ExerciseActionForbidden: "“{0}” is not allowed in this exercise. Start over.", "本练习不允许“{0}”。请重新开始。";
+    ExerciseApply: "Apply and play", "采用并运行";
+    ExerciseApplyAgain: "Apply and start over", "采用并重新运行";
+    ExercisePropose: "Propose", "发起提案";
+    MoreSettings: "More settings", "更多设置";
+    GoalValue: "now {0}", "当前 {0}";
+    ExerciseFinish: "Run to the end", "运行到结束";
+    ExerciseHint: "Hint", "提示";
+    ExerciseNextHint: "Another hint", "再给一条提示";
+    SolvedEarlier: "You have solved this before, with this code:", "你之前已经完成，完成码是：";
+    ExerciseStudent: "Your student id. It becomes part of your code", "你的学号（会写进完成码）";
+    ExerciseForStudent: "For the student id {0}", "学号：{0}";
+    ExerciseNotCopied: "The browser did not let the page copy. The code is selected: copy it yourself.", "浏览器不允许复制。完成码已选中，请自行复制。";
+    ExerciseCopy: "Copy the code", "复制完成码";
+    GoalPending: "not reached yet", "尚未达到";
+    GoalReached: "reached", "已达到";
+    GoalMissed: "missed", "未达到";
+
+    // The controls for embedding a run in another page.
+    EmbedDialogAction: "Embed this figure, or save it as one file", "嵌入此图，或存为单个文件";
+    AlreadyEmbedded: "Open the figure in Switchyard first", "请先在 Switchyard 中打开此图";
+    EmbedDialogTitle: "Embed this figure", "嵌入此图";
+    EmbedDialogForm: "Embed as", "嵌入方式";
+    EmbedDialogElement: "Live figure", "可交互的图";
+    EmbedDialogFrame: "Frame only", "仅框架";
+    EmbedDialogPicture: "Picture only", "仅图片";
+    EmbedDialogElementDescription: "For web pages, Markdown and the editors of course systems. It loads only a small script until a reader starts it. Where scripts are not allowed, a frame takes its place, and where frames are not allowed, the picture.", "适用于网页、Markdown 和课程系统的编辑器。读者启动之前只加载一个小脚本。不允许脚本时显示框架，框架也不允许时显示图片。";
+    EmbedDialogFrameDescription: "For course systems that take frames but no scripts. It loads when it is scrolled into view.", "适用于接受框架但不接受脚本的课程系统。滚动到可见处时加载。";
+    EmbedDialogPictureDescription: "For places that allow neither. The picture links to the run.", "适用于两者都不接受之处。图片链接到这次运行。";
+    EmbedDialogPanel: "Panel", "面板";
+    EmbedDialogNoPanel: "none", "无";
+    EmbedDialogStage: "Stage", "主视图";
+    EmbedDialogFrom: "Begins", "起点";
+    EmbedDialogNow: "at this moment, {0}", "当前时刻，{0}";
+    EmbedDialogStart: "at the start of the run", "运行开始处";
+    EmbedDialogTheme: "Theme", "主题";
+    EmbedDialogReaderSetting: "the reader's", "随读者";
+    EmbedDialogLight: "light", "浅色";
+    EmbedDialogDark: "dark", "深色";
+    EmbedDialogHeight: "Height in pixels", "高度（像素）";
+    EmbedDialogHeightAuto: "automatic", "自动";
+    EmbedDialogAutoplay: "Autoplay", "自动播放";
+    EmbedDialogControls: "Controls", "控件";
+    EmbedDialogPictureSource: "Still picture", "静态图片";
+    EmbedDialogSite: "from this site, of the scenario as a whole", "来自本站，展示整个场景";
+    EmbedDialogInline: "inside the snippet, {0}", "在代码中，{0}";
+    EmbedDialogFile: "a file beside the page", "网页旁的文件";
+    EmbedDialogSave: "Save {0}", "保存 {0}";
+    EmbedDialogLong: "This run takes {0} characters, more than the {1} that a page should hold. Save it beside the page.", "此运行长达 {0} 个字符，超过网页宜容纳的 {1} 个。请存为网页旁的文件。";
+    EmbedDialogOffline: "Offline use", "离线使用";
+    EmbedDialogOfflineDescription: "One file with the figure and its program in it. It opens on any computer, also from a memory stick.", "一个文件，含图及其程序。可在任何地方打开，也可从 U 盘打开。";
+    EmbedDialogSaveAll: "Save as one HTML file", "存为单个 HTML 文件";
+    EmbedDialogPreview: "Preview", "预览";
+    EmbedDialogWidth: "Width of the preview", "预览宽度";
+    EmbedDialogFull: "Full", "全宽";
+    EmbedDialogRun: "Start", "启动";
+    EmbedDialogWithoutScript: "The figure's script does not run on this page. Start it in a frame", "此图的脚本未在本页运行。在框架中启动";
+    EmbedDialogStop: "Stop", "停止";
+    EmbedDialogSnippet: "Snippet", "代码";
+    EmbedDialogAddress: "Address of the frame", "框架的地址";
+    EmbedDialogCharacters: "{0} characters", "{0} 个字符";
+    EmbedDialogLoadedBeforeStart: "Loaded before it is started", "启动前加载";
+    EmbedDialogLoadedOnStart: "Loaded when it is started", "启动时加载";
+    EmbedDialogStartsInView: "starts when in view", "可见时启动";
+    EmbedDialogCopy: "Copy the snippet", "复制代码";
+    EmbedDialogCopied: "Copied", "已复制";
+    EmbedDialogNotCopied: "The browser did not let the page copy. Select the text instead.", "浏览器不允许复制。请选中文字自行复制。";
+}
