@@ -1,5 +1,6 @@
 //! Calls between tiers: how a source lists them, and the graph that they form.
 
+use crate::check::{CheckResult, common::check_range};
 use crate::{Additions, Problem, Scenario, is_default, is_one, one};
 use serde::de::{self, value::MapAccessDeserializer};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
@@ -40,6 +41,11 @@ impl Call {
     /// Creates a sequential call to `class` that every task makes.
     pub fn to(class: &str) -> Self {
         Self { class: class.to_owned(), probability: 1.0, parallel: false }
+    }
+
+    /// Checks the call's own keys. The path of a problem is relative to the call.
+    pub(crate) fn check(&self) -> CheckResult {
+        check_range("probability", self.probability, 0.0, 1.0)
     }
 
     /// Splits `calls` into stages, each of which holds the calls that start together.
@@ -89,14 +95,10 @@ impl Additions {
     /// single class name.
     #[doc(hidden)]
     pub fn calls(&self, scenario: &Scenario, index: usize) -> Vec<Call> {
-        let listed = self
-            .workload
-            .get(index)
-            .map(|additions| additions.calls.clone())
-            .filter(|calls| !calls.is_empty());
-        listed.unwrap_or_else(|| {
-            scenario.workload[index].calls.as_deref().map(Call::to).into_iter().collect()
-        })
+        match &self.source(index).calls[..] {
+            [] => scenario.workload[index].calls.as_deref().map(Call::to).into_iter().collect(),
+            listed => listed.to_vec(),
+        }
     }
 }
 

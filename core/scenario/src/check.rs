@@ -8,7 +8,7 @@ pub(crate) mod additions;
 mod batch;
 mod compare;
 mod elastic;
-mod common;
+pub(crate) mod common;
 mod placement;
 mod resilience;
 mod script;
@@ -89,7 +89,7 @@ impl Problem {
     }
 
     /// Returns this problem with `outer` prepended to its path.
-    fn within(self, outer: impl fmt::Display) -> Self {
+    pub(crate) fn within(self, outer: impl fmt::Display) -> Self {
         self.within_dyn(&outer)
     }
 
@@ -113,7 +113,7 @@ impl fmt::Display for Problem {
 
 impl std::error::Error for Problem {}
 
-type CheckResult = Result<(), Problem>;
+pub(crate) type CheckResult = Result<(), Problem>;
 
 impl Scenario {
     /// Checks that the scenario is valid and can be simulated.

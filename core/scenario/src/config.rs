@@ -2,24 +2,36 @@
 //! that type was released.
 //!
 //! A struct with public fields cannot gain a field without breaking its users. A new key therefore
-//! becomes a field of [`Additions`], whose structs mirror the scenario's, and gets an entry in
-//! `config/added_keys.rs`. In a file it appears alongside the other keys. There is no `Deref`,
-//! because a coercion to `&Scenario` would silently drop the additions.
+//! becomes a field of [`Additions`], whose structs mirror the scenario's, and in a file it appears
+//! alongside the other keys. There is no `Deref`, because a coercion to `&Scenario` would silently
+//! drop the additions.
 //!
 //! Three released keys accept new forms: `calls`, `service` and the `by` of a scale-up. Their old
 //! fields then hold the closest value that their types can represent (the first call, the mean and
 //! 255 %), so that the [`Scenario`] alone is still valid.
 
-pub(crate) mod scale_up;
 pub(crate) mod added_keys;
+mod field_names;
+mod owner;
+pub(crate) mod scale_up;
+mod source;
+mod workload;
+
+pub use source::SourceAdditions;
 
 use crate::repair::escape_json;
-use crate::{Binding, Call, Distribution, Problem, Scenario, ServiceTime, is_default, to_yaml};
+use crate::{Binding, Problem, Scenario, is_default, to_yaml};
+use serde::ser::SerializeMap as _;
 use serde::{Deserialize, Serialize, Serializer};
+use std::sync::LazyLock;
 use switchyard_base::clock::Duration;
 use switchyard_base::yaml::parse_trusted;
 
 /// The complete contents of a scenario file.
+///
+/// A source has keys in both `scenario.workload` and `additions.workload`. [`Self::sources`],
+/// [`Self::push_source`], [`Self::remove_source`] and [`Self::edit_source`] keep the two lists in
+/// step. If a source is removed or moved without its additions, [`Self::check`] refuses the result.
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_scenario as scenario; }
@@ -62,41 +74,6 @@ pub struct Additions {
     #[serde(default, skip_serializing_if = "is_default")]
     #[cfg_attr(feature = "schema", schemars(skip))]
     pub(crate) autoscale: scale_up::AutoscaleAdditions,
-}
-
-/// The keys that [`crate::Source`] has no field for.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(deny_unknown_fields)]
-#[non_exhaustive]
-pub struct SourceAdditions {
-    /// Downstream class that each task calls when its own work is done, or a list of calls that it
-    /// makes in turn. A class that is only called needs no `arrivals`. Default: none.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(feature = "schema", schemars(schema_with = "crate::schema::calls"))]
-    pub calls: Vec<Call>,
-    /// Whether a task keeps its CPU on the worker until its calls are answered, as a thread of a
-    /// pool does. Default false.
-    #[serde(default, skip_serializing_if = "is_default")]
-    pub holds_worker: bool,
-    /// Service time distribution: the work of a generated task, as time on a worker of speed 1.
-    /// Required unless the source lists its `tasks`. Default: none.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(feature = "schema", schemars(schema_with = "crate::schema::service"))]
-    pub service: Option<ServiceTime>,
-    /// Name of the service whose containers run the tasks of the class; needs early binding.
-    /// Default: the service that `autoscale` names for the class, or none.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub served_by: Option<String>,
-    /// Patience: the time after which a client withdraws an attempt that has not started, which
-    /// counts as a timeout. Default: no limit.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub patience: Option<Distribution>,
-    /// The additions of each task, indexed like `Source::tasks`. Trailing tasks without additions
-    /// are omitted.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(feature = "schema", schemars(skip))]
-    pub tasks: Vec<TaskAdditions>,
 }
 
 /// The keys that [`crate::TaskSpec`] has no field for.
@@ -151,20 +128,13 @@ impl From<Scenario> for RunConfig {
 impl RunConfig {
     /// Combines a scenario with its additions. Use [`RunConfig::check`] to verify that they are
     /// consistent.
-    pub fn new(mut scenario: Scenario, additions: Additions) -> Self {
-        for (source, added) in scenario.workload.iter_mut().zip(&additions.workload) {
-            source.calls =
-                added.calls.first().map(|call| call.class.clone()).or(source.calls.take());
-            source.service = added
-                .service
-                .as_ref()
-                .map(|time| Distribution::Fixed(time.mean()))
-                .or(source.service.take());
-            if added.patience.is_some() && !source.has_clients() {
-                source.clients = Some(1);
-            }
+    pub fn new(scenario: Scenario, additions: Additions) -> Self {
+        let mut config = Self { scenario, additions };
+        // Joining would hide the mistake from `check`.
+        if config.additions.check_owners(&config.scenario).is_ok() {
+            config.join_sources();
         }
-        Self { scenario, additions }
+        config
     }
 
     /// Returns a configuration with the same additions and a different `scenario`.
@@ -184,11 +154,13 @@ impl RunConfig {
     /// # Errors
     /// Returns an error for the first invalid setting, with its path.
     pub fn check(&self) -> Result<(), Problem> {
+        self.additions.check_owners(&self.scenario)?;
         self.scenario.check()?;
         crate::check::additions::check(&self.additions, &self.scenario)
     }
 
-    /// Returns YAML that [`RunConfig::parse`] reads back as an equal configuration.
+    /// Returns YAML that [`RunConfig::parse`] reads back as an equal configuration. If a source was
+    /// separated from its additions, the YAML says so and cannot be read.
     pub fn to_yaml(&self) -> String {
         to_yaml(self)
     }
@@ -200,7 +172,15 @@ impl Additions {
         is_default(self)
     }
 
-    /// Returns the additions of the source at index `source`, creating them if necessary.
+    /// Returns the additions of the source at index `source`, which are empty if it has none.
+    pub fn source(&self, source: usize) -> &SourceAdditions {
+        static EMPTY: LazyLock<SourceAdditions> = LazyLock::new(SourceAdditions::default);
+        self.workload.get(source).unwrap_or(&EMPTY)
+    }
+
+    /// Returns the additions of the source at index `source`, creating them if necessary. Newly
+    /// created additions belong to no particular source until [`RunConfig::new`] joins them with a
+    /// scenario, so prefer [`RunConfig::edit_source`].
     pub fn source_mut(&mut self, source: usize) -> &mut SourceAdditions {
         self.workload.resize(self.workload.len().max(source + 1), SourceAdditions::default());
         &mut self.workload[source]
@@ -229,22 +209,16 @@ impl Additions {
 
     /// Returns the I/O bursts of the task at index `task` in the source at index `source`.
     pub fn io_bursts(&self, source: usize, task: usize) -> &[IoBurst] {
-        self.workload
-            .get(source)
-            .and_then(|source| source.tasks.get(task))
-            .map_or(&[], |task| &task.io_bursts)
+        self.source(source).tasks.get(task).map_or(&[], |task| &task.io_bursts)
     }
 
     /// Removes trailing default entries from the lists, so that equivalent configurations compare
     /// equal.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn without_trailing_defaults(mut self) -> Self {
+    pub(crate) fn trim(&mut self) {
         for source in &mut self.workload {
             while source.tasks.pop_if(|task| is_default(task)).is_some() {}
         }
         while self.workload.pop_if(|source| is_default(source)).is_some() {}
-        self
     }
 
     /// Returns a value that serialises as one document with the keys of `scenario` and of these
@@ -264,6 +238,13 @@ impl Serialize for Document<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         if self.additions.is_empty() {
             return self.scenario.serialize(serializer);
+        }
+        if let Err(problem) = self.additions.check_owners(self.scenario) {
+            // Released writers cannot fail, so they write a document that no reader accepts.
+            let mut map = serializer.serialize_map(Some(2))?;
+            map.serialize_entry("version", &self.scenario.version)?;
+            map.serialize_entry("source_moved_without_its_keys", &problem.path)?;
+            return map.end();
         }
         let texts = [serde_json::to_string(self.scenario), serde_json::to_string(self.additions)];
         let [scenario, additions] =

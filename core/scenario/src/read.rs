@@ -209,6 +209,8 @@ fn apply_overrides(
     overrides: &[(&str, &str)],
     keys: AcceptedKeys,
 ) -> Result<RunConfig, ScenarioError> {
+    let to_error = |Problem { path, message }| ScenarioError { line: 0, column: 0, path, message };
+    config.additions.check_owners(&config.scenario).map_err(to_error)?;
     // Set the task lists aside if possible, so that they skip the round trip through JSON.
     let keeps_tasks = overrides.iter().all(|(path, _)| !path.starts_with("workload"));
     let take = |source: &mut Source| std::mem::take(&mut source.tasks);
@@ -229,10 +231,7 @@ fn apply_overrides(
                     .for_each(|(source, tasks)| source.tasks = tasks);
                 config.additions.workload = additions;
             }
-            config.check().map_err(|Problem { path, message }| ScenarioError {
-                path,
-                ..ScenarioError::without_position(message)
-            })?;
+            config.check().map_err(to_error)?;
             Ok(config)
         });
     changed.map_err(|error| ScenarioError { line: 0, column: 0, ..error })
@@ -273,7 +272,7 @@ fn read_with<'a>(
     let added = ADDED_KEYS.split(root);
     let scenario = Scenario::deserialize(NodeDeserializer(root)).map_err(|error| {
         let added_keys = ADDED_KEYS.keys_at(&error.path());
-        error.with_extra_valid_fields(added_keys)
+        error.with_extra_valid_fields(&added_keys)
     })?;
     let Some(added) = added else { return Ok(scenario.into()) };
     if keys == AcceptedKeys::Released {
@@ -285,7 +284,8 @@ fn read_with<'a>(
         );
         return Err(ReadError::at(*key_mark, message).into());
     }
-    let additions = Additions::deserialize(NodeDeserializer(&added))?.without_trailing_defaults();
+    let mut additions = Additions::deserialize(NodeDeserializer(&added))?;
+    additions.trim();
     // Restore the full tree, so that validation errors can be mapped to their lines.
     ADDED_KEYS.merge(root, added);
     Ok(RunConfig::new(scenario, additions))

@@ -220,3 +220,14 @@ fn a_scale_up_of_900_percent_takes_2_replicas_to_20() {
     config.scenario.expect.clear();
     assert_eq!(config.check().unwrap_err().path, "autoscale.services.0.up.policies.1");
 }
+
+#[test]
+fn a_load_sweep_may_give_a_source_the_former_rate_of_another() {
+    let folder = TestFolder::new("additions_load");
+    let text = "{version: 1, until: 20s, nodes: [{}], workload: [
+        {arrivals: {poisson: {rate: 1}}, service: {samples: [125ms]}},
+        {arrivals: {poisson: {rate: 2}}, service: {samples: [125ms]}}]}";
+    folder.write("rates.yaml", text);
+    // A load of 0.75 doubles both rates.
+    folder.run_ok("race rates.yaml --lane queue=fcfs --lane queue=sjf --load 0.375,0.75");
+}

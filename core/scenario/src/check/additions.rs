@@ -1,11 +1,7 @@
 //! Checks of the scenario keys that were added after the first release (see `Additions`).
 
-use super::common::{check_distribution, check_range, distribution_problem};
 use super::{CheckResult, Problem};
-use crate::{
-    Additions, Binding, CallGraph, IoBurst, Scenario, ServiceKind, Source, SourceAdditions,
-    TaskSpec,
-};
+use crate::{Additions, Binding, CallGraph, IoBurst, Scenario, ServiceKind, Source, TaskSpec};
 use switchyard_base::clock::{Duration, LONGEST_MICROS};
 use switchyard_text::{localise, message, phrase};
 
@@ -26,7 +22,8 @@ pub(crate) fn check(additions: &Additions, scenario: &Scenario) -> CheckResult {
         ));
     }
     for (source, source_additions) in additions.workload.iter().enumerate() {
-        check_source(source_additions, &scenario.workload[source])
+        source_additions
+            .check(&scenario.workload[source])
             .and_then(|()| check_served_by(additions, scenario, source))
             .map_err(|problem| problem.within(source).within("workload"))?;
         for (index, task_additions) in source_additions
@@ -51,33 +48,8 @@ pub(crate) fn check(additions: &Additions, scenario: &Scenario) -> CheckResult {
     Ok(())
 }
 
-fn check_source(source_additions: &SourceAdditions, source: &Source) -> CheckResult {
-    if !source.has_clients()
-        && (source_additions.patience.is_some() || !source_additions.calls.is_empty())
-    {
-        return Err(Problem::new(
-            "",
-            phrase!(
-                "calls and patience need clients: join the parts with RunConfig::new",
-                "calls 和 patience 需要客户端：请用 RunConfig::new 组合这两部分"
-            ),
-        ));
-    }
-    for (index, call) in source_additions.calls.iter().enumerate() {
-        check_range(&format!("calls.{index}.probability"), call.probability, 0.0, 1.0)?;
-    }
-    if let Some(time) = &source_additions.service {
-        time.sampler()
-            .map_err(|error| distribution_problem(error, time.kind()).within("service"))?;
-    }
-    source_additions
-        .patience
-        .as_ref()
-        .map_or(Ok(()), |patience| check_distribution("patience", patience))
-}
-
 fn check_served_by(additions: &Additions, scenario: &Scenario, index: usize) -> CheckResult {
-    let Some(name) = &additions.workload[index].served_by else { return Ok(()) };
+    let Some(name) = &additions.source(index).served_by else { return Ok(()) };
     let Source { class, .. } = &scenario.workload[index];
     let scalers = scenario.autoscale.iter().flat_map(|autoscale| &autoscale.services);
     let mut pairs = additions

@@ -17,7 +17,7 @@ const PRIORITY_MAX: i32 = 1_000_000;
 /// Maximum weight of a task. The minimum is 1.
 const WEIGHT_MAX: u32 = 1_000_000;
 
-pub(super) fn check_range(path: &str, value: f64, min: f64, max: f64) -> CheckResult {
+pub(crate) fn check_range(path: &str, value: f64, min: f64, max: f64) -> CheckResult {
     if (min..=max).contains(&value) {
         Ok(())
     } else {
@@ -264,13 +264,13 @@ impl Source {
 }
 
 /// Runs [`Distribution::check`], and reports its error under `path`.
-pub(super) fn check_distribution(path: &str, distribution: &Distribution) -> CheckResult {
+pub(crate) fn check_distribution(path: &str, distribution: &Distribution) -> CheckResult {
     distribution
         .check()
         .map_err(|error| distribution_problem(error, distribution.kind()).within(path))
 }
 
-pub(super) fn distribution_problem((param, message): Fault, kind: &str) -> Problem {
+pub(crate) fn distribution_problem((param, message): Fault, kind: &str) -> Problem {
     Problem::new(param, message).within(kind)
 }
 

@@ -1,13 +1,16 @@
 //! The locations of the added keys (see `Additions`) in a file's YAML tree. They are split off for
 //! reading, and merged back for writing.
 
+use super::field_names::field_names;
 use super::scale_up::parse_large_percent;
-use crate::ServiceTime;
+use crate::{Additions, ServiceTime, SourceAdditions, TaskAdditions};
 use switchyard_base::yaml::{Node, Pair, SourcePosition, Value};
 
 /// The added keys of a map, or of each map in a list.
 pub(crate) struct AddedKeys {
-    keys: &'static [&'static str],
+    /// Returns the field names of the struct that holds this level's additions. Each is a new key,
+    /// unless `forms` or `children` has it.
+    fields: fn() -> &'static [&'static str],
     /// Released keys that accept a new form of value.
     forms: &'static [(&'static str, AddedForm)],
     /// Released keys whose values contain further added keys.
@@ -24,21 +27,24 @@ enum AddedForm {
 }
 
 pub(crate) const ADDED_KEYS: AddedKeys = AddedKeys {
-    keys: &["context_switch", "warm_up"],
+    fields: field_names::<Additions>,
     forms: &[],
     children: &[("workload", SOURCE), ("autoscale", AUTOSCALE)],
 };
 const SOURCE: AddedKeys = AddedKeys {
-    keys: &["holds_worker", "served_by", "patience"],
+    fields: field_names::<SourceAdditions>,
     forms: &[("calls", AddedForm::List), ("service", AddedForm::Kinds(ServiceTime::KINDS))],
     children: &[("tasks", TASK)],
 };
-const TASK: AddedKeys = AddedKeys { keys: &["io_bursts"], forms: &[], children: &[] };
-const AUTOSCALE: AddedKeys = AddedKeys { keys: &[], forms: &[], children: &[("services", SCALER)] };
-const SCALER: AddedKeys = AddedKeys { keys: &[], forms: &[], children: &[("up", PACE)] };
-const PACE: AddedKeys = AddedKeys { keys: &[], forms: &[], children: &[("policies", PACE_POLICY)] };
+const TASK: AddedKeys =
+    AddedKeys { fields: field_names::<TaskAdditions>, forms: &[], children: &[] };
+const AUTOSCALE: AddedKeys =
+    AddedKeys { fields: || &[], forms: &[], children: &[("services", SCALER)] };
+const SCALER: AddedKeys = AddedKeys { fields: || &[], forms: &[], children: &[("up", PACE)] };
+const PACE: AddedKeys =
+    AddedKeys { fields: || &[], forms: &[], children: &[("policies", PACE_POLICY)] };
 const PACE_POLICY: AddedKeys =
-    AddedKeys { keys: &[], forms: &[("by", AddedForm::LargePercent)], children: &[] };
+    AddedKeys { fields: || &[], forms: &[("by", AddedForm::LargePercent)], children: &[] };
 
 impl AddedKeys {
     /// Removes the additions from `node` and returns them as a tree with the same paths, or `None`
@@ -120,17 +126,21 @@ impl AddedKeys {
     }
 
     /// Returns the added keys of the map at `path`.
-    pub fn keys_at(&self, path: &str) -> &'static [&'static str] {
+    pub fn keys_at(&self, path: &str) -> Vec<&'static str> {
         let mut level = self;
         let mut keys = path.split_terminator('.').filter(|key| key.parse::<usize>().is_err());
         while let Some(key) = keys.next() {
             match (level.child(key), level.form(key)) {
                 (Some(nested), _) => level = nested,
-                (None, Some(AddedForm::Kinds(kinds))) if keys.next().is_none() => return kinds,
-                _ => return &[],
+                (None, Some(AddedForm::Kinds(kinds))) if keys.next().is_none() => {
+                    return kinds.to_vec();
+                }
+                _ => return Vec::new(),
             }
         }
-        level.keys
+        let mut keys = (level.fields)().to_vec();
+        keys.retain(|key| level.form(key).is_none() && level.child(key).is_none());
+        keys
     }
 
     fn is_added(&self, pair: &Pair) -> bool {
@@ -140,7 +150,7 @@ impl AddedKeys {
             Some(AddedForm::LargePercent) => {
                 matches!(&pair.node.value, Value::Text(text) if parse_large_percent(text).is_some())
             }
-            None => self.keys.contains(&&*pair.key),
+            None => (self.fields)().contains(&&*pair.key) && self.child(&pair.key).is_none(),
         }
     }
 

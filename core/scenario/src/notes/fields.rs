@@ -133,7 +133,7 @@ fn note_additions(cx: &Context, root: &mut Section) {
             !has_arrivals && graph.depths[index] == 0,
             "it has no arrivals, and no source calls it",
         );
-        let Some(added) = additions.workload.get(index) else { continue };
+        let added = additions.source(index);
         section.note_if(
             "holds_worker",
             added.holds_worker && graph.stages[index].is_empty(),

@@ -344,9 +344,14 @@ fn create_world(
             },
         )
     };
-    let mut scenario = scale_arrivals(&lane.config.scenario, rho / base_load).map_err(at_rho)?;
-    scenario.seed = scenario.seed.wrapping_add(seed as u64);
-    World::from_config(&lane.config.with_scenario(scenario)).map_err(at_rho)
+    let scaled = scale_arrivals(&lane.config.scenario, rho / base_load).map_err(at_rho)?;
+    let mut config = lane.config.clone();
+    config.scenario.seed = scaled.seed.wrapping_add(seed as u64);
+    // A scaled source may equal another one as it was, which `with_scenario` takes for a move.
+    for (index, scaled_source) in scaled.workload.into_iter().enumerate() {
+        config.edit_source(index, |source, _| *source = scaled_source);
+    }
+    World::from_config(&config).map_err(at_rho)
 }
 
 fn outcome(world: &World, lane: &LaneConfig) -> Result<Outcome, RaceError> {
