@@ -21,7 +21,7 @@ use super::{protocol_params, scenario_search};
 use std::ops::Range;
 use switchyard_base::rng::Rng;
 use switchyard_consensus::{CONTROL_NODES_MAX, ControlPolicy};
-use switchyard_scenario::{Scenario, VERSION};
+use switchyard_scenario::{RunConfig, VERSION};
 
 /// The number of initial seeds that leave a schedule's parameters unchanged: about half a second of
 /// random walks.
@@ -40,7 +40,7 @@ const LIVENESS_BUILTIN: &str = "live-stuck-candidate";
 #[derive(Clone, Copy)]
 pub(super) enum SearchTarget<'a> {
     Schedule(&'a Experiment, &'a Schedule),
-    World(&'a Scenario),
+    World(&'a RunConfig),
 }
 
 pub(super) struct CounterexampleSearch<'a> {
@@ -58,8 +58,8 @@ impl<'a> CounterexampleSearch<'a> {
     ) -> Result<Self, String> {
         let condition = match target {
             SearchTarget::Schedule(_, schedule) => schedule.parse_condition(condition)?,
-            SearchTarget::World(scenario) => {
-                Condition::parse(condition, &scenario.condition_names())?
+            SearchTarget::World(config) => {
+                Condition::parse(condition, &config.scenario.condition_names())?
             }
         };
         let is_about_safety = !matches!(
@@ -83,8 +83,8 @@ impl<'a> CounterexampleSearch<'a> {
             SearchTarget::Schedule(_, schedule) => {
                 (Some(&schedule.control), UNVARIED_SCHEDULE_SEEDS)
             }
-            SearchTarget::World(scenario) => (
-                scenario.control.as_ref().filter(|_| scenario.is_replicated()),
+            SearchTarget::World(config) => (
+                config.scenario.control.as_ref().filter(|_| config.scenario.is_replicated()),
                 UNVARIED_SCENARIO_SEEDS,
             ),
         };
@@ -96,10 +96,10 @@ impl<'a> CounterexampleSearch<'a> {
             (SearchTarget::Schedule(_, schedule), None) => {
                 Ok(self.walk(schedule, schedule.clone(), seed))
             }
-            (SearchTarget::World(scenario), None) => scenario_search::find_counterexample(
-                scenario,
+            (SearchTarget::World(config), None) => scenario_search::find_counterexample(
+                config,
                 None,
-                scenario_search::random_faults(scenario, seed),
+                scenario_search::random_faults(&config.scenario, seed),
                 &self.condition,
                 seed,
             ),
@@ -111,7 +111,7 @@ impl<'a> CounterexampleSearch<'a> {
             (_, Some(original)) if original.injected_bug().is_some() && seed % 4 == 3 => {
                 self.run_control_plane(original, seed, &mut rng)
             }
-            (SearchTarget::World(scenario), Some(original))
+            (SearchTarget::World(config), Some(original))
                 if original.injected_bug().is_none() || seed.is_multiple_of(16) =>
             {
                 // The script refers to nodes by name, so their number must not change.
@@ -120,11 +120,11 @@ impl<'a> CounterexampleSearch<'a> {
                     |key| key != "nodes" && self.can_vary(key),
                     &mut rng,
                 );
-                let varied = Scenario { control: Some(control), ..scenario.clone() };
+                let varied = scenario_search::with_control(config, control);
                 scenario_search::find_counterexample(
                     &varied,
                     Some(original),
-                    scenario_search::random_faults(&varied, seed),
+                    scenario_search::random_faults(&varied.scenario, seed),
                     &self.safety_condition(),
                     seed,
                 )
@@ -154,10 +154,11 @@ impl<'a> CounterexampleSearch<'a> {
                     .find_map(|_| self.walk_with_wide_params(&schedule, rng.next_u64(), rng));
                 Ok(found.map(|found| Counterexample { seed, ..found }))
             }
-            SearchTarget::World(scenario) => {
+            SearchTarget::World(config) => {
                 // The scenario's own faults name its nodes, and may upset the clocks that a lease
                 // would rely on.
-                let has_faults = !scenario.script.is_empty() || scenario.faults.is_some();
+                let has_faults =
+                    !config.scenario.script.is_empty() || config.scenario.faults.is_some();
                 let is_fixed =
                     |key: &str| key == "nodes" || has_faults && LEASE_KEYS.contains(&key);
                 let control = random_params::randomise_params(
@@ -165,14 +166,11 @@ impl<'a> CounterexampleSearch<'a> {
                     |key| !is_fixed(key) && self.can_vary(key),
                     rng,
                 );
-                let varied = Scenario { control: Some(control), ..scenario.clone() };
-                let faults = scenario_search::faults_with_late_messages(&varied, seed);
+                let varied = scenario_search::with_control(config, control);
+                let faults = scenario_search::faults_with_late_messages(&varied.scenario, seed);
                 // A value or a delay may conflict with the rest of the scenario, which is no error
                 // of its author.
-                if (Scenario { script: [&varied.script[..], &faults].concat(), ..varied.clone() })
-                    .check()
-                    .is_err()
-                {
+                if scenario_search::with_steps(&varied, &faults).check().is_err() {
                     return Ok(None);
                 }
                 scenario_search::find_counterexample(
@@ -291,23 +289,23 @@ impl<'a> CounterexampleSearch<'a> {
         else {
             let (scenario, faults) = scenario_search::control_plane_scenario(control, seed)?;
             return scenario_search::find_counterexample(
-                &scenario,
+                &scenario.into(),
                 Some(original),
                 faults,
                 &self.safety_condition(),
                 seed,
             );
         };
-        let scenario = Scenario::parse(builtin.text).map_err(|error| error.to_string())?;
-        let scenario = Scenario { control: Some(control), ..scenario };
+        let mut config = RunConfig::parse(builtin.text).map_err(|error| error.to_string())?;
+        config.scenario.control = Some(control);
         let condition = Condition::parse(
             &builtin.liveness_condition().unwrap_or_default().en,
-            &scenario.condition_names(),
+            &config.scenario.condition_names(),
         )?;
         scenario_search::find_counterexample(
-            &scenario,
+            &config,
             Some(original),
-            scenario_search::random_faults(&scenario, seed),
+            scenario_search::random_faults(&config.scenario, seed),
             &condition,
             seed,
         )

@@ -14,7 +14,7 @@ use switchyard_diagram::{FailureEstimate, LogSelection, Recording, Text, TimeSca
 use switchyard_explore::{Progress, SearchLimits};
 use switchyard_history::staleness::StalenessBound;
 use switchyard_history::{Consistency, ConsistencyCheck, WorkBudget};
-use switchyard_scenario::Scenario;
+use switchyard_scenario::RunConfig;
 use switchyard_session::{builtin, link};
 
 /// The maximum number of continuations sampled from one point in a run.
@@ -39,7 +39,7 @@ pub struct LabInput {
 #[derive(Clone, Debug)]
 enum Kind {
     Experiment(Box<Experiment>),
-    Scenario(Box<Scenario>),
+    Scenario(Box<RunConfig>),
     Recorded(Box<Recording>),
 }
 
@@ -69,12 +69,7 @@ impl LabInput {
             None => match experiment::decode_link(trimmed) {
                 Some(text) => text?,
                 None if link::is_link(trimmed) && !trimmed.contains('\n') => {
-                    let link = link::decode(trimmed).map_err(|error| error.0)?;
-                    Scenario {
-                        script: [&link.scenario.script, link.inputs()].concat(),
-                        ..link.scenario
-                    }
-                    .to_yaml()
+                    link::RunLink::decode(trimmed).map_err(|error| error.0)?.to_config().to_yaml()
                 }
                 None => text.to_owned(),
             },
@@ -93,7 +88,7 @@ impl LabInput {
             )
         } else if has(&["version", "nodes"]) {
             Kind::Scenario(
-                Scenario::parse_with(&text, overrides).map_err(|error| error.to_string())?.into(),
+                RunConfig::parse_with(&text, overrides).map_err(|error| error.to_string())?.into(),
             )
         } else {
             Kind::Recorded(
@@ -152,17 +147,17 @@ impl LabInput {
                 explorable: experiment.schedule.is_some() || experiment.model.is_some(),
                 ..with_title_and_summary(&experiment.title, &experiment.summary)
             },
-            Kind::Scenario(scenario) => LabInputInfo {
+            Kind::Scenario(config) => LabInputInfo {
                 text,
-                link: Some(link::encode(scenario, &[], Time::ZERO, None)),
+                link: Some(scenario_search::playground_link((**config).clone(), Time::ZERO)),
                 on_playground: true,
                 conditions: self
                     .builtin
                     .and_then(Builtin::liveness_condition)
                     .into_iter()
-                    .chain(scenario_search::suggested_conditions(scenario))
+                    .chain(scenario_search::suggested_conditions(&config.scenario))
                     .collect(),
-                ..with_title_and_summary(&scenario.title, &scenario.summary)
+                ..with_title_and_summary(&config.scenario.title, &config.scenario.summary)
             },
             Kind::Recorded(_) => LabInputInfo { text, link: link(), ..LabInputInfo::default() },
         }
@@ -201,7 +196,7 @@ impl LabInput {
         progress: &mut dyn FnMut(u64) -> bool,
     ) -> Result<Option<Counterexample>, String> {
         let target = match (&self.kind, self.system()) {
-            (Kind::Scenario(scenario), _) => SearchTarget::World(scenario),
+            (Kind::Scenario(config), _) => SearchTarget::World(config),
             (_, Some((experiment, System::Schedule(schedule)))) => {
                 SearchTarget::Schedule(experiment, schedule)
             }
@@ -237,7 +232,7 @@ impl LabInput {
 
     /// Returns notes on a scenario's settings that have no effect. Other inputs have no notes.
     pub fn notes(&self) -> Vec<switchyard_scenario::Note> {
-        if let Kind::Scenario(scenario) = &self.kind { scenario.notes() } else { Vec::new() }
+        if let Kind::Scenario(config) = &self.kind { config.notes() } else { Vec::new() }
     }
 
     /// Prevents [`LabInput::hunt`] from varying the protocol's parameters.
@@ -261,8 +256,9 @@ impl LabInput {
     /// Returns caveats about the cases that an unsuccessful random search did not cover.
     pub fn search_caveats(&self) -> Vec<Text> {
         match (&self.kind, self.system()) {
-            (Kind::Scenario(scenario), _) => {
-                let clocks = scenario
+            (Kind::Scenario(config), _) => {
+                let clocks = config
+                    .scenario
                     .control
                     .as_ref()
                     .and_then(|control| control.build().drift_allowed_ppm());
@@ -336,8 +332,8 @@ impl LabInput {
     ) -> Result<(Vec<FailureEstimate>, TimeScale), String> {
         let samples = samples.clamp(1, SAMPLES_MAX);
         match (&self.kind, self.system()) {
-            (Kind::Scenario(scenario), _) => Ok((
-                scenario_search::estimate_probabilities(scenario, condition, samples)?,
+            (Kind::Scenario(config), _) => Ok((
+                scenario_search::estimate_probabilities(config, condition, samples)?,
                 TimeScale::Microseconds,
             )),
             (_, Some((experiment, System::Store(store)))) => Ok((

@@ -14,16 +14,16 @@ use super::shrink::shrink;
 use super::storm::{
     FaultStorm, LOG_SAFETY_FAULTS, MEMBERSHIP_FAULTS, READ_AND_LIVENESS_FAULTS, WORKER_FAULTS,
 };
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use storyboard::{add_replica_states, describe_step, prefix_with_time};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::order::sort_by_key;
 use switchyard_base::rng::Rng;
 use switchyard_consensus::{ControlPolicy, Invariant};
 use switchyard_diagram::{FailureEstimate, Text, text};
-use switchyard_scenario::{Input, Scenario, Step};
+use switchyard_scenario::{Input, RunConfig, Scenario, Step};
 use switchyard_session::export::exceeds_lease_drift;
-use switchyard_session::link;
+use switchyard_session::link::RunLink;
 use switchyard_trace::predicate::{EventCategories, Facts as _, Predicate};
 use switchyard_trace::trace::{DecisionCandidate, Event, EventKind, Sink};
 use switchyard_world::swarm;
@@ -58,19 +58,19 @@ pub(super) fn suggested_conditions(scenario: &Scenario) -> Vec<Text> {
     replica_conditions.chain(task_conditions.filter(|_| !scenario.nodes.is_empty())).collect()
 }
 
-/// Runs `scenario` with `seed` and `faults`. If the run meets `condition`, returns it shrunk, with
+/// Runs `config` with `seed` and `faults`. If the run meets `condition`, returns it shrunk, with
 /// the parameters reset to those of `original` where possible.
 pub(super) fn find_counterexample(
-    scenario: &Scenario,
+    config: &RunConfig,
     original: Option<&ControlPolicy>,
     mut faults: Vec<Step>,
     condition: &Condition,
     seed: u64,
 ) -> Result<Option<Counterexample>, String> {
-    let with_faults = |faults: &[Step]| Scenario {
-        seed,
-        script: [&scenario.script, faults].concat(),
-        ..scenario.clone()
+    let with_faults = |faults: &[Step]| {
+        let mut run = with_steps(config, faults);
+        run.scenario.seed = seed;
+        run
     };
     let run = with_faults(&faults);
     if is_ruled_out(&run, condition) {
@@ -79,32 +79,33 @@ pub(super) fn find_counterexample(
     let Some(mut last_hit) = first_hit(&run, condition)? else { return Ok(None) };
     faults.retain(|step| step.at <= last_hit.at);
     let steps_before = faults.len();
-    let mut holds = |run: &Scenario| {
+    let mut holds = |run: &RunConfig| {
         first_hit(run, condition).ok().flatten().map(|hit| last_hit = hit).is_some()
     };
     let faults = shrink(faults, &mut |faults| holds(&with_faults(faults)));
     // The expectations, lanes and summary apply only to the author's original run.
-    let mut found = Scenario {
-        expect: BTreeMap::new(),
-        lanes: Vec::new(),
-        summary: String::new(),
-        ..with_faults(&faults)
-    };
-    if let Some((original, varied)) = original.zip(found.control.clone()) {
+    let mut found = with_faults(&faults);
+    found.scenario.expect.clear();
+    found.scenario.lanes.clear();
+    found.scenario.summary.clear();
+    if let Some((original, varied)) = original.zip(found.scenario.control.clone()) {
         let mut holds = |control: &ControlPolicy| {
-            let run = Scenario { control: Some(control.clone()), ..found.clone() };
-            (!exceeds_lease_drift(&run) || exceeds_lease_drift(&found)) && holds(&run)
+            let run = with_control(&found, control.clone());
+            (!exceeds_lease_drift(&run.scenario) || exceeds_lease_drift(&found.scenario))
+                && holds(&run)
         };
-        found.control = Some(protocol_params::revert_unneeded(original, varied, &mut holds));
+        found.scenario.control =
+            Some(protocol_params::revert_unneeded(original, varied, &mut holds));
     }
     let causes = found
+        .scenario
         .control
         .iter()
         .flat_map(|control| protocol_params::violation_causes(control, last_hit.violation));
     let changes = original
-        .zip(found.control.as_ref())
+        .zip(found.scenario.control.as_ref())
         .and_then(|(original, found)| protocol_params::describe_changes(original, found, None));
-    let drift = (last_hit.violation.is_some() && exceeds_lease_drift(&found))
+    let drift = (last_hit.violation.is_some() && exceeds_lease_drift(&found.scenario))
         .then(protocol_params::excess_drift_text);
     let verdict = [prefix_with_time(last_hit.at, &condition.verdict_text(last_hit.violation))]
         .into_iter()
@@ -119,7 +120,7 @@ pub(super) fn find_counterexample(
             .chain([(last_hit.at, join_sentences(verdict))]),
     )?;
     let text = found.to_yaml();
-    let link = link::encode(&found, &[], last_hit.at, None);
+    let link = playground_link(found, last_hit.at);
     Ok(Some(Counterexample {
         seed,
         steps_before,
@@ -129,6 +130,27 @@ pub(super) fn find_counterexample(
         on_playground: true,
         storyboard,
     }))
+}
+
+/// Returns `config` with `steps` appended to its script.
+pub(super) fn with_steps(config: &RunConfig, steps: &[Step]) -> RunConfig {
+    let mut config = config.clone();
+    config.scenario.script.extend_from_slice(steps);
+    config
+}
+
+/// Returns `config` with `control` as its control plane.
+pub(super) fn with_control(config: &RunConfig, control: ControlPolicy) -> RunConfig {
+    let mut config = config.clone();
+    config.scenario.control = Some(control);
+    config
+}
+
+/// Returns the text of a link that opens `config` in the playground at time `at`.
+pub(super) fn playground_link(config: RunConfig, at: Time) -> String {
+    let mut run_link = RunLink::from_config(config);
+    run_link.link.at = at;
+    run_link.encode()
 }
 
 /// Returns a scenario with only a control plane, and random faults for `seed`. The faults begin at
@@ -257,7 +279,8 @@ impl Sink for StepEvents {
 /// holds. This is sound because a log violation persists, and liveness is checked at the same steps
 /// as in [`run_to_hit`]. The steps differ only once a link is permanently down, and liveness is not
 /// guaranteed then.
-fn is_ruled_out(scenario: &Scenario, condition: &Condition) -> bool {
+fn is_ruled_out(config: &RunConfig, condition: &Condition) -> bool {
+    let scenario = &config.scenario;
     let names_event =
         |step: &Step| matches!(step.input, Input::Drop(_) | Input::Hold(_) | Input::Deliver(_));
     let needs_trace = matches!(
@@ -271,7 +294,7 @@ fn is_ruled_out(scenario: &Scenario, condition: &Condition) -> bool {
     {
         return false;
     }
-    let Ok(mut world) = World::new(scenario) else { return false };
+    let Ok(mut world) = World::from_config(config) else { return false };
     world.skip_futile_retransmissions();
     for _ in 0..STEPS_MAX.div_ceil(LIVENESS_CHECK_INTERVAL) {
         let ended = world.run_with_step_limit(Time::NEVER, LIVENESS_CHECK_INTERVAL, &mut ());
@@ -291,8 +314,8 @@ fn is_stalled(world: &World, condition: &Condition) -> bool {
         && world.progress().unfinished.is_some_and(|unfinished| unfinished.broken)
 }
 
-fn first_hit(scenario: &Scenario, condition: &Condition) -> Result<Option<Hit>, String> {
-    let mut world = World::new(scenario).map_err(|problem| problem.to_string())?;
+fn first_hit(config: &RunConfig, condition: &Condition) -> Result<Option<Hit>, String> {
+    let mut world = World::from_config(config).map_err(|problem| problem.to_string())?;
     let hit = run_to_hit(&mut world, condition, Time::NEVER);
     world.check_scripts().map(|()| hit).map_err(|problem| problem.to_string())
 }
@@ -328,10 +351,11 @@ fn run_to_hit(world: &mut World, condition: &Condition, until: Time) -> Option<H
 /// Estimates the probability of `condition` at times up to its first occurrence, by continuing the
 /// run with other seeds and without the rest of the script.
 pub(super) fn estimate_probabilities(
-    scenario: &Scenario,
+    config: &RunConfig,
     condition: &str,
     samples: u32,
 ) -> Result<Vec<FailureEstimate>, String> {
+    let scenario = &config.scenario;
     let names = scenario.condition_names();
     let parsed = Condition::parse(condition, &names)?;
     let mut script = [
@@ -342,7 +366,7 @@ pub(super) fn estimate_probabilities(
     sort_by_key(&mut script, |step| (step.at.0, 0));
     let up_to = |at| {
         let script = script.iter().filter(|step| step.at <= at).cloned().collect();
-        Scenario { script, faults: None, ..scenario.clone() }
+        config.with_scenario(Scenario { script, faults: None, ..scenario.clone() })
     };
     let hit = first_hit(&up_to(Time::NEVER), &parsed)?
         .ok_or_else(|| super::never_happens_error(condition))?;
@@ -360,7 +384,7 @@ pub(super) fn estimate_probabilities(
     let times: BTreeSet<_> = evenly_spaced.chain(scripted).collect();
     let mut before = None;
     let estimate = |at: Time| {
-        let mut past = World::new(&up_to(at)).map_err(|problem| problem.to_string())?;
+        let mut past = World::from_config(&up_to(at)).map_err(|problem| problem.to_string())?;
         past.set_expects_input(true);
         let happened = run_to_hit(&mut past, &parsed, at).is_some() || at == hit.at;
         let meets_condition = |sample: &u32| {

@@ -2,14 +2,20 @@
 
 pub mod shown;
 
-use switchyard_scenario::Scenario;
+#[cfg(test)]
+pub(crate) mod tests;
+
+use switchyard_scenario::{RunConfig, Scenario};
 
 macro_rules! table {
     ($($key:literal),+ $(,)?) => {
         /// The key and YAML source of every built-in scenario, in the order of the web page's
         /// scenario chooser. The page opens with the first one.
-        pub const SCENARIOS: &[(&str, &str)] =
-            &[$(($key, switchyard_base::static_text!("scenarios/", $key, ".yaml"))),+];
+        pub const SCENARIOS: &[(&str, &str)] = &[
+            $(($key, switchyard_base::static_text!("scenarios/", $key, ".yaml")),)+
+            #[cfg(test)]
+            tests::SCENARIO,
+        ];
 
         /// The key and title of every built-in scenario, in the order of [`SCENARIOS`]. The titles
         /// are extracted at compile time, so code that only shows titles does not link in the YAML
@@ -230,9 +236,14 @@ const fn to_array<const N: usize>(bytes: &[u8]) -> [u8; N] {
 }
 
 /// Returns the built-in scenario named `key`.
-pub fn scenario(key: &str) -> Option<Scenario> {
+pub fn config(key: &str) -> Option<RunConfig> {
     let (_, text) = SCENARIOS.iter().find(|(entry_key, _)| *entry_key == key)?;
-    Some(Scenario::parse(text).expect("a test reads every built-in scenario"))
+    Some(RunConfig::parse(text).expect("a test reads every built-in scenario"))
+}
+
+/// Returns the built-in scenario named `key`, unless it has keys that only [`config`] can return.
+pub fn scenario(key: &str) -> Option<Scenario> {
+    config(key)?.as_scenario().cloned()
 }
 
 /// Returns the scenario that the web page opens with.
@@ -246,24 +257,30 @@ pub use self::default_scenario as opening;
 
 /// Returns the key of the built-in scenario that equals `scenario`, if there is one.
 pub fn key_of(scenario: &Scenario) -> Option<&'static str> {
-    find(scenario, Scenario::eq)
+    find(&scenario.title, &|builtin| builtin.as_scenario() == Some(scenario))
+}
+
+/// Returns the key of the built-in scenario that equals `config`, if there is one.
+pub fn key_of_config(config: &RunConfig) -> Option<&'static str> {
+    find(&config.scenario.title, &|builtin| builtin == config)
 }
 
 /// Returns the key of the built-in scenario that has the same title as `scenario` and runs
 /// identically. Unlike [`key_of`], this accepts a copy with another summary, such as one stored
-/// before a correction.
+/// before a correction. The keys added after 0.1.0 are not compared.
 #[doc(hidden)]
 pub fn origin_of(scenario: &Scenario) -> Option<&'static str> {
-    find(scenario, |builtin, copy| {
-        builtin.title == copy.title && builtin.eq_ignoring_description(copy)
+    find(&scenario.title, &|builtin| {
+        builtin.scenario.title == scenario.title
+            && builtin.scenario.eq_ignoring_description(scenario)
     })
 }
 
-fn find(scenario: &Scenario, is_match: fn(&Scenario, &Scenario) -> bool) -> Option<&'static str> {
-    let contains_title =
-        |text: &str| !scenario.title.is_empty() && text.contains(scenario.title.as_str());
+/// Returns the key of the first built-in scenario that contains `title` and satisfies `is_match`.
+pub(crate) fn find(title: &str, is_match: &dyn Fn(&RunConfig) -> bool) -> Option<&'static str> {
+    let contains_title = |text: &str| !title.is_empty() && text.contains(title);
     let parses_to_match =
-        |text: &str| Scenario::parse(text).is_ok_and(|builtin| is_match(&builtin, scenario));
+        |text: &str| RunConfig::parse(text).is_ok_and(|builtin| is_match(&builtin));
     SCENARIOS
         .iter()
         .find(|(_, text)| contains_title(text) && parses_to_match(text))

@@ -70,8 +70,11 @@ pub use self::RuleViolation as Foul;
 macro_rules! table {
     ($($key:literal),+ $(,)?) => {
         /// The key and YAML source of every exercise, in the order of the lessons.
-        pub const EXERCISES: &[(&str, &str)] =
-            &[$(($key, switchyard_base::static_text!("learn/exercises/", $key, ".yaml"))),+];
+        pub const EXERCISES: &[(&str, &str)] = &[
+            $(($key, switchyard_base::static_text!("learn/exercises/", $key, ".yaml")),)+
+            #[cfg(test)]
+            builtin::tests::EXERCISE,
+        ];
     };
 }
 
@@ -172,18 +175,31 @@ impl Grade {
     }
 }
 
-/// Returns the built-in exercise named `key`.
+/// An [`Exercise`] with the rules that the released type has no field for.
+struct Rules {
+    exercise: Exercise,
+    /// The scenario keys added after 0.1.0.
+    additions: Additions,
+    student_seeds: Vec<u64>,
+}
+
+impl Rules {
+    /// Returns the exercise, unless that would drop keys of its scenario.
+    fn into_exercise(self) -> Option<Exercise> {
+        self.additions.is_empty().then_some(self.exercise)
+    }
+}
+
+/// Returns the built-in exercise named `key`, unless its scenario has keys that only
+/// [`Assignment::builtin`] can return.
 pub fn exercise(key: &str) -> Option<Exercise> {
-    let (key, text) = EXERCISES.iter().find(|(entry_key, _)| *entry_key == key)?;
-    Some(read(key, text).expect("a test reads every exercise"))
+    released::find_current(key)?.into_exercise()
 }
 
 /// Returns the built-in exercise that uses `scenario`: a current version if one does, and otherwise
 /// the earliest released version that does.
 pub fn find_by_scenario(scenario: &Scenario) -> Option<Exercise> {
-    released::current()
-        .chain(released::all())
-        .find_map(|(exercise, seeds)| adapt_to_run(exercise, &seeds, scenario))
+    released::find_run(scenario, &Additions::default())
 }
 
 /// The older name of [`find_by_scenario`].
@@ -207,7 +223,9 @@ fn adapt_to_run(
 /// # Errors
 /// Returns an error if `text` is not a valid exercise.
 pub fn read(key: &'static str, text: &str) -> Result<Exercise, String> {
-    ExerciseFile::parse(text)?.to_exercise(key, builtin::SCENARIOS)
+    ExerciseFile::parse(text)?.to_rules(key, builtin::SCENARIOS)?.into_exercise().ok_or_else(|| {
+        localise!("this scenario needs an Assignment", "这个场景需要用 Assignment 读取")
+    })
 }
 
 /// An event sink that collects the event categories of the current step and the fingerprint of the

@@ -88,20 +88,10 @@ impl Link {
         Self::from_scenario(scenario)
     }
 
-    /// Creates a link to the current time of `session`, with all its branches and hashes.
-    pub fn from_session(session: &Session) -> Self {
-        Self {
-            tree: session.tree(),
-            at: session.now(),
-            fingerprint: Some(session.fingerprint().value()),
-            marks: session.intermediate_hashes(),
-            ..Self::from_scenario(session.scenario().clone())
-        }
-    }
-
-    /// The older name of [`Self::from_session`].
+    /// Creates a link like [`RunLink::from_session`], but without the keys added after 0.1.0.
+    #[deprecated(note = "drops the keys added after 0.1.0: use `RunLink::from_session`")]
     pub fn of(session: &Session) -> Self {
-        Self::from_session(session)
+        RunLink::from_session(session).link
     }
 
     /// Returns the user's inputs in the branch being viewed.
@@ -128,7 +118,7 @@ impl Link {
 
     /// Returns the link's text, without `#`.
     pub fn encode(&self) -> String {
-        LinkPayload::from_link(self).text()
+        LinkPayload::new(self, &Additions::default()).text()
     }
 }
 
@@ -161,7 +151,14 @@ impl RunLink {
 
     /// Creates a link to the current time of `session`, with all its branches and hashes.
     pub fn from_session(session: &Session) -> Self {
-        Self { link: Link::from_session(session), additions: session.config().additions.clone() }
+        let link = Link {
+            tree: session.tree(),
+            at: session.now(),
+            fingerprint: Some(session.fingerprint().value()),
+            marks: session.marks(),
+            ..Link::from_scenario(session.scenario().clone())
+        };
+        Self { link, additions: session.config().additions.clone() }
     }
 
     /// The older name of [`Self::from_session`].
@@ -210,8 +207,7 @@ impl RunLink {
 
     /// Returns the link's text, without `#`.
     pub fn encode(&self) -> String {
-        LinkPayload { additions: self.additions.clone(), ..LinkPayload::from_link(&self.link) }
-            .text()
+        LinkPayload::new(&self.link, &self.additions).text()
     }
 
     /// Decodes a link from its text, with or without `#`, or from a whole URL.
@@ -247,6 +243,10 @@ struct LinkPayload {
     scenario: Option<Scenario>,
     #[serde(skip_serializing_if = "Additions::is_empty")]
     additions: Additions,
+    /// The path of additions that have lost their source. Encoding cannot fail, so it writes this
+    /// key, which no reader accepts.
+    #[serde(skip_deserializing, skip_serializing_if = "Option::is_none")]
+    source_moved_without_its_keys: Option<String>,
     /// The user's inputs in format 1, whose links had a single branch. Unused in the current
     /// format.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -299,8 +299,10 @@ fn is_first(index: &usize) -> bool {
 }
 
 impl LinkPayload {
-    fn from_link(link: &Link) -> Self {
-        let builtin = builtin::key_of(&link.scenario);
+    fn new(link: &Link, additions: &Additions) -> Self {
+        // The key stands for the scenario alone, and the additions are always written out.
+        let builtin =
+            builtin::find(&link.scenario.title, &|builtin| builtin.scenario == link.scenario);
         let branch = |branch: &SharedBranch| PackedBranch {
             name: branch.name.clone(),
             parent: branch.parent.map(|(parent, _)| parent),
@@ -313,7 +315,11 @@ impl LinkPayload {
             engine: link.engine.clone(),
             scenario: builtin.is_none().then(|| link.scenario.clone()),
             builtin: builtin.map(str::to_owned),
-            additions: Additions::default(),
+            additions: additions.clone(),
+            source_moved_without_its_keys: additions
+                .check_owners(&link.scenario)
+                .err()
+                .map(|problem| problem.path),
             inputs: Vec::new(),
             branches: link.tree.branches.iter().filter(|_| !is_default_tree).map(branch).collect(),
             branch: link.tree.present,
@@ -485,8 +491,8 @@ fn read(text: &str) -> Result<RunLink, LinkError> {
     let tree = packed.tree()?;
     let scenario = match (packed.scenario, packed.builtin) {
         (Some(scenario), _) => scenario,
-        (None, Some(key)) => match builtin::scenario(&key) {
-            Some(scenario) => scenario,
+        (None, Some(key)) => match builtin::config(&key) {
+            Some(config) => config.scenario,
             None => {
                 let key = hint::truncate_for_message(&key);
                 return fail(localise!(

@@ -360,16 +360,17 @@ impl Session {
 
     /// Returns the configuration with the current branch's inputs added to its script.
     pub fn to_config(&self) -> RunConfig {
-        self.config.with_scenario(self.to_scenario())
+        let mut config = self.config().clone();
+        config.scenario.script.extend_from_slice(self.inputs());
+        Step::sort_by_time(&mut config.scenario.script);
+        config
     }
 
     /// Returns the scenario with the current branch's inputs added to its script. Omits the keys
     /// added after 0.1.0.
+    #[deprecated(note = "drops the keys added after 0.1.0: use `to_config`")]
     pub fn to_scenario(&self) -> Scenario {
-        let mut scenario = self.scenario().clone();
-        scenario.script.extend(self.inputs().iter().cloned());
-        Step::sort_by_time(&mut scenario.script);
-        scenario
+        self.to_config().scenario
     }
 
     /// Returns the original configuration, without the user's inputs.

@@ -226,7 +226,7 @@ fn param_json(param: &Param) -> Value {
 
 fn scenarios() -> Vec<Item> {
     let item = |(key, _): &(&'static str, &str)| {
-        let scenario = builtin::scenario(key).unwrap_or_default();
+        let scenario = builtin::config(key).unwrap_or_default().scenario;
         let subject = switchyard::subject::PictureKind::from_scenario(&scenario).key();
         Item {
             group: subject,

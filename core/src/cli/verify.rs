@@ -10,7 +10,7 @@ use switchyard::exercise::{
     self, Assignment, CodeError, Exercise, Grade, ReplayMatch, VerifiedSolution,
 };
 use switchyard::link;
-use switchyard::scenario::Step;
+use switchyard::scenario::{RunConfig, Step};
 
 #[derive(Args)]
 pub struct Options {
@@ -132,9 +132,9 @@ pub fn read_assignment(source: &str) -> Result<Assignment> {
 /// the exercise's default seed.
 fn grade_link(text: &str, custom_exercise: Option<Assignment>) -> Result<Report> {
     let link::RunLink { link, additions, .. } = link::RunLink::decode(text)?;
-    let candidate = custom_exercise
-        .or_else(|| Assignment::released(exercise::find_by_scenario(&link.scenario)?));
-    let candidate = candidate.filter(|candidate| *candidate.additions() == additions);
+    let config = RunConfig::new(link.scenario.clone(), additions);
+    let candidate = custom_exercise.or_else(|| Assignment::from_config(&config));
+    let candidate = candidate.filter(|candidate| *candidate.additions() == config.additions);
     let Some((exercise, assignment)) =
         candidate.and_then(|candidate| Some((candidate.exercise_in(&link.scenario)?, candidate)))
     else {
@@ -144,7 +144,7 @@ fn grade_link(text: &str, custom_exercise: Option<Assignment>) -> Result<Report>
     };
     let exercise = &exercise;
     let grade = exercise
-        .grade_with(&additions, link.inputs())
+        .grade_with(&config.additions, link.inputs())
         .map_err(|violation| anyhow::anyhow!("{}: {violation}", exercise.key))?;
     let solved = grade.is_solved(exercise);
     // A completion code for a per-student seed needs the student's ID, which a link does not

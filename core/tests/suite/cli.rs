@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
 use switchyard::builtin;
 use switchyard::clock::Time;
-use switchyard::link::{self, Link};
+use switchyard::link::{self, Link, RunLink};
 use switchyard::scenario::Input;
 use switchyard::session::Session;
 
@@ -298,7 +298,7 @@ fn a_shared_link_runs() {
         "note: this version runs the shared scenario differently: equal for 0 events\n"
     );
     // The note names the two checkpoint hashes between which the runs diverge.
-    let mut shared = Link { fingerprint: Some(1), ..Link::from_session(&session) };
+    let mut shared = Link { fingerprint: Some(1), ..RunLink::from_session(&session).link };
     assert!(shared.marks.len() > 3, "{:?}", shared.marks);
     let [equal_count, diverged_by] = [shared.marks[1].seq.0 + 1, shared.marks[2].seq.0];
     shared.marks[2..].iter_mut().for_each(|mark| mark.hash ^= 1);

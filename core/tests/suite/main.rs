@@ -9,6 +9,7 @@
 #![allow(clippy::unwrap_used)]
 
 mod added_scenario_keys;
+mod added_keys_in_lab;
 mod capacity;
 mod check_cli;
 mod cli;

@@ -5,7 +5,7 @@ use crate::protocol_params::{describe_replica, join_sentences};
 use switchyard_base::clock::Time;
 use switchyard_consensus::{ControlPolicy, ReplicaView, Term};
 use switchyard_diagram::{Text, text};
-use switchyard_scenario::{DirectedLink, Impair, Input, Scenario, Slow, Step};
+use switchyard_scenario::{DirectedLink, Impair, Input, RunConfig, Slow, Step};
 use switchyard_trace::predicate::{Facts as _, NodeState};
 use switchyard_world::view::ControlView;
 use switchyard_world::world::World;
@@ -15,10 +15,11 @@ const ENTRIES_SHOWN: usize = 8;
 /// Appends to each line the term and the log of every replica that is up and has changed since the
 /// previous line. `lines` must be in time order.
 pub(super) fn add_replica_states(
-    scenario: &Scenario,
+    config: &RunConfig,
     lines: impl Iterator<Item = (Time, Text)>,
 ) -> Result<Vec<Text>, String> {
-    let mut world = World::new(scenario).map_err(|problem| problem.to_string())?;
+    let scenario = &config.scenario;
+    let mut world = World::from_config(config).map_err(|problem| problem.to_string())?;
     let mut before = Vec::new();
     let with_states = |(at, line): (Time, Text)| {
         let Some(control) = scenario.control.as_ref().filter(|_| scenario.is_replicated()) else {

@@ -7,8 +7,8 @@
 
 use super::file::{ExerciseFile, SUPPORTED_INPUTS, parse_goals};
 use super::{
-    CODE_EXERCISES, CodeError, CodeExerciseRules, EXERCISES, Exercise, Grade, RuleViolation,
-    VerifiedSolution, completion_code,
+    CODE_EXERCISES, CodeError, CodeExerciseRules, EXERCISES, Exercise, Grade, RuleViolation, Rules,
+    VerifiedSolution, completion_code, released,
 };
 use crate::session::{AdvanceOutcome, Session, Watch};
 use crate::{builtin, link};
@@ -40,7 +40,7 @@ pub struct Assignment {
     name: String,
     file: ExerciseFile,
     exercise: Exercise,
-    /// The scenario keys added after 0.1.0. Only a teacher's exercise has any.
+    /// The scenario keys added after 0.1.0.
     additions: Additions,
     choices: Vec<Predicate>,
     coding: Option<CodeExerciseRules>,
@@ -52,40 +52,44 @@ pub struct Assignment {
 impl Assignment {
     /// Returns the built-in exercise named `key`.
     pub fn builtin(key: &str) -> Option<Self> {
-        if let Some((key, text)) = CODE_EXERCISES.iter().find(|(entry_key, _)| *entry_key == key) {
-            let file = ExerciseFile::parse(text).ok()?;
-            let exercise = file.to_exercise(key, builtin::SCENARIOS).ok()?;
-            let coding = Some(
-                CodeExerciseRules::new(file.write?, &file, &exercise.scenario.clone().into())
-                    .ok()?,
-            );
-            return Some(Self { coding, ..Self::from_parts(exercise, file) });
+        let (key, text) =
+            CODE_EXERCISES.iter().chain(EXERCISES).find(|(entry_key, _)| *entry_key == key)?;
+        let file = ExerciseFile::parse(text).ok()?;
+        let Rules { exercise, additions, .. } = file.to_rules(key, builtin::SCENARIOS).ok()?;
+        let mut assignment = Self::from_parts(exercise, additions, file);
+        if let Some(role) = assignment.file.write {
+            assignment.coding =
+                Some(CodeExerciseRules::new(role, &assignment.file, &assignment.config()).ok()?);
         }
-        let (_, text) = EXERCISES.iter().find(|(entry_key, _)| *entry_key == key)?;
-        Some(Self::from_parts(super::exercise(key)?, ExerciseFile::parse(text).ok()?))
+        Some(assignment)
+    }
+
+    /// Returns the built-in exercise that uses `config`, preferring a current version. The result
+    /// has no student.
+    pub fn from_config(config: &RunConfig) -> Option<Self> {
+        Self::released(released::find_run(&config.scenario, &config.additions)?)
     }
 
     /// Wraps any released version of a built-in exercise, with the texts of the current version and
     /// no student.
     pub fn released(mut exercise: Exercise) -> Option<Self> {
-        let mut file = Self::builtin(exercise.key)?.file;
-        if let Some((released, student_seeds)) =
-            super::released::find_version(exercise.key, exercise.version)
-        {
-            exercise.scenario.seed = released.scenario.seed;
-            file.student_seeds = student_seeds;
+        let Self { mut file, mut additions, .. } = Self::builtin(exercise.key)?;
+        if let Some(rules) = released::find_version(exercise.key, exercise.version) {
+            exercise.scenario.seed = rules.exercise.scenario.seed;
+            file.student_seeds = rules.student_seeds;
+            additions = rules.additions;
         }
-        Some(Self::from_parts(exercise, file))
+        Some(Self::from_parts(exercise, additions, file))
     }
 
-    fn from_parts(exercise: Exercise, file: ExerciseFile) -> Self {
+    fn from_parts(exercise: Exercise, additions: Additions, file: ExerciseFile) -> Self {
         let name = completion_code::versioned_name(&exercise);
         let seed = exercise.scenario.seed;
         Self {
             name,
             file,
             exercise,
-            additions: Additions::default(),
+            additions,
             choices: Vec::new(),
             coding: None,
             student: None,
@@ -196,7 +200,7 @@ impl Assignment {
                 "应有目标以及 may 和 inputs_max；或者有至少 2 个选项而没有目标"
             ));
         }
-        let (exercise, additions) = file.to_rules(CUSTOM_KEY, builtin::SCENARIOS)?;
+        let Rules { exercise, additions, .. } = file.to_rules(CUSTOM_KEY, builtin::SCENARIOS)?;
         let config = RunConfig::new(exercise.scenario.clone(), additions);
         let coding =
             file.write.map(|role| CodeExerciseRules::new(role, &file, &config)).transpose()?;
@@ -235,13 +239,8 @@ impl Assignment {
         rules.sort_all_objects();
         // The shift keeps 48 bits, which are 12 hex digits.
         let name = format!("{CUSTOM_KEY}-{:012x}", xxh64(rules.to_string().as_bytes(), 0) >> 16);
-        let assignment = Self {
-            name,
-            choices,
-            coding,
-            additions: config.additions,
-            ..Self::from_parts(exercise, file)
-        };
+        let assignment =
+            Self { name, choices, coding, ..Self::from_parts(exercise, config.additions, file) };
         if is_exercise || assignment.coding.is_some() || assignment.correct_choice().is_some() {
             Ok(assignment)
         } else {
@@ -393,12 +392,17 @@ impl Assignment {
     /// Returns an error if the code does not prove a solution. The error is [`CodeError::Unknown`]
     /// if the code is for another exercise, or if this is a prediction or a code exercise.
     pub fn verify(&self, text: &str) -> Result<VerifiedSolution, CodeError> {
-        let rules = || (self.clone().for_student("").exercise, self.file.student_seeds.clone());
-        let earlier_version = |name: &str| {
-            completion_code::find_exercise(name)
-                .filter(|(exercise, _)| !self.is_custom() && exercise.key == self.exercise.key)
+        let rules = || Rules {
+            exercise: self.clone().for_student("").exercise,
+            additions: self.additions.clone(),
+            student_seeds: self.file.student_seeds.clone(),
         };
-        completion_code::verify_among(text, &self.additions, |name| {
+        let earlier_version = |name: &str| {
+            completion_code::find_exercise(name).filter(|Rules { exercise, .. }| {
+                !self.is_custom() && exercise.key == self.exercise.key
+            })
+        };
+        completion_code::verify_among(text, |name| {
             if name == self.name { self.has_codes().then(rules) } else { earlier_version(name) }
         })
     }

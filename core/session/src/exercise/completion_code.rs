@@ -1,7 +1,7 @@
 //! Completion codes, which prove that an exercise was solved: encoding, decoding and verification
 //! by replay.
 
-use super::{Exercise, Grade, RuleViolation, released};
+use super::{Exercise, Grade, RuleViolation, Rules, released};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use miniz_oxide::deflate::compress_to_vec;
@@ -199,8 +199,8 @@ pub(super) fn make_code(
     Ok(format!("{CODE_PREFIX}.{name}.{}", URL_SAFE_NO_PAD.encode(content)))
 }
 
-/// Returns the exercise version that `name` refers to in a code, with its student seeds.
-pub(super) fn find_exercise(name: &str) -> Option<(Exercise, Vec<u64>)> {
+/// Returns the exercise version that `name` refers to in a code.
+pub(super) fn find_exercise(name: &str) -> Option<Rules> {
     let parse_version = |(key, version): (&str, &str)| {
         Some((key.to_owned(), version.parse().ok().filter(|number| *number > 1)?))
     };
@@ -215,14 +215,13 @@ pub(super) fn find_exercise(name: &str) -> Option<(Exercise, Vec<u64>)> {
 /// # Errors
 /// Returns an error if the code does not prove a solution.
 pub fn verify(text: &str) -> Result<VerifiedSolution, CodeError> {
-    verify_among(text, &Additions::default(), find_exercise)
+    verify_among(text, find_exercise)
 }
 
-/// Verifies a completion code, using `lookup` to find its exercise and student seeds by name.
+/// Verifies a completion code, using `lookup` to find the rules of its exercise by name.
 pub(super) fn verify_among(
     text: &str,
-    additions: &Additions,
-    lookup: impl FnOnce(&str) -> Option<(Exercise, Vec<u64>)>,
+    lookup: impl FnOnce(&str) -> Option<Rules>,
 ) -> Result<VerifiedSolution, CodeError> {
     let text = text.trim();
     let mut parts = text.splitn(3, '.');
@@ -230,12 +229,12 @@ pub(super) fn verify_among(
     else {
         return Err(CodeError::NoCode(truncate_for_message(text)));
     };
-    let (mut exercise, seeds) =
+    let Rules { mut exercise, ref additions, student_seeds } =
         lookup(name).ok_or_else(|| CodeError::Unknown(truncate_for_message(name)))?;
     let Content { fingerprint, student, inputs } =
         unpack(name, content).ok_or(CodeError::Changed)?;
     exercise.scenario.seed = student
-        .and_then(|student| student_seed(&student, &seeds))
+        .and_then(|student| student_seed(&student, &student_seeds))
         .unwrap_or(exercise.scenario.seed);
     let grade = exercise.grade_with(additions, &inputs).map_err(CodeError::Foul)?;
     let is_same_run = low_bytes(grade.fingerprint) == fingerprint;
@@ -317,7 +316,7 @@ fn low_bytes(hash: u64) -> [u8; 4] {
 mod tests {
     use super::*;
     use crate::exercise::exercise;
-    use crate::link::{Link, decode};
+    use crate::link::{RunLink, decode};
     use crate::session::Session;
     use crate::start::SEED_PERTURBATION;
 
@@ -363,7 +362,7 @@ mod tests {
         let scenario = crate::builtin::scenario("leader-crash").unwrap();
         let mut session = Session::new(scenario).unwrap();
         session.seek(Time(9_000_000));
-        let link = Link::from_session(&session).encode();
+        let link = RunLink::from_session(&session).encode();
         let (reopened, divergence) = decode(&link).unwrap().open().unwrap();
         assert_eq!(reopened.fingerprint(), session.fingerprint());
         assert_eq!(divergence, None);

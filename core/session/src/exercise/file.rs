@@ -1,14 +1,14 @@
 //! The file format of exercises, built-in or written by a teacher: the rules and the texts shown to
 //! the student.
 
-use super::Exercise;
+use super::{Exercise, Rules};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use switchyard_base::clock::Time;
 use switchyard_base::hint;
 use switchyard_policies::script::Role;
 use switchyard_scenario::is_default;
-use switchyard_scenario::{Additions, RunConfig, Scenario, from_text};
+use switchyard_scenario::{RunConfig, Scenario, from_text};
 use switchyard_text::{localise, phrase};
 use switchyard_trace::predicate::Predicate;
 
@@ -281,24 +281,11 @@ impl ExerciseFile {
 
     /// Builds the exercise's rules. `scenarios` holds the key and source of each scenario that the
     /// file may refer to.
-    pub(super) fn to_exercise(
-        &self,
-        key: &'static str,
-        scenarios: &[(&str, &str)],
-    ) -> Result<Exercise, String> {
-        let (exercise, additions) = self.to_rules(key, scenarios)?;
-        additions.is_empty().then_some(exercise).ok_or_else(|| {
-            localise!("this scenario needs an Assignment", "这个场景需要用 Assignment 读取")
-        })
-    }
-
-    /// Builds the exercise's rules like `to_exercise`, and also returns the scenario keys added
-    /// after 0.1.0.
     pub(super) fn to_rules(
         &self,
         key: &'static str,
         scenarios: &[(&str, &str)],
-    ) -> Result<(Exercise, Additions), String> {
+    ) -> Result<Rules, String> {
         let text = match self.scenario.as_str() {
             Some(name) => match scenarios.iter().find(|(entry_name, _)| *entry_name == name) {
                 Some((_, text)) => (*text).to_owned(),
@@ -326,8 +313,8 @@ impl ExerciseFile {
         let version = self.version.unwrap_or(1);
         let may = self.may.clone();
         let inputs_max = self.inputs_max;
-        Ok((
-            Exercise {
+        Ok(Rules {
+            exercise: Exercise {
                 key,
                 version,
                 may,
@@ -338,7 +325,8 @@ impl ExerciseFile {
                 scenario,
             },
             additions,
-        ))
+            student_seeds: self.student_seeds.clone(),
+        })
     }
 }
 

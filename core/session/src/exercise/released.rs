@@ -6,8 +6,9 @@
 //! the `released/` subfolder. They change for only one reason: if a correction to a metric would
 //! make submitted solutions miss a bound, the bound is adjusted to match.
 
-use super::{EXERCISES, Exercise, ExerciseFile};
+use super::{EXERCISES, Exercise, ExerciseFile, Rules, adapt_to_run};
 use crate::builtin;
+use switchyard_scenario::{Additions, Scenario};
 
 /// A released exercise: its key, version and YAML source, and the key and source of the built-in
 /// scenario that it uses, if any.
@@ -59,67 +60,81 @@ released! {
     2 "turns",
 }
 
-/// Returns every released version of every exercise, with its student seeds.
-pub(super) fn all() -> impl Iterator<Item = (Exercise, Vec<u64>)> {
+/// Returns every released version of every exercise.
+fn all() -> impl Iterator<Item = Rules> {
     RELEASED.iter().map(|(key, _, text, scenarios)| read(key, text, scenarios))
 }
 
-/// Returns the current version of every exercise, with its student seeds.
-pub(super) fn current() -> impl Iterator<Item = (Exercise, Vec<u64>)> {
-    EXERCISES.iter().map(|(key, text)| read(key, text, builtin::SCENARIOS))
+/// Returns the exercise that uses `scenario` with `additions`, preferring a current version.
+pub(super) fn find_run(scenario: &Scenario, additions: &Additions) -> Option<Exercise> {
+    let current = EXERCISES.iter().map(|(key, text)| read(key, text, builtin::SCENARIOS));
+    current
+        .chain(all())
+        .filter(|rules| rules.additions == *additions)
+        .find_map(|rules| adapt_to_run(rules.exercise, &rules.student_seeds, scenario))
 }
 
-/// Returns `version` of the exercise `key`, with its student seeds. Also finds a current version
-/// that is not yet released.
-pub(super) fn find_version(key: &str, version: u32) -> Option<(Exercise, Vec<u64>)> {
+/// Returns the current version of the exercise `key`.
+pub(super) fn find_current(key: &str) -> Option<Rules> {
+    let (key, text) = EXERCISES.iter().find(|(entry_key, _)| *entry_key == key)?;
+    Some(read(key, text, builtin::SCENARIOS))
+}
+
+/// Returns `version` of the exercise `key`. Also finds a current version that is not yet released.
+pub(super) fn find_version(key: &str, version: u32) -> Option<Rules> {
     if let Some((key, _, text, scenarios)) = RELEASED
         .iter()
         .find(|(entry_key, entry_version, ..)| (*entry_key, *entry_version) == (key, version))
     {
         return Some(read(key, text, scenarios));
     }
-    let (key, text) = EXERCISES.iter().find(|(entry_key, _)| *entry_key == key)?;
-    Some(read(key, text, builtin::SCENARIOS)).filter(|(latest, _)| latest.version == version)
+    find_current(key).filter(|latest| latest.exercise.version == version)
 }
 
-fn read(key: &'static str, text: &str, scenarios: &[(&str, &str)]) -> (Exercise, Vec<u64>) {
-    let rules = |file: ExerciseFile| Ok((file.to_exercise(key, scenarios)?, file.student_seeds));
-    ExerciseFile::parse(text).and_then(rules).expect("a test reads every exercise")
+fn read(key: &'static str, text: &str, scenarios: &[(&str, &str)]) -> Rules {
+    ExerciseFile::parse(text)
+        .and_then(|file| file.to_rules(key, scenarios))
+        .expect("a test reads every exercise")
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::exercise::exercise;
-    use switchyard_scenario::Scenario;
 
     /// Formats everything that determines whether inputs solve `exercise`, which excludes the
     /// scenario's title and summary.
-    fn describe(exercise: &Exercise) -> String {
+    fn describe(Rules { exercise, additions, .. }: &Rules) -> String {
         let Exercise { may, inputs_max, reach, never, end, .. } = exercise;
         let scenario =
             Scenario { title: String::new(), summary: String::new(), ..exercise.scenario.clone() };
-        format!("{may:?} {inputs_max} {reach:?} {never:?} {end:?}\n{}", scenario.to_yaml())
+        format!(
+            "{may:?} {inputs_max} {reach:?} {never:?} {end:?} {additions:?}\n{}",
+            scenario.to_yaml()
+        )
     }
 
     #[test]
     fn an_exercise_that_differs_from_its_release_has_another_version() {
         for (key, text) in EXERCISES {
-            let latest = exercise(key).unwrap();
-            let (released, seeds) = find_version(key, latest.version).unwrap();
-            assert_eq!(seeds, ExerciseFile::parse(text).unwrap().student_seeds, "{key}");
-            assert_eq!(released.key, *key);
-            assert_eq!(released.version, latest.version);
+            let latest = find_current(key).unwrap();
+            let released = find_version(key, latest.exercise.version).unwrap();
+            assert_eq!(
+                released.student_seeds,
+                ExerciseFile::parse(text).unwrap().student_seeds,
+                "{key}"
+            );
+            assert_eq!(released.exercise.key, *key);
+            assert_eq!(released.exercise.version, latest.exercise.version);
             assert!(
                 describe(&released) == describe(&latest),
                 "{key}: the exercise or its scenario is another than version {} as it was released: write `version: {}` \
                  into static/learn/exercises/{key}.yaml",
-                latest.version,
-                latest.version + 1
+                latest.exercise.version,
+                latest.exercise.version + 1
             );
         }
         assert!(
-            all().all(|(released, _)| exercise(released.key).is_some()),
+            all().all(|released| find_current(released.exercise.key).is_some()),
             "a released exercise stays"
         );
     }

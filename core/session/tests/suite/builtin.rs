@@ -1,13 +1,15 @@
 //! Tests that each built-in scenario is valid and meets its own expectations.
 
-use switchyard_scenario::{RUN_METRICS, Scenario};
-use switchyard_session::builtin::{SCENARIOS, TITLES, key_of, origin_of, scenario};
+use switchyard_scenario::{RUN_METRICS, RunConfig, Scenario};
+use switchyard_session::builtin::{
+    SCENARIOS, TITLES, config, key_of, key_of_config, origin_of, scenario,
+};
 use switchyard_trace::trace::Fingerprint;
 use switchyard_world::expect::{check_expectations, metric_value};
 use switchyard_world::world::World;
 
-fn run_to_end(scenario: &Scenario) -> World {
-    let mut world = World::new(scenario).expect("built-in scenarios are sound");
+fn run_to_end(config: &RunConfig) -> World {
+    let mut world = World::from_config(config).expect("built-in scenarios are sound");
     let until = world.end_time();
     world.run(until, &mut Fingerprint::default());
     world
@@ -17,15 +19,15 @@ fn run_to_end(scenario: &Scenario) -> World {
 fn builtin_scenarios_are_valid_and_meet_their_expectations() {
     assert_eq!(SCENARIOS.len(), TITLES.len());
     for ((key, text), listed) in SCENARIOS.iter().zip(TITLES) {
-        let parsed = Scenario::parse(text).unwrap_or_else(|error| panic!("{key}: {error}"));
-        assert_eq!((*key, parsed.title.as_str()), *listed);
-        assert!(!parsed.title.is_empty(), "{key} tells what it shows");
-        assert!(parsed.summary.ends_with('.'), "{key} tells what it shows");
-        assert!(!parsed.expect.is_empty(), "{key} makes claims");
-        assert_eq!(key_of(&parsed), Some(*key));
-        assert_eq!(Scenario::parse(&parsed.to_yaml()).as_ref(), Ok(&parsed), "{key} reads back");
+        let parsed = RunConfig::parse(text).unwrap_or_else(|error| panic!("{key}: {error}"));
+        assert_eq!((*key, parsed.scenario.title.as_str()), *listed);
+        assert!(!parsed.scenario.title.is_empty(), "{key} tells what it shows");
+        assert!(parsed.scenario.summary.ends_with('.'), "{key} tells what it shows");
+        assert!(!parsed.scenario.expect.is_empty(), "{key} makes claims");
+        assert_eq!(key_of_config(&parsed), Some(*key));
+        assert_eq!(RunConfig::parse(&parsed.to_yaml()).as_ref(), Ok(&parsed), "{key} reads back");
         let world = run_to_end(&parsed);
-        let unmet: Vec<_> = check_expectations(&parsed, &world.view(), &world)
+        let unmet: Vec<_> = check_expectations(&parsed.scenario, &world.view(), &world)
             .into_iter()
             .filter(|claim| !claim.is_met())
             .collect();
@@ -43,7 +45,7 @@ fn copy_with_an_older_summary_has_an_origin_but_no_key() {
 
 #[test]
 fn every_metric_allowed_in_expectations_has_a_value() {
-    let view = run_to_end(&scenario("playground").expect("it is in the table")).view();
+    let view = run_to_end(&config("playground").expect("it is in the table")).view();
     let mut names: Vec<String> = RUN_METRICS.iter().map(|name| (*name).to_owned()).collect();
     for prefix in ["all", "classes.web"] {
         names.extend(

@@ -17,7 +17,7 @@ use switchyard_scenario::{
     Network, NodeSpec, Policies, Scenario, Slow, Source, Step, Submit, TaskSpec,
 };
 use switchyard_session::builtin;
-use switchyard_session::link::{self, Link};
+use switchyard_session::link::{self, Link, RunLink};
 use switchyard_session::session::{BranchTree, IntermediateHash, Session, SharedBranch};
 
 /// Generates durations of up to 30 years. Beyond about 60, seconds as an `f64` no longer resolve
@@ -566,13 +566,13 @@ fn shared_session_has_the_same_branches_and_continues_identically() {
     session.rename_branch(session.branch(), "the other one").unwrap();
     session.seek(Time(7_000_000));
     session.compare(Some(session.branches()[0].id));
-    let link = Link::from_session(&session);
+    let link = RunLink::from_session(&session).link;
     let (mut opened, divergence) = link::decode(&link.encode()).unwrap().open().unwrap();
     assert_eq!(divergence, None);
     assert_eq!(opened.tree(), session.tree());
     assert_eq!(opened.view(), session.view());
     assert_eq!(opened.branch_point(), session.branch_point());
-    assert_eq!(Link::from_session(&opened), link);
+    assert_eq!(RunLink::from_session(&opened).link, link);
     for session in [&mut session, &mut opened] {
         session.switch_branch(session.branches()[0].id);
         session.seek(Time(12_000_000));

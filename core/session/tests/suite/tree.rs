@@ -48,7 +48,7 @@ fn state(session: &Session) -> State {
 fn assert_same_as_fresh(session: &mut Session, context: &str) {
     let now = session.now();
     session.seek(now); // Finish all events of the current microsecond.
-    let mut fresh = Session::new(session.to_scenario()).unwrap();
+    let mut fresh = Session::from_config(session.to_config()).unwrap();
     fresh.seek(now);
     assert_eq!(fresh.fingerprint(), session.fingerprint(), "{context}");
     let [expected, actual] = [fresh.view(), session.view()];

@@ -34,13 +34,18 @@ impl<'a> CodeGrader<'a> {
 
     fn grade_run(&self, run_link: &RunLink) -> Result<TestResult> {
         let RunLink { link, additions, .. } = run_link;
-        let exercise = self.assignment.exercise_in(&link.scenario).or_else(|| {
-            // A run of an earlier version of the exercise is accepted too.
-            exercise::find_by_scenario(&link.scenario)
+        let config = RunConfig::new(link.scenario.clone(), additions.clone());
+        // A run of an earlier version of the exercise is accepted too.
+        let earlier_version = || {
+            Assignment::from_config(&config)?
+                .exercise_in(&link.scenario)
                 .filter(|earlier| earlier.key == self.assignment.exercise().key)
-        });
-        let exercise = exercise
+        };
+        let exercise = self
+            .assignment
+            .exercise_in(&link.scenario)
             .filter(|_| additions == self.assignment.additions())
+            .or_else(earlier_version)
             .ok_or_else(|| anyhow!("the link's scenario is not that of the exercise"))?;
         if exercise
             .grade_with(additions, link.inputs())
@@ -49,8 +54,7 @@ impl<'a> CodeGrader<'a> {
         {
             return Ok(solved_result());
         }
-        let mut replay_link =
-            RunLink::from_config(RunConfig::new(link.scenario.clone(), additions.clone()));
+        let mut replay_link = RunLink::from_config(config);
         replay_link.link.tree = BranchTree::single_branch(link.inputs().to_vec());
         let url = format!("{}#{}", self.page_url, replay_link.encode());
         Ok(TestResult {
