@@ -11,7 +11,8 @@ use super::threat::ThreatScenario;
 use serde::{Deserialize, Serialize};
 use switchyard_scenario::is_default;
 use switchyard_scenario::{Problem, ScenarioError, read_checked, to_yaml};
-use switchyard_session::link::{LINK_LIMIT, pack, unpack};
+use switchyard_session::internal::{pack, unpack};
+use switchyard_session::link::LINK_LIMIT;
 
 /// The keys that distinguish an experiment from a scenario of the scheduler. A file has one of
 /// them.

@@ -22,7 +22,7 @@ use switchyard_base::rng::Rng;
 use switchyard_consensus::{ControlPolicy, Invariant};
 use switchyard_diagram::{FailureEstimate, Text, text};
 use switchyard_scenario::{Input, RunConfig, Scenario, Step};
-use switchyard_session::export::exceeds_lease_drift;
+use switchyard_session::internal::exceeds_lease_drift;
 use switchyard_session::link::RunLink;
 use switchyard_trace::predicate::{EventCategories, Facts as _, Predicate};
 use switchyard_trace::trace::{DecisionCandidate, Event, EventKind, Sink};

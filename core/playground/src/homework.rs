@@ -139,7 +139,6 @@ struct Sheet {
 impl Homework {
     /// Returns English notes on the guesses and omissions made when reading the table. The answers
     /// are based on that interpretation.
-    #[doc(hidden)]
     pub fn notes(&self) -> &[String] {
         &self.notes
     }

@@ -6,7 +6,6 @@
 //! its own it promises no compatibility.
 
 pub use switchyard_algorithms::{kube, optimize};
-#[doc(hidden)]
 pub use switchyard_base::{candidate, interpreter, limit, order, yaml};
 pub use switchyard_base::{clock, dist, event_queue, failure, graph, hint, ids, policy, rng};
 pub use switchyard_cluster as cluster;
@@ -17,7 +16,9 @@ pub use switchyard_policies::{
     script, standby,
 };
 pub use switchyard_scenario as scenario;
-pub use switchyard_session::{builtin, causality, cost, exercise, export, link, race, session};
+pub use switchyard_session::{
+    builtin, causality, cost, exercise, export, internal, link, race, session,
+};
 pub use switchyard_trace::{check, predicate, trace};
 pub use switchyard_world::{expect, ledger, progress, stats, swarm, view, world};
 

@@ -93,7 +93,6 @@ impl<'de> de::Visitor<'de> for CallVisitor {
 impl Additions {
     /// Returns the calls of `scenario.workload[index]`, whether they were written as a list or as a
     /// single class name.
-    #[doc(hidden)]
     pub fn calls(&self, scenario: &Scenario, index: usize) -> Vec<Call> {
         match &self.source(index).calls[..] {
             [] => scenario.workload[index].calls.as_deref().map(Call::to).into_iter().collect(),
@@ -103,12 +102,10 @@ impl Additions {
 }
 
 /// Calls that begin together: the index of each called source, and the probability.
-#[doc(hidden)]
 pub type CallStage = Vec<(usize, f64)>;
 
 /// The graph of calls between workload sources. Invariant: it has no cycle.
 #[derive(Clone, Debug, Default)]
-#[doc(hidden)]
 pub struct CallGraph {
     /// The call stages of each source.
     pub stages: Vec<Vec<CallStage>>,
@@ -119,6 +116,10 @@ pub struct CallGraph {
 }
 
 impl CallGraph {
+    /// Builds the graph.
+    ///
+    /// # Errors
+    /// Returns an error if a class cannot be called, or the calls form a cycle or exceed a limit.
     pub fn new(scenario: &Scenario, additions: &Additions) -> Result<Self, Problem> {
         // A call goes to the first source of its class.
         let sources: BTreeMap<_, _> = scenario

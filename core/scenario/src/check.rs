@@ -15,7 +15,6 @@ mod script;
 mod services;
 
 pub use elastic::{DATA_NODES, DATA_NODES_MAX};
-#[doc(hidden)]
 pub use resilience::ResilienceContext;
 
 use super::{Binding, Policies, Scenario, VERSION};

@@ -19,7 +19,6 @@ impl Policies {
     }
 
     /// Sets the predictor and keeps the autoscaler, which an assignment to `predict` would drop.
-    #[doc(hidden)]
     pub fn set_predictor(&mut self, predictor: PredictPolicy) {
         let autoscaler = self.replace_autoscaler(None);
         self.predict = predictor;

@@ -312,7 +312,6 @@ impl Scenario {
 
     /// Returns whether `other` differs at most in title and summary, which may be corrected after a
     /// copy was stored.
-    #[doc(hidden)]
     pub fn eq_ignoring_description(&self, other: &Self) -> bool {
         Self { title: other.title.clone(), summary: other.summary.clone(), ..self.clone() }
             == *other
@@ -594,7 +593,6 @@ impl Network {
     pub const REPLICATED_LATENCY: Duration = Duration::from_millis(1);
 
     /// Returns the region of the control node at `index`.
-    #[doc(hidden)]
     pub fn control_region(&self, index: usize) -> Option<&str> {
         self.control.get(index).or(self.region.as_ref()).map(String::as_str)
     }

@@ -191,7 +191,9 @@ impl Scenario {
     /// Checks that `name` is a valid metric name, and that the class, node or other item in it
     /// exists in this scenario. A metric of a feature that the scenario does not use may still be
     /// accepted.
-    #[doc(hidden)]
+    ///
+    /// # Errors
+    /// Returns an error that says which part of `name` is unknown.
     pub fn check_metric_name(&self, name: &str) -> Result<(), String> {
         let parts: Vec<_> = name.split('.').collect();
         match parts[..] {

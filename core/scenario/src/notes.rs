@@ -102,7 +102,6 @@ impl RunConfig {
 
     /// Returns notes like [`RunConfig::notes`] for time `now` of a run that received `inputs`.
     /// Policies set by steps count only if they are active at that time.
-    #[doc(hidden)]
     pub fn notes_at(&self, now: Time, inputs: &[Step]) -> Vec<Note> {
         let scenario = &self.scenario;
         let mut past: Vec<_> =

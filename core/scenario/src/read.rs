@@ -115,7 +115,9 @@ impl Scenario {
 
     /// Parses a scenario like [`Scenario::parse_with`], but accepts a text longer than
     /// [`TEXT_LIMIT`].
-    #[doc(hidden)]
+    ///
+    /// # Errors
+    /// Returns an error if the text or an override is invalid.
     pub fn parse_long(text: &str, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
         read_and_check(yaml::parse_long(&repair_yaml(text))?, overrides, AcceptedKeys::Released)
             .map(|config| config.scenario)
@@ -169,7 +171,9 @@ impl RunConfig {
 
     /// Parses a scenario file like [`RunConfig::parse_with`], but accepts a text longer than
     /// [`TEXT_LIMIT`].
-    #[doc(hidden)]
+    ///
+    /// # Errors
+    /// Returns an error if the text or an override is invalid.
     pub fn parse_long(text: &str, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
         read_and_check(yaml::parse_long(&repair_yaml(text))?, overrides, AcceptedKeys::All)
     }
@@ -301,7 +305,6 @@ pub fn from_text<T: serde::de::DeserializeOwned>(text: &str) -> Result<T, Scenar
 
 /// Deserialises `text` with `overrides` applied, and validates it with `check`. A problem is
 /// reported with its position in `text`.
-#[doc(hidden)]
 pub fn read_checked<T: serde::de::DeserializeOwned>(
     text: &str,
     overrides: &[(&str, &str)],

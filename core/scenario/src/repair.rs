@@ -10,7 +10,6 @@ use std::borrow::Cow;
 use switchyard_base::yaml;
 
 /// Returns `text` with common copy-and-paste damage repaired.
-#[doc(hidden)]
 pub fn repair_yaml(text: &str) -> Cow<'_, str> {
     let is_json = text.trim_start().starts_with(['{', '[']);
     if let Some(escaped) =
@@ -67,7 +66,6 @@ const NO_BREAK_SPACE: char = '\u{a0}';
 const FENCE: &str = "```";
 
 /// Removes a Markdown code fence around `text`, preserving line numbers.
-#[doc(hidden)]
 pub fn strip_fence(text: &str) -> Cow<'_, str> {
     let start = text.len() - text.trim_start().len();
     if !text[start..].starts_with(FENCE) {

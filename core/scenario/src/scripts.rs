@@ -74,8 +74,7 @@ impl Prerequisite {
 impl Input {
     /// Returns the role whose policy this input replaces, and the new policy's script if it has
     /// one.
-    #[doc(hidden)]
-    pub fn replaced_role(&self) -> Option<(Role, Option<&Script>)> {
+    pub(crate) fn replaced_role(&self) -> Option<(Role, Option<&Script>)> {
         match self {
             Self::SetQueue(policy) => Some((Role::Queue, policy.script())),
             Self::SetBalance(policy) => Some((Role::Balance, policy.script())),
@@ -85,7 +84,7 @@ impl Input {
         }
     }
 
-    #[doc(hidden)]
+    /// Returns whether this input sets a scripted policy.
     pub fn has_script(&self) -> bool {
         matches!(self.replaced_role(), Some((_, Some(_))))
     }
@@ -141,7 +140,6 @@ impl Scenario {
     }
 
     /// Returns every policy script that is active at some time during the run.
-    #[doc(hidden)]
     pub fn scripts(&self) -> impl Iterator<Item = &Script> {
         self.scripts_under(&self.policies, self.steps()).map(|(.., script)| script)
     }

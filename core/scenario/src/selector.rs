@@ -15,8 +15,8 @@ use switchyard_base::order::CollectOrdered as _;
 const LABEL_ALIASES: [(&str, &str); 2] =
     [("zone", "topology.kubernetes.io/zone"), ("region", REGION)];
 
+/// A reference to several nodes at once.
 #[derive(Clone, Copy)]
-#[doc(hidden)]
 pub enum Selector<'a> {
     /// Selects the workers that have a label with this key and value.
     Label(&'a str, &'a str),
@@ -27,7 +27,6 @@ pub enum Selector<'a> {
 
 /// The names by which the nodes of one entry of `nodes` are selected.
 #[derive(Debug, Default)]
-#[doc(hidden)]
 pub struct NodeGroup {
     name: Option<String>,
     /// The numbered name, such as `web1`, for a group of one node. It keeps a fault on the first
@@ -36,6 +35,7 @@ pub struct NodeGroup {
 }
 
 impl NodeGroup {
+    /// Returns the names of the nodes that `spec` describes.
     pub fn from_spec(spec: &NodeSpec) -> Self {
         let needs_alias =
             |name: &&String| spec.count == 1 && !name.ends_with(|last: char| last.is_ascii_digit());
@@ -122,7 +122,6 @@ impl Scenario {
     ///
     /// # Errors
     /// Returns the first of `texts` that matches no worker, if there is one.
-    #[doc(hidden)]
     pub fn select_workers<'t>(
         &self,
         names: &[String],

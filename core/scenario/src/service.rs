@@ -267,7 +267,7 @@ fn is_yes(value: &bool) -> bool {
     *value
 }
 
-#[doc(hidden)]
+/// Returns whether `value` equals the default of its type.
 pub fn is_default<T: Default + PartialEq>(value: &T) -> bool {
     *value == T::default()
 }

@@ -52,7 +52,6 @@ fn with_step_paths<'a>(
 
 impl Step {
     /// Sorts `steps` by time. Steps with the same time keep their order.
-    #[doc(hidden)]
     pub fn sort_by_time(steps: &mut [impl Borrow<Self>]) {
         sort_by_key(steps, |step| (step.borrow().at.0, 0));
     }
@@ -60,7 +59,6 @@ impl Step {
 
 impl Input {
     /// Returns whether this input sets a policy, so that [`Policies::apply_input`] applies it.
-    #[doc(hidden)]
     pub fn sets_policy(&self) -> bool {
         Policies::default().apply_input(self)
     }

@@ -20,7 +20,6 @@ impl Scenario {
 
 /// Serialises `data` as YAML. It is first written as JSON, which is valid YAML, and then parsed
 /// into the tree to format.
-#[doc(hidden)]
 pub fn to_yaml(data: &impl Serialize) -> String {
     let json = serde_json::to_string(data).expect("scenarios have text keys and finite numbers");
     let json = escape_json(&json);
@@ -38,7 +37,6 @@ pub fn to_yaml(data: &impl Serialize) -> String {
 }
 
 /// Serialises `data` as YAML on a single line.
-#[doc(hidden)]
 pub fn to_inline_yaml(data: &impl Serialize) -> String {
     format_flow_style(&parse_trusted(&escape_json(
         &serde_json::to_string(data).expect("plain data has text keys"),

@@ -254,7 +254,9 @@ impl Exercise {
 
     /// Grades `inputs` like [`Self::grade`], with the scenario keys added after 0.1.0, which an
     /// [`Assignment`] may use.
-    #[doc(hidden)]
+    ///
+    /// # Errors
+    /// Returns an error if the exercise or its scenario does not allow the inputs.
     pub fn grade_with(
         &self,
         additions: &Additions,

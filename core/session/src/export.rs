@@ -8,7 +8,7 @@ pub mod alert_rules;
 mod batch;
 mod busy_time;
 mod cell;
-mod control;
+pub(crate) mod control;
 pub mod database;
 pub mod document;
 pub mod funnels;
@@ -27,8 +27,6 @@ pub mod sweep;
 pub mod tasks;
 
 pub use cell::text_cell;
-#[doc(hidden)]
-pub use control::{exceeds_lease_drift, invariant_name};
 
 use serde::Serialize;
 use std::fmt;

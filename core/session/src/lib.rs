@@ -14,6 +14,13 @@ pub mod cost;
 pub mod exercise;
 pub mod export;
 
+/// Helpers for the other crates of the workspace. The facade does not re-export this module.
+pub mod internal {
+    pub use crate::export::control::{exceeds_lease_drift, invariant_name};
+    pub use crate::link::packing::{pack, unpack};
+    pub use crate::race::{setting::expand_range, unusable_seeds::UnusableSeeds};
+}
+
 #[cfg(all(test, target_arch = "wasm32"))]
 #[macro_use]
 extern crate switchyard_support;

@@ -14,10 +14,8 @@ use crate::session::{
     BRANCH_NAME_MAX, BRANCHES_MAX, BranchTree, INTERMEDIATE_HASHES_MAX, IntermediateHash,
     ReplayDivergence, Session, SharedBranch,
 };
-use base64::Engine as _;
-use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use miniz_oxide::deflate::compress_to_vec_zlib;
-use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_zlib_with_limit};
+use miniz_oxide::inflate::TINFLStatus;
+use packing::{pack, unpack};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::fmt;
@@ -28,6 +26,8 @@ use switchyard_scenario::{
     Additions, Policies, Problem, RunConfig, Scenario, Step, TEXT_LIMIT, from_text,
 };
 use switchyard_text::{localise, phrase};
+
+pub(crate) mod packing;
 
 /// The prefix of the current link format.
 const FORMAT: &str = "v2";
@@ -605,20 +605,6 @@ fn payload(text: &str) -> Result<(&'static str, &str), LinkError> {
             fail(localise!("the link has characters that no link has", "链接中有不应出现的字符"))
         }
     }
-}
-
-/// Compresses `bytes` with zlib at level 9, and encodes the result as base64url.
-#[doc(hidden)]
-pub fn pack(bytes: &[u8]) -> String {
-    URL_SAFE_NO_PAD.encode(compress_to_vec_zlib(bytes, 9))
-}
-
-#[doc(hidden)]
-pub fn unpack(payload: &str) -> Result<String, TINFLStatus> {
-    let bytes = URL_SAFE_NO_PAD.decode(payload).map_err(|_| TINFLStatus::Failed)?;
-    let json =
-        decompress_to_vec_zlib_with_limit(&bytes, TEXT_LIMIT).map_err(|error| error.status)?;
-    String::from_utf8(json).map_err(|_| TINFLStatus::Failed)
 }
 
 fn config_with_inputs(scenario: &Scenario, additions: &Additions, inputs: &[Step]) -> RunConfig {

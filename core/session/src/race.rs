@@ -12,14 +12,14 @@
 //!
 //! A lane cannot win by leaving work undone: see [`shortfalls`].
 
-mod setting;
+pub(crate) mod setting;
 mod metric;
 mod estimate;
 mod percentiles;
 mod work;
 mod divergence;
 mod pairs;
-mod unusable_seeds;
+pub(crate) mod unusable_seeds;
 mod seed_run;
 mod table;
 mod frontier;
@@ -46,8 +46,6 @@ pub use minimum_search::{
 };
 #[doc(hidden)]
 pub use percentiles::{LanePercentiles, Percentiles};
-#[doc(hidden)]
-pub use setting::expand_range;
 pub use setting::{
     Axis, LANE_COUNT_RANGE, LANES, Lane, LaneConfig, RaceError, Refused, SEED_COUNT_RANGE, SEEDS,
     Setting, axis, combine_axes, full_path, lane_configs, lanes, of_link, of_policies,
@@ -59,8 +57,6 @@ pub use sweep::{
     Point, Sweep, TURNAROUND_STATISTICS, TurnaroundStatistic, loads, loads_between, parse_loads,
 };
 pub use table::{FirstDifference, Paired, PairedComparison, Row, Table};
-#[doc(hidden)]
-pub use unusable_seeds::UnusableSeeds;
 pub use work::{Work, WorkCounts, shortfalls};
 
 use seed_run::{SeedOutcome, SeedRun};

@@ -22,12 +22,13 @@ use switchyard::export::gantt::Bars;
 use switchyard::export::ndjson::NdjsonWriter;
 use switchyard::export::shiviz::VectorClockLog;
 use switchyard::export::tasks::Table;
-use switchyard::export::{Report, alert_rules, invariant_name, metrics, summary};
+use switchyard::export::{Report, alert_rules, metrics, summary};
 use switchyard::predicate::{Predicate, canonical_metric_key};
 use switchyard::scenario::RunConfig;
 use switchyard::scenario::Scenario;
 use switchyard::trace::Fingerprint;
 use switchyard::world::World;
+use switchyard_playground::internal::invariant_name;
 
 #[derive(Args)]
 pub struct Options {

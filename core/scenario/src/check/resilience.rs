@@ -20,14 +20,16 @@ const CLIENTS_WITH_DEPENDENCIES: &str = "clients cannot repeat tasks that wait f
 
 /// The facts about a run that determine whether it accepts an input about clients, detectors,
 /// healing or spares.
-#[doc(hidden)]
 pub struct ResilienceContext<'a> {
     /// Whether the run has an end time.
     pub has_end: bool,
     /// Whether some tasks depend on others.
     pub has_dependencies: bool,
+    /// Whether the scenario has `redundancy`.
     pub is_redundant: bool,
+    /// The number of workers.
     pub workers: usize,
+    /// Returns whether a name refers to workers.
     pub is_worker: &'a dyn Fn(&str) -> bool,
 }
 

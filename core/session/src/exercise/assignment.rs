@@ -11,7 +11,7 @@ use super::{
     VerifiedSolution, completion_code, released,
 };
 use crate::session::{AdvanceOutcome, Session, Watch};
-use crate::{builtin, link};
+use crate::{builtin, link::packing};
 use serde_json::Value;
 use switchyard_base::clock::Time;
 use switchyard_base::hint;
@@ -118,7 +118,7 @@ impl Assignment {
         }
         match Self::link_payload(trimmed) {
             Some(packed) => {
-                let json = link::unpack(packed).ok().filter(|json| json.len() <= TEXT_MAX);
+                let json = packing::unpack(packed).ok().filter(|json| json.len() <= TEXT_MAX);
                 Self::new(ExerciseFile::parse(&json.ok_or(phrase!(
                     "the link of the exercise was cut or changed",
                     "练习的链接被截断或改动过"
@@ -272,7 +272,6 @@ impl Assignment {
     }
 
     /// Returns the scenario keys added after 0.1.0.
-    #[doc(hidden)]
     pub fn additions(&self) -> &Additions {
         &self.additions
     }
@@ -305,7 +304,7 @@ impl Assignment {
     pub fn link(&self) -> String {
         if self.is_custom() {
             LINK_PREFIX.to_owned()
-                + &link::pack(&serde_json::to_vec(&self.file).expect("a file has text keys"))
+                + &packing::pack(&serde_json::to_vec(&self.file).expect("a file has text keys"))
         } else {
             self.exercise.key.to_owned()
         }

@@ -176,7 +176,6 @@ impl CodeExerciseRules {
     }
 
     /// Returns the notes about likely mistakes in `script`, such as a misspelt function.
-    #[doc(hidden)]
     pub fn notes(&self, script: &Script) -> Vec<Note> {
         let path = format!("policies.{}", self.role.key());
         let baseline = &self.variants[0].baseline;

@@ -338,7 +338,6 @@ pub use self::parse_axis as axis;
 
 /// Returns the integers in an inclusive range such as `5..9`. A very long range is truncated, but
 /// still exceeds what any race or sweep accepts.
-#[doc(hidden)]
 pub fn expand_range(text: &str) -> Option<Vec<String>> {
     let (low, high) = text.split_once("..")?;
     let [low, high] = [low, high].map(|end| end.trim().parse::<u32>().ok());

@@ -13,6 +13,7 @@ use std::path::Path;
 use switchyard::export::database::{EarlyStopRule, SETTINGS_MAX, SweepDesign};
 use switchyard::race::{self, Setting};
 use switchyard::scenario::{self, RunConfig};
+use switchyard_playground::internal::expand_range;
 
 /// The extra memory in bytes allowed for each trial's result, and for each task listed in each
 /// setting's scenario.
@@ -171,7 +172,7 @@ impl LoadedSweep {
 fn expand_values(spec: &Value) -> Option<Vec<Value>> {
     let range = |value: &Value| {
         Some(
-            race::expand_range(value.as_str()?)?
+            expand_range(value.as_str()?)?
                 .iter()
                 .filter_map(|number| number.parse().ok())
                 .collect(),

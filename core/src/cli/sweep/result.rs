@@ -13,9 +13,8 @@ use rusqlite::{Connection, TransactionBehavior, params};
 use serde::Serialize;
 use switchyard::export::database::interval::mean_and_bounds;
 use switchyard::export::database::{SweepDesign, WORK_TABLES};
-use switchyard::race::{
-    BetterDirection, Estimate, Percentiles, Unit, UnusableSeeds, WorkCounts, shortfalls,
-};
+use switchyard::race::{BetterDirection, Estimate, Percentiles, Unit, WorkCounts, shortfalls};
+use switchyard_playground::internal::UnusableSeeds;
 
 /// The minimum number of seeds before stopping early. Fewer give too poor an estimate of the
 /// variance.
