@@ -101,7 +101,7 @@ pub fn declare_types(out: &mut crate::typescript::Declarations) {
 pub fn scenarios() -> Result<JsValue, JsException> {
     record_call("scenarios".to_owned())?;
     let entry = |(key, _): &(&'static str, &str)| {
-        let scenario = builtin::scenario(key).unwrap_or_default();
+        let scenario = builtin::config(key).unwrap_or_default().scenario;
         BuiltinScenario { key, title: scenario.title, summary: scenario.summary }
     };
     to_js(&builtin::SCENARIOS.iter().map(entry).collect::<Vec<_>>())

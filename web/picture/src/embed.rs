@@ -259,7 +259,7 @@ impl EmbedOptions {
         if key.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-') {
             let keys: Vec<_> = builtin::TITLES.iter().map(|(key, _)| *key).collect();
             let suggestion = hint::spelling_hint(key, &keys);
-            return builtin::scenario(key).map(RunConfig::from).ok_or_else(|| {
+            return builtin::config(key).ok_or_else(|| {
                 localise!(
                     "there is no built-in scenario {:?}{suggestion}",
                     "没有内置场景“{}”{suggestion}",

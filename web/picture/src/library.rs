@@ -47,13 +47,22 @@ pub fn builtins() -> impl Iterator<Item = (&'static str, &'static str)> {
 }
 
 /// Returns the built-in scenario at `index`, or the default one if `index` is out of range.
+/// Returns `None` if it has keys that only [`builtin_config`] can return.
 pub fn builtin(index: usize) -> Option<Scenario> {
-    builtin::scenario(TITLES.get(index).or(TITLES.first())?.0)
+    builtin_config(index)?.as_scenario().cloned()
 }
 
-/// Returns the index of `scenario` among the built-in scenarios, if it is an unmodified one.
-pub fn builtin_index_of(scenario: &Scenario) -> Option<usize> {
-    let key = builtin::origin_of(scenario)?;
+/// Returns the built-in scenario at `index` like [`builtin()`], with all its keys.
+pub fn builtin_config(index: usize) -> Option<RunConfig> {
+    builtin::config(TITLES.get(index).or(TITLES.first())?.0)
+}
+
+/// Returns the index of `config` among the built-in scenarios, if it is an unmodified one.
+pub fn builtin_index_of(config: &RunConfig) -> Option<usize> {
+    let has_same_additions = |key: &&str| {
+        builtin::config(key).is_some_and(|builtin| builtin.additions == config.additions)
+    };
+    let key = builtin::origin_of(&config.scenario).filter(has_same_additions)?;
     TITLES.iter().position(|(candidate, _)| *candidate == key)
 }
 
@@ -177,10 +186,10 @@ mod tests {
     #[test]
     fn every_built_in_scenario_begins_and_has_its_title() {
         for (index, (key, title)) in builtins().enumerate() {
-            let scenario = builtin(index).unwrap();
-            assert_eq!(scenario.title, title, "{key}");
-            assert_eq!(builtin_index_of(&scenario), Some(index), "{key}");
-            assert!(player::Player::new(scenario).is_ok(), "{key}");
+            let config = builtin_config(index).unwrap();
+            assert_eq!(config.scenario.title, title, "{key}");
+            assert_eq!(builtin_index_of(&config), Some(index), "{key}");
+            assert!(player::Player::new(config).is_ok(), "{key}");
         }
     }
 

@@ -9,7 +9,7 @@ use std::fs;
 use std::io::{self, Write};
 use std::path::PathBuf;
 use switchyard::clock::Time;
-use switchyard::session::Session;
+use switchyard::session::BranchTree;
 use switchyard::{builtin, link};
 use switchyard_picture::embed::EmbedOptions;
 use switchyard_picture::embed::offline::{self, OfflinePage};
@@ -87,8 +87,9 @@ pub fn export_figure(options: &Options) -> Result<()> {
     for note in &loaded.notes {
         writeln!(io::stderr(), "note: {note}")?;
     }
-    let session = Session::with_inputs(loaded.scenario, loaded.inputs)
-        .with_context(|| options.source.clone())?;
+    let mut run_link = link::RunLink::from_config(loaded.config);
+    run_link.link.tree = BranchTree::single_branch(loaded.inputs);
+    let (session, _) = run_link.open().with_context(|| options.source.clone())?;
     let at = match options.at.or(loaded.at) {
         Some(at) => at,
         None if session.until() < Time::NEVER => session.until(),
@@ -106,8 +107,7 @@ pub fn export_figure(options: &Options) -> Result<()> {
         player.seek(at);
         let session = player.session().borrow();
         let hash = session.fingerprint().value();
-        let fragment =
-            link::encode(session.scenario(), session.inputs(), session.now(), Some(hash));
+        let fragment = link::RunLink::from_branch(&session, session.now(), Some(hash)).encode();
         format!("{}#{fragment}", page.split('#').next().unwrap_or_default())
     });
     let request = FigureOptions {
@@ -145,11 +145,12 @@ fn standalone_page(
     player.seek(at);
     let title = still::title(&player.frame(), request.lang);
     let session = player.session().borrow();
-    let builtin_key = builtin::key_of(session.scenario()).filter(|_| session.inputs().is_empty());
+    let builtin_key =
+        builtin::key_of_config(session.config()).filter(|_| session.inputs().is_empty());
     let hash = session.fingerprint().value();
     let scenario = match builtin_key {
         Some(key) => key.to_owned(),
-        None => link::encode(session.scenario(), session.inputs(), session.now(), Some(hash)),
+        None => link::RunLink::from_branch(&session, session.now(), Some(hash)).encode(),
     };
     let embed_options = EmbedOptions {
         layout: EmbedLayout::from_figure_kind(request.kind),

@@ -11,7 +11,7 @@ use anyhow::{Context as _, Result};
 use mdbook_driver::book::Book as Chapters;
 use std::fs;
 use std::path::Path;
-use switchyard::exercise::{EXERCISES, exercise};
+use switchyard::exercise::{Assignment, EXERCISES};
 use switchyard_picture::actions::shortcut_label;
 use switchyard_picture::actions::{ACTIONS, ActionGroup};
 use switchyard_picture::text::{Lang, Text};
@@ -153,7 +153,9 @@ fn exercise_table(lang: Lang) -> Result<String> {
     ];
     let mut rows = String::new();
     for (key, _) in EXERCISES {
-        let definition = exercise(key).context("every exercise of the table can be read")?;
+        let assignment =
+            Assignment::builtin(key).context("every exercise of the table can be read")?;
+        let definition = assignment.exercise();
         let contains_exercise = |text: &str| {
             let block =
                 text.split_once("```exercise\n").and_then(|(_, rest)| rest.split_once("\n```"));

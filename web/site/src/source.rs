@@ -5,12 +5,12 @@ use std::fs::{self, File};
 use std::io::Read;
 use std::path::Path;
 use switchyard::clock::Time;
-use switchyard::scenario::{Scenario, Step, TEXT_LIMIT};
+use switchyard::scenario::{RunConfig, Step, TEXT_LIMIT};
 use switchyard::{builtin, hint, import, link};
 
 /// A loaded scenario. A link also supplies manual inputs and a time.
 pub struct RunSource {
-    pub scenario: Scenario,
+    pub config: RunConfig,
     pub inputs: Vec<Step>,
     pub at: Option<Time>,
     /// Notes on the parts of the file that the import ignored.
@@ -19,24 +19,24 @@ pub struct RunSource {
 
 /// Loads the run named by `source`: a link, a file path or the key of a built-in scenario.
 pub fn load_run(source: &str) -> Result<RunSource> {
-    let from_scenario =
-        |scenario| RunSource { scenario, inputs: Vec::new(), at: None, notes: Vec::new() };
+    let from_config =
+        |config| RunSource { config, inputs: Vec::new(), at: None, notes: Vec::new() };
     if link::is_link(source) {
-        let link = link::decode(source)?;
+        let link::RunLink { link, additions, .. } = link::RunLink::decode(source)?;
         return Ok(RunSource {
             inputs: link.inputs().to_vec(),
             at: Some(link.at),
-            ..from_scenario(link.scenario)
+            ..from_config(RunConfig::new(link.scenario, additions))
         });
     }
     let file = Path::new(source);
     if !file.exists() {
-        let Some(scenario) = builtin::scenario(source) else {
+        let Some(config) = builtin::config(source) else {
             let keys: Vec<_> = builtin::SCENARIOS.iter().map(|(key, _)| *key).collect();
             let hint = hint::spelling_hint(source, &keys);
             bail!("there is no file {source:?}, and no built-in scenario of that name{hint}");
         };
-        return Ok(from_scenario(scenario));
+        return Ok(from_config(config));
     }
     let size = fs::metadata(file).with_context(|| format!("{source} cannot be read"))?.len();
     if size > TEXT_LIMIT as u64 {
@@ -53,5 +53,5 @@ pub fn load_run(source: &str) -> Result<RunSource> {
         .read_to_end(&mut bytes)
         .with_context(|| format!("{source} cannot be read"))?;
     let imported = import::open(source, &bytes).with_context(|| source.to_owned())?;
-    Ok(RunSource { notes: imported.ignored, ..from_scenario(imported.scenario) })
+    Ok(RunSource { notes: imported.ignored, ..from_config(imported.scenario.into()) })
 }

@@ -20,9 +20,8 @@ const LATEST_STILL_TIME: Time = Time(12_500_000);
 pub fn build(folder: &Path) -> Result<()> {
     fs::create_dir_all(folder).with_context(|| format!("{} cannot be made", folder.display()))?;
     for (key, _) in builtin::SCENARIOS {
-        let scenario = builtin::scenario(key).with_context(|| format!("there is no {key}"))?;
-        let mut player =
-            Player::new(scenario).map_err(|error| anyhow::anyhow!("{key}: {error}"))?;
+        let config = builtin::config(key).with_context(|| format!("there is no {key}"))?;
+        let mut player = Player::new(config).map_err(|error| anyhow::anyhow!("{key}: {error}"))?;
         let until = player.session().borrow().until();
         let at = Time(until.0 / 2).min(LATEST_STILL_TIME);
         let has_picture = Picture::for_scenario(player.session().borrow().scenario()).is_some();

@@ -51,7 +51,7 @@ pub fn initial_playground_player(ui: &mut Ui) -> Player {
     if let Some(key) = page_url::script_role()
         && !link::is_link(&fragment)
         && let Some(player) =
-            script::initial_player(ui, &key, builtin_index.and_then(library::builtin))
+            script::initial_player(ui, &key, builtin_index.and_then(library::builtin_config))
     {
         return player;
     }
@@ -69,7 +69,7 @@ pub fn initial_playground_player(ui: &mut Ui) -> Player {
             }
         }
     }
-    let player = library::builtin(builtin_index.unwrap_or(0))
+    let player = library::builtin_config(builtin_index.unwrap_or(0))
         .and_then(|scenario| Player::new(scenario).ok());
     let mut player = player.expect("a test begins every built-in scenario");
     if builtin_index.is_some() {
@@ -262,7 +262,7 @@ impl App {
     /// returns to it.
     fn begin_builtin(&mut self, index: usize) {
         let (Some((key, _)), Some(scenario)) =
-            (library::builtins().nth(index), library::builtin(index))
+            (library::builtins().nth(index), library::builtin_config(index))
         else {
             return;
         };
@@ -489,7 +489,7 @@ impl App {
         let builtin_index = page_url::scenario_key()
             .and_then(|key| builtin_index_of(&key))
             .or((fragment.is_empty() && was_builtin).then_some(0));
-        if let Some(scenario) = builtin_index.and_then(library::builtin) {
+        if let Some(scenario) = builtin_index.and_then(library::builtin_config) {
             self.begin_scenario(Ok(scenario), "");
             return self.player.set_playing(!browser::prefers_reduced_motion());
         }

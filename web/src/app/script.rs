@@ -9,7 +9,7 @@ use crate::state::{Banner, SelectedItem, Ui};
 use crate::{browser, page_url};
 use std::rc::Rc;
 use switchyard::clock::Time;
-use switchyard::scenario::{RunConfig, Scenario};
+use switchyard::scenario::RunConfig;
 use switchyard::script::{Role, Script, ScriptError};
 use switchyard_picture::player::Player;
 use switchyard_picture::script::{compile, infer_role, sample_scenario, trial_run_error};
@@ -18,15 +18,18 @@ use switchyard_picture::text::Text;
 /// Returns the player for a URL with a `write` parameter, running `requested` or else the role's
 /// sample scenario. Returns `None` if `key` is not a role or the role has no effect in the
 /// scenario.
-pub fn initial_player(ui: &mut Ui, key: &str, requested: Option<Scenario>) -> Option<Player> {
+pub fn initial_player(ui: &mut Ui, key: &str, requested: Option<RunConfig>) -> Option<Player> {
     let role = parse_role(key)?;
-    let (scenario, at) =
-        requested.map_or_else(|| sample_scenario(role), |requested| (requested, Time::ZERO));
+    let sample = || {
+        let (scenario, at) = sample_scenario(role);
+        (scenario.into(), at)
+    };
+    let (config, at) = requested.map_or_else(sample, |requested| (requested, Time::ZERO));
     ui.editor = Some(EditorState::for_role(
-        Some(&scenario).filter(|scenario| scenario.has_decisions_for(role))?,
+        Some(&config.scenario).filter(|scenario| scenario.has_decisions_for(role))?,
         role,
     ));
-    let mut player = Player::new(scenario).ok()?;
+    let mut player = Player::new(config).ok()?;
     player.seek(at);
     player.set_playing(false);
     Some(player)

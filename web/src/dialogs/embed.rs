@@ -169,10 +169,7 @@ impl Component for EmbedDialog {
         let mut dialog = Self {
             link_at_now,
             link_at_start,
-            builtin_key: session
-                .config()
-                .as_scenario()
-                .and_then(builtin::key_of)
+            builtin_key: builtin::key_of_config(session.config())
                 .filter(|_| session.inputs().is_empty()),
             at: now,
             title: still::title(&scene.frame, scene.ui.lang),

@@ -5,7 +5,7 @@ use crate::{browser, page_url};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use switchyard::clock::Time;
-use switchyard::exercise::{self, Assignment, Exercise, Grade, RuleViolation};
+use switchyard::exercise::{Assignment, Exercise, Grade, RuleViolation};
 use switchyard::scenario::{RunConfig, Scenario, Step};
 use switchyard_picture::text::Lang;
 
@@ -90,11 +90,8 @@ impl ActiveExercise {
                 || exercise.is_attempted_in(config)
         };
         let from_url = || Self::parse(&page_url::exercise_parameter()?).ok().filter(matches_config);
-        let builtin = || {
-            Assignment::released(exercise::find_by_scenario(config.as_scenario()?)?)
-                .map(Self::for_student)
-                .filter(has_same_scenario)
-        };
+        let builtin =
+            || Assignment::from_config(config).map(Self::for_student).filter(has_same_scenario);
         current.cloned().filter(matches_config).or_else(from_url).or_else(builtin)
     }
 

@@ -61,11 +61,13 @@ impl KnobState {
     pub fn from_link_token(token: &str, config: &RunConfig) -> Option<Self> {
         let (key, choice) = token.split_once('/')?;
         let index = library::builtins().position(|(candidate, _)| candidate == key)?;
-        let state = Self::new(library::builtin(index)?, Some(index), choice.parse().ok()?);
+        let base =
+            library::builtin_config(index).filter(|base| base.additions == config.additions)?;
+        let state = Self::new(base.scenario, Some(index), choice.parse().ok()?);
         state
             .chosen_scenario(&state.knob(Lang::En)?)?
             .ok()?
-            .eq_ignoring_description(config.as_scenario()?)
+            .eq_ignoring_description(&config.scenario)
             .then_some(state)
     }
 }

@@ -28,6 +28,7 @@ use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::link::RunLink;
 use switchyard::order::Sort as _;
+use switchyard::scenario::RunConfig;
 use switchyard::session::BranchTree;
 use switchyard_picture::numbers::format_time;
 use switchyard_picture::text::{Lang, Text, scenario_title};
@@ -201,7 +202,8 @@ pub fn has_user_changes(run_link: &RunLink) -> bool {
 }
 
 fn builtin_key(run_link: &RunLink) -> Option<&'static str> {
-    builtin::key_of(&run_link.link.scenario).filter(|_| run_link.additions.is_empty())
+    let RunLink { link, additions, .. } = run_link;
+    builtin::key_of_config(&RunConfig::new(link.scenario.clone(), additions.clone()))
 }
 
 /// The result of looking for autosaves of closed tabs.

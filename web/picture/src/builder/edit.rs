@@ -104,8 +104,7 @@ impl Edit {
         let overrides: Vec<_> =
             assignment.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
         let mut config =
-            RunConfig::new(config.scenario, config.additions.without_trailing_defaults())
-                .into_overridden(&overrides)?;
+            RunConfig::new(config.scenario, config.additions).into_overridden(&overrides)?;
         // The goal's metric depends on whether there are clients, so move the goal when that
         // changes.
         if let Some(goal) = system.goal.as_ref().filter(|_| !matches!(self, Self::Goal(..)))

@@ -50,9 +50,7 @@ impl Tier {
 impl TieredSystem {
     /// Returns the first workload source of `tier` if its tasks run in containers.
     fn containerised_source(&self, tier: &Tier) -> Option<usize> {
-        let has_service = |source: usize| {
-            self.config.additions.workload.get(source).is_some_and(|it| it.served_by.is_some())
-        };
+        let has_service = |source: usize| self.config.additions.source(source).served_by.is_some();
         tier.sources
             .first()
             .copied()

@@ -170,7 +170,7 @@ impl TieredSystem {
     }
 
     pub fn holds_worker(&self, source: usize) -> bool {
-        self.config.additions.workload.get(source).is_some_and(|additions| additions.holds_worker)
+        self.config.additions.source(source).holds_worker
     }
 
     fn find_variables(&self) -> Vec<CapacityVariable> {

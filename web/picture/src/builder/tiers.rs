@@ -5,7 +5,8 @@ use super::fault::Fault;
 use super::system::{TIER_LABEL, Tier, TieredSystem, is_builder_service};
 use switchyard::clock::Duration;
 use switchyard::scenario::{
-    Autoscale, Call, Distribution, NodeSpec, RunConfig, Scenario, Shared, Source, from_text,
+    Autoscale, Call, Distribution, NodeSpec, RunConfig, Scenario, Shared, Source, SourceAdditions,
+    from_text,
 };
 
 /// The value of every node label that the builder creates.
@@ -15,14 +16,15 @@ const NEW_TIER_WORKERS: f64 = 4.0;
 
 /// Sets the calls of `source`, using the oldest scenario syntax that can express them.
 pub(super) fn set_calls(config: &mut RunConfig, source: usize, calls: Vec<Call>) {
-    config.scenario.workload[source].calls = calls.first().map(|call| call.class.clone());
-    let additions = config.additions.source_mut(source);
-    additions.holds_worker &= !calls.is_empty();
-    additions.calls = if matches!(&calls[..], [only] if *only == Call::to(&only.class)) {
-        Vec::new()
-    } else {
-        calls
-    };
+    config.edit_source(source, |source, additions| {
+        source.calls = calls.first().map(|call| call.class.clone());
+        additions.holds_worker &= !calls.is_empty();
+        additions.calls = if matches!(&calls[..], [only] if *only == Call::to(&only.class)) {
+            Vec::new()
+        } else {
+            calls
+        };
+    });
 }
 
 /// Replaces each call to `class` with the calls that `replacement` returns for it.
@@ -96,7 +98,7 @@ pub(super) fn add(config: &mut RunConfig, system: &TieredSystem, source: usize, 
         swap_clients(&mut new, &mut scenario.workload[source]);
         new.calls = Some(scenario.workload[source].class.clone());
     }
-    scenario.workload.push(new);
+    config.push_source(new, SourceAdditions::default());
     if !is_in_front {
         let mut calls = config.additions.calls(&config.scenario, source);
         calls.push(Call::to(&name));
@@ -129,10 +131,8 @@ pub(super) fn remove(config: &mut RunConfig, system: &TieredSystem, source: usiz
         inner.iter_mut().for_each(|call| call.probability *= outer.probability);
         inner
     });
-    config.additions.source_mut(source);
-    config.additions.workload.remove(source);
+    let (mut old, _) = config.remove_source(source);
     let scenario = &mut config.scenario;
-    let mut old = scenario.workload.remove(source);
     let first_callee = scenario
         .workload
         .iter_mut()
@@ -175,7 +175,8 @@ pub(super) fn remove_at<T>(items: &mut Vec<T>, indexes: &[usize]) {
 
 /// Renames the task class of `source`, and the node group of the same name.
 pub(super) fn rename(config: &mut RunConfig, source: usize, new: &str) {
-    let old = std::mem::replace(&mut config.scenario.workload[source].class, new.to_owned());
+    let old = config
+        .edit_source(source, |source, _| std::mem::replace(&mut source.class, new.to_owned()));
     replace_calls(config, &old, &|mut call| {
         new.clone_into(&mut call.class);
         vec![call]
@@ -221,13 +222,14 @@ pub(super) fn set_autoscaler(config: &mut RunConfig, tier: &Tier, is_on: bool) {
             {
                 scenario.services.retain(|service| service.name != name);
             } else {
-                config.additions.source_mut(tier.sources[0]).served_by = Some(name);
+                config.edit_source(tier.sources[0], |_, added| added.served_by = Some(name));
             }
-            tidy_labels(scenario);
+            tidy_labels(&mut config.scenario);
         }
         (None, Some(&source), Some(&group)) if is_on => {
             let quoted = |text: &str| serde_json::to_string(text).unwrap_or_default();
-            let served = config.additions.source_mut(source).served_by.take();
+            let served = config.edit_source(source, |_, added| added.served_by.take());
+            let scenario = &mut config.scenario;
             let class = quoted(&scenario.workload[source].class);
             let replicas = tier.workers.len();
             let name = served.as_deref().map_or_else(|| class.clone(), quoted);
@@ -247,5 +249,5 @@ pub(super) fn set_autoscaler(config: &mut RunConfig, tier: &Tier, is_on: bool) {
         }
         _ => return,
     }
-    scenario.autoscale = (autoscale != Autoscale::default()).then(|| autoscale.into());
+    config.scenario.autoscale = (autoscale != Autoscale::default()).then(|| autoscale.into());
 }

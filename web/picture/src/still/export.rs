@@ -188,11 +188,7 @@ fn export_data(data: DataExport, session: &Session, at: Time, lang: Lang) -> io:
             clocks.write(&world, &mut out)?;
         }
         DataExport::Database => {
-            return match save_run(
-                config.as_scenario().and_then(builtin::key_of).unwrap_or("page"),
-                &config,
-                at,
-            ) {
+            return match save_run(builtin::key_of_config(&config).unwrap_or("page"), &config, at) {
                 Ok(file) => Ok(STANDARD.encode(file)),
                 Err(SaveFailure::Scenario(problem)) => Err(io::Error::other(problem.to_string())),
                 Err(SaveFailure::TooLong) => {

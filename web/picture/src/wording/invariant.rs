@@ -77,7 +77,7 @@ mod tests {
         {
             assert_eq!(
                 Lang::En.translate(invariant_text(invariant)),
-                switchyard::export::invariant_name(invariant)
+                switchyard::internal::invariant_name(invariant)
             );
         }
     }

@@ -86,7 +86,7 @@ fn anchor(title: &str) -> String {
 impl Card {
     pub fn from_scenario(key: &'static str, lang: Lang) -> Result<Self> {
         let scenario =
-            builtin::scenario(key).with_context(|| format!("there is no scenario {key}"))?;
+            builtin::config(key).with_context(|| format!("there is no scenario {key}"))?.scenario;
         Ok(Self {
             section: SiteSection::Playground,
             key,

@@ -13,14 +13,13 @@ use switchyard_picture::text::{Lang, Text, scenario_headline};
 /// crashes the leader.
 pub fn by_scenario_key(lang: Lang) -> Result<BTreeMap<&'static str, Vec<&'static str>>> {
     let entry = |key: &'static str| {
-        let scenario =
-            builtin::scenario(key).with_context(|| format!("there is no scenario {key}"))?;
+        let config = builtin::config(key).with_context(|| format!("there is no scenario {key}"))?;
         let headline =
             scenario_headline(lang, key).with_context(|| format!("{key} has no headline"))?;
-        let view = World::new(&scenario).map_err(Error::msg)?.view();
+        let view = World::from_config(&config).map_err(Error::msg)?.view();
         let shows_control_nodes = view.control.len() > 1
-            && Picture::for_scenario(&scenario).is_none()
-            && settings_from_protocols(&scenario).is_empty();
+            && Picture::for_scenario(&config.scenario).is_none()
+            && settings_from_protocols(&config.scenario).is_empty();
         Ok((
             key,
             [headline]

@@ -45,7 +45,7 @@ impl RelatedPages {
     /// the lesson that runs the scenario most often, then one that uses the policy, then one with
     /// the same kind of picture.
     pub fn for_scenario(&self, key: &str) -> Result<Vec<Link>> {
-        let scenario = builtin::scenario(key).context("a built-in scenario")?;
+        let scenario = builtin::config(key).context("a built-in scenario")?.scenario;
         let policy = self.main_policy(key, &scenario)?;
         let best_lesson = |score: &dyn Fn(&Lesson) -> usize| {
             self.lessons

@@ -8,7 +8,7 @@ use std::path::Path;
 use std::{fs, thread};
 use switchyard::builtin::{self, TITLES};
 use switchyard::lab::{LabInput, builtins};
-use switchyard::scenario::Scenario;
+use switchyard::scenario::RunConfig;
 use switchyard_diagram::{JudgedRecording, Options, View};
 use switchyard_picture::player::Player;
 use switchyard_picture::still::{FigureKind, FigureOptions, draw};
@@ -39,7 +39,7 @@ pub fn write_all(out: &Path) -> Result<()> {
     let write = |&(section, key): &(SiteSection, &str)| {
         let svgs = match section {
             SiteSection::Laboratory => draw_experiment(key),
-            _ => draw_scenario(builtin::scenario(key).context("a built-in scenario")?),
+            _ => draw_scenario(builtin::config(key).context("a built-in scenario")?),
         };
         for ((_, folder), svg) in LANGUAGES.into_iter().zip(svgs.with_context(|| key.to_owned())?) {
             fs::write(
@@ -95,10 +95,10 @@ fn crop(svg: &str, style: &str) -> Option<String> {
     ))
 }
 
-fn draw_scenario(scenario: Scenario) -> Result<[String; 2]> {
-    let at = representative_time(&scenario)?;
-    let width = if Picture::for_scenario(&scenario).is_some() { WIDTH } else { STAGE_WIDTH };
-    let mut player = Player::new(scenario).map_err(Error::msg)?;
+fn draw_scenario(config: RunConfig) -> Result<[String; 2]> {
+    let at = representative_time(&config)?;
+    let width = if Picture::for_scenario(&config.scenario).is_some() { WIDTH } else { STAGE_WIDTH };
+    let mut player = Player::new(config).map_err(Error::msg)?;
     let request = |lang| FigureOptions {
         kind: FigureKind::Subject,
         lang,
@@ -112,7 +112,7 @@ fn draw_scenario(scenario: Scenario) -> Result<[String; 2]> {
 fn draw_experiment(name: &str) -> Result<[String; 2]> {
     let subject = LabInput::open(name).map_err(Error::msg)?;
     let Some(recording) = subject.recording().map_err(Error::msg)? else {
-        return draw_scenario(Scenario::parse(&subject.about().text)?);
+        return draw_scenario(RunConfig::parse(&subject.about().text)?);
     };
     let view = if recording.history.is_some() { View::Operations } else { View::Messages };
     let judged =

@@ -50,7 +50,8 @@ pub fn check(key: &str) -> Result<()> {
     let solution = crate::static_folder().join(format!("../tests/solutions/{key}.yaml"));
     let inputs: Vec<Step> = from_text(&fs::read_to_string(solution).context("no solution")?)
         .map_err(|error| anyhow::anyhow!("{error}"))?;
-    let grade = |inputs| exercise.grade(inputs).map_err(|violation| anyhow::anyhow!("{violation}"));
+    let grade =
+        |inputs| assignment.grade(inputs).map_err(|violation| anyhow::anyhow!("{violation}"));
     let solved = grade(&inputs)?;
     ensure!(solved.is_solved(exercise), "its solution does not solve it: {solved:?}");
     ensure!(!grade(&[])?.is_solved(exercise), "doing nothing solves it");
