@@ -342,11 +342,8 @@ impl Setup {
         if let Some(Arrivals::Deterministic { every }) = source.arrivals {
             attributes.period = attributes.period.or(Some(every));
         }
-        let service = match additions
-            .workload
-            .get(self.sources.len())
-            .and_then(|extra| extra.service.as_ref())
-        {
+        let added = additions.source(self.sources.len());
+        let service = match &added.service {
             Some(time) => Some(time.sampler().map_err(|(_, message)| message)?),
             None => source.service.as_ref().map(Sampler::new).transpose()?,
         };
@@ -368,13 +365,7 @@ impl Setup {
             (None, _) => None,
         };
         let mut plans = BTreeMap::new();
-        for (index, extra) in additions
-            .workload
-            .get(self.sources.len())
-            .iter()
-            .flat_map(|extra| &extra.tasks)
-            .enumerate()
-        {
+        for (index, extra) in added.tasks.iter().enumerate() {
             if !extra.io_bursts.is_empty() {
                 plans.insert(index, IoPlan::Bursts(self.bursts.len()));
                 self.bursts.push(extra.io_bursts.clone());

@@ -154,7 +154,7 @@ impl World {
         let names = scenario.node_names();
         for (source_index, source) in scenario.workload.iter().enumerate() {
             let nodes = scenario.select_workers(&names, &source.nodes).unwrap_or_default();
-            let source_additions = additions.workload.get(source_index);
+            let source_additions = additions.source(source_index);
             let spec = ClientSpec {
                 seed,
                 service: self.setup.sources[source_index].service.clone(),
@@ -163,12 +163,8 @@ impl World {
                 limit: source.limit,
                 end: source.end,
                 calls: std::mem::take(&mut graph.stages[source_index]),
-                holds_worker: source_additions
-                    .is_some_and(|source_additions| source_additions.holds_worker),
-                abandon_after: source_additions
-                    .and_then(|source_additions| source_additions.patience.as_ref())
-                    .map(Sampler::new)
-                    .transpose()?,
+                holds_worker: source_additions.holds_worker,
+                abandon_after: source_additions.patience.as_ref().map(Sampler::new).transpose()?,
                 depth: graph.depths[source_index],
                 nodes: nodes.into_iter().map(|index| NodeId(index as u16)).collect(),
                 timeout: source.timeout,
