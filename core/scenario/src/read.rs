@@ -116,7 +116,9 @@ impl Scenario {
 
     /// Parses a scenario like [`Scenario::parse_with`], but accepts a text longer than
     /// [`TEXT_LIMIT`].
-    #[doc(hidden)]
+    ///
+    /// # Errors
+    /// Returns an error if the text or an override is invalid.
     pub fn parse_long(text: &str, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
         read_and_check(yaml::parse_long(&repair_yaml(text))?, overrides, AcceptedKeys::Released)
             .map(|config| config.scenario)
@@ -170,7 +172,9 @@ impl RunConfig {
 
     /// Parses a scenario file like [`RunConfig::parse_with`], but accepts a text longer than
     /// [`TEXT_LIMIT`].
-    #[doc(hidden)]
+    ///
+    /// # Errors
+    /// Returns an error if the text or an override is invalid.
     pub fn parse_long(text: &str, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
         read_and_check(yaml::parse_long(&repair_yaml(text))?, overrides, AcceptedKeys::All)
     }
@@ -221,6 +225,8 @@ fn apply_overrides(
     overrides: &[(&str, &str)],
     keys: AcceptedKeys,
 ) -> Result<RunConfig, ScenarioError> {
+    let to_error = |Problem { path, message }| ScenarioError { line: 0, column: 0, path, message };
+    config.additions.check_owners(&config.scenario).map_err(to_error)?;
     // Set the task lists aside if possible, so that they skip the round trip through JSON.
     let keeps_tasks = overrides.iter().all(|(path, _)| !path.starts_with("workload"));
     let take = |source: &mut Source| std::mem::take(&mut source.tasks);
@@ -242,10 +248,7 @@ fn apply_overrides(
                     .for_each(|(source, tasks)| source.tasks = tasks);
                 config.additions.workload = additions;
             }
-            config.check().map_err(|Problem { path, message }| ScenarioError {
-                path,
-                ..ScenarioError::without_position(message)
-            })?;
+            config.check().map_err(to_error)?;
             Ok(config)
         });
     changed.map_err(|error| ScenarioError { line: 0, column: 0, ..error })
@@ -286,7 +289,7 @@ fn read_with<'a>(
     let added = ADDED_KEYS.split(root);
     let scenario = Scenario::deserialize(NodeDeserializer(root)).map_err(|error| {
         let added_keys = ADDED_KEYS.keys_at(&error.path());
-        error.with_extra_valid_fields(added_keys)
+        error.with_extra_valid_fields(&added_keys)
     })?;
     let Some(added) = added else { return Ok(scenario.into()) };
     if keys == AcceptedKeys::Released {
@@ -298,7 +301,8 @@ fn read_with<'a>(
         );
         return Err(ReadError::at(*key_mark, message).into());
     }
-    let additions = Additions::deserialize(NodeDeserializer(&added))?.without_trailing_defaults();
+    let mut additions = Additions::deserialize(NodeDeserializer(&added))?;
+    additions.trim();
     // Restore the full tree, so that validation errors can be mapped to their lines.
     ADDED_KEYS.merge(root, added);
     Ok(RunConfig::new(scenario, additions))
@@ -314,7 +318,6 @@ pub fn from_text<T: serde::de::DeserializeOwned>(text: &str) -> Result<T, Scenar
 
 /// Deserialises `text` with `overrides` applied, and validates it with `check`. A problem is
 /// reported with its position in `text`.
-#[doc(hidden)]
 pub fn read_checked<T: serde::de::DeserializeOwned>(
     text: &str,
     overrides: &[(&str, &str)],

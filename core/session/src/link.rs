@@ -14,10 +14,8 @@ use crate::session::{
     BRANCH_NAME_MAX, BRANCHES_MAX, BranchTree, INTERMEDIATE_HASHES_MAX, IntermediateHash,
     ReplayDivergence, Session, SharedBranch,
 };
-use base64::Engine as _;
-use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use miniz_oxide::deflate::compress_to_vec_zlib;
-use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_zlib_with_limit};
+use miniz_oxide::inflate::TINFLStatus;
+use packing::{pack, unpack};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::fmt;
@@ -28,6 +26,8 @@ use switchyard_scenario::{
     Additions, Policies, Problem, RunConfig, Scenario, Step, TEXT_LIMIT, from_text,
 };
 use switchyard_text::{localise, phrase};
+
+pub(crate) mod packing;
 
 /// The prefix of the current link format.
 const FORMAT: &str = "v2";
@@ -88,20 +88,10 @@ impl Link {
         Self::from_scenario(scenario)
     }
 
-    /// Creates a link to the current time of `session`, with all its branches and hashes.
-    pub fn from_session(session: &Session) -> Self {
-        Self {
-            tree: session.tree(),
-            at: session.now(),
-            fingerprint: Some(session.fingerprint().value()),
-            marks: session.intermediate_hashes(),
-            ..Self::from_scenario(session.scenario().clone())
-        }
-    }
-
-    /// The older name of [`Self::from_session`].
+    /// Creates a link like [`RunLink::from_session`], but without the keys added after 0.1.0.
+    #[deprecated(note = "drops the keys added after 0.1.0: use `RunLink::from_session`")]
     pub fn of(session: &Session) -> Self {
-        Self::from_session(session)
+        RunLink::from_session(session).link
     }
 
     /// Returns the user's inputs in the branch being viewed.
@@ -128,7 +118,7 @@ impl Link {
 
     /// Returns the link's text, without `#`.
     pub fn encode(&self) -> String {
-        LinkPayload::from_link(self).text()
+        LinkPayload::new(self, &Additions::default()).text()
     }
 }
 
@@ -178,7 +168,14 @@ impl RunLink {
 
     /// Creates a link to the current time of `session`, with all its branches and hashes.
     pub fn from_session(session: &Session) -> Self {
-        Self { link: Link::from_session(session), additions: session.config().additions.clone() }
+        let link = Link {
+            tree: session.tree(),
+            at: session.now(),
+            fingerprint: Some(session.fingerprint().value()),
+            marks: session.marks(),
+            ..Link::from_scenario(session.scenario().clone())
+        };
+        Self { link, additions: session.config().additions.clone() }
     }
 
     /// The older name of [`Self::from_session`].
@@ -227,8 +224,7 @@ impl RunLink {
 
     /// Returns the link's text, without `#`.
     pub fn encode(&self) -> String {
-        LinkPayload { additions: self.additions.clone(), ..LinkPayload::from_link(&self.link) }
-            .text()
+        LinkPayload::new(&self.link, &self.additions).text()
     }
 
     /// Returns the text of [`RunLink::encode`], after checking that it can be decoded.
@@ -275,6 +271,10 @@ struct LinkPayload {
     scenario: Option<Scenario>,
     #[serde(skip_serializing_if = "Additions::is_empty")]
     additions: Additions,
+    /// The path of additions that have lost their source. Encoding cannot fail, so it writes this
+    /// key, which no reader accepts.
+    #[serde(skip_deserializing, skip_serializing_if = "Option::is_none")]
+    source_moved_without_its_keys: Option<String>,
     /// The user's inputs in format 1, whose links had a single branch. Unused in the current
     /// format.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -327,8 +327,10 @@ fn is_first(index: &usize) -> bool {
 }
 
 impl LinkPayload {
-    fn from_link(link: &Link) -> Self {
-        let builtin = builtin::key_of(&link.scenario);
+    fn new(link: &Link, additions: &Additions) -> Self {
+        // The key stands for the scenario alone, and the additions are always written out.
+        let builtin =
+            builtin::find(&link.scenario.title, &|builtin| builtin.scenario == link.scenario);
         let branch = |branch: &SharedBranch| PackedBranch {
             name: branch.name.clone(),
             parent: branch.parent.map(|(parent, _)| parent),
@@ -341,7 +343,11 @@ impl LinkPayload {
             engine: link.engine.clone(),
             scenario: builtin.is_none().then(|| link.scenario.clone()),
             builtin: builtin.map(str::to_owned),
-            additions: Additions::default(),
+            additions: additions.clone(),
+            source_moved_without_its_keys: additions
+                .check_owners(&link.scenario)
+                .err()
+                .map(|problem| problem.path),
             inputs: Vec::new(),
             branches: link.tree.branches.iter().filter(|_| !is_default_tree).map(branch).collect(),
             branch: link.tree.present,
@@ -513,8 +519,8 @@ fn read(text: &str) -> Result<RunLink, LinkError> {
     let tree = packed.tree()?;
     let scenario = match (packed.scenario, packed.builtin) {
         (Some(scenario), _) => scenario,
-        (None, Some(key)) => match builtin::scenario(&key) {
-            Some(scenario) => scenario,
+        (None, Some(key)) => match builtin::config(&key) {
+            Some(config) => config.scenario,
             None => {
                 let key = hint::truncate_for_message(&key);
                 return fail(localise!(
@@ -627,20 +633,6 @@ fn payload(text: &str) -> Result<(&'static str, &str), LinkError> {
             fail(localise!("the link has characters that no link has", "链接中有不应出现的字符"))
         }
     }
-}
-
-/// Compresses `bytes` with zlib at level 9, and encodes the result as base64url.
-#[doc(hidden)]
-pub fn pack(bytes: &[u8]) -> String {
-    URL_SAFE_NO_PAD.encode(compress_to_vec_zlib(bytes, 9))
-}
-
-#[doc(hidden)]
-pub fn unpack(payload: &str) -> Result<String, TINFLStatus> {
-    let bytes = URL_SAFE_NO_PAD.decode(payload).map_err(|_| TINFLStatus::Failed)?;
-    let json =
-        decompress_to_vec_zlib_with_limit(&bytes, TEXT_LIMIT).map_err(|error| error.status)?;
-    String::from_utf8(json).map_err(|_| TINFLStatus::Failed)
 }
 
 fn config_with_inputs(scenario: &Scenario, additions: &Additions, inputs: &[Step]) -> RunConfig {
