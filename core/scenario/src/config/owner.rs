@@ -40,7 +40,7 @@ enum Similarity {
 }
 
 impl Additions {
-    /// Checks that no source of `scenario` was removed, moved or replaced without its additions.
+    /// Checks that no source of `scenario` was removed or moved without its additions.
     /// [`crate::RunConfig::check`] includes this check.
     ///
     /// # Errors
@@ -53,9 +53,9 @@ impl Additions {
             {
                 let class = &snapshot.sources[snapshot.index].class;
                 let message = message!(
-                    "the source of class {class:?} was removed, moved or replaced without its \
+                    "the source of class {class:?} was removed or moved without its \
                      additions: use RunConfig::remove_source, push_source or edit_source",
-                    "类别为 {class:?} 的任务来源已被删除、移动或替换，其附加设置却留在原处：\
+                    "类别为 {class:?} 的任务来源已被删除或移动，其附加设置却留在原处：\
                      请使用 RunConfig::remove_source、push_source 或 edit_source"
                 );
                 return Err(Problem::new(format!("workload.{index}"), message));
@@ -102,7 +102,8 @@ impl Snapshot {
             // The program has moved or copied the entry itself, perhaps to give it a new owner.
             return moved_in.all(|old| compare(old, index) <= to_owner);
         }
-        to_owner > Similarity::Unrelated
+        // If no source is missing, one that resembles nothing was edited in place.
+        (to_owner > Similarity::Unrelated || !lost_source)
             && moved_in.next().is_none()
             && !(0..current.len()).any(|new| has_moved(index, new))
     }

@@ -69,11 +69,10 @@ fn additions_from_edit_source_have_an_owner() {
 
 #[test]
 fn separating_a_source_from_its_additions_is_refused() {
-    let edits: [Edit; 6] = [
+    let edits: [Edit; 5] = [
         |sources| _ = sources.remove(0),
         |sources| sources.reverse(),
         |sources| sources.insert(0, new_source()),
-        |sources| sources[0] = new_source(),
         |sources| {
             sources.remove(0);
             sources.push(new_source());
@@ -98,7 +97,8 @@ fn removing_one_of_two_equal_sources_is_refused() {
 
 #[test]
 fn edits_that_move_no_source_are_accepted() {
-    let edits: [Edit; 5] = [
+    let edits: [Edit; 6] = [
+        |sources| sources[0] = new_source(),
         |sources| sources[0].class = "renamed".to_owned(),
         |sources| sources[0].think = sources[1].think.clone(),
         |sources| sources.iter_mut().for_each(|source| source.limit = Some(9)),
