@@ -83,6 +83,7 @@ pub use taint::{Effect, Taint, Toleration, TolerationOperator};
 pub use topology::HOSTNAME_LABEL;
 
 use std::fmt;
+use switchyard_text::{Message, localise};
 
 /// The highest normalised score that one plugin can give a node.
 pub const SCORE_MAX: i64 = 100;
@@ -100,8 +101,8 @@ pub struct ValidationError {
 pub use self::ValidationError as Invalid;
 
 impl ValidationError {
-    fn new(path: impl Into<String>, message: impl Into<String>) -> Self {
-        Self { path: path.into(), message: message.into() }
+    fn new(path: impl Into<String>, message: impl Into<Message>) -> Self {
+        Self { path: path.into(), message: message.into().to_string() }
     }
 
     /// Returns this error with `parent` prepended to its path.
@@ -112,7 +113,7 @@ impl ValidationError {
 
 impl fmt::Display for ValidationError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}: {}", self.path, self.message)
+        f.write_str(&localise!("{}: {}", "{}：{}", self.path, self.message))
     }
 }
 

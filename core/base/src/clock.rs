@@ -10,7 +10,7 @@ use std::fmt;
 use std::iter::Sum;
 use std::ops::{Add, AddAssign, Sub, SubAssign};
 use std::str::FromStr;
-use switchyard_text::localise;
+use switchyard_text::{localise, phrase};
 
 /// Microseconds in one second.
 pub const MICROS_PER_SECOND: u64 = 1_000_000;
@@ -289,7 +289,7 @@ impl fmt::Display for Time {
 }
 
 macro_rules! time_serde {
-    ($type:ident, $expected:literal) => {
+    ($type:ident, $expected:expr) => {
         impl Serialize for $type {
             fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
                 if serializer.is_human_readable() {
@@ -308,7 +308,7 @@ macro_rules! time_serde {
                 impl de::Visitor<'_> for Visitor {
                     type Value = $type;
                     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-                        f.write_str($expected)
+                        f.write_str($expected.localised())
                     }
                     fn visit_str<E: de::Error>(self, text: &str) -> Result<$type, E> {
                         text.parse().map_err(E::custom)
@@ -331,8 +331,8 @@ macro_rules! time_serde {
     };
 }
 
-time_serde!(Time, "a time such as 1.5s");
-time_serde!(Duration, "a length of time such as 250ms");
+time_serde!(Time, phrase!("a time such as 1.5s", "时间，如 1.5s"));
+time_serde!(Duration, phrase!("a length of time such as 250ms", "时长，如 250ms"));
 
 #[cfg(test)]
 mod tests {

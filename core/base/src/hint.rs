@@ -1,11 +1,11 @@
 //! Helpers for error messages: "did you mean" suggestions, and truncation of long texts.
 
+use switchyard_text::suggestion_suffix;
+
 /// Returns ` (did you mean "x"?)` for the candidate closest to `word`, or an empty string if none
 /// is close. One edit is allowed per three letters of the candidate, and two at most.
 pub fn spelling_hint(word: &str, candidates: &[&str]) -> String {
-    nearest_word(word, candidates)
-        .map(|candidate| format!(" (did you mean {candidate:?}?)"))
-        .unwrap_or_default()
+    suggestion_suffix(nearest_word(word, candidates)).into()
 }
 
 /// The older name of [`spelling_hint`].

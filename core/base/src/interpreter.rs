@@ -5,17 +5,18 @@
 //! the edits. The interpreter therefore holds no essential state, script state is cloned with the
 //! world, and the interpreter can be a separate, lazily loaded wasm program ([`remote`]).
 
+mod error;
 mod state;
 pub mod remote;
 
+pub use error::{Fault, ScriptError, script_error};
 pub use state::{CellHash, Change, Edit, Key, State, cells_read};
 
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use std::collections::{BTreeMap, VecDeque};
-use std::fmt;
 use std::sync::OnceLock;
-use switchyard_text::localise;
+use switchyard_text::phrase;
 
 /// A function that handles a [`Request`].
 pub type Interpreter = fn(Request<'_>) -> Reply;
@@ -38,7 +39,10 @@ pub fn install(interpreter: Interpreter) {
 pub fn run_request(request: Request<'_>) -> Reply {
     match INSTALLED.get() {
         Some(interpreter) => interpreter(request),
-        None => Reply::Failed(ScriptError::new(0, "this program cannot run scripts")),
+        None => Reply::Failed(script_error(
+            0,
+            phrase!("this program cannot run scripts", "此程序不能运行脚本"),
+        )),
     }
 }
 
@@ -80,9 +84,9 @@ pub enum Reply {
     /// The function returned.
     Returned(CallResult),
     /// The function failed, after it printed these lines. The state is lost.
-    Aborted(ScriptError, Vec<String>),
+    Aborted(#[serde(with = "error::with_translation")] ScriptError, Vec<String>),
     /// Nothing was called.
-    Failed(ScriptError),
+    Failed(#[serde(with = "error::with_translation")] ScriptError),
 }
 
 /// The declarations of a script.
@@ -267,69 +271,3 @@ impl RecordKind {
         }
     }
 }
-
-/// An error in a script.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
-pub struct ScriptError {
-    /// Line number, counted from 1; 0 for an error about the whole script.
-    pub line: u32,
-    /// Column in characters, counted from 1; 0 for an error about the whole line.
-    pub column: u32,
-    /// Description of the error.
-    pub message: String,
-    /// A misspelt word on the line, and its suggested replacement.
-    pub fix: Option<(String, String)>,
-}
-
-/// The older name of [`ScriptError`].
-pub use self::ScriptError as Fault;
-
-impl ScriptError {
-    /// Creates an error about a whole line.
-    pub fn new(line: u32, message: impl Into<String>) -> Self {
-        Self { line, column: 0, message: message.into(), fix: None }
-    }
-
-    /// Returns the message followed by the suggestion, if there is one.
-    pub fn message_with_suggestion(&self) -> String {
-        let hint =
-            self.fix.as_ref().map(|(_, suggestion)| format!(" (did you mean {suggestion:?}?)"));
-        self.message.clone() + &hint.unwrap_or_default()
-    }
-
-    /// The older name of [`Self::message_with_suggestion`].
-    pub fn sentence(&self) -> String {
-        self.message_with_suggestion()
-    }
-
-    /// Returns this error with `suggestion`, if any, as the replacement for `misspelt`.
-    #[must_use]
-    pub fn with_suggestion(self, misspelt: &str, suggestion: Option<&str>) -> Self {
-        Self {
-            fix: suggestion.map(|suggestion| (misspelt.to_owned(), suggestion.to_owned())),
-            ..self
-        }
-    }
-
-    /// The older name of [`Self::with_suggestion`].
-    #[must_use]
-    pub fn fixing(self, misspelt: &str, suggestion: Option<&str>) -> Self {
-        self.with_suggestion(misspelt, suggestion)
-    }
-}
-
-impl fmt::Display for ScriptError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.line {
-            0 => f.write_str(&self.message_with_suggestion()),
-            line => f.write_str(&localise!(
-                "line {line} of the script: {}",
-                "脚本第 {line} 行：{}",
-                self.message_with_suggestion()
-            )),
-        }
-    }
-}
-
-impl std::error::Error for ScriptError {}

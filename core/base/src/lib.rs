@@ -6,7 +6,6 @@
 
 /// Includes the text of a file under the `static` folder, which the calling crate's `build.rs`
 /// locates.
-#[doc(hidden)]
 #[macro_export]
 macro_rules! static_text {
     ($($part:expr),+) => {
@@ -19,17 +18,11 @@ pub mod ids;
 pub mod rng;
 pub mod hint;
 pub mod graph;
-#[doc(hidden)]
 pub mod order;
-#[doc(hidden)]
 pub mod yaml;
-#[doc(hidden)]
 pub mod limit;
-#[doc(hidden)]
 pub mod candidate;
-#[doc(hidden)]
 pub mod interpreter;
-#[doc(hidden)]
 pub mod quantity;
 pub mod policy;
 pub mod failure;

@@ -18,6 +18,7 @@ use std::collections::BinaryHeap;
 /// A `collect` for ordered maps and sets that inserts item by item. Their own `collect` sorts
 /// first, which instantiates the standard sort at each call site.
 pub trait CollectOrdered: Iterator + Sized {
+    /// Collects the items by extending an empty collection.
     fn collect_ordered<C: Default + Extend<Self::Item>>(self) -> C {
         let mut collection = C::default();
         collection.extend(self);
@@ -41,8 +42,10 @@ impl<I: Iterator> CollectOrdered for I {}
 
 /// The standard library's stable sorts, compiled once for all types.
 pub trait Sort<T> {
+    /// Sorts the items by `compare`.
     fn order_by(&mut self, compare: impl Fn(&T, &T) -> Ordering);
 
+    /// Sorts the items by `key`.
     fn order_by_key<K: Ord>(&mut self, key: impl Fn(&T) -> K) {
         self.order_by(|a, b| key(a).cmp(&key(b)));
     }

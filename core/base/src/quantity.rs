@@ -4,6 +4,7 @@ use crate::clock::{self, Duration};
 use crate::yaml::{Value, parse_lenient_number};
 use serde::de::{self, Deserializer, Unexpected};
 use std::fmt;
+use switchyard_text::{Phrase, phrase};
 
 /// Parses a rate per second from a bare number, or from a count per time unit such as `200/h`.
 pub fn parse_rate(text: &str) -> Option<f64> {
@@ -29,7 +30,10 @@ fn parse_number(text: &str) -> Option<f64> {
 /// Deserializes a field with [`parse_rate`].
 pub fn deserialize_rate<'de, D: Deserializer<'de>>(deserializer: D) -> Result<f64, D::Error> {
     deserializer.deserialize_any(Visitor {
-        expected: "a number per second, or a rate such as 200/h",
+        expected: phrase!(
+            "a number per second, or a rate such as 200/h",
+            "每秒的次数，或 200/h 这样的速率"
+        ),
         parse: parse_rate,
     })
 }
@@ -37,7 +41,10 @@ pub fn deserialize_rate<'de, D: Deserializer<'de>>(deserializer: D) -> Result<f6
 /// Deserializes a field with [`parse_any`].
 pub fn deserialize_any<'de, D: Deserializer<'de>>(deserializer: D) -> Result<f64, D::Error> {
     deserializer.deserialize_any(Visitor {
-        expected: "a number, or one with a unit such as 200ms or 99%",
+        expected: phrase!(
+            "a number, or one with a unit such as 200ms or 99%",
+            "数字，可以带单位，如 200ms 或 99%"
+        ),
         parse: parse_any,
     })
 }
@@ -53,7 +60,7 @@ pub fn schema(generator: &mut schemars::SchemaGenerator) -> schemars::Schema {
 }
 
 struct Visitor {
-    expected: &'static str,
+    expected: Phrase,
     parse: fn(&str) -> Option<f64>,
 }
 
@@ -61,7 +68,7 @@ impl de::Visitor<'_> for Visitor {
     type Value = f64;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.expected)
+        f.write_str(self.expected.localised())
     }
 
     fn visit_f64<E>(self, number: f64) -> Result<f64, E> {

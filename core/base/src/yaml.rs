@@ -24,34 +24,50 @@ use switchyard_text::{message, phrase};
 /// text.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct SourcePosition {
+    /// The line number.
     pub line: u32,
+    /// The column number.
     pub column: u32,
 }
 
 /// A value and its source position.
 #[derive(Clone, Debug)]
 pub struct Node<'a> {
+    /// The position at which the value starts.
     pub mark: SourcePosition,
+    /// The parsed value.
     pub value: Value<'a>,
 }
 
+/// A YAML value.
 #[derive(Clone, Debug)]
 pub enum Value<'a> {
+    /// A null or missing value.
     Null,
+    /// A boolean.
     Bool(bool),
+    /// An integer from 0 up.
     Unsigned(u64),
+    /// An integer below 0.
     Negative(i64),
+    /// A floating-point number.
     Real(f64),
+    /// A string.
     Text(Cow<'a, str>),
+    /// A sequence.
     List(Vec<Node<'a>>),
     /// Key-value pairs in source order. Invariant: keys are unique.
     Map(Vec<Pair<'a>>),
 }
 
+/// An entry of a map.
 #[derive(Clone, Debug)]
 pub struct Pair<'a> {
+    /// The text of the key.
     pub key: Cow<'a, str>,
+    /// The position of the key.
     pub key_mark: SourcePosition,
+    /// The value of the entry.
     pub node: Node<'a>,
 }
 

@@ -22,11 +22,13 @@ use super::snapshot::{ClusterError, Snapshot};
 use owner::Owner;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
+use switchyard_algorithms::kube::ValidationError;
 use switchyard_base::yaml::{self, Node, ReadError};
 use switchyard_import::kubernetes::object::{self, Object};
 use switchyard_import::kubernetes::source;
 use switchyard_import::{self as import, InputStream, UnsupportedFormat};
 use switchyard_scenario::{ScenarioError, repair_yaml};
+use switchyard_text::Message;
 
 /// Maximum total size of all input files after decompression, in bytes.
 pub const DUMP_LIMIT: usize = 1_000_000_000;
@@ -262,4 +264,8 @@ fn items<'a>(
 
 fn file_error(file: &str, error: &ScenarioError) -> ClusterError {
     ClusterError::File { name: file.to_owned(), problem: error.to_string() }
+}
+
+fn to_read_error(invalid: ValidationError) -> ReadError {
+    ReadError::unlocated(Message::verbatim(invalid.to_string()))
 }

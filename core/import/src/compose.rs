@@ -43,7 +43,7 @@ use switchyard_scenario::{
     Condition, Expression, Image, Operator, RestartPolicy, Scenario, ScenarioError, ServiceKind,
     ServiceSpec,
 };
-use switchyard_text::{localise, message, phrase};
+use switchyard_text::{Phrase, message, phrase};
 
 /// Top-level keys that are not reported as unused.
 const SILENT_KEYS: [&str; 4] = ["version", "name", "services", "include"];
@@ -108,9 +108,12 @@ fn read_all(name: &str, text: &str, files: &mut Files) -> Result<Imported, Scena
     };
     if services.is_empty() {
         let missing = if files.has_missing_file {
-            ", and those that it includes are not beside it"
+            phrase!(
+                ", and those that it includes are not beside it",
+                "，而且它所包含的文件不在旁边"
+            )
         } else {
-            ""
+            Phrase::EMPTY
         };
         return Err(ScenarioError::without_position(message!(
             "there are no services in this file{missing}",
@@ -123,7 +126,7 @@ fn read_all(name: &str, text: &str, files: &mut Files) -> Result<Imported, Scena
         &mut files.ignored,
     );
     project.variables.note_unset(&mut files.ignored);
-    note_unused_keys(&root, &SILENT_KEYS, "the file", &mut files.ignored)?;
+    note_unused_keys(&root, &SILENT_KEYS, phrase!("the file", "该文件"), &mut files.ignored)?;
     let mut services: Vec<_> = services.into_iter().map(|service| service.spec).collect();
     let nodes = defaults::generate_nodes(&services, defaults::HOST_CAPACITY);
     defaults::generated_nodes_note(&nodes).into_iter().for_each(|note| files.ignored.add(note));
@@ -136,7 +139,7 @@ fn read_all(name: &str, text: &str, files: &mut Files) -> Result<Imported, Scena
         defaults::ASSUMPTIONS_NOTE
     );
     let scenario = Scenario { title, summary, nodes, ..defaults::base_scenario(services) };
-    Ok(Imported { scenario, ignored: std::mem::take(&mut files.ignored).into_notes() })
+    Ok(Imported::new(scenario, std::mem::take(&mut files.ignored).into_notes()))
 }
 
 /// Returns whether YAML `text`, which is not a scenario, is a Compose file. `keys` are its
@@ -221,7 +224,7 @@ fn add_health_checks(
                 let error_node = field(&pair.node, "depends_on")
                     .and_then(|node| node.get(&name))
                     .unwrap_or(&pair.node);
-                let message = localise!(
+                let message = message!(
                     "the healthcheck of {name} is disabled, so it never becomes healthy",
                     "{name} 的健康检查已禁用，所以它永远不会变为健康"
                 );
@@ -280,7 +283,7 @@ fn service(pair: &Pair, names: &BTreeSet<&str>, files: &mut Files) -> Result<Ser
         );
     }
     deploy::clamp_requests(&mut spec);
-    note_unused_keys(node, &USED_KEYS, "a service", ignored)?;
+    note_unused_keys(node, &USED_KEYS, phrase!("a service", "服务"), ignored)?;
     let profiles =
         read_optional(node, "profiles", |list| read_each(list, word))?.unwrap_or_default();
     Ok(Service { spec, profiles, optional: dependencies.optional })
@@ -321,6 +324,9 @@ fn image(name: &str, node: &Node, files: &mut Files) -> Result<Image, ReadError>
                 "这个服务既没有 image 也没有 build"
             ),
         )),
-        _ => Err(unexpected_value_error(node, "a map of a service's settings")),
+        _ => Err(unexpected_value_error(
+            node,
+            phrase!("a map of a service's settings", "服务各项设置的映射"),
+        )),
     }
 }

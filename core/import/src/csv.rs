@@ -13,31 +13,26 @@
 
 mod periodic;
 
-use super::ImportedConfig;
-use super::table::{self, ColumnMap, ParsedTable, Table, TableError, TableKind};
+use super::table::{self, ColumnMap, ParsedTable, TableError, TableKind};
+use super::{Imported, ImportedConfig};
 use std::collections::BTreeSet;
 use switchyard_base::policy::Policy;
 use switchyard_scenario::{
     Additions, NodeSpec, Policies, RunConfig, Scenario, ScenarioError, Source, TaskSpec, VERSION,
 };
-use switchyard_text::localise;
+use switchyard_text::{Message, message, phrase};
 
 /// The maximum number of task classes. Each class needs a colour and a line in every list.
 const CLASSES_MAX: usize = 100;
 
 pub(super) fn read(name: &str, text: &str, map: &ColumnMap) -> Result<ImportedConfig, TableError> {
-    let ParsedTable {
-        table: Table { tasks, mut notes },
-        mut additions,
-        kind,
-        trailing_note: last_note,
-        ..
-    } = table::parse_table(text, map)?;
+    let ParsedTable { tasks, mut notes, mut additions, kind, trailing_note, .. } =
+        table::parse_table(text, map)?;
     let count = tasks.len();
     let nodes = nodes(&tasks);
     if kind == TableKind::Log {
         let cpu = nodes[0].cpu;
-        notes.push(localise!(
+        notes.push(message!(
             "the log does not say how large the machine is: it just holds the largest job, with \
              nodes.0.cpu = {cpu}",
             "日志没有说明机器的规模：假定恰好容得下最大的作业，即 nodes.0.cpu = {cpu}"
@@ -47,7 +42,7 @@ pub(super) fn read(name: &str, text: &str, map: &ColumnMap) -> Result<ImportedCo
         notes.extend(periodic::overload_note(&tasks, &nodes));
         notes.extend(
             (std::mem::take(&mut additions) != Additions::default())
-                .then(|| table::BURSTS_DROPPED_NOTE.to_owned()),
+                .then(|| table::BURSTS_DROPPED_NOTE.into()),
         );
     }
     let policies = policies(&tasks, &mut notes);
@@ -57,7 +52,7 @@ pub(super) fn read(name: &str, text: &str, map: &ColumnMap) -> Result<ImportedCo
         }
         TableKind::Tasks | TableKind::Log => (None, sources(tasks, !additions.is_empty())?),
     };
-    notes.extend(last_note);
+    notes.extend(trailing_note);
     let scenario = Scenario {
         version: VERSION,
         title: name.to_owned(),
@@ -72,25 +67,29 @@ pub(super) fn read(name: &str, text: &str, map: &ColumnMap) -> Result<ImportedCo
         policies,
         ..Scenario::default()
     };
-    Ok(ImportedConfig { config: RunConfig::new(scenario, additions), ignored: notes })
+    let Imported { scenario, ignored } = Imported::new(scenario, notes);
+    Ok(ImportedConfig { config: RunConfig::new(scenario, additions), ignored })
 }
 
 /// Returns the scenario's policies. If any task has an estimate, predictions use the estimates,
 /// because a real scheduler does not know the true lengths.
-fn policies(tasks: &[TaskSpec], notes: &mut Vec<String>) -> Policies {
+fn policies(tasks: &[TaskSpec], notes: &mut Vec<Message>) -> Policies {
     let without_estimate = tasks.iter().filter(|task| task.estimate.is_none()).count();
     let total = tasks.len();
     if without_estimate == total {
         return Policies::default();
     }
-    notes.push(localise!(
+    notes.push(message!(
         "size-based policies use the time limits or estimates: policies.predict = exact gives \
          them the true lengths",
         "按时长调度的策略以时限或估计时长为准：要改用实际时长，请设置 policies.predict = exact"
     ));
     if without_estimate > 0 {
-        let description = "had no time limit or estimate: the true length is used";
-        notes.push(localise!(
+        let description = phrase!(
+            "had no time limit or estimate: the true length is used",
+            "没有时限或估计时长：改用实际时长"
+        );
+        notes.push(message!(
             "{without_estimate} of {total} jobs {description}",
             "{total} 个作业中有 {without_estimate} 个{description}"
         ));
@@ -115,7 +114,7 @@ fn sources(mut tasks: Vec<TaskSpec>, keeps_indices: bool) -> Result<Vec<Source>,
                 classes.len() - 1
             });
         if class_index == CLASSES_MAX {
-            let message = localise!(
+            let message = message!(
                 "more than {CLASSES_MAX} classes: expected a few kinds of tasks",
                 "类别超过 {CLASSES_MAX} 个：任务应只有少数几类"
             );

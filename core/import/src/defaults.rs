@@ -7,7 +7,7 @@ mod machines;
 pub(super) use labels::add_kubelet_labels;
 use labels::is_default_label;
 use switchyard_base::order::CollectOrdered as _;
-use switchyard_text::localise;
+use switchyard_text::{Message, message};
 
 use machines::{Machine, eligible_machines, generate_machines};
 use std::collections::{BTreeMap, BTreeSet};
@@ -139,7 +139,7 @@ fn amounts(service: &ServiceSpec) -> Amounts {
 /// Returns a note that lists the labels and extended resources of the generated nodes, or `None` if
 /// there are none. Default kubelet labels are omitted, and so are node names, which come from the
 /// imported file.
-pub(super) fn generated_nodes_note(nodes: &[NodeSpec]) -> Option<String> {
+pub(super) fn generated_nodes_note(nodes: &[NodeSpec]) -> Option<Message> {
     const SHOWN_MAX: usize = 8;
     let mut labels: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
     for (key, value) in nodes
@@ -172,7 +172,7 @@ pub(super) fn generated_nodes_note(nodes: &[NodeSpec]) -> Option<String> {
     };
     let list = shorten(labels.iter().map(format_label).collect(), ", ");
     (!list.is_empty()).then(|| {
-        localise!(
+        message!(
             "machines are made up with what the file asks for: {list}",
             "按文件的需求假定机器：{list}"
         )

@@ -28,7 +28,7 @@ use switchyard_base::yaml::{ReadError, SourcePosition};
 use switchyard_scenario::{
     Binding, NodeSpec, Policies, Scenario, ScenarioError, Source, TaskSpec, VERSION,
 };
-use switchyard_text::{message, phrase};
+use switchyard_text::{Message, message, phrase};
 
 /// The attributes that can give a vertex's amount of work.
 const WORK_ATTRIBUTES: [&str; 6] = ["work", "runtime", "duration", "time", "weight", "cost"];
@@ -141,7 +141,7 @@ pub(super) fn read_file(
         },
         ..Scenario::default()
     };
-    Ok(Imported { scenario, ignored: note.into_iter().chain(ignored.into_notes()).collect() })
+    Ok(Imported::new(scenario, note.into_iter().chain(ignored.into_notes())))
 }
 
 /// Reverses the direction of every edge.
@@ -167,9 +167,9 @@ fn task(
     let work = WORK_ATTRIBUTES.iter().find_map(|key| attribute(key));
     let work = match work {
         None => Duration::SECOND,
-        Some((value, mark)) => {
-            value.parse().map_err(|error| ReadError::at(*mark, format!("{error}")))?
-        }
+        Some((value, mark)) => value
+            .parse::<Duration>()
+            .map_err(|error| ReadError::at(*mark, Message::verbatim(error.to_string())))?,
     };
     let amount = |key: &str| {
         attribute(key)

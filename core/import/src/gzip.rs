@@ -2,6 +2,7 @@
 
 use flate2::bufread::GzDecoder;
 use std::io::{self, BufRead, ErrorKind, Read};
+use switchyard_text::phrase;
 
 /// The magic bytes at the start of every gzip file.
 pub(super) const MAGIC: [u8; 2] = [0x1f, 0x8b];
@@ -37,13 +38,21 @@ impl<R: BufRead> Read for GzipReader<R> {
 
 fn reword_error(error: io::Error, has_header: bool) -> io::Error {
     let message = match error.kind() {
-        ErrorKind::UnexpectedEof => "the gzip file is truncated",
-        ErrorKind::InvalidInput if !has_header => "the gzip file has an unknown compression method",
-        ErrorKind::InvalidInput if error.to_string().contains("checksum") => {
-            "the gzip file is damaged: its checksum does not match"
+        ErrorKind::UnexpectedEof => {
+            phrase!("the gzip file is truncated", "这个 gzip 压缩文件不完整：内容被截断")
         }
-        ErrorKind::InvalidInput => "the gzip file is damaged",
+        ErrorKind::InvalidInput if !has_header => phrase!(
+            "the gzip file has an unknown compression method",
+            "这个文件的压缩方式不是 gzip 所支持的"
+        ),
+        ErrorKind::InvalidInput if error.to_string().contains("checksum") => {
+            phrase!(
+                "the gzip file is damaged: its checksum does not match",
+                "这个 gzip 压缩文件已损坏：校验和不符"
+            )
+        }
+        ErrorKind::InvalidInput => phrase!("the gzip file is damaged", "这个 gzip 压缩文件已损坏"),
         _ => return error,
     };
-    io::Error::new(ErrorKind::InvalidData, message)
+    io::Error::new(ErrorKind::InvalidData, message.localised())
 }

@@ -6,7 +6,7 @@
 use super::{Format, decode_text, encoding, format_of, gzip};
 use std::io::{self, BufRead, BufReader, Cursor, Read};
 use switchyard_scenario::{RunConfig, Scenario, ScenarioError, TEXT_LIMIT, VERSION};
-use switchyard_text::{localise, message};
+use switchyard_text::message;
 
 /// The number of bytes read at a time, and examined to detect the format.
 const BLOCK_BYTES: usize = 1 << 16;
@@ -172,7 +172,7 @@ impl Lines<'_> {
             let bytes_read =
                 self.input.by_ref().take(TEXT_LIMIT as u64).read_until(b'\n', &mut bytes)?;
             if bytes_read == TEXT_LIMIT {
-                let message = localise!(
+                let message = message!(
                     "a line of more than {} MB: this is not a log",
                     "有一行超过 {} MB：这不是日志",
                     TEXT_LIMIT / 1_000_000

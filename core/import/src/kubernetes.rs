@@ -60,7 +60,7 @@ use switchyard_base::hint::truncate_for_message;
 use switchyard_base::order::CollectOrdered as _;
 use switchyard_base::yaml::{self, Node, ReadError, Value};
 use switchyard_scenario::{Detect, NodeSpec, Policies, Scenario, ScenarioError, ServiceSpec};
-use switchyard_text::{localise, message, phrase};
+use switchyard_text::{Message, Phrase, message, phrase};
 
 /// The label that holds a namespace's name. If a file has several namespaces, pods get this label
 /// too, so that selectors can distinguish them.
@@ -90,7 +90,7 @@ impl Context {
         self.ignored.add(message!(
             "left out, as it cannot be read: {}",
             "无法读取，已略去：{}",
-            ScenarioError::from(error)
+            Message::from_fn(|| ScenarioError::from(error.clone()).to_string())
         ));
         Ok(())
     }
@@ -252,7 +252,7 @@ fn note_unused_and_bare(
         let kinds = if unused_kinds.len() == 1 { "kind" } else { "kinds" };
         ignored.add(message!(
             "not used: the {kinds} {}",
-            "未使用：{kinds} {}",
+            "未使用：类型 {}",
             unused_kinds.into_iter().collect::<Vec<_>>().join(", ")
         ));
     }
@@ -270,23 +270,21 @@ fn note_unused_and_bare(
 
 /// Builds the error for a file that has no workload to run.
 fn no_workload_error(objects: &[Object]) -> ReadError {
-    if let Some(object) = objects.iter().find(|object| source::kustomization_hint(object).is_some())
-    {
-        return ReadError::at(
-            object.node.mark,
-            source::kustomization_hint(object).unwrap_or_default(),
-        );
+    for object in objects {
+        if let Some(hint) = source::kustomization_hint(object) {
+            return ReadError::at(object.node.mark, hint);
+        }
     }
     let kinds: BTreeSet<_> =
         objects.iter().map(|object| truncate_for_message(&object.kind)).collect();
     const LISTED_KINDS_MAX: usize = 8;
     let kinds: Vec<_> = kinds.into_iter().take(LISTED_KINDS_MAX).collect();
     let found = if kinds.iter().any(|kind| kind == "Pod" || kind == "Job") {
-        localise!("; its pods and jobs have finished", "；已有的都已结束")
+        message!("; its pods and jobs have finished", "；已有的都已结束")
     } else if kinds.is_empty() {
-        String::new()
+        Phrase::EMPTY.into()
     } else {
-        localise!(", found {}", "，找到的是 {}", kinds.join(", "))
+        message!(", found {}", "，找到的是 {}", kinds.join(", "))
     };
     ReadError::unlocated(message!(
         "there is nothing to run in this file: expected a Pod, Deployment, StatefulSet or \
@@ -349,7 +347,7 @@ fn finish(
         },
         ..assumed
     };
-    Imported { scenario, ignored: ignored.into_notes() }
+    Imported::new(scenario, ignored.into_notes())
 }
 
 /// Removes required affinities to pods that are not in the file, which would otherwise keep a pod
@@ -380,7 +378,9 @@ fn read_priority(node: &Node) -> Result<i32, ReadError> {
         Value::Negative(value) => i32::try_from(value).ok(),
         _ => None,
     };
-    value.ok_or_else(|| unexpected_value_error(node, "a whole number of 32 bits"))
+    value.ok_or_else(|| {
+        unexpected_value_error(node, phrase!("a whole number of 32 bits", "32 位整数"))
+    })
 }
 
 /// Reads each item of the list under `key` with `reader`. An absent key yields an empty list.

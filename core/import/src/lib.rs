@@ -34,7 +34,7 @@ use switchyard_base::yaml;
 use switchyard_scenario::{
     RunConfig, Scenario, ScenarioError, TEXT_LIMIT, repair_yaml, strip_fence,
 };
-use switchyard_text::{localise, message, phrase};
+use switchyard_text::{Message, Phrase, message, phrase};
 use table::{ColumnMap, TableError};
 
 pub use input_stream::{Incoming, InputStream, open_long_config, open_long_scenario};
@@ -55,6 +55,22 @@ pub struct Imported {
     pub ignored: Vec<String>,
 }
 
+impl Imported {
+    fn new(scenario: Scenario, notes: impl IntoIterator<Item = Message>) -> Self {
+        Self { scenario, ignored: Vec::new() }.with_notes(notes)
+    }
+
+    /// Appends `notes` to `ignored` in the selected language. The scenario gets them in English,
+    /// because it is saved and shared.
+    fn with_notes(mut self, notes: impl IntoIterator<Item = Message>) -> Self {
+        for note in notes {
+            self.scenario.notes.push(note.english().to_owned());
+            self.ignored.push(note.into());
+        }
+        self
+    }
+}
+
 /// An import result like [`Imported`] that also holds the keys for which [`Scenario`] has no field.
 #[doc(hidden)]
 #[derive(Clone, Debug, PartialEq)]
@@ -72,11 +88,9 @@ impl From<Imported> for ImportedConfig {
 impl ImportedConfig {
     /// Converts to the released [`Imported`] type, with a note if that drops I/O bursts.
     fn into_imported(self) -> Imported {
-        let Self { config: RunConfig { mut scenario, additions, .. }, mut ignored } = self;
-        for notes in [&mut ignored, &mut scenario.notes] {
-            notes.extend((!additions.is_empty()).then(|| table::BURSTS_DROPPED_NOTE.to_owned()));
-        }
+        let Self { config: RunConfig { scenario, additions, .. }, ignored } = self;
         Imported { scenario, ignored }
+            .with_notes((!additions.is_empty()).then(|| table::BURSTS_DROPPED_NOTE.into()))
     }
 }
 
@@ -183,20 +197,14 @@ pub fn open_log_with_columns(
     map: &ColumnMap,
 ) -> Result<ImportedConfig, TableError> {
     if format != Format::Csv {
-        return Ok(add_notes_and_validate(
-            format,
-            "",
-            swf::read(title(name), &mut incoming.lines())?,
-        )?
-        .into());
+        return Ok(validate(format, "", swf::read(title(name), &mut incoming.lines())?)?.into());
     }
     // Detecting the number format needs the whole table.
     let bytes = incoming.bytes(usize::MAX).map_err(input_stream::scenario_error)?;
     let ImportedConfig { config: RunConfig { scenario, additions, .. }, ignored } =
         csv::read(title(name), &decode_text(&bytes)?, map)?;
     drop(bytes);
-    let Imported { scenario, ignored } =
-        add_notes_and_validate(Format::Csv, "", Imported { scenario, ignored })?;
+    let Imported { scenario, ignored } = validate(Format::Csv, "", Imported { scenario, ignored })?;
     Ok(ImportedConfig { config: RunConfig::new(scenario, additions), ignored })
 }
 
@@ -274,20 +282,15 @@ fn import_text(
         Format::Dot => dot::read_file(title, text, None)?,
         Format::Dependencies => dot::read_file(title, text, Some(dot::EdgeMeaning::DependsOn))?,
     };
-    add_notes_and_validate(format, text, imported)
+    validate(format, text, imported)
 }
 
 fn title(name: &str) -> &str {
     name.rsplit(['/', '\\']).next().unwrap_or(name)
 }
 
-fn add_notes_and_validate(
-    format: Format,
-    text: &str,
-    imported: Imported,
-) -> Result<Imported, ScenarioError> {
-    let Imported { mut scenario, ignored } = imported;
-    scenario.notes.extend(ignored.iter().cloned());
+fn validate(format: Format, text: &str, imported: Imported) -> Result<Imported, ScenarioError> {
+    let Imported { scenario, ignored } = imported;
     scenario.check().map_err(|problem| locate::locate_problem(format, text, &scenario, problem))?;
     Ok(Imported { scenario, ignored })
 }
@@ -334,7 +337,7 @@ pub fn decode_text(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
     match text.bytes().position(is_control) {
         Some(offset) => {
             let byte = text.as_bytes()[offset];
-            let message = localise!(
+            let message = message!(
                 "a text was expected, and the byte here is 0x{byte:02x}: this looks like binary \
                  data",
                 "应为文本，而这里的字节是 0x{byte:02x}：看起来是二进制数据"
@@ -350,18 +353,24 @@ pub fn decode_text(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
 }
 
 /// Recognises binary formats that users mistake for text, and returns a description with advice.
-fn binary_file_hint(bytes: &[u8]) -> Option<&'static str> {
+fn binary_file_hint(bytes: &[u8]) -> Option<Phrase> {
     const SAMPLE_BYTES: usize = 4_000;
     let head = &bytes[..bytes.len().min(SAMPLE_BYTES)];
     let has = |name: &[u8]| head.windows(name.len()).any(|part| part == name);
-    const SIGNATURES: [(&[u8], &str); 4] = [
-        (b"\x1f\x8b", "packed by gzip: unpack it first"),
-        (b"\xd0\xcf\x11\xe0", "an office document: save it as CSV"),
-        (b"%PDF", "a PDF: copy its table into a text"),
-        (b"PK\x03\x04", "a zip archive: unpack it first"),
+    const SIGNATURES: [(&[u8], Phrase); 4] = [
+        (b"\x1f\x8b", phrase!("packed by gzip: unpack it first", "gzip 压缩文件：请先解压")),
+        (
+            b"\xd0\xcf\x11\xe0",
+            phrase!("an office document: save it as CSV", "办公软件的文档：请存为 CSV"),
+        ),
+        (
+            b"%PDF",
+            phrase!("a PDF: copy its table into a text", "PDF 文件：请把其中的表格复制为文本"),
+        ),
+        (b"PK\x03\x04", phrase!("a zip archive: unpack it first", "zip 压缩包：请先解压")),
     ];
     if head.starts_with(b"PK") && (has(b"xl/") || has(b"opendocument.spreadsheet")) {
-        return Some("a spreadsheet: save it as CSV");
+        return Some(phrase!("a spreadsheet: save it as CSV", "电子表格：请存为 CSV"));
     }
     SIGNATURES.iter().find(|(magic, _)| head.starts_with(magic)).map(|(_, hint)| *hint)
 }

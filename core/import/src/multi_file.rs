@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 use switchyard_base::hint::truncate_for_message;
 use switchyard_base::yaml::{self, Node};
 use switchyard_scenario::{ScenarioError, repair_yaml};
-use switchyard_text::localise;
+use switchyard_text::message;
 
 /// One input file.
 struct InputFile<'a> {
@@ -50,7 +50,7 @@ pub fn open_several(
                 && let Some(earlier) = parts.get_mut(file)
             {
                 earlier.remove_document(line);
-                notes.push(localise!(
+                notes.push(message!(
                     "{object} is defined in {} and in {name}: the later counts",
                     "{object} 同时出现在 {} 和 {name} 中：以后者为准",
                     earlier.name
@@ -68,11 +68,9 @@ pub fn open_several(
         .iter()
         .flat_map(|part| part.lines.iter().map(String::as_str).chain([DOCUMENT_END]))
         .collect();
-    let mut imported = import_text(format, title, &joined, loader)
+    let imported = import_text(format, title, &joined, loader)
         .map_err(|error| locate_error(title, &parts, error))?;
-    imported.scenario.notes.extend(notes.iter().cloned());
-    imported.ignored.extend(notes);
-    Ok(imported)
+    Ok(imported.with_notes(notes))
 }
 
 /// The YAML document end marker, which lets the next file begin in any way.

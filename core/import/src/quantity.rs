@@ -4,7 +4,7 @@
 use super::tree::unexpected_value_error;
 use switchyard_base::hint::truncate_for_message;
 use switchyard_base::yaml::{Node, ReadError, Value};
-use switchyard_text::{localise, message};
+use switchyard_text::{Message, Phrase, message, phrase};
 
 /// The number of bytes in a mebibyte, the unit of memory and disk in imported scenarios.
 pub(super) const MEBIBYTE: f64 = 1_048_576.0;
@@ -36,12 +36,18 @@ pub fn read_quantity(node: &Node) -> Result<f64, ReadError> {
         Value::Negative(value) => *value as f64,
         Value::Real(value) => *value,
         Value::Text(text) => parse(text).map_err(|message| ReadError::at(node.mark, message))?,
-        _ => return Err(unexpected_value_error(node, "a quantity such as 100m, 0.5 or 1.5Gi")),
+        _ => {
+            return Err(unexpected_value_error(
+                node,
+                phrase!("a quantity such as 100m, 0.5 or 1.5Gi", "数量，如 100m、0.5 或 1.5Gi"),
+            ));
+        }
     };
     match value {
-        value if !value.is_finite() => {
-            Err(unexpected_value_error(node, "a quantity such as 100m, 0.5 or 1.5Gi"))
-        }
+        value if !value.is_finite() => Err(unexpected_value_error(
+            node,
+            phrase!("a quantity such as 100m, 0.5 or 1.5Gi", "数量，如 100m、0.5 或 1.5Gi"),
+        )),
         value if value < 0.0 => Err(ReadError::at(
             node.mark,
             message!(
@@ -61,9 +67,9 @@ fn format_value(node: &Node) -> String {
 
 /// Parses `<sign><digits>[.<digits>]<suffix>`, where the suffix is one or two letters, or an
 /// exponent.
-fn parse(text: &str) -> Result<f64, String> {
-    let invalid = |reason: String| {
-        localise!(
+fn parse(text: &str) -> Result<f64, Message> {
+    let invalid = |reason: Message| {
+        message!(
             "{:?} is not a quantity: {reason}",
             "“{}”不是数量：{reason}",
             truncate_for_message(text)
@@ -72,7 +78,7 @@ fn parse(text: &str) -> Result<f64, String> {
     let end = text.find(|c: char| !c.is_ascii_digit() && !"+-.".contains(c)).unwrap_or(text.len());
     let (number, suffix) = text.split_at(end);
     let parsed: f64 = number.parse().map_err(|_| {
-        invalid(localise!(
+        invalid(message!(
             "expected a number such as 0.5, and a suffix such as m or Gi",
             "应为 0.5 这样的数，加上 m 或 Gi 这样的后缀"
         ))
@@ -84,12 +90,12 @@ fn parse(text: &str) -> Result<f64, String> {
     match exponent {
         // Parse the whole text as a float, which avoids a rounding error from multiplying.
         Some(-300..=300) => {
-            text.parse().map_err(|_| invalid(localise!("expected a number", "应为数")))
+            text.parse().map_err(|_| invalid(message!("expected a number", "应为数")))
         }
         _ => {
             let suffixes: Vec<_> =
                 SUFFIXES.iter().map(|(name, _)| *name).filter(|name| !name.is_empty()).collect();
-            Err(invalid(localise!(
+            Err(invalid(message!(
                 "there is no suffix {:?}: expected one of {}, or an exponent such as e3",
                 "没有后缀“{}”：可用的有 {}，或者 e3 这样的指数",
                 truncate_for_message(suffix),
@@ -102,7 +108,8 @@ fn parse(text: &str) -> Result<f64, String> {
 /// Parses a Compose memory size into mebibytes. It is a number of bytes, optionally with a unit
 /// such as b, k, kb, m, mb, g, gb, t or tb.
 pub(super) fn parse_memory(node: &Node) -> Result<f64, ReadError> {
-    const EXPECTED: &str = "an amount of memory such as 512m or 1gb";
+    const EXPECTED: Phrase =
+        phrase!("an amount of memory such as 512m or 1gb", "内存大小，如 512m 或 1gb");
     let text = match &node.value {
         Value::Unsigned(value) => return Ok(*value as f64 / MEBIBYTE),
         Value::Text(text) => text.trim().to_ascii_lowercase(),
@@ -118,7 +125,7 @@ pub(super) fn parse_memory(node: &Node) -> Result<f64, ReadError> {
         "g" | "gb" | "gi" | "gib" => 1_073_741_824.0,
         "t" | "tb" | "ti" | "tib" => 1_099_511_627_776.0,
         other => {
-            let message = localise!(
+            let message = message!(
                 "there is no unit {:?}: expected one of b, k, m, g, t",
                 "没有单位“{}”：可用的有 b、k、m、g、t",
                 truncate_for_message(other)

@@ -27,7 +27,7 @@ use switchyard_base::policy::Policy;
 use switchyard_scenario::{
     Binding, NodeSpec, Policies, Scenario, ScenarioError, Source, TaskSpec, VERSION,
 };
-use switchyard_text::{localise, message, phrase};
+use switchyard_text::{Message, Phrase, message, phrase};
 
 /// The maximum number of comment lines that are kept.
 const HEADER_LINES_MAX: usize = 1_000;
@@ -60,7 +60,10 @@ pub(super) fn read(name: &str, lines: &mut dyn BufRead) -> Result<Imported, Scen
     let mut ignored = Vec::new();
     let mut jobs = runnable_jobs(jobs, &mut ignored);
     if jobs.is_empty() {
-        let reason = "none of them started, or their submit and run times are unknown";
+        let reason = phrase!(
+            "none of them started, or their submit and run times are unknown",
+            "它们都没有开始，或者提交时间和运行时间未知"
+        );
         return Err(ScenarioError::without_position(message!(
             "no job of this file can be run: {reason}",
             "这个文件中没有可以运行的作业：{reason}"
@@ -71,20 +74,20 @@ pub(super) fn read(name: &str, lines: &mut dyn BufRead) -> Result<Imported, Scen
     if UNIX_TIME_RANGE.contains(&first.as_secs_f64()) {
         jobs.iter_mut()
             .for_each(|job| job.submit_time = job.submit_time.map(|submit| submit - first));
-        ignored.push(localise!(
+        ignored.push(message!(
             "submit times are Unix times: they count from the first one",
             "提交时间是 Unix 时间戳：从最早的一个算起"
         ));
     }
-    Ok(Imported { scenario: scenario(name, header, jobs, &mut ignored), ignored })
+    Ok(Imported::new(scenario(name, header, jobs, &mut ignored), ignored))
 }
 
 /// Returns the jobs that can be simulated, and adds notes that count the others.
-fn runnable_jobs(mut jobs: Vec<Job>, ignored: &mut Vec<String>) -> Vec<Job> {
+fn runnable_jobs(mut jobs: Vec<Job>, ignored: &mut Vec<Message>) -> Vec<Job> {
     let total = jobs.len();
-    let mut note = |count: usize, description: &str| {
+    let mut note = |count: usize, description: Phrase| {
         if count > 0 {
-            ignored.push(localise!(
+            ignored.push(message!(
                 "{count} of {total} jobs {description}",
                 "{total} 个作业中有 {count} 个{description}"
             ));
@@ -98,24 +101,48 @@ fn runnable_jobs(mut jobs: Vec<Job>, ignored: &mut Vec<String>) -> Vec<Job> {
         });
         note(
             covered,
-            "left out: partial executions (status 2 to 4) of jobs that have a summary line",
+            phrase!(
+                "left out: partial executions (status 2 to 4) of jobs that have a summary line",
+                "被略去：它们是作业的一部分，整个作业在别处列出（状态 2 到 4）"
+            ),
         );
         let parts = jobs.len();
         jobs = merge_parts(jobs);
         note(
             parts - jobs.len(),
-            "added to an earlier partial execution, as the job has no summary line",
+            phrase!(
+                "added to an earlier partial execution, as the job has no summary line",
+                "是分段列出的作业的后续部分：每个作业取各段之和"
+            ),
         );
     }
     let unstarted = remove_where(&mut jobs, Job::never_started);
-    note(unstarted, "left out: cancelled or failed before starting");
+    note(
+        unstarted,
+        phrase!(
+            "left out: cancelled or failed before starting",
+            "被略去：在开始之前就已取消或失败"
+        ),
+    );
     let unknown =
         remove_where(&mut jobs, |job| job.submit_time.is_none() || job.run_time.is_none());
-    note(unknown, "left out: unknown submit time or run time");
+    note(
+        unknown,
+        phrase!("left out: unknown submit time or run time", "被略去：提交时间或运行时间未知"),
+    );
     let without_processors = jobs.iter().filter(|job| job.processors.is_none()).count();
-    note(without_processors, "had no processor count: 1 is assumed");
+    note(
+        without_processors,
+        phrase!("had no processor count: 1 is assumed", "没有写明占用的处理器数：每个按一个计算"),
+    );
     let dependent = jobs.iter().filter(|job| job.has_predecessor).count();
-    note(dependent, "named a preceding job, which is ignored: the submit time is used");
+    note(
+        dependent,
+        phrase!(
+            "named a preceding job, which is ignored: the submit time is used",
+            "写明了前置作业：仍使用它们自己的提交时间"
+        ),
+    );
     jobs
 }
 
@@ -148,7 +175,7 @@ fn scenario(
     name: &str,
     header: Vec<String>,
     mut jobs: Vec<Job>,
-    ignored: &mut Vec<String>,
+    ignored: &mut Vec<Message>,
 ) -> Scenario {
     let max_processors = jobs.iter().filter_map(|job| job.processors).max().unwrap_or(1);
     let processors = match (header_number(&header, "MaxProcs"), header_number(&header, "MaxNodes"))
@@ -160,7 +187,7 @@ fn scenario(
     let larger = jobs.iter_mut().filter(|job| job.processors > Some(processors));
     let larger = larger.map(|job| job.processors = Some(processors)).count();
     if larger > 0 {
-        ignored.push(localise!(
+        ignored.push(message!(
             "the header says {processors} processors, and {larger} jobs hold up to \
              {max_processors}: they hold all {processors}",
             "文件头写明有 {processors} 个处理器，而有 {larger} 个作业占用多达 {max_processors} \
@@ -179,7 +206,7 @@ fn scenario(
     let memory = f64::from(processors) * per_processor;
     let with_memory = memory <= MEMORY_MAX;
     if !with_memory {
-        ignored.push(localise!(
+        ignored.push(message!(
             "memory is left out: the jobs used more than can be counted",
             "内存未计入：作业使用的内存超出了可计数的范围"
         ));

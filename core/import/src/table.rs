@@ -42,7 +42,7 @@ use sheet::{Sheet, is_blank_or_divider};
 use slurm::RowKind;
 use std::collections::BTreeMap;
 use switchyard_scenario::{Additions, LISTED_TASKS_MAX, ScenarioError, TaskSpec};
-use switchyard_text::{localise, message};
+use switchyard_text::{Message, Phrase, localise, message, phrase};
 
 pub(super) use conventions::UNIX_TIME_RANGE;
 pub(super) use sheet::{is_table, resembles_table};
@@ -87,7 +87,7 @@ pub struct Table {
 /// missing, the message suggests one.
 pub fn read(text: &str) -> Result<Table, ScenarioError> {
     let MappedTable { mut table, additions, .. } = read_with_columns(text, &ColumnMap::default())?;
-    table.notes.extend((!additions.is_empty()).then(|| BURSTS_DROPPED_NOTE.to_owned()));
+    table.notes.extend((!additions.is_empty()).then(|| BURSTS_DROPPED_NOTE.to_string()));
     Ok(table)
 }
 
@@ -102,8 +102,10 @@ pub fn sheet_note(name: &str) -> String {
 }
 
 /// The note added when the result cannot hold I/O bursts.
-pub(super) const BURSTS_DROPPED_NOTE: &str =
-    "the I/O bursts are left out: each task's CPU bursts are one";
+pub(super) const BURSTS_DROPPED_NOTE: Phrase = phrase!(
+    "the I/O bursts are left out: each task's CPU bursts are one",
+    "I/O 时间未被采用：每个任务的各段 CPU 时间合为一段"
+);
 
 /// A table with the details that the released [`Table`] has no field for.
 #[doc(hidden)]
@@ -120,20 +122,21 @@ pub struct MappedTable {
 /// Reads a table, using the user's `map` to assign headings to columns.
 #[doc(hidden)]
 pub fn read_with_columns(text: &str, map: &ColumnMap) -> Result<MappedTable, TableError> {
-    let ParsedTable { mut table, trailing_note: last_note, additions, time_units, .. } =
+    let ParsedTable { tasks, notes, trailing_note, additions, time_units, .. } =
         parse_table(text, map)?;
-    table.notes.extend(last_note);
-    Ok(MappedTable { table, additions, time_units })
+    let notes = notes.into_iter().chain(trailing_note).map(String::from).collect();
+    Ok(MappedTable { table: Table { tasks, notes }, additions, time_units })
 }
 
 /// A table with the further details needed to build a scenario from it.
 pub(super) struct ParsedTable {
-    pub table: Table,
+    pub tasks: Vec<TaskSpec>,
+    pub notes: Vec<Message>,
     pub additions: Additions,
     pub kind: TableKind,
     pub time_units: Vec<f64>,
     /// The note that matters least, to go after those about the scenario.
-    pub trailing_note: Option<String>,
+    pub trailing_note: Option<Message>,
 }
 
 /// The meaning of a table's rows.
@@ -159,14 +162,20 @@ pub(super) fn parse_table(text: &str, map: &ColumnMap) -> Result<ParsedTable, Ta
         .for_each(|row| notes.note_skipped(row));
     notes.note_header(&sheet, &survey);
     if !sheet.columns.has("arrival") {
-        notes.add("no column says when tasks arrive: all do at 0 s");
+        notes.add(phrase!(
+            "no column says when tasks arrive: all do at 0 s",
+            "没有说明到达时间的列：所有任务都在 0 s 到达"
+        ));
     }
     let (mut tasks, additions) = tasks(&sheet, &survey, &mut notes)?;
     if tasks.is_empty() {
-        let reason = "none of them started, or their submit and run times are unknown";
+        let reason = phrase!(
+            "none of them started, or their submit and run times are unknown",
+            "它们都没有开始，或者提交时间和运行时间未知"
+        );
         return Err(ScenarioError::without_position(match notes.left_out_count() {
-            0 => localise!("there are no tasks below the header row", "表头下面没有任务"),
-            _ => localise!(
+            0 => message!("there are no tasks below the header row", "表头下面没有任务"),
+            _ => message!(
                 "no job of this file can be run: {reason}",
                 "这个文件中没有可以运行的作业：{reason}"
             ),
@@ -179,7 +188,10 @@ pub(super) fn parse_table(text: &str, map: &ColumnMap) -> Result<ParsedTable, Ta
     }
     if tasks.iter().any(|task| task.memory > Some(AMOUNT_MAX)) {
         tasks.iter_mut().for_each(|task| task.memory = None);
-        notes.add("memory is left out: the jobs used more than can be counted");
+        notes.add(phrase!(
+            "memory is left out: the jobs used more than can be counted",
+            "内存未计入：作业使用的内存超出了可计数的范围"
+        ));
     }
     let has_periods = tasks.iter().any(|task| task.period.is_some());
     let kind = if survey.is_log {
@@ -190,18 +202,16 @@ pub(super) fn parse_table(text: &str, map: &ColumnMap) -> Result<ParsedTable, Ta
         TableKind::Tasks
     };
     if has_periods && kind == TableKind::Tasks {
-        notes.add("each row runs once, and its period only ranks it: call the column of arrivals \"phase\" for tasks that recur");
+        notes.add(phrase!(
+            "each row runs once, and its period only ranks it: call the column of arrivals \
+             \"phase\" for tasks that recur",
+            "每行只运行一次，周期仅用于排定先后：如果任务按周期重复，请把到达时间的列名改为“相位”"
+        ));
     }
-    let last_note = notes.trailing_note.take();
+    let trailing_note = notes.trailing_note.take();
     let time_units = notes.units.units();
     let notes = notes.into_notes(&tasks, &sheet, survey.epoch);
-    Ok(ParsedTable {
-        table: Table { tasks, notes },
-        additions,
-        kind,
-        time_units,
-        trailing_note: last_note,
-    })
+    Ok(ParsedTable { tasks, notes, additions, kind, time_units, trailing_note })
 }
 
 /// Parses the rows below the header into tasks and their I/O bursts.

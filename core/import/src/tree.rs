@@ -2,42 +2,44 @@
 //! are reported at the end.
 
 use std::collections::BTreeMap;
-use switchyard_base::hint::{spelling_hint, truncate_for_message};
+use std::fmt::Display;
+use switchyard_base::hint::{nearest_word, truncate_for_message};
 use switchyard_base::order::CollectOrdered as _;
 use switchyard_base::yaml::{Node, Pair, ReadError, Value};
-use switchyard_text::{localise, message};
+use switchyard_text::{Message, message, phrase, suggestion_suffix};
 
 /// Notes on the parts of a file that are unused, approximated or assumed, each with its number of
 /// occurrences.
 #[derive(Debug, Default)]
-pub(super) struct ImportNotes(BTreeMap<String, u32>);
+pub(super) struct ImportNotes(BTreeMap<Message, u32>);
 
 impl ImportNotes {
     /// Records one occurrence of `note`.
-    pub fn add(&mut self, note: impl Into<String>) {
+    pub fn add(&mut self, note: impl Into<Message>) {
         *self.0.entry(note.into()).or_default() += 1;
     }
 
     /// Returns the notes, with a count after those that occurred more than once.
-    pub fn into_notes(self) -> Vec<String> {
-        let sentence = |(note, times): (String, u32)| match times {
+    pub fn into_notes(self) -> Vec<Message> {
+        let sentence = |(note, times): (Message, u32)| match times {
             1 => note,
-            times => localise!("{note} ({times} times)", "{note}（{times} 次）"),
+            times => message!("{note} ({times} times)", "{note}（{times} 次）"),
         };
         self.0.into_iter().map(sentence).collect()
     }
 }
 
-pub fn unexpected_value_error(node: &Node, expected: &str) -> ReadError {
+pub fn unexpected_value_error(node: &Node, expected: impl Into<Message>) -> ReadError {
+    let expected = expected.into();
     let found = match &node.value {
-        Value::Null => "nothing".to_owned(),
-        Value::Bool(value) => value.to_string(),
-        Value::Unsigned(value) => value.to_string(),
-        Value::Negative(value) => value.to_string(),
-        Value::Real(value) => value.to_string(),
-        Value::Text(text) => localise!("the text {:?}", "文本“{}”", truncate_for_message(text)),
-        Value::List(_) => localise!("a list", "列表"),
-        Value::Map(_) => localise!("a map", "映射"),
+        Value::Null => message!("nothing", "空的"),
+        Value::Bool(value) => Message::verbatim(value.to_string()),
+        Value::Unsigned(value) => Message::verbatim(value.to_string()),
+        Value::Negative(value) => Message::verbatim(value.to_string()),
+        Value::Real(value) => Message::verbatim(value.to_string()),
+        Value::Text(text) => message!("the text {:?}", "文本“{}”", truncate_for_message(text)),
+        Value::List(_) => message!("a list", "列表"),
+        Value::Map(_) => message!("a map", "映射"),
     };
     ReadError::at(
         node.mark,
@@ -50,7 +52,7 @@ pub fn map_entries<'n, 'a>(node: &'n Node<'a>) -> Result<&'n [Pair<'a>], ReadErr
     match &node.value {
         Value::Map(pairs) => Ok(pairs),
         Value::Null => Ok(&[]),
-        _ => Err(unexpected_value_error(node, "a map")),
+        _ => Err(unexpected_value_error(node, phrase!("a map", "映射"))),
     }
 }
 
@@ -59,7 +61,7 @@ pub fn list_items<'n, 'a>(node: &'n Node<'a>) -> Result<&'n [Node<'a>], ReadErro
     match &node.value {
         Value::List(items) => Ok(items),
         Value::Null => Ok(&[]),
-        _ => Err(unexpected_value_error(node, "a list")),
+        _ => Err(unexpected_value_error(node, phrase!("a list", "列表"))),
     }
 }
 
@@ -82,17 +84,14 @@ pub fn read_string(node: &Node) -> Result<String, ReadError> {
         Value::Unsigned(value) => Ok(value.to_string()),
         Value::Negative(value) => Ok(value.to_string()),
         Value::Real(value) => Ok(value.to_string()),
-        _ => Err(unexpected_value_error(node, "text")),
+        _ => Err(unexpected_value_error(node, phrase!("text", "文本"))),
     }
 }
 
 /// Reads an integer from 0 to `max`.
 pub fn read_u32(node: &Node, max: u32) -> Result<u32, ReadError> {
     let expected = || {
-        unexpected_value_error(
-            node,
-            &localise!("a whole number from 0 to {max}", "整数，0 到 {max}"),
-        )
+        unexpected_value_error(node, message!("a whole number from 0 to {max}", "整数，0 到 {max}"))
     };
     let value = match &node.value {
         Value::Unsigned(value) => *value,
@@ -106,7 +105,7 @@ pub fn read_u32(node: &Node, max: u32) -> Result<u32, ReadError> {
 pub fn read_bool(node: &Node) -> Result<bool, ReadError> {
     match node.value {
         Value::Bool(value) => Ok(value),
-        _ => Err(unexpected_value_error(node, "true or false")),
+        _ => Err(unexpected_value_error(node, phrase!("true or false", "true 或 false"))),
     }
 }
 
@@ -140,7 +139,7 @@ pub fn read_choice<T: Copy>(node: &Node, choices: &[(&str, T)]) -> Result<T, Rea
     let found = choices.iter().find(|(name, _)| *name == word);
     found.map(|(_, value)| *value).ok_or_else(|| {
         let names: Vec<_> = choices.iter().map(|(name, _)| *name).collect();
-        let hint = spelling_hint(&word, &names);
+        let hint = suggestion_suffix(nearest_word(&word, &names));
         ReadError::at(
             node.mark,
             message!(
@@ -182,7 +181,7 @@ pub fn read_label_map(node: &Node) -> Result<BTreeMap<String, String>, ReadError
 pub(super) fn note_unused_keys(
     node: &Node,
     used: &[&str],
-    context: &str,
+    context: impl Display,
     ignored: &mut ImportNotes,
 ) -> Result<(), ReadError> {
     for pair in map_entries(node)? {

@@ -5,7 +5,7 @@ mod detect;
 
 use crate::{InputStream, encoding};
 use std::fmt;
-use switchyard_text::localise;
+use switchyard_text::{Message, Phrase, localise, message, phrase};
 
 /// A kind of file that is recognised, but cannot be run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -66,60 +66,89 @@ impl UnsupportedFormat {
         matches!(self, Self::K6Table | Self::LocustStatistics)
     }
 
-    fn name(self) -> &'static str {
+    fn name(self) -> Phrase {
         match self {
-            Self::Jaeger => "a Jaeger trace",
-            Self::Otlp => "an OpenTelemetry (OTLP) trace",
-            Self::Zipkin => "a Zipkin trace",
-            Self::K6Points | Self::K6Table => "a file of k6 results",
-            Self::K6Summary => "a k6 summary",
-            Self::LocustStatistics => "a file of Locust statistics",
-            Self::LocustFailures => "a list of Locust failures",
-            Self::AccessLog => "an nginx or Apache access log",
-            Self::NginxErrors => "an nginx error log",
-            Self::Haproxy => "an HAProxy log",
-            Self::Prometheus => "a file of Prometheus metrics",
+            Self::Jaeger => phrase!("a Jaeger trace", "Jaeger 的追踪数据"),
+            Self::Otlp => {
+                phrase!("an OpenTelemetry (OTLP) trace", "OpenTelemetry（OTLP）的追踪数据")
+            }
+            Self::Zipkin => phrase!("a Zipkin trace", "Zipkin 的追踪数据"),
+            Self::K6Points | Self::K6Table => phrase!("a file of k6 results", "k6 的测试结果"),
+            Self::K6Summary => phrase!("a k6 summary", "k6 的测试摘要"),
+            Self::LocustStatistics => phrase!("a file of Locust statistics", "Locust 的统计数据"),
+            Self::LocustFailures => phrase!("a list of Locust failures", "Locust 的失败记录"),
+            Self::AccessLog => {
+                phrase!("an nginx or Apache access log", "nginx 或 Apache 的访问日志")
+            }
+            Self::NginxErrors => phrase!("an nginx error log", "nginx 的错误日志"),
+            Self::Haproxy => phrase!("an HAProxy log", "HAProxy 的日志"),
+            Self::Prometheus => phrase!("a file of Prometheus metrics", "Prometheus 的指标数据"),
         }
     }
 
-    fn advice(self) -> String {
-        let model = "put the measured rate and percentiles into a scenario, and run that: {version: 1, until: 60s, nodes: [{cpu: 4}], \
-            workload: [{arrivals: {poisson: {rate: 50}}, service: {percentiles: {p50: 20ms, p99: 100ms}}}]}";
-        let replay = |rows: &str, header: &str| {
-            localise!(
+    fn advice(self) -> Message {
+        let model = phrase!(
+            "put the measured rate and percentiles into a scenario, and run that: {version: 1, \
+             until: 60s, nodes: [{cpu: 4}], workload: [{arrivals: {poisson: {rate: 50}}, service: \
+             {percentiles: {p50: 20ms, p99: 100ms}}}]}",
+            "请把测得的请求速率和百分位数写进场景再运行：{version: 1, until: 60s, nodes: [{cpu: \
+             4}], workload: [{arrivals: {poisson: {rate: 50}}, service: {percentiles: {p50: 20ms, \
+             p99: 100ms}}}]}"
+        );
+        let replay = |rows: Phrase, header: &str| {
+            message!(
                 "to replay its requests, run a CSV table with the header {header:?} and {rows}",
                 "如需重放其中的请求，请改用 CSV 表格：表头为“{header}”，下面是{rows}"
             )
         };
         match self {
             Self::Jaeger | Self::Otlp => {
-                localise!(
+                message!(
                     "draw it with switchyard draw FILE -o trace.svg, or drop the uncompressed \
                      file on the laboratory",
                     "可以用 switchyard draw FILE -o trace.svg 画图，或把未压缩的文件拖到实验室"
                 )
             }
-            Self::Zipkin => {
-                replay("the timestamp and duration of each root span", "Arrival,Length (us)")
-            }
+            Self::Zipkin => replay(
+                phrase!(
+                    "the timestamp and duration of each root span",
+                    "每个根 span 的 timestamp 和 duration"
+                ),
+                "Arrival,Length (us)",
+            ),
             Self::K6Points => replay(
-                "the time and value of each point of http_req_duration",
+                phrase!(
+                    "the time and value of each point of http_req_duration",
+                    "每个 http_req_duration 数据点的 time 和 value"
+                ),
                 "Arrival,Length (ms)",
             ),
             Self::K6Table => replay(
-                "the timestamp and metric_value of each row of http_req_duration",
+                phrase!(
+                    "the timestamp and metric_value of each row of http_req_duration",
+                    "每条 http_req_duration 记录的 timestamp 和 metric_value"
+                ),
                 "Arrival,Length (ms)",
             ),
             Self::AccessLog | Self::NginxErrors => replay(
-                "the lines of nginx's log_format '$msec,$request_time'",
+                phrase!(
+                    "the lines of nginx's log_format '$msec,$request_time'",
+                    "用 nginx 的 log_format '$msec,$request_time' 记录的各行"
+                ),
                 "Arrival,Length (s)",
             ),
-            Self::Haproxy => replay("the lines of log-format '%Ts.%ms,%Tt'", "Arrival,Length (ms)"),
-            Self::LocustFailures => localise!(
+            Self::Haproxy => replay(
+                phrase!(
+                    "the lines of log-format '%Ts.%ms,%Tt'",
+                    "用 log-format '%Ts.%ms,%Tt' 记录的各行"
+                ),
+                "Arrival,Length (ms)",
+            ),
+            Self::LocustFailures => message!(
                 "the times are in the file that ends in _stats.csv; {model}",
                 "耗时记录在以 _stats.csv 结尾的文件中；{model}"
             ),
-            Self::K6Summary | Self::LocustStatistics | Self::Prometheus => model.to_owned(),
+            Self::K6Summary | Self::LocustStatistics | Self::Prometheus => model.into(),
         }
     }
 }

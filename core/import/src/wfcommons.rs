@@ -22,7 +22,7 @@ use switchyard_scenario::{
     Binding, LISTED_TASKS_MAX, NodeSpec, Policies, Scenario, ScenarioError, Source, TaskSpec,
     VERSION,
 };
-use switchyard_text::{localise, message, phrase};
+use switchyard_text::{message, phrase};
 
 /// Bytes in a megabyte.
 const MEGABYTE: f64 = 1e6;
@@ -62,7 +62,7 @@ pub(super) fn read_file(name: &str, contents: &str) -> Result<Imported, Scenario
         "runtimeSystem",
         "provenance",
     ];
-    note_unused_keys(&root, &used, "the file", &mut ignored)?;
+    note_unused_keys(&root, &used, phrase!("the file", "该文件"), &mut ignored)?;
     let tasks = workflow.tasks.len();
     let edges = workflow.tasks.iter().map(|task| task.after.len()).sum::<usize>();
     let scenario = Scenario {
@@ -84,7 +84,7 @@ pub(super) fn read_file(name: &str, contents: &str) -> Result<Imported, Scenario
         notes,
         ..Scenario::default()
     };
-    Ok(Imported { scenario, ignored: ignored.into_notes() })
+    Ok(Imported::new(scenario, ignored.into_notes()))
 }
 
 struct Workflow {
@@ -199,7 +199,7 @@ impl Workflow {
         let mut predecessors: Vec<BTreeSet<usize>> = vec![BTreeSet::new(); described.len()];
         let find = |task: &TaskDescription, other: &str| {
             let message = || {
-                localise!(
+                message!(
                     "{:?} names {:?}, which is not a task",
                     "“{}”引用了“{}”，而它不是任务",
                     truncate_for_message(&task.id),
@@ -353,5 +353,5 @@ fn number(node: &Node) -> Result<f64, ReadError> {
     };
     number
         .filter(|number| number.is_finite() && *number >= 0.0)
-        .ok_or_else(|| unexpected_value_error(node, "a number from 0 up"))
+        .ok_or_else(|| unexpected_value_error(node, phrase!("a number from 0 up", "不小于 0 的数")))
 }

@@ -6,6 +6,7 @@ use anyhow::{Context as _, Result, ensure};
 use std::cmp::Reverse;
 use std::io::Cursor;
 use switchyard_import::table::{ColumnMap, known_column_count};
+use switchyard_text::phrase;
 
 /// The folder of the archive that holds the sheets.
 const SHEET_FOLDER: &[u8] = b"xl/worksheets/";
@@ -61,7 +62,7 @@ pub fn read_table(bytes: &[u8], content: TableContent) -> Result<Option<Workbook
         if archive::is_zip(bytes)
             && bytes.windows(SHEET_FOLDER.len()).any(|part| part == SHEET_FOLDER)
         {
-            zip::ZipArchive::new(Cursor::new(bytes)).context("the workbook is damaged")?;
+            zip::ZipArchive::new(Cursor::new(bytes)).context(workbook::DAMAGED)?;
         }
         return Ok(None);
     }
@@ -69,7 +70,10 @@ pub fn read_table(bytes: &[u8], content: TableContent) -> Result<Option<Workbook
     sheets.retain(|sheet| !sheet.csv.trim().is_empty());
     let sheet =
         sheets.iter().take(SHEETS_MAX).min_by_key(|sheet| Reverse(match_signals(sheet, content)));
-    let sheet = sheet.context("the workbook has no visible sheet with cells")?;
+    let sheet = sheet.context(phrase!(
+        "the workbook has no visible sheet with cells",
+        "工作簿中可见的工作表都是空的"
+    ))?;
     Ok(Some(WorkbookTable {
         text: to_text(&sheet.csv, content)?,
         chosen_sheet: (sheets.len() > 1).then(|| sheet.name.clone()),
@@ -156,11 +160,7 @@ fn to_text(csv: &str, content: TableContent) -> Result<String> {
             text += &row[start..].iter().map(quote).collect::<Vec<_>>().join(",");
         }
         text.push('\n');
-        ensure!(
-            text.len() <= TEXT_MAX,
-            "the workbook has more than {} MB of text",
-            TEXT_MAX / 1_000_000
-        );
+        ensure!(text.len() <= TEXT_MAX, workbook::too_much_text());
     }
     Ok(text)
 }

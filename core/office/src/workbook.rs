@@ -5,6 +5,9 @@ use anyhow::{Context as _, Result, anyhow, ensure};
 use calamine::{Data, ExcelDateTime, Reader as _, SheetVisible, Xlsx};
 use std::io::Cursor;
 use switchyard_import::table::SHEET_MARKER;
+use switchyard_text::{Phrase, localise, phrase};
+
+pub(crate) const DAMAGED: Phrase = phrase!("the workbook is damaged", "工作簿已损坏");
 
 const MILLIS_PER_DAY: f64 = 86_400_000.0;
 
@@ -35,9 +38,10 @@ pub(crate) fn to_csv(bytes: &[u8]) -> Result<String> {
 pub(crate) fn read_sheets(bytes: &[u8]) -> Result<Vec<Sheet>> {
     // The xlsx reader has no size limit, so unpack the workbook within a budget first.
     for part in archive::read_entries("", bytes, &mut UnpackBudget::default())? {
-        part.bytes.map_err(|error| anyhow!("the workbook is damaged: {error}"))?;
+        part.bytes
+            .map_err(|error| anyhow!(localise!("{DAMAGED}: {error}", "{DAMAGED}：{error}")))?;
     }
-    let mut workbook = Xlsx::new(Cursor::new(bytes)).context("the workbook is damaged")?;
+    let mut workbook = Xlsx::new(Cursor::new(bytes)).context(DAMAGED)?;
     let visible =
         workbook.sheets_metadata().iter().filter(|sheet| sheet.visible == SheetVisible::Visible);
     let mut sheets = Vec::new();
@@ -48,7 +52,7 @@ pub(crate) fn read_sheets(bytes: &[u8]) -> Result<Vec<Sheet>> {
         let mut text = String::new();
         let mut row = 0;
         let mut column = 0;
-        while let Some(cell) = cells.next_cell().context("the workbook is damaged")? {
+        while let Some(cell) = cells.next_cell().context(DAMAGED)? {
             let value = format_cell(&Data::from(cell.get_value().clone()));
             if value.is_empty() {
                 continue;
@@ -60,11 +64,7 @@ pub(crate) fn read_sheets(bytes: &[u8]) -> Result<Vec<Sheet>> {
             let length = [earlier_length, text.len(), rows, columns, value.len()]
                 .into_iter()
                 .fold(0, usize::saturating_add);
-            ensure!(
-                length <= TEXT_MAX,
-                "the workbook has more than {} MB of text",
-                TEXT_MAX / 1_000_000
-            );
+            ensure!(length <= TEXT_MAX, too_much_text());
             text += &format!(
                 "{}{}\"{}\"",
                 "\n".repeat(rows),
@@ -79,6 +79,15 @@ pub(crate) fn read_sheets(bytes: &[u8]) -> Result<Vec<Sheet>> {
         sheets.push(Sheet { name, csv: text });
     }
     Ok(sheets)
+}
+
+/// Returns the error for a workbook whose text exceeds `TEXT_MAX`.
+pub(crate) fn too_much_text() -> String {
+    localise!(
+        "the workbook has more than {} MB of text",
+        "工作簿中的文本超过 {} MB",
+        TEXT_MAX / 1_000_000
+    )
 }
 
 fn format_cell(cell: &Data) -> String {

@@ -5,7 +5,7 @@ use serde::de::{self, value::MapAccessDeserializer};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::collections::BTreeMap;
 use std::fmt;
-use switchyard_text::{localise, phrase};
+use switchyard_text::{Message, message, phrase};
 
 /// Maximum number of tiers in a call chain.
 const LAYERS_MAX: usize = 32;
@@ -127,9 +127,9 @@ impl CallGraph {
             .map(|(index, source)| (source.class.as_str(), index))
             .collect();
         let resolve = |call: &Call| match sources.get(call.class.as_str()) {
-            None => Err(localise!("there is no class {:?}", "没有类别“{}”", call.class)),
+            None => Err(message!("there is no class {:?}", "没有类别“{}”", call.class)),
             Some(&index) if scenario.workload[index].service.is_none() => {
-                Err(localise!("a class that is called needs a service", "被调用的类别需要 service"))
+                Err(message!("a class that is called needs a service", "被调用的类别需要 service"))
             }
             Some(&index) => Ok((index, call.probability)),
         };
@@ -138,7 +138,9 @@ impl CallGraph {
             let calls = additions.calls(scenario, index);
             let stages = Call::stages(&calls).map(|stage| stage.iter().map(resolve).collect());
             graph.stages.push(
-                stages.collect::<Result<_, String>>().map_err(|message| problem(index, message))?,
+                stages
+                    .collect::<Result<_, Message>>()
+                    .map_err(|message| problem(index, message))?,
             );
         }
         graph.sort(scenario)?;
@@ -184,7 +186,7 @@ impl CallGraph {
         classes.reverse();
         Err(problem(
             start,
-            localise!("the calls form a cycle: {}", "调用形成了环：{}", classes.join(" → ")),
+            message!("the calls form a cycle: {}", "调用形成了环：{}", classes.join(" → ")),
         ))
     }
 
@@ -196,7 +198,7 @@ impl CallGraph {
                 let count = fan_outs[source];
                 return Err(problem(
                     source,
-                    localise!(
+                    message!(
                         "one request leads to up to {count} calls: expected at most {FAN_OUT_MAX}",
                         "一个请求最多会引出 {count} 次调用，上限是 {FAN_OUT_MAX} 次"
                     ),
@@ -205,7 +207,7 @@ impl CallGraph {
             if self.depths[source] + 1 >= LAYERS_MAX && fan_outs[source] > 0 {
                 return Err(problem(
                     source,
-                    localise!(
+                    message!(
                         "a chain has at most {LAYERS_MAX} layers",
                         "调用链最多 {LAYERS_MAX} 层"
                     ),
@@ -216,6 +218,6 @@ impl CallGraph {
     }
 }
 
-fn problem(source: usize, message: String) -> Problem {
+fn problem(source: usize, message: Message) -> Problem {
     Problem::new(format!("workload.{source}.calls"), message)
 }

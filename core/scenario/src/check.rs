@@ -26,7 +26,7 @@ use switchyard_base::clock::{LONGEST_MICROS, Time};
 use switchyard_base::hint::{self, spelling_hint};
 use switchyard_consensus::ControlPlaneConfig;
 use switchyard_policies::place::PlacePolicy;
-use switchyard_text::{localise, message, phrase};
+use switchyard_text::{Message, Phrase, localise, message, phrase};
 use switchyard_trace::predicate::ExpectationTarget;
 
 /// Maximum number of workers, including those that the script adds.
@@ -82,10 +82,13 @@ pub struct Problem {
 }
 
 impl Problem {
-    pub(crate) fn new(path: impl Into<String>, message: impl Into<String>) -> Self {
+    pub(crate) fn new(path: impl Into<String>, message: impl Into<Message>) -> Self {
         // Truncate the message, because it may quote arbitrarily long names from an untrusted
         // scenario.
-        Self { path: path.into(), message: hint::truncate_chars(&message.into(), MESSAGE_MAX) }
+        Self {
+            path: path.into(),
+            message: hint::truncate_chars(&message.into().to_string(), MESSAGE_MAX),
+        }
     }
 
     /// Returns this problem with `outer` prepended to its path.
@@ -106,7 +109,7 @@ impl fmt::Display for Problem {
         if self.path.is_empty() {
             f.write_str(&self.message)
         } else {
-            write!(f, "{}: {}", self.path, self.message)
+            f.write_str(&localise!("{}: {}", "{}：{}", self.path, self.message))
         }
     }
 }
@@ -178,23 +181,24 @@ impl Scenario {
 
     fn check_logs(&self, controls: &[String]) -> CheckResult {
         for (name, terms) in &self.logs {
-            let fail = |message: String| Err(Problem::new("", message).within(name).within("logs"));
+            let fail =
+                |message: Message| Err(Problem::new("", message).within(name).within("logs"));
             if !controls.contains(name) {
                 let candidates: Vec<_> = controls.iter().map(String::as_str).collect();
-                return fail(localise!(
+                return fail(message!(
                     "there is no control node {name:?}{}",
                     "没有控制节点“{name}”{}",
                     spelling_hint(name, &candidates)
                 ));
             } else if terms.len() > LOG_MAX {
-                return fail(localise!(
+                return fail(message!(
                     "{} entries: expected at most {LOG_MAX}",
                     "{} 项：最多 {LOG_MAX} 项",
                     terms.len()
                 ));
             } else if !terms.iter().all(|term| (1..=1_000_000).contains(term)) || !terms.is_sorted()
             {
-                return fail(localise!(
+                return fail(message!(
                     "expected terms from 1 on, none smaller than the one before",
                     "任期应从 1 开始，后面的不能小于前面的"
                 ));
@@ -205,7 +209,7 @@ impl Scenario {
 
     fn check_graph(&self) -> CheckResult {
         self.dependency_graph().map(drop).map_err(|(source, task, message)| {
-            Problem::new("after", message)
+            Problem::new("after", Message::verbatim(message))
                 .within(task)
                 .within("tasks")
                 .within(source)
@@ -215,16 +219,20 @@ impl Scenario {
 
     fn check_faults(&self) -> CheckResult {
         let Some(faults) = &self.faults else { return Ok(()) };
-        let fail = |path: &str, message: &str| Err(Problem::new(format!("faults.{path}"), message));
+        let fail =
+            |path: &str, message: Phrase| Err(Problem::new(format!("faults.{path}"), message));
         if let Some((name, _)) =
             faults.random.named_rates().iter().find(|(_, rate)| !(0.0..=100.0).contains(rate))
         {
-            return fail(&format!("random.{name}"), "expected 0 to 100 faults per second");
+            return fail(
+                &format!("random.{name}"),
+                phrase!("expected 0 to 100 faults per second", "应为每秒 0 到 100 次故障"),
+            );
         }
         if faults.until == Time::ZERO || faults.until.0 > LONGEST_MICROS {
-            fail("until", "expected a time after the start")
+            fail("until", phrase!("expected a time after the start", "应为开始之后的时间"))
         } else if faults.length.is_zero() || faults.length.0 > LONGEST_MICROS {
-            fail("length", "expected more than 0 s")
+            fail("length", phrase!("expected more than 0 s", "应大于 0 秒"))
         } else {
             Ok(())
         }
@@ -355,12 +363,14 @@ impl Scenario {
 
     /// Checks the control plane, and returns the names of its nodes.
     fn check_control(&self, workers: &[String]) -> Result<Vec<String>, Problem> {
-        let fail = |path: &str, message: String| Err(Problem::new(path, message));
+        let fail = |path: &str, message: Message| Err(Problem::new(path, message));
         let plan =
             self.control.as_ref().map_or(ControlPlaneConfig::None, |control| *control.build());
         if let Err((param, message)) = plan.check() {
             let key = self.control.as_ref().map_or("", |control| control.key());
-            return Err(Problem::new(param, message).within(key).within("control"));
+            return Err(Problem::new(param, Message::verbatim(message))
+                .within(key)
+                .within("control"));
         }
         let count = plan.nodes();
         let names: Vec<_> = (1..=count).map(|number| format!("n{number}")).collect();
@@ -369,7 +379,7 @@ impl Scenario {
         }) {
             return fail(
                 "nodes",
-                localise!(
+                message!(
                     "a worker is called {name:?}, as a control node or the gateway is",
                     "有工作节点叫“{name}”，与控制节点或网关重名"
                 ),
@@ -379,7 +389,7 @@ impl Scenario {
             let listed = self.network.control.len();
             return fail(
                 "network.control",
-                localise!(
+                message!(
                     "{listed} regions for {count} control nodes",
                     "{count} 个控制节点却有 {listed} 个区域"
                 ),
@@ -388,7 +398,7 @@ impl Scenario {
         if count > 0 && self.until.is_none() {
             return fail(
                 "until",
-                localise!(
+                message!(
                     "control nodes never stop: set until to end the run",
                     "控制节点不会自行停止：请写明运行何时结束"
                 ),
@@ -400,16 +410,22 @@ impl Scenario {
     fn check_policies(&self) -> CheckResult {
         let add_path = |problem: Problem| problem.within("policies");
         if let Some(detect) = &self.policies.detect {
-            let fail = |path: &str, message: &str| {
+            let fail = |path: &str, message: Phrase| {
                 Err(Problem::new(path, message).within("policies.detect"))
             };
             if detect.heartbeat.is_zero() {
-                return fail("heartbeat", "expected a length of time above 0");
+                return fail(
+                    "heartbeat",
+                    phrase!("expected a length of time above 0", "应为大于 0 的时长"),
+                );
             }
             if detect.timeout <= detect.heartbeat {
                 return fail(
                     "timeout",
-                    "expected more than one heartbeat, or every node is declared dead",
+                    phrase!(
+                        "expected more than one heartbeat, or every node is declared dead",
+                        "应大于一个心跳间隔，否则每个节点都会被判定为宕机"
+                    ),
                 );
             }
         }
@@ -421,27 +437,29 @@ impl Scenario {
     fn check_expectations(&self) -> CheckResult {
         for (name, bounds) in &self.expect {
             let fail =
-                |message: String| Err(Problem::new("", message).within(name).within("expect"));
+                |message: Message| Err(Problem::new("", message).within(name).within("expect"));
             if let Err(message) = self.check_metric_name(name) {
                 // A single word can only be a metric name. Several words are a condition, so report
                 // that parser's error.
                 match ExpectationTarget::parse(name)
                     .and_then(|subject| subject.check_names(&self.condition_names()))
                 {
-                    Err(error) if name.trim().contains(' ') => return fail(error.to_string()),
-                    Err(_) => return fail(message),
+                    Err(error) if name.trim().contains(' ') => {
+                        return fail(Message::verbatim(error.to_string()));
+                    }
+                    Err(_) => return fail(Message::verbatim(message)),
                     Ok(()) => {}
                 }
             }
             match (bounds.min, bounds.max) {
                 (None, None) => {
-                    return fail(localise!("expected min, max or both", "应有 min、max 或两者"));
+                    return fail(message!("expected min, max or both", "应有 min、max 或两者"));
                 }
                 (min, max) if min.into_iter().chain(max).any(|bound| !bound.is_finite()) => {
-                    return fail(localise!("expected finite bounds", "上下限必须是有限的数"));
+                    return fail(message!("expected finite bounds", "上下限必须是有限的数"));
                 }
                 (Some(min), Some(max)) if min > max => {
-                    return fail(localise!(
+                    return fail(message!(
                         "min {min} is above max {max}: nothing lies between them",
                         "min 的值 {min} 大于 max 的值 {max}：两者之间没有任何值"
                     ));
@@ -462,8 +480,14 @@ impl Policies {
         if policy.index() == 0 || self.binding == Binding::Late {
             return Ok(());
         }
-        let reason =
-            "chooses among nodes with room, so tasks must wait until one has: say binding: late";
-        Err(Problem::new("", format!("{} {reason}", policy.key())))
+        Err(Problem::new(
+            "",
+            message!(
+                "{} chooses among nodes with room, so tasks must wait until one has: say binding: \
+                 late",
+                "{} 从有空闲资源的节点中选择，所以任务必须等到有节点空闲：请写 binding: late",
+                policy.key()
+            ),
+        ))
     }
 }

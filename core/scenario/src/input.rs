@@ -17,6 +17,7 @@ use switchyard_policies::predict::PredictPolicy;
 use switchyard_policies::queue::QueuePolicy;
 use switchyard_policies::retry::RetryPolicy;
 use switchyard_policies::standby::StandbyPolicy;
+use switchyard_text::{Phrase, phrase};
 
 /// The name for whichever control node leads when an input is applied.
 pub const LEADER: &str = "leader";
@@ -52,8 +53,10 @@ pub const CLIENT_PREFIX: &str = "client/";
 pub use self::CLIENT_PREFIX as CLIENT;
 
 /// The error message for corrupting a disk under a protocol without [`Capabilities::corruption`].
-pub(super) const CORRUPTION_UNSUPPORTED: &str =
-    "unsupported: only the log of Raft can be corrupted";
+pub(super) const CORRUPTION_UNSUPPORTED: Phrase = phrase!(
+    "unsupported: only the log of Raft can be corrupted",
+    "不支持：只有 Raft 的日志可以被损坏"
+);
 
 /// Script step: an input and its time, written as one map such as `{at: 12s, crash: w3}`.
 #[derive(Clone, Debug, PartialEq)]
@@ -287,12 +290,20 @@ impl Input {
             | Self::RemoveMember(_)
                 if !abilities.membership =>
             {
-                Err("unsupported: the members of this protocol are fixed")
+                Err(phrase!(
+                    "unsupported: the members of this protocol are fixed",
+                    "不支持：这个协议的成员是固定的"
+                )
+                .localised())
             }
-            Self::CorruptDisk { .. } if !abilities.corruption => Err(CORRUPTION_UNSUPPORTED),
-            Self::Transfer(_) if !abilities.transfer => {
-                Err("unsupported: this protocol has no transfer of leadership")
+            Self::CorruptDisk { .. } if !abilities.corruption => {
+                Err(CORRUPTION_UNSUPPORTED.localised())
             }
+            Self::Transfer(_) if !abilities.transfer => Err(phrase!(
+                "unsupported: this protocol has no transfer of leadership",
+                "不支持：这个协议不能移交领导权"
+            )
+            .localised()),
             _ => Ok(()),
         }
     }

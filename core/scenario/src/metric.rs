@@ -6,7 +6,7 @@
 use super::{NodeSpec, Scenario};
 use switchyard_base::failure::Failure;
 use switchyard_base::hint::spelling_hint;
-use switchyard_text::localise;
+use switchyard_text::{Phrase, localise, phrase};
 use switchyard_trace::predicate::metric_display_name;
 
 /// Names of the metrics of the whole run.
@@ -187,6 +187,12 @@ const SERVICE_METRICS: &[&str] = &[
     "time_to_ready",
 ];
 
+// The kinds of names that an error can report as unknown.
+const METRIC_NOUN: Phrase = phrase!("metric", "指标");
+const STATISTIC_NOUN: Phrase = phrase!("statistic", "统计量");
+const CLASS_NOUN: Phrase = phrase!("class", "类别");
+const SERVICE_NOUN: Phrase = phrase!("service", "服务");
+
 impl Scenario {
     /// Checks that `name` is a valid metric name, and that the class, node or other item in it
     /// exists in this scenario. A metric of a feature that the scenario does not use may still be
@@ -197,28 +203,28 @@ impl Scenario {
         match parts[..] {
             ["all", ref rest @ ..] => check_summary(rest),
             ["classes", class, ref rest @ ..] => {
-                check_one_of("class", class, self.classes())?;
+                check_one_of(CLASS_NOUN, class, self.classes())?;
                 check_summary(rest)
             }
             ["probe", metric] if self.compare.is_some() => {
-                check_one_of("metric", metric, PROBE_METRICS.to_vec())
+                check_one_of(METRIC_NOUN, metric, PROBE_METRICS.to_vec())
             }
             ["probe", "latency", statistic] if self.compare.is_some() => {
-                check_one_of("statistic", statistic, STATISTICS.to_vec())
+                check_one_of(STATISTIC_NOUN, statistic, STATISTICS.to_vec())
             }
             ["clients" | "requests", "latency", statistic] => {
-                check_one_of("statistic", statistic, STATISTICS.to_vec())
+                check_one_of(STATISTIC_NOUN, statistic, STATISTICS.to_vec())
             }
             ["control", "failover", statistic] => {
-                check_one_of("statistic", statistic, STATISTICS.to_vec())
+                check_one_of(STATISTIC_NOUN, statistic, STATISTICS.to_vec())
             }
             ["failures", reason] => {
-                check_one_of("metric", reason, Failure::ALL.map(|(_, key)| key).to_vec())
+                check_one_of(METRIC_NOUN, reason, Failure::ALL.map(|(_, key)| key).to_vec())
             }
-            ["layers", class, metric] => check_one_of("class", class, self.classes())
-                .and(check_one_of("metric", metric, LAYER_METRICS.to_vec())),
+            ["layers", class, metric] => check_one_of(CLASS_NOUN, class, self.classes())
+                .and(check_one_of(METRIC_NOUN, metric, LAYER_METRICS.to_vec())),
             ["alarms", alarm, "fired"] => check_one_of(
-                "alarm",
+                phrase!("alarm", "告警"),
                 alarm,
                 self.alarms.iter().map(|alarm| alarm.name.as_str()).collect(),
             ),
@@ -235,19 +241,23 @@ impl Scenario {
             ["autoscalers", service, ref rest @ ..] => {
                 let scalers = self.autoscale.iter().flat_map(|autoscale| &autoscale.services);
                 check_one_of(
-                    "service",
+                    SERVICE_NOUN,
                     service,
                     scalers.map(|scaler| scaler.service.as_str()).collect(),
                 )?;
-                check_one_of("metric", &rest.join("."), AUTOSCALER_METRICS.to_vec())
+                check_one_of(METRIC_NOUN, &rest.join("."), AUTOSCALER_METRICS.to_vec())
             }
             ["jobs", job, metric] if let Some(batch) = &self.batch => {
-                check_one_of("job", job, batch.jobs.iter().map(|job| job.name.as_str()).collect())?;
+                check_one_of(
+                    phrase!("job", "作业"),
+                    job,
+                    batch.jobs.iter().map(|job| job.name.as_str()).collect(),
+                )?;
                 check_metric("jobs.", metric, JOB_METRICS)
             }
             ["queues", queue, metric] if let Some(batch) = &self.batch => {
                 check_one_of(
-                    "queue",
+                    phrase!("queue", "队列"),
                     queue,
                     batch.queues.iter().map(|queue| queue.name.as_str()).collect(),
                 )?;
@@ -255,16 +265,28 @@ impl Scenario {
             }
             ["workers", worker, metric] => {
                 let names = self.node_names();
-                check_one_of("node", worker, names.iter().map(String::as_str).collect())?;
-                check_one_of("metric of a node", metric, WORKER_METRICS.to_vec())
+                check_one_of(
+                    phrase!("node", "节点"),
+                    worker,
+                    names.iter().map(String::as_str).collect(),
+                )?;
+                check_one_of(
+                    phrase!("metric of a node", "节点的指标"),
+                    metric,
+                    WORKER_METRICS.to_vec(),
+                )
             }
             ["services", service, metric] => {
                 check_one_of(
-                    "service",
+                    SERVICE_NOUN,
                     service,
                     self.services.iter().map(|service| service.name.as_str()).collect(),
                 )?;
-                check_one_of("metric of a service", metric, SERVICE_METRICS.to_vec())
+                check_one_of(
+                    phrase!("metric of a service", "服务的指标"),
+                    metric,
+                    SERVICE_METRICS.to_vec(),
+                )
             }
             _ => {
                 let examples = [
@@ -321,18 +343,20 @@ fn check_summary(rest: &[&str]) -> Result<(), String> {
     match rest {
         [metric] if TASK_METRICS.contains(metric) => Ok(()),
         [stat, statistic] if DISTRIBUTIONS.contains(stat) => {
-            check_one_of("statistic", statistic, STATISTICS.to_vec())
+            check_one_of(STATISTIC_NOUN, statistic, STATISTICS.to_vec())
         }
-        [metric, ..] => {
-            check_one_of("metric of tasks", metric, [DISTRIBUTIONS, TASK_METRICS].concat())
-                .and_then(|()| {
-                    Err(localise!(
-                        "{metric} has several statistics: write {metric}.mean, or another of {}",
-                        "{metric} 有多项指标：请写 {metric}.mean，或其他各项：{}",
-                        STATISTICS.join(", ")
-                    ))
-                })
-        }
+        [metric, ..] => check_one_of(
+            phrase!("metric of tasks", "任务的指标"),
+            metric,
+            [DISTRIBUTIONS, TASK_METRICS].concat(),
+        )
+        .and_then(|()| {
+            Err(localise!(
+                "{metric} has several statistics: write {metric}.mean, or another of {}",
+                "{metric} 有多项指标：请写 {metric}.mean，或其他各项：{}",
+                STATISTICS.join(", ")
+            ))
+        }),
         [] => Err(localise!(
             "expected a metric after the dot, such as turnaround.mean",
             "点号后应为指标，如 turnaround.mean"
@@ -340,7 +364,7 @@ fn check_summary(rest: &[&str]) -> Result<(), String> {
     }
 }
 
-fn check_one_of(kind: &str, word: &str, candidates: Vec<&str>) -> Result<(), String> {
+fn check_one_of(kind: Phrase, word: &str, candidates: Vec<&str>) -> Result<(), String> {
     if candidates.contains(&word) {
         return Ok(());
     }
@@ -356,10 +380,15 @@ fn check_metric(group: &str, word: &str, candidates: &[&str]) -> Result<(), Stri
     let plain: Vec<_> =
         candidates.iter().map(|key| metric_display_name(&[group, key].concat())).collect();
     let plain: Vec<_> = plain.iter().map(|name| name.strip_prefix(group).unwrap_or(name)).collect();
-    Err(describe_unknown("metric", word, plain.clone(), &[&plain, candidates].concat()))
+    Err(describe_unknown(METRIC_NOUN, word, plain.clone(), &[&plain, candidates].concat()))
 }
 
-fn describe_unknown(kind: &str, word: &str, mut listed: Vec<&str>, candidates: &[&str]) -> String {
+fn describe_unknown(
+    kind: Phrase,
+    word: &str,
+    mut listed: Vec<&str>,
+    candidates: &[&str],
+) -> String {
     listed.dedup();
     listed.truncate(crate::check::LISTED_NAMES_MAX);
     localise!(

@@ -17,7 +17,7 @@ use super::{Additions, Input, Policies, RunConfig, Scenario, Step};
 use serde::Serialize;
 use std::fmt;
 use switchyard_base::clock::Time;
-use switchyard_text::localise;
+use switchyard_text::{Language, Message, Phrase, message, phrase};
 
 /// Maximum number of notes for one scenario. Further ones are dropped.
 const NOTES_MAX: usize = 50;
@@ -35,18 +35,25 @@ pub struct Note {
     pub path: String,
     /// Explanation of what is ignored, and why.
     pub reason: String,
+    /// `reason` in both languages. `reason` itself is always English, because runs store it.
+    #[serde(skip)]
+    translation: Message,
 }
 
 impl Note {
     #[doc(hidden)]
-    pub fn new(path: impl Into<String>, reason: impl Into<String>) -> Self {
-        Self { path: path.into(), reason: reason.into() }
+    pub fn new(path: impl Into<String>, reason: Message) -> Self {
+        Self { path: path.into(), reason: reason.english().to_owned(), translation: reason }
     }
 
-    fn no_effect(path: String, cause: &str) -> Self {
-        Self {
-            path, reason: localise!("has no effect, because {cause}", "不起作用，因为{cause}")
-        }
+    /// Returns the explanation in `language`. The field `reason` is always in English.
+    pub fn reason_in(&self, language: Language) -> &str {
+        language.pick(self.reason.as_str(), self.translation.get(language))
+    }
+
+    fn no_effect(path: String, cause: impl Into<Message>) -> Self {
+        let cause = cause.into();
+        Self::new(path, message!("has no effect, because {cause}", "不起作用，因为{cause}"))
     }
 }
 
@@ -116,7 +123,10 @@ impl RunConfig {
     }
 }
 
-const NO_TASKS_REASON: &str = "it applies only to the tasks of workload, and there are none";
+const NO_TASKS_REASON: Phrase = phrase!(
+    "it applies only to the tasks of workload, and there are none",
+    "它只作用于 workload 中的任务，而场景里没有这类任务"
+);
 
 /// The facts about a run that the note rules use. A `has_*` flag is true if it holds at some time
 /// during the run.

@@ -43,7 +43,7 @@ impl fmt::Display for ScenarioError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match (self.line, self.path.is_empty()) {
             (0, true) => f.write_str(&self.message),
-            (0, false) => write!(f, "{}: {}", self.path, self.message),
+            (0, false) => f.write_str(&localise!("{}: {}", "{}：{}", self.path, self.message)),
             (line, true) => f.write_str(&localise!(
                 "line {line}, column {}: {}",
                 "第 {line} 行第 {} 列：{}",
@@ -279,7 +279,7 @@ fn read_with<'a>(
     if keys == AcceptedKeys::Released {
         let Pair { key, key_mark, .. } =
             ADDED_KEYS.first_added_key(&added).expect("a split takes at least one key");
-        let message = localise!(
+        let message = message!(
             "{key} is not supported here in this form: read the scenario as a RunConfig",
             "这里不支持这种写法的 {key}：请把场景作为 RunConfig 读取"
         );

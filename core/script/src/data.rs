@@ -2,7 +2,8 @@
 
 use rhai::{Array, Dynamic, ImmutableString, Map};
 use std::rc::Rc;
-use switchyard_base::interpreter::{RecordKind, ScriptError, ScriptValue};
+use switchyard_base::interpreter::{RecordKind, ScriptError, ScriptValue, script_error};
+use switchyard_text::phrase;
 
 /// The maximum depth of nested calls.
 pub const CALL_DEPTH_MAX: usize = 24;
@@ -63,7 +64,13 @@ pub fn to_dynamic(datum: ScriptValue) -> Dynamic {
 /// Converts a value that leaves the interpreter to a `ScriptValue`.
 pub fn to_datum(value: &Dynamic) -> Result<ScriptValue, ScriptError> {
     try_to_datum(value).ok_or_else(|| {
-        ScriptError::new(0, "a function or a range can be neither returned nor kept as state")
+        script_error(
+            0,
+            phrase!(
+                "a function or a range can be neither returned nor kept as state",
+                "函数和区间既不能作为返回值，也不能存入状态"
+            ),
+        )
     })
 }
 

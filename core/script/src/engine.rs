@@ -7,7 +7,7 @@ use crate::state_proxy::{self, StateProxy};
 use crate::{access, context, data, library};
 use rhai::debugger::{DebuggerCommand, DebuggerEvent};
 use rhai::{ASTNode, Dynamic, Engine, EvalAltResult, Scope};
-use switchyard_base::interpreter::ScriptError;
+use switchyard_base::interpreter::script_error;
 
 /// Disabled symbols. `this` and `curry` access values without being charged for their size, `**`
 /// uses the host's `powf`, and `try` could swallow an error that must stop the script.
@@ -115,7 +115,7 @@ fn use_variable(
         });
         let constant = constant.map(|(_, value)| value);
         let cost = local.or(constant).map_or(Some(0), data::copy_cost);
-        let cost = cost.ok_or_else(|| to_rhai_error(ScriptError::new(0, NESTED_TOO_DEEPLY)))?;
+        let cost = cost.ok_or_else(|| to_rhai_error(script_error(0, NESTED_TOO_DEEPLY)))?;
         let constant = constant.cloned();
         context.spend_operations(cost).map(|()| constant)
     })

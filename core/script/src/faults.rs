@@ -5,8 +5,8 @@ use crate::context::Context;
 use crate::data::{CALL_DEPTH_MAX, ENTRIES_MAX};
 use rhai::{Dynamic, EvalAltResult, LexError, ParseError, ParseErrorType, Position};
 use switchyard_base::hint::{nearest_word, truncate_chars, truncate_for_message};
-use switchyard_base::interpreter::{RecordKind, ScriptError};
-use switchyard_text::localise;
+use switchyard_base::interpreter::{RecordKind, ScriptError, script_error};
+use switchyard_text::{Phrase, message, phrase};
 
 /// The length at which error text from Rhai or the script is truncated.
 const QUOTED_ERROR_MAX: usize = 200;
@@ -26,13 +26,16 @@ const PYTHON_KEYWORDS: [(&str, &str); 7] = [
 const SUGGESTED_FUNCTIONS: &str = "abs,min,max,sqrt,exp,ln,log2,log10,sin,cos,pow,floor,ceil,round,to_int,to_float,\
     random,param,len,is_empty,push,pop,shift,remove,contains,get,keys,values,filter,map,sort,starts_with,to_string";
 
-const POWER_ADVICE: &str = "a power is written pow(x, y)";
-pub const NESTED_TOO_DEEPLY: &str = "lists and maps are nested too deeply";
-pub const STATE_IS_READ_ONLY: &str =
-    "the state cannot be changed here; a queue changes it in fn enqueued(task, now)";
+const POWER_ADVICE: Phrase = phrase!("a power is written pow(x, y)", "乘方写作 pow(x, y)");
+pub const NESTED_TOO_DEEPLY: Phrase =
+    phrase!("lists and maps are nested too deeply", "列表和映射嵌套过深");
+pub const STATE_IS_READ_ONLY: Phrase = phrase!(
+    "the state cannot be changed here; a queue changes it in fn enqueued(task, now)",
+    "这里不能修改状态；队列脚本请在 fn enqueued(task, now) 中修改"
+);
 
 pub fn state_too_large(max: u64) -> ScriptError {
-    ScriptError::new(0, localise!("the state has more than {max} entries", "状态超过了 {max} 项"))
+    script_error(0, message!("the state has more than {max} entries", "状态超过了 {max} 项"))
 }
 
 /// Wraps `fault` in a Rhai error. Rhai adds the source position as the error propagates.
@@ -77,52 +80,69 @@ impl ScriptSource<'_> {
         let python = PYTHON_KEYWORDS
             .iter()
             .find(|(python, _)| word_tokens(line).any(|word| word == *python));
-        let new_fault = |message: &str| ScriptError::new(0, message);
         let fault = match (*kind, python) {
             _ if line.starts_with('#') && !line.starts_with("#{") => {
-                new_fault("a comment begins with //").with_suggestion("#", Some("//"))
+                script_error(0, phrase!("a comment begins with //", "注释以 // 开头"))
+                    .with_suggestion("#", Some("//"))
             }
-            _ if line.starts_with("def ") => new_fault(
-                "this is Rhai, not Python: a function is written fn name(arguments) { ... }",
+            _ if line.starts_with("def ") => script_error(
+                0,
+                phrase!(
+                    "this is Rhai, not Python: a function is written fn name(arguments) { ... }",
+                    "这里用的是 Rhai，不是 Python：函数写作 fn 名字(参数) { ... }"
+                ),
             ),
             _ if line.starts_with("function ") => {
-                new_fault("a function begins with fn").with_suggestion("function", Some("fn"))
+                script_error(0, phrase!("a function begins with fn", "函数以 fn 开头"))
+                    .with_suggestion("function", Some("fn"))
             }
             (_, Some((python, rhai))) => {
-                new_fault("this is Rhai, not Python").with_suggestion(python, Some(rhai))
+                script_error(0, phrase!("this is Rhai, not Python", "这里用的是 Rhai，不是 Python"))
+                    .with_suggestion(python, Some(rhai))
             }
-            _ if line.ends_with(':') || is_at_colon => {
-                new_fault("this is Rhai, not Python: a block stands in { } and not after a colon")
-            }
-            _ if line.contains("**") => new_fault(POWER_ADVICE),
+            _ if line.ends_with(':') || is_at_colon => script_error(
+                0,
+                phrase!(
+                    "this is Rhai, not Python: a block stands in { } and not after a colon",
+                    "这里用的是 Rhai，不是 Python：代码块用 { } 括起来，不用冒号"
+                ),
+            ),
+            _ if line.contains("**") => script_error(0, POWER_ADVICE),
             (ParseErrorType::VariableUndefined(name), _) => self.unknown_variable(&name, line),
             (ParseErrorType::MissingToken(token, _), _) if token == ";" => {
                 return self.missing_semicolon(position);
             }
             (ParseErrorType::MissingToken(token, _), _) => {
-                new_fault(&localise!("{token:?} is missing here", "这里缺少“{token}”"))
+                script_error(0, message!("{token:?} is missing here", "这里缺少“{token}”"))
             }
-            (ParseErrorType::UnexpectedEOF, _) => {
-                new_fault("the script ends in the middle of a statement")
-            }
-            (ParseErrorType::ExprTooDeep, _) => {
-                new_fault("this expression is nested too deeply: name its parts with let")
-            }
+            (ParseErrorType::UnexpectedEOF, _) => script_error(
+                0,
+                phrase!("the script ends in the middle of a statement", "最后一条语句没有写完"),
+            ),
+            (ParseErrorType::ExprTooDeep, _) => script_error(
+                0,
+                phrase!(
+                    "this expression is nested too deeply: name its parts with let",
+                    "表达式嵌套过深：请用 let 拆开"
+                ),
+            ),
             (ParseErrorType::AssignmentToConstant(name), _) => self.constant_fault(&name),
             (
                 ParseErrorType::Reserved(word)
                 | ParseErrorType::BadInput(LexError::UnexpectedInput(word)),
                 _,
-            ) => new_fault(&localise!(
-                "{:?} cannot stand here",
-                "这里不能出现“{}”",
-                truncate_for_message(&word)
-            )),
-            (other, _) => new_fault(&localise!(
-                "syntax error: {}",
-                "语法错误：{}",
-                truncate_chars(&other.to_string(), QUOTED_ERROR_MAX)
-            )),
+            ) => script_error(
+                0,
+                message!("{:?} cannot stand here", "这里不能出现“{}”", truncate_for_message(&word)),
+            ),
+            (other, _) => script_error(
+                0,
+                message!(
+                    "syntax error: {}",
+                    "语法错误：{}",
+                    truncate_chars(&other.to_string(), QUOTED_ERROR_MAX)
+                ),
+            ),
         };
         let mut fault = with_position(position, fault);
         fault.line = fault.line.clamp(1, self.text.lines().count().max(1) as u32);
@@ -134,7 +154,7 @@ impl ScriptSource<'_> {
     fn missing_semicolon(&self, position: Position) -> ScriptError {
         let mut fault = with_position(
             position,
-            ScriptError::new(0, localise!("{:?} is missing here", "这里缺少“{}”", ";")),
+            script_error(0, message!("{:?} is missing here", "这里缺少“{}”", ";")),
         );
         let lines: Vec<_> = self.text.lines().take(fault.line as usize).collect();
         if let Some((last, before)) = lines.split_last()
@@ -149,9 +169,9 @@ impl ScriptSource<'_> {
 
     fn unknown_variable(&self, name: &str, line: &str) -> ScriptError {
         if self.state_names.iter().any(|state_name| state_name == name) {
-            return ScriptError::new(
+            return script_error(
                 0,
-                localise!(
+                message!(
                     "{name:?} is not visible in this function: pass it as an argument",
                     "这个函数里访问不到“{name}”：请作为参数传入"
                 ),
@@ -170,9 +190,9 @@ impl ScriptSource<'_> {
             && !line.contains("||")
             && word_tokens(self.text).filter(|word| *word == name).count() > 1
         {
-            return ScriptError::new(
+            return script_error(
                 0,
-                localise!(
+                message!(
                     "{name:?} is not visible in a closure: use a for loop",
                     "闭包里访问不到“{name}”：请改用 for 循环"
                 ),
@@ -181,18 +201,24 @@ impl ScriptSource<'_> {
         let suggestion = (nearest_word(name, &others).map(str::to_owned))
             .or(is_assignment.then(|| format!("let {name}")))
             .or(field.map(|record| format!("{record}.{name}")));
-        ScriptError::new(
+        script_error(
             0,
-            localise!("there is no name {:?}", "没有名字“{}”", truncate_for_message(name)),
+            message!("there is no name {:?}", "没有名字“{}”", truncate_for_message(name)),
         )
         .with_suggestion(name, suggestion.as_deref())
     }
 
     fn constant_fault(&self, name: &str) -> ScriptError {
         if self.state_names.iter().any(|state_name| state_name == name) {
-            ScriptError::new(0, STATE_IS_READ_ONLY)
+            script_error(0, STATE_IS_READ_ONLY)
         } else {
-            ScriptError::new(0, "a constant cannot be changed: declare it with let")
+            script_error(
+                0,
+                phrase!(
+                    "a constant cannot be changed: declare it with let",
+                    "常量不能修改：请用 let 声明"
+                ),
+            )
         }
     }
 
@@ -201,28 +227,39 @@ impl ScriptSource<'_> {
         use EvalAltResult as Error;
         let error = error.unwrap_inner();
         let allowed = context.operations_allowed;
-        let new_fault = |message: String| ScriptError::new(0, message);
         let fault = match error {
             Error::ErrorRuntime(thrown, _) => (thrown.clone().try_cast::<ScriptError>())
                 .unwrap_or_else(|| {
-                    new_fault(localise!(
-                        "the script threw {:?}",
-                        "脚本抛出了“{}”",
-                        truncate_chars(&thrown.to_string(), QUOTED_ERROR_MAX)
-                    ))
+                    script_error(
+                        0,
+                        message!(
+                            "the script threw {:?}",
+                            "脚本抛出了“{}”",
+                            truncate_chars(&thrown.to_string(), QUOTED_ERROR_MAX)
+                        ),
+                    )
                 }),
-            Error::ErrorTerminated(..) => new_fault(localise!(
-                "more than {allowed} operations in one call: does a loop never end?",
-                "一次调用超过了 {allowed} 次运算：是不是死循环？"
-            )),
-            Error::ErrorStackOverflow(_) => new_fault(localise!(
-                "more than {CALL_DEPTH_MAX} nested calls: does a recursion never end?",
-                "调用嵌套超过了 {CALL_DEPTH_MAX} 层：是不是无限递归？"
-            )),
-            Error::ErrorDataTooLarge(..) => new_fault(localise!(
-                "a text, list or map is longer than {ENTRIES_MAX}",
-                "字符串、列表或映射的长度超过了 {ENTRIES_MAX}"
-            )),
+            Error::ErrorTerminated(..) => script_error(
+                0,
+                message!(
+                    "more than {allowed} operations in one call: does a loop never end?",
+                    "一次调用超过了 {allowed} 次运算：是不是死循环？"
+                ),
+            ),
+            Error::ErrorStackOverflow(_) => script_error(
+                0,
+                message!(
+                    "more than {CALL_DEPTH_MAX} nested calls: does a recursion never end?",
+                    "调用嵌套超过了 {CALL_DEPTH_MAX} 层：是不是无限递归？"
+                ),
+            ),
+            Error::ErrorDataTooLarge(..) => script_error(
+                0,
+                message!(
+                    "a text, list or map is longer than {ENTRIES_MAX}",
+                    "字符串、列表或映射的长度超过了 {ENTRIES_MAX}"
+                ),
+            ),
             Error::ErrorVariableNotFound(name, position) => {
                 self.unknown_variable(name, self.line(*position))
             }
@@ -235,28 +272,37 @@ impl ScriptSource<'_> {
                 )
             }
             Error::ErrorFunctionNotFound(signature, _) => self.unknown_function(signature),
-            Error::ErrorArithmetic(..) => new_fault(localise!(
-                "a whole number overflows, or is divided by 0",
-                "整数溢出或除以 0"
-            )),
-            Error::ErrorArrayBounds(length, index, _) => new_fault(localise!(
-                "a list of {length} has no entry {index}",
-                "列表只有 {length} 项，下标 {index} 越界"
-            )),
-            Error::ErrorMismatchDataType(expected, found, _) => new_fault(localise!(
-                "wrong type: {found} in place of {expected}",
-                "类型错误：应为 {expected}，实际是 {found}"
-            )),
+            Error::ErrorArithmetic(..) => script_error(
+                0,
+                message!("a whole number overflows, or is divided by 0", "整数溢出或除以 0"),
+            ),
+            Error::ErrorArrayBounds(length, index, _) => script_error(
+                0,
+                message!(
+                    "a list of {length} has no entry {index}",
+                    "列表只有 {length} 项，下标 {index} 越界"
+                ),
+            ),
+            Error::ErrorMismatchDataType(expected, found, _) => script_error(
+                0,
+                message!(
+                    "wrong type: {found} in place of {expected}",
+                    "类型错误：应为 {expected}，实际是 {found}"
+                ),
+            ),
             other => {
                 let text = other.to_string();
-                new_fault(localise!(
-                    "the script failed: {}",
-                    "脚本出错：{}",
-                    truncate_chars(
-                        text.rsplit_once(" (line").map_or(&*text, |(message, _)| message),
-                        QUOTED_ERROR_MAX
-                    )
-                ))
+                script_error(
+                    0,
+                    message!(
+                        "the script failed: {}",
+                        "脚本出错：{}",
+                        truncate_chars(
+                            text.rsplit_once(" (line").map_or(&*text, |(message, _)| message),
+                            QUOTED_ERROR_MAX
+                        )
+                    ),
+                )
             }
         };
         let has_position = !error.is_system_exception() && !error.position().is_none();
@@ -268,7 +314,7 @@ impl ScriptSource<'_> {
     fn unknown_function(&self, signature: &str) -> ScriptError {
         let (name, types) = signature.split_once(' ').unwrap_or((signature, "()"));
         if name == "^" {
-            return ScriptError::new(0, POWER_ADVICE);
+            return script_error(0, POWER_ADVICE);
         }
         let types = types.replace("&str | ImmutableString | String", "string");
         let defined = word_tokens(self.text)
@@ -277,17 +323,17 @@ impl ScriptSource<'_> {
         let function_names: Vec<_> =
             defined.map(|(_, name)| name).chain(SUGGESTED_FUNCTIONS.split(',')).collect();
         if function_names.contains(&name) || !name.starts_with(char::is_alphabetic) {
-            ScriptError::new(
+            script_error(
                 0,
-                localise!(
+                message!(
                     "wrong type: {name} does not take {types}",
                     "类型错误：{name} 不接受 {types}"
                 ),
             )
         } else {
-            ScriptError::new(
+            script_error(
                 0,
-                localise!("there is no function {:?}", "没有函数“{}”", truncate_for_message(name)),
+                message!("there is no function {:?}", "没有函数“{}”", truncate_for_message(name)),
             )
             .with_suggestion(name, nearest_word(name, &function_names))
         }

@@ -51,13 +51,11 @@ pub fn install() {
 }
 
 /// Answers a request of the simulation.
-#[doc(hidden)]
 pub fn serve(request: Request<'_>) -> Reply {
     handle_request(request, false)
 }
 
 /// Answers a request of a simulation in another program.
-#[doc(hidden)]
 pub fn serve_remote(Message { mut request, version, variables, next }: Message<'_>) -> Answer {
     // Version 0 stands for the script's initial state.
     if let Some(call) = request.call.as_mut().filter(|_| version != 0) {

@@ -11,8 +11,8 @@ use rhai::packages::{
 };
 use rhai::{Array, Dynamic, Engine, EvalAltResult, FnPtr, NativeCallContext};
 use switchyard_base::hint::nearest_word;
-use switchyard_base::interpreter::{RecordKind, ScriptError, Slider};
-use switchyard_text::localise;
+use switchyard_base::interpreter::{RecordKind, Slider, script_error};
+use switchyard_text::{message, phrase};
 
 /// A bound just under `i64::MAX`, for converting floats to integers.
 const INTEGER_LIMIT: f64 = 9e18;
@@ -32,7 +32,10 @@ pub fn register(engine: &mut Engine) {
     engine.register_fn("random", || with_rng(|rng| rng.next_f64()));
     engine.register_fn("random", |below: Dynamic| match to_integer(to_number(&below)?)? {
         below @ 1.. => with_rng(|rng| rng.below(below.cast_unsigned()).cast_signed()),
-        _ => Err(to_rhai_error(ScriptError::new(0, "random(n) needs an n of at least 1"))),
+        _ => Err(to_rhai_error(script_error(
+            0,
+            phrase!("random(n) needs an n of at least 1", "random(n) 的 n 至少为 1"),
+        ))),
     });
     engine.register_fn("starts_with", |text: &str, start: &str| text.starts_with(start));
     engine.register_fn("len", |text: &str| text.chars().count() as i64);
@@ -51,16 +54,21 @@ pub fn register(engine: &mut Engine) {
 
 fn to_number(value: &Dynamic) -> RhaiResult<f64> {
     let number = value.as_float().or_else(|_| value.as_int().map(|integer| integer as f64));
-    number.map_err(|_| to_rhai_error(ScriptError::new(0, "this function takes numbers")))
+    number.map_err(|_| {
+        to_rhai_error(script_error(
+            0,
+            phrase!("this function takes numbers", "这个函数的参数须是数"),
+        ))
+    })
 }
 
 fn to_integer(number: f64) -> RhaiResult<i64> {
     if number.abs() < INTEGER_LIMIT {
         Ok(number as i64)
     } else {
-        Err(to_rhai_error(ScriptError::new(
+        Err(to_rhai_error(script_error(
             0,
-            localise!("{number} is no whole number", "{number} 不是整数"),
+            message!("{number} is no whole number", "{number} 不是整数"),
         )))
     }
 }
@@ -109,9 +117,9 @@ fn field(record: &SharedRecord, name: &str) -> RhaiResult<Dynamic> {
     record.field(name).ok_or_else(|| {
         let kind = record.kind();
         let name = switchyard_base::hint::truncate_for_message(name);
-        let fault = ScriptError::new(
+        let fault = script_error(
             0,
-            localise!("{} has no field {name:?}", "{} 没有字段“{name}”", kind.name()),
+            message!("{} has no field {name:?}", "{} 没有字段“{name}”", kind.name()),
         );
         to_rhai_error(fault.with_suggestion(&name, nearest_word(&name, kind.fields())))
     })
@@ -119,9 +127,12 @@ fn field(record: &SharedRecord, name: &str) -> RhaiResult<Dynamic> {
 
 fn with_rng<T>(draw: impl FnOnce(&mut switchyard_base::rng::Rng) -> T) -> RhaiResult<T> {
     context::with_current(|context| context.rng.as_mut().map(draw)).ok_or_else(|| {
-        to_rhai_error(ScriptError::new(
+        to_rhai_error(script_error(
             0,
-            "random numbers cannot be drawn here; a queue draws them in fn enqueued(task, now)",
+            phrase!(
+                "random numbers cannot be drawn here; a queue draws them in fn enqueued(task, now)",
+                "这里不能取随机数；队列脚本请在 fn enqueued(task, now) 中取"
+            ),
         ))
     })
 }
@@ -148,19 +159,19 @@ fn param(default: Dynamic, min: Dynamic, max: Dynamic) -> RhaiResult<f64> {
     });
     let message = match declared {
         Some((_, value)) if (min..=max).contains(&value) => return Ok(value),
-        Some((name, value)) => localise!(
+        Some((name, value)) => message!(
             "the parameter {name} is {value}: expected {min} to {max}",
             "参数 {name} 的值是 {value}：应为 {min} 到 {max}"
         ),
         None => {
-            localise!(
+            message!(
                 "a parameter is declared outside functions, as const name = param(default, min, \
                  max);",
                 "参数须在函数之外声明：const 名字 = param(默认值, 最小值, 最大值);"
             )
         }
     };
-    Err(to_rhai_error(ScriptError::new(0, message)))
+    Err(to_rhai_error(script_error(0, message)))
 }
 
 /// Pads `list` to `length`, charging for each added entry. Rhai's own `pad` fills a whole list in

@@ -12,10 +12,10 @@ use std::rc::Rc;
 use switchyard_base::hint::{nearest_word, truncate_for_message};
 use switchyard_base::interpreter::{
     Call, CallResult, Function, NO_DEADLINE_SECONDS, Reply, ScriptError, ScriptOutline, State,
-    UnusedName,
+    UnusedName, script_error,
 };
 use switchyard_base::rng::Rng;
-use switchyard_text::localise;
+use switchyard_text::message;
 
 /// The maximum length of a script in bytes.
 const SOURCE_MAX: usize = 20_000;
@@ -51,9 +51,9 @@ impl Program {
         params: &[(String, f64)],
     ) -> Result<Self, ScriptError> {
         if text.len() > SOURCE_MAX {
-            return Err(ScriptError::new(
+            return Err(script_error(
                 0,
-                localise!("a script has at most {SOURCE_MAX} bytes", "脚本最多 {SOURCE_MAX} 字节"),
+                message!("a script has at most {SOURCE_MAX} bytes", "脚本最多 {SOURCE_MAX} 字节"),
             ));
         }
         let source = ScriptSource { text, state_names: &[] };
@@ -78,9 +78,9 @@ impl Program {
         let declared: Vec<_> = sliders.iter().map(|slider| slider.name.as_str()).collect();
         if let Some((name, _)) = params.iter().find(|(name, _)| !declared.contains(&name.as_str()))
         {
-            let fault = ScriptError::new(
+            let fault = script_error(
                 0,
-                localise!(
+                message!(
                     "the script declares no parameter {:?}",
                     "脚本没有声明参数“{}”",
                     truncate_for_message(name)

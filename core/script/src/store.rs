@@ -4,7 +4,7 @@ use crate::data::{ENTRIES_MAX, datum_size, is_too_deep, to_datum};
 use crate::faults::{NESTED_TOO_DEEPLY, STATE_IS_READ_ONLY, state_too_large};
 use rhai::Dynamic;
 use switchyard_base::interpreter::{
-    CellHash, Change, Edit, Key, ScriptError, ScriptValue, State, cells_read,
+    CellHash, Change, Edit, Key, ScriptError, ScriptValue, State, cells_read, script_error,
 };
 
 /// The maximum number of entries in the state. Every queue and every checkpoint has a copy.
@@ -56,7 +56,7 @@ impl Store {
     }
 
     pub fn check_writable(&self) -> Result<(), ScriptError> {
-        if self.is_pure { Err(ScriptError::new(0, STATE_IS_READ_ONLY)) } else { Ok(()) }
+        if self.is_pure { Err(script_error(0, STATE_IS_READ_ONLY)) } else { Ok(()) }
     }
 
     /// Stores a value by [`Change::Set`] or [`Change::Insert`].
@@ -67,7 +67,7 @@ impl Store {
         change: fn(ScriptValue) -> Change,
     ) -> Result<(), ScriptError> {
         if is_too_deep(value, path.len() - 1) {
-            return Err(ScriptError::new(0, NESTED_TOO_DEEPLY));
+            return Err(script_error(0, NESTED_TOO_DEEPLY));
         }
         // Rhai shares equal texts and the state does not, so the size is checked before the copy is
         // made.

@@ -11,6 +11,7 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::hint::truncate_for_message;
 use switchyard_scenario::Note;
+use switchyard_text::{Phrase, message};
 
 /// The maximum number of top-level notes, and of nested notes, for one case.
 const NOTES_MAX: usize = 20;
@@ -35,7 +36,7 @@ const ANNOTATIONS: [&str; 11] = [
 pub(super) struct FieldReads {
     objects: RefCell<BTreeSet<*const Value>>,
     fields: RefCell<BTreeSet<*const Value>>,
-    warnings: RefCell<BTreeMap<*const Value, &'static str>>,
+    warnings: RefCell<BTreeMap<*const Value, Phrase>>,
 }
 
 impl FieldReads {
@@ -45,7 +46,7 @@ impl FieldReads {
     }
 
     /// Attaches a note to a nested field that was read, but has less effect than its name suggests.
-    pub fn warn(&self, field: &Value, reason: &'static str) {
+    pub fn warn(&self, field: &Value, reason: Phrase) {
         self.warnings.borrow_mut().insert(field, reason);
     }
 
@@ -95,7 +96,7 @@ impl UnusedFields {
         for (key, value, is_read) in fields(reads, value) {
             let path = || format!("{path}.{}", truncate_for_message(key));
             if let Some(reason) = reads.warnings.borrow().get(&std::ptr::from_ref(value)) {
-                self.nested.insert(0, Note::new(path(), *reason));
+                self.nested.insert(0, Note::new(path(), (*reason).into()));
                 self.nested.truncate(NOTES_MAX);
             } else if is_read && is_nested(value) {
                 self.search(reads, value, &path());
@@ -126,5 +127,11 @@ fn fields<'a>(
 }
 
 fn unused_field_note(path: String) -> Note {
-    Note::new(path, "has no effect, because this kind of exercise, or its policy, does not read it")
+    Note::new(
+        path,
+        message!(
+            "has no effect, because this kind of exercise, or its policy, does not read it",
+            "不起作用，因为这类习题或它的策略不读取这个字段"
+        ),
+    )
 }

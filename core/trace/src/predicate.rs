@@ -45,6 +45,7 @@ pub use facts::{Facts, Gauge, NodeGauge, NodeGroup, NodeState, TaskState};
 pub use names::{MetricValidator, Names, ValidNames};
 
 use std::fmt;
+use switchyard_text::localise;
 
 // Aliases kept for compatibility with earlier releases.
 pub use self::{
@@ -65,7 +66,7 @@ pub struct ParseError {
 
 impl fmt::Display for ParseError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "character {}: {}", self.at, self.message)
+        f.write_str(&localise!("character {}: {}", "第 {} 个字符：{}", self.at, self.message))
     }
 }
 

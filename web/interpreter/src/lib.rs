@@ -8,7 +8,8 @@
 use js_sys::{Array, Function, Object, Promise, Reflect, Uint8Array};
 use std::cell::{Cell, RefCell};
 use switchyard_base::interpreter::remote::{self, Answer, Message};
-use switchyard_base::interpreter::{self, Reply, Request, ScriptError};
+use switchyard_base::interpreter::{self, Reply, Request, script_error};
+use switchyard_text::{Phrase, phrase};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 
@@ -80,16 +81,19 @@ pub async fn preload_if_needed(read: impl FnOnce()) {
 }
 
 fn serve(request: Request<'_>) -> Reply {
-    let failed = |message: &str| Reply::Failed(ScriptError::new(0, message));
+    let failed = |message: Phrase| Reply::Failed(script_error(0, message));
     let is_dry_run = SAW_SCRIPT.replace(SAW_SCRIPT.get().and(Some(true))).is_some();
     let load = || if is_dry_run { None } else { Instance::new(&read_blocking().ok()?).ok() };
     let Some(loaded) = LOADED.take().or_else(load) else {
-        return failed("the interpreter of scripts could not be loaded");
+        return failed(phrase!(
+            "the interpreter of scripts could not be loaded",
+            "无法加载脚本解释器"
+        ));
     };
     // After a trap the interpreter's memory is in an unknown state, so drop it. The next request
     // reloads it.
     let Some(reply) = remote::send_request(request, |message| loaded.send(message)) else {
-        return failed("the script exhausted the interpreter");
+        return failed(phrase!("the script exhausted the interpreter", "脚本耗尽了解释器的资源"));
     };
     LOADED.set(Some(loaded));
     reply

@@ -9,7 +9,7 @@
 use super::cluster::{Cluster, NodeCapacity, NodeId, PreparedTemplate, ResourceUsage};
 use super::demand::{CPU, EPHEMERAL_STORAGE, MEMORY, ResourceId};
 use super::{SCORE_MAX, ValidationError};
-use switchyard_text::localise;
+use switchyard_text::{message, phrase};
 
 /// The strategy with which `NodeResourcesFit` scores the requested fraction of a resource.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -40,11 +40,14 @@ impl BrokenLinear {
     /// beyond ±1,000,000.
     pub fn new(points: Vec<(i64, i64)>) -> Result<Self, ValidationError> {
         if points.is_empty() {
-            return Err(ValidationError::new("points", "expected at least one point, not 0"));
+            return Err(ValidationError::new(
+                "points",
+                phrase!("expected at least one point, not 0", "至少要有一个点，而不是 0 个"),
+            ));
         }
         for (index, pair) in points.windows(2).enumerate() {
             if pair[0].0 >= pair[1].0 {
-                let message = localise!(
+                let message = message!(
                     "expected more than {}, not {}",
                     "应大于 {}，而不是 {}",
                     pair[0].0,
@@ -58,7 +61,10 @@ impl BrokenLinear {
         match points.iter().position(is_out_of_range) {
             Some(index) => Err(ValidationError::new(
                 format!("points[{index}]"),
-                "expected numbers from -1000000 to 1000000",
+                phrase!(
+                    "expected numbers from -1000000 to 1000000",
+                    "应为 -1000000 到 1000000 的数"
+                ),
             )),
             None => Ok(Self { points }),
         }
@@ -76,7 +82,10 @@ impl BrokenLinear {
             !(0..=100).contains(percent) || !(0..=10).contains(score)
         };
         if let Some(index) = points.iter().position(is_out_of_range) {
-            let message = "expected a percentage from 0 to 100 and a score from 0 to 10";
+            let message = phrase!(
+                "expected a percentage from 0 to 100 and a score from 0 to 10",
+                "应为 0 到 100 的百分比和 0 到 10 的得分"
+            );
             return Err(ValidationError::new(format!("points[{index}]"), message));
         }
         Self::new(

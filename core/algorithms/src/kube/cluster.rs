@@ -21,7 +21,7 @@ use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
 use switchyard_base::order::CollectOrdered as _;
-use switchyard_text::localise;
+use switchyard_text::{message, phrase};
 
 /// The ID of a node. Nodes are numbered in the order in which they were added to the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -199,7 +199,7 @@ impl Cluster {
         if self.by_name.contains_key(&node.name) {
             return Err(ValidationError::new(
                 "name",
-                localise!("there is a node {:?} already", "已经有节点“{}”", node.name),
+                message!("there is a node {:?} already", "已经有节点“{}”", node.name),
             ));
         }
         let id = NodeId(self.nodes.len() as u32);
@@ -224,13 +224,13 @@ impl Cluster {
         if self.node(id).is_none() {
             return Err(ValidationError::new(
                 "id",
-                localise!("there is no node {}", "没有节点 {}", id.0),
+                message!("there is no node {}", "没有节点 {}", id.0),
             ));
         }
         if self.node_named(&node.name).is_some_and(|other| other != id) {
             return Err(ValidationError::new(
                 "name",
-                localise!("there is a node {:?} already", "已经有节点“{}”", node.name),
+                message!("there is a node {:?} already", "已经有节点“{}”", node.name),
             ));
         }
         self.set_node(id, Some(node));
@@ -332,14 +332,17 @@ impl Cluster {
         if self.node(bound.node).is_none() {
             return Err(ValidationError::new(
                 "node",
-                localise!("there is no node {}", "没有节点 {}", bound.node.0),
+                message!("there is no node {}", "没有节点 {}", bound.node.0),
             ));
         }
         let template = self.templates[bound.template.0 as usize].clone();
         if !self.can_add(bound.node, &template.demand) {
             return Err(ValidationError::new(
                 "requests",
-                "all pods of the node together request too much",
+                phrase!(
+                    "all pods of the node together request too much",
+                    "该节点上所有 Pod 申请的资源总和过大"
+                ),
             ));
         }
         self.add_usage(bound.node, &template.demand, 1);

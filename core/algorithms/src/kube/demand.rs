@@ -10,7 +10,7 @@ use super::ValidationError;
 use super::node::Quantities;
 use super::pod::{Container, PodTemplate};
 use switchyard_base::order::Sort as _;
-use switchyard_text::localise;
+use switchyard_text::message;
 
 /// The index of a resource in the cluster's list of resource names.
 pub(super) type ResourceId = usize;
@@ -84,7 +84,7 @@ fn pod_request(pod: &PodTemplate, resource: &str, default: i64) -> Result<i64, V
     in_range.ok_or_else(|| {
         ValidationError::new(
             format!("requests.{resource}"),
-            localise!(
+            message!(
                 "{amount} in all is more than {QUANTITY_MAX}",
                 "总计 {amount}，超过了 {QUANTITY_MAX}"
             ),
@@ -97,7 +97,7 @@ pub(super) fn check_quantities(quantities: &Quantities, path: &str) -> Result<()
     match quantities.iter().find(|(_, amount)| !(0..=QUANTITY_MAX).contains(*amount)) {
         None => Ok(()),
         Some((resource, amount)) => {
-            let message = localise!(
+            let message = message!(
                 "expected a whole number from 0 to {QUANTITY_MAX}, not {amount}",
                 "应为 0 到 {QUANTITY_MAX} 的整数，而不是 {amount}"
             );

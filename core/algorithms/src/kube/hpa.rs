@@ -17,6 +17,7 @@ pub use behavior::{Autoscaler, Behavior, Policy, PolicyKind, Select, SelectPolic
 
 use super::ValidationError;
 use switchyard_base::clock::Time;
+use switchyard_text::phrase;
 
 impl Autoscaler {
     /// Creates an autoscaler that has `replicas` pods at time 0, with replica bounds and scale-up
@@ -107,7 +108,10 @@ pub fn replicas_for_utilization(
         match requests {
             0 => Err(ValidationError::new(
                 "pods",
-                "the pods with metrics request nothing: there is no utilization",
+                phrase!(
+                    "the pods with metrics request nothing: there is no utilization",
+                    "有指标的 Pod 都没有申请资源，无法计算利用率"
+                ),
             )),
             requests => Ok((usage * 100 / requests) as f64 / f64::from(target_percent)),
         }
@@ -192,7 +196,10 @@ fn recommend_by_usage(
     tolerance: Tolerance,
 ) -> Result<u32, ValidationError> {
     if pods.is_empty() {
-        return Err(ValidationError::new("pods", "expected at least one pod, not 0"));
+        return Err(ValidationError::new(
+            "pods",
+            phrase!("expected at least one pod, not 0", "至少要有一个 Pod，而不是 0 个"),
+        ));
     }
     let mut counted = Vec::new();
     let mut missing = Vec::new();
@@ -206,7 +213,10 @@ fn recommend_by_usage(
         }
     }
     if counted.is_empty() {
-        return Err(ValidationError::new("pods", "no ready pod has metrics"));
+        return Err(ValidationError::new(
+            "pods",
+            phrase!("no ready pod has metrics", "就绪的 Pod 都没有指标"),
+        ));
     }
     let measured_ratio = ratio(&counted)?;
     let ready = counted.len();

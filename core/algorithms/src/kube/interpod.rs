@@ -20,6 +20,7 @@ use super::topology::Domains;
 use super::{SCORE_MAX, ValidationError};
 use std::rc::Rc;
 use switchyard_base::order;
+use switchyard_text::phrase;
 
 /// A pod affinity term: a set of pods, and the topology that defines co-location with them.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -44,7 +45,10 @@ impl PodTerm {
         if self.topology_key.is_empty() {
             Err(ValidationError::new(
                 "topology_key",
-                "expected the name of a label, not an empty text",
+                phrase!(
+                    "expected the name of a label, not an empty text",
+                    "应为标签名，而不是空文本"
+                ),
             ))
         } else {
             Ok(())

@@ -7,7 +7,7 @@ use super::ValidationError;
 use std::collections::BTreeMap;
 use std::fmt;
 use switchyard_base::order::Sort as _;
-use switchyard_text::localise;
+use switchyard_text::{Phrase, message, phrase};
 
 /// The key-value labels of a pod, node or namespace.
 pub type Labels = BTreeMap<String, String>;
@@ -75,33 +75,38 @@ impl Requirement {
         if key.is_empty() {
             return Err(ValidationError::new(
                 "key",
-                "expected the name of a label, not an empty text",
+                phrase!(
+                    "expected the name of a label, not an empty text",
+                    "应为标签名，而不是空文本"
+                ),
             ));
         }
         values.order_by(Ord::cmp);
-        let count_error = |expected: &str| {
+        let count_error = |expected: Phrase| {
             Err(ValidationError::new(
                 "values",
-                localise!("expected {expected}, not {}", "应为{expected}，而不是 {}", values.len()),
+                message!("expected {expected}, not {}", "应为{expected}，而不是 {}", values.len()),
             ))
         };
         let test = match operator {
             Operator::In | Operator::NotIn if values.is_empty() => {
-                return count_error("at least one value");
+                return count_error(phrase!("at least one value", "至少一个值"));
             }
             Operator::In => Test::In(values),
             Operator::NotIn => Test::NotIn(values),
             Operator::Exists | Operator::DoesNotExist if !values.is_empty() => {
-                return count_error("no values");
+                return count_error(phrase!("no values", "没有值"));
             }
             Operator::Exists => Test::Exists,
             Operator::DoesNotExist => Test::DoesNotExist,
             Operator::Gt | Operator::Lt => {
-                let [value] = &values[..] else { return count_error("one whole number") };
+                let [value] = &values[..] else {
+                    return count_error(phrase!("one whole number", "一个整数"));
+                };
                 let bound = value.parse().map_err(|_| {
                     ValidationError::new(
                         "values",
-                        localise!(
+                        message!(
                             "expected a whole number, not {value:?}",
                             "应为整数，而不是“{value}”"
                         ),

@@ -7,7 +7,7 @@ use super::node::Quantities;
 use super::spread::{SpreadConstraint, WhenUnsatisfiable};
 use super::taint::Toleration;
 use super::{ValidationError, demand};
-use switchyard_text::localise;
+use switchyard_text::message;
 
 /// One container of a pod.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -121,7 +121,7 @@ impl PodTemplate {
                         container.requests.get(*resource).is_some_and(|request| request > limit)
                     })
                 {
-                    let message = localise!(
+                    let message = message!(
                         "expected at least what is requested, not {limit}",
                         "至少应为申请的数量，而不是 {limit}"
                     );
@@ -168,7 +168,7 @@ pub(super) fn check_weight(weight: i32) -> Result<(), ValidationError> {
     } else {
         Err(ValidationError::new(
             "weight",
-            localise!(
+            message!(
                 "expected a whole number from 0 to 100, not {weight}",
                 "应为 0 到 100 的整数，而不是 {weight}"
             ),

@@ -5,7 +5,7 @@ use super::allocation::Strategy;
 use super::pod::{Weighted, check_weight};
 use super::{NodeAffinity, ValidationError};
 use serde::Serialize;
-use switchyard_text::localise;
+use switchyard_text::message;
 
 /// The largest allowed sum of all plugin weights.
 const WEIGHTS_MAX: i64 = 1_000_000;
@@ -207,7 +207,7 @@ impl Profile {
         for (index, (_, weight)) in self.weights.iter().enumerate() {
             sum += weight;
             if *weight < 0 || sum > WEIGHTS_MAX {
-                let message = localise!(
+                let message = message!(
                     "expected weights from 0 up, together at most {WEIGHTS_MAX}, not {weight}",
                     "权重应不小于 0，总和最多为 {WEIGHTS_MAX}，而不是 {weight}"
                 );
@@ -216,7 +216,7 @@ impl Profile {
         }
         for (index, (_, weight)) in self.fit_resources.iter().enumerate() {
             if !(1..=100).contains(weight) {
-                let message = localise!(
+                let message = message!(
                     "expected a whole number from 1 to 100, not {weight}",
                     "应为 1 到 100 的整数，而不是 {weight}"
                 );
@@ -224,7 +224,7 @@ impl Profile {
             }
         }
         if check_weight(self.hard_pod_affinity_weight).is_err() {
-            let message = localise!(
+            let message = message!(
                 "expected a whole number from 0 to 100, not {}",
                 "应为 0 到 100 的整数，而不是 {}",
                 self.hard_pod_affinity_weight

@@ -22,6 +22,7 @@ use super::pod::PodTemplate;
 use super::topology::{Domains, HOSTNAME_LABEL};
 use super::{SCORE_MAX, ValidationError, affinity, taint};
 use std::rc::Rc;
+use switchyard_text::phrase;
 
 /// The effect of a spread constraint on a node that would violate it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -90,19 +91,28 @@ impl SpreadConstraint {
         if self.max_skew == 0 {
             return Err(ValidationError::new(
                 "max_skew",
-                "expected a whole number from 1 up, not 0",
+                phrase!(
+                    "expected a whole number from 1 up, not 0",
+                    "应为不小于 1 的整数，而不是 0"
+                ),
             ));
         }
         if self.min_domains == Some(0) {
             return Err(ValidationError::new(
                 "min_domains",
-                "expected a whole number from 1 up, not 0",
+                phrase!(
+                    "expected a whole number from 1 up, not 0",
+                    "应为不小于 1 的整数，而不是 0"
+                ),
             ));
         }
         if self.topology_key.is_empty() {
             Err(ValidationError::new(
                 "topology_key",
-                "expected the name of a label, not an empty text",
+                phrase!(
+                    "expected the name of a label, not an empty text",
+                    "应为标签名，而不是空文本"
+                ),
             ))
         } else {
             Ok(())

@@ -10,6 +10,7 @@ use super::SliceQueue;
 use std::hash::{Hash, Hasher};
 use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 
+/// An ordered map that is fastest when keys are inserted in ascending order.
 #[derive(Debug)]
 pub struct AscendingMap<K, V> {
     /// Invariant: keys ascend, and neither end is a gap.
@@ -33,23 +34,28 @@ impl<K, V> Default for AscendingMap<K, V> {
 }
 
 impl<K: Copy + Ord, V> AscendingMap<K, V> {
+    /// Returns the number of entries.
     pub fn len(&self) -> usize {
         self.len
     }
 
+    /// Returns whether the map has no entries.
     pub fn is_empty(&self) -> bool {
         self.len == 0
     }
 
+    /// Returns the smallest key.
     pub fn first_key(&self) -> Option<K> {
         self.slots.first().map(|(key, _)| *key)
     }
 
+    /// Returns the value of `key`.
     pub fn get(&self, key: K) -> Option<&V> {
         let (_, value) = &self.slots[self.index(key).ok()?];
         value.as_ref()
     }
 
+    /// Returns a mutable reference to the value of `key`.
     pub fn get_mut(&mut self, key: K) -> Option<&mut V> {
         let index = self.index(key).ok()?;
         let (_, value) = &mut self.slots[index];
@@ -63,10 +69,12 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
         }
     }
 
+    /// Returns the entries in the order of their keys.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = (K, &V)> {
         self.slots.iter().filter_map(entry)
     }
 
+    /// Returns the values in the order of their keys.
     pub fn values(&self) -> impl Iterator<Item = &V> {
         self.iter().map(|(_, value)| value)
     }
@@ -78,6 +86,7 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
         self.slots[first..].iter().filter_map(entry)
     }
 
+    /// Inserts `value` under `key`.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn insert(&mut self, key: K, value: V) {
         self.len += 1;
@@ -87,6 +96,7 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
         }
     }
 
+    /// Removes the entry for `key`, and returns its value.
     #[inline]
     pub fn remove(&mut self, key: K) -> Option<V> {
         if self.first_key() == Some(key) {

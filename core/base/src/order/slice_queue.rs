@@ -19,13 +19,16 @@ pub struct SliceQueue<T> {
 }
 
 impl<T> SliceQueue<T> {
+    /// A queue without items.
     pub const EMPTY: Self = Self { items: Vec::new(), popped_count: 0 };
 
+    /// Returns the number of items.
     #[inline]
     pub fn len(&self) -> usize {
         self.items.len() - self.popped_count
     }
 
+    /// Returns whether the queue has no items.
     #[inline]
     pub fn is_empty(&self) -> bool {
         self.items.len() == self.popped_count
@@ -37,21 +40,25 @@ impl<T> SliceQueue<T> {
         self.items.get(self.popped_count.checked_add(index)?)
     }
 
+    /// Returns a mutable reference to the item at `index`, counted from the front.
     #[inline]
     pub fn get_mut(&mut self, index: usize) -> Option<&mut T> {
         self.items.get_mut(self.popped_count.checked_add(index)?)
     }
 
+    /// Returns the item at the front.
     #[inline]
     pub fn first(&self) -> Option<&T> {
         self.items.get(self.popped_count)
     }
 
+    /// Returns the item at the back.
     #[inline]
     pub fn last(&self) -> Option<&T> {
         (self.popped_count < self.items.len()).then(|| &self.items[self.items.len() - 1])
     }
 
+    /// Appends `item` at the back.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn push(&mut self, item: T) {
         // After the loop the compiler knows that there is spare capacity, and drops the check in
@@ -62,6 +69,7 @@ impl<T> SliceQueue<T> {
         self.items.push(item);
     }
 
+    /// Inserts `item` at `index`, counted from the front.
     pub fn insert(&mut self, index: usize, item: T) {
         self.reserve();
         self.items.insert(self.popped_count + index, item);
@@ -81,6 +89,7 @@ impl<T> SliceQueue<T> {
         self.items.truncate(self.popped_count.saturating_add(count));
     }
 
+    /// Keeps only the items for which `is_wanted` returns true.
     pub fn retain(&mut self, is_wanted: impl FnMut(&T) -> bool) {
         self.compact();
         self.items.retain(is_wanted);

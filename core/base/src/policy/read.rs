@@ -113,7 +113,13 @@ fn suggestion<F: Family>(word: &str, valid_keys: &[&str]) -> String {
         return String::new();
     };
     let param = &entry.params[position];
-    format!(" (did you mean {{{}: {{{}: {}}}}}?)", entry.key, param.key, param.kind.default_text())
+    localise!(
+        " (did you mean {{{}: {{{}: {}}}}}?)",
+        "（是否应为 {{{}: {{{}: {}}}}}？）",
+        entry.key,
+        param.key,
+        param.kind.default_text()
+    )
 }
 
 /// A deserializer of a policy's key, which reports an unknown key at its own source position.

@@ -14,8 +14,8 @@ use std::borrow::Cow;
 /// Maximum key length in the YAML specification.
 const KEY_BYTES_MAX: usize = 1_024;
 
-/// Returns the same result as [`documents`] for maps in simple block style, and `None` for any
-/// other text.
+/// Returns the same result as [`super::parse_documents`] for maps in simple block style, and
+/// `None` for any other text.
 pub fn parse_block_documents(text: &str) -> Option<Vec<Node<'_>>> {
     let mut lines = Lines { text, ..Lines::default() };
     let mut documents = Vec::new();

@@ -3,12 +3,12 @@
 //! Serde's errors mention Rust types such as `f64` and `struct NodeSpec`. This module rewords them
 //! for users, as "a number" and "a map".
 
-use crate::hint::{spelling_hint, truncate_for_message};
+use crate::hint::{nearest_word, truncate_for_message};
 use crate::yaml::{self, Node, Pair, ReadError, SourcePosition, Value};
 use serde::de::{self, DeserializeSeed, Deserializer, IntoDeserializer, Unexpected, Visitor};
 use serde::forward_to_deserialize_any;
 use std::fmt::Display;
-use switchyard_text::{localise, message};
+use switchyard_text::{Message, Phrase, message, phrase, suggestion_suffix};
 
 /// A serde deserializer for one node of the tree.
 ///
@@ -245,7 +245,7 @@ impl<'n, 'a> NodeDeserializer<'n, 'a> {
                     pairs.len()
                 ),
             )),
-            _ => Err(self.type_error(&"one of its kinds")),
+            _ => Err(self.type_error(&phrase!("one of its kinds", "其中一种").localised())),
         }
     }
 }
@@ -374,11 +374,11 @@ impl<'de> de::VariantAccess<'de> for Choice<'_, '_> {
 
 impl de::Error for ReadError {
     fn custom<T: Display>(message: T) -> Self {
-        Self::unlocated(message.to_string())
+        Self::unlocated(Message::from_fn(|| message.to_string()))
     }
 
     fn invalid_type(found: Unexpected, expected: &dyn de::Expected) -> Self {
-        Self::unlocated(localise!(
+        Self::unlocated(message!(
             "{} where {} was expected",
             "这里是{}，应为{}",
             describe_found(&found),
@@ -395,21 +395,21 @@ impl de::Error for ReadError {
     }
 
     fn unknown_variant(variant: &str, valid_names: &'static [&'static str]) -> Self {
-        Self::unlocated(unknown_message("kind", variant, valid_names))
+        Self::unlocated(unknown_message(phrase!("kind", "类型"), variant, valid_names))
     }
 
     fn missing_field(field: &'static str) -> Self {
-        Self::unlocated(localise!("{field:?} is missing", "缺少“{field}”"))
+        Self::unlocated(message!("{field:?} is missing", "缺少“{field}”"))
     }
 }
 
-pub(super) fn unknown_message(noun: &str, word: &str, valid_names: &[&str]) -> String {
-    localise!(
+pub(super) fn unknown_message(noun: Phrase, word: &str, valid_names: &[&str]) -> Message {
+    message!(
         "there is no {noun} {:?}: expected one of {}{}",
         "没有{noun}“{}”：可用的有 {}{}",
         truncate_for_message(word),
         valid_names.join(", "),
-        spelling_hint(word, valid_names)
+        suggestion_suffix(nearest_word(word, valid_names))
     )
 }
 
@@ -426,33 +426,34 @@ fn unexpected<'n>(node: &'n Node) -> Unexpected<'n> {
     }
 }
 
-fn describe_found(found: &Unexpected) -> String {
+fn describe_found(found: &Unexpected) -> Message {
     match found {
-        Unexpected::Bool(value) => value.to_string(),
-        Unexpected::Unsigned(value) => value.to_string(),
-        Unexpected::Signed(value) => value.to_string(),
-        Unexpected::Float(value) => value.to_string(),
-        Unexpected::Str(text) => localise!("the text {:?}", "文本“{}”", truncate_for_message(text)),
-        Unexpected::Unit => "nothing".to_owned(),
-        Unexpected::Seq => localise!("a list", "列表"),
-        Unexpected::Map => localise!("a map", "映射"),
-        other => other.to_string(),
+        Unexpected::Bool(value) => Message::verbatim(value.to_string()),
+        Unexpected::Unsigned(value) => Message::verbatim(value.to_string()),
+        Unexpected::Signed(value) => Message::verbatim(value.to_string()),
+        Unexpected::Float(value) => Message::verbatim(value.to_string()),
+        Unexpected::Str(text) => message!("the text {:?}", "文本“{}”", truncate_for_message(text)),
+        Unexpected::Unit => message!("nothing", "空的"),
+        Unexpected::Seq => message!("a list", "列表"),
+        Unexpected::Map => message!("a map", "映射"),
+        other => Message::verbatim(other.to_string()),
     }
 }
 
-fn expectation(expected: &dyn de::Expected) -> String {
+/// Rewords serde's description of an expected type. Our own visitors translate theirs.
+fn expectation(expected: &dyn de::Expected) -> Message {
     let description = expected.to_string();
     match description.as_str() {
-        "f64" => localise!("a number", "数"),
-        "u16" => localise!("a whole number from 0 to {}", "整数，0 到 {}", u16::MAX),
-        "u32" => localise!("a whole number from 0 to {}", "整数，0 到 {}", u32::MAX),
-        "u64" => localise!("a whole number from 0 up", "不小于 0 的整数"),
-        "i32" => localise!("a whole number from {} to {}", "整数，{} 到 {}", i32::MIN, i32::MAX),
-        "i64" => localise!("a whole number", "整数"),
-        "a string" | "string" => "text".to_owned(),
-        "a boolean" => localise!("true or false", "true 或 false"),
-        "a sequence" => localise!("a list", "列表"),
-        _ if description.starts_with("struct ") => localise!("a map", "映射"),
-        _ => description,
+        "f64" => message!("a number", "数"),
+        "u16" => message!("a whole number from 0 to {}", "整数，0 到 {}", u16::MAX),
+        "u32" => message!("a whole number from 0 to {}", "整数，0 到 {}", u32::MAX),
+        "u64" => message!("a whole number from 0 up", "不小于 0 的整数"),
+        "i32" => message!("a whole number from {} to {}", "整数，{} 到 {}", i32::MIN, i32::MAX),
+        "i64" => message!("a whole number", "整数"),
+        "a string" | "string" => message!("text", "文本"),
+        "a boolean" => message!("true or false", "true 或 false"),
+        "a sequence" => message!("a list", "列表"),
+        _ if description.starts_with("struct ") => message!("a map", "映射"),
+        _ => Message::from_fn(|| expected.to_string()),
     }
 }

@@ -4,6 +4,9 @@ use super::SourcePosition;
 use super::de::unknown_message;
 use crate::hint::truncate_for_message;
 use std::fmt;
+use switchyard_text::{Message, Phrase, phrase};
+
+const FIELD: Phrase = phrase!("field", "字段");
 
 /// An error from reading YAML. As it propagates, its path grows, and its position is set once. It
 /// is boxed because every deserializer returns it and errors are rare.
@@ -15,14 +18,15 @@ struct Details {
     mark: Option<SourcePosition>,
     /// Path segments, innermost first.
     path: Vec<String>,
-    message: String,
+    message: Message,
     /// The unknown field and the valid field names, if the error is about an unknown field.
     unknown: Option<(String, &'static [&'static str])>,
 }
 
 impl ReadError {
+    /// Creates an error without a source position.
     #[cold]
-    pub fn unlocated(message: impl Into<String>) -> Self {
+    pub fn unlocated(message: impl Into<Message>) -> Self {
         Self(Box::new(Details {
             mark: None,
             path: Vec::new(),
@@ -31,14 +35,15 @@ impl ReadError {
         }))
     }
 
+    /// Creates an error at the position `mark`.
     #[cold]
-    pub fn at(mark: SourcePosition, message: impl Into<String>) -> Self {
+    pub fn at(mark: SourcePosition, message: impl Into<Message>) -> Self {
         Self::unlocated(message).with_fallback_position(mark)
     }
 
     #[cold]
     pub(super) fn unknown_field(field: &str, valid_fields: &'static [&'static str]) -> Self {
-        let mut error = Self::unlocated(unknown_message("field", field, valid_fields));
+        let mut error = Self::unlocated(unknown_message(FIELD, field, valid_fields));
         error.0.unknown = Some((field.to_owned(), valid_fields));
         error
     }
@@ -46,8 +51,7 @@ impl ReadError {
     /// Adds `extra_fields` to the valid names listed by an unknown-field error.
     pub fn with_extra_valid_fields(mut self, extra_fields: &[&str]) -> Self {
         if let Some((field, valid_fields)) = &self.0.unknown {
-            self.0.message =
-                unknown_message("field", field, &[valid_fields, extra_fields].concat());
+            self.0.message = unknown_message(FIELD, field, &[valid_fields, extra_fields].concat());
         }
         self
     }
@@ -93,7 +97,7 @@ impl ReadError {
 
 impl fmt::Display for ReadError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.0.message)
+        self.0.message.fmt(f)
     }
 }
 

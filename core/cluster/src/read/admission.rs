@@ -4,6 +4,7 @@
 use super::pod::{Spec, controller_for_kind};
 use super::pod_draft::PodDraft;
 use super::storage::Storage;
+use super::to_read_error;
 use crate::detail::Detail;
 use crate::node;
 use crate::pod::{Phase, Pod, PodFacts, not_created_sentence};
@@ -15,7 +16,7 @@ use switchyard_base::yaml::ReadError;
 use switchyard_import::kubernetes::admission::{self, AdmittedPod, Denial, LimitBound, PodStage};
 use switchyard_import::kubernetes::object::Object;
 use switchyard_import::kubernetes::spec::{HOST_PORT_CAPACITY, PORT_PREFIX};
-use switchyard_import::kubernetes::value::to_read_error;
+use switchyard_text::Message;
 
 /// Maximum total number of resources, host ports and volume topologies. The scheduler stores each
 /// of them for every node.
@@ -100,7 +101,9 @@ impl Admission {
             }
         }
         if self.resources.len() > RESOURCES_MAX {
-            Err(ReadError::unlocated(Phrase::TooManyResources.with(&[&RESOURCES_MAX]).text))
+            Err(ReadError::unlocated(Message::verbatim(
+                Phrase::TooManyResources.with(&[&RESOURCES_MAX]).text,
+            )))
         } else {
             Ok(())
         }

@@ -4,6 +4,7 @@
 use super::owner::{ModelPod, Owner};
 use super::pod::{Spec, phase};
 use super::shape::{DO_NOT_DISRUPT, NO_SCALE_DOWN};
+use super::to_read_error;
 use super::workload_builder::WorkloadBuilder;
 use super::{Admission, FileObject, node_and_budget, status};
 use crate::detail::Detail;
@@ -20,7 +21,7 @@ use switchyard_import::kubernetes::object::{Object, ObjectKey};
 use switchyard_import::kubernetes::quota;
 use switchyard_import::kubernetes::value::{
     annotation, is_condition_true, metadata_labels, number_at, status_condition, text_at,
-    timestamp_at, to_read_error,
+    timestamp_at,
 };
 
 /// Maximum number of nodes: four times what Kubernetes supports.

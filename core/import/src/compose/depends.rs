@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::hint::{spelling_hint, truncate_for_message};
 use switchyard_base::yaml::{Node, Pair, ReadError, SourcePosition, Value};
 use switchyard_scenario::Condition;
-use switchyard_text::{localise, message};
+use switchyard_text::{message, phrase};
 
 const CONDITIONS: [(&str, Condition); 3] = [
     ("service_started", Condition::Started),
@@ -73,7 +73,7 @@ impl Reader<'_, '_> {
             return Ok(());
         }
         let defined: Vec<_> = self.names.iter().copied().collect();
-        let message = localise!(
+        let message = message!(
             "there is no service {name:?}: they are {}{}",
             "没有服务“{name}”：已有 {}{}",
             defined.join(", "),
@@ -100,7 +100,11 @@ impl Reader<'_, '_> {
                 read_optional(&pair.node, "condition", |value| read_choice(value, &CONDITIONS))
                     .map_err(within)?;
             if field(&pair.node, "restart").is_some() {
-                let message = "restart in depends_on is not used: a service is not restarted with those it depends on";
+                let message = phrase!(
+                    "restart in depends_on is not used: a service is not restarted with those it \
+                     depends on",
+                    "depends_on 中的 restart 未使用：所依赖的服务重启时，服务不会随之重启"
+                );
                 self.files.ignored.add(message);
             }
             if !required {

@@ -109,7 +109,10 @@ pub(super) fn parse_cpus(node: &Node) -> Result<f64, ReadError> {
         .ok()
         .filter(|cpus| cpus.is_finite() && *cpus >= 0.0);
     parsed.ok_or_else(|| {
-        unexpected_value_error(node, "a number of processors from 0 up, such as 0.5")
+        unexpected_value_error(
+            node,
+            phrase!("a number of processors from 0 up, such as 0.5", "处理器数，不小于 0，如 0.5"),
+        )
     })
 }
 

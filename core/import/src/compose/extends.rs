@@ -7,7 +7,7 @@ use crate::tree::{field, map_entries, read_required, read_string};
 use std::borrow::Cow;
 use switchyard_base::hint::{spelling_hint, truncate_for_message};
 use switchyard_base::yaml::{Node, Pair, ReadError, Value};
-use switchyard_text::message;
+use switchyard_text::{Phrase, message, phrase};
 
 /// The maximum length of a chain of `extends`.
 const DEPTH_MAX: usize = 16;
@@ -163,12 +163,16 @@ fn find<'n, 'a>(
     let pairs = map_entries(services)?;
     pairs.iter().find(|other| other.key == name).ok_or_else(|| {
         let names: Vec<_> = pairs.iter().map(|other| other.key.as_ref()).collect();
-        let location = if is_same_file(services.mark, extends.mark) { "" } else { " in that file" };
+        let location = if is_same_file(services.mark, extends.mark) {
+            Phrase::EMPTY
+        } else {
+            phrase!(" in that file", "该文件中")
+        };
         ReadError::at(
             extends.mark,
             message!(
                 "there is no service {:?}{location}{}",
-                "没有服务“{}”{location}{}",
+                "{location}没有服务“{}”{}",
                 truncate_for_message(name),
                 spelling_hint(name, &names)
             ),

@@ -6,7 +6,7 @@ use std::borrow::Cow;
 use switchyard_base::hint::truncate_for_message;
 use switchyard_base::yaml::{self, Node, Pair, ReadError, SourcePosition, Value};
 use switchyard_scenario::{ScenarioError, TEXT_LIMIT, repair_yaml};
-use switchyard_text::{localise, message};
+use switchyard_text::{Message, message};
 
 /// The maximum number of files parsed for one import.
 const FILES_MAX: usize = 200;
@@ -49,7 +49,7 @@ impl<'b> Files<'b> {
             return Ok(None);
         };
         let decoded = decode_file(&bytes).map_err(|error| {
-            ReadError::at(mark, format!("{}: {error}", truncate_for_message(path)))
+            ReadError::at(mark, message!("{}: {error}", "{}：{error}", truncate_for_message(path)))
         })?;
         self.bytes_left = self.bytes_left.checked_sub(bytes.len()).ok_or_else(|| {
             ReadError::at(
@@ -89,9 +89,10 @@ impl<'b> Files<'b> {
             ..mark
         };
         let mut documents = yaml::parse_documents(text).map_err(|error| {
-            let ScenarioError { line, column, path, mut message } = error.into();
+            let ScenarioError { line, column, path, message } = error.into();
+            let mut message = Message::verbatim(message);
             if text.lines().any(is_template_line) {
-                message = localise!(
+                message = message!(
                     "this is a template for a Compose file, with {{{{ }}}} or {{% %}} to fill in: \
                      {message}",
                     "这是 Compose 文件的模板，其中的占位符尚未填写"

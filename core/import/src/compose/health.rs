@@ -5,6 +5,7 @@ use crate::tree::{ImportNotes, field, note_unused_keys, read_optional, read_stri
 use switchyard_base::clock::Duration;
 use switchyard_base::yaml::{Node, ReadError, Value};
 use switchyard_scenario::{Health, Unhealthy};
+use switchyard_text::phrase;
 
 /// Returns Docker's default health check. A container that fails it is marked unhealthy and keeps
 /// running.
@@ -52,6 +53,6 @@ pub(super) fn read_health_check(
     };
     let used =
         ["test", "disable", "interval", "timeout", "start_period", "start_interval", "retries"];
-    note_unused_keys(node, &used, "a healthcheck", ignored)?;
+    note_unused_keys(node, &used, phrase!("a healthcheck", "健康检查"), ignored)?;
     Ok(Some(health))
 }

@@ -8,7 +8,7 @@ use switchyard_base::clock::Duration;
 use switchyard_base::hint::{spelling_hint, truncate_for_message};
 use switchyard_base::yaml::{Node, ReadError, Value};
 use switchyard_scenario::{Restart, RestartPolicy};
-use switchyard_text::localise;
+use switchyard_text::{message, phrase};
 
 /// Returns Docker's default restart settings: never restart. Once a policy is set, the backoff
 /// starts at 100 ms and doubles up to one minute. It resets after a container has run for 10 s.
@@ -35,7 +35,13 @@ pub(super) fn read_restart(node: &Node, restart: &mut Restart) -> Result<(), Rea
             (
                 name,
                 retries.map_err(|_| {
-                    unexpected_value_error(node, "on-failure:3, or another number of restarts")
+                    unexpected_value_error(
+                        node,
+                        phrase!(
+                            "on-failure:3, or another number of restarts",
+                            "on-failure:3，或者其他重启次数"
+                        ),
+                    )
                 })?,
             )
         }
@@ -49,7 +55,7 @@ pub(super) fn read_restart(node: &Node, restart: &mut Restart) -> Result<(), Rea
         other => {
             let choices = ["no", "always", "on-failure", "unless-stopped"];
             let (other, hint) = (truncate_for_message(other), spelling_hint(other, &choices));
-            let message = localise!(
+            let message = message!(
                 "there is no restart policy {other:?}: expected one of {}{hint}",
                 "没有重启策略“{other}”：可用的有 {}{hint}",
                 choices.join(", ")

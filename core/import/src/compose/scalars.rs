@@ -3,17 +3,14 @@
 use crate::tree::{self, unexpected_value_error};
 use switchyard_base::clock::{Duration, LONGEST_MICROS};
 use switchyard_base::yaml::{Node, ReadError, Value};
-use switchyard_text::localise;
+use switchyard_text::{message, phrase};
 
 /// Parses an integer from 0 to `max`.
 pub(super) fn parse_integer(node: &Node, max: u32) -> Result<u32, ReadError> {
     let Value::Text(text) = &node.value else { return tree::read_u32(node, max) };
     let parsed = text.trim().parse().ok().filter(|number| *number <= max);
     parsed.ok_or_else(|| {
-        unexpected_value_error(
-            node,
-            &localise!("a whole number from 0 to {max}", "整数，0 到 {max}"),
-        )
+        unexpected_value_error(node, message!("a whole number from 0 to {max}", "整数，0 到 {max}"))
     })
 }
 
@@ -23,13 +20,18 @@ pub(super) fn parse_bool(node: &Node) -> Result<bool, ReadError> {
     match text.trim().to_ascii_lowercase().as_str() {
         "true" | "yes" | "on" | "y" | "1" => Ok(true),
         "false" | "no" | "off" | "n" | "0" => Ok(false),
-        _ => Err(unexpected_value_error(node, "true or false")),
+        _ => Err(unexpected_value_error(node, phrase!("true or false", "true 或 false"))),
     }
 }
 
 /// Parses a duration such as `1m30s`, `500ms` or `2h5m`.
 pub(super) fn parse_duration(node: &Node) -> Result<Duration, ReadError> {
-    let invalid = || unexpected_value_error(node, "a length of time such as 1m30s or 500ms");
+    let invalid = || {
+        unexpected_value_error(
+            node,
+            phrase!("a length of time such as 1m30s or 500ms", "时长，如 1m30s 或 500ms"),
+        )
+    };
     let text = match &node.value {
         Value::Text(text) => text.trim(),
         Value::Unsigned(0) => "0",

@@ -267,7 +267,7 @@ mod tests {
         let mut ignored = ImportNotes::default();
         variables.note_unset(&mut ignored);
         assert_eq!(
-            ignored.into_notes(),
+            ignored.into_notes().iter().map(|note| note.english()).collect::<Vec<_>>(),
             [
                 "EMPTY must have a value, and none is known here: it is empty",
                 "V must have a value (\"say V\"), and none is known here: it is empty",

@@ -11,14 +11,14 @@ use switchyard_base::clock::{Duration, LONGEST_MICROS, Time};
 use switchyard_scenario::{
     Arrivals, Distribution, NodeSpec, ScenarioError, Source, TaskSpec, WORKLOAD_SOURCES_MAX,
 };
-use switchyard_text::{localise, message};
+use switchyard_text::{Message, message};
 
 /// The approximate maximum number of jobs in a run of default length. Coprime periods can have a
 /// hyperperiod of years.
 const JOBS_MAX: f64 = 100_000.0;
 
 /// Returns the end time of the run. Adds notes about it and about the assumed deadlines.
-pub(super) fn end_time(tasks: &[TaskSpec], notes: &mut Vec<String>) -> Time {
+pub(super) fn end_time(tasks: &[TaskSpec], notes: &mut Vec<Message>) -> Time {
     let periods = || tasks.iter().filter_map(|task| task.period).map(|period| period.0);
     let hyperperiod =
         periods().fold(1, |lcm: u64, period| (lcm / gcd(lcm, period)).saturating_mul(period));
@@ -30,26 +30,26 @@ pub(super) fn end_time(tasks: &[TaskSpec], notes: &mut Vec<String>) -> Time {
     let until = Time(full_length.min(limit));
     let hyperperiod = Duration(hyperperiod);
     notes.push(if full_length <= limit {
-        localise!(
+        message!(
             "the tasks are periodic, with a hyperperiod of {hyperperiod}: the run ends at \
              {until}, as their next jobs are released",
             "这是周期任务，超周期为 {hyperperiod}：运行到 {until} 结束，此时下一批作业刚刚释放"
         )
     } else {
-        localise!(
+        message!(
             "the tasks are periodic, and their hyperperiod is too long to run: the run ends at \
              {until}",
             "这是周期任务，但超周期太长，无法完整运行：运行到 {until} 结束"
         )
     });
     if tasks.iter().any(|task| task.period.is_some() && task.deadline.is_none()) {
-        notes.push(localise!(
+        notes.push(message!(
             "a periodic task without a deadline is due at the end of its period",
             "没有写截止时间的周期任务，以周期结束为截止时间"
         ));
     }
     if tasks.iter().any(|task| !task.after.is_empty()) {
-        notes.push(localise!(
+        notes.push(message!(
             "only the first job of a periodic task waits for other tasks",
             "周期任务只有第一个作业会等待其他任务"
         ));
@@ -59,7 +59,7 @@ pub(super) fn end_time(tasks: &[TaskSpec], notes: &mut Vec<String>) -> Time {
 
 /// Returns a note if the utilisation exceeds 100 %. The note is needed because the run may end
 /// before any job is late, if deadlines exceed the periods or the run is cut short.
-pub(super) fn overload_note(tasks: &[TaskSpec], nodes: &[NodeSpec]) -> Option<String> {
+pub(super) fn overload_note(tasks: &[TaskSpec], nodes: &[NodeSpec]) -> Option<Message> {
     let demand = |task: &TaskSpec| {
         Some(task.cpu.unwrap_or(1.0) * task.work.0 as f64 / task.period?.0 as f64)
     };
@@ -69,7 +69,7 @@ pub(super) fn overload_note(tasks: &[TaskSpec], nodes: &[NodeSpec]) -> Option<St
     // rounding pushes above 1.
     let percent = (utilisation * 1_000.0 + 0.5).floor().max(1_001.0) / 10.0;
     (utilisation > 1.0 + 1e-9).then(|| {
-        localise!(
+        message!(
             "the tasks overload the table's machine, at a utilisation of {percent} %: there every \
              policy misses deadlines, if only after the run ends",
             "这组任务的利用率为 {percent}%，表格对应的机器已经过载：任何调度算法都会错过截止时间，\

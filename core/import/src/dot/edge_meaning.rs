@@ -10,7 +10,7 @@
 use super::parser::Graph;
 use switchyard_base::hint::truncate_for_message;
 use switchyard_base::yaml::ReadError;
-use switchyard_text::{localise, message};
+use switchyard_text::{Message, message, phrase};
 
 /// The meaning of an edge `a -> b`.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -26,7 +26,7 @@ const ARROWS_ATTRIBUTE: &str = "arrows";
 
 /// Returns the meaning of the edges of `graph`, with an optional note that explains the choice to
 /// the user.
-pub(super) fn detect(graph: &Graph) -> Result<(EdgeMeaning, Option<String>), ReadError> {
+pub(super) fn detect(graph: &Graph) -> Result<(EdgeMeaning, Option<Message>), ReadError> {
     if let Some((value, mark)) = graph.attributes.get(ARROWS_ATTRIBUTE) {
         let word: String = value.to_lowercase().chars().filter(char::is_ascii_alphabetic).collect();
         return match word.as_str() {
@@ -44,23 +44,27 @@ pub(super) fn detect(graph: &Graph) -> Result<(EdgeMeaning, Option<String>), Rea
         };
     }
     if let Some(tool) = dependency_tool(graph) {
-        let note = localise!(
+        let note = message!(
             "an arrow means \"depends on\" here, as {tool} draws it: what it leads to runs first",
             "这里的箭头表示“依赖于”，与 {tool} 的画法相同：箭头所指的先运行"
         );
         return Ok((EdgeMeaning::DependsOn, Some(note)));
     }
     let has_arrows = graph.vertices.iter().any(|vertex| !vertex.predecessors.is_empty());
-    let note = "an arrow leads to what runs later; where it means \"depends on\", write arrows=depends_on into the graph, or \
-                call switchyard import dependencies";
+    let note = phrase!(
+        "an arrow leads to what runs later; where it means \"depends on\", write \
+         arrows=depends_on into the graph, or call switchyard import dependencies",
+        "箭头指向后运行的任务；如果箭头表示“依赖于”，请在图中写 arrows=depends_on，或者把图命名为 \
+         dependencies"
+    );
     Ok((
         EdgeMeaning::RunsBefore,
-        (has_arrows && !is_in_execution_order(graph)).then(|| note.to_owned()),
+        (has_arrows && !is_in_execution_order(graph)).then(|| note.into()),
     ))
 }
 
 /// Returns the name of the tool that wrote `graph`, if it is one whose edges mean "depends on".
-fn dependency_tool(graph: &Graph) -> Option<&'static str> {
+fn dependency_tool(graph: &Graph) -> Option<Message> {
     let has_attribute = |key: &str, wanted: &str| {
         graph.attributes.get(key).is_some_and(|(value, _)| value.eq_ignore_ascii_case(wanted))
     };
@@ -91,25 +95,25 @@ fn dependency_tool(graph: &Graph) -> Option<&'static str> {
     } else if majority_of_names(|name| name.starts_with("[root]"))
         || has_attribute("newrank", "true") && has_attribute("compound", "true")
     {
-        Some("Terraform")
+        Some(Message::verbatim("Terraform"))
     } else if graph.has_legend {
-        Some("CMake")
+        Some(Message::verbatim("CMake"))
     } else if majority_of_names(|name| name.starts_with("//") || name.starts_with('@')) {
-        Some("Bazel")
+        Some(Message::verbatim("Bazel"))
     } else if majority_of_names(|name| name.starts_with(':') && name.len() > 1) {
-        Some("Gradle")
+        Some(Message::verbatim("Gradle"))
     } else if name == "systemd" {
-        Some("systemd")
+        Some(Message::verbatim("systemd"))
     } else if name.matches(':').count() >= 3 {
         // Maven names its graph `group:artifact:packaging:version`.
-        Some("Maven")
+        Some(Message::verbatim("Maven"))
     } else if name.contains("depend") || ["gomodgraph", "godep"].contains(&name.as_str()) {
-        Some("a graph of dependencies")
+        Some(message!("a graph of dependencies", "依赖关系图"))
     } else if is_cargo_depgraph() {
-        Some("cargo depgraph")
+        Some(Message::verbatim("cargo depgraph"))
     } else if has_attribute("rankdir", "RL") {
         // A graph is drawn from right to left so that the targets of its arrows are read first.
-        Some("Terraform")
+        Some(Message::verbatim("Terraform"))
     } else {
         None
     }

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::hint::truncate_for_message;
 use switchyard_base::yaml::{ReadError, SourcePosition};
 use switchyard_scenario::LISTED_TASKS_MAX;
-use switchyard_text::{message, phrase};
+use switchyard_text::{Message, message, phrase};
 
 /// The maximum nesting depth of subgraphs.
 const DEPTH_MAX: usize = 64;
@@ -125,7 +125,8 @@ impl<'a> Parser<'a> {
         Ok(is_next)
     }
 
-    fn expected<T>(&mut self, description: &str) -> Result<T, ReadError> {
+    fn expected<T>(&mut self, description: impl Into<Message>) -> Result<T, ReadError> {
+        let description = description.into();
         Err(match self.take()? {
             Some((token, mark)) => ReadError::at(
                 mark,
@@ -171,13 +172,13 @@ impl<'a> Parser<'a> {
             )));
         }
         if !self.eat_keyword("digraph")? {
-            return self.expected("digraph");
+            return self.expected(Message::verbatim("digraph"));
         }
         if let Some((name, _)) = self.name()? {
             self.graph.name = name;
         }
         if !self.eat(&Token::Punctuation('{'))? {
-            return self.expected("{");
+            return self.expected(Message::verbatim("{"));
         }
         let mut blocks = vec![Block::default()];
         while let Some(block) = blocks.last_mut() {
@@ -226,7 +227,9 @@ impl<'a> Parser<'a> {
                 return Ok(());
             }
         }
-        let Some((name, _)) = self.name()? else { return self.expected("a vertex, an arrow or }") };
+        let Some((name, _)) = self.name()? else {
+            return self.expected(phrase!("a vertex, an arrow or }", "顶点、箭头或 }"));
+        };
         if self.eat(&Token::Punctuation('='))? {
             return match self.name()? {
                 Some(value) => {
@@ -235,7 +238,7 @@ impl<'a> Parser<'a> {
                     }
                     Ok(())
                 }
-                None => self.expected("a value"),
+                None => self.expected(phrase!("a value", "值")),
             };
         }
         self.add_endpoint(name, blocks)?;
@@ -251,7 +254,7 @@ impl<'a> Parser<'a> {
         if !self.eat(&Token::Punctuation('{'))? {
             // `subgraph x` without a body refers to an earlier subgraph, which the parser has not
             // kept.
-            return if has_keyword { self.expected("{") } else { Ok(false) };
+            return if has_keyword { self.expected(Message::verbatim("{")) } else { Ok(false) };
         }
         if blocks.len() > DEPTH_MAX {
             return Err(ReadError::unlocated(message!(
@@ -269,7 +272,7 @@ impl<'a> Parser<'a> {
         // Skip the optional port and compass point.
         for _ in 0..2 {
             if self.eat(&Token::Punctuation(':'))? && self.name()?.is_none() {
-                return self.expected("a port");
+                return self.expected(phrase!("a port", "端口"));
             }
         }
         let Some(block) = blocks.last_mut() else { return Ok(()) };
@@ -305,11 +308,11 @@ impl<'a> Parser<'a> {
             }
             match self.name()? {
                 Some((name, _)) => self.add_endpoint(name, blocks)?,
-                None => return self.expected("a vertex"),
+                None => return self.expected(phrase!("a vertex", "顶点")),
             }
         }
         if self.peek()? == Some(&Token::UndirectedEdge) {
-            return self.expected("an arrow ->");
+            return self.expected(phrase!("an arrow ->", "箭头 ->"));
         }
         let attributes = self.attributes()?;
         let Some(block) = blocks.last_mut() else { return Ok(()) };
@@ -344,12 +347,12 @@ impl<'a> Parser<'a> {
                     continue;
                 }
                 let Some((name, mark)) = self.name()? else {
-                    return self.expected("an attribute or ]");
+                    return self.expected(phrase!("an attribute or ]", "属性或 ]"));
                 };
                 let value = if self.eat(&Token::Punctuation('='))? {
                     match self.name()? {
                         Some(value) => value,
-                        None => return self.expected("a value"),
+                        None => return self.expected(phrase!("a value", "值")),
                     }
                 } else {
                     ("true".to_owned(), mark)

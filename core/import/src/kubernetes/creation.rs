@@ -14,7 +14,7 @@ use crate::defaults;
 use switchyard_algorithms::kube::{Effect, Node, PodTemplate, Taint};
 use switchyard_base::hint::truncate_for_message;
 use switchyard_scenario::{ServiceKind, ServiceSpec};
-use switchyard_text::{localise, message, phrase};
+use switchyard_text::{Message, message, phrase};
 
 pub fn admit_replicas(services: &mut [NamespacedService], quotas: &mut [Quota], cx: &mut Context) {
     let existing = services.iter().flat_map(|service| &service.converted.existing_pods);
@@ -119,11 +119,11 @@ fn admit(converted: &mut ConvertedService, quotas: &mut [Quota], cx: &mut Contex
         return;
     }
     cx.ignored.add(match created {
-        0 => localise!(
+        0 => message!(
             "no pod of {name} is created: {cause}",
             "{name} 的 Pod 一个也不会创建：{cause}"
         ),
-        _ => localise!(
+        _ => message!(
             "{name} gets only {created} of its {wanted} pods: {cause}",
             "{name} 应有 {wanted} 个 Pod，只能创建 {created} 个：{cause}"
         ),
@@ -177,33 +177,33 @@ fn note_unknown_classes(
     }
 }
 
-fn denial_text(denial: &Denial) -> String {
+fn denial_text(denial: &Denial) -> Message {
     match denial {
         Denial::NoSuchClass { kind, name } => {
-            localise!(
+            message!(
                 "the {kind} {name} is not among those of the cluster",
                 "集群中没有名为 {name} 的 {kind}"
             )
         }
         Denial::AboveLimit { subject, request, limit } => {
-            localise!(
+            message!(
                 "{subject} asks for {request}, and its limit is {limit}",
                 "{subject} 申请 {request}，而上限只有 {limit}"
             )
         }
         Denial::LimitRange { range, subject, bound, detail } => match bound {
             LimitBound::Min => {
-                localise!(
+                message!(
                     "the LimitRange {range} requires {subject} to request at least {detail}",
                     "LimitRange {range} 要求 {subject} 至少申请 {detail}"
                 )
             }
-            LimitBound::Max => localise!(
+            LimitBound::Max => message!(
                 "the LimitRange {range} requires {subject} to have a limit of at most {detail}",
                 "LimitRange {range} 要求 {subject} 设置上限，且不超过 {detail}"
             ),
             LimitBound::Ratio => {
-                localise!(
+                message!(
                     "the LimitRange {range} requires {subject} to have a {detail} limit nearer to \
                      its request",
                     "LimitRange {range} 要求 {subject} 的 {detail} 上限更接近申请量"
@@ -213,17 +213,17 @@ fn denial_text(denial: &Denial) -> String {
     }
 }
 
-fn quota_text(quota: &Quota, pod: &QuotaCharge) -> String {
+fn quota_text(quota: &Quota, pod: &QuotaCharge) -> Message {
     let Quota { name, resource, .. } = quota;
     let [hard, used, requested] =
         [quota.hard, quota.used, quota.usage_of(pod)].map(|value| format_amount(resource, value));
     match quota.container_lacking_resource(pod) {
-        Some(_) => localise!(
+        Some(_) => message!(
             "the ResourceQuota {name} requires every container to state {resource}",
             "ResourceQuota {name} 要求每个容器都写明 {resource}"
         ),
         None => {
-            localise!(
+            message!(
                 "the ResourceQuota {name} limits {resource} to {hard}; {used} is used, and each \
                  pod needs {requested}",
                 "ResourceQuota {name} 把 {resource} 限制为 {hard}，已用 {used}，而每个 Pod 需要 \

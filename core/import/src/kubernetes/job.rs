@@ -51,8 +51,10 @@ fn job(
 ) -> Result<ConvertedService, ReadError> {
     let mut converted = convert_pod_template(name, spec, cx)?;
     if ["template", "spec", "restartPolicy"].into_iter().try_fold(spec, field).is_none() {
-        let missing =
-            "\"restartPolicy\" is missing: the pods of a Job are restarted OnFailure or Never";
+        let missing = phrase!(
+            "\"restartPolicy\" is missing: the pods of a Job are restarted OnFailure or Never",
+            "缺少“restartPolicy”：Job 的 Pod 须指定 OnFailure 或 Never"
+        );
         converted.service.restart.policy =
             Some(restart.ok_or_else(|| ReadError::at(spec.mark, missing))?);
     }
@@ -96,7 +98,7 @@ fn job(
         "template",
         "ttlSecondsAfterFinished",
     ];
-    note_unused_keys(spec, &used, "a Job", &mut cx.ignored)?;
+    note_unused_keys(spec, &used, phrase!("a Job", "Job"), &mut cx.ignored)?;
     Ok(converted)
 }
 
@@ -242,7 +244,7 @@ fn job_set(object: &Object, cx: &mut Context) -> Result<Vec<ConvertedService>, R
                 note_unused_keys(
                     entry,
                     &["groupName", "name", "replicas", "template"],
-                    "a Job",
+                    phrase!("a Job", "Job"),
                     &mut cx.ignored,
                 )?;
                 let service = &mut converted.service;
@@ -261,7 +263,7 @@ fn job_set(object: &Object, cx: &mut Context) -> Result<Vec<ConvertedService>, R
         note_unused_keys(
             spec,
             &["replicatedJobs", "suspend", "ttlSecondsAfterFinished"],
-            "a JobSet",
+            phrase!("a JobSet", "JobSet"),
             &mut cx.ignored,
         )?;
         Ok(converted)

@@ -158,7 +158,12 @@ fn add<'n, 'a>(
     match &node.value {
         Value::List(_) => return add_items(node, kind, path),
         Value::Map(_) => {}
-        _ => return Err(unexpected_value_error(node, "an object with its kind")),
+        _ => {
+            return Err(unexpected_value_error(
+                node,
+                phrase!("an object with its kind", "带有 kind 的对象"),
+            ));
+        }
     }
     let declared = read_optional(node, "kind", read_string)?;
     let Some(kind) = declared.or_else(|| kind.map(str::to_owned)) else {

@@ -2,7 +2,7 @@
 //! topology spread.
 
 use super::read_list;
-use super::value::{list_at, text_at, to_read_error};
+use super::value::{list_at, new_requirement, text_at};
 use crate::tree::{
     read_choice, read_label_map, read_optional, read_required, read_string, read_u32,
 };
@@ -11,6 +11,7 @@ use switchyard_algorithms::kube::{
     SpreadConstraint, Taint, Toleration, TolerationOperator, Weighted, WhenUnsatisfiable,
 };
 use switchyard_base::yaml::{Node, ReadError};
+use switchyard_text::{Phrase, phrase};
 
 pub const REQUIRED_AFFINITY: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 pub const PREFERRED_AFFINITY: &str = "preferredDuringSchedulingIgnoredDuringExecution";
@@ -73,19 +74,20 @@ fn selector_without(
 fn requirement(node: &Node) -> Result<Requirement, ReadError> {
     let operator = read_required(node, "operator", |value| read_choice(value, &Operator::ALL))?;
     let values = read_list(node, "values", read_string)?;
-    let invalid = |message: &str| Err(ReadError::at(node.mark, message).with_parent_key("values"));
+    let invalid =
+        |message: Phrase| Err(ReadError::at(node.mark, message).with_parent_key("values"));
     match operator {
         Operator::In | Operator::NotIn if values.is_empty() => {
-            invalid("expected at least one value")
+            invalid(phrase!("expected at least one value", "至少要有一个值"))
         }
         Operator::Exists | Operator::DoesNotExist if !values.is_empty() => {
-            invalid("expected no values")
+            invalid(phrase!("expected no values", "不应有值"))
         }
         Operator::Gt | Operator::Lt if values.len() != 1 || values[0].parse::<i64>().is_err() => {
-            invalid("expected one whole number, in quotes")
+            invalid(phrase!("expected one whole number, in quotes", "应为一个整数，写在引号中"))
         }
-        _ => Requirement::new(read_required(node, "key", read_string)?, operator, values)
-            .map_err(|error| to_read_error(error).with_fallback_position(node.mark)),
+        _ => new_requirement(read_required(node, "key", read_string)?, operator, values)
+            .map_err(|error| error.with_fallback_position(node.mark)),
     }
 }
 

@@ -13,7 +13,7 @@ use crate::tree::{field, note_unused_keys, read_choice, read_optional, read_requ
 use switchyard_base::clock::Duration;
 use switchyard_base::yaml::{Node, ReadError};
 use switchyard_scenario::{Amounts, EvictionDelay, Image, Restart, RestartPolicy, ServiceSpec};
-use switchyard_text::{message, phrase};
+use switchyard_text::{Phrase, message, phrase};
 
 /// A service converted from a workload, with the admission results that decide which of its pods
 /// are created.
@@ -99,13 +99,17 @@ const CONTAINER_KEYS: &[&str] = &[
 
 /// The lists in a pod spec that are checked for unused keys, as (list key, item description,
 /// accepted item keys).
-const LIST_KEYS: [(&str, &str, &[&str]); 4] = [
-    ("containers", "a container", CONTAINER_KEYS),
-    ("initContainers", "a container", CONTAINER_KEYS),
-    ("tolerations", "a toleration", &["key", "operator", "value", "effect", "tolerationSeconds"]),
+const LIST_KEYS: [(&str, Phrase, &[&str]); 4] = [
+    ("containers", phrase!("a container", "容器"), CONTAINER_KEYS),
+    ("initContainers", phrase!("a container", "容器"), CONTAINER_KEYS),
+    (
+        "tolerations",
+        phrase!("a toleration", "容忍度"),
+        &["key", "operator", "value", "effect", "tolerationSeconds"],
+    ),
     (
         "topologySpreadConstraints",
-        "a spread constraint",
+        phrase!("a spread constraint", "拓扑分布约束"),
         &[
             "labelSelector",
             "matchLabelKeys",
@@ -313,7 +317,7 @@ fn note_ignored(
             "所有 Pod 都按默认调度器的规则放置"
         ));
     }
-    note_unused_keys(node, POD_KEYS, "a pod", ignored)?;
+    note_unused_keys(node, POD_KEYS, phrase!("a pod", "Pod"), ignored)?;
     for (key, description, used) in LIST_KEYS {
         list_at(node, &[key])
             .iter()
@@ -339,7 +343,7 @@ fn note_ignored(
             .iter()
             .filter_map(|value| field(value, "podAffinityTerm"));
         for term in list_at(affinity, &[key, REQUIRED_AFFINITY]).iter().chain(preferred) {
-            note_unused_keys(term, &used, "a pod affinity", ignored)?;
+            note_unused_keys(term, &used, phrase!("a pod affinity", "Pod 亲和性"), ignored)?;
         }
     }
     Ok(())

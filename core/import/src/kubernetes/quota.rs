@@ -4,11 +4,9 @@ use super::amounts::{PodResources, merge_resources};
 use super::object::Object;
 use super::read_list;
 use super::spec::PodSpec;
-use super::value::{list_at, read_quantities, to_read_error, value_at};
+use super::value::{list_at, new_requirement, read_quantities, value_at};
 use crate::tree::{read_choice, read_optional, read_required, read_string};
-use switchyard_algorithms::kube::{
-    Container, Labels, Operator, PodTemplate, Quantities, Requirement, Selector,
-};
+use switchyard_algorithms::kube::{Container, Labels, Operator, PodTemplate, Quantities, Selector};
 use switchyard_base::yaml::{Node, ReadError};
 
 /// The resources that every container must specify if a quota limits them, unless the pod has
@@ -191,17 +189,14 @@ pub fn has_unknown_scopes(quota: &Node) -> bool {
 }
 
 fn scopes(spec: &Node) -> Result<Selector, ReadError> {
-    let named = |node: &Node| {
-        Requirement::new(read_string(node)?, Operator::Exists, Vec::new()).map_err(to_read_error)
-    };
+    let named = |node: &Node| new_requirement(read_string(node)?, Operator::Exists, Vec::new());
     let expression = |node: &Node| {
         let operator = read_required(node, "operator", |value| read_choice(value, &Operator::ALL))?;
-        Requirement::new(
+        new_requirement(
             read_required(node, "scopeName", read_string)?,
             operator,
             read_list(node, "values", read_string)?,
         )
-        .map_err(to_read_error)
     };
     let selected = read_optional(spec, "scopeSelector", |node| {
         read_list(node, "matchExpressions", expression)

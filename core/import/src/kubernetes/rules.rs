@@ -13,7 +13,7 @@ use crate::tree::{
 use switchyard_base::hint::truncate_for_message;
 use switchyard_base::yaml::{Node, ReadError, Value};
 use switchyard_scenario::{Budget, Match, Portion, SCENARIO_CONTAINERS_MAX};
-use switchyard_text::{localise, message, phrase};
+use switchyard_text::{Message, message, phrase};
 
 /// The paths of an autoscaler's `behavior` in `autoscaling/v2`, in `autoscaling/v1` and in a
 /// ScaledObject.
@@ -125,7 +125,7 @@ fn clamp_replicas(services: &mut [NamespacedService], rules: &WorkloadRules, cx:
                     service.replicas.clamp(scaler.min_replicas.max(1), scaler.max_replicas.max(1));
                 service.placed_on.truncate(service.replicas.into());
             }
-            let note = localise!(
+            let note = message!(
                 "the autoscaler {} is not simulated, as a manifest has no load: the replicas of \
                  {} stay at {}. To simulate it, import the file and give the scenario a \
                  `workload` and `autoscale`",
@@ -146,8 +146,8 @@ fn clamp_replicas(services: &mut [NamespacedService], rules: &WorkloadRules, cx:
 /// Returns the note for an autoscaler without `behavior`. A scenario cannot express the Kubernetes
 /// rule: no policies give max(2n, 4) for every n, and a scenario's scale-up window takes the lowest
 /// recommendation, not the highest.
-fn no_behavior_note(name: &str) -> String {
-    localise!(
+fn no_behavior_note(name: &str) -> Message {
+    message!(
         "the autoscaler {name} has no `behavior`, so Kubernetes scales up to at most max(2n, 4) \
          replicas per sync, towards the highest recommendation of the last 5 minutes. `autoscale` \
          defaults to max(2n, n + 4); with `up: {{policies: [{{by: 100%, per: 15s}}]}}` it differs \
@@ -216,7 +216,12 @@ fn budget(spec: &Node, cx: &mut Context) -> Result<(Option<Match>, Budget), Read
     let labels =
         read_optional(spec, "selector", read_label_selector)?.as_ref().map(selector_expressions);
     let used = ["minAvailable", "maxUnavailable", "selector", "unhealthyPodEvictionPolicy"];
-    note_unused_keys(spec, &used, "a PodDisruptionBudget", &mut cx.ignored)?;
+    note_unused_keys(
+        spec,
+        &used,
+        phrase!("a PodDisruptionBudget", "PodDisruptionBudget"),
+        &mut cx.ignored,
+    )?;
     Ok((labels, Budget { min_available, max_unavailable }))
 }
 
@@ -271,7 +276,10 @@ pub fn read_count_or_percent(node: &Node) -> Result<Portion, ReadError> {
     let invalid = || {
         unexpected_value_error(
             node,
-            "a number of pods such as 2, or a part of them from 0% to 100%",
+            phrase!(
+                "a number of pods such as 2, or a part of them from 0% to 100%",
+                "Pod 数，如 2，或者 0% 到 100% 的比例"
+            ),
         )
     };
     match &node.value {

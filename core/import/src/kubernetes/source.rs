@@ -4,6 +4,7 @@
 use super::object::Object;
 use switchyard_base::yaml::{Node, ReadError, SourcePosition};
 use switchyard_scenario::{ScenarioError, ServiceSpec};
+use switchyard_text::{Phrase, phrase};
 
 /// Words that begin an action of a Helm template.
 const HELM_KEYWORDS: [&str; 16] = [
@@ -15,15 +16,31 @@ const HELM_OBJECTS: [&str; 6] =
     [".Values", ".Release", ".Chart", ".Capabilities", ".Template", ".Files"];
 
 /// The error message for a Helm template.
-const TEMPLATE_HINT: &str = "this is a Helm template, not yet a manifest: `helm template CHART` renders it, where CHART is \
-                        the folder with its Chart.yaml";
+const TEMPLATE_HINT: Phrase = phrase!(
+    "this is a Helm template, not yet a manifest: `helm template CHART` renders it, where CHART \
+     is the folder with its Chart.yaml",
+    "这是 Helm 模板，还不是清单：用 `helm template CHART` 生成，其中 CHART 是 Chart.yaml \
+     所在的文件夹"
+);
 /// The error message for any other template.
-const UNFILLED_HINT: &str = "{{ ... }} has yet to be filled in here: render this template first";
-const KUSTOMIZATION_HINT: &str = "this is a kustomization, which names the files of its manifests: `kubectl kustomize \
-                             FOLDER` renders it";
-const CHART_HINT: &str =
-    "this describes a Helm chart: `helm template FOLDER` renders its manifests";
-const VALUES_HINT: &str = "these are the values of a Helm chart: `helm template CHART --values FILE` renders its manifests";
+const UNFILLED_HINT: Phrase = phrase!(
+    "{{ ... }} has yet to be filled in here: render this template first",
+    "这里的 { ... } 还没有填写：请先渲染这个模板"
+);
+const KUSTOMIZATION_HINT: Phrase = phrase!(
+    "this is a kustomization, which names the files of its manifests: `kubectl kustomize FOLDER` \
+     renders it",
+    "这是 kustomization，列出了清单文件：用 `kubectl kustomize FOLDER` 生成清单"
+);
+const CHART_HINT: Phrase = phrase!(
+    "this describes a Helm chart: `helm template FOLDER` renders its manifests",
+    "这是 Helm chart 的说明：用 `helm template FOLDER` 生成清单"
+);
+const VALUES_HINT: Phrase = phrase!(
+    "these are the values of a Helm chart: `helm template CHART --values FILE` renders its \
+     manifests",
+    "这是 Helm chart 的 values：用 `helm template CHART --values FILE` 生成清单"
+);
 
 /// Keys of a kustomization.
 const KUSTOMIZE_KEYS: [&str; 9] = [
@@ -81,7 +98,7 @@ pub fn unrendered_source_error(node: &Node) -> Option<ReadError> {
 }
 
 /// Returns an explanation if `object` is a Kustomization that must be rendered first.
-pub fn kustomization_hint(object: &Object) -> Option<&'static str> {
+pub fn kustomization_hint(object: &Object) -> Option<Phrase> {
     (object.kind == "Kustomization" && object.group != "kustomize.toolkit.fluxcd.io")
         .then_some(KUSTOMIZATION_HINT)
 }
@@ -111,7 +128,7 @@ pub fn explain_value_error(text: &str, error: ScenarioError) -> ScenarioError {
     }
 }
 
-fn error_at(SourcePosition { line, column }: SourcePosition, message: &str) -> ScenarioError {
+fn error_at(SourcePosition { line, column }: SourcePosition, message: Phrase) -> ScenarioError {
     ScenarioError { line, column, ..ScenarioError::without_position(message) }
 }
 

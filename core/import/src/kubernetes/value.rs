@@ -5,9 +5,10 @@ use crate::quantity::read_quantity;
 use crate::tree::{
     field, list_items, map_entries, read_label_map, read_optional, read_u32, unexpected_value_error,
 };
-use switchyard_algorithms::kube::{Labels, Quantities, ValidationError};
+use switchyard_algorithms::kube::{Labels, Operator, Quantities, Requirement};
 use switchyard_base::order::CollectOrdered as _;
 use switchyard_base::yaml::{Node, Pair, ReadError, Value};
+use switchyard_text::{phrase, with_bilingual_error};
 
 /// Returns the value at the key path `path` below `node`.
 pub fn value_at<'n, 'a>(node: &'n Node<'a>, path: &[&str]) -> Option<&'n Node<'a>> {
@@ -83,7 +84,8 @@ pub fn read_seconds(node: &Node) -> Result<u32, ReadError> {
     match node.value {
         Value::Unsigned(seconds) => Ok(u32::try_from(seconds).unwrap_or(u32::MAX)),
         Value::Negative(_) => Ok(0),
-        _ => read_u32(node, u32::MAX).map_err(|_| unexpected_value_error(node, "a whole number")),
+        _ => read_u32(node, u32::MAX)
+            .map_err(|_| unexpected_value_error(node, phrase!("a whole number", "整数"))),
     }
 }
 
@@ -105,6 +107,12 @@ pub fn timestamp_at(node: &Node, path: &[&str]) -> Option<i64> {
     Some(((days * 24 + number(11, 2)?) * 60 + number(14, 2)?) * 60 + number(17, 2)?)
 }
 
-pub fn to_read_error(invalid: ValidationError) -> ReadError {
-    ReadError::unlocated(invalid.to_string())
+/// Creates a label requirement. The error has both languages, because a note may quote it.
+pub fn new_requirement(
+    key: String,
+    operator: Operator,
+    values: Vec<String>,
+) -> Result<Requirement, ReadError> {
+    with_bilingual_error(|| Requirement::new(&key, operator, values.clone()))
+        .map_err(ReadError::unlocated)
 }

@@ -94,7 +94,7 @@ fn deployment(object: &Object, cx: &mut Context) -> Result<Option<ConvertedServi
             "triggers",
             "updateStrategy",
         ];
-        note_unused_keys(spec, &used, &format!("a {}", object.kind), &mut cx.ignored)?;
+        note_unused_keys(spec, &used, message!("a {}", "{}", object.kind), &mut cx.ignored)?;
         Ok(Some(converted))
     })
 }
@@ -161,7 +161,7 @@ fn in_place_strategy(
             note_unused_keys(
                 part,
                 &["maxSurge", "maxUnavailable"],
-                "a rolling update",
+                phrase!("a rolling update", "滚动更新"),
                 &mut cx.ignored,
             )?;
             let surge =
@@ -208,7 +208,7 @@ fn stateful_set(object: &Object, cx: &mut Context) -> Result<ConvertedService, R
             "updateStrategy",
             "volumeClaimTemplates",
         ];
-        note_unused_keys(spec, &used, "a StatefulSet", &mut cx.ignored)?;
+        note_unused_keys(spec, &used, phrase!("a StatefulSet", "StatefulSet"), &mut cx.ignored)?;
         Ok(converted)
     })
 }
@@ -221,7 +221,7 @@ fn daemon_set(object: &Object, cx: &mut Context) -> Result<ConvertedService, Rea
         converted.service.update = in_place_strategy(spec, "DaemonSet", cx)?;
         converted.service.eviction_delay = EvictionDelay::Never;
         let used = ["revisionHistoryLimit", "selector", "template", "updateStrategy"];
-        note_unused_keys(spec, &used, "a DaemonSet", &mut cx.ignored)?;
+        note_unused_keys(spec, &used, phrase!("a DaemonSet", "DaemonSet"), &mut cx.ignored)?;
         Ok(converted)
     })
 }
@@ -249,7 +249,12 @@ fn knative(object: &Object, cx: &mut Context) -> Result<ConvertedService, ReadEr
         let mut converted = convert_pod_template(name, spec, cx)?;
         converted.service.replicas = replicas.min(SCENARIO_CONTAINERS_MAX as u16);
         add_default_spread(&mut converted);
-        note_unused_keys(spec, &["template", "traffic"], "a Knative service", &mut cx.ignored)?;
+        note_unused_keys(
+            spec,
+            &["template", "traffic"],
+            phrase!("a Knative service", "Knative 服务"),
+            &mut cx.ignored,
+        )?;
         Ok(converted)
     })
 }

@@ -3,27 +3,27 @@
 use switchyard_base::clock::Duration;
 use switchyard_base::hint::truncate_for_message;
 use switchyard_scenario::ScenarioError;
-use switchyard_text::localise;
+use switchyard_text::{Phrase, localise, phrase};
 
-const COLUMNS: [&str; 18] = [
-    "job number",
-    "submit time",
-    "wait time",
-    "run time",
-    "allocated processors",
-    "average cpu time",
-    "used memory",
-    "requested processors",
-    "requested time",
-    "requested memory",
-    "status",
-    "user",
-    "group",
-    "executable",
-    "queue",
-    "partition",
-    "preceding job",
-    "think time",
+const COLUMNS: [Phrase; 18] = [
+    phrase!("job number", "作业编号"),
+    phrase!("submit time", "提交时间"),
+    phrase!("wait time", "等待时间"),
+    phrase!("run time", "运行时间"),
+    phrase!("allocated processors", "已分配的处理器数"),
+    phrase!("average cpu time", "平均处理器时间"),
+    phrase!("used memory", "已用内存"),
+    phrase!("requested processors", "申请的处理器数"),
+    phrase!("requested time", "申请的时间"),
+    phrase!("requested memory", "申请的内存"),
+    phrase!("status", "状态"),
+    phrase!("user", "用户"),
+    phrase!("group", "用户组"),
+    phrase!("executable", "程序"),
+    phrase!("queue", "队列"),
+    phrase!("partition", "分区"),
+    phrase!("preceding job", "前置作业"),
+    phrase!("think time", "思考时间"),
 ];
 
 // Indices into `COLUMNS`.
@@ -80,7 +80,7 @@ impl Job {
                 let column = text[..before].chars().count() as u32 + 1;
                 ScenarioError { line, column, path: name.to_owned(), message }
             };
-            let Some(name) = COLUMNS.get(count) else {
+            let Some(name) = COLUMNS.get(count).map(|column| column.english()) else {
                 return Err(error_at(
                     "",
                     localise!(

@@ -9,7 +9,7 @@ use super::names::{
 use super::number::{NumberFormat, size_unit, time_unit};
 use csv::StringRecord;
 use switchyard_base::hint::truncate_for_message;
-use switchyard_text::localise;
+use switchyard_text::{Message, Phrase, message, phrase};
 
 /// A normalised column heading: its name in lower case without word separators, and its unit.
 pub(super) struct Heading {
@@ -158,7 +158,7 @@ pub(super) struct Columns {
     /// The cell indices of the columns that have an explicit unit.
     with_unit: Vec<usize>,
     /// Notes on the headings whose interpretation is a guess.
-    pub notes: Vec<String>,
+    pub notes: Vec<Message>,
 }
 
 impl Columns {
@@ -256,12 +256,12 @@ impl Columns {
         let word = truncate_for_message(&word);
         let heading = truncate_for_message(heading);
         if unit.is_none() {
-            self.notes.push(localise!(
+            self.notes.push(message!(
                 "{word:?} is no unit for the column {heading:?}, and is ignored",
                 "“{word}”不是“{heading}”列可用的单位，已忽略"
             ));
         } else if file_unit.is_some() && file_unit != unit {
-            self.notes.push(localise!(
+            self.notes.push(message!(
                 "the column {heading:?} is read in {word}, although its heading names another unit",
                 "“{heading}”列按 {word} 读取，未采用列名中的单位"
             ));
@@ -296,12 +296,12 @@ impl Columns {
         let first = truncate_for_message(&header[first.index]);
         let last = truncate_for_message(&header[last.index]);
         self.notes.push(match total.map(|total| truncate_for_message(&header[total.index])) {
-            Some(total) => localise!(
+            Some(total) => message!(
                 "the columns from {first:?} to {last:?} are read as bursts in turn, and {total:?} \
                  as their total",
                 "从“{first}”到“{last}”的各列被当作依次进行的时间段，“{total}”被当作它们的总和"
             ),
-            None => localise!(
+            None => message!(
                 "the columns from {first:?} to {last:?} are read as bursts in turn: if one is a \
                  total, remove it",
                 "从“{first}”到“{last}”的各列被当作依次进行的时间段：如果其中一列是总和，请删去该列"
@@ -435,9 +435,13 @@ pub(super) fn find_heading(heading: &str, header: &StringRecord) -> Option<usize
 }
 
 /// Returns the note for an unused column with the heading `cell`.
-pub(super) fn unused_column_note(cell: &str) -> String {
-    let result = if Heading::parse(cell).is_result_column() { ": the run computes it" } else { "" };
-    localise!(
+pub(super) fn unused_column_note(cell: &str) -> Message {
+    let result = if Heading::parse(cell).is_result_column() {
+        phrase!(": the run computes it", "：由运行计算得出")
+    } else {
+        Phrase::EMPTY
+    };
+    message!(
         "the column {:?} is not used{result}",
         "列“{}”未使用{result}",
         truncate_for_message(cell)

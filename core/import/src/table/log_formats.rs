@@ -11,7 +11,7 @@ use super::columns::{Columns, Heading};
 use super::number::MB_PER_BYTE;
 use csv::StringRecord;
 use switchyard_base::hint::truncate_for_message;
-use switchyard_text::localise;
+use switchyard_text::message;
 
 /// The columns that JMeter writes in milliseconds.
 const JMETER_TIMES: [&str; 4] = ["elapsed", "latency", "connect", "idletime"];
@@ -64,7 +64,7 @@ pub(super) fn recognise(header: &StringRecord, columns: &mut Columns) -> bool {
             && !columns.has_unit(index)
         {
             columns.set_position("length", Some((index, 1e-3)));
-            columns.notes.push(localise!(
+            columns.notes.push(message!(
                 "the table is read as JMeter's results, whose {:?} is in milliseconds",
                 "表格按 JMeter 的结果读取，“{}”的单位是毫秒",
                 truncate_for_message(&header[index])

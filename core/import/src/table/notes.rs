@@ -9,7 +9,7 @@ use super::unit_notes::UnitNotes;
 use csv::StringRecord;
 use switchyard_base::hint::truncate_for_message;
 use switchyard_scenario::TaskSpec;
-use switchyard_text::localise;
+use switchyard_text::{Message, Phrase, message, phrase};
 
 /// A special condition of a logged job, which is counted and reported in a note.
 #[derive(Clone, Copy)]
@@ -23,13 +23,22 @@ pub(super) enum JobAnomaly {
 }
 
 /// The note text for each [`JobAnomaly`], in the order of the variants.
-const ANOMALY_NOTES: [&str; 6] = [
-    "left out: never started",
-    "left out: unknown submit time or run time",
-    "had not ended: the length is the time so far",
-    "belonged to a heterogeneous job: each component starts by itself",
-    "came from a step whose job has no row",
-    "had a truncated id, and may be a step: call sacct with -X or -P",
+const ANOMALY_NOTES: [Phrase; 6] = [
+    phrase!("left out: never started", "被略去：从未开始运行"),
+    phrase!("left out: unknown submit time or run time", "被略去：提交时间或运行时间未知"),
+    phrase!("had not ended: the length is the time so far", "仍在运行：时长按已运行的时间计算"),
+    phrase!(
+        "belonged to a heterogeneous job: each component starts by itself",
+        "是异构作业的组件：各自单独启动"
+    ),
+    phrase!(
+        "came from a step whose job has no row",
+        "是作业步，但表中没有所属的作业：各按一个作业计算"
+    ),
+    phrase!(
+        "had a truncated id, and may be a step: call sacct with -X or -P",
+        "的编号被截断，可能是作业步：运行 sacct 时请加上 -X 或 -P"
+    ),
 ];
 
 /// The number of rows sampled for the notes on units.
@@ -42,7 +51,7 @@ const UNUSED_MAX: usize = 5;
 /// individually.
 #[derive(Default)]
 pub(super) struct Notes {
-    messages: Vec<String>,
+    messages: Vec<Message>,
     skipped: usize,
     /// The number of rows that are Slurm job steps.
     pub step_rows: usize,
@@ -56,13 +65,13 @@ pub(super) struct Notes {
     /// The devices that have a note.
     devices: Vec<String>,
     /// The note about many unused columns, which goes after all others.
-    pub trailing_note: Option<String>,
+    pub trailing_note: Option<Message>,
 }
 
 impl Notes {
     const SHOWN_MAX: usize = 10;
 
-    pub fn add(&mut self, note: impl Into<String>) {
+    pub fn add(&mut self, note: impl Into<Message>) {
         self.messages.push(note.into());
     }
 
@@ -82,7 +91,7 @@ impl Notes {
         if !cells.is_empty() && !is_blank_or_divider(row) {
             self.skipped += 1;
             if self.skipped <= Self::SHOWN_MAX {
-                self.add(localise!(
+                self.add(message!(
                     "line {line} is not a task: {:?}",
                     "第 {line} 行不是任务：“{}”",
                     truncate_for_message(&cells.join(" "))
@@ -101,7 +110,7 @@ impl Notes {
         } else {
             let first: Vec<_> =
                 headings.iter().copied().take(UNUSED_MAX).map(truncate_for_message).collect();
-            self.trailing_note = Some(localise!(
+            self.trailing_note = Some(message!(
                 "{} columns are not used: {}, ...",
                 "有 {} 列未使用：{} 等",
                 headings.len(),
@@ -114,13 +123,13 @@ impl Notes {
         if let (None, Some(start), Some(end)) =
             (heading("length"), heading("start"), heading("end"))
         {
-            self.add(localise!(
+            self.add(message!(
                 "no column says how long tasks run: a length is the time from {start:?} to {end:?}",
                 "没有运行时间列：时长按“{end}”减去“{start}”计算"
             ));
         }
         if let (None, Some(nodes)) = (heading("cpu"), heading("nodes")) {
-            self.add(localise!(
+            self.add(message!(
                 "no column says how many processors a task holds: it holds as many as {nodes:?} \
                  says",
                 "没有处理器数列：以“{nodes}”作为任务占用的处理器数"
@@ -128,22 +137,30 @@ impl Notes {
         }
         if let Some(slurm) = &survey.slurm {
             if slurm.has_cpu_time {
-                self.add("a length is the CPUTime of a job divided by its processors");
+                self.add(phrase!(
+                    "a length is the CPUTime of a job divided by its processors",
+                    "时长按作业的 CPUTime 除以处理器数计算"
+                ));
             }
             if columns.has("priority") {
-                self.add(
-                    "in Slurm the largest priority goes first: priorities are their ranks here, 0 for the largest",
-                );
+                self.add(phrase!(
+                    "in Slurm the largest priority goes first: priorities are their ranks here, 0 \
+                     for the largest",
+                    "Slurm 中优先级数值大的先运行：这里换算为名次，最大的为 0"
+                ));
             }
         }
         if survey.is_log
             && columns.has("start")
             && columns.position_of("start") == columns.position_of("arrival")
         {
-            self.add("no column says when jobs were submitted: each arrives when it started");
+            self.add(phrase!(
+                "no column says when jobs were submitted: each arrives when it started",
+                "没有提交时间列：以开始时间作为到达时间"
+            ));
         }
         if let Some(arrival) = heading("arrival").filter(|_| survey.may_have_serial_dates) {
-            self.add(localise!(
+            self.add(message!(
                 "the arrivals in {arrival:?} are read as seconds: write (date) behind that name \
                  if they are a spreadsheet's dates",
                 "“{arrival}”中的到达时间按秒读取：如果是电子表格的日期序号，\
@@ -194,7 +211,7 @@ impl Notes {
             && !self.devices.iter().any(|name| name == device)
         {
             self.devices.push(device.to_owned());
-            self.add(localise!(
+            self.add(message!(
                 "{:?} is read as a device, which serves one I/O burst at a time",
                 "“{}”被当作设备，同一时间只能处理一段 I/O",
                 truncate_for_message(device)
@@ -203,9 +220,9 @@ impl Notes {
     }
 
     /// Adds the notes on assumptions about the whole table, and returns all notes.
-    pub fn into_notes(mut self, tasks: &[TaskSpec], sheet: &Sheet, epoch: Epoch) -> Vec<String> {
+    pub fn into_notes(mut self, tasks: &[TaskSpec], sheet: &Sheet, epoch: Epoch) -> Vec<Message> {
         if self.step_rows > 0 {
-            self.add(localise!(
+            self.add(message!(
                 "job steps left out, as a job includes its steps: {}",
                 "已略去 {} 行作业步：它们已计入所属的作业",
                 self.step_rows
@@ -215,7 +232,7 @@ impl Notes {
         for (count, description) in
             self.anomaly_counts.into_iter().zip(ANOMALY_NOTES).filter(|(count, _)| *count > 0)
         {
-            self.add(localise!(
+            self.add(message!(
                 "{count} of {total} jobs {description}",
                 "{total} 个作业中有 {count} 个{description}"
             ));
@@ -234,13 +251,17 @@ impl Notes {
             && tasks.iter().all(is_after_end)
             && tasks.iter().any(|task| task.arrival.0 > 0)
         {
-            self.add("a deadline counts from the arrival of its task: call the column \"absolute deadline\" if it counts from 0");
+            self.add(phrase!(
+                "a deadline counts from the arrival of its task: call the column \"absolute \
+                 deadline\" if it counts from 0",
+                "截止时间从任务到达时算起：如果是从 0 时刻算起，请把列名改为“绝对截止时间”"
+            ));
         }
         if self.has_unnamed_column {
-            self.add("a column without a name is not used");
+            self.add(phrase!("a column without a name is not used", "未使用：没有名称的列"));
         }
         if self.skipped > Self::SHOWN_MAX {
-            self.add(localise!(
+            self.add(message!(
                 "further lines that are not tasks: {}",
                 "另有 {} 行不是任务",
                 self.skipped - Self::SHOWN_MAX
@@ -251,7 +272,7 @@ impl Notes {
 
     fn note_times(&mut self, sheet: &Sheet, epoch: Epoch) {
         if let Some(clock) = self.ambiguous_clock.take() {
-            self.add(localise!(
+            self.add(message!(
                 "{clock:?} is read as hours and minutes: write (mm:ss) behind the column's name \
                  for minutes and seconds",
                 "“{clock}”按“时:分”读取：如果是“分:秒”，请在列名后面写上 (mm:ss)"
@@ -259,16 +280,22 @@ impl Notes {
         }
         match epoch {
             Epoch::RunStart => {}
-            Epoch::Calendar | Epoch::SpreadsheetDays => {
-                self.add("arrivals are dates: they count from the first one")
-            }
-            Epoch::Unix(unit) => self.add(localise!(
+            Epoch::Calendar | Epoch::SpreadsheetDays => self.add(phrase!(
+                "arrivals are dates: they count from the first one",
+                "到达时间是日期：从第一个算起"
+            )),
+            Epoch::Unix(unit) => self.add(message!(
                 "arrivals are Unix times in {unit}: they count from the first one",
                 "到达时间是 Unix 时间戳，单位为 {unit}：从最早的一个算起"
             )),
-            Epoch::Midnight => self.add("arrivals are times of day: they count from the first one"),
-            Epoch::Overnight => self
-                .add("arrivals are times of day and pass midnight: they count from the first one"),
+            Epoch::Midnight => self.add(phrase!(
+                "arrivals are times of day: they count from the first one",
+                "到达时间是一天中的时刻：从最早的一个算起"
+            )),
+            Epoch::Overnight => self.add(phrase!(
+                "arrivals are times of day and pass midnight: they count from the first one",
+                "到达时间是一天中的时刻，且跨过午夜：从最早的一个算起"
+            )),
         }
         // A length without a unit is often in minutes if arrivals are clock times, or shares their
         // unit if that is milliseconds or days.
@@ -278,7 +305,7 @@ impl Notes {
             && !sheet.columns.has_unit(index)
         {
             let heading = truncate_for_message(&sheet.header[index]);
-            self.add(localise!(
+            self.add(message!(
                 "the numbers of {heading:?} are seconds: write another unit behind that name, \
                  such as (min) or (ms)",
                 "“{heading}”列的数按秒计算：如果是其他单位，请写在列名后面，如（分钟）或 (ms)"

@@ -12,14 +12,17 @@ use csv::StringRecord;
 use switchyard_base::clock::{Duration, LONGEST_MICROS, MICROS_PER_SECOND, Time};
 use switchyard_base::hint::truncate_for_message;
 use switchyard_scenario::{Io, ScenarioError, TaskSpec};
-use switchyard_text::localise;
+use switchyard_text::{Phrase, localise, phrase};
 
 pub(super) use bursts::RowBursts;
 
 /// The maximum amount of CPU, memory or disk for a task.
 pub(super) const AMOUNT_MAX: f64 = 4_000_000.0;
-const EXPECTED_TIME: &str = "a number of seconds from 0 up, or a time with a unit such as 250ms,";
-const EXPECTED_AMOUNT: &str = "a number from 0 to 4000000";
+const EXPECTED_TIME: Phrase = phrase!(
+    "a number of seconds from 0 up, or a time with a unit such as 250ms,",
+    "不小于 0 的秒数，或带单位的时间，如 250ms，"
+);
+const EXPECTED_AMOUNT: Phrase = phrase!("a number from 0 to 4000000", "数，0 到 4000000");
 
 /// The labels of summary rows, such as totals and averages.
 const TOTALS: [&str; 16] = [
@@ -139,7 +142,7 @@ impl<'r> Row<'r> {
         column: &str,
         cell: &str,
         cause: NumberError,
-        expected: &str,
+        expected: Phrase,
     ) -> ScenarioError {
         self.error(
             column,
@@ -281,7 +284,7 @@ impl<'r> Row<'r> {
         (column, cell): (&str, &str),
         parsed: Result<f64, NumberError>,
         range: std::ops::RangeInclusive<f64>,
-        expected: &str,
+        expected: Phrase,
     ) -> Result<Option<f64>, ScenarioError> {
         let parsed = parsed.and_then(|number| {
             if range.contains(&number) { Ok(number) } else { Err(NumberError::NotANumber) }
@@ -293,7 +296,7 @@ impl<'r> Row<'r> {
         &self,
         column: &str,
         range: std::ops::RangeInclusive<f64>,
-        expected: &str,
+        expected: Phrase,
     ) -> Result<Option<f64>, ScenarioError> {
         let (Some(cell), Some((_, unit))) =
             (self.numeric_cell(column), self.columns.position_of(column))
@@ -371,14 +374,21 @@ impl<'r> Row<'r> {
             ("memory", cell),
             parsed,
             0.0..=max,
-            "a number of megabytes from 0 to 4000000, or a size such as 8GB,",
+            phrase!(
+                "a number of megabytes from 0 to 4000000, or a size such as 8GB,",
+                "0 到 4000000 的兆字节数，或带单位的大小，如 8GB，"
+            ),
         )
     }
 
     /// Returns the job's priority as Slurm reports it.
     pub fn slurm_priority(&self) -> Result<Option<u32>, ScenarioError> {
         Ok(self
-            .number_in_range("priority", 0.0..=f64::from(u32::MAX), "a whole number")?
+            .number_in_range(
+                "priority",
+                0.0..=f64::from(u32::MAX),
+                phrase!("a whole number", "整数"),
+            )?
             .map(|priority| priority as u32))
     }
 
@@ -400,7 +410,7 @@ impl<'r> Row<'r> {
 
     /// Parses an integer, written as `2` or `2.0`.
     fn integer(&self, column: &str) -> Result<Option<i32>, ScenarioError> {
-        const EXPECTED: &str = "a whole number";
+        const EXPECTED: Phrase = phrase!("a whole number", "整数");
         match self.number_in_range(column, f64::from(i32::MIN)..=f64::from(i32::MAX), EXPECTED)? {
             Some(number) if number.fract() != 0.0 => Err(self.number_error(
                 column,
@@ -440,8 +450,10 @@ impl<'r> Row<'r> {
     pub fn to_task(&self, work: Option<Duration>) -> Result<TaskSpec, ScenarioError> {
         let width = self.columns.width;
         if self.record.iter().skip(width).any(|cell| !cell.is_empty()) {
-            let advice =
-                "put a cell with a comma in it in quotes, or semicolons between the columns";
+            let advice = phrase!(
+                "put a cell with a comma in it in quotes, or semicolons between the columns",
+                "含有逗号的单元格请加引号，或者用分号分隔各列"
+            );
             let message = localise!(
                 "{} columns where the header has {width}: {advice}",
                 "这一行有 {} 列，而表头有 {width} 列：{advice}",

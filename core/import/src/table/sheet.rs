@@ -13,7 +13,7 @@ use super::space_separated;
 use csv::{Reader, ReaderBuilder, StringRecord, Trim};
 use std::borrow::Cow;
 use switchyard_scenario::ScenarioError;
-use switchyard_text::{localise, phrase};
+use switchyard_text::{Phrase, localise, phrase};
 
 /// The number of lines searched for the header.
 pub(super) const HEAD_LINES_MAX: usize = 60;
@@ -414,9 +414,11 @@ fn no_header_error(head: &str, map: &ColumnMap) -> TableError {
     };
     let first = &rows[0];
     if !first.iter().any(is_number) {
-        const SACCT: &str =
-            "; sacct prints it with --format=JobID,Submit,Elapsed,AllocCPUS,Timelimit";
-        let sacct_hint = || first.iter().any(|cell| cell == "AllocCPUS").then(|| SACCT.to_owned());
+        const SACCT: Phrase = phrase!(
+            "; sacct prints it with --format=JobID,Submit,Elapsed,AllocCPUS,Timelimit",
+            "；运行 sacct 时请加上 --format=JobID,Submit,Elapsed,AllocCPUS,Timelimit"
+        );
+        let sacct_hint = || first.iter().any(|cell| cell == "AllocCPUS").then(|| SACCT.to_string());
         return missing_column(
             "length",
             first,

@@ -5,7 +5,7 @@ use super::row::{Row, RowBursts};
 use super::sheet::Sheet;
 use super::units::{split_unit, unit_symbol};
 use switchyard_base::hint::truncate_for_message;
-use switchyard_text::localise;
+use switchyard_text::{Message, message, phrase};
 
 /// The columns of times whose units are compared.
 const TIMES: [&str; 8] =
@@ -83,18 +83,22 @@ impl UnitNotes {
     /// Returns notes on mixed units, which are rarely intended: on bursts that inherit a unit, and
     /// on numbers that are read as seconds although others have another unit. A column of plain
     /// times that has numbers both with and without units gets no note.
-    pub fn to_notes(&self, sheet: &Sheet) -> Vec<String> {
+    pub fn to_notes(&self, sheet: &Sheet) -> Vec<Message> {
         let mut notes = Vec::new();
         for unit in self.inherited.iter().copied().filter(|unit| *unit != 1.0).map(unit_symbol) {
-            notes.push(localise!(
+            notes.push(message!(
                 "bursts without a unit are read in {unit}, like the first CPU burst of their job",
                 "没有写单位的时间段按 {unit} 读取，与该作业的第一段 CPU 时间相同"
             ));
         }
         let length = &self.columns[LENGTH];
         if self.has_bursts && length.has_bare_number && length.has_other_than_seconds() {
-            let note = "bursts without a unit are read as seconds, unlike other bursts: write the unit behind each number or heading";
-            notes.push(note.to_owned());
+            let note = phrase!(
+                "bursts without a unit are read as seconds, unlike other bursts: write the unit \
+                 behind each number or heading",
+                "没有写单位的时间段按秒读取，与其他时间段不同：请在每个数或列名后面写上单位"
+            );
+            notes.push(note.into());
         }
         let heading = |column: &str| {
             sheet
@@ -111,7 +115,7 @@ impl UnitNotes {
             columns.filter(|(units, _)| units.has_bare_number && units.written.is_empty())
         {
             if let (Some(bare), Some(other)) = (heading(column), &other) {
-                notes.push(localise!(
+                notes.push(message!(
                     "the {column} column {bare:?} has no unit and is read as seconds, unlike \
                      {other:?}: write its unit behind its name, such as (ms)",
                     "“{bare}”没有写单位，按秒读取，与“{other}”的单位不同：请在列名后面写上单位，\

@@ -7,7 +7,7 @@ use crate::{
     TaskSpec,
 };
 use switchyard_base::clock::{Duration, LONGEST_MICROS};
-use switchyard_text::{localise, message, phrase};
+use switchyard_text::{message, phrase};
 
 pub(crate) fn check(additions: &Additions, scenario: &Scenario) -> CheckResult {
     check_duration("context_switch", additions.context_switch)?;
@@ -84,18 +84,18 @@ fn check_served_by(additions: &Additions, scenario: &Scenario, index: usize) -> 
         .served_classes(scenario)
         .chain(scalers.map(|scaler| (&scaler.service, &scaler.class)));
     let message = match scenario.services.iter().find(|service| service.name == *name) {
-        None => localise!("there is no service {name:?}", "没有服务“{name}”"),
+        None => message!("there is no service {name:?}", "没有服务“{name}”"),
         Some(service) if service.kind == ServiceKind::Job => {
-            localise!("a job serves no requests", "作业不处理请求")
+            message!("a job serves no requests", "作业不处理请求")
         }
         _ if scenario.until.is_none() => {
-            localise!(
+            message!(
                 "a service never stops: set until to end the run",
                 "服务不会自行停止：请写明运行何时结束"
             )
         }
         _ if pairs.any(|(service, other)| (service == name) != (other == class)) => {
-            localise!(
+            message!(
                 "a service serves one class, and a class has one service",
                 "一个服务只能服务一个类别，一个类别也只能有一个服务"
             )

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use switchyard_base::clock::{Duration, LONGEST_MICROS, Time};
 use switchyard_base::dist::Fault;
 use switchyard_base::hint::spelling_hint;
-use switchyard_text::{localise, message, phrase};
+use switchyard_text::{Message, localise, message, phrase};
 
 /// Maximum capacity or demand of one resource. The simulation stores amounts as 32-bit thousandths.
 pub(super) const AMOUNT_MAX: f64 = 4_000_000.0;
@@ -271,7 +271,7 @@ pub(super) fn check_distribution(path: &str, distribution: &Distribution) -> Che
 }
 
 pub(super) fn distribution_problem((param, message): Fault, kind: &str) -> Problem {
-    Problem::new(param, message).within(kind)
+    Problem::new(param, Message::verbatim(message)).within(kind)
 }
 
 /// Checks the values of task attributes. [`LargestNodes::check`] checks whether such a task fits on
@@ -333,7 +333,7 @@ impl LargestNodes {
         for (index, resource) in ["cpu", "memory", "disk"].into_iter().enumerate() {
             let max = self.0.iter().map(|size| size[index]).fold(0.0, f64::max);
             if demand[index] > max {
-                let message = localise!(
+                let message = message!(
                     "no node can ever hold {}: the largest has {max}",
                     "没有节点放得下 {}：最大的只有 {max}",
                     demand[index]

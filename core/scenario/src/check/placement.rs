@@ -7,7 +7,7 @@ use crate::{
     Unsatisfied,
 };
 use std::collections::BTreeMap;
-use switchyard_text::{localise, message, phrase};
+use switchyard_text::{Message, message, phrase};
 
 /// Maximum number of entries in one list.
 const ENTRIES_MAX: usize = 200;
@@ -158,13 +158,13 @@ fn check_match(path: &str, labels: &[Expression], allow_numeric: bool) -> CheckR
 
 fn check_expression(expression: &Expression, allow_numeric: bool) -> CheckResult {
     check_name("key", Some(&expression.key))?;
-    let fail = |message: String| Err(Problem::new("values", message));
+    let fail = |message: Message| Err(Problem::new("values", message));
     let values = &expression.values;
     match expression.operator {
         Operator::In | Operator::NotIn if values.is_empty() => {
-            fail(localise!("expected at least one value", "至少要有一个值"))
+            fail(message!("expected at least one value", "至少要有一个值"))
         }
-        Operator::Exists | Operator::DoesNotExist if !values.is_empty() => fail(localise!(
+        Operator::Exists | Operator::DoesNotExist if !values.is_empty() => fail(message!(
             "whether a label is there has nothing to do with its value: leave them out",
             "标签是否存在与它的值无关：请删去 values"
         )),
@@ -177,9 +177,9 @@ fn check_expression(expression: &Expression, allow_numeric: bool) -> CheckResult
             ),
         )),
         Operator::Gt | Operator::Lt if values.len() != 1 || values[0].parse::<i64>().is_err() => {
-            fail(localise!("expected one whole number, in quotes", "应为一个整数，写在引号中"))
+            fail(message!("expected one whole number, in quotes", "应为一个整数，写在引号中"))
         }
-        _ if values.len() > ENTRIES_MAX => fail(localise!(
+        _ if values.len() > ENTRIES_MAX => fail(message!(
             "{} values: expected at most {ENTRIES_MAX}",
             "{} 个值：最多 {ENTRIES_MAX} 个",
             values.len()

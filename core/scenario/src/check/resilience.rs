@@ -8,15 +8,20 @@ use crate::{
 };
 use switchyard_base::clock::Duration;
 use switchyard_policies::detect::{DetectionMethod, PEERS_MAX};
-use switchyard_text::{message, phrase};
+use switchyard_text::{Phrase, message, phrase};
 
 /// Maximum total number of clients across all sources.
 const CLIENTS_MAX: f64 = 100_000.0;
 /// Maximum number of units (workers) of a redundant service.
 const UNITS_MAX: f64 = 1_000.0;
-const NEEDS_END_TIME: &str =
-    "detectors, healing, alarms and redundancy never stop: set until to end the run";
-const CLIENTS_WITH_DEPENDENCIES: &str = "clients cannot repeat tasks that wait for each other";
+const NEEDS_END_TIME: Phrase = phrase!(
+    "detectors, healing, alarms and redundancy never stop: set until to end the run",
+    "检测器、自愈、告警和冗余不会自行停止：请写明运行何时结束"
+);
+const CLIENTS_WITH_DEPENDENCIES: Phrase = phrase!(
+    "clients cannot repeat tasks that wait for each other",
+    "相互依赖的任务不能由客户端重试"
+);
 
 /// The facts about a run that determine whether it accepts an input about clients, detectors,
 /// healing or spares.

@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::clock::{Duration, LONGEST_MICROS};
 use switchyard_base::hint::spelling_hint;
 use switchyard_base::order::CollectOrdered as _;
-use switchyard_text::{localise, message, phrase};
+use switchyard_text::{Message, Phrase, message, phrase};
 
 pub(super) fn check(scenario: &Scenario) -> CheckResult {
     let services = &scenario.services;
@@ -56,7 +56,7 @@ pub(super) fn check(scenario: &Scenario) -> CheckResult {
     }
     for (index, service) in services.iter().enumerate() {
         for (name, condition) in &service.depends_on {
-            let to_problem = |message: String| {
+            let to_problem = |message: Message| {
                 Problem::new("", message)
                     .within(name)
                     .within("depends_on")
@@ -68,13 +68,13 @@ pub(super) fn check(scenario: &Scenario) -> CheckResult {
             };
             match condition {
                 Condition::Healthy if !other.has_readiness() => {
-                    return Err(to_problem(localise!(
+                    return Err(to_problem(message!(
                         "{name} has no health check, so it never becomes healthy",
                         "{name} 没有健康检查，所以永远不会被判定为健康"
                     )));
                 }
                 Condition::Completed if other.kind != ServiceKind::Job => {
-                    return Err(to_problem(localise!(
+                    return Err(to_problem(message!(
                         "{name} never completes: it is a service, not a job",
                         "{name} 永远不会完成：它是服务，不是作业"
                     )));
@@ -85,25 +85,25 @@ pub(super) fn check(scenario: &Scenario) -> CheckResult {
     }
     match scenario.start_waves() {
         Ok(_) => Ok(()),
-        Err((index, message)) => {
-            Err(Problem::new("depends_on", message).within(index).within("services"))
-        }
+        Err((index, message)) => Err(Problem::new("depends_on", Message::verbatim(message))
+            .within(index)
+            .within("services")),
     }
 }
 
-fn unknown_service_message(scenario: &Scenario, name: &str) -> String {
+fn unknown_service_message(scenario: &Scenario, name: &str) -> Message {
     let candidates: Vec<_> =
         scenario.services.iter().map(|service| service.name.as_str()).collect();
     let listed = match candidates.len() {
-        0 => localise!("there are none", "一个也没有"),
-        1..=super::LISTED_NAMES_MAX => localise!("they are {}", "已有 {}", candidates.join(", ")),
-        count => localise!(
+        0 => message!("there are none", "一个也没有"),
+        1..=super::LISTED_NAMES_MAX => message!("they are {}", "已有 {}", candidates.join(", ")),
+        count => message!(
             "they are {}, ... ({count} in all)",
             "已有 {} 等，共 {count} 个",
             candidates[..super::LISTED_NAMES_MAX].join(", ")
         ),
     };
-    localise!(
+    message!(
         "there is no service {name:?}: {listed}{}",
         "没有服务“{name}”：{listed}{}",
         spelling_hint(name, &candidates)
@@ -157,7 +157,7 @@ impl ServiceSpec {
             if let (Some(request), Some(limit)) = (request, limit)
                 && request > limit
             {
-                let message = localise!(
+                let message = message!(
                     "{request} is more than its limit of {limit}",
                     "{request} 超过了它的上限 {limit}"
                 );
@@ -186,7 +186,7 @@ impl ServiceSpec {
             if ["startup", "liveness"].contains(&path)
                 && check.as_ref().is_some_and(|check| check.unhealthy == Unhealthy::Mark)
             {
-                let message = localise!(
+                let message = message!(
                     "a container that fails its {path} check is started again: expected restart",
                     "未通过 {path} 检查的容器会重启：应为 restart"
                 );
@@ -196,8 +196,10 @@ impl ServiceSpec {
         at_path("fails", self.fails.as_ref().map(Fails::check))?;
         at_path("restart", Some(self.restart.check()))?;
         if self.update.surge.is_zero() && self.update.unavailable.is_zero() {
-            let message =
-                "surge and unavailable are both 0: then no container could ever be replaced";
+            let message = phrase!(
+                "surge and unavailable are both 0: then no container could ever be replaced",
+                "surge 和 unavailable 都是 0：这样就无法替换任何容器"
+            );
             return Err(Problem::new("update", message));
         }
         at_path("budget", self.budget.as_ref().map(Budget::check))?;
@@ -214,11 +216,11 @@ impl ServiceSpec {
 
     /// Checks the initial placement in `placed_on` against the names in `nodes`.
     fn check_placement(&self, nodes: &BTreeSet<&str>) -> CheckResult {
-        let fail = |index: usize, message: String| {
+        let fail = |index: usize, message: Message| {
             Err(Problem::new("", message).within(index).within("placed_on"))
         };
         if self.kind != ServiceKind::Daemon && self.placed_on.len() > usize::from(self.replicas) {
-            let message = localise!(
+            let message = message!(
                 "{} places for {} containers",
                 "{1} 个容器却有 {0} 个位置",
                 self.placed_on.len(),
@@ -233,7 +235,7 @@ impl ServiceSpec {
                 let candidates: Vec<_> = nodes.iter().copied().collect();
                 return fail(
                     index,
-                    localise!(
+                    message!(
                         "there is no node {name:?}{}",
                         "没有节点“{name}”{}",
                         spelling_hint(name, &candidates)
@@ -243,7 +245,7 @@ impl ServiceSpec {
             if !used_nodes.insert(name) && self.kind == ServiceKind::Daemon {
                 return fail(
                     index,
-                    localise!(
+                    message!(
                         "a daemon has one container on each node, and {name} has one already",
                         "守护服务在每个节点上各有一个容器，而 {name} 已经有了"
                     ),
@@ -254,38 +256,71 @@ impl ServiceSpec {
     }
 
     fn check_kind(&self) -> CheckResult {
-        let fail = |path: &str, message: &str| Err(Problem::new(path, message));
+        let fail = |path: &str, message: Phrase| Err(Problem::new(path, message));
         match (self.kind, self.work) {
             (ServiceKind::Daemon, _) if self.replicas != 1 => fail(
                 "replicas",
-                "a daemon has one container on each node that takes it: leave replicas out",
+                phrase!(
+                    "a daemon has one container on each node that takes it: leave replicas out",
+                    "守护服务在每个可用节点上各有一个容器：请删去 replicas"
+                ),
             ),
             (ServiceKind::Daemon, _) if self.ordered => fail(
                 "ordered",
-                "the containers of a daemon start when their nodes are there: leave it out",
+                phrase!(
+                    "the containers of a daemon start when their nodes are there: leave it out",
+                    "守护服务的容器在节点就绪时启动：请删去"
+                ),
             ),
-            (ServiceKind::Service | ServiceKind::Daemon, Some(_)) => {
-                fail("work", "work belongs to a job, and this is a service: say kind: job")
-            }
+            (ServiceKind::Service | ServiceKind::Daemon, Some(_)) => fail(
+                "work",
+                phrase!(
+                    "work belongs to a job, and this is a service: say kind: job",
+                    "work 只用于作业，而这是服务：请写 kind: job"
+                ),
+            ),
             (ServiceKind::Service | ServiceKind::Daemon, None) if self.parallelism.is_some() => {
-                fail("parallelism", "parallelism belongs to a job, and this is a service")
+                fail(
+                    "parallelism",
+                    phrase!(
+                        "parallelism belongs to a job, and this is a service",
+                        "parallelism 只用于作业，而这是服务"
+                    ),
+                )
             }
             (ServiceKind::Service | ServiceKind::Daemon, None) if self.backoff_limit.is_some() => {
-                fail("backoff_limit", "backoff_limit belongs to a job, and this is a service")
+                fail(
+                    "backoff_limit",
+                    phrase!(
+                        "backoff_limit belongs to a job, and this is a service",
+                        "backoff_limit 只用于作业，而这是服务"
+                    ),
+                )
             }
-            (ServiceKind::Job, None) => {
-                fail("", "\"work\" is missing: how much work is each container of the job?")
-            }
+            (ServiceKind::Job, None) => fail(
+                "",
+                phrase!(
+                    "\"work\" is missing: how much work is each container of the job?",
+                    "缺少“work”：作业中每个容器的工作量是多少？"
+                ),
+            ),
             (ServiceKind::Job, Some(work)) if work.0 > LONGEST_MICROS => {
-                fail("work", "a time beyond 285 years")
+                fail("work", phrase!("a time beyond 285 years", "时间超过 285 年"))
             }
             (ServiceKind::Job, _) if self.restart.policy == Some(RestartPolicy::Always) => fail(
                 "restart.policy",
-                "a job that is always restarted never completes: expected on_failure or never",
+                phrase!(
+                    "a job that is always restarted never completes: expected on_failure or never",
+                    "总是重启的作业永远不会完成：应为 on_failure 或 never"
+                ),
             ),
-            (ServiceKind::Job, _) if self.parallelism == Some(0) => {
-                fail("parallelism", "0 containers at a time: expected at least 1, or leave it out")
-            }
+            (ServiceKind::Job, _) if self.parallelism == Some(0) => fail(
+                "parallelism",
+                phrase!(
+                    "0 containers at a time: expected at least 1, or leave it out",
+                    "同时运行 0 个容器：至少 1 个，否则请删去"
+                ),
+            ),
             _ => Ok(()),
         }
     }

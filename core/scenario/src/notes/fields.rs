@@ -8,8 +8,12 @@ use crate::{
 use switchyard_policies::partition::Partitioner;
 use switchyard_policies::scale::expander::Expander;
 use switchyard_policies::script::Role;
+use switchyard_text::{Phrase, phrase};
 
-const NO_BANDWIDTH: &str = "transfers take no time without network.bandwidth";
+const NO_BANDWIDTH: Phrase = phrase!(
+    "transfers take no time without network.bandwidth",
+    "没有设置 network.bandwidth，传输不耗时"
+);
 
 pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     let scenario = cx.scenario;
@@ -48,13 +52,17 @@ fn note_general(cx: &Context, section: &mut Section) {
         }
     } else if scenario.workload.iter().all(|source| source.timeout.is_some()) {
         let is_set = policies.client.is_some_and(|client| client.timeout.is_some());
-        section.note_if("policies.client.timeout", is_set, "every source sets its own");
+        section.note_if(
+            "policies.client.timeout",
+            is_set,
+            phrase!("every source sets its own", "每个任务来源都有自己的设置"),
+        );
     }
     if scenario.autoscale.as_ref().is_none_or(|autoscale| autoscale.services.is_empty()) {
         section.note_if(
             "policies.autoscaler",
             policies.script(Role::Autoscaler).is_some(),
-            "autoscale.services is empty",
+            phrase!("autoscale.services is empty", "没有设置 autoscale.services"),
         );
     }
     if let Some(data) = scenario.data.as_ref().filter(|data| data.partitioner != Partitioner::Ring)
@@ -62,7 +70,7 @@ fn note_general(cx: &Context, section: &mut Section) {
         section.note_if(
             "data.points",
             data.points != elastic::default_ring_points(),
-            "only the partitioner ring has points",
+            phrase!("only the partitioner ring has points", "只有 ring 分区算法使用虚拟节点"),
         );
     }
 }
@@ -75,7 +83,10 @@ fn note_step(cx: &Context, section: &mut Section, input: &Input) {
         Input::Cancel(_) => section.note_if(
             "cancel",
             !cx.has_clients,
-            "no client waits for an answer without policies.client",
+            phrase!(
+                "no client waits for an answer without policies.client",
+                "没有设置 policies.client，也就没有等待应答的客户端"
+            ),
         ),
         Input::AddNode(added) => note_node(cx, &mut section.within("add_node"), added),
         _ => {}
@@ -84,7 +95,10 @@ fn note_step(cx: &Context, section: &mut Section, input: &Input) {
 
 fn note_node(cx: &Context, section: &mut Section, node: &NodeSpec) {
     if cx.scenario.services.is_empty() {
-        let cause = "it applies only to containers, and there are no services";
+        let cause = phrase!(
+            "it applies only to containers, and there are no services",
+            "它只作用于容器，而场景里没有服务"
+        );
         section.note_if("taints", !node.taints.is_empty(), cause);
         section.note_if("images", !node.images.is_empty(), cause);
         section.note_if("containers", node.containers.is_some(), cause);
@@ -95,7 +109,7 @@ fn note_node(cx: &Context, section: &mut Section, node: &NodeSpec) {
 
 fn note_source(cx: &Context, section: &mut Section, source: &Source) {
     if source.arrivals.is_none() && source.think.is_none() {
-        let cause = "this source has no arrivals of its own";
+        let cause = phrase!("this source has no arrivals of its own", "这个任务来源自己不产生任务");
         section.note_if("limit", source.limit.is_some(), cause);
         section.note_if("start", !is_default(&source.start), cause);
         section.note_if("end", source.end.is_some(), cause);
@@ -131,29 +145,39 @@ fn note_additions(cx: &Context, root: &mut Section) {
         section.note_if(
             "service",
             !has_arrivals && graph.depths[index] == 0,
-            "it has no arrivals, and no source calls it",
+            phrase!(
+                "it has no arrivals, and no source calls it",
+                "它没有 arrivals，也没有任务来源调用它"
+            ),
         );
         let Some(added) = additions.workload.get(index) else { continue };
         section.note_if(
             "holds_worker",
             added.holds_worker && graph.stages[index].is_empty(),
-            "this source calls no other",
+            phrase!("this source calls no other", "这个任务来源不调用其他类别"),
         );
         section.note_if(
             "holds_worker",
             added.holds_worker && always_shares,
-            "under processor_sharing no task has a CPU of its own",
+            phrase!(
+                "under processor_sharing no task has a CPU of its own",
+                "在 processor_sharing 下，任务并不独占 CPU"
+            ),
         );
         let is_scaled =
             added.served_by.is_some() && scalers().any(|scaler| scaler.class == source.class);
-        section.note_if("served_by", is_scaled, "autoscale.services says the same");
+        section.note_if(
+            "served_by",
+            is_scaled,
+            phrase!("autoscale.services says the same", "autoscale.services 已经指定了同样的服务"),
+        );
         let is_alone = Call::stages(&added.calls)
             .flat_map(|stage| stage.iter().map(|call| call.parallel && stage.len() == 1));
         for (index, is_alone) in is_alone.enumerate() {
             section.note_if(
                 &format!("calls.{index}.parallel"),
                 is_alone,
-                "no call next to it is parallel",
+                phrase!("no call next to it is parallel", "与它相邻的调用都不是并行的"),
             );
         }
     }
@@ -165,7 +189,7 @@ fn note_service(section: &mut Section, service: &ServiceSpec) {
     section.note_if(
         "eviction_delay",
         is_delayed && service.kind == ServiceKind::Daemon,
-        "a daemon is never evicted",
+        phrase!("a daemon is never evicted", "守护服务不会被驱逐"),
     );
     let ServiceSpec { health, startup, liveness, readiness, .. } = service;
     for (field, probe) in
@@ -174,15 +198,23 @@ fn note_service(section: &mut Section, service: &ServiceSpec) {
         let is_ignored = probe
             .as_ref()
             .is_some_and(|probe| probe.start_interval.is_some() && probe.start_period.is_zero());
-        section.within(field).note_if("start_interval", is_ignored, "there is no start_period");
+        section.within(field).note_if(
+            "start_interval",
+            is_ignored,
+            phrase!("there is no start_period", "没有设置 start_period"),
+        );
     }
     let is_ignored = liveness.as_ref().is_some_and(|probe| probe.successes != 1);
-    section.note_if("liveness.successes", is_ignored, "a liveness probe does not decide readiness");
+    section.note_if(
+        "liveness.successes",
+        is_ignored,
+        phrase!("a liveness probe does not decide readiness", "存活探针不决定容器是否就绪"),
+    );
     let is_ignored = readiness.as_ref().is_some_and(|probe| !is_default(&probe.unhealthy));
     section.note_if(
         "readiness.unhealthy",
         is_ignored,
-        "a readiness probe never restarts a container",
+        phrase!("a readiness probe never restarts a container", "就绪探针不会重启容器"),
     );
 }
 
@@ -193,7 +225,10 @@ fn note_faults(cx: &Context, section: &mut Section, faults: &Faults) {
             section.note_if(
                 kind,
                 is_ignored,
-                "only worker_crash and isolate occur without a replicated control plane",
+                phrase!(
+                    "only worker_crash and isolate occur without a replicated control plane",
+                    "控制平面没有多副本时，只会发生 worker_crash 和 isolate"
+                ),
             );
         }
     }
@@ -203,7 +238,7 @@ fn note_autoscale(cx: &Context, section: &mut Section, autoscale: &Autoscale) {
     section.note_if(
         "nodes",
         !is_default(&autoscale.nodes) && autoscale.pools.is_empty(),
-        "autoscale.pools is empty",
+        phrase!("autoscale.pools is empty", "没有设置 autoscale.pools"),
     );
     section.for_each("services", &autoscale.services, |section, scaler| {
         let is_ignored = scaler.tolerance != elastic::default_tolerance()
@@ -211,12 +246,19 @@ fn note_autoscale(cx: &Context, section: &mut Section, autoscale: &Autoscale) {
         section.note_if(
             "tolerance",
             is_ignored,
-            "the script of policies.autoscaler recommends the replicas",
+            phrase!(
+                "the script of policies.autoscaler recommends the replicas",
+                "副本数由 policies.autoscaler 的脚本给出"
+            ),
         );
     });
     section.for_each("pools", &autoscale.pools, |section, pool| {
         let is_ignored = pool.priority != 0 && autoscale.nodes.expander != Expander::Priority;
-        section.note_if("priority", is_ignored, "only the expander priority reads it");
+        section.note_if(
+            "priority",
+            is_ignored,
+            phrase!("only the expander priority reads it", "只有 expander 为 priority 时才用到它"),
+        );
         note_node(cx, &mut section.within("node"), &pool.node);
     });
 }
@@ -227,13 +269,17 @@ fn note_batch(cx: &Context, section: &mut Section, batch: &Batch) {
     section.note_if(
         "late",
         !is_default(&batch.late) && !batch.speculate,
-        "batch.speculate is false",
+        phrase!("batch.speculate is false", "没有开启 batch.speculate"),
     );
-    section.note_if("reclaim", batch.reclaim && batch.queues.len() < 2, "there is only 1 queue");
+    section.note_if(
+        "reclaim",
+        batch.reclaim && batch.queues.len() < 2,
+        phrase!("there is only 1 queue", "只有 1 个队列"),
+    );
     section.note_if(
         "locality_wait",
         !batch.locality_wait.is_zero() && !has_input,
-        "no stage has an input",
+        phrase!("no stage has an input", "各阶段都没有输入数据"),
     );
     if cx.scenario.network.bandwidth.is_none() {
         section.for_each("jobs", &batch.jobs, |section, job| {
@@ -252,7 +298,7 @@ struct Section<'a> {
 }
 
 impl Section<'_> {
-    fn note_if(&mut self, field: &str, is_ignored: bool, cause: &str) {
+    fn note_if(&mut self, field: &str, is_ignored: bool, cause: Phrase) {
         if is_ignored {
             self.notes.push(Note::no_effect(format!("{}{field}", self.path), cause));
         }

@@ -5,10 +5,10 @@ use crate::steps::StepPath;
 use crate::{Binding, Input, Policies, Scenario};
 use switchyard_base::policy::{Family, Param, ParamKind, Policy, Stack, Value};
 use switchyard_policies::queue::LevelDiscipline;
-use switchyard_text::localise;
+use switchyard_text::{Message, Phrase, message, phrase};
 
 /// Returns the reason why `policy` has no effect, or `None` if it may have one.
-fn no_effect_reason(cx: &Context, policy: &PolicyUse) -> Option<&'static str> {
+fn no_effect_reason(cx: &Context, policy: &PolicyUse) -> Option<Phrase> {
     Some(match (policy.family, policy.key) {
         ("queue", _)
             if !(cx.has_tasks
@@ -29,20 +29,31 @@ fn no_effect_reason(cx: &Context, policy: &PolicyUse) -> Option<&'static str> {
             NO_TASKS_REASON
         }
         ("balance" | "place", _) if cx.backfills => {
-            "backfilling chooses the node of each task itself"
+            phrase!(
+                "backfilling chooses the node of each task itself",
+                "回填算法自己为每个任务选定节点"
+            )
         }
-        ("balance", _) if !cx.has_balancer => "policies.place chooses the nodes",
+        ("balance", _) if !cx.has_balancer => {
+            phrase!("policies.place chooses the nodes", "节点由 policies.place 选定")
+        }
         ("retry", _)
             if policy.path == "policies.retry"
                 && cx.scenario.workload.iter().all(|source| source.retry.is_some()) =>
         {
-            "every source sets its own"
+            phrase!("every source sets its own", "每个任务来源都有自己的设置")
         }
         ("guard", "finagle_budget" | "grpc_budget" | "envoy_budget") if !cx.has_retries => {
-            "it limits retries, and there is no retry policy"
+            phrase!(
+                "it limits retries, and there is no retry policy",
+                "它限制的是重试，而场景里没有重试策略"
+            )
         }
         ("heal", "restart" | "replace") if !cx.has_detector => {
-            "no node is declared dead without policies.detect"
+            phrase!(
+                "no node is declared dead without policies.detect",
+                "没有设置 policies.detect，节点不会被判定失效"
+            )
         }
         _ => return None,
     })
@@ -52,15 +63,15 @@ fn no_effect_reason(cx: &Context, policy: &PolicyUse) -> Option<&'static str> {
 pub(super) fn unread_params<'a>(
     cx: &'a Context,
     policy: &'a PolicyUse,
-) -> impl Iterator<Item = (&'static str, String)> {
+) -> impl Iterator<Item = (&'static str, Message)> {
     policy.changed_params().filter_map(|param| Some((param, unread_reason(cx, policy, param)?)))
 }
 
 /// Returns the reason why `policy` never reads `param`, or `None` if it may.
-fn unread_reason(cx: &Context, policy: &PolicyUse, param: &str) -> Option<String> {
+fn unread_reason(cx: &Context, policy: &PolicyUse, param: &str) -> Option<Message> {
     let (controlling_param, disabling_values): (_, &[_]) = match (policy.key, param) {
         ("max_min" | "drf", "reclaim") if cx.policies.binding == Binding::Early => {
-            return Some(localise!(
+            return Some(message!(
                 "only the central queue of late binding reclaims",
                 "只有晚绑定的中央队列才会回收资源"
             ));
@@ -68,15 +79,15 @@ fn unread_reason(cx: &Context, policy: &PolicyUse, param: &str) -> Option<String
         ("round_robin", "quantum" | "arrival_first") | ("canary", "percent" | "tolerance")
             if !cx.has_tasks =>
         {
-            return Some(NO_TASKS_REASON.to_owned());
+            return Some(NO_TASKS_REASON.into());
         }
         ("first_fit" | "next_fit" | "best_fit" | "worst_fit", "window") => {
             ("decreasing", &["false"])
         }
         ("sjf" | "srtf", "next_burst") if !cx.has_io => {
-            return Some(localise!("no task does I/O", "没有任务做 I/O"));
+            return Some(message!("no task does I/O", "没有任务做 I/O"));
         }
-        ("mlfq", _) => return mlfq_unread_reason(policy, param).map(str::to_owned),
+        ("mlfq", _) => return mlfq_unread_reason(policy, param).map(Message::from),
         ("priority", "preempted_to_back") => ("preemptive", &["false"]),
         ("priority", "aging_step") => ("aging_interval", &["0"]),
         ("bandit", "epsilon") => ("algorithm", &["ucb1", "thompson"]),
@@ -85,7 +96,7 @@ fn unread_reason(cx: &Context, policy: &PolicyUse, param: &str) -> Option<String
     };
     let value =
         policy.param_text(controlling_param).filter(|value| disabling_values.contains(value))?;
-    Some(localise!(
+    Some(message!(
         "it is not read while {controlling_param} is {value}",
         "当 {controlling_param} 为 {value} 时用不到它"
     ))
@@ -93,7 +104,7 @@ fn unread_reason(cx: &Context, policy: &PolicyUse, param: &str) -> Option<String
 
 /// Returns the reason why a multilevel feedback queue never reads `param`, if it does not. Tasks
 /// never move past the first level that has no quantum.
-fn mlfq_unread_reason(policy: &PolicyUse, param: &str) -> Option<&'static str> {
+fn mlfq_unread_reason(policy: &PolicyUse, param: &str) -> Option<Phrase> {
     let (_, &Value::Integer(count)) =
         policy.params().find(|(param, _)| param.key == "num_queues")?
     else {
@@ -105,24 +116,28 @@ fn mlfq_unread_reason(policy: &PolicyUse, param: &str) -> Option<&'static str> {
     match (param, last) {
         ("fcfs_levels", Some((_, LevelDiscipline::Fcfs)))
         | ("sjf_levels", Some((_, LevelDiscipline::Sjf))) => None,
-        ("fcfs_levels" | "sjf_levels", _) => Some("no task comes to such a level"),
-        ("quantum" | "allotment", Some((0, _))) => {
-            Some("level 1 has no quantum, so no task leaves it")
+        ("fcfs_levels" | "sjf_levels", _) => {
+            Some(phrase!("no task comes to such a level", "没有任务会到达这样的一级"))
         }
+        ("quantum" | "allotment", Some((0, _))) => Some(phrase!(
+            "level 1 has no quantum, so no task leaves it",
+            "第 1 级没有时间片，任务不会离开这一级"
+        )),
         _ => None,
     }
 }
 
 /// Returns the reason why the scenario's top-level `context_switch` cost is never charged, or
 /// `None` if it may be.
-fn unused_context_switch_reason(cx: &Context) -> Option<&'static str> {
+fn unused_context_switch_reason(cx: &Context) -> Option<Phrase> {
     if !cx.has_tasks && cx.scenario.batch.is_none() {
         return Some(NO_TASKS_REASON);
     }
     let mut queues = cx.policy_uses.iter().filter(|policy| policy.family == "queue");
-    queues
-        .all(PolicyUse::affects_jobs)
-        .then_some("the queue discipline shares the processors, or sets its own")
+    queues.all(PolicyUse::affects_jobs).then_some(phrase!(
+        "the queue discipline shares the processors, or sets its own",
+        "排队规则让任务共享处理器，或者有自己的切换开销"
+    ))
 }
 
 pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
@@ -138,7 +153,7 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
             continue;
         }
         for (param, cause) in unread_params(cx, policy) {
-            notes.push(Note::no_effect(format!("{}.{}.{param}", policy.path, policy.key), &cause));
+            notes.push(Note::no_effect(format!("{}.{}.{param}", policy.path, policy.key), cause));
         }
     }
 }

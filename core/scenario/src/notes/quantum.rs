@@ -4,7 +4,7 @@
 use super::{Context, Note};
 use switchyard_base::clock::{Duration, MICROS_PER_SECOND};
 use switchyard_base::policy::Value;
-use switchyard_text::localise;
+use switchyard_text::message;
 
 pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     let queue = &cx.policies.queue;
@@ -26,7 +26,7 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     {
         let path = format!("policies.queue.{}.quantum", queue.key());
         let number = quantum.0 / MICROS_PER_SECOND;
-        let reason = localise!(
+        let reason = message!(
             "{quantum} is longer than every task: a bare number is seconds, so write {number}ms \
              for milliseconds",
             "时间片 {quantum} 比所有任务都长：不带单位的数字按秒计，毫秒请写成 {number}ms"

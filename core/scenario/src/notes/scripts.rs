@@ -6,7 +6,7 @@ use crate::Input;
 use switchyard_base::clock::Time;
 use switchyard_base::hint::truncate_for_message;
 use switchyard_policies::script::{Role, Script, unused_definitions, xor_line};
-use switchyard_text::localise;
+use switchyard_text::{message, phrase};
 
 pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     for role in Role::ALL.into_iter().filter(|role| cx.policies.script(*role).is_some()) {
@@ -20,14 +20,17 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
         {
             notes.push(Note::no_effect(
                 format!("policies.{}", role.key()),
-                "a step of script replaces it at time 0",
+                phrase!(
+                    "a step of script replaces it at time 0",
+                    "script 中的一步在 0 时刻就把它换掉了"
+                ),
             ));
         }
     }
     let entries = scripts(cx);
     for (path, role, script) in &entries {
         if let Some(line) = xor_line(*role, script) {
-            let reason = localise!(
+            let reason = message!(
                 "the operator ^ is not a power: line {line} of the script computes an exclusive \
                  or; use pow(x, y)",
                 "运算符 ^ 不是乘方：脚本第 {line} 行计算的是异或，乘方请用 pow(x, y)"
@@ -48,19 +51,19 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
             let name = truncate_for_message(&unused.name);
             let line = unused.line;
             let reason = match (intended, unused.is_function) {
-                (None, _) => localise!(
+                (None, _) => message!(
                     "the function {name:?} in line {line} is never called",
                     "第 {line} 行的函数“{name}”从未被调用"
                 ),
                 (Some(intended), true) => {
-                    localise!(
+                    message!(
                         "the function {name:?} in line {line} is never called; the simulation \
                          calls {intended}",
                         "第 {line} 行的函数“{name}”从未被调用；模拟器调用的是 {intended}"
                     )
                 }
                 (Some(intended), false) => {
-                    localise!(
+                    message!(
                         "the value {name:?} in line {line} is never read; the simulation calls \
                          {intended}",
                         "第 {line} 行的“{name}”从未被读取；模拟器调用的是 {intended}"

@@ -7,7 +7,7 @@ use switchyard_base::dist::Sampler;
 use switchyard_base::policy::Value;
 use switchyard_base::rng::Rng;
 use switchyard_consensus::{ControlPlaneConfig, ProtocolParams as _};
-use switchyard_text::localise;
+use switchyard_text::message;
 
 /// The number of draws from which the range of a latency is estimated.
 const SAMPLES: usize = 100;
@@ -37,13 +37,13 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
         },
     );
     let cause = if round_trip >= limit {
-        localise!(
+        message!(
             "a round trip with its disk writes takes {round_trip}, and has to take less than \
              {limit}",
             "一次往返连同写盘需要 {round_trip}，而它必须短于 {limit}"
         )
     } else if let Some(gap) = heartbeat_gap.filter(|gap| *gap >= min_timeout) {
-        localise!(
+        message!(
             "heartbeats can arrive {gap} apart, and the shortest timeout is {min_timeout}",
             "两次心跳的到达间隔可达 {gap}，而最短的超时是 {min_timeout}"
         )
@@ -52,7 +52,7 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     };
     notes.push(Note::new(
         "",
-        localise!(
+        message!(
             "the timeouts of the control plane are too short to rely on a stable leader: {cause}",
             "控制平面的超时太短，领导者可能无法保持稳定：{cause}"
         ),

@@ -18,9 +18,14 @@ use switchyard_base::clock::{Duration, LONGEST_MICROS, Time};
 use switchyard_base::order::Sort as _;
 use switchyard_policies::queue::QueuePolicy;
 use switchyard_scenario::{Source, TaskSpec};
+use switchyard_text::{Phrase, phrase};
 
-const RELEASED_ONCE_NOTE: &str = "each entry of `jobs` is released only once; to repeat it under rm, dm, edf or llf, list it \
-                             under `tasks` with `period` and `wcet`, and set `params.horizon`";
+const RELEASED_ONCE_NOTE: Phrase = phrase!(
+    "each entry of `jobs` is released only once; to repeat it under rm, dm, edf or llf, list it \
+     under `tasks` with `period` and `wcet`, and set `params.horizon`",
+    "`jobs` 中的每一项只释放一次；如需在 rm、dm、edf 或 llf 下重复释放，请把它写在 `tasks` 中，\
+     给出 `period` 和 `wcet`，并设置 `params.horizon`"
+);
 
 struct Task {
     period: Duration,

@@ -3,7 +3,7 @@
 use super::facts::NodeGroup;
 use super::{Condition, Name, ParseError, Quantity};
 use switchyard_base::hint::{spelling_hint, truncate_for_message};
-use switchyard_text::localise;
+use switchyard_text::{Phrase, localise, phrase};
 
 /// The maximum number of valid names that an error message lists or picks a suggestion from.
 const SUGGESTIONS_MAX: usize = 24;
@@ -65,9 +65,11 @@ impl ValidNames<'_> {
                 self.check_quantity(left)?;
                 self.check_quantity(right)
             }
-            Condition::Node(name, _) => {
-                self.check_node(name, &[self.workers.as_slice(), &self.control].concat(), "node")
-            }
+            Condition::Node(name, _) => self.check_node(
+                name,
+                &[self.workers.as_slice(), &self.control].concat(),
+                phrase!("node", "节点"),
+            ),
             Condition::Task(name, _) => self.check_task(name),
             Condition::On(_) => Ok(()),
         }
@@ -76,8 +78,12 @@ impl ValidNames<'_> {
     pub(super) fn check_quantity(&self, quantity: &Quantity) -> Result<(), ParseError> {
         match quantity {
             Quantity::Gauge(gauge, name) => match gauge.node_group() {
-                NodeGroup::Workers => self.check_node(name, &self.workers, "worker"),
-                NodeGroup::Control => self.check_node(name, &self.control, "control node"),
+                NodeGroup::Workers => {
+                    self.check_node(name, &self.workers, phrase!("worker", "工作节点"))
+                }
+                NodeGroup::Control => {
+                    self.check_node(name, &self.control, phrase!("control node", "控制节点"))
+                }
             },
             Quantity::Metric(name) => match &self.figures {
                 Some(validate) => validate(&name.text).map_err(|message| error_at(name, message)),
@@ -91,7 +97,7 @@ impl ValidNames<'_> {
         &self,
         name: &Name,
         valid_names: &[String],
-        node_kind: &str,
+        node_kind: Phrase,
     ) -> Result<(), ParseError> {
         if valid_names.contains(&name.text) {
             return Ok(());

@@ -19,7 +19,7 @@ use super::facts::{NodeGauge, NodeGroup, NodeState, TaskState};
 use super::token::{Token, TokenKind, UNITS, tokenize};
 use super::{Comparison, Condition, Name, ParseError, Quantity, canonical_metric_key};
 use switchyard_base::hint::{spelling_hint, truncate_for_message};
-use switchyard_text::localise;
+use switchyard_text::{Message, Phrase, localise, message, phrase};
 
 /// The maximum nesting depth of conditions.
 const DEPTH_MAX: usize = 64;
@@ -47,7 +47,7 @@ fn parse_all<T>(text: &str, rule: impl FnOnce(&mut Parser) -> ParseResult<T>) ->
     let parsed = rule(&mut parser)?;
     match parser.tokens.get(parser.next) {
         None => Ok(parsed),
-        Some(_) => Err(parser.unexpected("\"and\", \"or\" or the end")),
+        Some(_) => Err(parser.unexpected(phrase!("\"and\", \"or\" or the end", "and、or 或结尾"))),
     }
 }
 
@@ -94,9 +94,15 @@ impl Parser {
             self.expect(")")?;
             condition
         } else if self.take("task") {
-            let name = self.name("the name of a task")?;
+            let name = self.name(phrase!("the name of a task", "任务名"))?;
             self.take("is");
-            Condition::Task(name, self.expect_keyword("a state of a task", &TaskState::KEYWORDS)?)
+            Condition::Task(
+                name,
+                self.expect_keyword(
+                    phrase!("a state of a task", "任务的状态"),
+                    &TaskState::KEYWORDS,
+                )?,
+            )
         } else if self.take("on") {
             Condition::On(self.event_category()?)
         } else if let Some(condition) = self.count_condition()? {
@@ -116,7 +122,7 @@ impl Parser {
             self.next = start;
         }
         let names = EventCategory::ALL.map(EventCategory::name);
-        Err(self.unexpected(&localise!("one of {}", "下列之一：{}", names.join(", "))))
+        Err(self.unexpected(message!("one of {}", "下列之一：{}", names.join(", "))))
     }
 
     /// Parses a count of nodes, such as `at least 2 leaders`. Returns `None` if the input does not
@@ -146,7 +152,10 @@ impl Parser {
             if operator.is_some()
                 || count.is_some_and(|(_, number)| number == 0.0 && self.tokens[start].is("no"))
             {
-                return Err(self.unexpected("a count, such as 2 leaders or 3 workers down"));
+                return Err(self.unexpected(phrase!(
+                    "a count, such as 2 leaders or 3 workers down",
+                    "某种对象的个数，如 2 leaders 或 3 workers down"
+                )));
             }
             self.next = start;
             return Ok(None);
@@ -193,7 +202,7 @@ impl Parser {
         } else if self.take("=") || has_is {
             Comparison::Equal
         } else {
-            return Err(self.unexpected("a comparison such as > 10"));
+            return Err(self.unexpected(phrase!("a comparison such as > 10", "比较，如 > 10")));
         };
         Ok(operator)
     }
@@ -205,7 +214,10 @@ impl Parser {
         let start = self.next;
         if let Some(gauge) = self.take_keyword(&NodeGauge::KEYWORDS) {
             if self.take("of") || self.take("on") {
-                return Ok(Quantity::Gauge(gauge, self.name("the name of a node")?));
+                return Ok(Quantity::Gauge(
+                    gauge,
+                    self.name(phrase!("the name of a node", "节点名"))?,
+                ));
             }
             self.next = start;
         }
@@ -219,7 +231,7 @@ impl Parser {
         } else if self.take("queue") {
             Ok(Quantity::Queue)
         } else {
-            let Name { text, at } = self.name("a number or a metric")?;
+            let Name { text, at } = self.name(phrase!("a number or a metric", "数或指标"))?;
             Ok(Quantity::Metric(Name { text: canonical_metric_key(&text), at }))
         }
     }
@@ -269,7 +281,7 @@ impl Parser {
 
     fn expect_keyword<T: Copy>(
         &mut self,
-        expected: &str,
+        expected: Phrase,
         keywords: &[(&str, T)],
     ) -> ParseResult<T> {
         self.take_keyword(keywords).ok_or_else(|| {
@@ -278,7 +290,7 @@ impl Parser {
                 Some(TokenKind::Word(word)) => spelling_hint(word, &alternatives),
                 _ => String::new(),
             };
-            self.unexpected(&localise!(
+            self.unexpected(message!(
                 "{expected}, one of {}{suggestion}",
                 "{expected}，可用的有 {}{suggestion}",
                 alternatives.join(", ")
@@ -294,7 +306,7 @@ impl Parser {
         Some(name)
     }
 
-    fn name(&mut self, expected: &str) -> ParseResult<Name> {
+    fn name(&mut self, expected: Phrase) -> ParseResult<Name> {
         self.any_name().ok_or_else(|| self.unexpected(expected))
     }
 
@@ -314,10 +326,15 @@ impl Parser {
     }
 
     fn expect(&mut self, symbol: &str) -> ParseResult<()> {
-        if self.take(symbol) { Ok(()) } else { Err(self.unexpected(&format!("{symbol:?}"))) }
+        if self.take(symbol) {
+            Ok(())
+        } else {
+            Err(self.unexpected(message!("{symbol:?}", "“{symbol}”")))
+        }
     }
 
-    fn unexpected(&self, expected: &str) -> ParseError {
+    fn unexpected(&self, expected: impl Into<Message>) -> ParseError {
+        let expected = expected.into();
         let found = self.tokens.get(self.next).map(|token| match &token.kind {
             TokenKind::Word(text) | TokenKind::Name(text) => {
                 localise!("{:?} was found", "“{}”", truncate_for_message(text))

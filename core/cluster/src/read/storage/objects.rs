@@ -11,7 +11,7 @@ use switchyard_import::kubernetes::object::Object;
 use switchyard_import::kubernetes::placement::{read_label_selector, read_node_terms};
 use switchyard_import::kubernetes::read_list;
 use switchyard_import::kubernetes::value::{
-    annotation, list_at, metadata_labels, read_quantities, text_at, to_read_error, value_at,
+    annotation, list_at, metadata_labels, new_requirement, read_quantities, text_at, value_at,
 };
 use switchyard_import::tree::{read_optional, read_required, read_string};
 
@@ -168,12 +168,11 @@ impl StorageClass {
     pub fn from_object(object: &Object) -> Result<Self, ReadError> {
         let node = object.node;
         let expression = |entry: &Node| {
-            Requirement::new(
+            new_requirement(
                 read_required(entry, "key", read_string)?,
                 Operator::In,
                 read_list(entry, "values", read_string)?,
             )
-            .map_err(to_read_error)
         };
         let topology =
             |entry: &Node| Ok(term(read_list(entry, "matchLabelExpressions", expression)?));

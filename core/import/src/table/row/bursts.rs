@@ -5,7 +5,7 @@ use crate::table::devices::parse_burst_list;
 use crate::table::number::NumberError;
 use crate::table::units::{attach_units, split_unit};
 use switchyard_scenario::{Bursts, ScenarioError};
-use switchyard_text::localise;
+use switchyard_text::{Phrase, localise, phrase};
 
 /// The unit, in seconds, of the first number in a burst such as `1:30`.
 const MINUTE: f64 = 60.0;
@@ -41,7 +41,8 @@ impl Row<'_> {
     }
 
     fn listed_bursts(&self) -> Result<Option<RowBursts>, ScenarioError> {
-        const EXPECTED: &str = "a list of bursts such as 3 (2) 2";
+        const EXPECTED: Phrase =
+            phrase!("a list of bursts such as 3 (2) 2", "形如 3 (2) 2 的 CPU 与 I/O 时间序列");
         let cell = self.cell_text("length").filter(|cell| cell.contains(['(', '（']));
         let Some((cell, (index, column_unit))) = cell.zip(self.columns.position_of("length"))
         else {
