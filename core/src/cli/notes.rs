@@ -4,6 +4,7 @@
 use super::output;
 use serde::Serialize;
 use switchyard::scenario::{Note, RunConfig};
+use switchyard_text::Message;
 
 /// A note from a command that compares several variants ("lanes") of a scenario: `race` or `sweep`.
 #[derive(Serialize)]
@@ -59,5 +60,5 @@ pub fn report_lane_notes<'a>(
 }
 
 fn input_notes(input: &[String]) -> impl Iterator<Item = Note> {
-    input.iter().map(|sentence| Note::new("", sentence))
+    input.iter().map(|sentence| Note::new("", Message::verbatim(sentence)))
 }

@@ -9,6 +9,7 @@ use switchyard_base::interpreter::{RecordKind, ScriptValue};
 use switchyard_base::policy::script::ScriptSupport;
 use switchyard_base::policy::{Entry, Family};
 use switchyard_base::rng::Rng;
+use switchyard_text::phrase;
 
 /// The family of autoscaler rules, which has no built-in policies, only scripts.
 pub struct AutoscalerFamily;
@@ -71,8 +72,12 @@ impl ScriptedAutoscaler {
     pub fn recommend(&mut self, metrics: AutoscalerMetrics) -> Option<u32> {
         let record = self.last_metrics.insert(metrics).to_record();
         let value = self.runner.call("replicas", vec![record], self.rng.next_u64())?.value;
-        let replicas =
-            self.runner.require_number("replicas", &value, f64::NEG_INFINITY, "a number")?;
+        let replicas = self.runner.require_number(
+            "replicas",
+            &value,
+            f64::NEG_INFINITY,
+            phrase!("a number", "数"),
+        )?;
         // The cast saturates, so the result is between 0 and 65,535.
         Some(u32::from(libm::ceil(replicas) as u16))
     }

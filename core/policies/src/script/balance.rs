@@ -8,6 +8,7 @@ use crate::queue::Item;
 use switchyard_base::ids::NodeId;
 use switchyard_base::interpreter::{RecordKind, ScriptValue};
 use switchyard_base::policy::script::ScriptSupport;
+use switchyard_text::phrase;
 
 pub(crate) const SCRIPTED: ScriptSupport<dyn Balancer> = ScriptSupport {
     entry: scripted_entry(
@@ -50,7 +51,7 @@ impl Balancer for ScriptedBalancer {
             return self.runner.reject_return_value(
                 "pick",
                 &name,
-                "one of the nodes that were offered",
+                phrase!("one of the nodes that were offered", "候选节点之一"),
             );
         };
         offered().for_each(|node| cx.record_candidate(node.id, to_millionths(node.active.into())));

@@ -8,6 +8,7 @@ use crate::place::{Context, NodeState, Placement, Placer, Request};
 use crate::queue::Item;
 use switchyard_base::interpreter::ScriptValue;
 use switchyard_base::policy::script::ScriptSupport;
+use switchyard_text::phrase;
 
 pub(crate) const SCRIPTED: ScriptSupport<dyn Placer> = ScriptSupport {
     entry: scripted_entry(
@@ -52,7 +53,7 @@ impl Placer for ScriptedPlacer {
                 "score",
                 &value,
                 f64::NEG_INFINITY,
-                "a number, or ()",
+                phrase!("a number, or ()", "数或 ()"),
             )?;
             cx.record_candidate(node.id, to_millionths(number));
             if best.is_none_or(|(highest, _)| number > highest) {

@@ -18,6 +18,7 @@ use switchyard_base::ids::TaskId;
 use switchyard_base::interpreter::{CallResult, ScriptValue};
 use switchyard_base::policy::script::ScriptSupport;
 use switchyard_base::rng::Rng;
+use switchyard_text::{Phrase, phrase};
 
 pub(crate) const SCRIPTED: ScriptSupport<dyn QueueDiscipline> = ScriptSupport {
     entry: scripted_entry("Runs the task with the smallest `key(task, now)` of a script."),
@@ -78,7 +79,7 @@ impl ScriptedQueue {
     /// Computes a task's key. Also returns the call's result, which lists what the key depends on.
     fn compute_key(&self, now: Time, item: &Item) -> Option<(Key, CallResult)> {
         let returned = self.runner.call_pure("key", self.arguments(now, item))?;
-        let encode = |value: &ScriptValue, expected: &str| {
+        let encode = |value: &ScriptValue, expected: Phrase| {
             let number = self.runner.require_number("key", value, f64::NEG_INFINITY, expected)?;
             Some(total_order_bits(number.to_bits().cast_signed()))
         };
@@ -86,21 +87,27 @@ impl ScriptedQueue {
         match &returned.value {
             ScriptValue::List(list) if (1..=key.len()).contains(&list.len()) => {
                 for (part, value) in key.iter_mut().zip(list) {
-                    *part = encode(value, "a number")?;
+                    *part = encode(value, phrase!("a number", "数"))?;
                 }
             }
             value @ ScriptValue::List(_) => {
-                return self.runner.reject_return_value("key", value, "a list of 1 to 4 numbers");
+                return self.runner.reject_return_value(
+                    "key",
+                    value,
+                    phrase!("a list of 1 to 4 numbers", "含 1 到 4 个数的列表"),
+                );
             }
             value @ ScriptValue::Unit
                 if self.runner.has_function("dequeued")
                     && self.runner.script.source().contains(".id") =>
             {
-                let expected =
-                    "a number; attempts of one task share task.id, so keep state under task.turn";
+                let expected = phrase!(
+                    "a number; attempts of one task share task.id, so keep state under task.turn",
+                    "数；同一任务的多次尝试共用 task.id，请改用 task.turn 保存状态"
+                );
                 return self.runner.reject_return_value("key", value, expected);
             }
-            value => key[0] = encode(value, "a number")?,
+            value => key[0] = encode(value, phrase!("a number", "数"))?,
         }
         Some((key, returned))
     }
@@ -222,7 +229,11 @@ impl QueueDiscipline for ScriptedQueue {
             Some(ScriptValue::Flag(flag)) => flag,
             other => other
                 .and_then(|value| {
-                    self.runner.reject_return_value("preemptive", &value, "true or false")
+                    self.runner.reject_return_value(
+                        "preemptive",
+                        &value,
+                        phrase!("true or false", "true 或 false"),
+                    )
                 })
                 .unwrap_or(false),
         }
@@ -235,8 +246,12 @@ impl QueueDiscipline for ScriptedQueue {
             .then(|| records::task_record(&self.runner.script, item, item.mark))?;
         let value = Some(self.runner.call_pure("quantum", vec![task])?.value)
             .filter(|value| *value != ScriptValue::Unit)?;
-        let seconds =
-            self.runner.require_number("quantum", &value, 1e-6, "seconds above 0, or ()")?;
+        let seconds = self.runner.require_number(
+            "quantum",
+            &value,
+            1e-6,
+            phrase!("seconds above 0, or ()", "大于 0 的秒数或 ()"),
+        )?;
         Some(Duration((to_millionths(seconds) as u64).min(LONGEST_MICROS)))
     }
 

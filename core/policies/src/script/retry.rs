@@ -9,6 +9,7 @@ use super::{Role, Script, scripted_entry, to_millionths};
 use crate::retry::{PendingRetry, Schedule};
 use switchyard_base::interpreter::ScriptValue;
 use switchyard_base::policy::script::ScriptSupport;
+use switchyard_text::phrase;
 
 pub(crate) const SCRIPTED: ScriptSupport<Schedule> = ScriptSupport {
     entry: scripted_entry("Waits for as long as `delay(attempt)` of a script says, or gives up."),
@@ -37,7 +38,7 @@ impl ScriptedRetry {
             "delay",
             &Some(value).filter(|value| *value != ScriptValue::Unit)?,
             0.0,
-            "seconds from 0 up, or ()",
+            phrase!("seconds from 0 up, or ()", "非负的秒数或 ()"),
         )?;
         Some(to_millionths(seconds) as f64)
             .filter(|delay| *delay < time_left.min(switchyard_base::clock::LONGEST_MICROS as f64))

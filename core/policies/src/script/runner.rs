@@ -8,8 +8,9 @@ use std::sync::Arc;
 use switchyard_base::hint::{nearest_word, truncate_for_message};
 use switchyard_base::interpreter::{
     self, Call, CallResult, Function, Reply, Request, ScriptOutline, ScriptValue, State,
+    script_error,
 };
-use switchyard_text::localise;
+use switchyard_text::{Phrase, message};
 
 /// Base limit on the operations of one call.
 const OPERATIONS_MAX: u64 = 100_000;
@@ -43,9 +44,9 @@ pub(super) fn compile(role: Role, script: &Script) -> Result<ScriptOutline, Scri
         match named().next() {
             _ if named().any(|function| function.arguments == arguments.len()) => {}
             Some(function) => {
-                return Err(ScriptError::new(
+                return Err(script_error(
                     function.line,
-                    localise!(
+                    message!(
                         "this function must begin {signature}",
                         "这个函数的开头应为 {signature}"
                     ),
@@ -53,9 +54,9 @@ pub(super) fn compile(role: Role, script: &Script) -> Result<ScriptOutline, Scri
             }
             None if index == 0 => {
                 let missing = |line| {
-                    ScriptError::new(
+                    script_error(
                         line,
-                        localise!("the script must define {signature}", "脚本必须定义 {signature}"),
+                        message!("the script must define {signature}", "脚本必须定义 {signature}"),
                     )
                 };
                 let misspelt = outline.functions.iter().find(is_similar);
@@ -162,9 +163,9 @@ impl Runner {
                 return Some(returned);
             }
             Reply::Aborted(fault, _) | Reply::Failed(fault) => fault,
-            _ => ScriptError::new(
+            _ => script_error(
                 0,
-                localise!(
+                message!(
                     "{function} took too many operations at one moment of simulated time",
                     "{function} 在同一模拟时刻的运算次数过多"
                 ),
@@ -187,7 +188,7 @@ impl Runner {
         &self,
         function: &str,
         value: &ScriptValue,
-        expected: &str,
+        expected: Phrase,
     ) -> Option<T> {
         let value = match value {
             ScriptValue::Unit => "()".to_owned(),
@@ -201,9 +202,9 @@ impl Runner {
         };
         self.fail(
             function,
-            ScriptError::new(
+            script_error(
                 self.return_line.get(),
-                localise!(
+                message!(
                     "{function} returned {value}: expected {expected}",
                     "{function} 返回了 {value}：应为{expected}"
                 ),
@@ -217,7 +218,7 @@ impl Runner {
         function: &str,
         value: &ScriptValue,
         min: f64,
-        expected: &str,
+        expected: Phrase,
     ) -> Option<f64> {
         match *value {
             ScriptValue::Integer(number) if number as f64 >= min => Some(number as f64),

@@ -8,9 +8,10 @@
 use super::CodeExerciseRules;
 use super::turn_waits::{self, TurnWaits};
 use switchyard_base::clock::Time;
+use switchyard_base::interpreter::script_error;
 use switchyard_policies::script::{self, Script, ScriptError};
 use switchyard_scenario::{Bounds, RunConfig, Scenario};
-use switchyard_text::localise;
+use switchyard_text::{message, with_bilingual_error};
 use switchyard_world::expect::{self, ExpectationResult};
 use switchyard_world::world::World;
 
@@ -230,9 +231,10 @@ impl Trial {
     ) -> Result<Option<Vec<Option<f64>>>, ScriptError> {
         let start_run = || {
             script::compile_sliders(coding.role(), &judging.script)?;
-            World::from_config(&coding.config(&judging.script, self.seed))
+            let config = coding.config(&judging.script, self.seed);
+            with_bilingual_error(|| World::from_config(&config))
                 .map(Run::new)
-                .map_err(|problem| ScriptError::new(0, problem.to_string()))
+                .map_err(|problem| script_error(0, problem))
         };
         let mut run = judging.run.take().map_or_else(start_run, Ok)?;
         let Some(Measurement { done, values }) = measure(coding, &mut run, steps)? else {
@@ -241,9 +243,9 @@ impl Trial {
         };
         let needed = libm::ceil(self.baseline_completed * COMPLETED_PERCENT_MIN / 100.0);
         if done < needed {
-            return Err(ScriptError::new(
+            return Err(script_error(
                 0,
-                localise!(
+                message!(
                     "only {done} tasks were completed: expected at least {needed}",
                     "只完成了 {done} 个任务：至少应完成 {needed} 个"
                 ),
@@ -280,9 +282,9 @@ fn measure(
         return Err(halt.fault.clone());
     }
     if world.steps() >= STEPS_MAX {
-        return Err(ScriptError::new(
+        return Err(script_error(
             0,
-            localise!(
+            message!(
                 "the run took more than {STEPS_MAX} steps: the script is too slow",
                 "运行超过了 {STEPS_MAX} 步：脚本太慢"
             ),

@@ -3,7 +3,7 @@
 
 use crate::world::World;
 use switchyard_scenario::Note;
-use switchyard_text::localise;
+use switchyard_text::{message, with_bilingual_error};
 use switchyard_trace::trace::AnySink;
 
 /// The maximum number of skipped steps that get a note.
@@ -40,11 +40,11 @@ impl World {
     #[inline(never)]
     pub(in crate::world) fn on_script_step(&mut self, index: usize, sink: &mut AnySink<'_>) {
         let input = self.script[index].input.clone();
-        if let Err(cause) = self.try_input(&input, None, sink)
+        if let Err(cause) = with_bilingual_error(|| self.try_input(&input, None, sink))
             && index < self.skipped_steps.steps
             && self.skipped_steps.notes.len() < NOTES_MAX
         {
-            let reason = localise!(
+            let reason = message!(
                 "was skipped at {}, because {cause}",
                 "在 {} 被跳过，因为{cause}",
                 self.now
