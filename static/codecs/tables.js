@@ -1,6 +1,4 @@
-// Lets a page read workbooks and translate the notes on a table. Each call has a worker, which returns its memory when it ends.
-
-const isChinese = () => document.documentElement.lang.startsWith("zh");
+// Lets a page read workbooks and get the notes on a table. Each call has a worker, which returns its memory when it ends.
 
 /**
  * Reads the sheet of a workbook that holds tasks, or a history. The result is undefined for a file that is no workbook.
@@ -11,11 +9,11 @@ const isChinese = () => document.documentElement.lang.startsWith("zh");
 export const readSheet = (file, prefersHistory) => request({ file, prefersHistory });
 
 /**
- * Returns the notes in the page's language, or in English if the translations cannot be loaded.
- * @param {string[]} notes
+ * Returns the notes on how a table of jobs is read, in the page's language.
+ * @param {string} table
  * @returns {Promise<string[]>}
  */
-export const translate = async (notes) => (isChinese() && notes.length > 0 ? request({ notes }).catch(() => notes) : notes);
+export const tableNotes = (table) => request({ table });
 
 /** @param {object} message */
 function request(message) {
@@ -23,7 +21,7 @@ function request(message) {
   const reply = new Promise((resolve, reject) => {
     worker.addEventListener("message", ({ data }) => ("error" in data ? reject(new Error(data.error)) : resolve(data.value)));
     worker.addEventListener("error", () => reject(new Error("codecs/worker.js could not be loaded")));
-    worker.postMessage({ ...message, isChinese: isChinese() }, []);
+    worker.postMessage({ ...message, language: document.documentElement.lang }, []);
   });
   return reply.finally(() => worker.terminate());
 }

@@ -1,20 +1,20 @@
 // Answers one request of tables.js.
-import init, { readSheet, toChinese } from "./codecs.js";
+import init, { readSheet, selectLanguage, tableNotes } from "./codecs.js";
 
 /** The most bytes that are read of a file. A longer one is only recognised by its beginning. */
 const BYTES_MAX = 64_000_000;
 
-/** @param {{ isChinese: boolean } & ({ notes: string[] } | { file: Blob, prefersHistory: boolean })} request */
+/** @param {{ language: string } & ({ table: string } | { file: Blob, prefersHistory: boolean })} request */
 async function answer(request) {
   await init();
-  const translate = (/** @type {string} */ message) => (request.isChinese ? toChinese(message) : message);
-  if ("notes" in request) return { value: request.notes.map(translate) };
+  selectLanguage(request.language);
+  if ("table" in request) return { value: tableNotes(request.table) };
   const bytes = new Uint8Array(await request.file.slice(0, BYTES_MAX).arrayBuffer());
   try {
     const sheet = readSheet(bytes, request.prefersHistory);
-    return { value: sheet && { text: sheet.text, note: sheet.note && translate(sheet.note), isHistory: sheet.isHistory } };
+    return { value: sheet && { text: sheet.text, note: sheet.note, isHistory: sheet.isHistory } };
   } catch (error) {
-    return { error: translate(error instanceof Error ? error.message : String(error)) };
+    return { error: error instanceof Error ? error.message : String(error) };
   }
 }
 

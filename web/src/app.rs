@@ -81,6 +81,7 @@ use switchyard_picture::library::OpenResult;
 use switchyard_picture::player::Player;
 use switchyard_picture::text::{Lang, Text, pseudo_locale};
 use switchyard_picture::theme::Theme;
+use switchyard_text::{select_language, with_language};
 use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
 use yew::{Callback, Component, Context, DragEvent, Html, classes, html};
@@ -221,9 +222,12 @@ impl Component for App {
         let theme = Theme::from_key(&browser::load_stored("theme").unwrap_or_default());
         let mut ui =
             Ui { lang: Lang::from_tag(&lang), theme, layout: Layout::load(), ..Ui::default() };
+        select_language(ui.lang);
         let (mut player, embedding) = embedding::initial_player(&mut ui).unwrap_or_else(|| {
             (command_handling::initial_playground_player(&mut ui), Embedding::default())
         });
+        // The address of an embedded page may name another language.
+        select_language(ui.lang);
         if ui.embed.is_none() && browser::prefers_reduced_motion() {
             player.set_playing(false);
         }
@@ -345,7 +349,10 @@ impl Component for App {
             }
             Msg::HashChanged if self.ui.embed.is_some() => return false,
             Msg::HashChanged => self.open_current_url(cx),
-            Msg::HostCommand(id, command) => self.execute_host_command(cx, id, command),
+            // Programs read the answers to the host page, so their errors are always in English.
+            Msg::HostCommand(id, command) => {
+                with_language(Lang::En, || self.execute_host_command(cx, id, command))
+            }
             Msg::FromSearchWorker(message) => self.on_search_message(message),
             Msg::FromSweepWorker(message) => self.on_sweep_message(message),
         }

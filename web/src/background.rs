@@ -20,6 +20,7 @@ use switchyard_browser::Worker;
 use switchyard_picture::library::{self, OpenError, OpenResult};
 use switchyard_picture::race::{LaneChoice, lane_settings};
 use switchyard_picture::worker::{PLAYGROUND_WORKER_NAME, WorkerRequest, file};
+use switchyard_text::{Message, selected_language};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
@@ -79,7 +80,7 @@ pub enum SweepStatus {
     /// A sweep that has ended, with its results.
     Done(Rc<Curves>),
     /// A failed sweep, with the error message.
-    Failed(String),
+    Failed(Message),
 }
 
 impl SweepStatus {
@@ -115,10 +116,12 @@ impl BackgroundWorker {
             )),
             Some(Ok(WorkerMessage::Ready)) => {}
             Some(Ok(message)) => message_callback.emit(message),
-            Some(Err(error)) => message_callback.emit(WorkerMessage::Failed(error.to_string())),
+            Some(Err(error)) => {
+                message_callback.emit(WorkerMessage::Failed(Message::verbatim(error.to_string())))
+            }
         };
         Worker::start(PLAYGROUND_WORKER_NAME, on_message, move |message| {
-            error_callback.emit(WorkerMessage::Failed(message))
+            error_callback.emit(WorkerMessage::Failed(Message::verbatim(message)))
         })
         .map(Self)
     }
@@ -191,7 +194,9 @@ pub async fn parse_file(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -
     let (resolve, reject) = settle.expect("a promise calls its executor at once");
     let callback = Callback::from(move |message| match message {
         WorkerMessage::Written(text) => drop(resolve.call1(&JsValue::NULL, &text.into())),
-        WorkerMessage::Failed(error) => drop(reject.call1(&JsValue::NULL, &error.into())),
+        WorkerMessage::Failed(error) => {
+            drop(reject.call1(&JsValue::NULL, &error.to_string().into()))
+        }
         WorkerMessage::Ready
         | WorkerMessage::Progress(..)
         | WorkerMessage::Tried(..)
@@ -199,7 +204,7 @@ pub async fn parse_file(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -
     });
     let worker = BackgroundWorker::new(&callback)?;
     worker.request(
-        &WorkerRequest::Open(name.to_owned(), columns.cloned()),
+        &WorkerRequest::Open(name.to_owned(), columns.cloned(), selected_language()),
         [Uint8Array::from(bytes).into()],
     )?;
     let text = |value: JsValue| value.as_string().unwrap_or_default();

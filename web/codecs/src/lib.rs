@@ -9,10 +9,17 @@ mod table;
 mod zip;
 
 pub use self::gif::Gif;
-pub use self::table::{Sheet, read_sheet, to_chinese};
+pub use self::table::{Sheet, read_sheet, table_notes};
 pub use self::zip::Zip;
 use switchyard_import::ForeignFile;
+use switchyard_text::{Language, select_language};
 use wasm_bindgen::prelude::{JsError, wasm_bindgen};
+
+/// Selects the language of errors and notes by a tag such as `zh-CN`.
+#[wasm_bindgen(js_name = selectLanguage)]
+pub fn select_language_by_tag(tag: &str) {
+    select_language(Language::from_tag(tag));
+}
 
 /// Returns the maximum input size of [`class_text`], in bytes.
 #[wasm_bindgen(js_name = archiveMax)]

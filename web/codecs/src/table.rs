@@ -3,7 +3,7 @@
 use switchyard_import::ForeignFile;
 use switchyard_import::table::{ColumnMap, sheet_note};
 use switchyard_office::{TableContent, read_table};
-use switchyard_picture::text::{Lang, TranslateError as _};
+use switchyard_playground::jobs::table::{PastedTable, TimeUnit};
 use wasm_bindgen::prelude::{JsError, wasm_bindgen};
 
 /// The chosen sheet of a workbook.
@@ -33,9 +33,9 @@ pub fn read_sheet(bytes: &[u8], prefers_history: bool) -> Result<Option<Sheet>, 
     }))
 }
 
-/// Translates a file parser's note or error into Chinese, for pages whose programs do not include
-/// those translations.
-#[wasm_bindgen(js_name = toChinese)]
-pub fn to_chinese(message: &str) -> String {
-    Lang::Zh.translate_error(message)
+/// Returns the notes on how a homework's table of jobs is read. The ES module, which makes the
+/// homework, has them only in English.
+#[wasm_bindgen(js_name = tableNotes)]
+pub fn table_notes(text: &str) -> Vec<String> {
+    PastedTable::read(text, TimeUnit::Seconds).notes
 }

@@ -9,6 +9,7 @@ use switchyard::race::{self, Curves, Setting};
 use switchyard::scenario::{RunConfig, from_text};
 use switchyard_picture::library;
 use switchyard_picture::worker::{WorkerJob, WorkerMessage, WorkerRequest, file};
+use switchyard_text::{Language, Message, selected_language, with_bilingual_error, with_language};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 
@@ -19,12 +20,15 @@ const PROGRESS_INTERVAL_MS: f64 = 80.0;
 
 /// Starts handling the page's jobs and requests.
 pub fn serve() {
-    std::panic::set_hook(Box::new(|info| post_message(&WorkerMessage::Failed(info.to_string()))));
+    std::panic::set_hook(Box::new(|info| {
+        post_message(&WorkerMessage::Failed(Message::verbatim(info.to_string())))
+    }));
     listen(|message| {
         let Some(text) = message.as_string() else {
             return spawn_local(answer(message.unchecked_into()));
         };
-        reply(from_text(&text).map_err(|error| error.to_string()).and_then(run_job));
+        let job = from_text(&text).map_err(|error| Message::verbatim(error.to_string()));
+        reply(job.and_then(run_job));
     });
     post_message(&WorkerMessage::Ready);
 }
@@ -33,7 +37,7 @@ fn post_message(message: &WorkerMessage) {
     post(&serde_json::to_string(message).unwrap_or_default().into());
 }
 
-fn reply(outcome: Result<WorkerMessage, String>) {
+fn reply(outcome: Result<WorkerMessage, Message>) {
     match outcome.unwrap_or_else(WorkerMessage::Failed) {
         WorkerMessage::Written(text) => post(&Array::of1(&text.into())),
         message => post_message(&message),
@@ -47,28 +51,36 @@ async fn answer(message: Array) {
             cluster::reply(question, message.iter().skip(1).map(JsCast::unchecked_into).collect())
                 .await
         }
-        Ok(WorkerRequest::Open(name, columns)) => {
+        Ok(WorkerRequest::Open(name, columns, language)) => {
             let bytes = message.get(1).unchecked_into::<Uint8Array>().to_vec();
-            Ok(file::encode(library::open(&name, &bytes, columns.as_ref())))
+            Ok(file::encode(with_language(language, || {
+                library::open(&name, &bytes, columns.as_ref())
+            })))
         }
         Err(error) => Err(error.to_string()),
     };
-    reply(written.map(WorkerMessage::Written));
+    reply(written.map(WorkerMessage::Written).map_err(Message::verbatim));
 }
 
-fn run_job(job: WorkerJob) -> Result<WorkerMessage, String> {
+fn run_job(job: WorkerJob) -> Result<WorkerMessage, Message> {
     match job {
         WorkerJob::Sweep { scenario, additions, settings, rhos, seeds } => {
-            sweep(&RunConfig::new(*scenario, additions), &settings, rhos, seeds)
+            let config = RunConfig::new(*scenario, additions);
+            // A sweep is deterministic, so it fails at the same point in both languages.
+            with_bilingual_error(|| sweep(&config, &settings, rhos.clone(), seeds))
                 .map(WorkerMessage::Done)
         }
-        WorkerJob::Trial(scenario, additions, plan, trial) => {
-            Ok(WorkerMessage::Tried(trial, plan.run(RunConfig::new(*scenario, additions), trial)))
+        WorkerJob::Trial(scenario, additions, plan, trial, language) => {
+            let config = RunConfig::new(*scenario, additions);
+            Ok(WorkerMessage::Tried(trial, with_language(language, || plan.run(config, trial))))
         }
-        WorkerJob::Write(request) => request.render().map(WorkerMessage::Written),
+        WorkerJob::Write(request) => {
+            request.render().map(WorkerMessage::Written).map_err(Message::verbatim)
+        }
         WorkerJob::Frames { request, times_us: times } => {
             request
-                .frames(times.into_iter().map(Time))?
+                .frames(times.into_iter().map(Time))
+                .map_err(Message::verbatim)?
                 .for_each(|frame| reply(Ok(WorkerMessage::Written(frame))));
             Ok(WorkerMessage::Ready)
         }
@@ -84,9 +96,11 @@ fn sweep(
 ) -> Result<Curves, String> {
     let sweep = race::Sweep::from_config(config, settings, rhos, seeds);
     let mut sweep = sweep.map_err(|error| error.to_string())?;
+    // The repetition of a failed sweep in Chinese must not move the progress bar back.
+    let reports_progress = selected_language() == Language::En;
     let mut last_report_ms = js_sys::Date::now();
     while !sweep.advance(STEPS_PER_BATCH).map_err(|error| error.to_string())? {
-        if js_sys::Date::now() - last_report_ms > PROGRESS_INTERVAL_MS {
+        if reports_progress && js_sys::Date::now() - last_report_ms > PROGRESS_INTERVAL_MS {
             last_report_ms = js_sys::Date::now();
             post_message(&WorkerMessage::Progress(sweep.progress(), sweep.curves()));
         }

@@ -3,7 +3,7 @@
 //! A scenario is parsed before the running simulation is touched. A failure is reported as an
 //! [`OpenError`] with its position.
 
-use crate::text::{Lang, SCENARIO_GROUPS, Text, TranslateError as _, scenario_group};
+use crate::text::{Lang, SCENARIO_GROUPS, Text, scenario_group};
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use switchyard::builtin::{self, TITLES};
@@ -157,7 +157,8 @@ pub fn probe_for_script(text: &str) {
     }
 }
 
-/// Formats `error` with its position and path, in `lang`.
+/// Formats `error` with its position and path. Only the position follows `lang`: the message is in
+/// the language that was selected when the error arose.
 pub fn describe_error(lang: Lang, error: &OpenError) -> String {
     let position = match error.position {
         Some((line, column)) => {
@@ -165,7 +166,7 @@ pub fn describe_error(lang: Lang, error: &OpenError) -> String {
         }
         None => String::new(),
     };
-    let parts = [position, error.path.clone(), lang.translate_error(&error.message)];
+    let parts = [position, error.path.clone(), error.message.clone()];
     parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(": ")
 }
 

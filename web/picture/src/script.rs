@@ -9,13 +9,14 @@ pub mod comparison;
 pub mod comparison_text;
 
 use crate::numbers::format_time;
-use crate::text::{Lang, Text, TranslateError as _};
+use crate::text::{Lang, Text};
 use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::scenario::{RunConfig, Scenario};
 use switchyard::script::{self, Role, Script, ScriptError, Slider};
 use switchyard::session::Session;
 use switchyard::subject::PictureKind;
+use switchyard_text::with_language;
 
 /// The number of steps for which an edited script is tested before it replaces the running one.
 const TRIAL_STEPS: u64 = 40_000;
@@ -122,7 +123,7 @@ pub fn trial_run_error(config: &RunConfig) -> Option<ScriptError> {
 
 /// Formats a script error as a sentence with its line number.
 pub fn describe_script_error(lang: Lang, fault: &ScriptError) -> String {
-    let message = lang.translate_error(&fault.message_with_suggestion());
+    let message = with_language(lang, || fault.message_with_suggestion());
     if fault.line == 0 {
         message
     } else {

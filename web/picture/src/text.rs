@@ -1,10 +1,10 @@
 //! The page's user-visible text, in English and Simplified Chinese.
 //!
 //! [`page`] is the catalogue, with one entry for each string. [`policy`] translates the English
-//! names in the core's policy tables, [`glossary`] defines labels, [`class`] translates the class
-//! names of built-in scenarios, and [`errors`] translates the core's errors. Placeholders are
-//! numbered (`{0}`, `{1}`), so that each language can order them as its grammar requires.
-//! User-written names of nodes, tasks and scenarios are not translated.
+//! names in the core's policy tables, [`glossary`] defines labels, and [`class`] translates the
+//! class names of built-in scenarios. Placeholders are numbered (`{0}`, `{1}`), so that each
+//! language can order them as its grammar requires. User-written names of nodes, tasks and
+//! scenarios are not translated.
 
 /// Defines a table of texts for built-in scenarios, and a function `get` that looks one up by the
 /// scenario's key.
@@ -26,14 +26,12 @@ mod unfinished_work;
 mod protocol;
 mod scenario;
 mod script;
-mod errors;
 pub mod pseudo_locale;
 
 use switchyard_diagram::Template;
 pub(crate) use switchyard_diagram::fill_template;
 
 pub use class::class_name;
-pub use errors::TranslateError;
 pub use glossary::glossary_definition;
 pub use headline::scenario_headline;
 pub use page::Text;

@@ -15,6 +15,7 @@ use switchyard::race::{
     Curves, MinimumSearchOutcome, MinimumSearchPlan, MinimumSearchTrial, Setting,
 };
 use switchyard::scenario::{Additions, Scenario};
+use switchyard_text::{Language, Message};
 
 /// The name of the web worker, from which the engine recognises that it serves the playground.
 pub const PLAYGROUND_WORKER_NAME: &str = "playground";
@@ -36,8 +37,8 @@ pub enum WorkerJob {
         seeds: u32,
     },
     /// One trial of a search for the smallest count that meets a goal, with the scenario and its
-    /// `Additions`.
-    Trial(Box<Scenario>, Additions, MinimumSearchPlan, MinimumSearchTrial),
+    /// `Additions`. An error is in the given language.
+    Trial(Box<Scenario>, Additions, MinimumSearchPlan, MinimumSearchTrial, Language),
     /// An export of a figure or of a run's data, returned as a [`WorkerMessage::Written`].
     Write(ExportRequest),
     /// The frames of a video clip, each returned as a [`WorkerMessage::Written`].
@@ -57,8 +58,8 @@ pub enum WorkerRequest {
     /// A question about a Kubernetes cluster.
     Cluster(cluster::ClusterQuestion),
     /// A request to read a scenario from the named file, whose bytes follow. If a `ColumnMap` is
-    /// given, the file is read as a table.
-    Open(String, Option<ColumnMap>),
+    /// given, the file is read as a table. Errors and notes are in the given language.
+    Open(String, Option<ColumnMap>, Language),
 }
 
 /// A message from the worker to the page.
@@ -75,5 +76,5 @@ pub enum WorkerMessage {
     /// The content of an export, or the answer to a [`WorkerRequest`].
     Written(String),
     /// The error message of a failed job.
-    Failed(String),
+    Failed(Message),
 }

@@ -12,7 +12,7 @@ use std::rc::Rc;
 use switchyard::race::MinimumSearchPlan;
 use switchyard_picture::builder::{Edit, RunOutcome, TEMPLATES, TieredSystem};
 use switchyard_picture::library::{OpenError, describe_error};
-use switchyard_picture::text::{Text, TranslateError as _};
+use switchyard_picture::text::Text;
 use yew::Context;
 
 impl App {
@@ -150,7 +150,7 @@ impl App {
         let Some(pool) = &mut self.search_pool else { return };
         let result = match message {
             WorkerMessage::Tried(trial, outcome) => pool.on_trial_finished(trial, outcome),
-            WorkerMessage::Failed(error) => Err(error),
+            WorkerMessage::Failed(error) => Err(error.into()),
             _ => return,
         };
         match result {
@@ -164,8 +164,7 @@ impl App {
     }
 
     fn fail_search(&mut self, error: &str) {
-        let title =
-            self.ui.lang.translate_with(Text::SweepFailed, &[&self.ui.lang.translate_error(error)]);
+        let title = self.ui.lang.translate_with(Text::SweepFailed, &[error]);
         self.ui_mut().banner = Some(Banner::error(title, String::new()));
         self.with_builder(|builder| builder.search = None);
     }

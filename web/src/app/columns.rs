@@ -52,10 +52,8 @@ impl App {
         // The notice about unused columns has the button that chooses them.
         if !notes.is_empty() || matches!(title, Text::ColumnsUnused) {
             let lang = self.ui.lang;
-            self.ui_mut().banner = Some(Banner::notice(
-                lang.translate(title).to_owned(),
-                summarise_messages(lang, notes),
-            ));
+            self.ui_mut().banner =
+                Some(Banner::notice(lang.translate(title).to_owned(), summarise_messages(notes)));
         }
     }
 

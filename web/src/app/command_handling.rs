@@ -22,8 +22,9 @@ use switchyard_picture::library::{self, OpenError, describe_error};
 use switchyard_picture::panel::{self, Tab};
 use switchyard_picture::player::Player;
 use switchyard_picture::share::FRAGMENT_LENGTH_MAX;
-use switchyard_picture::text::{Text, TranslateError as _};
+use switchyard_picture::text::Text;
 use switchyard_picture::theme::Theme;
+use switchyard_text::select_language;
 use wasm_bindgen_futures::spawn_local;
 use yew::Context;
 
@@ -63,7 +64,6 @@ pub fn initial_playground_player(ui: &mut Ui) -> Player {
         match share::open_fragment(&fragment) {
             Ok(loaded) => return apply_loaded_link(ui, loaded),
             Err(detail) => {
-                let detail = ui.lang.translate_error(&detail);
                 ui.banner =
                     Some(Banner::error(ui.lang.translate(Text::LinkFailed).to_owned(), detail));
             }
@@ -91,12 +91,8 @@ fn builtin_index_of(key: &str) -> Option<usize> {
 /// Opens the exercise with the key or link `key` and returns a player at its start. Returns `None`
 /// if the exercise cannot be run, and also shows a banner if it cannot be found or parsed.
 fn open_exercise(ui: &mut Ui, key: &str) -> Option<Player> {
-    let opened = ActiveExercise::parse(key).map_err(|detail| {
-        Banner::error(
-            ui.lang.translate(Text::LinkFailed).to_owned(),
-            ui.lang.translate_error(&detail),
-        )
-    });
+    let opened = ActiveExercise::parse(key)
+        .map_err(|detail| Banner::error(ui.lang.translate(Text::LinkFailed).to_owned(), detail));
     let exercise = opened.map_err(|banner| ui.banner = Some(banner)).ok()?;
     let mut player = Player::new(exercise.assignment.config()).ok()?;
     player.open_exercise_at(exercise.assignment.file().at);
@@ -311,6 +307,7 @@ impl App {
 
     fn switch_language(&mut self) {
         self.ui_mut().lang = self.ui.lang.other();
+        select_language(self.ui.lang);
         browser::store("lang", self.ui.lang.tag());
         self.apply_theme();
     }
@@ -533,7 +530,6 @@ impl App {
             }
             Err(detail) => {
                 let title = self.ui.lang.translate(Text::LinkFailedHere).to_owned();
-                let detail = self.ui.lang.translate_error(&detail);
                 self.ui_mut().banner = Some(Banner::error(title, detail));
                 false
             }

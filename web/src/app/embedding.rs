@@ -22,7 +22,8 @@ use switchyard_picture::embed::host_messages::{HostCommand, event_lines};
 use switchyard_picture::player::Player;
 use switchyard_picture::share::ViewRequest;
 use switchyard_picture::subject::Picture;
-use switchyard_picture::text::{Lang, Text, TranslateError as _};
+use switchyard_picture::text::{Lang, Text};
+use switchyard_text::{with_bilingual_error, with_language};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, MessageEvent};
 use yew::{Context, Html, MouseEvent, TargetCast, html};
@@ -45,16 +46,17 @@ pub fn initial_player(ui: &mut Ui) -> Option<(Player, Embedding)> {
 }
 
 fn start_player(ui: &mut Ui) -> (Player, Embedding) {
-    let options = page_url::embed_options()
-        .map(|options| EmbedOptions { student: Some(page_url::student_id()), ..options });
-    let opened = options.and_then(|options| options.open().map(|opened| (opened, options)));
+    let opened = with_bilingual_error(|| {
+        let options =
+            EmbedOptions { student: Some(page_url::student_id()), ..page_url::embed_options()? };
+        options.open().map(|opened| (opened, options))
+    });
     let ((player, view), options) = match opened {
         Ok(opened) => opened,
         Err(detail) => {
-            host_messages::post(&[("event", "error".into()), ("message", (&*detail).into())]);
-            let detail = ui.lang.translate_error(&detail);
+            host_messages::post(&[("event", "error".into()), ("message", detail.english().into())]);
             ui.banner =
-                Some(Banner::error(ui.lang.translate(Text::EmbedFailed).to_owned(), detail));
+                Some(Banner::error(ui.lang.translate(Text::EmbedFailed).to_owned(), detail.into()));
             let defaults =
                 EmbedOptions::read(|_| None).expect("an address without parameters is a good one");
             (defaults.open().expect("a test begins every built-in scenario"), defaults)
@@ -121,7 +123,7 @@ pub fn host_command_listener(cx: &Context<App>) -> Option<EventListener> {
     let window = browser::window()?;
     Some(EventListener::new(&window, "message", move |event| {
         let Some(event) = event.dyn_ref::<MessageEvent>() else { return };
-        match host_messages::parse_request(event) {
+        match with_language(Lang::En, || host_messages::parse_request(event)) {
             Some((id, Ok(command))) => link.send_message(Msg::HostCommand(id, command)),
             Some((id, Err(error))) => host_messages::post_result(id, Err(error)),
             None => {}

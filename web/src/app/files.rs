@@ -12,7 +12,7 @@ use switchyard::exercise::Assignment;
 use switchyard::import::UnsupportedFormat;
 use switchyard::import::table::{ColumnChooser, ColumnMap};
 use switchyard_picture::library::{self, OpenResult};
-use switchyard_picture::text::{Lang, Text, TranslateError as _};
+use switchyard_picture::text::Text;
 use yew::Context;
 
 impl App {
@@ -115,28 +115,21 @@ impl App {
             self.show_toast(cx, self.ui.lang.translate_with(Text::Opened, &[name]))
         } else {
             let title = self.ui.lang.translate_with(Text::OpenedWithNotes, &[name]);
-            self.ui_mut().banner =
-                Some(Banner::notice(title, summarise_messages(self.ui.lang, &ignored)));
+            self.ui_mut().banner = Some(Banner::notice(title, summarise_messages(&ignored)));
         }
         self.offer_column_mapping(mapping);
     }
 
     pub(super) fn show_file_error(&mut self, name: &str, detail: &str) {
         let title = self.ui.lang.translate_with(Text::FileFailed, &[name]);
-        let detail = self.ui.lang.translate_error(detail);
-        self.ui_mut().banner = Some(Banner::error(title, detail));
+        self.ui_mut().banner = Some(Banner::error(title, detail.to_owned()));
     }
 }
 
-/// Translates and joins the first few `messages`, and appends the number of omitted ones.
-pub(super) fn summarise_messages(lang: Lang, messages: &[String]) -> String {
+/// Joins the first few `messages`, and appends the number of omitted ones.
+pub(super) fn summarise_messages(messages: &[String]) -> String {
     const MESSAGES_MAX: usize = 6;
     let omitted_count = messages.len().saturating_sub(MESSAGES_MAX);
-    let shown = messages
-        .iter()
-        .take(MESSAGES_MAX)
-        .map(|message| lang.translate_error(message))
-        .collect::<Vec<_>>()
-        .join("; ");
+    let shown = messages[..messages.len() - omitted_count].join("; ");
     if omitted_count > 0 { format!("{shown}; … +{omitted_count}") } else { shown }
 }

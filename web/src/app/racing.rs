@@ -13,7 +13,8 @@ use switchyard::scenario::{Binding, Policies, Scenario};
 use switchyard_picture::library;
 use switchyard_picture::race::{LANES_MAX, LANES_MIN, LaneChoice};
 use switchyard_picture::script::{comparison, scripted_role};
-use switchyard_picture::text::{Text, TranslateError as _};
+use switchyard_picture::text::Text;
+use switchyard_text::{Message, with_bilingual_error};
 use yew::Context;
 
 /// Preset lanes for built-in scenarios: the scenario's key, and the policy overrides of each lane.
@@ -150,10 +151,7 @@ impl App {
     pub(super) fn restart_race(&mut self) -> bool {
         let Some(race) = &self.ui.race else { return true };
         let Err(error) = self.player.begin_race(&race.lane_choices) else { return true };
-        let title = self.ui.lang.translate_with(
-            Text::RefusedAction,
-            &[&self.ui.lang.translate_error(&error.to_string())],
-        );
+        let title = self.ui.lang.translate_with(Text::RefusedAction, &[&error.to_string()]);
         self.ui_mut().banner = Some(Banner::error(title, String::new()));
         false
     }
@@ -217,8 +215,12 @@ impl App {
             }
             SweepRequest::Start => {
                 let on_message = cx.link().callback(Msg::FromSweepWorker);
-                let job = race.sweep_plan.job(config, &race.lane_choices);
-                match job.and_then(|job| BackgroundWorker::start(&job, &on_message)) {
+                let job = with_bilingual_error(|| {
+                    race.sweep_plan.job(config.clone(), &race.lane_choices)
+                });
+                match job.and_then(|job| {
+                    BackgroundWorker::start(&job, &on_message).map_err(Message::verbatim)
+                }) {
                     Ok(background) => {
                         race.sweep = SweepStatus::Running(0.0, Rc::new(Curves::default()));
                         self.sweep_worker = Some(background);

@@ -9,11 +9,13 @@ use crate::state::{Banner, SelectedItem, Ui};
 use crate::{browser, page_url};
 use std::rc::Rc;
 use switchyard::clock::Time;
+use switchyard::interpreter::script_error;
 use switchyard::scenario::{RunConfig, Scenario};
 use switchyard::script::{Role, Script, ScriptError};
 use switchyard_picture::player::Player;
 use switchyard_picture::script::{compile, infer_role, sample_scenario, trial_run_error};
 use switchyard_picture::text::Text;
+use switchyard_text::with_bilingual_error;
 
 /// Returns the player for a URL with a `write` parameter, running `requested` or else the role's
 /// sample scenario. Returns `None` if `key` is not a role or the role has no effect in the
@@ -188,7 +190,9 @@ impl App {
         let was_playing = self.player.is_playing();
         let speed = self.player.speed_override();
         let at = self.player.target_time();
-        self.player.load(scenario).map_err(|message| ScriptError::new(0, message))?;
+        let config: RunConfig = scenario.into();
+        with_bilingual_error(|| self.player.load(config.clone()))
+            .map_err(|message| script_error(0, message))?;
         if let Some(speed) = speed {
             self.player.set_speed(speed);
         }

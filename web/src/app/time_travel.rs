@@ -9,8 +9,9 @@ use switchyard::ids::Seq;
 use switchyard::predicate::EventCategory;
 use switchyard::session::{ActionRejected, BranchId};
 use switchyard::trace::Site;
-use switchyard_picture::text::{Text, TranslateError as _};
+use switchyard_picture::text::Text;
 use switchyard_picture::{timeline, wording};
+use switchyard_text::with_bilingual_error;
 use yew::Context;
 
 /// Time limit for finding the target event of a jump, in milliseconds.
@@ -68,8 +69,15 @@ impl App {
     }
 
     pub(super) fn add_breakpoint(&mut self, condition: String) {
-        let error = self.player.stop_when(&condition).err();
-        self.ui_mut().breakpoint_parse_error = error.map(|error| (condition, error));
+        let mut span = 0..0;
+        let added = with_bilingual_error(|| {
+            self.player.stop_when(&condition).map_err(|error| {
+                span = error.at..error.at + error.length;
+                error.message
+            })
+        });
+        self.ui_mut().breakpoint_parse_error =
+            added.err().map(|message| (condition, span, message));
     }
 
     /// Seeks to the event `seq` and shows its causes.
@@ -137,10 +145,7 @@ impl App {
     /// Shows an error banner if `result` is a rejection.
     pub(super) fn report_rejection(&mut self, result: Result<(), ActionRejected>) {
         if let Err(rejected) = result {
-            let title = self
-                .ui
-                .lang
-                .translate_with(Text::RefusedAction, &[&self.ui.lang.translate_error(&rejected.0)]);
+            let title = self.ui.lang.translate_with(Text::RefusedAction, &[&rejected.0]);
             self.ui_mut().banner = Some(Banner::error(title, String::new()));
         }
     }

@@ -6,6 +6,7 @@ use switchyard::race::{
     MinimumSearch, MinimumSearchOutcome, MinimumSearchPlan, MinimumSearchTrial,
 };
 use switchyard::scenario::RunConfig;
+use switchyard_text::selected_language;
 use yew::Callback;
 
 /// Maximum number of web workers, which is limited because each holds a copy of the engine.
@@ -76,6 +77,7 @@ impl SearchPool {
                 config.additions,
                 self.plan.clone(),
                 trial,
+                selected_language(),
             ))?;
             *running = Some(trial);
         }

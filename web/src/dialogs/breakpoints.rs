@@ -5,7 +5,7 @@ use crate::state::{Command, Direction, Scene};
 use crate::widgets::dialog::Modal;
 use crate::widgets::icons::icon;
 use switchyard::predicate::EventCategory;
-use switchyard_picture::text::{Text, TranslateError as _};
+use switchyard_picture::text::Text;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, SubmitEvent, component, html, use_node_ref};
 
@@ -70,9 +70,9 @@ pub fn BreakpointsDialog(scene: &Scene) -> Html {
                 <button class="plain main" type="submit" data-testid="stop-add">{ scene.translate(Text::BreakpointAdd) }</button>
             </form>
             <div id="stop-mistake" role="status">
-                if let Some((text, error)) = error {
-                    <p class="bad" data-testid="stop-mistake">{ scene.fill(Text::BreakpointErrorAt, &[&error.at.to_string(), &scene.ui.lang.translate_error(&error.message)]) }</p>
-                    <pre class="stop-text" aria-hidden="true">{ highlight_error(text, error.at, error.length) }</pre>
+                if let Some((text, span, message)) = error {
+                    <p class="bad" data-testid="stop-mistake">{ scene.fill(Text::BreakpointErrorAt, &[&span.start.to_string(), message.get(scene.ui.lang)]) }</p>
+                    <pre class="stop-text" aria-hidden="true">{ highlight_error(text, span.start, span.len()) }</pre>
                 }
             </div>
             <p class="stop-examples"><span class="soft">{ scene.translate(Text::BreakpointExamples) }</span>{ for EXAMPLES.map(example) }</p>

@@ -457,7 +457,7 @@ impl EmbedDialog {
                 // A failed worker may have terminated, so let the next request start a new one.
                 self.pending_count = 0;
                 self.worker = None;
-                self.error = Some(error);
+                self.error = Some(error.into());
             }
             WorkerMessage::Ready
             | WorkerMessage::Progress(..)

@@ -241,7 +241,7 @@ impl ExportDialog {
                 // A failed worker may have terminated, so let the next request start a new one.
                 self.pending.clear();
                 self.worker = None;
-                self.error = Some(error);
+                self.error = Some(error.into());
             }
             WorkerMessage::Ready
             | WorkerMessage::Progress(..)

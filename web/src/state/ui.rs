@@ -13,15 +13,17 @@ use super::present::Presentation;
 use super::race::Race;
 use super::script::EditorState;
 use super::selection::{SelectedItem, Selection};
+use std::ops::Range;
 use std::rc::Rc;
 use switchyard::ids::Seq;
-use switchyard::predicate::{EventCategory, ParseError};
+use switchyard::predicate::EventCategory;
 use switchyard_picture::embed_layout::EmbedLayout;
 use switchyard_picture::frame::Frame;
 use switchyard_picture::library;
 use switchyard_picture::panel::Tab;
 use switchyard_picture::text::{Lang, Text, scenario_title};
 use switchyard_picture::theme::Theme;
+use switchyard_text::Message;
 
 /// The part of the page shown on a phone, which fits only one at a time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -177,8 +179,8 @@ pub struct Ui {
     pub race: Option<Race>,
     /// The category of events that the jump actions seek to.
     pub jump_target: EventCategory,
-    /// A breakpoint condition that failed to parse, with the error.
-    pub breakpoint_parse_error: Option<(String, ParseError)>,
+    /// A breakpoint condition that failed to parse, the offending characters, and the error.
+    pub breakpoint_parse_error: Option<(String, Range<usize>, Message)>,
 }
 
 impl Ui {

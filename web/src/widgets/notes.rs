@@ -3,7 +3,7 @@
 
 use crate::state::{Mode, Scene};
 use switchyard::scenario::Note;
-use switchyard_picture::text::{Lang, Text, TranslateError as _};
+use switchyard_picture::text::{Lang, Text};
 use switchyard_text::capitalised;
 use yew::{Html, html};
 
@@ -31,9 +31,7 @@ fn collapsible_bar(scene: &Scene) -> Html {
     // the problem.
     let (title, paths) =
         match scene.frame.unused_setting_notes.iter().find(|note| note.path.is_empty()) {
-            Some(warning) => {
-                (headline(&scene.ui.lang.translate_error(&warning.reason)), String::new())
-            }
+            Some(warning) => (headline(warning.reason_in(scene.ui.lang)), String::new()),
             None => (scene.translate(Text::NoEffect).to_owned(), paths.join(", ")),
         };
     html! {
@@ -53,7 +51,8 @@ fn headline(reason: &str) -> String {
 
 /// Renders each note's setting and reason, or nothing if there are no notes.
 pub fn list(lang: Lang, notes: &[Note], testid: &str) -> Html {
-    let item = |note: &Note| html! { <li><code>{ &note.path }</code>{ " " }{ lang.translate_error(&note.reason) }</li> };
+    let item =
+        |note: &Note| html! { <li><code>{ &note.path }</code>{ " " }{ note.reason_in(lang) }</li> };
     html! {
         if !notes.is_empty() {
             // The list may scroll, so it must be focusable.

@@ -3,7 +3,8 @@
 use std::cell::RefCell;
 use switchyard::cluster::{self, ClusterError, DUMP_LIMIT, File, Snapshot};
 use switchyard_browser::read;
-use switchyard_picture::worker::cluster::{ClusterAnswer, ClusterQuestion};
+use switchyard_picture::worker::cluster::{ClusterAnswer, ClusterQuestion, QueryFailure};
+use switchyard_text::{Message, with_bilingual_error};
 
 thread_local! {
     static LAST_SNAPSHOT: RefCell<Option<(Vec<File>, Snapshot)>> = const { RefCell::new(None) };
@@ -22,12 +23,12 @@ pub async fn reply(
             read(vec![File { name: "shop.yaml".to_owned(), bytes: cluster::EXAMPLE.into() }])
         }
         ClusterQuestion::ReadLink(link) => {
-            cluster::from_link(&link).and_then(|file| read(vec![file]))
+            attempt(|| cluster::from_link(&link)).and_then(|file| read(vec![file]))
         }
         ClusterQuestion::ReadFiles => read_attachments(attached).await.and_then(read),
         question => LAST_SNAPSHOT.with_borrow(|cached| {
             let (files, snapshot) = cached.as_ref().ok_or("no cluster was read")?;
-            Ok::<_, String>(answer(files, snapshot, &question))
+            Ok::<_, String>(attempt(|| answer(files, snapshot, &question)))
         })?,
     };
     serde_json::to_string(&answer.unwrap_or_else(ClusterAnswer::Refused))
@@ -36,14 +37,14 @@ pub async fn reply(
 
 /// Reads the attached files. Stops once their total size exceeds `DUMP_LIMIT`, which the core then
 /// reports as an error.
-async fn read_attachments(attached: Vec<web_sys::File>) -> Result<Vec<File>, ClusterError> {
+async fn read_attachments(attached: Vec<web_sys::File>) -> Result<Vec<File>, QueryFailure> {
     let mut files = Vec::new();
     let mut size = 0;
     for file in attached {
         let name = file.name();
-        let bytes = read::bytes(file)
-            .await
-            .map_err(|problem| ClusterError::File { name: name.clone(), problem })?;
+        let bytes = read::bytes(file).await.map_err(|problem| {
+            QueryFailure::File(Message::verbatim(format!("{name}: {problem}")))
+        })?;
         size += bytes.len();
         files.push(File { name, bytes });
         if size > DUMP_LIMIT {
@@ -53,8 +54,8 @@ async fn read_attachments(attached: Vec<web_sys::File>) -> Result<Vec<File>, Clu
     Ok(files)
 }
 
-fn read(files: Vec<File>) -> Result<ClusterAnswer, ClusterError> {
-    let snapshot = Snapshot::read(&files)?;
+fn read(files: Vec<File>) -> Result<ClusterAnswer, QueryFailure> {
+    let snapshot = attempt(|| Snapshot::read(&files))?;
     let overview = snapshot.overview();
     LAST_SNAPSHOT.set(Some((files, snapshot)));
     Ok(ClusterAnswer::Read(overview))
@@ -88,4 +89,15 @@ fn answer(
             ClusterAnswer::List(cluster::export_for_sharing(files, *names)?)
         }
     })
+}
+
+/// Runs `query`, and converts its refusal for the page. Only an error in a file needs a second
+/// attempt in Chinese, because the page translates a `Sentence` itself.
+fn attempt<T>(query: impl Fn() -> Result<T, ClusterError>) -> Result<T, QueryFailure> {
+    let outcome = with_bilingual_error(|| match query() {
+        Ok(value) => Ok(Ok(value)),
+        Err(ClusterError::Question(sentence)) => Ok(Err(sentence)),
+        Err(file_error) => Err(file_error),
+    });
+    outcome.map_err(QueryFailure::File)?.map_err(QueryFailure::Question)
 }

@@ -4,7 +4,7 @@
 use super::{Lang, pseudo_locale};
 use switchyard::consensus::profile;
 
-pub(super) const PHRASES: &[(&str, &str)] = &[
+const PHRASES: &[(&str, &str)] = &[
     // The row headings of the table that compares the protocols' terminology (`COMPARISON_ROWS`).
     ("Term or equivalent", "任期或对应概念"),
     ("Leader role", "谁来领导"),

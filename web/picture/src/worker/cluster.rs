@@ -5,8 +5,9 @@
 
 use serde::{Deserialize, Serialize};
 use switchyard::cluster::{
-    CapacityReport, Change, ClusterError, Explanation, NameHandling, Overview, Repack, WhatIf,
+    CapacityReport, Change, Explanation, NameHandling, Overview, Repack, Sentence, WhatIf,
 };
+use switchyard_text::Message;
 
 /// A request about a Kubernetes cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -51,5 +52,14 @@ pub enum ClusterAnswer {
     /// The cluster as the text of a file.
     List(String),
     /// The reason why the question could not be answered.
-    Refused(ClusterError),
+    Refused(QueryFailure),
+}
+
+/// A [`ClusterError`](switchyard::cluster::ClusterError) that the page can show in either language.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum QueryFailure {
+    /// A file cannot be read. The message begins with the name of the file.
+    File(Message),
+    /// The question cannot be answered for this cluster.
+    Question(Sentence),
 }

@@ -12,7 +12,8 @@ use switchyard::exercise::{Assignment, ExerciseFile, Goal, Judge, LocalisedText}
 use switchyard::scenario::{RunConfig, Scenario, Step};
 use switchyard::script::Script;
 use switchyard::session::Session;
-use switchyard_picture::text::{Lang, Text, TranslateError as _};
+use switchyard_picture::text::{Lang, Text};
+use switchyard_text::with_language;
 
 /// Time for which a run without an end time continues after it is captured, in microseconds.
 const EXTRA_RUN_US: u64 = 60_000_000;
@@ -152,7 +153,7 @@ impl ExerciseDraft {
         if !self.is_prediction && (file.goals().next().is_none() || file.may.is_empty()) {
             return Err(lang.translate(Text::MakeNeedsGoal).to_owned());
         }
-        let assignment = Assignment::new(file).map_err(|detail| lang.translate_error(&detail))?;
+        let assignment = with_language(lang, || Assignment::new(file))?;
         let exercise = assignment.exercise();
         let solves =
             |inputs: &[Step]| assignment.grade(inputs).is_ok_and(|grade| grade.is_solved(exercise));
@@ -183,7 +184,7 @@ impl ExerciseDraft {
             .ok_or_else(missing_test_error)?;
         let mut file = self.base_file(Text::MakeDefaultCodeTask);
         code.write_into(&mut file, &scenario);
-        let assignment = Assignment::new(file).map_err(|detail| lang.translate_error(&detail))?;
+        let assignment = with_language(lang, || Assignment::new(file))?;
         let coding = assignment.coding().ok_or_else(missing_test_error)?;
         // Use one judge per seed, so that a script is rejected at the first seed that it fails.
         let judges: Vec<_> =

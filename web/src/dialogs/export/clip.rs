@@ -101,7 +101,7 @@ impl Component for ClipExport {
             Msg::FromWorker(WorkerMessage::Written(frame)) => self.on_frame(cx, &frame),
             Msg::FromWorker(WorkerMessage::Failed(error)) => {
                 self.job = None;
-                self.error = Some(error);
+                self.error = Some(error.into());
             }
             Msg::FromWorker(_) => return false,
             Msg::Encoded(count) => self.job.iter_mut().for_each(|job| job.encoded = count),

@@ -2,10 +2,11 @@
 
 use super::chinese;
 use super::choices::{Choice, Choices, ROWS_MAX};
+use crate::background::cluster::QueryFailure;
 use crate::browser;
 use crate::state::{Scene, filter_callback};
-use switchyard::cluster::{ClusterError, Move, Overview, Sentence, format_duration};
-use switchyard_picture::text::{Lang, Text, TranslateError as _};
+use switchyard::cluster::{Move, Overview, Sentence, format_duration};
+use switchyard_picture::text::{Lang, Text};
 use yew::{Callback, Event, Html, html};
 
 /// The data from which every part of the cluster view is rendered, and the callback for the user's
@@ -24,12 +25,10 @@ pub fn translate_sentence(lang: Lang, sentence: &Sentence) -> String {
     }
 }
 
-pub fn format_refusal(lang: Lang, refusal: &ClusterError) -> String {
+pub fn format_refusal(lang: Lang, refusal: &QueryFailure) -> String {
     match refusal {
-        ClusterError::File { name, problem } => {
-            format!("{name}: {}", lang.translate_error(problem))
-        }
-        ClusterError::Question(sentence) => translate_sentence(lang, sentence),
+        QueryFailure::File(message) => message.get(lang).to_owned(),
+        QueryFailure::Question(sentence) => translate_sentence(lang, sentence),
     }
 }
 

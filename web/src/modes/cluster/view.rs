@@ -8,7 +8,7 @@ use super::choices::{Choice, Choices, TABS, Tab};
 use super::parts::{ViewContext, format_refusal, without_namespace};
 use super::share::{self, Request};
 use super::{capacity, header, pending, what_if};
-use crate::background::cluster::{ClusterAnswer, ClusterQuestion};
+use crate::background::cluster::{ClusterAnswer, ClusterQuestion, QueryFailure};
 use crate::background::{BackgroundWorker, WorkerMessage};
 use crate::browser;
 use crate::browser::save;
@@ -17,7 +17,7 @@ use crate::state::cluster::{ClusterDump, DumpSource};
 use crate::state::{Command, Dialog, Scene};
 use crate::widgets::stylesheet::Stylesheet;
 use std::collections::VecDeque;
-use switchyard::cluster::{ClusterError, Overview, Phrase, Sentence};
+use switchyard::cluster::{Overview, Phrase, Sentence};
 use switchyard_picture::text::Text;
 use yew::{Component, Context, Html, Properties, html};
 
@@ -48,7 +48,7 @@ struct LoadedCluster {
 enum State {
     Reading,
     Read(Box<LoadedCluster>),
-    Refused(ClusterError),
+    Refused(QueryFailure),
     /// The worker failed to start or has terminated. Holds the browser's error message.
     Failed(String),
 }
@@ -127,7 +127,9 @@ impl Component for View {
             // Keep the first error: a panic message is followed by a less informative error from
             // the browser.
             (Msg::FromWorker(WorkerMessage::Failed(_)), State::Failed(_)) => return false,
-            (Msg::FromWorker(WorkerMessage::Failed(error)), _) => self.state = State::Failed(error),
+            (Msg::FromWorker(WorkerMessage::Failed(error)), _) => {
+                self.state = State::Failed(error.into())
+            }
             (Msg::FromWorker(_), _) => return false,
         }
         self.ask_next(cx);
@@ -313,7 +315,7 @@ fn is_manifest(answer: &ClusterAnswer) -> bool {
         ClusterAnswer::Read(overview) => {
             overview.pods == 0 && overview.pending.is_empty() && !overview.workloads.is_empty()
         }
-        ClusterAnswer::Refused(ClusterError::Question(sentence)) => {
+        ClusterAnswer::Refused(QueryFailure::Question(sentence)) => {
             sentence.phrase == Phrase::NoNodes
         }
         _ => false,

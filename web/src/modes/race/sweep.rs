@@ -8,7 +8,7 @@ use crate::state::{Command, Scene, filter_callback};
 use crate::widgets::draft_input::DraftInput;
 use switchyard::race::offered_load;
 use switchyard_picture::numbers::{format_percent, format_trimmed};
-use switchyard_picture::text::{Text, TranslateError as _};
+use switchyard_picture::text::Text;
 use web_sys::HtmlInputElement;
 use yew::{Event, Html, TargetCast, html};
 
@@ -24,12 +24,12 @@ pub(super) fn sweep(scene: &Scene, race: &Race) -> Html {
         <div class="sweep">
             { plan(scene, race, problem.is_some()) }
             <p class="soft">{ match (&problem, &scenario_load) {
-                (Some(problem), _) => html! { <span class="bad" data-testid="sweep-problem">{ scene.ui.lang.translate_error(problem) }</span> },
+                (Some(problem), _) => html! { <span class="bad" data-testid="sweep-problem">{ problem.clone() }</span> },
                 (None, Ok(rho)) => html! { { scene.fill(Text::SweepHint, &[&format_trimmed(*rho, 3)]) } },
                 _ => html! {},
             } }</p>
             if let SweepStatus::Failed(error) = &race.sweep {
-                <p class="bad" role="alert" data-testid="sweep-failed">{ scene.fill(Text::SweepFailed, &[&scene.ui.lang.translate_error(error)]) }</p>
+                <p class="bad" role="alert" data-testid="sweep-failed">{ scene.fill(Text::SweepFailed, &[error.get(scene.ui.lang)]) }</p>
             }
             if let Some(results) = race.sweep.curves() { { curves::curves(scene, results, race.sweep_plan.load_max) } }
         </div>

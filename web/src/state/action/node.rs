@@ -10,7 +10,8 @@ use switchyard::scenario::{
 };
 use switchyard::view::{ControlView, Health, WorkerView};
 use switchyard_picture::frame::Frame;
-use switchyard_picture::text::{Lang, Text, TranslateError as _};
+use switchyard_picture::text::{Lang, Text};
+use switchyard_text::with_language;
 
 /// Returns the command that applies `input` to the selected worker, if the session allows it.
 pub(super) fn apply_to_selected_worker(
@@ -166,9 +167,9 @@ pub(super) fn allowed_command(context: &ActionContext, input: Input) -> Result<C
 /// # Errors
 /// Returns an error with a localised reason if the session would reject `input` now.
 pub fn input_command(frame: &Frame, lang: Lang, input: Input) -> Result<Command, String> {
-    match frame.session().check_input(&input) {
+    match with_language(lang, || frame.session().check_input(&input)) {
         Ok(()) => Ok(Command::ApplyInput(input)),
-        Err(rejected) => Err(lang.translate_error(&rejected.0)),
+        Err(rejected) => Err(rejected.0),
     }
 }
 

@@ -104,7 +104,7 @@ pub fn from_scenario(name: &str, opened: OpenResult) -> ImportResult {
     });
     let describe = |error: OpenError| match error.path.as_str() {
         "" => error.message,
-        path => format!("{path}: {}", error.message),
+        path => localise!("{path}: {}", "{path}：{}", error.message),
     };
     prefix_problems(name, run.map_err(describe))
 }
@@ -115,7 +115,8 @@ fn stem(name: &str) -> &str {
 
 fn prefix_problems(name: &str, result: Result<ImportResult, String>) -> ImportResult {
     let (runs, problems) = result.unwrap_or_else(|problem| (Vec::new(), vec![problem]));
-    (runs, problems.iter().map(|problem| format!("{name}: {problem}")).collect())
+    let add_name = |problem| localise!("{name}: {problem}", "{name}：{problem}");
+    (runs, problems.iter().map(add_name).collect())
 }
 
 fn read_list(bytes: &[u8]) -> Result<ImportResult, String> {

@@ -4,7 +4,7 @@ use super::file;
 use super::store::{self, StorageError};
 use crate::background;
 use crate::browser::read;
-use switchyard_picture::text::{Lang, Text, TranslateError as _};
+use switchyard_picture::text::{Lang, Text};
 use web_sys::File;
 
 /// Reads the chosen files and saves their runs. Returns a localised summary.
@@ -42,9 +42,9 @@ pub async fn import_runs(
             Err(problem) => (Vec::new(), vec![format!("{name}: {problem}")]),
         };
         runs.extend(file_runs);
-        messages.extend(problems.into_iter().map(|problem| {
-            lang.translate_with(Text::NotImported, &[&lang.translate_error(&problem)])
-        }));
+        messages.extend(
+            problems.into_iter().map(|problem| lang.translate_with(Text::NotImported, &[&problem])),
+        );
     }
     let total = runs.len();
     if total > 0 {
