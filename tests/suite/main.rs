@@ -6,6 +6,7 @@ mod colours;
 mod effect;
 mod figures;
 mod hostile;
+mod languages;
 mod layers;
 mod released;
 mod scripts;
