@@ -29,7 +29,6 @@
 extern crate switchyard_playground as switchyard;
 
 pub mod numbers;
-pub mod text;
 pub mod ticks;
 pub mod theme;
 pub mod actions;
@@ -58,3 +57,5 @@ pub mod embed_layout;
 pub mod share;
 pub mod embed;
 pub mod worker;
+
+pub use switchyard_catalogue as text;
