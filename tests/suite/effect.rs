@@ -2,7 +2,8 @@
 //! without a note (a warning that the field has no effect). Also tests that such notes are true.
 //!
 //! `fields` walks the schema, so a new field or policy parameter is tested without a change here.
-//! The test reports a field that has no effect in any situation of `situations.yaml`.
+//! `situations.yaml` has a base scenario, contexts such as late binding or services, and situations
+//! that vary each context. The test reports a field that has no effect in any situation.
 //! `EFFECT=PREFIX` tests only the fields whose paths start with `PREFIX`.
 
 mod fields;

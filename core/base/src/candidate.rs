@@ -83,7 +83,7 @@ pub enum CandidateVerdict {
     /// The search gave up before it reached its bound or ruled the bound out, so a better plan may
     /// exist.
     Unproved,
-    /// Ruled out: the node is ejected, is a spare, belongs to another layer, or has a copy of the
+    /// Ruled out: the node is ejected, is a spare, belongs to another tier, or has a copy of the
     /// task.
     Excluded,
 }

@@ -27,7 +27,7 @@ pub enum Failure {
     Deadline,
     /// The service answered with an error. The work may have been done.
     Error,
-    /// The call to the next layer failed.
+    /// The call to the next tier failed.
     Downstream,
     /// Too many workers were lost while running the request.
     Quarantined,

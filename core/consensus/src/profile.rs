@@ -215,7 +215,7 @@ macro_rules! mistakes {
 
 /// Implements [`super::PeerMessage`] for a protocol's `Message`: for each kind its pattern, name
 /// and purpose, and whether it grants what was asked for.
-macro_rules! kinds {
+macro_rules! impl_peer_message {
     ($($pattern:pat => $Name:ident, $Purpose:ident, $grants:expr;)+) => {
         impl<C: $crate::Value, S: $crate::Value> $crate::PeerMessage for Message<C, S> {
             const KINDS: &'static [(&'static str, $crate::MessagePurpose)] =
@@ -239,4 +239,4 @@ macro_rules! kinds {
     };
 }
 
-pub(super) use {kinds, mistakes, reasons};
+pub(super) use {impl_peer_message, mistakes, reasons};

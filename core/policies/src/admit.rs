@@ -2,7 +2,7 @@
 //! that it can serve the rest.
 //!
 //! A rule is consulted when an attempt reaches the gateway, and again when a worker dequeues it.
-//! Each layer of a service chain has its own rules, shared by all its clients. A rejection costs no
+//! Each tier of a service chain has its own rules, shared by all its clients. A rejection costs no
 //! work and is answered at once.
 
 mod queue_length;

@@ -9,7 +9,7 @@ mod metrics;
 
 pub use metrics::{METRICS, Metric, Unit};
 
-use crate::view::{LayerMetrics, View};
+use crate::view::{TierMetrics, View};
 use serde::Serialize;
 use serde_json::Value;
 use std::fmt;
@@ -221,7 +221,7 @@ pub fn metric_value(view: &View, name: &str) -> Option<f64> {
                 .layers
                 .iter()
                 .filter(|layer| view.classes[layer.class.index()].name == name);
-            number_at_path(&sources.copied().reduce(LayerMetrics::merged)?, metric)
+            number_at_path(&sources.copied().reduce(TierMetrics::merged)?, metric)
         }
         "failures" => {
             let (reason, _) = Failure::ALL.into_iter().find(|(_, label)| *label == rest)?;

@@ -35,7 +35,7 @@ pub use probe::{Failover, ProbeFigures, ProbeMetrics};
 pub use resilience::{
     AlarmView, AvailabilityFigures, AvailabilityMetrics, ClientFigures, ClientMetrics, ClientView,
     DetectorFigures, DetectorMetrics, FailureCount, HealingFigures, HealingMetrics, LayerFigures,
-    LayerMetrics, ResilienceView, SpareOption, Trend,
+    ResilienceView, SpareOption, TierMetrics, Trend,
 };
 pub use scaling::{AutoscalerIteration, ScalingTurn};
 

@@ -53,7 +53,7 @@ pub(crate) fn dashboard_content(scene: &Scene, view: &ResilienceView) -> Html {
             { view.healing.map(|metrics| supervision::healing_counts(scene, &metrics)) }
             if let Some(metrics) = &view.clients {
                 { clients::overview(scene, metrics) }
-                { clients::amplification_by_layer(scene, metrics) }
+                { clients::amplification_by_tier(scene, metrics) }
                 if scene.ui.exercise.is_none() { <remedy::Controls ..scene.clone() /> }
                 { clients::failure_counts(scene, metrics) }
             }

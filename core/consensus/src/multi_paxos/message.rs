@@ -1,6 +1,6 @@
 //! The messages and timers of Multi-Paxos.
 
-use crate::profile::kinds;
+use crate::profile::impl_peer_message;
 use crate::{Ballot, Checkpoint, Entries, Entry, Index, ProtocolTimer, Suffix, TimerPurpose};
 
 /// An instance, and the ballot and value that were accepted in it.
@@ -39,7 +39,8 @@ pub enum Message<C, S> {
     Nack { ballot: Ballot, promised: Ballot },
 }
 
-kinds! {
+impl_peer_message! {
+    // pattern => name, purpose, whether a reply grants the request;
     Message::Prepare { .. } => Prepare, Ask, None;
     Message::Promise { .. } => Promise, Vote, Some(true);
     Message::Accept { .. } => Accept, Replicate, None;

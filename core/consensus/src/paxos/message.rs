@@ -1,6 +1,6 @@
 //! The messages and timers of Paxos.
 
-use crate::profile::kinds;
+use crate::profile::impl_peer_message;
 use crate::{Ballot, Entries, Index, ProtocolTimer, Suffix, TimerPurpose};
 
 /// A message of single-decree Paxos (Lamport's Synod protocol) over values `V`.
@@ -37,7 +37,8 @@ pub enum Message<C, S> {
     Values(Box<Suffix<C, S>>),
 }
 
-kinds! {
+impl_peer_message! {
+    // pattern => name, purpose, whether a reply grants the request;
     Message::Synod(_, Synod::Prepare { .. }) => Prepare, Ask, None;
     Message::Synod(_, Synod::Promise { .. }) => Promise, Vote, Some(true);
     Message::Synod(_, Synod::Accept { .. }) => Accept, Replicate, None;

@@ -1,6 +1,6 @@
 //! The messages and timers of primary-backup.
 
-use crate::profile::kinds;
+use crate::profile::impl_peer_message;
 use crate::{Entries, Index, ProtocolTimer, ReplicaSet, Suffix, Term, TimerPurpose};
 use switchyard_base::ids::ReplicaId;
 
@@ -45,7 +45,8 @@ pub enum Message<C, S> {
     Stale { view: Term },
 }
 
-kinds! {
+impl_peer_message! {
+    // pattern => name, purpose, whether a reply grants the request;
     Message::Ping { .. } => Ping, Beat, None;
     Message::View { .. } => View, Acknowledge, None;
     Message::Sync { .. } => Sync, State, None;

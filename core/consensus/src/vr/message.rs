@@ -1,6 +1,6 @@
 //! The messages and timers of Viewstamped Replication.
 
-use crate::profile::kinds;
+use crate::profile::impl_peer_message;
 use crate::{Entries, Index, ProtocolTimer, Suffix, TimerPurpose};
 
 /// A log or a suffix of one, with its commit number.
@@ -40,7 +40,8 @@ pub enum Message<C, S> {
     RecoveryResponse { view: u64, nonce: u64, state: Option<State<C, S>> },
 }
 
-kinds! {
+impl_peer_message! {
+    // pattern => name, purpose, whether a reply grants the request;
     Message::Prepare { .. } => Prepare, Replicate, None;
     Message::PrepareOk { .. } => PrepareOk, Acknowledge, Some(true);
     Message::Commit { .. } => Commit, Beat, None;

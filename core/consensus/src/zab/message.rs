@@ -1,6 +1,6 @@
 //! The messages and timers of Zab.
 
-use crate::profile::kinds;
+use crate::profile::impl_peer_message;
 use crate::{Datum, Entries, Index, ProtocolTimer, Suffix, Term, TimerPurpose};
 use serde::Serialize;
 use switchyard_base::ids::ReplicaId;
@@ -89,7 +89,8 @@ pub enum Message<C, S> {
     Pong { epoch: Term, last: Index },
 }
 
-kinds! {
+impl_peer_message! {
+    // pattern => name, purpose, whether a reply grants the request;
     Message::Vote { .. } => Vote, Ask, None;
     Message::Leading => Leading, Vote, None;
     Message::Nominate => Nominate, Ask, None;

@@ -105,7 +105,7 @@ impl<'h> Call<'h> {
 
     /// Converts the call to an operation for the crate's general checkers. Its source position is
     /// its line in `history.edn`.
-    pub(super) fn to_operation(&self, key: Value, action: Action, outcome: Outcome) -> Operation {
+    pub(super) fn to_operation(self, key: Value, action: Action, outcome: Outcome) -> Operation {
         let called = self.invoke_index as i64;
         let answered = (outcome != Outcome::Unknown).then_some(self.end_index as i64);
         let position = SourcePosition { line: self.invoke_index + 1, column: 1 };

@@ -1,4 +1,6 @@
 //! Validation of a store, and the bounds that keep a run short.
+//!
+//! A recipe is a coordination pattern, such as a lock, that each client runs for several rounds.
 
 use super::{ConflictResolution, ConsistencyLevel, Quorum, Recipe, RecipeKind, Step, Store};
 use std::collections::BTreeSet;

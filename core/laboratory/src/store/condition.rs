@@ -1,5 +1,7 @@
 //! The conditions that a random search of a store can look for. A condition counts as false if its
 //! checker runs out of budget.
+//!
+//! A recipe is a coordination pattern, such as a lock, that each client runs for several rounds.
 
 use super::sim::Sim;
 use super::wait_queue::{

@@ -6,6 +6,8 @@
 //!
 //! A lane is the index of a participant (clients first, then nodes). Background traffic, such as
 //! heartbeats, is left out of recordings.
+//!
+//! A recipe is a coordination pattern, such as a lock, that each client runs for several rounds.
 
 use super::network::Packet;
 use super::server::AcceptedCall;

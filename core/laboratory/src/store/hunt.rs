@@ -3,6 +3,8 @@
 //! A seed determines the latencies and operations. If the condition does not hold, the same seed
 //! also generates up to three faults within the run's duration, each with its recovery, and the run
 //! is repeated with them.
+//!
+//! A recipe is a coordination pattern, such as a lock, that each client runs for several rounds.
 
 use super::condition::Condition;
 use super::shrink::Shrinker;

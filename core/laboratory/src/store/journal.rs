@@ -1,5 +1,7 @@
 //! The journal of a store run. It always records the operation history, and records messages and
 //! annotations only for a diagram.
+//!
+//! A recipe is a coordination pattern, such as a lock, that each client runs for several rounds.
 
 use super::sim::Sim;
 use super::state_machine::int_value;

@@ -3,6 +3,8 @@
 //! [`Recipe`] is public API and cannot gain fields. Only a lock has a `mistake`, and a lock ignores
 //! `permits`, so the bug is encoded as an otherwise invalid value of `permits`. In files it is a
 //! separate key.
+//!
+//! A recipe is a coordination pattern, such as a lock, that each client runs for several rounds.
 
 use super::settings::{equals_millis, equals_number};
 use super::{DataModel, Recipe, RecipeKind};

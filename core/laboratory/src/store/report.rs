@@ -1,5 +1,7 @@
 //! Evaluates a finished store run: finds lost writes, compares the replicas, and builds the
 //! recording with its summary sentences (`facts`).
+//!
+//! A recipe is a coordination pattern, such as a lock, that each client runs for several rounds.
 
 use super::condition::{Condition, VERDICT_WORK_MAX};
 use super::journal::RECORDED_ITEMS_MAX;

@@ -1,5 +1,7 @@
 //! The server side of a store node: proposals, reads that wait for a revision, and lease expiry.
 //! `lane` is the node's index among all participants.
+//!
+//! A recipe is a coordination pattern, such as a lock, that each client runs for several rounds.
 
 use super::call::ReadTarget;
 use super::host::Proposal;

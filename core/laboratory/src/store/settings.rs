@@ -1,4 +1,6 @@
 //! The settings of a [`super::Store`]. Default values are omitted when serialising.
+//!
+//! A recipe is a coordination pattern, such as a lock, that each client runs for several rounds.
 
 use super::raw_recipe::RawRecipe;
 use serde::{Deserialize, Serialize};

@@ -3,6 +3,8 @@
 //! Random operations are first turned into script steps. When no step can be removed under the same
 //! seed, the script without that step is tried with other seeds, since random delays can often have
 //! the same effect as a fault.
+//!
+//! A recipe is a coordination pattern, such as a lock, that each client runs for several rounds.
 
 use super::condition::Condition;
 use super::sim::Sim;

@@ -1,5 +1,7 @@
 //! Clients that read and write: the choice of their next operation, and the session state that
 //! their guarantees need.
+//!
+//! A recipe is a coordination pattern, such as a lock, that each client runs for several rounds.
 
 use super::call::ReadTarget;
 use super::journal::JournalDetail;

@@ -2,7 +2,7 @@
 //! capacity for.
 //!
 //! An attempt takes a credit, and only the server's answer gives it back: a timeout does not.
-//! Without a credit a request waits in the client's buffer. In a chain a layer that waits keeps its
+//! Without a credit a request waits in the client's buffer. In a chain a tier that waits keeps its
 //! own caller's credit, so the queue forms at the first client.
 
 use super::{Call, Gate, Permit};

@@ -6,7 +6,7 @@ use std::fmt::{Result, Write as _};
 use switchyard_base::failure::Failure;
 use switchyard_text::count_with_noun;
 use switchyard_world::view::{
-    AvailabilityMetrics, ClientMetrics, DetectorMetrics, LayerMetrics, SpareOption, View,
+    AvailabilityMetrics, ClientMetrics, DetectorMetrics, SpareOption, TierMetrics, View,
 };
 
 pub(super) fn write_resilience(out: &mut String, view: &View) -> Result {
@@ -58,7 +58,7 @@ fn write_clients(out: &mut String, view: &View, metrics: &ClientMetrics) -> Resu
         "{:<20}{:>10}{:>10}{:>10}{:>10}{:>15}",
         "clients", "requests", "answered", "failed", "attempts", "amplification"
     )?;
-    for LayerMetrics { class, requests, answered, failed, attempts, amplification, .. } in
+    for TierMetrics { class, requests, answered, failed, attempts, amplification, .. } in
         &metrics.layers
     {
         writeln!(

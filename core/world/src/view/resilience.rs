@@ -96,7 +96,7 @@ pub struct ClientMetrics {
     /// The failed requests by their reason.
     pub failures: Vec<FailureCount>,
     /// The metrics of each workload source.
-    pub layers: Vec<LayerMetrics>,
+    pub layers: Vec<TierMetrics>,
     /// The first clients of each source.
     pub each: Vec<ClientView>,
     /// Counts of requests, attempts, attempts served to their end, and answers in time.
@@ -133,7 +133,7 @@ pub struct FailureCount {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "schema", schemars(rename = "LayerFigures"))]
-pub struct LayerMetrics {
+pub struct TierMetrics {
     /// The source's class.
     pub class: ClassId,
     /// The number of requests started.
@@ -150,10 +150,10 @@ pub struct LayerMetrics {
     pub amplification: f64,
 }
 
-/// The older name of [`LayerMetrics`].
-pub use self::LayerMetrics as LayerFigures;
+/// The older name of [`TierMetrics`].
+pub use self::TierMetrics as LayerFigures;
 
-impl LayerMetrics {
+impl TierMetrics {
     /// Combines the metrics of two sources of the same class.
     pub(crate) fn merged(self, other: Self) -> Self {
         let requests = self.requests + other.requests;

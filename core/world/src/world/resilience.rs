@@ -52,7 +52,7 @@ use switchyard_scenario::{Additions, Errors, Scenario};
 #[derive(Clone, Default)]
 pub(super) struct Resilience {
     pub clients: ClientPool,
-    /// The admission rules by layer.
+    /// The admission rules by tier.
     admission_rules: Vec<serving::AdmissionRules>,
     errors: Errors,
     detection: Option<Detection>,

@@ -26,7 +26,7 @@ impl Timeline {
     /// Sets a timer, unless `at` is beyond the longest possible run. At equal times, answers come
     /// before timeouts.
     pub fn set_timer_at(&mut self, at: Time, timer: Timer) -> TimerId {
-        let rank = if matches!(timer, Timer::Answer(_) | Timer::CallNextLayer(_)) {
+        let rank = if matches!(timer, Timer::Answer(_) | Timer::CallNextTier(_)) {
             EventRank::Completion
         } else {
             EventRank::Timer

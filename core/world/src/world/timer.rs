@@ -96,8 +96,8 @@ pub(super) enum Timer {
     Answer(TaskId),
     /// The admission delay of a task at the gateway ends.
     GatewayRelease(TaskId),
-    /// A task's work is done, and it calls the next layer.
-    CallNextLayer(TaskId),
+    /// A task's work is done, and it calls the next tier.
+    CallNextTier(TaskId),
     /// The deadline of a running task passes.
     Expire(NodeId, TaskId),
     /// Half a period of the detector is over.
@@ -179,7 +179,7 @@ impl World {
             Timer::Renege(task) => self.on_renege(task, sink),
             Timer::Answer(task) => self.on_reply(task, sink),
             Timer::GatewayRelease(task) => self.on_gateway_release(task, sink),
-            Timer::CallNextLayer(task) => self.begin_calls(task, sink),
+            Timer::CallNextTier(task) => self.begin_calls(task, sink),
             Timer::Expire(node, task) => self.on_expiry(node, task, sink),
             Timer::DetectorHalfPeriod => self.on_detector_half_period(sink),
             Timer::Datagram(number) => self.on_datagram(number, sink),

@@ -34,7 +34,7 @@ pub fn draw_worker_card(
     match model.health {
         Health::Crashed => {
             svg.hatch(inner, 12.0, Style::line(Colour::Strong, 4.0).opacity(0.16));
-            add_to_legend(legend, lang, Symbol::Down, Text::Crashed);
+            add_to_legend(legend, lang, Symbol::Hatched, Text::Crashed);
         }
         Health::Paused => {
             let mut left = x + 10.0;

@@ -40,7 +40,7 @@ pub fn draw(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 
     let chart = Gantt { scale, rows: &rows, now, known_until: now, caption, wrap_bar: None };
     let mut legend = Legend::new();
     if chart.draw(svg, frame, &spans) {
-        add_to_legend(&mut legend, lang, Symbol::Down, Text::Crashed);
+        add_to_legend(&mut legend, lang, Symbol::Hatched, Text::Crashed);
     }
     for row in &rows {
         let name = truncate(&row.name, 12.0, names_width - 8.0);

@@ -91,7 +91,7 @@ pub enum Symbol {
     Crown(u64),
     Candidate(u64),
     Timer(u64),
-    Down,
+    Hatched,
     Cut,
     Lost,
     Uncommitted(u64),
@@ -196,7 +196,7 @@ fn draw_symbol(svg: &mut SvgBuilder, symbol: &Symbol, [x, y]: [f64; 2], backgrou
                 svg.path(data, Style::line(Colour::for_term(term), 2.4))
             });
         }
-        Symbol::Down => {
+        Symbol::Hatched => {
             svg.rect(cell, 3.0, Style::line(Colour::Strong, 1.0).dash("3 2"));
             svg.hatch([x - 6.0, y - 5.0, 12.0, 10.0], 4.0, Style::line(Colour::Strong, 1.0));
         }

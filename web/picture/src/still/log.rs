@@ -133,7 +133,7 @@ fn draw_cell(
                 6.0,
                 Style::line(colour, 1.6).opacity(opacity),
             );
-            add_to_legend(legend, lang, Symbol::Down, Text::FigureSnapshot);
+            add_to_legend(legend, lang, Symbol::Hatched, Text::FigureSnapshot);
         }
         LogCell::Entry { term, text, is_uncommitted } => {
             let colour = Colour::for_term(term);

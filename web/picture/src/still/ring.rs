@@ -151,7 +151,7 @@ pub fn draw_nodes(
         let term = model.term;
         match model.role {
             _ if model.health == Health::Crashed => {
-                add_to_legend(legend, lang, Symbol::Down, Text::Crashed)
+                add_to_legend(legend, lang, Symbol::Hatched, Text::Crashed)
             }
             Role::Leader => {
                 add_legend_label(legend, Symbol::Crown(term), vocabulary.role_name(Role::Leader))

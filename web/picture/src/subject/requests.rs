@@ -1,7 +1,7 @@
 //! Draws requests as a pipeline: clients, their guards, admission control, the queue and the
 //! server, joined by flows whose thickness represents their rate.
 //!
-//! Each layer of a call chain has its own pipeline. Individual requests are drawn only while they
+//! Each tier of a call chain has its own pipeline. Individual requests are drawn only while they
 //! wait.
 
 mod model;
@@ -58,7 +58,7 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
         charts::draw_alarms_in_line(svg, canvas, line);
         area = rest;
     }
-    let rows = model.layers.len().min((area.height / ROW_HEIGHT_MIN) as usize).clamp(1, 4);
+    let rows = model.tiers.len().min((area.height / ROW_HEIGHT_MIN) as usize).clamp(1, 4);
     let chart_height = (area.height * if rows > 1 { 0.27 } else { 0.37 }).max(112.0);
     let min_height = if rows > 1 { rows as f64 * (ROW_HEIGHT_MIN + 6.0) } else { 200.0 };
     if !canvas.is_short() && area.height - chart_height - GAP >= min_height {
@@ -66,32 +66,32 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
         charts::draw(svg, canvas, &model, below);
         area = rest;
     }
-    // If the chain has more layers than rows, show the first layers and the last one.
-    let shown = model.layers.iter().take(rows - 1).chain(model.layers.last());
+    // If the chain has more tiers than rows, show the first tiers and the last one.
+    let shown = model.tiers.iter().take(rows - 1).chain(model.tiers.last());
     let gap = if area.height > rows as f64 * (ROW_HEIGHT_MIN + 6.0) { 6.0 } else { 0.0 };
-    for (row, layer) in shown.enumerate() {
-        pipeline::draw(svg, canvas, &model, layer, area.cell(row, [1, rows], gap));
+    for (row, tier) in shown.enumerate() {
+        pipeline::draw(svg, canvas, &model, tier, area.cell(row, [1, rows], gap));
     }
     canvas.area.height
 }
 
-/// Draws only the first layer, which consists of the clients and the server that they call. Returns
+/// Draws only the first tier, which consists of the clients and the server that they call. Returns
 /// the height used.
 fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let model = Model::from_frame(canvas.frame, canvas.lang);
     let area = canvas.area.split_top(MAIN_HEIGHT, 0.0).0;
-    if let Some(layer) = model.layers.first() {
-        pipeline::draw(svg, canvas, &model, layer, area);
+    if let Some(tier) = model.tiers.first() {
+        pipeline::draw(svg, canvas, &model, tier, area);
     }
     area.height
 }
 
 /// Draws the goodput in one line, for layouts in which the pipeline has no space for it.
 fn draw_goodput_line(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
-    let Some(layer) = model.layers.first() else { return };
+    let Some(tier) = model.tiers.first() else { return };
     let name = canvas.translate(Text::RequestsGoodput);
-    let value = format_per_second(layer.answered);
-    let value_style = TextStyle::new(21.0, layer.goodput_colour()).bold();
+    let value = format_per_second(tier.answered);
+    let value_style = TextStyle::new(21.0, tier.goodput_colour()).bold();
     let y = area.y + 18.0;
     let x = area.x + text_width(heading_style(), name) + 8.0;
     svg.text(area.x, y, heading_style(), name);
@@ -102,7 +102,7 @@ fn draw_goodput_line(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area:
         (x, y),
         small_style(),
         area.right() - x,
-        &canvas.fill(Text::RequestsOfRequested, &[&format_per_second(layer.requested)]),
+        &canvas.fill(Text::RequestsOfRequested, &[&format_per_second(tier.requested)]),
     );
 }
 

@@ -77,7 +77,8 @@ fn findings(frame: &Frame, lang: Lang) -> Vec<String> {
         .unwrap_or_default();
     let counted = [
         (control.stale_reads, Text::EndStaleOne, Text::EndStale),
-        (control.refused, Text::EndRefusedOne, Text::EndRefused),
+        // Workers refuse the orders of a deposed leader.
+        (control.refused, Text::EndStaleOrdersOne, Text::EndStaleOrders),
         (disks.wrong_results, Text::EndWrongOne, Text::EndWrong),
         (disks.discarded_results, Text::EndDiscardedOne, Text::EndDiscarded),
         (disks.repaired, Text::EndRepairedOne, Text::EndRepaired),

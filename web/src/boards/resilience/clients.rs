@@ -6,7 +6,7 @@ use crate::widgets::plot::plot;
 use switchyard::clock::MICROS_PER_SECOND;
 use switchyard::guard::Circuit;
 use switchyard::ids::ClassId;
-use switchyard::view::{ClientMetrics, ClientView, FailureCount, LayerMetrics, Trend};
+use switchyard::view::{ClientMetrics, ClientView, FailureCount, TierMetrics, Trend};
 use switchyard_picture::chart::metrics::requests_chart;
 use switchyard_picture::numbers::{format_decimal, format_percent, format_seconds, format_trimmed};
 use switchyard_picture::text::Text;
@@ -55,11 +55,11 @@ pub(super) fn overview(scene: &Scene, metrics: &ClientMetrics) -> Html {
     html! { <div class="duo">{ metric_tiles(scene, key_metrics) }{ plot(scene, requests_chart(&metrics.trend, time_axis_end(scene)), None) }</div> }
 }
 
-/// Renders the retry amplification of each layer, or returns `None` unless there are several
-/// layers.
-pub(super) fn amplification_by_layer(scene: &Scene, metrics: &ClientMetrics) -> Option<Html> {
-    let render_layer = |layer: &LayerMetrics| html! { <span>{ format!("{} × {}", scene.frame.class_name(scene.ui.lang, layer.class), format_decimal(layer.amplification, 1)) }</span> };
-    (metrics.layers.len() > 1).then(|| html! { <p class="row" data-testid="layers"><b>{ scene.translate(Text::Amplification) }</b>{ for metrics.layers.iter().map(render_layer) }</p> })
+/// Renders the retry amplification of each tier, or returns `None` unless there are several
+/// tiers.
+pub(super) fn amplification_by_tier(scene: &Scene, metrics: &ClientMetrics) -> Option<Html> {
+    let render_tier = |tier: &TierMetrics| html! { <span>{ format!("{} × {}", scene.frame.class_name(scene.ui.lang, tier.class), format_decimal(tier.amplification, 1)) }</span> };
+    (metrics.layers.len() > 1).then(|| html! { <p class="row" data-testid="layers"><b>{ scene.translate(Text::Amplification) }</b>{ for metrics.layers.iter().map(render_tier) }</p> })
 }
 
 /// Renders the failure counts by reason. Each reason links to the last request that failed for it.
@@ -78,17 +78,17 @@ pub(super) fn failure_counts(scene: &Scene, metrics: &ClientMetrics) -> Html {
     }
 }
 
-pub(crate) fn layer_and_client_tables(scene: &Scene, metrics: &ClientMetrics) -> Html {
+pub(crate) fn tier_and_client_tables(scene: &Scene, metrics: &ClientMetrics) -> Html {
     let name = |class| scene.frame.class_name(scene.ui.lang, class);
-    let render_layer = |layer: &LayerMetrics| {
+    let render_tier = |tier: &TierMetrics| {
         let counts = [
-            layer.requests,
-            layer.answered,
-            layer.failed,
-            layer.requests - layer.answered - layer.failed,
+            tier.requests,
+            tier.answered,
+            tier.failed,
+            tier.requests - tier.answered - tier.failed,
         ]
         .map(|count| count.to_string());
-        [&[name(layer.class)], &counts[..], &[format_decimal(layer.amplification, 2)]].concat()
+        [&[name(tier.class)], &counts[..], &[format_decimal(tier.amplification, 2)]].concat()
     };
     let render_client = |client: &ClientView| {
         let circuit = client.circuit.map_or("–", |state| scene.translate(circuit_text(state)));
@@ -103,7 +103,7 @@ pub(crate) fn layer_and_client_tables(scene: &Scene, metrics: &ClientMetrics) ->
     };
     html! {
         <div class="tables">
-            { table(scene, &[Text::Layer, Text::Requests, Text::InTime, Text::FailedShort, Text::OpenRequests, Text::Amplification], metrics.layers.iter().map(render_layer).collect()) }
+            { table(scene, &[Text::Layer, Text::Requests, Text::InTime, Text::FailedShort, Text::OpenRequests, Text::Amplification], metrics.layers.iter().map(render_tier).collect()) }
             { table(scene, &[Text::OneClient, Text::ClientState, Text::OpenRequests, Text::Breaker, Text::InFlightLimit], metrics.each.iter().take(CLIENT_ROWS_MAX).map(render_client).collect()) }
         </div>
     }
@@ -125,17 +125,17 @@ fn state_class_and_label(client: &ClientView) -> (&'static str, Text) {
 /// Renders the indicators next to `class` on the stage: the numbers of waiting, retrying and failed
 /// requests, and a dot per client if there are several.
 pub fn client_indicators(scene: &Scene, metrics: &ClientMetrics, class: ClassId) -> Html {
-    let sum = |read: fn(&LayerMetrics) -> u64| {
-        metrics.layers.iter().filter(|layer| layer.class == class).map(read).sum::<u64>()
+    let sum = |read: fn(&TierMetrics) -> u64| {
+        metrics.layers.iter().filter(|tier| tier.class == class).map(read).sum::<u64>()
     };
     let counts = [
         (
             "waits",
             Text::ClientWaits,
-            sum(|layer| layer.requests - layer.answered - layer.failed - layer.retrying),
+            sum(|tier| tier.requests - tier.answered - tier.failed - tier.retrying),
         ),
-        ("retries", Text::ClientRetries, sum(|layer| layer.retrying)),
-        ("gave-up", Text::ClientGaveUp, sum(|layer| layer.failed)),
+        ("retries", Text::ClientRetries, sum(|tier| tier.retrying)),
+        ("gave-up", Text::ClientGaveUp, sum(|tier| tier.failed)),
     ];
     let clients: Vec<_> =
         metrics.each.iter().filter(|client| client.class == class).take(DOTS_MAX).collect();

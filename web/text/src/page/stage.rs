@@ -112,8 +112,8 @@ texts! {
     EndLeaderCount: "The run had {0} leaders, and {1} in all without one.", "先后有 {0} 任领导者，没有领导者的时间合计 {1}。";
     EndStaleOne: "{0} read returned stale data.", "{0} 次读取返回了陈旧数据。";
     EndStale: "{0} reads returned stale data.", "{0} 次读取返回了陈旧数据。";
-    EndRefusedOne: "Workers refused {0} order of a deposed leader.", "工作节点拒绝了旧领导者的 {0} 条指令。";
-    EndRefused: "Workers refused {0} orders of a deposed leader.", "工作节点拒绝了旧领导者的 {0} 条指令。";
+    EndStaleOrdersOne: "Workers refused {0} order of a deposed leader.", "工作节点拒绝了旧领导者的 {0} 条指令。";
+    EndStaleOrders: "Workers refused {0} orders of a deposed leader.", "工作节点拒绝了旧领导者的 {0} 条指令。";
     EndWrongOne: "{0} corrupted result was recorded as correct.", "{0} 个损坏的结果被当作正确的记录下来。";
     EndWrong: "{0} corrupted results were recorded as correct.", "{0} 个损坏的结果被当作正确的记录下来。";
     EndDiscardedOne: "{0} corrupted result failed its checksum and was discarded.", "{0} 个损坏的结果校验失败，已被丢弃。";

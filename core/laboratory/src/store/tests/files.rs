@@ -1,4 +1,6 @@
 //! Tests of a store's serialisation, validation errors and run limits.
+//!
+//! A recipe is a coordination pattern, such as a lock, that each client runs for several rounds.
 
 use super::{BUILTINS, Store, builtin, from_text, parse_store, summary_contains};
 

@@ -1,5 +1,7 @@
 //! Tests that the store's guarantees hold under faults on every protocol, and fail without their
 //! mechanisms.
+//!
+//! A recipe is a coordination pattern, such as a lock, that each client runs for several rounds.
 
 use super::{
     Store, hunt, marks_containing, operation_results, parse_store, summary_contains, verdict,

@@ -1,4 +1,6 @@
 //! Tests of the random search for counterexamples, of shrinking, and of probability estimates.
+//!
+//! A recipe is a coordination pattern, such as a lock, that each client runs for several rounds.
 
 use super::{Store, builtin, from_text, hunt, parse_store, summary_contains, verdict};
 use switchyard_history::Holds;

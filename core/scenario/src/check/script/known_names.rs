@@ -386,7 +386,9 @@ pub(super) fn dynamic_prefixes(scenario: &Scenario) -> Vec<String> {
         scenario.pools().iter().map(|pool| format!("{}-", pool.name)).collect();
     let is_unnamed =
         |step: &Step| matches!(&step.input, Input::AddNode(NodeSpec { name: None, .. }));
-    let replaces = |rules: &Stack<Heal>| rules.0.iter().any(|rule| rule.key() == "replace" || rule.is_custom());
+    let replaces = |rules: &Stack<Heal>| {
+        rules.0.iter().any(|rule| rule.key() == "replace" || rule.is_custom())
+    };
     let is_replacing =
         |step: &Step| matches!(&step.input, Input::SetHeal(rules) if replaces(rules));
     let heals = replaces(&scenario.policies.heal) || scenario.script.iter().any(is_replacing);

@@ -361,8 +361,9 @@ impl World {
     /// `acknowledge` instead.
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn reply(&mut self, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        if !self.control_plane.is_replicated()
-            && !(self.extensions.has_resilience() && self.forward_reply(task, cause, sink))
+        let is_handled = self.control_plane.is_replicated()
+            || self.extensions.has_resilience() && self.forward_reply(task, cause, sink);
+        if !is_handled
             && self.network.has_latency()
             && let Some(class) = self.tasks.class_of(task)
         {

@@ -233,7 +233,7 @@ impl World {
                     .expect_clients_mut()
                     .attempts
                     .modify(task, |attempt| attempt.cause = cause);
-                self.timeline.set_timer_at(self.timeline.now, Timer::CallNextLayer(task));
+                self.timeline.set_timer_at(self.timeline.now, Timer::CallNextTier(task));
             }
             AttemptStage::Replied => {
                 self.send(

@@ -7,7 +7,7 @@
 
 use super::ClientPool;
 use super::requests::RequestSpec;
-use crate::view::{ClientView, LayerMetrics};
+use crate::view::{ClientView, TierMetrics};
 use crate::world::clients::keys::TaskKey;
 use crate::world::extensions::Extensions;
 use crate::world::scheduler::policies::ActivePolicies;
@@ -65,7 +65,7 @@ pub(super) struct ClientGroup {
     /// The retry policy if it is a script. It takes precedence over `retry`.
     pub retry_script: Option<ScriptedRetry>,
     pub clients: Vec<ClientState>,
-    pub metrics: LayerMetrics,
+    pub metrics: TierMetrics,
 }
 
 #[derive(Clone, Default)]
@@ -152,7 +152,7 @@ impl ClientPool {
             view: ClientView { class, number, ..ClientView::default() },
             ..ClientState::default()
         };
-        let metrics = LayerMetrics { class, ..LayerMetrics::default() };
+        let metrics = TierMetrics { class, ..TierMetrics::default() };
         groups.push(ClientGroup {
             spec: Arc::new(spec),
             retry: Schedule::default(),

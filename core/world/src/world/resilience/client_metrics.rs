@@ -5,7 +5,7 @@ use super::client_groups::{ClientGroup, ClientId, ClientState};
 use super::outage::Outages;
 use super::requests::{Request, RequestSpec};
 use crate::stats::{ClassStats, TrendBuilder};
-use crate::view::{ClientMetrics, ClientView, FailureCount, LayerMetrics, MAX_ITEMS_SHOWN};
+use crate::view::{ClientMetrics, ClientView, FailureCount, MAX_ITEMS_SHOWN, TierMetrics};
 use crate::world::World;
 use crate::world::extensions::Extensions;
 use crate::world::setup::Setup;
@@ -121,7 +121,7 @@ impl World {
         } else {
             1.0 - ratio(counted - successes, counted)
         };
-        let layer = |&ClientGroup { metrics, .. }: &ClientGroup| LayerMetrics {
+        let layer = |&ClientGroup { metrics, .. }: &ClientGroup| TierMetrics {
             amplification: ratio(metrics.attempts, metrics.requests),
             ..metrics
         };

@@ -433,9 +433,8 @@ impl World {
 
 impl Resilience {
     pub(super) fn install_admission(&mut self, active_policies: &ActivePolicies) {
-        let layers =
-            self.clients.groups.iter().map(|group| group.spec.depth + 1).max().unwrap_or(0);
-        self.admission_rules = vec![active_policies.policies.admit.build(); layers];
+        let tiers = self.clients.groups.iter().map(|group| group.spec.depth + 1).max().unwrap_or(0);
+        self.admission_rules = vec![active_policies.policies.admit.build(); tiers];
     }
 
     /// Excludes ejected workers and spares from a dispatcher's candidates, which a new leader or a

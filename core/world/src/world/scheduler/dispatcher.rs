@@ -71,7 +71,8 @@ pub(in crate::world) struct NodeLiveness {
     pub last_heard: Time,
     /// Timer for the next check of the node's heartbeat deadline.
     pub liveness_timer: TimerId,
-    /// The containers that the node had when it was declared dead, each with its attempt number.
+    /// The containers that were displaced from the node because it was declared dead, at once or
+    /// after their eviction delay, each with its attempt number.
     pub lost_containers: Vec<(ContainerId, u32)>,
     /// The state that the failure detector policy has built from the node's heartbeats.
     pub monitor: Option<Box<dyn Monitor>>,

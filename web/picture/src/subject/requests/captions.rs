@@ -2,7 +2,7 @@
 
 use super::charts::alarm_state;
 use super::model::{
-    ADMISSION_GAUGE, GUARD_GAUGE, LOST_AT_ADMISSION, LOST_AT_GUARD, LOST_AT_SERVER, Layer, Model,
+    ADMISSION_GAUGE, GUARD_GAUGE, LOST_AT_ADMISSION, LOST_AT_GUARD, LOST_AT_SERVER, Model, Tier,
     format_per_second,
 };
 use super::pipeline_boxes::fault_label;
@@ -28,20 +28,20 @@ struct CaptionContext<'a> {
     frame: &'a Frame,
     lang: Lang,
     model: &'a Model,
-    /// The outermost layer.
-    layer: &'a Layer,
+    /// The outermost tier.
+    tier: &'a Tier,
     metrics: &'a ClientMetrics,
 }
 
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let model = Model::from_frame(frame, lang);
-    let (Some(layer), Some(metrics)) = (model.layers.first(), frame.view.metrics.clients()) else {
+    let (Some(tier), Some(metrics)) = (model.tiers.first(), frame.view.metrics.clients()) else {
         return StageCaption {
             text: lang.translate(Text::RequestsNoneYet).to_owned(),
             detail: String::new(),
         };
     };
-    let context = CaptionContext { frame, lang, model: &model, layer, metrics };
+    let context = CaptionContext { frame, lang, model: &model, tier, metrics };
     if frame.view.over {
         return context.result_caption();
     }
@@ -69,7 +69,7 @@ impl CaptionContext<'_> {
     fn goodput(&self) -> String {
         self.fill(
             Text::RequestsCaptionGoodput,
-            &[&format_per_second(self.layer.answered), &format_per_second(self.layer.requested)],
+            &[&format_per_second(self.tier.answered), &format_per_second(self.tier.requested)],
         )
     }
 
@@ -115,11 +115,11 @@ impl CaptionContext<'_> {
     }
 
     fn breaker_caption(&self) -> Option<StageCaption> {
-        let layers = self.model.layers.iter();
-        let mut readings = layers.flat_map(|layer| {
-            layer.gauges[GUARD_GAUGE].readings.iter().map(move |reading| (layer, reading))
+        let tiers = self.model.tiers.iter();
+        let mut readings = tiers.flat_map(|tier| {
+            tier.gauges[GUARD_GAUGE].readings.iter().map(move |reading| (tier, reading))
         });
-        let (layer, reading) =
+        let (tier, reading) =
             readings.find(|(_, reading)| reading.circuit > Some(Circuit::Closed))?;
         let [value, max] = reading.value_and_max;
         let sentence = match reading.circuit? {
@@ -131,7 +131,7 @@ impl CaptionContext<'_> {
                 &[&format_trimmed(value, 0), &format_trimmed(max, 0)],
             ),
         };
-        let healthy = || self.fill(Text::RequestsCaptionServerUp, &[&layer.queue.len()]);
+        let healthy = || self.fill(Text::RequestsCaptionServerUp, &[&tier.queue.len()]);
         Some(StageCaption {
             text: sentence,
             detail: self.fault_caption().map_or_else(healthy, |fault| fault.text),
@@ -139,14 +139,14 @@ impl CaptionContext<'_> {
     }
 
     fn amplification_caption(&self) -> Option<StageCaption> {
-        let last = self.model.layers.last().filter(|last| last.depth > 0 && last.retried > 0.0)?;
+        let last = self.model.tiers.last().filter(|last| last.depth > 0 && last.retried > 0.0)?;
         let values: [&dyn ToString; 3] = [
-            &format_per_second(self.layer.requested),
+            &format_per_second(self.tier.requested),
             &format_per_second(last.sent_rate()),
             &truncate_name(&last.name),
         ];
-        let detail = self.fill(Text::RequestsCaptionEachLayer, &[&last.attempts_max]);
-        (last.sent_rate() > 1.5 * self.layer.requested).then(|| StageCaption {
+        let detail = self.fill(Text::RequestsCaptionEachTier, &[&last.attempts_max]);
+        (last.sent_rate() > 1.5 * self.tier.requested).then(|| StageCaption {
             text: self.fill(Text::RequestsCaptionMultiplied, &values),
             detail,
         })
@@ -155,38 +155,38 @@ impl CaptionContext<'_> {
     /// Returns a caption about attempts refused by guards or admission control, or dropped by an
     /// admission rule or a deadline.
     fn refusal_caption(&self) -> Option<StageCaption> {
-        let loss_points = self.model.layers.iter().flat_map(|layer| {
-            [LOST_AT_GUARD, LOST_AT_ADMISSION, LOST_AT_SERVER].map(|loss_point| (layer, loss_point))
+        let loss_points = self.model.tiers.iter().flat_map(|tier| {
+            [LOST_AT_GUARD, LOST_AT_ADMISSION, LOST_AT_SERVER].map(|loss_point| (tier, loss_point))
         });
-        let (layer, loss_point, reason) = loss_points
-            .filter_map(|(layer, loss_point)| {
-                Some((layer, loss_point, layer.lost[loss_point].most_frequent()?))
+        let (tier, loss_point, reason) = loss_points
+            .filter_map(|(tier, loss_point)| {
+                Some((tier, loss_point, tier.lost[loss_point].most_frequent()?))
             })
             .next()?;
         // A fault, or several requests backing off, is more important to report.
         if loss_point == LOST_AT_SERVER && self.fault_caption().is_some()
-            || loss_point == LOST_AT_ADMISSION && layer.backing_off > 1
+            || loss_point == LOST_AT_ADMISSION && tier.backing_off > 1
         {
             return None;
         }
-        let offered = layer.sent_rate()
-            + if loss_point == LOST_AT_GUARD { layer.lost[LOST_AT_GUARD].sum() } else { 0.0 };
-        let [lost, offered] = [layer.lost[loss_point].sum(), offered].map(format_per_second);
+        let offered = tier.sent_rate()
+            + if loss_point == LOST_AT_GUARD { tier.lost[LOST_AT_GUARD].sum() } else { 0.0 };
+        let [lost, offered] = [tier.lost[loss_point].sum(), offered].map(format_per_second);
         // The gauge of a loss point is at `loss_point + 1`, because the retry gauge comes first.
         let sentence = match loss_point {
-            LOST_AT_GUARD if reason == Failure::BreakerOpen && layer.clients == 1 => self
+            LOST_AT_GUARD if reason == Failure::BreakerOpen && tier.clients == 1 => self
                 .fill(Text::RequestsCaptionClosed, &[&lost, &format_duration(self.model.window)]),
             LOST_AT_SERVER if reason == Failure::Shed => self.fill(
                 Text::RequestsCaptionDropped,
-                &[&truncate_name(&layer.gauges[ADMISSION_GAUGE].title), &lost],
+                &[&truncate_name(&tier.gauges[ADMISSION_GAUGE].title), &lost],
             ),
             LOST_AT_SERVER => self.fill(
                 Text::RequestsCaptionDropped,
-                &[&truncate_name(&self.server_name(layer)), &lost],
+                &[&truncate_name(&self.server_name(tier)), &lost],
             ),
             _ => self.fill(
                 Text::RequestsCaptionRefused,
-                &[&truncate_name(&layer.gauges[loss_point + 1].title), &lost, &offered],
+                &[&truncate_name(&tier.gauges[loss_point + 1].title), &lost, &offered],
             ),
         };
         let [_, reason_explanation] = failure_label_and_explanation(reason);
@@ -200,10 +200,10 @@ impl CaptionContext<'_> {
         })
     }
 
-    /// Returns the name by which captions refer to a layer's workers.
-    fn server_name(&self, layer: &Layer) -> String {
-        if self.model.layers.len() > 1 {
-            layer.name.clone()
+    /// Returns the name by which captions refer to a tier's workers.
+    fn server_name(&self, tier: &Tier) -> String {
+        if self.model.tiers.len() > 1 {
+            tier.name.clone()
         } else {
             self.lang.translate(Text::RequestsServer).to_owned()
         }
@@ -216,11 +216,11 @@ impl CaptionContext<'_> {
             .workers
             .iter()
             .find_map(|worker| Some((worker, fault_label(worker)?)))?;
-        let layer = self.model.layers.iter().find(|layer| layer.nodes.contains(&worker.id))?;
+        let tier = self.model.tiers.iter().find(|tier| tier.nodes.contains(&worker.id))?;
         let name = truncate_name(&worker.name);
         let state = self.lang.translate(state);
-        let sentence = match layer.backing_off {
-            0 => self.fill(Text::RequestsCaptionFault, &[&name, &state, &layer.queue.len()]),
+        let sentence = match tier.backing_off {
+            0 => self.fill(Text::RequestsCaptionFault, &[&name, &state, &tier.queue.len()]),
             count => self.fill(Text::RequestsCaptionFaultBackoff, &[&name, &state, &count]),
         };
         (state != self.lang.translate(Text::Removed))
@@ -229,16 +229,15 @@ impl CaptionContext<'_> {
 
     /// Returns a caption about work wasted on attempts that their clients have abandoned.
     fn wasted_work_caption(&self) -> Option<StageCaption> {
-        let layer = self.model.layers.iter().rfind(|layer| {
-            layer.abandoned_count() > 0 && layer.wasted > 0.0 && layer.hedge.is_none()
+        let tier = self.model.tiers.iter().rfind(|tier| {
+            tier.abandoned_count() > 0 && tier.wasted > 0.0 && tier.hedge.is_none()
         })?;
         let faults = recent_events::faults(self.frame);
-        let [goodput, requested] =
-            [self.layer.answered, self.layer.requested].map(format_per_second);
+        let [goodput, requested] = [self.tier.answered, self.tier.requested].map(format_per_second);
         let sentence = match faults
             .last()
             .and_then(|fault| fault.to)
-            .filter(|_| 2.0 * layer.answered < layer.requested)
+            .filter(|_| 2.0 * tier.answered < tier.requested)
         {
             Some(end) => {
                 let ago = format_trimmed(self.frame.view.now.since(end).as_secs_f64().floor(), 0);
@@ -246,11 +245,11 @@ impl CaptionContext<'_> {
             }
             None => self.fill(
                 Text::RequestsCaptionAbandoned,
-                &[&layer.abandoned_count(), &layer.queue.len()],
+                &[&tier.abandoned_count(), &tier.queue.len()],
             ),
         };
         let rates =
-            [layer.sent_rate(), layer.retried, layer.served, layer.wasted].map(format_per_second);
+            [tier.sent_rate(), tier.retried, tier.served, tier.wasted].map(format_per_second);
         Some(StageCaption {
             text: sentence,
             detail: self
@@ -260,39 +259,37 @@ impl CaptionContext<'_> {
     }
 
     fn retry_caption(&self) -> Option<StageCaption> {
-        let layer = self.layer;
-        let rate = format_per_second(self.layer.retried);
-        let sentence = match (layer.hedge, layer.backing_off) {
+        let tier = self.tier;
+        let rate = format_per_second(self.tier.retried);
+        let sentence = match (tier.hedge, tier.backing_off) {
             (None, count @ 1..) => self.fill(Text::RequestsCaptionBackoff, &[&count, &rate]),
-            _ if layer.retried == 0.0 => return None,
+            _ if tier.retried == 0.0 => return None,
             (Some(delay), _) => {
                 self.fill(Text::RequestsCaptionHedged, &[&format_duration(delay), &rate])
             }
-            (None, _) => self.fill(
-                Text::RequestsCaptionRetried,
-                &[&rate, &format_per_second(layer.sent_rate())],
-            ),
+            (None, _) => self
+                .fill(Text::RequestsCaptionRetried, &[&rate, &format_per_second(tier.sent_rate())]),
         };
         Some(StageCaption { text: sentence, detail: self.goodput() })
     }
 
     fn rates_caption(&self) -> StageCaption {
-        let layer = self.layer;
+        let tier = self.tier;
         let metrics = self.metrics;
         let sentence = if metrics.requests == 0 {
             self.lang.translate(Text::RequestsNoneYet).to_owned()
-        } else if layer.requested + layer.answered == 0.0 {
+        } else if tier.requested + tier.answered == 0.0 {
             self.fill(Text::RequestsCaptionQuiet, &[&format_duration(self.model.window)])
         } else {
             self.goodput()
         };
-        let detail = match layer.failed.most_frequent().map(failure_label_and_explanation) {
+        let detail = match tier.failed.most_frequent().map(failure_label_and_explanation) {
             Some([_, reason_explanation]) => self.fill(
                 Text::RequestsCaptionFailing,
-                &[&format_per_second(layer.failed.sum()), &self.lang.translate(reason_explanation)],
+                &[&format_per_second(tier.failed.sum()), &self.lang.translate(reason_explanation)],
             ),
             None => {
-                match layer.gauges.iter().find_map(|gauge| Some((gauge, gauge.readings.first()?))) {
+                match tier.gauges.iter().find_map(|gauge| Some((gauge, gauge.readings.first()?))) {
                     Some((gauge, reading)) => {
                         self.fill(Text::RequestsDescribeState, &[&gauge.title, &reading.text])
                     }
@@ -312,15 +309,14 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
         vec![lang.translate_with(Text::RequestsDescribeWindow, &[&format_duration(model.window)])];
     let describe_state =
         |name: &str, state: &str| lang.translate_with(Text::RequestsDescribeState, &[name, state]);
-    for layer in model.layers.iter().take(3) {
-        let rates =
-            [layer.requested, layer.sent_rate(), layer.served, layer.answered, layer.wasted]
-                .map(format_per_second);
-        let counts = [layer.queue.len(), layer.abandoned_count()].map(|count| count.to_string());
+    for tier in model.tiers.iter().take(3) {
+        let rates = [tier.requested, tier.sent_rate(), tier.served, tier.answered, tier.wasted]
+            .map(format_per_second);
+        let counts = [tier.queue.len(), tier.abandoned_count()].map(|count| count.to_string());
         let values: Vec<_> =
-            [&layer.name].into_iter().chain(&rates).chain(&counts).map(String::as_str).collect();
-        sentences.push(lang.translate_with(Text::RequestsDescribeLayer, &values));
-        for gauge in &layer.gauges {
+            [&tier.name].into_iter().chain(&rates).chain(&counts).map(String::as_str).collect();
+        sentences.push(lang.translate_with(Text::RequestsDescribeTier, &values));
+        for gauge in &tier.gauges {
             let circuit = gauge.readings.first().and_then(|reading| reading.circuit);
             sentences
                 .extend(circuit.map(|state| {

@@ -2,7 +2,7 @@
 //! budgets and limits.
 
 use super::gauge::{Gauge, Reading};
-use super::model::{Layer, RETRY_GAUGE};
+use super::model::{RETRY_GAUGE, Tier};
 use crate::drawing::{
     draw_centred_label, draw_label, draw_straight_arrow, fit_label, pending_style, small_style,
     text_width,
@@ -16,9 +16,9 @@ use switchyard::guard::Circuit;
 use switchyard::script::Role;
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
-/// Draws the card for `layer.gauges[index]`.
-pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, index: usize, area: Area) {
-    let gauge = &layer.gauges[index];
+/// Draws the card for `tier.gauges[index]`.
+pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, tier: &Tier, index: usize, area: Area) {
+    let gauge = &tier.gauges[index];
     let inner = area.inset(10.0, if area.height < 80.0 { 4.0 } else { 9.0 });
     svg.rect(
         area.inset(0.5, 0.5),
@@ -40,8 +40,8 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, index: usize, 
     );
     let body = inner.split_top(16.0, if area.height < 80.0 { 0.0 } else { 6.0 }).1;
     match index {
-        RETRY_GAUGE => draw_attempts(svg, canvas, layer, body),
-        _ => keyed_group(svg, &format!("gauge-{}-{index}", layer.depth), (0.0, 0.0), |svg| {
+        RETRY_GAUGE => draw_attempts(svg, canvas, tier, body),
+        _ => keyed_group(svg, &format!("gauge-{}-{index}", tier.depth), (0.0, 0.0), |svg| {
             draw_readings(svg, canvas, gauge, body)
         }),
     }
@@ -67,9 +67,9 @@ fn fits(area: Area, note: &str) -> bool {
 
 /// Draws a disc for each attempt that a request may make, filled up to the highest attempt sent
 /// recently.
-fn draw_attempts(svg: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: Area) {
-    let max_attempts = layer.attempts_max.to_string();
-    let note = match (layer.hedge, layer.timeout) {
+fn draw_attempts(svg: &mut SvgBuilder, canvas: &Canvas, tier: &Tier, area: Area) {
+    let max_attempts = tier.attempts_max.to_string();
+    let note = match (tier.hedge, tier.timeout) {
         _ if canvas.frame.session().scenario().policies.script(Role::Retry).is_some() => {
             canvas.translate(Text::ScriptGivesUp).to_owned()
         }
@@ -94,7 +94,7 @@ fn draw_attempts(svg: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: Are
         return draw_note(svg, area);
     }
     let (row, below) = area.split_top((area.height - 34.0).clamp(22.0, 52.0), 2.0);
-    let count = layer.attempts_max.min((row.width / 24.0) as u32).max(1);
+    let count = tier.attempts_max.min((row.width / 24.0) as u32).max(1);
     let step = (row.width / f64::from(count)).min(46.0);
     let radius = (step / 2.0 - 2.0).min(row.height / 2.0).min(14.0);
     let y = row.middle().1;
@@ -104,7 +104,7 @@ fn draw_attempts(svg: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: Are
         if number < count {
             svg.line([x + radius, y, x + step - radius, y], Style::line(Colour::Strong, 1.0));
         }
-        let is_used = number <= layer.highest_attempt;
+        let is_used = number <= tier.highest_attempt;
         svg.circle(x, y, radius, if is_used { Style::fill(colour) } else { pending_style() });
         let style = TextStyle::new(12.0, if is_used { Colour::OnClass } else { Colour::Soft })
             .bold()

@@ -48,10 +48,10 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let (first, second) =
         area.split_left(area.width * if has_second_chart(canvas) { 0.64 } else { 1.0 }, GAP);
     let chart_area = if area.height < 140.0 { first } else { draw_card_background(svg, first) };
-    let Some(layer) = model.layers.first() else { return };
+    let Some(tier) = model.tiers.first() else { return };
     // Hedging targets tail latency, so show the latencies instead of the goodput.
-    if layer.hedge.is_some() && !has_second_chart(canvas) {
-        return draw_latencies(svg, canvas, &layer.classes, layer.hedge, chart_area);
+    if tier.hedge.is_some() && !has_second_chart(canvas) {
+        return draw_latencies(svg, canvas, &tier.classes, tier.hedge, chart_area);
     }
     draw_goodput(svg, canvas, chart_area);
     if !has_second_chart(canvas) {
@@ -60,8 +60,8 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let chart_area = if area.height < 140.0 { second } else { draw_card_background(svg, second) };
     if has_alarms(canvas) {
         draw_alarm_rows(svg, canvas, chart_area)
-    } else if layer.timeout.is_none() && model.layers.len() == 1 {
-        draw_latencies(svg, canvas, &layer.classes, layer.hedge, chart_area)
+    } else if tier.timeout.is_none() && model.tiers.len() == 1 {
+        draw_latencies(svg, canvas, &tier.classes, tier.hedge, chart_area)
     } else {
         let scale = waiting_chart::draw_chart(svg, canvas, Text::RequestsQueueChart, chart_area);
         draw_now_line(svg, canvas, scale);

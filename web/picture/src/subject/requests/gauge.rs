@@ -1,4 +1,4 @@
-//! Gauges: the name and state of a layer's retry policy, guards and admission rules.
+//! Gauges: the name and state of a tier's retry policy, guards and admission rules.
 
 use crate::frame::Frame;
 use crate::numbers::{format_seconds, format_trimmed};
@@ -60,7 +60,7 @@ impl Reading {
 
 /// Returns the gauges of the retry policy, the guards and admission control, in that order. The
 /// result is empty if the run has no resilience metrics.
-pub fn layer_gauges(frame: &Frame, lang: Lang, sources: &[ClientGroupView]) -> Vec<Gauge> {
+pub fn tier_gauges(frame: &Frame, lang: Lang, sources: &[ClientGroupView]) -> Vec<Gauge> {
     let Some(policies) = frame.view.metrics.resilience.as_ref().map(|view| &view.policies) else {
         return Vec::new();
     };

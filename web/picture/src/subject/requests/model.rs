@@ -1,4 +1,4 @@
-//! The recent request rates of each layer of a call chain, counted from the trace, and the layer's
+//! The recent request rates of each tier of a call chain, counted from the trace, and the tier's
 //! current queue.
 
 use super::gauge::{self, Gauge};
@@ -18,22 +18,22 @@ use switchyard_diagram::svg::Colour;
 const UPDATE_INTERVAL: u64 = MICROS_PER_SECOND / 4;
 /// The maximum number of request sources that are read.
 const SOURCES_MAX: usize = 64;
-/// The maximum number of streams in a layer. Further classes are merged into the last stream.
+/// The maximum number of streams in a tier. Further classes are merged into the last stream.
 const STREAMS_MAX: usize = 3;
 
-// Indices into `Layer::gauges`.
+// Indices into `Tier::gauges`.
 pub const RETRY_GAUGE: usize = 0;
 pub const GUARD_GAUGE: usize = 1;
 pub const ADMISSION_GAUGE: usize = 2;
 
-// Indices into `Layer::lost`.
+// Indices into `Tier::lost`.
 pub const LOST_AT_GUARD: usize = 0;
 pub const LOST_AT_ADMISSION: usize = 1;
 pub const LOST_AT_SERVER: usize = 2;
 
 pub struct Model {
-    /// The layers of the call chain, outermost first.
-    pub layers: Vec<Layer>,
+    /// The tiers of the call chain, outermost first.
+    pub tiers: Vec<Tier>,
     /// The length of the period over which rates are measured.
     pub window: Duration,
     /// The rate at which a flow is drawn at full thickness.
@@ -42,7 +42,7 @@ pub struct Model {
 
 /// The request sources at one depth of their call chains. All rates are per second.
 #[derive(Default)]
-pub struct Layer {
+pub struct Tier {
     pub depth: usize,
     pub name: String,
     pub classes: Vec<ClassId>,
@@ -119,12 +119,12 @@ impl Model {
                 .collect::<Vec<_>>()
         };
         let groups = (0..).map(at_depth).take_while(|group| !group.is_empty());
-        let layers = groups.map(|group| Layer::new(frame, lang, &group)).collect();
+        let tiers = groups.map(|group| Tier::new(frame, lang, &group)).collect();
         let requests = frame.view.metrics.clients().map_or(0, |metrics| metrics.requests);
         let mean_rate = requests as f64 / frame.view.now.as_secs_f64().max(1.0);
         let (from, to) = window(frame, &trace, mean_rate);
         let mut model =
-            Self { layers, window: to.since(from), full_rate: (1.2 * mean_rate).max(1e-9) };
+            Self { tiers, window: to.since(from), full_rate: (1.2 * mean_rate).max(1e-9) };
         let mut counter = RateCounter {
             world: &world,
             trace: &trace,
@@ -137,28 +137,28 @@ impl Model {
             counter.count(&mut model, event);
         }
         model.fill_queues(frame, &world);
-        for layer in &model.layers {
-            let offered = layer.streams.iter().map(|stream| stream.sent + stream.refused_by_guards);
+        for tier in &model.tiers {
+            let offered = tier.streams.iter().map(|stream| stream.sent + stream.refused_by_guards);
             model.full_rate =
-                offered.chain([layer.answered, layer.wasted]).fold(model.full_rate, f64::max);
+                offered.chain([tier.answered, tier.wasted]).fold(model.full_rate, f64::max);
         }
         model
     }
 
-    fn layer(&mut self, class: ClassId) -> Option<&mut Layer> {
-        self.layers.iter_mut().find(|layer| layer.classes.contains(&class))
+    fn tier(&mut self, class: ClassId) -> Option<&mut Tier> {
+        self.tiers.iter_mut().find(|tier| tier.classes.contains(&class))
     }
 
     fn fill_queues(&mut self, frame: &Frame, world: &World) {
         let abandoned = frame.view.metrics.clients().map_or(&[][..], |metrics| &metrics.abandoned);
         for (task, class, attempt) in world.waiting_attempts() {
-            if let Some(layer) = self.layer(class) {
-                let stream = layer.stream_index(class, attempt) as u8;
-                layer.queue.push(abandoned.binary_search(&task).is_err().then_some(stream));
+            if let Some(tier) = self.tier(class) {
+                let stream = tier.stream_index(class, attempt) as u8;
+                tier.queue.push(abandoned.binary_search(&task).is_err().then_some(stream));
             }
         }
         if frame.view.queue_policy.key == "lifo" {
-            self.layers.iter_mut().for_each(|layer| layer.queue.reverse());
+            self.tiers.iter_mut().for_each(|tier| tier.queue.reverse());
         }
     }
 }
@@ -182,7 +182,7 @@ fn window(frame: &Frame, trace: &Trace, mean_rate: f64) -> (Time, Time) {
     }
 }
 
-impl Layer {
+impl Tier {
     fn new(frame: &Frame, lang: Lang, sources: &[ClientGroupView]) -> Self {
         let mut classes = Vec::new();
         for source in sources {
@@ -234,7 +234,7 @@ impl Layer {
             nodes: frame.view.workers.iter().map(|worker| worker.id).filter(serves).collect(),
             clients: sources.iter().map(|source| source.count()).sum(),
             timeout: sources[0].timeout(),
-            gauges: gauge::layer_gauges(frame, lang, sources),
+            gauges: gauge::tier_gauges(frame, lang, sources),
             backing_off: sources
                 .iter()
                 .filter(|_| attempts_max > 1)
@@ -293,17 +293,17 @@ impl RateCounter<'_> {
                 let cause = event.cause.and_then(|cause| self.trace.get(cause));
                 let is_retry = matches!(cause.map(|cause| &cause.kind), Some(EventKind::Resilience(incident)) if matches!(**incident, ResilienceEvent::RequestRetried { .. }));
                 self.retries.extend(is_retry.then_some(task));
-                let layer = model.layer(class)?;
-                let stream = layer.stream_index(class, 1 + u32::from(is_retry));
-                layer.streams[stream].sent += self.rate_per_event;
-                layer.highest_attempt = layer.highest_attempt.max(1);
+                let tier = model.tier(class)?;
+                let stream = tier.stream_index(class, 1 + u32::from(is_retry));
+                tier.streams[stream].sent += self.rate_per_event;
+                tier.highest_attempt = tier.highest_attempt.max(1);
             }
             (&EventKind::TaskFinished { task, .. }, _) => {
                 let class = self.class_of(model, task, event.site)?;
-                model.layer(class)?.served += self.rate_per_event;
+                model.tier(class)?.served += self.rate_per_event;
             }
             (EventKind::Resilience(incident), Site::Client(class)) => {
-                self.count_client_incident(model.layer(class)?, class, incident)
+                self.count_client_incident(model.tier(class)?, class, incident)
             }
             (EventKind::Resilience(incident), site) => {
                 let ResilienceEvent::TaskDropped { task, reason, admit, .. } = **incident else {
@@ -311,13 +311,13 @@ impl RateCounter<'_> {
                 };
                 let class =
                     self.class_of(model, task, site).filter(|_| reason != Failure::Cancelled)?;
-                let layer = model.layer(class)?;
+                let tier = model.tier(class)?;
                 let is_refused = admit.is_some() && site == Site::Gateway;
-                layer.lost[if is_refused { LOST_AT_ADMISSION } else { LOST_AT_SERVER }].0
+                tier.lost[if is_refused { LOST_AT_ADMISSION } else { LOST_AT_SERVER }].0
                     [reason as usize] += self.rate_per_event;
-                let stream = layer
+                let stream = tier
                     .stream_index(class, 1 + u32::from(self.retries.binary_search(&task).is_ok()));
-                layer.streams[stream].refused_by_admission +=
+                tier.streams[stream].refused_by_admission +=
                     if is_refused { self.rate_per_event } else { 0.0 };
             }
             _ => {}
@@ -328,32 +328,32 @@ impl RateCounter<'_> {
     /// Returns the class of `task`. The world discards tasks soon after they end, so this falls
     /// back to the first class served at `site`.
     fn class_of(&self, model: &Model, task: TaskId, site: Site) -> Option<ClassId> {
-        let serves = |layer: &&Layer| {
-            if let Site::Worker(node) = site { layer.nodes.contains(&node) } else { true }
+        let serves = |tier: &&Tier| {
+            if let Site::Worker(node) = site { tier.nodes.contains(&node) } else { true }
         };
         self.world
             .class_of(task)
-            .or_else(|| model.layers.iter().find(serves)?.classes.first().copied())
+            .or_else(|| model.tiers.iter().find(serves)?.classes.first().copied())
     }
 
-    fn count_client_incident(&self, layer: &mut Layer, class: ClassId, incident: &ResilienceEvent) {
+    fn count_client_incident(&self, tier: &mut Tier, class: ClassId, incident: &ResilienceEvent) {
         match *incident {
-            ResilienceEvent::RequestStarted { .. } => layer.requested += self.rate_per_event,
-            ResilienceEvent::RequestAnswered { .. } => layer.answered += self.rate_per_event,
-            ResilienceEvent::WorkWasted { .. } => layer.wasted += self.rate_per_event,
+            ResilienceEvent::RequestStarted { .. } => tier.requested += self.rate_per_event,
+            ResilienceEvent::RequestAnswered { .. } => tier.answered += self.rate_per_event,
+            ResilienceEvent::WorkWasted { .. } => tier.wasted += self.rate_per_event,
             ResilienceEvent::AttemptFailed { reason, .. } => {
-                layer.failed_attempts.0[reason as usize] += self.rate_per_event
+                tier.failed_attempts.0[reason as usize] += self.rate_per_event
             }
             ResilienceEvent::RequestRetried { attempt, .. } => {
-                layer.retried += self.rate_per_event;
-                layer.highest_attempt = layer.highest_attempt.max(attempt);
+                tier.retried += self.rate_per_event;
+                tier.highest_attempt = tier.highest_attempt.max(attempt);
             }
             ResilienceEvent::RequestFailed { reason, attempts, guard, .. } => {
-                layer.failed.0[reason as usize] += self.rate_per_event;
+                tier.failed.0[reason as usize] += self.rate_per_event;
                 if guard.is_some() || reason == Failure::ConcurrencyLimit {
-                    layer.lost[LOST_AT_GUARD].0[reason as usize] += self.rate_per_event;
-                    let stream = layer.stream_index(class, attempts + 1);
-                    layer.streams[stream].refused_by_guards += self.rate_per_event;
+                    tier.lost[LOST_AT_GUARD].0[reason as usize] += self.rate_per_event;
+                    let stream = tier.stream_index(class, attempts + 1);
+                    tier.streams[stream].refused_by_guards += self.rate_per_event;
                 }
             }
             _ => {}

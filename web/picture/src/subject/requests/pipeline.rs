@@ -1,9 +1,9 @@
-//! Draws the request pipeline of one layer from left to right. Policy cards are above the flows,
+//! Draws the request pipeline of one tier from left to right. Policy cards are above the flows,
 //! and refusals and retries are below them. Guards and admission control appear as "gates",
 //! vertical bars across the flows.
 
 use super::model::{
-    ADMISSION_GAUGE, FailureRates, GUARD_GAUGE, Layer, Model, RETRY_GAUGE, format_per_second,
+    ADMISSION_GAUGE, FailureRates, GUARD_GAUGE, Model, RETRY_GAUGE, Tier, format_per_second,
 };
 use super::{cards, pipeline_boxes};
 use crate::drawing::{draw_headline_metric, draw_label, small_style, text_width};
@@ -21,11 +21,11 @@ const CARD_WIDTH_MIN: f64 = 170.0;
 /// The minimum height of a card.
 const CARD_HEIGHT_MIN: f64 = 44.0;
 
-/// The data and layout of one layer's pipeline.
+/// The data and layout of one tier's pipeline.
 struct Pipeline<'a> {
     canvas: &'a Canvas<'a>,
     model: &'a Model,
-    layer: &'a Layer,
+    tier: &'a Tier,
     /// The area above the flows.
     header: Area,
     /// The area below the flows.
@@ -38,8 +38,8 @@ struct Pipeline<'a> {
     output: Area,
 }
 
-pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, layer: &Layer, area: Area) {
-    let pipe = Pipeline::new(canvas, model, layer, area);
+pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, tier: &Tier, area: Area) {
+    let pipe = Pipeline::new(canvas, model, tier, area);
     let gates = if pipe.has_cards() { pipe.draw_cards(svg) } else { pipe.draw_summary_line(svg) };
     if pipe.footer.height >= 40.0 {
         pipe.draw_retries(svg);
@@ -51,32 +51,32 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, layer: &Layer,
     pipe.draw_output(svg);
     pipe.draw_goodput(svg);
     if !canvas.is_narrow() {
-        let caller = model.layers.get(layer.depth.wrapping_sub(1));
-        pipeline_boxes::draw_clients(svg, canvas, (layer, caller), pipe.clients);
+        let caller = model.tiers.get(tier.depth.wrapping_sub(1));
+        pipeline_boxes::draw_clients(svg, canvas, (tier, caller), pipe.clients);
     }
-    pipeline_boxes::draw_queue(svg, layer, pipe.queue);
+    pipeline_boxes::draw_queue(svg, tier, pipe.queue);
     let right = if canvas.is_narrow() { area.right() } else { pipe.servers.right() };
     let label_area =
         Area { x: pipe.queue.x + 4.0, width: right - pipe.queue.x - 4.0, ..pipe.header };
-    pipeline_boxes::draw_queue_labels(svg, canvas, layer, label_area);
-    pipeline_boxes::draw_servers(svg, canvas, layer, pipe.servers);
+    pipeline_boxes::draw_queue_labels(svg, canvas, tier, label_area);
+    pipeline_boxes::draw_servers(svg, canvas, tier, pipe.servers);
 }
 
 impl<'a> Pipeline<'a> {
-    fn new(canvas: &'a Canvas, model: &'a Model, layer: &'a Layer, area: Area) -> Self {
-        let footer_height = match (area.height, layer.attempts_max > 1) {
+    fn new(canvas: &'a Canvas, model: &'a Model, tier: &'a Tier, area: Area) -> Self {
+        let footer_height = match (area.height, tier.attempts_max > 1) {
             (280.0.., true) => 80.0,
             (190.0.., true) => 54.0,
             (190.0.., false) => 46.0,
             _ => 15.0,
         };
         // In a call chain, one line of text replaces the cards.
-        let body = if model.layers.len() > 1 {
+        let body = if model.tiers.len() > 1 {
             (area.height - footer_height) * 0.7
         } else {
             (area.height - footer_height) * 0.48
         };
-        let body = body.clamp(18.0 * layer.streams.len().max(2) as f64, 150.0);
+        let body = body.clamp(18.0 * tier.streams.len().max(2) as f64, 150.0);
         let (head, rest) = area.split_top((area.height - footer_height - body).max(15.0), 0.0);
         let (body, foot) = rest.split_top(rest.height - footer_height, 0.0);
         let box_width =
@@ -95,7 +95,7 @@ impl<'a> Pipeline<'a> {
         Self {
             canvas,
             model,
-            layer,
+            tier,
             header: head,
             footer: foot,
             clients,
@@ -107,12 +107,12 @@ impl<'a> Pipeline<'a> {
     }
 
     fn has_cards(&self) -> bool {
-        self.header.height >= CARD_HEIGHT_MIN && self.model.layers.len() == 1
+        self.header.height >= CARD_HEIGHT_MIN && self.model.tiers.len() == 1
     }
 
     /// Returns the thickness of a flow with this `rate`. All flows in the picture share one scale.
     fn thickness(&self, rate: f64) -> f64 {
-        let lane = self.flows.height / self.layer.streams.len().max(2) as f64 - 3.0;
+        let lane = self.flows.height / self.tier.streams.len().max(2) as f64 - 3.0;
         if rate > 1e-9 {
             (lane * rate / self.model.full_rate).clamp(2.0, lane.max(2.0))
         } else {
@@ -128,7 +128,7 @@ impl<'a> Pipeline<'a> {
     /// Draws as many cards of active policies as fit. Returns the x coordinates of the guard and
     /// admission gates.
     fn draw_cards(&self, svg: &mut SvgBuilder) -> [f64; 2] {
-        let gauges = &self.layer.gauges;
+        let gauges = &self.tier.gauges;
         let mut gates = self.gate_positions();
         let x = if self.canvas.is_narrow() || self.flows.width >= 2.0 * CARD_WIDTH_MIN {
             self.flows.x
@@ -150,7 +150,7 @@ impl<'a> Pipeline<'a> {
             (area.width / chosen.iter().copied().map(weight).sum::<f64>()).min(CARD_WIDTH_MIN);
         for index in (0..3).filter(|index| chosen.contains(index)) {
             let (card, rest) = area.split_left(unit * weight(index) - 8.0, 8.0);
-            cards::draw(svg, self.canvas, self.layer, index, card);
+            cards::draw(svg, self.canvas, self.tier, index, card);
             if index != RETRY_GAUGE {
                 gates[index - GUARD_GAUGE] = card.right() - 18.0;
             }
@@ -162,22 +162,22 @@ impl<'a> Pipeline<'a> {
         ]
     }
 
-    /// Draws a line that replaces the cards: the layer's name, and its first reading or else its
+    /// Draws a line that replaces the cards: the tier's name, and its first reading or else its
     /// attempt limit. Returns the x coordinates of the gates.
     fn draw_summary_line(&self, svg: &mut SvgBuilder) -> [f64; 2] {
-        let layer = self.layer;
+        let tier = self.tier;
         let canvas = self.canvas;
         let y = self.header.bottom() - 4.0;
         let size = if self.header.height >= 24.0 && !canvas.is_narrow() { 15.0 } else { 12.0 };
         let (bold, name) = (
             TextStyle::new(size, Colour::Text).bold(),
-            Font::bold(size).truncate(&layer.name, self.flows.width / 2.0),
+            Font::bold(size).truncate(&tier.name, self.flows.width / 2.0),
         );
         svg.text(self.flows.x, y, bold, &name);
         let mut area = Area { y: y - 11.0, height: 12.0, ..self.flows }
             .split_left(text_width(bold, &name), 4.0)
             .1;
-        let reading = layer.gauges.iter().flat_map(|gauge| &gauge.readings).next();
+        let reading = tier.gauges.iter().flat_map(|gauge| &gauge.readings).next();
         if let Some(reading) = reading.filter(|_| area.width > 360.0) {
             let bar;
             (area, bar) = area.split_left(area.width - 130.0, 0.0);
@@ -188,8 +188,8 @@ impl<'a> Pipeline<'a> {
                 canvas.fill(Text::BreakerIs, &[canvas.translate(circuit_text(circuit))])
             }
             Some((None, text)) => text.clone(),
-            None if layer.attempts_max > 1 => {
-                canvas.fill(Text::RequestsMaxAttempts, &[&layer.attempts_max.to_string()])
+            None if tier.attempts_max > 1 => {
+                canvas.fill(Text::RequestsMaxAttempts, &[&tier.attempts_max.to_string()])
             }
             None => String::new(),
         };
@@ -199,7 +199,7 @@ impl<'a> Pipeline<'a> {
 
     /// Draws each stream, narrowing it at the gates that refuse part of it.
     fn draw_flows(&self, svg: &mut SvgBuilder, gates: [f64; 2]) {
-        let streams = &self.layer.streams;
+        let streams = &self.tier.streams;
         let [guard_x, admission_x] = gates;
         let edges = [self.flows.x, guard_x, admission_x.max(guard_x), self.flows.right()];
         for (index, stream) in streams.iter().enumerate() {
@@ -213,8 +213,8 @@ impl<'a> Pipeline<'a> {
                 self.draw_band(svg, [ends[0], ends[1]], y, rate, stream.colour);
             }
             let first =
-                if self.layer.gauges[GUARD_GAUGE].is_enabled { guard_x } else { admission_x };
-            keyed_group(svg, &format!("stream-{}-{index}", self.layer.depth), (0.0, 0.0), |svg| {
+                if self.tier.gauges[GUARD_GAUGE].is_enabled { guard_x } else { admission_x };
+            keyed_group(svg, &format!("stream-{}-{index}", self.tier.depth), (0.0, 0.0), |svg| {
                 draw_flow_label(
                     svg,
                     (self.flows.x + 4.0, y),
@@ -226,7 +226,7 @@ impl<'a> Pipeline<'a> {
         }
         for (x, _) in gates
             .into_iter()
-            .zip(&self.layer.gauges[GUARD_GAUGE..])
+            .zip(&self.tier.gauges[GUARD_GAUGE..])
             .filter(|(_, gauge)| gauge.is_enabled)
         {
             let top = self.flows.y - if self.has_cards() { 6.0 } else { 0.0 };
@@ -276,8 +276,8 @@ impl<'a> Pipeline<'a> {
         let y = self.footer.y;
         let depth = if self.footer.height >= 70.0 { 30.0 } else { 22.0 };
         for (index, x) in [gates[0], gates[1], self.queue.right() - 20.0].into_iter().enumerate() {
-            let Some(text) = self.loss_label(&self.layer.lost[index]) else { continue };
-            let half = (self.thickness(self.layer.lost[index].sum()) / 2.0).clamp(1.5, 14.0);
+            let Some(text) = self.loss_label(&self.tier.lost[index]) else { continue };
+            let half = (self.thickness(self.tier.lost[index].sum()) / 2.0).clamp(1.5, 14.0);
             let side =
                 [(half, 0.0), (half, depth - 11.0), (half + 5.0, depth - 11.0), (0.0, depth)];
             let outline = side.into_iter().chain(side.into_iter().rev().map(|(dx, dy)| (-dx, dy)));
@@ -286,10 +286,10 @@ impl<'a> Pipeline<'a> {
                 Style::fill(Colour::Bad),
             );
             let end = x - half - 9.0;
-            keyed_group(svg, &format!("lost-{}-{index}", self.layer.depth), (0.0, 0.0), |svg| {
+            keyed_group(svg, &format!("lost-{}-{index}", self.tier.depth), (0.0, 0.0), |svg| {
                 let short_label = self.canvas.fill(
                     Text::RequestsRefused,
-                    &[&format_per_second(self.layer.lost[index].sum())],
+                    &[&format_per_second(self.tier.lost[index].sum())],
                 );
                 let text = if Font::bold(12.0).width(&text) <= end - label_min_x {
                     &text
@@ -318,19 +318,19 @@ impl<'a> Pipeline<'a> {
     /// Draws the retry path back to the clients, with a dot for each request that is backing off.
     /// If retries are disabled, draws only the failure rate.
     fn draw_retries(&self, svg: &mut SvgBuilder) {
-        let layer = self.layer;
+        let tier = self.tier;
         let canvas = self.canvas;
         let height = if self.footer.height >= 70.0 { 42.0 } else { 24.0 };
         let [left, right] =
             [self.clients.middle().0.max(self.footer.x + 10.0), self.queue.x + 22.0];
         let y = self.footer.bottom() - height / 2.0;
-        let failure_label = self.loss_label(&layer.failed);
+        let failure_label = self.loss_label(&tier.failed);
         let failure_label =
             failure_label.map(|text| canvas.fill(Text::RequestsFail, &[&text])).unwrap_or_default();
         let failure_style = TextStyle::new(12.0, Colour::Bad).bold();
-        if layer.attempts_max == 1 {
+        if tier.attempts_max == 1 {
             let is_already_shown =
-                layer.lost.iter().any(|lost| lost.most_frequent() == layer.failed.most_frequent());
+                tier.lost.iter().any(|lost| lost.most_frequent() == tier.failed.most_frequent());
             return draw_label(
                 svg,
                 (self.footer.x, y + 8.0),
@@ -340,7 +340,7 @@ impl<'a> Pipeline<'a> {
             );
         }
         let thickness =
-            self.thickness(layer.retried).min(if canvas.is_narrow() { 18.0 } else { height });
+            self.thickness(tier.retried).min(if canvas.is_narrow() { 18.0 } else { height });
         let [left_x, right_x, top, low] = [left, right, self.footer.y, y - 14.0].map(svg_number);
         let path = format!(
             "M{right_x} {top}V{low}q0 14 -14 14H{}q-14 0 -14 -14M{left_x} {low}V{top}",
@@ -399,7 +399,7 @@ impl<'a> Pipeline<'a> {
             if has_two_lines { failure_label } else { "" },
         );
         let columns = ((background.x - area.x - 24.0) / 9.0) as usize;
-        for index in 0..self.layer.backing_off.min(3 * columns).min(90) {
+        for index in 0..self.tier.backing_off.min(3 * columns).min(90) {
             let dy = [0.0, -8.0, 8.0][index % 3];
             svg.circle(
                 area.x + 22.0 + 9.0 * (index / 3) as f64,
@@ -412,19 +412,19 @@ impl<'a> Pipeline<'a> {
 
     /// Returns the long and the short label of the retry path.
     fn retry_texts(&self) -> [String; 2] {
-        let layer = self.layer;
+        let tier = self.tier;
         let canvas = self.canvas;
-        let rate = format_per_second(self.layer.retried);
-        let short = match (layer.backing_off, layer.retried > 0.0) {
+        let rate = format_per_second(self.tier.retried);
+        let short = match (tier.backing_off, tier.retried > 0.0) {
             (0, false) => {
                 return [0; 2].map(|_| canvas.translate(Text::RequestsNoRetries).to_owned());
             }
             (0, true) => canvas.fill(Text::RequestsRetryRate, &[&rate]),
             (count, _) => canvas.fill(Text::RequestsBackingOff, &[&count.to_string()]),
         };
-        let reason = layer.failed_attempts.most_frequent();
+        let reason = tier.failed_attempts.most_frequent();
         let cause = match (
-            layer.hedge.or(layer.timeout.filter(|_| reason == Some(Failure::Timeout))),
+            tier.hedge.or(tier.timeout.filter(|_| reason == Some(Failure::Timeout))),
             reason,
         ) {
             (Some(wait), _) => canvas.fill(Text::RequestsNoAnswer, &[&format_duration(wait)]),
@@ -439,8 +439,7 @@ impl<'a> Pipeline<'a> {
     /// Draws the largest failure rate as text, for layouts with no space for arrows below the
     /// flows.
     fn draw_footnote(&self, svg: &mut SvgBuilder) {
-        let losses =
-            self.layer.lost.iter().chain([&self.layer.failed_attempts, &self.layer.failed]);
+        let losses = self.tier.lost.iter().chain([&self.tier.failed_attempts, &self.tier.failed]);
         let worst = losses.reduce(
             |largest, other| if other.sum() > largest.sum() + 1e-9 { other } else { largest },
         );
@@ -457,12 +456,12 @@ impl<'a> Pipeline<'a> {
 
     /// Draws the flows that leave the servers: timely responses and wasted work.
     fn draw_output(&self, svg: &mut SvgBuilder) {
-        let layer = self.layer;
+        let tier = self.tier;
         let canvas = self.canvas;
         let out = self.output;
         let outputs = [
-            (Text::RequestsInTime, layer.answered, Colour::Good),
-            (Text::RequestsWasted, layer.wasted, Colour::Soft),
+            (Text::RequestsInTime, tier.answered, Colour::Good),
+            (Text::RequestsWasted, tier.wasted, Colour::Soft),
         ];
         for (index, (name, rate, colour)) in outputs.into_iter().enumerate() {
             let y = out.cell(index, [1, 2], 0.0).middle().1;
@@ -502,34 +501,34 @@ impl<'a> Pipeline<'a> {
         }
     }
 
-    /// Draws the goodput above the output flows of the outermost layer.
+    /// Draws the goodput above the output flows of the outermost tier.
     fn draw_goodput(&self, svg: &mut SvgBuilder) {
-        let layer = self.layer;
+        let tier = self.tier;
         let canvas = self.canvas;
         let out = self.output;
         let area = Area { x: out.x + 12.0, width: out.width - 12.0, ..self.header };
         let name = canvas.translate(Text::RequestsGoodput);
-        let value = format_per_second(layer.answered);
-        if layer.depth == 0 && !canvas.is_narrow() {
+        let value = format_per_second(tier.answered);
+        if tier.depth == 0 && !canvas.is_narrow() {
             let note =
-                canvas.fill(Text::RequestsOfRequested, &[&format_per_second(layer.requested)]);
+                canvas.fill(Text::RequestsOfRequested, &[&format_per_second(tier.requested)]);
             keyed_group(svg, "goodput", (0.0, 0.0), |svg| match area.height {
                 80.0.. => draw_headline_metric(
                     svg,
                     Area { y: area.bottom() - 78.0, ..area },
-                    layer.goodput_colour(),
+                    tier.goodput_colour(),
                     [name, &value, &note],
                 ),
                 54.0.. => draw_headline_metric(
                     svg,
                     Area { y: area.bottom() - 54.0, ..area },
-                    layer.goodput_colour(),
+                    tier.goodput_colour(),
                     [name, &value, ""],
                 ),
                 _ => {
                     let style = TextStyle::new(
                         if out.width > 150.0 { 15.0 } else { 12.0 },
-                        layer.goodput_colour(),
+                        tier.goodput_colour(),
                     )
                     .bold();
                     draw_label(

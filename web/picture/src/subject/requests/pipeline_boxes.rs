@@ -1,6 +1,6 @@
 //! The boxes of a pipeline: clients, the queue and the servers.
 
-use super::model::{Layer, format_per_second};
+use super::model::{Tier, format_per_second};
 use crate::drawing::{
     draw_centred_label, draw_label, heading_style, name_style, small_style, text_width,
 };
@@ -43,24 +43,24 @@ fn draw_centred_lines(svg: &mut SvgBuilder, area: Area, lines: &[(TextStyle, &st
     }
 }
 
-/// Draws the box for the clients or, within a call chain, for the calling layer.
+/// Draws the box for the clients or, within a call chain, for the calling tier.
 pub fn draw_clients(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
-    (layer, caller): (&Layer, Option<&Layer>),
+    (tier, caller): (&Tier, Option<&Tier>),
     area: Area,
 ) {
     draw_box(svg, area);
     let count =
-        canvas.lang.translate_count(layer.clients as u64, Text::OneClient, Text::RequestsClients);
+        canvas.lang.translate_count(tier.clients as u64, Text::OneClient, Text::RequestsClients);
     let title = caller.map_or(&count, |caller| &caller.name);
     let value_style =
         TextStyle::new(if area.height < 80.0 { 13.0 } else { 24.0 }, Colour::Text).bold();
     let all_clients =
         canvas.frame.view.metrics.clients().into_iter().flat_map(|metrics| &metrics.each);
-    let layer_clients: Vec<_> =
-        all_clients.filter(|client| layer.classes.contains(&client.class)).take(24).collect();
-    let has_dots = layer_clients.len() > 2 && area.height >= 110.0;
+    let tier_clients: Vec<_> =
+        all_clients.filter(|client| tier.classes.contains(&client.class)).take(24).collect();
+    let has_dots = tier_clients.len() > 2 && area.height >= 110.0;
     let (above, below) = area.split_top(area.height - if has_dots { 34.0 } else { 0.0 }, 0.0);
     let title = (TextStyle { size: value_style.size.min(15.0), ..name_style() }, title.as_str());
     draw_centred_lines(
@@ -68,13 +68,13 @@ pub fn draw_clients(
         above,
         &[
             title,
-            (value_style, &format_per_second(layer.requested)),
+            (value_style, &format_per_second(tier.requested)),
             (small_style(), canvas.translate(Text::Requests)),
         ],
     );
-    for (index, client) in layer_clients.iter().enumerate().filter(|_| has_dots) {
+    for (index, client) in tier_clients.iter().enumerate().filter(|_| has_dots) {
         let (x, y) =
-            below.inset(10.0, 4.0).cell(index, [layer_clients.len().div_ceil(2), 2], 0.0).middle();
+            below.inset(10.0, 4.0).cell(index, [tier_clients.len().div_ceil(2), 2], 0.0).middle();
         svg.circle(
             x,
             y,
@@ -90,36 +90,36 @@ pub fn draw_clients(
 
 /// Draws a cell for each waiting attempt, starting at the server's side. If there are too many,
 /// draws every n-th.
-pub fn draw_queue(svg: &mut SvgBuilder, layer: &Layer, area: Area) {
+pub fn draw_queue(svg: &mut SvgBuilder, tier: &Tier, area: Area) {
     draw_box(svg, area);
     let inner = area.inset(5.0, 4.0);
     let grid =
         |side: f64| [inner.width, inner.height].map(|length| ((length / side) as usize).max(1));
     let fits_queue = |side: &f64| {
-        *side <= inner.height && grid(*side).iter().product::<usize>() >= layer.queue.len().max(30)
+        *side <= inner.height && grid(*side).iter().product::<usize>() >= tier.queue.len().max(30)
     };
     let side = CELL_SIZES.into_iter().find(fits_queue).unwrap_or(6.0);
     let [columns, rows] = grid(side);
     let width = side - (side / 6.0).max(1.5);
     let top = inner.y + (inner.height - rows as f64 * side + side - width) / 2.0;
-    let mut paths = vec![String::new(); layer.streams.len() + 1];
+    let mut paths = vec![String::new(); tier.streams.len() + 1];
     let mut slashes = String::new();
     let length = svg_number(width);
     for (index, stream) in
-        layer.queue.iter().step_by(layer.queue.len().div_ceil(columns * rows).max(1)).enumerate()
+        tier.queue.iter().step_by(tier.queue.len().div_ceil(columns * rows).max(1)).enumerate()
     {
         let [x, y] = [
             inner.right() - width - (index / rows) as f64 * side,
             top + (index % rows) as f64 * side,
         ]
         .map(svg_number);
-        let path = &mut paths[stream.map_or(layer.streams.len(), usize::from)];
+        let path = &mut paths[stream.map_or(tier.streams.len(), usize::from)];
         let _ = write!(path, "M{x} {y}h{length}v{length}h-{length}z");
         if stream.is_none() {
             let _ = write!(slashes, "M{x} {y}m0 {length}l{length} -{length}");
         }
     }
-    let styles = layer
+    let styles = tier
         .streams
         .iter()
         .map(|stream| Style::fill(stream.colour))
@@ -129,8 +129,8 @@ pub fn draw_queue(svg: &mut SvgBuilder, layer: &Layer, area: Area) {
 }
 
 /// Draws the numbers of waiting and abandoned attempts at the bottom of `area`.
-pub fn draw_queue_labels(svg: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: Area) {
-    let abandoned = layer.abandoned_count();
+pub fn draw_queue_labels(svg: &mut SvgBuilder, canvas: &Canvas, tier: &Tier, area: Area) {
+    let abandoned = tier.abandoned_count();
     let mut y = area.bottom() - 4.0;
     if area.height >= 36.0 {
         let swatch = Area::new(area.x, y - 10.0, 11.0, 11.0);
@@ -143,12 +143,12 @@ pub fn draw_queue_labels(svg: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, a
         let [long, short] = [Text::RequestsAbandonedLong, Text::RequestsAbandoned]
             .map(|template| canvas.fill(template, &[&count]));
         let text = if text_width(small_style(), &long) <= area.width - 16.0 { long } else { short };
-        keyed_group(svg, &format!("abandoned-{}", layer.depth), (0.0, 0.0), |svg| {
+        keyed_group(svg, &format!("abandoned-{}", tier.depth), (0.0, 0.0), |svg| {
             draw_label(svg, (area.x + 16.0, y), small_style(), area.width - 16.0, &text);
         });
         y -= if area.height >= 80.0 { 24.0 } else { 18.0 };
     }
-    let text = canvas.fill(Text::RequestsWaiting, &[&layer.queue.len().to_string()]);
+    let text = canvas.fill(Text::RequestsWaiting, &[&tier.queue.len().to_string()]);
     let x = area.x + Font::bold(15.0).width(&text);
     let note = canvas.fill(Text::RequestsAbandoned, &[&abandoned.to_string()]);
     if area.height < 36.0 && abandoned > 0 && x + text_width(small_style(), &note) <= area.right() {
@@ -157,7 +157,7 @@ pub fn draw_queue_labels(svg: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, a
     let max_size = if area.height >= 80.0 { 24.0 } else { (area.height / 2.0).clamp(12.0, 15.0) };
     let size =
         (max_size * area.width / (Font::bold(max_size).width(&text) + 1.0)).clamp(11.0, max_size);
-    keyed_group(svg, &format!("waiting-{}", layer.depth), (0.0, 0.0), |svg| {
+    keyed_group(svg, &format!("waiting-{}", tier.depth), (0.0, 0.0), |svg| {
         draw_label(svg, (area.x, y), TextStyle::new(size, Colour::Text).bold(), area.width, &text);
     });
     if area.height >= 80.0 {
@@ -184,10 +184,10 @@ pub fn fault_label(worker: &WorkerView) -> Option<Text> {
 
 /// Draws a single server with its rate, or a tile for each of several. If not all fit, faulty ones
 /// come first.
-pub fn draw_servers(svg: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: Area) {
-    let workers = || layer.nodes.iter().filter_map(|node| canvas.frame.worker(*node));
-    let count = layer.nodes.len();
-    let columns = if layer.nodes.len() > 2 { 2 } else { 1 };
+pub fn draw_servers(svg: &mut SvgBuilder, canvas: &Canvas, tier: &Tier, area: Area) {
+    let workers = || tier.nodes.iter().filter_map(|node| canvas.frame.worker(*node));
+    let count = tier.nodes.len();
+    let columns = if tier.nodes.len() > 2 { 2 } else { 1 };
     let rows = count.div_ceil(columns).min((area.height / 18.0) as usize).clamp(1, 3);
     let shown = if count > columns * rows { columns * rows - 1 } else { count };
     let has_priority = |worker: &&WorkerView| shown == count || fault_label(worker).is_some();
@@ -199,7 +199,7 @@ pub fn draw_servers(svg: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: 
     {
         let tile = area.cell(index, [columns, rows], 2.0);
         clickable_group(svg, ClickAction::Worker(worker.id), &worker.name, |svg| {
-            draw_server(svg, canvas, layer, worker, tile)
+            draw_server(svg, canvas, tier, worker, tile)
         });
     }
     if shown < count {
@@ -212,7 +212,7 @@ pub fn draw_servers(svg: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: 
 fn draw_server(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
-    layer: &Layer,
+    tier: &Tier,
     worker: &WorkerView,
     area: Area,
 ) {
@@ -242,12 +242,12 @@ fn draw_server(
         },
         state,
     );
-    let rate = format_per_second(layer.served);
+    let rate = format_per_second(tier.served);
     let served = [
         (TextStyle::new(value_size, Colour::Text).bold(), rate.as_str()),
         (small_style(), canvas.translate(Text::Served)),
     ];
-    match (layer.nodes.len(), fault_label) {
+    match (tier.nodes.len(), fault_label) {
         (1, None) => draw_centred_lines(svg, area, &[title, served[0], served[1]]),
         (1, Some(_)) => draw_centred_lines(svg, area, &[title, state, served[0]]),
         _ => draw_centred_lines(svg, area, &[title, state]),

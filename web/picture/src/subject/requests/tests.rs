@@ -57,24 +57,24 @@ fn queue_matches_the_queues_of_the_workers() {
         for_each_frame(&mut player(key), 8, |frame| {
             let model = Model::from_frame(frame, Lang::En);
             let abandoned = &frame.view.metrics.clients().unwrap().abandoned;
-            let queued: usize = model.layers.iter().map(|layer| layer.queue.len()).sum();
+            let queued: usize = model.tiers.iter().map(|tier| tier.queue.len()).sum();
             assert_eq!(queued as u64, frame.view.tally.waiting, "{key}");
             // A view does not list the tasks that have arrived at a paused worker.
-            for layer in model
-                .layers
+            for tier in model
+                .tiers
                 .iter()
                 .filter(|_| frame.view.workers.iter().all(|worker| worker.health == Health::Up))
             {
-                let queues = layer.nodes.iter().map(|node| &frame.worker(*node).unwrap().queue);
+                let queues = tier.nodes.iter().map(|node| &frame.worker(*node).unwrap().queue);
                 let waiting: Vec<_> = queues.flat_map(|queue| &queue.tasks).collect();
                 let abandoned_count =
                     waiting.iter().filter(|task| abandoned.contains(&task.id)).count();
                 assert_eq!(
-                    texts(frame, &format!("waiting-{}", layer.depth)),
+                    texts(frame, &format!("waiting-{}", tier.depth)),
                     format!("{} waiting", waiting.len()),
                     "{key}"
                 );
-                assert_eq!(layer.abandoned_count(), abandoned_count, "{key}");
+                assert_eq!(tier.abandoned_count(), abandoned_count, "{key}");
             }
         });
     }
@@ -95,7 +95,7 @@ fn rates_are_the_growth_of_the_counts() {
             let frame = frame_at(&mut player, millis);
             let model = Model::from_frame(&frame, Lang::En);
             let after = &frame.view.metrics.clients().unwrap().layers;
-            for ((layer, old), new) in model.layers.iter().zip(&before).zip(after) {
+            for ((tier, old), new) in model.tiers.iter().zip(&before).zip(after) {
                 let increases = [
                     new.requests - old.requests,
                     new.attempts - old.attempts,
@@ -103,14 +103,12 @@ fn rates_are_the_growth_of_the_counts() {
                     new.failed - old.failed,
                 ];
                 assert_eq!(
-                    [layer.requested, layer.sent_rate(), layer.answered, layer.failed.sum()],
+                    [tier.requested, tier.sent_rate(), tier.answered, tier.failed.sum()],
                     increases.map(|increase| increase as f64 / 2.0),
                     "{key}"
                 );
             }
-            assert!(
-                texts(&frame, "goodput").contains(&format_per_second(model.layers[0].answered))
-            );
+            assert!(texts(&frame, "goodput").contains(&format_per_second(model.tiers[0].answered)));
         }
     }
 }
@@ -144,7 +142,7 @@ fn a_budget_that_refuses_is_empty() {
             let time = end.trace().get(count.last.unwrap()).unwrap().at;
             player.seek(time);
             let model = Model::from_frame(&player.frame(), Lang::En);
-            let reading = &model.layers[0].gauges[GUARD_GAUGE].readings[0];
+            let reading = &model.tiers[0].gauges[GUARD_GAUGE].readings[0];
             assert!(
                 reading.value_and_max[0] <= reading.threshold.unwrap_or(0.0),
                 "{key}: {}",
@@ -165,8 +163,8 @@ fn caption_reports_a_fault_older_than_the_event_window() {
 #[test]
 fn work_on_discarded_tasks_counts_as_served() {
     let model = Model::from_frame(&frame_at(&mut player("metastable"), 40_000), Lang::En);
-    assert!(model.layers[0].served > 80.0);
-    assert!(model.layers[0].served == model.layers[0].wasted);
+    assert!(model.tiers[0].served > 80.0);
+    assert!(model.tiers[0].served == model.tiers[0].wasted);
 }
 
 #[test]

@@ -64,7 +64,7 @@ texts! {
     RequestsCaptionClosed: "The circuit breaker has closed again. It refused {0} over the last {1}.", "熔断器已重新闭合；最近 {1} 内它拒绝了 {0}。";
     RequestsCaptionServerUp: "The server is up, with {0} in its queue.", "服务器正常，队列里有 {0} 个请求。";
     RequestsCaptionMultiplied: "Retries multiply: requests at {0} become attempts at {1} for {2}.", "重试逐层放大：{0} 的请求到 {2} 变成了 {1} 的尝试。";
-    RequestsCaptionEachLayer: "A layer makes up to {0} attempts for each attempt of the layer before it.", "上一层的每次尝试，在下一层最多变成 {0} 次。";
+    RequestsCaptionEachTier: "A layer makes up to {0} attempts for each attempt of the layer before it.", "上一层的每次尝试，在下一层最多变成 {0} 次。";
     RequestsCaptionRefused: "{0}: attempts arrive at {2} and are refused at {1}.", "{0}：到达的尝试有 {2}，其中 {1} 被拒绝。";
     RequestsCaptionDropped: "{0} drops attempts at {1} without finishing them.", "{0}以 {1} 的速率丢弃尝试，不再处理。";
     RequestsCaptionWhy: "Why: {0}. {1}", "原因：{0}。{1}";
@@ -80,6 +80,6 @@ texts! {
     RequestsCaptionFailing: "Requests fail at {0}: {1}.", "请求以 {0} 的速率失败：{1}。";
     RequestsCaptionSoFar: "So far: {0} answered in time, {1} failed.", "到目前为止，{0} 个按时得到答复，{1} 个失败。";
     RequestsDescribeWindow: "Requests flow from clients through guards and a queue to servers. Rates are over the last {0}.", "请求从客户端出发，经过防护和队列到达服务器。速率按最近 {0} 统计。";
-    RequestsDescribeLayer: "{0}: requests {1}, attempts {2}, served {3}, answered in time {4}, wasted {5}; {6} waiting, {7} of them abandoned.", "{0}：请求 {1}，尝试 {2}，处理 {3}，按时答复 {4}，白做 {5}；{6} 个排队，其中 {7} 个已被放弃。";
+    RequestsDescribeTier: "{0}: requests {1}, attempts {2}, served {3}, answered in time {4}, wasted {5}; {6} waiting, {7} of them abandoned.", "{0}：请求 {1}，尝试 {2}，处理 {3}，按时答复 {4}，白做 {5}；{6} 个排队，其中 {7} 个已被放弃。";
     RequestsDescribeState: "{0}: {1}.", "{0}：{1}。";
 }
