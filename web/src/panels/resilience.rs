@@ -13,7 +13,7 @@ pub fn panel(scene: &Scene) -> Html {
             { styles() }
             if let Some(view) = view {
                 { dashboard_content(scene, view) }
-                { view.clients.as_ref().map(|metrics| clients::layer_and_client_tables(scene, metrics)) }
+                { view.clients.as_ref().map(|metrics| clients::tier_and_client_tables(scene, metrics)) }
             } else {
                 <p class="soft">{ scene.translate(Text::ResilienceNone) }</p>
             }

@@ -169,7 +169,7 @@ impl ClipExport {
         );
         let count = self.length_secs * FRAME_RATE;
         let job = WorkerJob::Frames {
-            request: request,
+            request,
             times_us: frame_times(self.from, self.to, count),
         };
         let background = Some(BackgroundWorker::start(&job, &cx.link().callback(Msg::FromWorker))?);
