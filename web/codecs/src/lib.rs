@@ -11,7 +11,7 @@ mod zip;
 pub use self::gif::Gif;
 pub use self::table::{Sheet, read_sheet, table_notes};
 pub use self::zip::Zip;
-use switchyard_import::ForeignFile;
+use switchyard_import::UnsupportedFormat;
 use switchyard_text::{Language, select_language};
 use wasm_bindgen::prelude::{JsError, wasm_bindgen};
 
@@ -31,6 +31,6 @@ pub fn archive_max() -> usize {
 /// workbook, or an archive of submissions.
 #[wasm_bindgen(js_name = classText)]
 pub fn class_text(bytes: &[u8]) -> Result<String, JsError> {
-    ForeignFile::refuse(bytes)?;
-    switchyard_office::class_text(bytes).map_err(|error| JsError::new(&format!("{error:#}")))
+    UnsupportedFormat::reject_if_detected(bytes)?;
+    switchyard_office::decode_file_or_archive(bytes).map_err(|error| JsError::new(&format!("{error:#}")))
 }

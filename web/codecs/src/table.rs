@@ -1,6 +1,6 @@
 //! Tables in workbooks, for the pages that read tasks and histories.
 
-use switchyard_import::ForeignFile;
+use switchyard_import::UnsupportedFormat;
 use switchyard_import::table::{ColumnMap, sheet_note};
 use switchyard_office::{TableContent, read_table};
 use switchyard_playground::jobs::table::{PastedTable, TimeUnit};
@@ -25,7 +25,7 @@ pub fn read_sheet(bytes: &[u8], prefers_history: bool) -> Result<Option<Sheet>, 
     let map = ColumnMap::default();
     let content = if prefers_history { TableContent::History } else { TableContent::Tasks(&map) };
     let table = read_table(bytes, content).map_err(|error| JsError::new(&format!("{error:#}")))?;
-    ForeignFile::refuse(table.as_ref().map_or(bytes, |table| table.text.as_bytes()))?;
+    UnsupportedFormat::reject_if_detected(table.as_ref().map_or(bytes, |table| table.text.as_bytes()))?;
     Ok(table.map(|table| Sheet {
         note: table.chosen_sheet.as_deref().map(sheet_note),
         is_history: table.is_history,
