@@ -1,5 +1,4 @@
-//! Tests of custom exercises: a teacher creates one by clicking, a student solves it from its link
-//! in another browser, and the class table verifies the code.
+//! Tests of custom exercises: a teacher creates one by clicking, a student solves it from its link in another browser, and the teacher's table of class results verifies the student's completion code.
 
 use anyhow::{Error, Result, ensure};
 use serde_json::json;
@@ -25,8 +24,8 @@ async fn an_exercise_made_by_clicks_is_solved_from_its_link_and_counts_in_the_cl
         page.expect_text("make-finding", &["Doing nothing solves this"]).await?;
         page.click("make-script").await?;
         page.expect_text("make-finding", &["Doing nothing does not"]).await?;
-        if let Some(axe) = axe_source()? {
-            check_accessibility(page, &axe, "the maker").await?;
+        if let Some(accessibility_checker) = axe_source()? {
+            check_accessibility(page, &accessibility_checker, "the maker").await?;
         }
         let link = value(page, "make-link").await?;
 

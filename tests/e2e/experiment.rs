@@ -1,5 +1,4 @@
-//! Tests of the controls around a visualisation: the precomputed run, the knob that compares
-//! settings, the side drawer, and the causes of a violation.
+//! Tests of the controls around a visualisation: the precomputed run, the knob (a control that varies one setting and compares the results), the side drawer, and the causes of a safety violation.
 
 use crate::harness::with_page;
 use crate::resilience::expect_accessible;
@@ -63,7 +62,7 @@ async fn short_window_shows_a_drawer_next_to_a_legible_picture() -> Result<()> {
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn the_cause_of_a_violation_may_be_a_mistake() -> Result<()> {
+async fn the_cause_of_a_violation_may_be_a_deliberate_protocol_bug() -> Result<()> {
     with_page("why_mistake", async |page| {
         page.simulate_first_visit().await?;
         page.open_at("figure-8", Time(200_000)).await?;

@@ -31,9 +31,9 @@ async fn landing_page_is_readable_without_javascript() -> Result<()> {
             let content = page.evaluate::<String>(read_text, Vec::new()).await?;
             let count = content.chars().filter(|ch| ch.is_alphanumeric()).count();
             ensure!(count > 1_000, "{path:?} has {count} letters");
-            let stills =
+            let count_static_pictures =
                 "return [...document.querySelectorAll('.still svg')].filter(one => one.checkVisibility()).length";
-            ensure!(page.evaluate::<usize>(stills, Vec::new()).await? == 6, "the pictures of {path:?} are seen");
+            ensure!(page.evaluate::<usize>(count_static_pictures, Vec::new()).await? == 6, "the pictures of {path:?} are seen");
             let buttons = "return [...document.querySelectorAll('button')].filter(one => one.checkVisibility({ visibilityProperty: true })).length";
             ensure!(page.evaluate::<usize>(buttons, Vec::new()).await? == 0, "nothing is there that needs a script");
         }
@@ -113,7 +113,7 @@ async fn landing_page_redirects_old_links_and_follows_the_chosen_language() -> R
 #[tokio::test]
 #[ignore = "with --all"]
 async fn landing_page_fits_every_screen_and_is_accessible() -> Result<()> {
-    let Some(axe) = axe_source()? else { return Ok(()) };
+    let Some(accessibility_checker) = axe_source()? else { return Ok(()) };
     with_page("first_page_fits", async |page| {
         for (path, scheme) in [("", "light"), ("zh/", "dark")] {
             emulate_media(
@@ -133,7 +133,7 @@ async fn landing_page_fits_every_screen_and_is_accessible() -> Result<()> {
                             Vec::new(),
                         )
                         .await?;
-                    check_accessibility(page, &axe, &format!("{path:?} in {scheme}, {width} px"))
+                    check_accessibility(page, &accessibility_checker, &format!("{path:?} in {scheme}, {width} px"))
                         .await?;
                 }
             }

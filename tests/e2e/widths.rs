@@ -1,5 +1,4 @@
-//! Embeds every view in a cross-origin page, at widths from the narrowest phone to a wide page and
-//! in iframes that are too short. The requested views must be complete and fill the frame.
+//! Embeds every view of the simulator as a figure (an iframe) in a cross-origin page, at widths from the narrowest phone to a wide page and in iframes that are too short. The requested views must be complete and fill the frame.
 
 use anyhow::{Context, Result, ensure};
 use fantoccini::Locator;
@@ -52,6 +51,7 @@ return wrong;";
 
 /// Resizes the iframe. If `height` is `None`, uses the height that the figure requests.
 async fn resize_frame(page: &Page, width: u32, height: Option<u32>) -> Result<()> {
+    // `heard` holds the heights that the figure has requested from the host page.
     let script = "heard.length = 0; frame.style.width = `${arguments[0]}px`; if (arguments[1]) frame.style.height = `${arguments[1]}px`;";
     page.evaluate::<()>(script, vec![json!(width), json!(height)]).await?;
     if height.is_none() {

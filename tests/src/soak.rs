@@ -1,10 +1,11 @@
-//! Soak tests: many runs under random faults, with invariants for each and coverage goals for all.
+//! Soak tests: many runs under random faults, with invariants for each and coverage goals (situations that some run must reach) for all.
 //!
 //! A seed gives three runs. In `load` the scheduler works through faults and has to finish every
 //! task after them. In `storm` faults come every few milliseconds, and only safety counts. In
 //! `liveness` the parameters, delays and load are drawn over wide ranges, and every replica and
 //! worker has to recover.
 
+// Relations between metrics that must hold in any run.
 pub mod laws;
 pub mod liveness;
 mod load;
@@ -82,9 +83,10 @@ impl Trial {
     /// Returns a trial for each deliberate bug of this protocol, except `early_change`. Storms
     /// change membership by joint consensus, where that bug is harmless.
     pub fn mistakes(self) -> impl Iterator<Item = Self> {
-        let rules = profile(self.protocol).into_iter().flat_map(|profile| profile.mistakes);
-        let rules = rules.filter(|rule| rule.key != "early_change");
-        rules.map(move |rule| Self { mistake: Some((rule.key, rule.breaks)), ..self })
+        // A protocol's profile describes it, including its bugs and the invariants that each `breaks`.
+        let bugs = profile(self.protocol).into_iter().flat_map(|profile| profile.mistakes);
+        let bugs = bugs.filter(|bug| bug.key != "early_change");
+        bugs.map(move |bug| Self { mistake: Some((bug.key, bug.breaks)), ..self })
     }
 
     /// Returns the control plane's configuration as YAML, with those of `params` that the protocol
@@ -259,6 +261,7 @@ fn one_of(rng: &mut Rng, choices: &'static str) -> &'static str {
     choices[rng.below(choices.len() as u64) as usize]
 }
 
+/// Picks a policy of the family `F`, such as the balancers, at random.
 fn random_policy_key<F: Family>(rng: &mut Rng) -> &'static str {
     F::TABLE[rng.below(F::TABLE.len() as u64) as usize].key
 }

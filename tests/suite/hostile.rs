@@ -1,6 +1,4 @@
-//! Fuzz tests of untrusted input: links, attributes, messages and scenarios, either random or
-//! mutated from valid ones. Each must give a readable error message or a consistent state, and must
-//! never cause a panic or inject markup.
+//! Fuzz tests of untrusted input: share links, the attributes of embedded figures, messages from the page that hosts them, and scenarios, either random or mutated from valid ones. Each must give a readable error message or a consistent state, and must never cause a panic or inject markup.
 //!
 //! Each run is simulated only briefly. The limits on long runs are tested where they are
 //! implemented.
@@ -94,12 +92,14 @@ static LINKS: LazyLock<Vec<String>> = LazyLock::new(|| {
     let yaml = "version: 1\ntitle: Mine\nnodes: [{count: 2}]\nworkload: [{arrivals: {poisson: {rate: 4}}, service: {fixed: 100ms}, limit: 20}]\n";
     let custom = Scenario::parse(yaml).expect("it is a good one");
     let crash = |at| Step { at: Time(at), input: Input::Crash("w1".to_owned()) };
+    // An input after a rewind starts a branch, an alternative history.
     let mut branched = session();
     branched.apply_input(Input::Crash("n1".to_owned())).expect("it runs at first");
     branched.seek(Time(450_000));
     branched.seek(Time(100_000));
     branched.apply_input(Input::Crash("w2".to_owned())).expect("it runs at first");
     branched.compare(Some(branched.branches()[0].id));
+    // A race compares sets of policies, one in each lane.
     let race = Link {
         lanes: vec![custom.policies.clone(), Policies::default()],
         ..Link::from_scenario(custom.clone())
@@ -196,7 +196,8 @@ fn attributes_give_a_clear_error_or_a_valid_state() {
             Ok(options) => options,
             Err(error) => return check_refusal(&error),
         };
-        prop_assert!(options.layout.stage || options.layout.panel.is_some());
+        // A figure shows the stage (the animated diagram of the cluster), a panel, or both.
+prop_assert!(options.layout.stage || options.layout.panel.is_some());
         prop_assert!((44..2_000).contains(&options.layout.height(600.0, None)));
         match (EmbedOptions { at: options.at.map(|at| at.min(RUN_LIMIT)), ..options.clone() })
             .open()

@@ -1,4 +1,4 @@
-//! Resource quotas over the pods of a snapshot.
+//! Resource quotas over the pods of a Kubernetes cluster snapshot.
 
 use super::detail::Detail;
 use super::pod::Pod;
@@ -12,13 +12,14 @@ pub(super) use switchyard_import::kubernetes::quota::{
 pub(super) fn refusal(quota: &Quota, pod: &Pod) -> Sentence {
     let [hard, used, requested] = [quota.hard, quota.used, quota.usage_of(&pod.quota_charge)]
         .map(|value| format_amount(&quota.resource, value));
-    let unstated = || Phrase::QuotaNeedsAmount.with(&[&quota.name, &quota.resource]);
+    // The message for a pod that does not state its amount of the resource. `with` fills in the phrase's placeholders, and `Detail::Unstated` adds the container's name.
+    let missing_amount_message = || Phrase::QuotaNeedsAmount.with(&[&quota.name, &quota.resource]);
     match quota.container_lacking_resource(&pod.quota_charge) {
         None => {
             Phrase::QuotaExceeded.with(&[&quota.name, &quota.resource, &hard, &used, &requested])
         }
-        Some("") => unstated(),
-        Some(container) => unstated().with_detail(Detail::Unstated, &[&container]),
+        Some("") => missing_amount_message(),
+        Some(container) => missing_amount_message().with_detail(Detail::Unstated, &[&container]),
     }
 }
 

@@ -9,8 +9,7 @@ use std::fmt;
 pub struct Sentence {
     /// The message template.
     pub phrase: Phrase,
-    /// The names and amounts for the phrase's placeholders, followed by the encoded
-    /// [details](Self::details).
+    /// The names and amounts for the phrase's placeholders, followed by the encoded [details](Self::details), which are further templates that refine the message.
     pub values: Vec<String>,
     /// The complete message in English.
     pub text: String,
@@ -23,6 +22,7 @@ impl fmt::Display for Sentence {
 }
 
 impl Phrase {
+    /// Returns the sentence that has `values` in this phrase's placeholders.
     pub(super) fn with(self, values: &[&dyn fmt::Display]) -> Sentence {
         let values: Vec<String> = values.iter().map(ToString::to_string).collect();
         Sentence { phrase: self, text: fill_template(self.english(), &values), values }
@@ -67,6 +67,7 @@ pub fn format_duration(seconds: u64) -> String {
 /// The older name of [`format_duration`].
 pub use self::format_duration as span;
 
+/// Defines [`Phrase`] from rows of the form `Variant: "English template";`.
 macro_rules! phrases {
     ($($key:ident: $english:literal;)*) => {
         /// A message template for the results of cluster queries.

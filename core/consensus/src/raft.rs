@@ -54,8 +54,11 @@ mod tests;
 pub use crate::{Log, Reads};
 pub use message::{Appended, Campaign, Message, Timer};
 pub use params::{Params, Rules};
+// Raft's entry in the table of selectable protocols.
 pub use policy_entry::ENTRY;
+// A replica's hand-written initial state. `Setting` and `SettingRole` are older names.
 pub use preset::{PresetRole, PresetState, Setting, SettingRole};
+// The deliberate bugs that can be enabled, and the human-readable description of Raft.
 pub use profile::{Mistake, PROFILE};
 pub use reason::{AppendRule, FollowReason, LastEntry, ReadRule, TransferStep, VoteRule, Why};
 pub use storage::{Snapshot, Storage, Write};
@@ -137,6 +140,7 @@ impl<C: Value, S: Value> Protocol for Raft<C, S> {
     type Storage = Storage<C, S>;
     type Write = Write<C, S>;
     type Params = Params;
+    /// The reason for a decision, which is recorded for the trace.
     type Note = Why;
 
     fn start(boot: StartupConfig<Self>, out: &mut Outbox<Self>) -> Self {
@@ -224,7 +228,7 @@ impl<C: Value, S: Value> Protocol for Raft<C, S> {
                 );
             }
             Message::TimeoutNow { term } => self.on_timeout_now(from, term, out),
-            Message::ReadIndex { id, reads, .. } => self.on_read_index(from, id, reads, out),
+            Message::ReadIndex { id, reads: read_mode, .. } => self.on_read_index(from, id, read_mode, out),
             Message::ReadIndexReply { id, index, .. } => self.on_read_index_reply(id, index, out),
         }
     }
@@ -252,7 +256,7 @@ impl<C: Value, S: Value> Protocol for Raft<C, S> {
             Request::ProposeAll(proposals) => self.on_propose_all(proposals, out),
             Request::ProposeBatch(id, batch) => self.on_propose_batch(id, batch, out),
             Request::Read(id) => self.on_read(id, self.params.reads, out),
-            Request::ReadAs(id, reads) => self.on_read(id, reads, out),
+            Request::ReadAs(id, read_mode) => self.on_read(id, read_mode, out),
             Request::Change(id, change) => self.on_change(id, change, out),
             Request::Transfer { id, to } => self.on_transfer(id, to, out),
             Request::Snapshot { index, state, bytes } => {
@@ -287,6 +291,7 @@ impl<C: Value, S: Value> Protocol for Raft<C, S> {
         self.as_view()
     }
 
+    /// Returns whether `message` may be sent before the pending disk writes are durable. If so, limits its commit index to `applied`.
     fn release_early(message: &mut Message<C, S>, durable: &Storage<C, S>, applied: Index) -> bool {
         let is_term_durable = message.term() == durable.current_term;
         match message {
@@ -376,6 +381,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     ) {
         self.storage.current_term = current_term;
         self.storage.voted_for = voted_for;
+        // Each of `rules` can be switched off to show what breaks without it.
         let voted_for = voted_for.filter(|_| self.params.rules.vote_persisted);
         out.persist(Write::Vote { current_term, voted_for });
     }

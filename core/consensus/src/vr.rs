@@ -23,7 +23,9 @@ mod view_change;
 mod recovery;
 
 pub use message::{Message, State, Timer};
+// `ENTRY` is the protocol's entry in the table of selectable protocols.
 pub use params::{ENTRY, Params};
+// The deliberate bugs that can be enabled, the protocol's description, and the reasons for its decisions.
 pub use profile::{Mistake, PROFILE, Why};
 
 use super::group::{Acks, ReplicaGroup};
@@ -49,7 +51,7 @@ pub struct Numbers {
     pub last_normal_view: u64,
 }
 
-/// A replica's durable state. The log is empty without the parameter `disk`.
+/// A replica's durable state: its numbers and its journal (the log and snapshot). The log is empty without the parameter `disk`.
 pub type Storage<C, S> = (Numbers, Journal<C, S>);
 
 /// A change of the storage.
@@ -75,7 +77,9 @@ pub struct Vr<C, S> {
     pub mode: Mode,
     #[doc(hidden)]
     pub log: LogExecutor<C, S>,
+    /// The highest log index that each replica has acknowledged to the primary.
     acks: Acks,
+    /// The messages collected during a view change or a recovery.
     responses: Responses<C, S>,
     commit_waiters: CommitWaiters,
 }
@@ -93,6 +97,7 @@ impl<C: Value, S: Value> Protocol for Vr<C, S> {
     type Storage = Storage<C, S>;
     type Write = Write<C, S>;
     type Params = Params;
+    /// The reason for a decision, which is recorded for the trace.
     type Note = Why;
 
     fn start(boot: StartupConfig<Self>, out: &mut Outbox<Self>) -> Self {
@@ -181,10 +186,12 @@ impl<C: Value, S: Value> Protocol for Vr<C, S> {
         self.log.log().get(index)
     }
 
+    /// Returns the invariant that the replica's state violates, if any. `PeriodOrder` forbids data from a view later than the current one.
     fn broken(&self) -> Option<Invariant> {
         (self.numbers.last_normal_view > self.numbers.view).then_some(Invariant::PeriodOrder)
     }
 
+    /// Returns a snapshot of the replica for display, which is unrelated to the protocol's numbered views.
     fn view(&self) -> ReplicaView {
         let support = if self.is_primary() {
             self.responses.answered
@@ -202,6 +209,7 @@ impl<C: Value, S: Value> Protocol for Vr<C, S> {
         self.mode == Mode::Recovering
     }
 
+    /// Returns the replica's state in the paper's terminology, for display. `chosen`, the entries decided out of order, stays empty.
     fn details(&self) -> Option<Details> {
         let Numbers { starts, view, last_normal_view } = self.numbers;
         let mut durable = vec![("view-number", view.into()), ("nonce", starts.into())];
@@ -211,7 +219,7 @@ impl<C: Value, S: Value> Protocol for Vr<C, S> {
             ("op-number", self.log.last_index().into()),
             ("last-normal-view", last_normal_view.into()),
         ]);
-        let part = match self.mode {
+        let role_name = match self.mode {
             Mode::Normal if self.is_primary() => "primary",
             Mode::Normal if self.primary_of(view + 1) == self.group.id => "next in turn",
             Mode::Normal => "backup",
@@ -219,11 +227,10 @@ impl<C: Value, S: Value> Protocol for Vr<C, S> {
             Mode::ViewChange => "view change",
             Mode::Recovering => "recovering",
         };
-        Some(Details { part, durable, volatile, chosen: Vec::new() })
+        Some(Details { part: role_name, durable, volatile, chosen: Vec::new() })
     }
 
-    /// Releases a primary's messages early. This is safe because a primary that restarts leaves its
-    /// view, so it never reuses the number of an operation that did not reach its disk.
+    /// Lets a primary send its messages before its disk writes are durable. This is safe because a primary that restarts leaves its view, so it never reuses the number of an operation that did not reach its disk.
     fn release_early(
         message: &mut Message<C, S>,
         (durable, _): &Storage<C, S>,

@@ -34,7 +34,8 @@ pub(crate) struct Canvas {
 impl Canvas {
     pub fn new(theme: Theme, width: f64) -> Self {
         let paint: fn(Colour) -> &'static str = match theme {
-            Theme::Page => Colour::variable,
+            // Inside a web page, colours are the page's CSS variables.
+Theme::Page => Colour::variable,
             Theme::Light => ColourScheme::Light.palette(),
             Theme::Dark => ColourScheme::Dark.palette(),
             // Colours distinguish the values, so they are kept in print too.
@@ -131,7 +132,7 @@ impl Canvas {
         !self.occupied.iter().any(|taken| taken.overlaps(area))
     }
 
-    /// Wraps the output of `draw` in the SVG group for the keyboard-focusable `stop`.
+    /// Wraps the output of `draw` in the SVG group for `stop`, an item that can take the keyboard focus. The sentence that describes the item becomes the group's title.
     pub fn focus_group(&mut self, stop: &Stop, draw: impl FnOnce(&mut Self)) {
         let first = self.element_count();
         let children = vec![Element::with_text("title", &stop.sentence)];

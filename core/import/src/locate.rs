@@ -34,7 +34,8 @@ pub(super) fn locate_problem(
             .find(|manifest| name_of(manifest) == Some(name))
             .map(|manifest| {
                 let kind = manifest.get("kind").and_then(text_of).unwrap_or("object");
-                (manifest.mark, format!("{kind} {name}.{rest}"))
+                let position = manifest.mark;
+(position, format!("{kind} {name}.{rest}"))
             }),
         _ => None,
     };

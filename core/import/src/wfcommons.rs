@@ -36,6 +36,7 @@ pub(super) fn read_file(name: &str, contents: &str) -> Result<Imported, Scenario
         )));
     }
     let root = documents.remove(0);
+    // Warnings for the user about what the import ignores or assumes.
     let mut ignored = ImportNotes::default();
     let workflow =
         read_required(&root, "workflow", |workflow| Workflow::read(workflow, &mut ignored))?;
@@ -64,6 +65,7 @@ pub(super) fn read_file(name: &str, contents: &str) -> Result<Imported, Scenario
     ];
     note_unused_keys(&root, &used, phrase!("the file", "该文件"), &mut ignored)?;
     let tasks = workflow.tasks.len();
+    // `after` lists a task's predecessors.
     let edges = workflow.tasks.iter().map(|task| task.after.len()).sum::<usize>();
     let scenario = Scenario {
         version: VERSION,
@@ -117,6 +119,7 @@ struct TaskExecution {
 }
 
 impl Workflow {
+    /// Reads a workflow from a node of the parsed file. Errors point at the node's `mark`, its source position.
     fn read(node: &Node, ignored: &mut ImportNotes) -> Result<Self, ReadError> {
         let specification = field(node, "specification");
         let execution = field(node, "execution").unwrap_or(node);

@@ -1,5 +1,4 @@
-//! The event queue of the laboratory's timed systems, with the timers of their replicas:
-//! [`super::store`], [`super::threat`] and [`super::workbench`].
+//! The event queue, with the timers of replicas, that this crate's timed simulations share: [`super::store`] (a replicated store), [`super::threat`] (a scheduler under attack) and [`super::workbench`] (tests of Maelstrom nodes).
 
 use std::collections::BTreeMap;
 use switchyard_base::clock::{Duration, Time};

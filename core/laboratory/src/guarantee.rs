@@ -3,10 +3,10 @@
 use switchyard_consensus::Invariant;
 use switchyard_diagram::{Text, text};
 
-/// An invariant that the scheduler simulation checks, or a property that only the laboratory
-/// checks.
+/// An invariant that the scheduler simulation checks, or a property that only the laboratory (this crate's experiments on protocols) checks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Guarantee {
+    /// An invariant that the scheduler simulation checks too.
     Log(Invariant),
     /// A follower commits only what a leader has committed.
     CommitConsistency,
@@ -42,7 +42,7 @@ impl Guarantee {
         Text { en: key.replace('_', " "), zh: chinese_name.to_owned() }
     }
 
-    /// Returns the text of the search condition that this property is violated.
+    /// Returns the description of a violation of this property, as a condition to search runs for.
     pub fn violation_text(self) -> Text {
         let [_, _, en, zh] = self.labels();
         Text { en: en.to_owned(), zh: zh.to_owned() }

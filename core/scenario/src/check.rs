@@ -28,7 +28,7 @@ use switchyard_policies::place::PlacePolicy;
 use switchyard_text::{Message, Phrase, localise, message, phrase};
 use switchyard_trace::predicate::ExpectationTarget;
 
-/// Maximum number of workers, including those that the script adds.
+/// Maximum number of workers, including those that the script (the scenario's list of timed inputs) adds.
 pub const SCENARIO_NODES_MAX: usize = 10_000;
 
 /// The older name of [`SCENARIO_NODES_MAX`].
@@ -143,11 +143,12 @@ impl Scenario {
         }
         self.check_sizes()?;
         let names = self.check_nodes()?;
-        let controls = self.check_control(&names)?;
-        if self.is_elastic() {
+        let control_node_names = self.check_control(&names)?;
+        // Autoscalers and sharded data.
+if self.is_elastic() {
             elastic::check(self, names.len())?;
         }
-        self.check_logs(&controls)?;
+        self.check_logs(&control_node_names)?;
         compare::check(self)?;
         let regions = Regions::from_scenario(self);
         self.check_network(&regions)?;
@@ -168,9 +169,10 @@ impl Scenario {
         self.check_faults()?;
         resilience::check(self, &names)?;
         let check_steps = |steps| {
-            script::check(self, steps, names.clone(), controls.clone(), &largest, &regions, tasks)
+            script::check(self, steps, names.clone(), control_node_names.clone(), &largest, &regions, tasks)
         };
         check_steps(&self.script).map_err(|problem| problem.within("script"))?;
+        // An alarm's `then` holds the steps to run when it fires.
         for (index, alarm) in self.alarms.iter().enumerate() {
             check_steps(&alarm.then)
                 .map_err(|problem| problem.within("then").within(index).within("alarms"))?;
@@ -178,12 +180,12 @@ impl Scenario {
         self.check_expectations()
     }
 
-    fn check_logs(&self, controls: &[String]) -> CheckResult {
+    fn check_logs(&self, control_node_names: &[String]) -> CheckResult {
         for (name, terms) in &self.logs {
             let fail =
                 |message: Message| Err(Problem::new("", message).within(name).within("logs"));
-            if !controls.contains(name) {
-                let candidates: Vec<_> = controls.iter().map(String::as_str).collect();
+            if !control_node_names.contains(name) {
+                let candidates: Vec<_> = control_node_names.iter().map(String::as_str).collect();
                 return fail(message!(
                     "there is no control node {name:?}{}",
                     "没有控制节点“{name}”{}",
@@ -238,8 +240,7 @@ impl Scenario {
     }
 
     fn check_class_count(&self) -> Result<(), Problem> {
-        // A batch job whose stages have no names is a class, so the jobs come on top of the
-        // sources.
+        // A batch job whose stages have no names is a task class of its own, so the jobs come on top of the task sources.
         let (path, max) = if self.batch.is_some() {
             ("batch.jobs", WORKLOAD_SOURCES_MAX + batch::JOBS_MAX as usize)
         } else {
@@ -278,7 +279,8 @@ impl Scenario {
             self.alarms.iter().map(|alarm| alarm.then.len()).sum(),
             SCENARIO_STEPS_MAX,
         )?;
-        check_len("lanes", self.lanes.len(), 6)?;
+        // Lanes are variants of the scenario that are compared side by side.
+check_len("lanes", self.lanes.len(), 6)?;
         check_len("notes", self.notes.len(), 10_000)?;
         check_len("expect", self.expect.len(), 500)?;
         if self.nodes.is_empty() && !(self.is_replicated() && self.workload.is_empty()) {

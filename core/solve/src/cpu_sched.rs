@@ -1,5 +1,4 @@
-//! CPU scheduling exercises: when each job runs. Each case is converted to a scenario and
-//! simulated, with one second per tick.
+//! CPU scheduling exercises: when each job runs. Each case (one exercise, given as JSON) is converted to a scenario and simulated, with one second per tick.
 
 mod size_limits;
 mod chart;
@@ -74,7 +73,9 @@ struct Job {
     deadline: Option<Time>,
     period: Option<Duration>,
     weight: Weight,
+    /// I/O at regular intervals of CPU time.
     io: Option<Io>,
+    /// Individually listed I/O bursts.
     bursts: Vec<IoBurst>,
 }
 
@@ -99,8 +100,9 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
         params.optional_field("servers")?.map_or(Ok(1), |servers| servers.as_integer(1, 1_000))?;
     let jobs = read_jobs(case, &policy)?;
     check_size_limits(case, &policy, &jobs, context_switch)?;
+    // The factor by which simulated times exceed the case's times, to limit rounding errors.
     let scale = timeshare::time_scale(&policy, &jobs);
-    // Ties go to the lower id, and the world numbers tasks in the order in which they are listed.
+    // Ties go to the lower id, and the simulation numbers tasks in the order in which they are listed.
     let mut order: Vec<usize> = (0..jobs.len()).collect();
     order.order_by(|&a, &b| {
         jobs[a].arrival.cmp(&jobs[b].arrival).then_with(|| compare_ids(&jobs[a].id, &jobs[b].id))
@@ -140,8 +142,7 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
         let message = "with several servers, a job begins and ends with a CPU burst";
         return Err(case.problem_at(&format!("jobs[{job}].bursts"), message));
     }
-    // Levels are only known with one server, because a central queue does not report the scores
-    // behind its choices.
+    // The levels of a feedback queue are only known with one server, because a central queue does not report the scores behind its choices.
     let levels = (policy.key() == "mlfq" && servers == 1)
         .then(|| policy.keyed_values().integer("num_queues"));
     let mut chart = Chart::new(order.len());
@@ -171,6 +172,7 @@ fn simulate_into_chart(
     chart: &mut Chart,
 ) -> Result<(), Problem> {
     config.additions.context_switch = context_switch;
+    // The case tracks which of its fields were read. Parameters that the queue ignores do not count.
     for input in config
         .unread_queue_params()
         .into_iter()

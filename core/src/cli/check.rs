@@ -92,13 +92,14 @@ pub fn check(options: &Options) -> Result<ExitCode> {
     parsed.history.model = options.model.unwrap_or(parsed.history.model);
     parsed.history.initial = options.initial.clone().unwrap_or(parsed.history.initial);
     let history = &parsed.history;
-    let question = options.question(&parsed.history);
-    let criterion = options.consistency.unwrap_or(Criterion::Plain(question.consistency));
-    let verdict = criterion.judge(history, &question).with_context(name)?;
+    let consistency_check = options.question(&parsed.history);
+    // A criterion is a plain `Consistency` model or one of two further isolation levels.
+    let criterion = options.consistency.unwrap_or(Criterion::Plain(consistency_check.consistency));
+    let verdict = criterion.judge(history, &consistency_check).with_context(name)?;
     let (consistency, display_name) = criterion.name_and_adjective();
-    let mut sentences = describe_as(history, question.consistency, display_name, &verdict);
+    let mut sentences = describe_as(history, consistency_check.consistency, display_name, &verdict);
     let ignores_real_time =
-        verdict.holds == Holds::Yes && matches!(question.consistency, Consistency::Isolation(_));
+        verdict.holds == Holds::Yes && matches!(consistency_check.consistency, Consistency::Isolation(_));
     // Insert the notes after the first two sentences, which give the verdict and the number of
     // operations.
     sentences.splice(
@@ -106,7 +107,7 @@ pub fn check(options: &Options) -> Result<ExitCode> {
         parsed
             .skipped_lines_message()
             .into_iter()
-            .chain(ignores_real_time.then(|| options.stale_read_note(history, question))),
+            .chain(ignores_real_time.then(|| options.stale_read_note(history, consistency_check))),
     );
     let text = match options.format {
         Format::Text => sentences.join("\n"),
@@ -130,38 +131,37 @@ pub fn check(options: &Options) -> Result<ExitCode> {
 }
 
 impl Options {
-    fn question(&self, history: &History) -> ConsistencyCheck {
-        let mut question = ConsistencyCheck {
+    /*>>consistency_check*/ fn question(&self, history: &History) -> ConsistencyCheck {
+        let mut consistency_check = ConsistencyCheck {
             work: WorkBudget(WorkBudget::DEFAULT.0 * self.effort),
             ..ConsistencyCheck::default_for(history)
         };
         if self.max_versions.is_some() || self.max_behind.is_some() {
-            // Scale by parsing with a decimal exponent, which avoids the rounding error of a
-            // multiplication: 0.29 × 100 is below 29.
+            // The history's times are fixed-point numbers with `decimals` places. Scale by parsing with a decimal exponent, which avoids the rounding error of a multiplication: 0.29 × 100 is below 29.
             let to_time_units = |time: f64| {
                 format!("{time}e{}", history.decimals)
                     .parse()
                     .map_or(i64::MAX, |scaled: f64| scaled as i64)
             };
-            question.bound = StalenessBound {
+            consistency_check.bound = StalenessBound {
                 versions: self.max_versions,
                 behind: self.max_behind.map(to_time_units),
             };
-            question.consistency = Consistency::BoundedStaleness;
+            consistency_check.consistency = Consistency::BoundedStaleness;
         }
         ConsistencyCheck {
-            consistency: self.consistency.map_or(question.consistency, Criterion::consistency),
-            ..question
+            consistency: self.consistency.map_or(consistency_check.consistency, Criterion::consistency),
+            ..consistency_check
         }
     }
 
     /// Returns a note on real-time order, because isolation levels allow stale reads. Stale reads
     /// are searched for only if `--consistency` was not passed.
-    fn stale_read_note(&self, history: &History, question: ConsistencyCheck) -> String {
+    fn stale_read_note(&self, history: &History, consistency_check: ConsistencyCheck) -> String {
         let strict = self
             .consistency
             .is_none()
-            .then(|| transactions::strictly_serializable(history, question.work).ok());
+            .then(|| transactions::strictly_serializable(history, consistency_check.work).ok());
         match strict
             .flatten()
             .map(|verdict| (verdict.holds, verdict.findings.first().and_then(Finding::elle_name)))

@@ -59,6 +59,7 @@ pub struct Options {
     #[arg(long, requires = "store")]
     all_events: bool,
     #[command(flatten)]
+    // The options for serving and exporting metrics and traces.
     watching: monitoring::Options,
 }
 
@@ -100,6 +101,7 @@ fn run_experiment(options: &Options, source: &str) -> Result<ExitCode> {
     let file = options.output.as_deref();
     match options.format {
         Format::Text | Format::Json => {
+            // A record of how the output was produced, which is written along with it.
             let provenance = Provenance::new(source, &options.overrides, None);
             lab::report_experiment(&lab_input, &provenance, options.format == Format::Json, file)
         }
@@ -127,6 +129,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         &options.overrides.scripts,
         std::iter::once(&loaded.config.scenario),
     ));
+    // Notes are warnings, such as about settings that have no effect.
     let notes = notes::report_run_notes(&loaded.notes, loaded.config.notes());
     let world = World::from_config(&loaded.config).with_context(|| input::display_name(source))?;
     if options.stop_when.is_none() {
@@ -148,6 +151,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     loaded.config.scenario.workload.iter_mut().for_each(|source| source.tasks = Vec::new()); // The world has its own copy.
     let provenance = Provenance::new(source, &options.overrides, Some(&loaded.config.scenario))
         .with_columns(&options.columns);
+    // A hash of the run's events.
     let fingerprint = Fingerprint::default();
     let has_injected_bug = loaded
         .config
@@ -157,6 +161,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         .is_some_and(|control| control.injected_bug().is_some());
     let is_only_output =
         loaded.config.scenario.expect.is_empty() && options.has_only_output() && !has_injected_bug;
+    // The run that a share link recorded, to compare this one against.
     let shared_run = loaded.shared_run;
     let mut run = RunDriver {
         world,
@@ -240,7 +245,8 @@ pub fn run(options: &Options) -> Result<ExitCode> {
             }
         }
     }
-    if run.is_abandoned() {
+    // The run is abandoned if only its output matters and the reader has closed the pipe.
+if run.is_abandoned() {
         return Ok(if run.world.violation().is_some() {
             ExitCode::from(super::EXIT_NEGATIVE_VERDICT)
         } else {
@@ -286,7 +292,8 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         | Format::EtcdTrace => {}
     }
     out.flush()?;
-    run.monitor.linger();
+    // Keep serving the final metrics for a while, so that they can be scraped.
+run.monitor.linger();
     if let Some(condition) = &run.stop_condition {
         let now = run.world.now();
         let next_seq = run.world.next_seq().0;
@@ -305,11 +312,8 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         // Expectations apply to the end of a run, so they are not checked after an early stop.
         return Ok(ExitCode::SUCCESS);
     }
-    Ok(exit_code(
-        options,
-        &report,
-        run_progress.unfinished.as_ref().is_some_and(|unfinished| unfinished.broken),
-    ))
+    let violates_liveness = run_progress.unfinished.as_ref().is_some_and(|unfinished| unfinished.broken);
+Ok(exit_code(options, &report, violates_liveness))
 }
 
 impl Options {
@@ -354,6 +358,7 @@ fn parse_condition(text: &str, scenario: &Scenario) -> Result<Predicate> {
 /// unexpectedly, and otherwise 0. Failures are also printed to standard error unless the text
 /// summary goes to standard output.
 fn exit_code(options: &Options, report: &Report, is_stalled: bool) -> ExitCode {
+    // `claims` has the results of the scenario's expectations, and `broken` its safety violation, if any.
     let mut violation_expectations = report
         .claims
         .iter()

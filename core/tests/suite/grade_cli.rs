@@ -1,4 +1,4 @@
-//! `switchyard grade`, and `--script` of the other commands.
+//! Tests of `switchyard grade`, which scores students' policy scripts and completion codes (proofs of solved exercises), and of `--script` in the other commands.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
@@ -42,12 +42,12 @@ fn run_subcommand(folder: &Path, name: &str, args: &[&str]) -> (i32, String) {
 
 #[test]
 fn a_hundred_submissions_are_graded_and_a_parser_reads_the_junit_file() {
-    let kinds =
+    let scripts_and_failure_counts =
         [(SRTF, "0"), (SJF, "1"), (FCFS, "2"), (ENDLESS, "2"), ("def key(task, now):", "2")];
     let names: Vec<_> = (0..100).map(|number| format!("{number}.rhai")).collect();
     let files: Vec<_> = names
         .iter()
-        .zip(kinds.iter().cycle())
+        .zip(scripts_and_failure_counts.iter().cycle())
         .map(|(name, (source, _))| (name.as_str(), *source))
         .collect();
     let args = ["write-shortest", "--seed", "1000", "--format", "junit"].into_iter();
@@ -61,7 +61,7 @@ fn a_hundred_submissions_are_graded_and_a_parser_reads_the_junit_file() {
     assert_eq!(root.attribute("failures"), Some("140"));
     let suites: Vec<_> = root.children().filter(|node| node.has_tag_name("testsuite")).collect();
     assert_eq!(suites.len(), 100);
-    for ((suite, name), (source, failures)) in suites.iter().zip(&names).zip(kinds.iter().cycle()) {
+    for ((suite, name), (source, failures)) in suites.iter().zip(&names).zip(scripts_and_failure_counts.iter().cycle()) {
         assert_eq!(suite.attribute("name"), Some(&**name));
         assert_eq!(suite.attribute("failures"), Some(*failures));
         let failed: Vec<_> =
@@ -135,23 +135,23 @@ fn student_text_is_escaped_in_every_format() {
 fn a_completion_code_or_a_run_counts_for_its_own_exercise_only() {
     let inputs: Vec<Step> =
         from_text(include_str!("../../../tests/solutions/queues.yaml")).unwrap();
-    let queues = Assignment::builtin("queues").unwrap();
+    let queues_exercise = Assignment::builtin("queues").unwrap();
     let run = |inputs| {
-        format!("#{}", link::encode(&queues.exercise().scenario, inputs, Time::ZERO, None))
+        format!("#{}", link::encode(&queues_exercise.exercise().scenario, inputs, Time::ZERO, None))
     };
-    let code = queues.completion_code(&inputs).unwrap();
-    let clocks = puzzle::code("clocks", puzzle::solutions("clocks").unwrap()[0]).unwrap();
+    let code = queues_exercise.completion_code(&inputs).unwrap();
+    let clocks_puzzle_code = puzzle::code("clocks", puzzle::solutions("clocks").unwrap()[0]).unwrap();
     let folder = folder_with_files("codes", &[("code.txt", &format!("{code}\n"))]);
     for (exercise, submission, expected_code, expected) in [
         ("queues", "code.txt", 0, "1 of 1 passed"),
         ("queues", &run(&inputs), 0, "1 of 1 passed"),
-        ("clocks", &clocks, 0, "1 of 1 passed"),
+        ("clocks", &clocks_puzzle_code, 0, "1 of 1 passed"),
         ("queues", &run(&[]), 3, "does not reach every goal\n    #"),
         ("queues", &code[..code.len() - 2], 3, "were changed"),
         ("turns", &code, 3, "the code is for queues, not for turns"),
-        ("turns", &clocks, 3, "the code is for clocks, not for turns"),
+        ("turns", &clocks_puzzle_code, 3, "the code is for clocks, not for turns"),
         ("quorums", &code, 3, "the code is for queues, not for quorums"),
-        ("quorums", &clocks, 3, "the code is for clocks, not for quorums"),
+        ("quorums", &clocks_puzzle_code, 3, "the code is for clocks, not for quorums"),
         ("write-queues", &code, 3, "this is a completion code"),
         ("write-queues", &run(&[]), 3, "has no queue script"),
         ("write-nothing", &code, 1, "there is no exercise"),

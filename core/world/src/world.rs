@@ -1,5 +1,4 @@
-//! The world: the discrete-event simulation. It has one clock, one network, clients, a control
-//! plane with its ledger and dispatcher, and workers.
+//! The world: the discrete-event simulation. It has one clock, one network, clients, a control plane with its ledger (the replicated state) and dispatcher, and workers.
 //!
 //! The world advances by steps. A step handles the earliest entry of the event queue or, once
 //! nothing more is due at the current time, one decision of a dispatcher or a worker. Because
@@ -117,12 +116,15 @@ use workers::table::Workers;
 pub struct World {
     setup: Arc<Setup>,
     timeline: Timeline,
+    /// The scheduled inputs, such as faults and policy changes.
     inputs: Inputs,
     sources: Sources,
     tasks: Tasks,
     dependencies: Dependencies,
+    /// The tasks' routing keys, and the node that last served each.
     keys: KeyTable,
     active_policies: ActivePolicies,
+    /// The state that routing keeps from one task to the next.
     routes: Routes,
     control_plane: ControlPlane,
     network: Network,
@@ -130,7 +132,7 @@ pub struct World {
     services: Services,
     extensions: Extensions,
     batch: OptionalBatch,
-    /// The metering state of scripted policies; `None` in a run without them.
+    /// The state for metering scripted policies (counting their operations); `None` in a run without them.
     scripts: Option<Box<scripts::Scripts>>,
     stats: Statistics,
 }
@@ -244,7 +246,8 @@ impl World {
         if let Some(control) = &scenario.control {
             world.init_control_nodes(control, scenario);
         }
-        if scenario.has_clients() || scenario.is_supervised() {
+        // A scenario is supervised if it has a detector policy, healing rules, alarms or redundancy.
+if scenario.has_clients() || scenario.is_supervised() {
             world.init_resilience(scenario, additions, task_seed)?;
         }
         if let Some(batch) = &scenario.batch {
@@ -498,15 +501,15 @@ impl World {
                 self.schedule_jobs(control, sink);
             }
             if self.control_plane.is_replicated() {
-                self.propose_drafts(control, sink);
+                // Drafts are commands that are not in the log yet.
+self.propose_drafts(control, sink);
             }
         } else if let Some(node) = self.workers.pop_undecided() {
             self.schedule_worker(node, sink);
         }
     }
 
-    /// Returns whether the dispatcher must let the workers decide first. Otherwise the first
-    /// service replica to start at an instant would get every waiting request.
+    /// Returns whether the dispatcher must let the workers decide first. Otherwise the first service replica to start at an instant would get every request that is parked for lack of an eligible node.
     #[inline]
     fn awaits_replicas(&self, control: ReplicaId) -> bool {
         self.extensions.is_elastic()

@@ -1,4 +1,4 @@
-//! The fields of the schema, each with values of its type.
+//! The fields of the scenario's JSON schema, each with sample values of its type.
 //!
 //! A type that several fields share, such as a distribution, is expanded into its own fields where
 //! it first occurs. Elsewhere it counts as one field.
@@ -18,8 +18,9 @@ pub struct Field {
     /// The dotted path, in the syntax of the `--set` option. The first item of a list represents
     /// all items.
     pub path: String,
-    /// The depths of the keys that exclude their siblings, such as a policy's.
+    /// The depths of the keys that exclude their siblings, such as the key that names the chosen policy.
     pub exclusive_key_depths: Vec<usize>,
+    /// The sample values to try.
     pub values: Vec<Value>,
     /// The name of the field's type, if that type is expanded elsewhere.
     pub shared_type: Option<String>,
@@ -116,8 +117,7 @@ impl<'a> Walk<'a> {
         }
         for (keyword, is_choice) in [("anyOf", false), ("oneOf", true)] {
             for alternative in schema[keyword].as_array().into_iter().flatten() {
-                // A policy's bare name is already covered by its form with parameters. A stack of
-                // policies is tested with a single policy.
+                // A policy's bare name is already covered by its form with parameters. A stack (a list of policies that apply together) is tested with a single policy.
                 let is_bare_key =
                     is_choice && alternative["enum"].is_array() && has_properties(schema);
                 let is_stack = alternative["items"]["$ref"]

@@ -1,4 +1,4 @@
-//! The program of the laboratory's page.
+//! The entry point of the laboratory, the web page for experiments on consistency and replication protocols.
 
 fn main() {
     switchyard_lab::start();

@@ -83,6 +83,7 @@ impl Limits {
 /// Returns an error if JavaScript cannot represent a number exactly.
 pub fn to_js(data: &impl Serialize) -> Result<JsValue, JsException> {
     let serializer = serde_wasm_bindgen::Serializer::json_compatible();
+    // `compact` selects serde's non-human-readable form, in which times are numbers.
     let converted = data.compact().serialize(&serializer);
     converted.map_err(|error| JsException::invalid_argument(&error.to_string()))
 }
@@ -189,8 +190,7 @@ fn check_and_record_seed(seed: u64) -> Result<(), JsException> {
     Ok(())
 }
 
-/// Creates a session at its start, or at a link's position if `options` overrides nothing. If such
-/// a link's run differs in this version, also returns a message about where it diverges.
+/// Creates a session (a seekable simulation) at its start, or at a share link's position if `options` overrides nothing. If such a link's run differs in this version, also returns a message about where it diverges.
 ///
 /// # Errors
 /// Returns an error in the same cases as [`parse_scenario`].

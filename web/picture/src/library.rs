@@ -46,13 +46,12 @@ pub fn builtins() -> impl Iterator<Item = (&'static str, &'static str)> {
     TITLES.iter().copied()
 }
 
-/// Returns the built-in scenario at `index`, or the default one if `index` is out of range.
-/// Returns `None` if it has keys that only [`builtin_config`] can return.
+/// Returns the built-in scenario at `index`, or the default one if `index` is out of range. Returns `None` if it has settings that `Scenario` has no field for, which only [`builtin_config`] can return.
 pub fn builtin(index: usize) -> Option<Scenario> {
     builtin_config(index)?.as_scenario().cloned()
 }
 
-/// Returns the built-in scenario at `index` like [`builtin()`], with all its keys.
+/// Returns the built-in scenario at `index` like [`builtin()`], with all its settings.
 pub fn builtin_config(index: usize) -> Option<RunConfig> {
     builtin::config(TITLES.get(index).or(TITLES.first())?.0)
 }
@@ -62,6 +61,7 @@ pub fn builtin_index_of(config: &RunConfig) -> Option<usize> {
     let has_same_additions = |key: &&str| {
         builtin::config(key).is_some_and(|builtin| builtin.additions == config.additions)
     };
+    // `origin_of` finds the built-in scenario that has the same title and runs identically.
     let key = builtin::origin_of(&config.scenario).filter(has_same_additions)?;
     TITLES.iter().position(|(candidate, _)| *candidate == key)
 }
@@ -162,7 +162,8 @@ pub fn probe_for_script(text: &str) {
     if link::is_link(text.trim()) {
         drop(link::RunLink::decode(text))
     } else if text.contains(script::KEY) {
-        drop((Assignment::parse(text), RunConfig::parse(text)))
+        // The text may have a scripted policy. An `Assignment` is an exercise.
+drop((Assignment::parse(text), RunConfig::parse(text)))
     }
 }
 
@@ -205,8 +206,8 @@ mod tests {
             ("a.yaml", "services: {web: {image: nginx}}", false),
             ("a.dot", "digraph { a -> b }", false),
         ];
-        for (name, text, is_light) in files {
-            let expected = is_light.then(|| open(name, text.as_bytes(), None));
+        for (name, text, opens_without_worker) in files {
+            let expected = opens_without_worker.then(|| open(name, text.as_bytes(), None));
             assert_eq!(open_without_worker(name, text.as_bytes(), None), expected, "{name}");
         }
         let error =

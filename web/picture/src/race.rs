@@ -1,9 +1,6 @@
-//! Policy races: copies of the current run ("lanes") under different policies, kept at the player's
-//! time.
+//! Policy races: copies of the current run ("lanes") under different policies, kept at the time of the player, which plays that run on the page.
 //!
-//! Each lane is a separate session, built from the player's scenario and all user inputs. Lanes
-//! follow the player's clock and never run ahead of it. All lanes are always shown at the same
-//! time; while they catch up, the last common state stays visible.
+//! Each lane is a separate session (a seekable simulation), built from the player's scenario and all user inputs. Lanes follow the player's clock and never run ahead of it. All lanes are always shown at the same time; while they catch up, the last common state stays visible.
 
 use std::cell::{Ref, RefCell};
 use std::rc::Rc;
@@ -42,9 +39,10 @@ impl LaneChoice {
     pub fn declared_in(scenario: &Scenario) -> Vec<Self> {
         let lane = |text: &String| {
             let setting = race::parse_setting(text).ok()?;
-            let sets: Vec<_> =
+            // `setting.sets` holds the scenario paths to override, with their values.
+            let overrides: Vec<_> =
                 setting.sets.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
-            Some(Self::new(scenario.with(&sets).ok()?.policies, setting.sets))
+            Some(Self::new(scenario.with(&overrides).ok()?.policies, setting.sets))
         };
         scenario.lanes.iter().filter_map(lane).collect()
     }
@@ -96,6 +94,7 @@ struct Lane {
     next: Seq,
     /// The comparison with the first lane. It is unused in the first lane itself.
     divergence: DivergenceDetector,
+    /// Warnings about the lane's settings that have no effect.
     notes: Rc<[Note]>,
 }
 
@@ -106,7 +105,7 @@ pub struct LaneSnapshot {
     pub view: View,
     /// The first difference from the first lane, if one has been found.
     pub first_difference: Option<Difference>,
-    /// The lane's settings that have no effect.
+    /// Warnings about the lane's settings that have no effect.
     pub notes: Rc<[Note]>,
     pub(crate) session: Rc<RefCell<Session>>,
 }

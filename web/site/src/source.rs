@@ -11,7 +11,9 @@ use switchyard::{builtin, hint, import, link};
 /// A loaded scenario. A link also supplies manual inputs and a time.
 pub struct RunSource {
     pub config: RunConfig,
+    /// The user's timed actions, such as crashing a node.
     pub inputs: Vec<Step>,
+    /// The simulated time at which the link was shared.
     pub at: Option<Time>,
     /// Notes on the parts of the file that the import ignored.
     pub notes: Vec<String>,

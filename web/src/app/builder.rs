@@ -1,5 +1,4 @@
-//! Request handling for the system builder. An edit reruns the edited scenario, and is undone like
-//! any other scenario change.
+//! Request handling for the system builder, a visual editor of service tiers. An edit reruns the edited scenario, and is undone like any other scenario change.
 
 use super::{App, Msg};
 use crate::background::{SearchPool, WorkerMessage};
@@ -24,6 +23,7 @@ impl App {
                 builder.selected = part;
                 builder.is_sheet_open = true;
             }),
+            // The sheet is the panel that holds the controls on a narrow screen.
             BuildRequest::CloseSheet => self.with_builder(|builder| builder.is_sheet_open = false),
             BuildRequest::ShowYaml(shows_yaml) => {
                 self.with_builder(|builder| builder.shows_yaml = shows_yaml)
@@ -46,7 +46,8 @@ impl App {
     }
 
     fn open_builder(&mut self, template: Option<usize>) {
-        self.set_race_open(false);
+        // End the comparisons with other policies (the race) and with another history (a branch).
+self.set_race_open(false);
         self.player.compare_branch(None);
         if let Some(template) = template.and_then(|index| TEMPLATES.get(index)) {
             self.begin_scenario(Ok(template.config(self.ui.lang.translate(Text::BuildTitle))), "");
@@ -66,6 +67,7 @@ impl App {
             let mut new = is_stale.then(|| old.carried_over(&session, self.frame.run_id));
             drop(session);
             let current = new.as_ref().unwrap_or(old);
+            // A frame is a snapshot of the run for rendering. The final one gives the outcome.
             if let Some(final_frame) =
                 self.frame.final_frame.as_ref().filter(|_| current.outcome.is_none())
             {
@@ -115,6 +117,7 @@ impl App {
         });
     }
 
+    /// Starts a search, in web workers, for the smallest value of the chosen capacity setting that meets the latency goal.
     fn start_search(&mut self, cx: &Context<Self>) {
         self.with_builder(|builder| builder.is_search_due = false);
         let Some(builder) = self.ui.mode.builder() else { return };

@@ -1,5 +1,4 @@
-//! Comparison of two branches of a run at the same simulated time: their first difference, a stage
-//! for each, and their current differences.
+//! Comparison of two branches (alternative histories) of a run at the same simulated time: their first difference, a stage (the animated diagram of the cluster) for each, and their current differences.
 //!
 //! The view replaces the stage and the panels. The playback controls move both branches.
 
@@ -28,7 +27,7 @@ const HIGHLIGHTED_TASKS_MAX: usize = 200;
 /// Number of columns in the event density chart.
 const COLUMNS: usize = 120;
 
-/// Renders the comparison of the current branch with `compared`.
+/// Renders the comparison of the current branch with `compared`. `scene` is the page's state, and its `frame` is a snapshot of the run.
 pub fn compare(scene: &Scene, compared: &ComparedBranch) -> Html {
     let compared_scene = Scene { frame: compared.frame.clone(), ..scene.clone() };
     let names = [scene.frame.branch, compared.frame.branch]
@@ -56,8 +55,9 @@ pub fn compare(scene: &Scene, compared: &ComparedBranch) -> Html {
 
 /// Returns CSS that outlines the tasks whose location or running state differs between the
 /// branches.
-fn task_style(contrast: &ViewDiff) -> String {
-    let marks = contrast
+fn task_style(diff: &ViewDiff) -> String {
+    // An element's `data-about` attribute lists tokens for the items that it shows.
+    let marks = diff
         .tasks
         .iter()
         .take(HIGHLIGHTED_TASKS_MAX)
@@ -177,23 +177,23 @@ fn branch_timeline(scene: &Scene, compared: &ComparedBranch) -> Html {
 }
 
 fn differences(scene: &Scene, names: &[String; 2]) -> Html {
-    let contrast = &scene.frame.branch_differences;
-    if contrast.is_empty() {
+    let diff = &scene.frame.branch_differences;
+    if diff.is_empty() {
         return html! { <p class="soft" data-testid="no-difference">{ scene.translate(Text::CompareNone) }</p> };
     }
-    let control = contrast.control.iter().map(|id| scene.frame.replica_name(*id));
+    let control = diff.control.iter().map(|id| scene.frame.replica_name(*id));
     let nodes = control
-        .chain(contrast.workers.iter().map(|id| scene.frame.node_name(*id)))
+        .chain(diff.workers.iter().map(|id| scene.frame.node_name(*id)))
         .take(NAMES_MAX)
         .collect();
     let tasks =
-        contrast.tasks.iter().take(NAMES_MAX).map(|task| scene.frame.task_name(*task)).collect();
+        diff.tasks.iter().take(NAMES_MAX).map(|task| scene.frame.task_name(*task)).collect();
     html! {
         <section class="differences" aria-label={scene.translate(Text::CompareMetrics)}>
             <h3>{ scene.translate(Text::CompareMetrics) }</h3>
-            <ul class="gaps">{ for contrast.figures.iter().map(|metric| metric_difference(scene, metric, names)) }</ul>
-            { name_list(scene, Text::CompareNodes, nodes, contrast.control.len() + contrast.workers.len()) }
-            { name_list(scene, Text::CompareTasks, tasks, contrast.tasks.len()) }
+            <ul class="gaps">{ for diff.figures.iter().map(|metric| metric_difference(scene, metric, names)) }</ul>
+            { name_list(scene, Text::CompareNodes, nodes, diff.control.len() + diff.workers.len()) }
+            { name_list(scene, Text::CompareTasks, tasks, diff.tasks.len()) }
         </section>
     }
 }
@@ -212,8 +212,7 @@ fn name_list(scene: &Scene, label: Text, names: Vec<String>, count: usize) -> Ht
     }
 }
 
-/// Renders a metric's value in both branches, and the signed difference of the second from the
-/// first.
+/// Renders the value of a metric (`figure`) in the current branch (`here`) and the compared one (`there`), and the signed difference of the second from the first.
 fn metric_difference(scene: &Scene, metric: &MetricDiff, names: &[String; 2]) -> Html {
     let value = |value: f64| {
         if value.fract() == 0.0 { format_decimal(value, 0) } else { format_decimal(value, 3) }

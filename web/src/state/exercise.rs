@@ -9,7 +9,7 @@ use switchyard::exercise::{Assignment, Exercise, Grade, RuleViolation};
 use switchyard::scenario::{RunConfig, Scenario, Step};
 use switchyard_picture::text::Lang;
 
-/// Local storage key for the completion codes and guesses that the lesson pages read.
+/// Local storage key for the completion codes (proofs of solved exercises) and the answers to prediction questions that the lesson pages read.
 const STORAGE_KEY: &str = "learn";
 /// Storage key prefix for the last solution of a coding exercise seen by this browser.
 const SOLUTION_KIND: &str = "solution.v1";
@@ -17,8 +17,9 @@ const SOLUTION_KIND: &str = "solution.v1";
 /// The exercise being attempted, and the grade of the student's inputs so far.
 #[derive(Clone, Debug)]
 pub struct ActiveExercise {
+    /// The exercise's definition, as set for this student.
     pub(crate) assignment: Rc<Assignment>,
-    /// The inputs that were last graded.
+    /// The inputs (the student's timed actions, such as crashing a node) that were last graded.
     pub(crate) inputs: Vec<Step>,
     /// The result of grading, or `None` while there are no inputs.
     pub(crate) outcome: Option<Result<Grade, RuleViolation>>,
@@ -101,6 +102,7 @@ impl ActiveExercise {
         let attempt = self
             .assignment
             .coding()
+            // The role is the kind of policy that the student's script implements.
             .and_then(|coding| Some((coding, scenario.policies.script(coding.role())?)));
         let expected = attempt.map(|(coding, script)| coding.config(script, scenario.seed));
         expected.is_some_and(|expected| {
@@ -118,8 +120,7 @@ impl ActiveExercise {
         browser::store(&self.storage_key(SOLUTION_KIND), source);
     }
 
-    /// Makes a solution from another computer the latest draft. Does nothing if this browser has
-    /// already seen it, so that later edits survive.
+    /// Makes a solution from another computer the latest draft in the script editor. Does nothing if this browser has already seen it, so that later edits survive.
     pub fn adopt_solution(&self, source: &str) {
         let is_new =
             browser::load_stored(&self.storage_key(SOLUTION_KIND)).as_deref() != Some(source);
@@ -218,16 +219,17 @@ impl ActiveExercise {
     /// Returns the status of each goal in display order: conditions to reach, conditions to avoid,
     /// then conditions that must hold at the end.
     pub(crate) fn goal_statuses(&self, now: Time, is_finished: bool) -> Vec<GoalStatus> {
-        let Exercise { reach, never, end, .. } = self.assignment.exercise();
+        let Exercise { reach: to_reach, never: to_avoid, end: to_hold_at_end, .. } = self.assignment.exercise();
         let Some(Ok(grade)) = &self.outcome else {
-            return vec![GoalStatus::Open; reach.len() + never.len() + end.len()];
+            return vec![GoalStatus::Open; to_reach.len() + to_avoid.len() + to_hold_at_end.len()];
         };
         let solved = self.is_revealed;
-        let reached = (0..reach.len()).map(|index| match grade.reached.get(index) {
+        let reached = (0..to_reach.len()).map(|index| match grade.reached.get(index) {
             Some(at) if solved || *at <= now => GoalStatus::Reached(Some(*at)),
             _ => GoalStatus::Open,
         });
-        let invariants = (0..never.len()).map(|index| match grade.broken {
+        // `broken` has the index and time of a condition to avoid that came true.
+        let invariants = (0..to_avoid.len()).map(|index| match grade.broken {
             Some((violated_index, at)) if violated_index == index && at <= now => {
                 GoalStatus::Missed
             }

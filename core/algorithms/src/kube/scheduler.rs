@@ -43,8 +43,9 @@ struct Scratch {
 pub struct Scheduler {
     cluster: Cluster,
     profile: Profile,
-    /// The score index, or `None` if every decision scans the nodes.
+    /// The index of cached node scores, or `None` if every decision scans the nodes.
     index: Option<ScoreIndex>,
+    /// The recent decisions and cluster changes, from which past decisions are explained.
     history: History,
     /// The random stream for breaking ties, or `None` if the first node wins.
     rng: Option<Rng>,
@@ -73,7 +74,8 @@ impl Scheduler {
             Tie::Random { seed } => Some(Rng::stream(seed, "placement ties")),
         };
         let index = (profile.search == Search::Index).then(ScoreIndex::default);
-        let history = History::new(profile.remembered);
+        let retained_decisions = profile.remembered;
+let history = History::new(retained_decisions);
         let cluster = Cluster::default();
         let scratch = Scratch::default();
         Ok(Self { cluster, profile, index, history, rng, scan_start: 0, scratch })
@@ -120,16 +122,17 @@ impl Scheduler {
         let cluster = &self.cluster;
         let profile = &self.profile;
         let prepared = cluster.template(template);
-        let attempt = Attempt::new(cluster, template);
+        let pod_filters = Attempt::new(cluster, template);
+        // Node-local plugins score a node by itself. The others give scores relative to other nodes.
         let local_plugins = NodeLocalPlugins::new(cluster, prepared, profile);
         let scorer = Scorer { cluster, template: prepared, profile };
         nodes.clear();
         totals.clear();
         top_nodes.clear();
         if profile.sampling == Sampling::All && !scorer.has_relative_scores() {
-            local_plugins.collect_top_nodes(&attempt, top_nodes);
+            local_plugins.collect_top_nodes(&pod_filters, top_nodes);
         } else {
-            let examined = attempt.for_each_feasible(profile, self.scan_start, |node, capacity| {
+            let examined = pod_filters.for_each_feasible(profile, self.scan_start, |node, capacity| {
                 nodes.push(node);
                 totals.push(local_plugins.score(node, capacity));
             });
@@ -157,8 +160,7 @@ impl Scheduler {
         self.retained_decision_count()
     }
 
-    /// Explains a past decision. `ago` is 0 for the latest decision and 1 for the one before.
-    /// Returns `None` if the decision is no longer retained.
+    /// Explains a past decision as a funnel: how each node was filtered and scored. `ago` is 0 for the latest decision and 1 for the one before. Returns `None` if the decision is no longer retained.
     ///
     /// The explanation is recomputed on the cluster as it was then, which costs a copy of the
     /// cluster and a scan of every node.
@@ -194,15 +196,15 @@ impl Scheduler {
 
     /// Returns every node with all the reasons why it rejects a pod of `template`.
     pub fn filter(&self, template: TemplateId) -> impl Iterator<Item = (NodeId, Vec<Rejection>)> {
-        let attempt = Attempt::new(&self.cluster, template);
-        self.cluster.nodes().map(move |(node, _)| (node, attempt.rejections(node)))
+        let pod_filters = Attempt::new(&self.cluster, template);
+        self.cluster.nodes().map(move |(node, _)| (node, pod_filters.rejections(node)))
     }
 
     /// Returns the nodes that pass all filters for a pod of `template`.
     #[doc(hidden)]
     pub fn feasible_nodes(&self, template: TemplateId) -> impl Iterator<Item = NodeId> {
-        let attempt = Attempt::new(&self.cluster, template);
-        self.cluster.nodes().map(|(node, _)| node).filter(move |node| attempt.admits(*node))
+        let pod_filters = Attempt::new(&self.cluster, template);
+        self.cluster.nodes().map(|(node, _)| node).filter(move |node| pod_filters.admits(*node))
     }
 
     /// Returns the result of [`Self::filter`], grouping nodes that are rejected for the same
@@ -210,15 +212,16 @@ impl Scheduler {
     /// lacks a resource is in a group by itself.
     #[doc(hidden)]
     pub fn filter_grouped(&self, template: TemplateId) -> Vec<(Vec<NodeId>, Vec<Rejection>)> {
-        let attempt = Attempt::new(&self.cluster, template);
+        let pod_filters = Attempt::new(&self.cluster, template);
+        // Nodes of one class have the same taints.
         let taint_classes = self.cluster.taint_classes();
         let mut groups = Vec::new();
         let mut indices = BTreeMap::new();
         for (node, _) in self.cluster.nodes() {
-            let key = attempt.rejection_key(node, taint_classes[node.index()]);
+            let key = pod_filters.rejection_key(node, taint_classes[node.index()]);
             let index = key.map_or(groups.len(), |key| *indices.entry(key).or_insert(groups.len()));
             if index == groups.len() {
-                groups.push((Vec::new(), attempt.rejections(node)));
+                groups.push((Vec::new(), pod_filters.rejections(node)));
             }
             let (group_nodes, _) = &mut groups[index];
             group_nodes.push(node);
@@ -242,9 +245,9 @@ fn verdicts(
     template: TemplateId,
     start: usize,
 ) -> Vec<NodeVerdict> {
-    let attempt = Attempt::new(cluster, template);
+    let pod_filters = Attempt::new(cluster, template);
     let mut feasible = Vec::new();
-    let examined = attempt.for_each_feasible(profile, start, |node, _| feasible.push(node));
+    let examined = pod_filters.for_each_feasible(profile, start, |node, _| feasible.push(node));
     let scores =
         Scorer { cluster, template: cluster.template(template), profile }.explain(&feasible);
     let mut outcomes: Vec<Option<Outcome>> = vec![None; cluster.node_id_count()];
@@ -258,7 +261,7 @@ fn verdicts(
     let verdict = |(id, node): (NodeId, &Node)| {
         let outcome = outcomes[id.index()].take().unwrap_or_else(|| {
             if was_examined(id) {
-                Outcome::Rejected(attempt.rejections(id))
+                Outcome::Rejected(pod_filters.rejections(id))
             } else {
                 Outcome::NotLookedAt
             }
@@ -327,7 +330,7 @@ impl Scheduler {
         self.add_template(pod)
     }
 
-    /// Binds a pod of `template` to `node` without running the filters.
+    /// Binds a pod of `template` to `node` without running the filters. `start` is the pod's start time.
     ///
     /// # Errors
     ///

@@ -1,4 +1,4 @@
-//! Deserialization of serde types from a [`Node`], with a source position for every error.
+//! Deserialization of serde types from a YAML [`Node`], with a source position (the node's `mark`) for every error.
 //!
 //! Serde's errors mention Rust types such as `f64` and `struct NodeSpec`. This module rewords them
 //! for users, as "a number" and "a map".
@@ -278,7 +278,7 @@ impl<'de> de::SeqAccess<'de> for Items<'_, '_> {
 struct Pairs<'n, 'a> {
     pairs: std::slice::Iter<'n, Pair<'a>>,
     /// The pair whose key was read and whose value was not.
-    node: Option<&'n Pair<'a>>,
+    /*>>pending_pair*/ node: Option<&'n Pair<'a>>,
 }
 
 impl<'de> de::MapAccess<'de> for Pairs<'_, '_> {

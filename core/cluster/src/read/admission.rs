@@ -1,5 +1,4 @@
-//! Admission of a snapshot's pods. The importer's admission rules run first; claims and host ports
-//! are then modelled as node resources.
+//! Admission of the pods of a Kubernetes cluster snapshot. The importer's admission rules run first; volume claims and host ports are then modelled as node resources.
 
 use super::pod::{Spec, controller_for_kind};
 use super::pod_draft::PodDraft;
@@ -44,15 +43,19 @@ impl Admission {
     ) -> Result<Pod, ReadError> {
         let AdmittedPod { template, charge: quota_charge, unknown_classes, denial } =
             self.api_server.admit(&spec.pod, stage);
+        // Details for explanations. `unchecked` lists fields and objects that affect the pod but are not simulated.
         let facts = PodFacts {
             containers: spec.pod.amounts.container_names(),
             unchecked: spec.unchecked.clone(),
             ..PodFacts::default()
         };
         let mut pod = PodDraft { spec, stage, template, facts, quota_charge };
-        pod.add_default_spread();
+        // The scheduler's default topology spread constraints.
+pod.add_default_spread();
         unknown_classes.iter().for_each(|(kind, name)| pod.note_unchecked(kind, name));
+        // A denial applies only to a pod that has not been submitted to the API server yet.
         let denial = denial.filter(|_| stage == PodStage::New || spec.is_unsubmitted());
+        // The reason, if any, why the pod is held back before it reaches the scheduler.
         let mut hold_reason =
             denial.map(denial_sentence).or(pod.external_hold_reason(scheduler.cluster()));
         for claim in &spec.claims {
@@ -83,7 +86,8 @@ impl Admission {
             safe_to_evict: spec.safe_to_evict,
             quota_charge: Arc::new(quota_charge),
             facts: Arc::new(facts),
-            budgets: Vec::new(),
+            // Pod disruption budgets.
+budgets: Vec::new(),
             hold_reason,
             message: None,
             replacement: None,

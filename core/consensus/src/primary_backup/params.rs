@@ -55,9 +55,10 @@ const PARAMS: &[Param] = &[
         kind: ParamKind::Real { min: 0.0, max: 0.5, default: 0.05 },
     },
     SNAPSHOT_ENTRIES_PARAM,
-    SYNC_PARAM,
-    SESSIONS_PARAM,
-    Mistake::PARAM,
+    // The disk's write latency, the limit on client sessions, and the choice of a deliberate bug.
+SYNC_PARAM,
+SESSIONS_PARAM,
+Mistake::PARAM,
 ];
 
 /// The parameters of primary-backup.
@@ -114,6 +115,7 @@ impl ProtocolParams for Params {
         Ok(())
     }
 
+    /// Returns the minimum and maximum time that a replica waits for a silent primary.
     fn patience(&self) -> [Duration; 2] {
         [self.lease, self.lease + self.lease]
     }
@@ -128,6 +130,7 @@ impl ProtocolParams for Params {
         Capabilities { leases: true, ordered_links: true, ..Capabilities::default() }
     }
 
+    /// Returns `true`: a commit needs acknowledgements from all backups, not just a majority.
     fn waits_for_all(&self) -> bool {
         true
     }

@@ -20,8 +20,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.on_leader_heard(out);
     }
 
-    /// Handles `AppendEntries`: stores `entries` if the log contains `previous`, and rejects them
-    /// otherwise.
+    /// Handles `AppendEntries`: stores `entries` if the log contains `previous`, and rejects them otherwise. The reply echoes `round`, the number of the leader's heartbeat round.
     pub(super) fn on_append_entries(
         &mut self,
         from: ReplicaId,
@@ -38,6 +37,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.follow(from, out);
         let outcome = match self.store(from, previous, entries, out) {
             Ok(match_index) => {
+                // Each rule holds unless it is switched off as a deliberate bug. These two limit the commit and the acknowledgement to the entries known to match the leader's.
                 let rules = &self.params.rules;
                 let last = self.storage.log.last_index();
                 let commit_limit = if rules.only_matched_commit { match_index } else { last };
@@ -64,9 +64,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         out.send_with(from, || Message::AppendEntriesReply { term, round, outcome });
     }
 
-    /// Truncates the log after an append that had no new entries, which only a deliberate bug does.
-    /// Committed entries are kept, since the host has applied them. Returns the new last index if
-    /// anything was removed.
+    /// Truncates the log after an append that had no new entries, which only a deliberate bug does. Committed entries are kept, since the state machine has applied them. Returns the new last index if anything was removed.
     #[cold]
     fn truncate_after(&mut self, index: Index, out: &mut RaftOutbox<C, S>) -> Option<Index> {
         let end = Some(index.max(self.commit_index))
@@ -135,20 +133,20 @@ impl<C: Value, S: Value> Raft<C, S> {
                 .position(|(index, entry)| !log.matches(Index(index), entry.term))
                 .unwrap_or(entries.len())
         };
-        let mut cut_after = None;
+        let mut truncated_after = None;
         if matching_count < entries.len() {
             let previous = previous.index.plus(matching_count);
-            cut_after = (previous < log.last_index()).then_some(previous);
+            truncated_after = (previous < log.last_index()).then_some(previous);
             entries.advance(matching_count);
             self.persist_entries(previous, entries, out);
         } else if !self.params.rules.only_conflicts_cut {
-            cut_after = self.truncate_after(match_index, out);
+            truncated_after = self.truncate_after(match_index, out);
         }
         out.record_reason(Why::AppendAccepted {
             leader: from,
             prev_log_index,
             match_index,
-            cut_after,
+            cut_after: truncated_after,
         });
         Ok(match_index)
     }

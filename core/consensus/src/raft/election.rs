@@ -32,10 +32,11 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    /// Restarts the election and stickiness timers after hearing from the current leader.
+    /// Restarts the election timer and the stickiness timer (during which candidates are refused) after hearing from the current leader.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn on_leader_heard(&mut self, out: &mut RaftOutbox<C, S>) {
-        if out.keeps_all_effects() {
+        // Skip the work if the outbox keeps only messages and responses.
+if out.keeps_all_effects() {
             self.set_election_timer(out);
         }
         if self.params.leader_stickiness {
@@ -86,7 +87,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    /// Returns whether a log that ends at `last` is too old to get this replica's vote.
+    /// Returns whether a log that ends at `last` is too old to get this replica's vote. Like each of `rules`, the check can be switched off as a deliberate bug.
     fn is_candidate_log_behind(&self, last: LastEntry) -> bool {
         self.params.rules.log_up_to_date && last < self.last_entry()
     }
@@ -141,6 +142,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.votes_refused = ReplicaSet::EMPTY;
         self.set_election_timer(out);
         let LastEntry { term: last_log_term, index: last_log_index } = self.last_entry();
+        // During joint consensus, `outgoing` holds the voters of the old configuration.
         for voter in self.membership.voters.union(self.membership.outgoing).without(self.id).iter()
         {
             out.send(voter, Message::RequestVote { term, last_log_index, last_log_term, campaign });
@@ -332,7 +334,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.votes_refused = ReplicaSet::EMPTY;
         self.incoming_snapshot = None;
         self.leadership.peers.clear();
-        self.leadership.confirmed_round = self.leadership.heartbeat_round;
+        // Start without a lease: one is held only while a quorum has confirmed a heartbeat round later than the last one whose lease lapsed.
+self.leadership.confirmed_round = self.leadership.heartbeat_round;
         self.leadership.lapsed_round = self.leadership.heartbeat_round;
         self.leadership.gave_up_lease = false;
         self.leadership.is_ready = false;

@@ -47,7 +47,8 @@ const PARAMS: &[Param] = &[
     ),
     SNAPSHOT_ENTRIES_PARAM,
     reads_param(Reads::Local),
-    SYNC_PARAM,
+// The disk's write latency, the limit on client sessions, and the choice of a deliberate bug.
+SYNC_PARAM,
     SESSIONS_PARAM,
     Mistake::PARAM,
 ];
@@ -75,6 +76,7 @@ impl ProtocolParams for Params {
         self.common.check()
     }
 
+    /// Returns the minimum and maximum time that a replica waits for a silent leader.
     fn patience(&self) -> [Duration; 2] {
         self.common.timeout
     }

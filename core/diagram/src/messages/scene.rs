@@ -1,10 +1,11 @@
-//! The selection of the lanes, messages, marks and spans that are shown.
+//! The selection of what a space-time diagram shows: lanes (one for each participant), messages, marks (instantaneous events) and spans (events with a duration).
 
 use crate::window::WindowBudget;
 use crate::{Mark, Message, Options, Recording, Severity, Span};
 use std::collections::BTreeSet;
 use std::ptr;
 
+/// The limits on the number of events in one picture. `requested_max` applies to a time window that the user chose.
 const BUDGET: WindowBudget =
     WindowBudget { show_all_max: 240, page_size: super::PAGE_SIZE, requested_max: 400 };
 const LANES_MAX: usize = 40;
@@ -15,9 +16,9 @@ const LANE_WIDTH_MIN: f64 = 30.0;
 /// delivered ones. They are kept if no message is delivered.
 const UNDELIVERED_MAX: usize = 40;
 
-/// The part of a recording that is shown. `lanes` includes every lane that its messages, marks and
-/// spans refer to.
+/// The part of a recorded run that is shown. `lanes` includes every lane that its messages, marks and spans refer to.
 pub(super) struct Scene<'r> {
+    /// The visible time range.
     pub window: (i64, i64),
     pub full_range: (i64, i64),
     /// Indices into the recording's lanes, in ascending order.
@@ -31,11 +32,12 @@ pub(super) struct Scene<'r> {
     /// The time of the violation, if that is within the window.
     pub violation_time: Option<i64>,
     pub undelivered_left_out: usize,
+    /// The number of events in the window that are omitted for lack of space.
     pub others_left_out: usize,
 }
 
 impl<'r> Scene<'r> {
-    /// Selects the events to show. Returns `None` if no lane has any.
+    /// Selects the events to show. `cited` marks the operations that the caption mentions, and `focus` has the times that the window should include. Returns `None` if no lane has any events.
     pub fn new(
         recording: &'r Recording,
         cited: &'r [Mark],
@@ -55,6 +57,7 @@ impl<'r> Scene<'r> {
             messages.iter().map(|message| message.sent).chain(marks.iter().map(|mark| mark.at));
         let mut starts: Vec<_> = starts.chain(spans.iter().map(|span| span.from)).collect();
         starts.sort_unstable();
+        // `broken` is the violation of a checked property, and a mark's `tone` is its severity.
         let violation = recording.broken.as_ref().map(|violation| violation.at);
         let ends = messages
             .iter()

@@ -1,4 +1,4 @@
-//! Solvers for exercises on version vectors, quorums and a lock with leases.
+//! Solvers for exercises on version vectors, quorums and a lock with leases. Each takes one exercise (`case`) as JSON.
 
 use super::histories::is_write;
 use super::{JsonInput, Problem};
@@ -16,6 +16,7 @@ const NODES_MAX: usize = 100;
 const STEPS_MAX: usize = 2_000;
 
 pub(super) fn version_vectors(case: &JsonInput) -> Result<Json, Problem> {
+    // The concurrent versions of one key, under dotted or plain version vectors.
     let mut key = Siblings::new(if case.field("dotted")?.flag_or_false()? {
         SupersedeRule::Dotted
     } else {
@@ -24,16 +25,16 @@ pub(super) fn version_vectors(case: &JsonInput) -> Result<Json, Problem> {
     let mut clocks: BTreeMap<&str, Clock> = BTreeMap::new();
     for put in case.field("puts")?.items_at_most(PUTS_MAX)? {
         let [value, node, read] = put.tuple()?;
-        let mut context = Clock::default();
+        let mut causal_context = Clock::default();
         for read in read.items_at_most(PUTS_MAX)? {
-            context.merge(
+            causal_context.merge(
                 clocks
                     .get(read.short_text()?)
                     .ok_or_else(|| read.expected_error("a value that was put before"))?,
             );
         }
         if clocks
-            .insert(value.short_text()?, key.put(value.value(), node.short_text()?, &context))
+            .insert(value.short_text()?, key.put(value.value(), node.short_text()?, &causal_context))
             .is_some()
         {
             return Err(value.expected_error("a value that is put once"));
@@ -64,7 +65,7 @@ pub(super) fn quorum(case: &JsonInput) -> Result<Json, Problem> {
             size.expected_error(&format!("a whole number from 1 to {}", nodes.len()))
         })
     };
-    let reached = |list: &JsonInput| -> Result<BTreeSet<_>, Problem> {
+    let reached_nodes = |list: &JsonInput| -> Result<BTreeSet<_>, Problem> {
         let node_index = |node: &JsonInput| {
             nodes
                 .iter()
@@ -77,6 +78,7 @@ pub(super) fn quorum(case: &JsonInput) -> Result<Json, Problem> {
     let mut acknowledged = Vec::new();
     let mut reads = Vec::new();
     for step in case.field("steps")?.items_at_most(STEPS_MAX)? {
+        // A write has a value, a timestamp and the nodes that it reaches. A read has the nodes and a flag for read repair.
         let [verb, first, second, third] = step.tuple()?;
         if is_write(&verb)? {
             let value =
@@ -85,13 +87,13 @@ pub(super) fn quorum(case: &JsonInput) -> Result<Json, Problem> {
                 store
                     .write(
                         &TimestampedValue { timestamp: second.integer()?, value },
-                        &reached(&third)?,
+                        &reached_nodes(&third)?,
                     )
                     .is_ok(),
             );
         } else {
             let repair = if second.flag_or_false()? { Repair::WriteBack } else { Repair::None };
-            let read = store.read(&reached(&first)?, repair);
+            let read = store.read(&reached_nodes(&first)?, repair);
             reads.push(
                 read.map_or(json!("failed"), |latest| json!(latest.map(|latest| latest.value))),
             );
@@ -107,6 +109,7 @@ pub(super) fn quorum(case: &JsonInput) -> Result<Json, Problem> {
 
 pub(super) fn lock(case: &JsonInput) -> Result<Json, Problem> {
     let mut lock = Lock::new(case.field("ttlMs")?.non_negative_integer()?);
+    // The resource that the lock protects either rejects outdated fencing tokens or trusts every write.
     let mut resource =
         if case.field("fencing")?.flag()? { Resource::Fenced(0) } else { Resource::Trusting };
     let mut tokens = BTreeMap::new();

@@ -24,7 +24,7 @@ pub(super) struct Dependencies {
     pub optional: BTreeSet<String>,
 }
 
-/// Reads the dependencies of `service`. `names` holds the names of all defined services.
+/// Reads the dependencies of `service`, an entry of the YAML map `services`. `names` holds the names of all defined services.
 pub(super) fn read_dependencies(
     service: &Pair,
     names: &BTreeSet<&str>,
@@ -45,14 +45,13 @@ pub(super) fn read_dependencies(
 struct Reader<'r, 'b> {
     service: &'r Pair<'r>,
     names: &'r BTreeSet<&'r str>,
+    /// The project's Compose files, with the notes for the user on what was `ignored`.
     files: &'r mut Files<'b>,
     dependencies: Dependencies,
 }
 
 impl Reader<'_, '_> {
-    /// Adds a dependency on the service `name`. An undefined service is an error, unless an
-    /// included file is missing or the dependency comes from another file than the service; then it
-    /// is skipped with a note.
+    /// Adds a dependency on the service `name`, which is written at the position `mark`. An undefined service is an error, unless an included file is missing or the dependency comes from another file than the service; then it is skipped with a note.
     fn add(
         &mut self,
         mark: SourcePosition,

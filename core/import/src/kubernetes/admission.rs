@@ -2,7 +2,7 @@
 //! rejecting it.
 //!
 //! Priority classes, runtime classes and limit ranges apply to new pods; an existing pod keeps the
-//! values that it was admitted with. A class counts as missing only if the files define other
+//! values that it was admitted with. A class counts as missing only if the imported files define other
 //! classes of the same kind. Quotas are applied last, in [`super::quota`].
 
 use super::limits::{self, LimitRangeItem};
@@ -31,6 +31,7 @@ pub enum PodStage {
 #[derive(Clone, Debug, Default)]
 pub struct AdmittedPod {
     pub template: PodTemplate,
+    /// The amounts that the pod counts against resource quotas.
     pub charge: QuotaCharge,
     /// The kind and name of each class that the pod refers to and that cannot be checked, because
     /// the files do not list the classes of that kind.
@@ -55,6 +56,7 @@ pub enum Denial {
         bound: LimitBound,
         detail: String,
     },
+    /// A resource request exceeds its limit.
     AboveLimit {
         subject: String,
         request: String,
@@ -67,6 +69,7 @@ pub enum Denial {
 pub enum LimitBound {
     Min,
     Max,
+    /// The maximum ratio of limit to request.
     Ratio,
 }
 
@@ -215,6 +218,7 @@ impl Admission {
         stage: PodStage,
         pod: &mut AdmittedPod,
     ) -> Option<Denial> {
+        // The pod's resource requests and limits.
         let mut amounts = spec.amounts.clone();
         let limits =
             || self.limits.iter().filter(|limit| limit.namespace == spec.template.namespace);

@@ -1,4 +1,4 @@
-//! Notes on a table: the rows that are skipped, and the assumptions about the others.
+//! Notes for the user on an imported table of tasks: the rows that are skipped, and the assumptions about the others.
 
 use super::calendar;
 use super::columns::unused_column_note;
@@ -59,10 +59,11 @@ pub(super) struct Notes {
     /// The first two-part time, such as `1:30`, that was read as hours and minutes.
     ambiguous_clock: Option<String>,
     has_unnamed_column: bool,
+    /// Whether a task length has no unit although arrivals are dates or clock times.
     has_bare_lengths: bool,
     rows: usize,
     pub units: UnitNotes,
-    /// The devices that have a note.
+    /// The I/O devices that have a note.
     devices: Vec<String>,
     /// The note about many unused columns, which goes after all others.
     pub trailing_note: Option<Message>,
@@ -75,8 +76,8 @@ impl Notes {
         self.messages.push(note.into());
     }
 
-    pub fn count_anomaly(&mut self, remark: JobAnomaly) {
-        self.anomaly_counts[remark as usize] += 1;
+    pub fn count_anomaly(&mut self, anomaly: JobAnomaly) {
+        self.anomaly_counts[anomaly as usize] += 1;
     }
 
     /// Returns the number of omitted jobs.
@@ -101,10 +102,10 @@ impl Notes {
     }
 
     /// Adds notes on unused columns, and on columns used as fallbacks for others.
-    pub fn note_header(&mut self, sheet: &Sheet, survey: &TableConventions) {
+    pub fn note_header(&mut self, sheet: &Sheet, conventions: &TableConventions) {
         let Sheet { header, columns, .. } = sheet;
         self.messages.extend_from_slice(&columns.notes);
-        let headings: Vec<_> = survey.unused_columns(sheet).map(|index| &header[index]).collect();
+        let headings: Vec<_> = conventions.unused_columns(sheet).map(|index| &header[index]).collect();
         if headings.len() <= UNUSED_MAX {
             headings.into_iter().for_each(|heading| self.add(unused_column_note(heading)));
         } else {
@@ -135,7 +136,7 @@ impl Notes {
                 "没有处理器数列：以“{nodes}”作为任务占用的处理器数"
             ));
         }
-        if let Some(slurm) = &survey.slurm {
+        if let Some(slurm) = &conventions.slurm {
             if slurm.has_cpu_time {
                 self.add(phrase!(
                     "a length is the CPUTime of a job divided by its processors",
@@ -150,7 +151,7 @@ impl Notes {
                 ));
             }
         }
-        if survey.is_log
+        if conventions.is_log
             && columns.has("start")
             && columns.position_of("start") == columns.position_of("arrival")
         {
@@ -159,7 +160,7 @@ impl Notes {
                 "没有提交时间列：以开始时间作为到达时间"
             ));
         }
-        if let Some(arrival) = heading("arrival").filter(|_| survey.may_have_serial_dates) {
+        if let Some(arrival) = heading("arrival").filter(|_| conventions.may_have_serial_dates) {
             self.add(message!(
                 "the arrivals in {arrival:?} are read as seconds: write (date) behind that name \
                  if they are a spreadsheet's dates",
@@ -189,7 +190,8 @@ impl Notes {
             self.ambiguous_clock =
                 cells.find(|cell| calendar::is_two_part_clock(cell)).map(truncate_for_message);
         }
-        if row.survey.epoch != Epoch::RunStart && row.survey.slurm.is_none() {
+        // The epoch is the origin from which the table's arrival times count.
+if row.survey.epoch != Epoch::RunStart && row.survey.slurm.is_none() {
             let is_bare = row
                 .cell_text("length")
                 .is_some_and(|cell| row.survey.number_format.parse_number(cell).is_ok());

@@ -74,6 +74,7 @@ impl ImportedProject {
         self.0.scenario.services.iter().map(|service| service.name.as_str()).collect()
     }
 
+    /// Asserts that one of the importer's notes on what it ignored contains `part`.
     #[track_caller]
     fn expect_note(&self, part: &str) {
         assert!(
@@ -92,7 +93,7 @@ impl ImportedProject {
         );
     }
 
-    /// Runs the scenario with `overrides` applied, and returns the final view.
+    /// Runs the scenario with `overrides` applied, and returns a snapshot of the final state.
     #[track_caller]
     fn run_to_end(&self, overrides: &[(&str, &str)]) -> View {
         let mut world = World::new(&self.0.scenario.with(overrides).unwrap()).unwrap();

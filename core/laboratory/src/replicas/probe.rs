@@ -7,9 +7,7 @@ use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::{Protocol as _, Role};
 
 impl Replicas {
-    /// Writes to the latest leader while an earlier one is cut off, and then reads from the earlier
-    /// one. Returns these steps if the read is stale. Only replicas with a model of time are
-    /// probed.
+    /// Writes to the latest leader while an earlier one is cut off, and then reads from the earlier one. Returns these steps if the read is stale. Only replicas that model time for their leases (`lease_clock`) are probed.
     pub fn probe_stale_read(&self) -> Option<Vec<Step>> {
         if self.lease_clock.is_none() || self.violation.is_some() {
             return None;
@@ -20,7 +18,8 @@ impl Replicas {
         leaders().filter(|id| *id != latest).find_map(|earlier| {
             let mut steps = vec![
                 Step::Write(latest),
-                Step::Talk(self.replica_set().without(earlier)),
+                // Deliver the messages among all other replicas.
+Step::Talk(self.replica_set().without(earlier)),
                 Step::Read(earlier),
             ];
             let mut replicas = self.clone();

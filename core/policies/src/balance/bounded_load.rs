@@ -62,9 +62,9 @@ pub(super) fn load_bound(factor: u64, tasks: u64, weight: u32, total: u64) -> u6
 impl Balancer for BoundedLoad {
     fn pick(&mut self, cx: &mut Context, request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
         let eligible = || nodes.iter().filter(|node| node.eligible);
-        let tasks = eligible().map(|node| u64::from(node.active)).sum::<u64>() + 1;
+        let unfinished_tasks = eligible().map(|node| u64::from(node.active)).sum::<u64>() + 1;
         let weight = eligible().map(|node| u64::from(node.weight.max(1))).sum::<u64>();
-        let bound = |node: &NodeState| load_bound(self.factor, tasks, node.weight.max(1), weight);
+        let bound = |node: &NodeState| load_bound(self.factor, unfinished_tasks, node.weight.max(1), weight);
         let is_below_bound = |node: &NodeState| u64::from(node.active) < bound(node);
         let mut seen = vec![false; nodes.len()];
         for id in self.ring.walk(request, nodes) {
@@ -72,7 +72,8 @@ impl Balancer for BoundedLoad {
             if !node.eligible || std::mem::replace(&mut seen[id.index()], true) {
                 continue;
             }
-            cx.record_candidate(id, (u64::from(node.active) * 1_000 / bound(node).max(1)) as i64);
+            // Report the node's load, in thousandths of its bound, to explain the decision.
+cx.record_candidate(id, (u64::from(node.active) * 1_000 / bound(node).max(1)) as i64);
             if is_below_bound(node) {
                 return Some(id);
             }

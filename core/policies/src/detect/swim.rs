@@ -126,6 +126,7 @@ struct Member {
     /// The target that has not answered in this period.
     probe: Option<usize>,
     period_began: Time,
+    /// The changes of status that this member has believed of each member.
     status_log: StatusLog,
 }
 
@@ -151,7 +152,8 @@ impl Member {
         if rumour.status == Status::Confirm {
             self.forget_suspicions(cx.now);
         }
-        cx.refutes = Some(answer.incarnation);
+        // Report the refutation and its incarnation number to the simulation.
+cx.refutes = Some(answer.incarnation);
         self.adopt(cx, member, answer);
     }
 
@@ -290,6 +292,7 @@ impl Membership for Swim {
         }
     }
 
+    /// Returns how strongly the control plane (the member `OBSERVER`) suspects `member`, from 0 to 1.
     fn suspicion(&self, member: usize, now: Time) -> f64 {
         let entry = self.members.get(OBSERVER).and_then(|observer| observer.table.get(&member));
         entry.map_or(0.0, |(belief, since)| match belief.status {
@@ -306,6 +309,7 @@ impl Membership for Swim {
         PINGS_PER_BLIND * self.members.len().saturating_sub(1) as u64 / 2
     }
 
+    /// Returns what `viewer` believes about `member`. SWIM has no heartbeat counter to report.
     fn opinion(&self, viewer: usize, member: usize, now: Time) -> MemberView {
         let entry =
             self.members.get(viewer).and_then(|local| Some((local, *local.table.get(&member)?)));

@@ -115,6 +115,7 @@ impl Breaker {
     }
 }
 
+// A gate decides on the client's side whether a call may be sent.
 impl Gate for Breaker {
     fn permit(&mut self, call: &Call) -> Permit {
         self.advance(call.now);
@@ -151,6 +152,7 @@ impl Gate for Breaker {
         }
     }
 
+    /// Stops counting the call sent at `sent`, which the client abandoned without an outcome.
     fn on_withdrawn(&mut self, sent: Time) {
         self.counts.requests =
             self.counts.requests.saturating_sub((sent >= self.state_since).into());
@@ -160,6 +162,7 @@ impl Gate for Breaker {
         Some(self.state)
     }
 
+    /// Returns `[current, total]` for display: failures while closed, seconds waited while open, and trial calls while half open.
     fn gauge_reading(&self, call: &Call) -> [f64; 2] {
         match self.state {
             Circuit::Closed if self.ratio > 0.0 => {
@@ -179,6 +182,7 @@ mod tests {
 
     #[test]
     fn a_success_starts_the_count_again_unless_a_ratio_decides() {
+// One call per second: `o` succeeds, `f` fails, and `-` in the result was refused.
         assert_eq!(
             permit_pattern("consecutive_breaker: {failures: 2, wait: 2s}", "ffofffoooo"),
             "ffofff--oo"

@@ -28,7 +28,9 @@ pub(super) struct Host {
     /// Earliest end of the host's ejection, if it is ejected. The host returns at the first sweep
     /// from then on.
     ejected_until: Option<Time>,
+    /// The length of the host's ejection, in multiples of the base time. Sweeps lower it while the host is not ejected.
     multiplier: u64,
+    /// The number of responses from the host since the last sweep, if the detector counts them.
     pub answers: u32,
     pub errors: u32,
 }
@@ -36,9 +38,9 @@ pub(super) struct Host {
 #[derive(Clone)]
 pub(super) struct Ejections {
     interval: Duration,
-    base: Duration,
-    cap: Duration,
-    percent: f64,
+    /*>>base_ejection_time*/ base: Duration,
+    /*>>max_ejection_time*/ cap: Duration,
+    /*>>max_ejected_percent*/ percent: f64,
     pub slow_threshold: Duration,
     pub hosts: Vec<Host>,
     pub next_sweep: Time,
@@ -69,6 +71,7 @@ impl Ejections {
         Some(&mut self.hosts[node.index()]).filter(|host| host.ejected_until.is_none())
     }
 
+    /// Adds the ejection of `node` to `cx.remedies`, the actions for the simulation to take. Reports it as withheld instead if too many workers would be ejected.
     pub fn eject(&mut self, cx: &mut Context, node: NodeId) {
         let ejected_count =
             1 + self.hosts.iter().filter(|host| host.ejected_until.is_some()).count();

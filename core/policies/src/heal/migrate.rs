@@ -40,8 +40,11 @@ pub(super) const ENTRY: Entry<dyn Healer> = Entry {
 #[derive(Clone)]
 struct Migrate {
     interval: Duration,
+    /// The difference in task counts that triggers migration.
     gap: u32,
+    /// The maximum number of tasks moved at once.
     tasks: u32,
+    /// The time of the next comparison, at which `Signal::Due` arrives.
     next: Time,
 }
 
@@ -74,7 +77,8 @@ mod tests {
 
     #[test]
     fn migration_starts_when_the_imbalance_reaches_the_gap() {
-        assert_eq!(remedy_log("migrate: {interval: 40s, gap: 12}", &[]), "40 Migrate, 80 Migrate");
+        // The log has the second and name of each corrective action, for workers with 0 to 12 tasks.
+assert_eq!(remedy_log("migrate: {interval: 40s, gap: 12}", &[]), "40 Migrate, 80 Migrate");
         assert_eq!(remedy_log("migrate: {gap: 13}", &[]), "");
     }
 }

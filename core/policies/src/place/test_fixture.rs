@@ -24,8 +24,10 @@ pub(crate) fn pack_on_three_nodes(policy: &str, capacity: u32, tasks: &str) -> V
             rng: &mut rng,
             distance: &|_, _| Duration::ZERO,
             kilometres: &|_, _| None,
-            why: None,
+            // No list of candidates is collected to explain the decision.
+why: None,
         };
+        // The waiting tasks that the policy considers at once.
         let window = &waiting[..waiting.len().min(placer.window())];
         let placement = placer.place(&mut cx, window, &nodes).expect("there is room");
         let request = waiting.remove(placement.task);
@@ -37,9 +39,7 @@ pub(crate) fn pack_on_three_nodes(policy: &str, capacity: u32, tasks: &str) -> V
     assigned
 }
 
-/// Runs `policy` until it places nothing more. Returns the (task index, node index) pairs in task
-/// order, and the candidates of the first decision. For a rule that searches, candidate 0 holds the
-/// bound and candidate 1 the plan's value.
+/// Runs `policy` until it places nothing more. Returns the (task index, node index) pairs in task order, and the candidates that the first decision compared. For a policy that searches for an optimal placement, candidate 0 holds the bound on the objective and candidate 1 the value of the placement found.
 pub(crate) fn run_placer(
     policy: &str,
     tasks: &[Request<'static>],
@@ -98,7 +98,8 @@ pub(crate) fn node_with_cpus(id: u16, cpu: u32) -> NodeState {
 pub(crate) fn request_for_cpus(id: u32, cpu: u32) -> Request<'static> {
     Request {
         task: TaskId(id),
-        vertex: None,
+        // The task is not part of a dependency graph.
+vertex: None,
         work: Duration::SECOND,
         region: RegionId(0),
         key: Key::Task(TaskId(id)),

@@ -29,6 +29,7 @@ pub(crate) fn reserved_starts(policy: &str, processors: u32, jobs: &str) -> Vec<
     while !harness.arrivals.is_empty() {
         harness.step();
     }
+    // A backfilling queue's sort key is the task's reserved start.
     let mut starts = Vec::new();
     harness.queue.for_each(&mut |item| {
         starts.push(u64::try_from(harness.queue.key(Time(harness.now), item)))
@@ -44,6 +45,7 @@ struct Harness {
     /// The running jobs, each with its true end time.
     running: Vec<(PlacedTask, u64)>,
     now: u64,
+    /// The job index, start and end of each Gantt bar.
     bars: Vec<(u32, u64, u64)>,
 }
 
@@ -71,9 +73,9 @@ impl Harness {
         let Some(now) = ends.chain(arrivals).min() else { return false };
         self.now = now;
         let machine = &mut self.machine;
-        self.running.retain(|(held, end)| {
+        self.running.retain(|(placed, end)| {
             if *end == now {
-                machine.free.release(&held.item.demand);
+                machine.free.release(&placed.item.demand);
             }
             *end > now
         });
@@ -86,13 +88,15 @@ impl Harness {
 
     fn start_next_task(&mut self) -> bool {
         let now = Time(self.now);
-        let held: Vec<_> = self.running.iter().map(|(held, _)| *held).collect();
-        self.queue.watch(now, &Cluster { machines: &[self.machine], held: &held });
+        let running_tasks: Vec<_> = self.running.iter().map(|(placed, _)| *placed).collect();
+        // Show the discipline the current state of the cluster before it chooses.
+self.queue.watch(now, &Cluster { machines: &[self.machine], held: &running_tasks });
         if !self.queue.peek(now).is_some_and(|item| self.machine.free.fits(&item.demand)) {
             return false;
         }
         let item = self.queue.dequeue(now).expect("what is shown is given");
-        let end = self.now + item.left.get().0;
+        let true_remaining_work = item.left.get();
+let end = self.now + true_remaining_work.0;
         self.machine.free.reserve(&item.demand);
         self.running.push((PlacedTask { item, node: NodeId(0), since: now }, end));
         self.bars.push((item.task.0, self.now, end));

@@ -1,5 +1,4 @@
-//! The locations of the added keys (see `Additions`) in a file's YAML tree. They are split off for
-//! reading, and merged back for writing.
+//! The locations of the added keys in a scenario file's YAML tree. These keys are newer than the released `Scenario` struct, which has no fields for them, and are stored in `Additions`. They are split off for reading, and merged back for writing.
 
 use super::field_names::field_names;
 use super::scale_up::parse_large_percent;
@@ -11,13 +10,14 @@ pub(crate) struct AddedKeys {
     /// Returns the field names of the struct that holds this level's additions. Each is a new key,
     /// unless `forms` or `children` has it.
     fields: fn() -> &'static [&'static str],
-    /// Released keys that accept a new form of value.
+    /// Released keys (those that `Scenario` has) that accept a new form of value.
     forms: &'static [(&'static str, AddedForm)],
     /// Released keys whose values contain further added keys.
     children: &'static [(&'static str, AddedKeys)],
 }
 
 enum AddedForm {
+    /// A list in place of a single value.
     List,
     /// A map with one of these keys.
     Kinds(&'static [&'static str]),
@@ -31,7 +31,7 @@ pub(crate) const ADDED_KEYS: AddedKeys = AddedKeys {
     forms: &[],
     children: &[("workload", SOURCE), ("autoscale", AUTOSCALE)],
 };
-const SOURCE: AddedKeys = AddedKeys {
+/*>>TASK_SOURCE*/ const SOURCE: AddedKeys = AddedKeys {
     fields: field_names::<SourceAdditions>,
     forms: &[("calls", AddedForm::List), ("service", AddedForm::Kinds(ServiceTime::KINDS))],
     children: &[("tasks", TASK)],
@@ -41,14 +41,13 @@ const TASK: AddedKeys =
 const AUTOSCALE: AddedKeys =
     AddedKeys { fields: || &[], forms: &[], children: &[("services", SCALER)] };
 const SCALER: AddedKeys = AddedKeys { fields: || &[], forms: &[], children: &[("up", PACE)] };
-const PACE: AddedKeys =
+/*>>SCALE_UP_RULES*/ const PACE: AddedKeys =
     AddedKeys { fields: || &[], forms: &[], children: &[("policies", PACE_POLICY)] };
-const PACE_POLICY: AddedKeys =
+/*>>SCALE_UP_POLICY*/ const PACE_POLICY: AddedKeys =
     AddedKeys { fields: || &[], forms: &[("by", AddedForm::LargePercent)], children: &[] };
 
 impl AddedKeys {
-    /// Removes the additions from `node` and returns them as a tree with the same paths, or `None`
-    /// if there are none.
+    /// Removes the additions from `node` and returns them as a tree with the same paths and source positions (`mark`), or `None` if there are none.
     pub fn split<'a>(&self, node: &mut Node<'a>) -> Option<Node<'a>> {
         let value = match &mut node.value {
             Value::List(items) => {

@@ -1,4 +1,4 @@
-//! Detects that a source was removed or moved without its additions.
+//! Detects that a task source was removed from or moved in `Scenario::workload` without its additions: its further settings, which are stored at the same index of `Additions::workload`.
 //!
 //! Both lists are public, [`Source`] cannot gain an identifier, and classes are not unique. So each
 //! entry of the additions remembers the workload that it was joined with, and sources are
@@ -25,11 +25,11 @@ struct Snapshot {
     index: usize,
 }
 
-/// The evidence that two values are versions of one source, from weakest to strongest.
+/// The evidence that two values are versions of one source, from weakest to strongest. `equal_keys` counts the settings in which they agree.
 #[derive(Clone, Copy, PartialEq, PartialOrd)]
 enum Similarity {
     Unrelated,
-    /// The class differs, but the tasks and their arrivals are the same.
+    /// The task class differs, but the listed tasks, the arrivals, the think time and the service time are the same.
     Renamed {
         equal_keys: usize,
     },

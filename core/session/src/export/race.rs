@@ -65,7 +65,7 @@ fn write_text(
         table.lanes.len(),
         describe_seeds(scenario.seed, table.seeds)
     )?;
-    // In a scenario with clients, show the clients' metrics instead of the servers' task metrics.
+    // In a scenario with clients, show the clients' metrics instead of the servers' task metrics. There may be no tasks at all if it compares consensus protocols or is supervised (has failure detection, healing, alarms or redundancy).
     let has_tasks = !scenario.has_clients()
         && (scenario.compare.is_none() && !scenario.is_supervised()
             || !scenario.workload.is_empty());
@@ -76,8 +76,10 @@ fn write_text(
     for heading in &headings {
         write!(out, "{heading:>width$}  ")?;
     }
+    // The work counts of each lane that leaves too much work undone.
     let shortfalls = table.shortfalls();
     let reserves_cpu = has_tasks && scenario.reserves_cpu();
+    // A lane's `figures` are its estimates of the metrics.
     for (index, metric) in reported_metrics(&table.lanes) {
         if is_row_shown(table, index) && (has_tasks || metric.is_optional()) {
             write!(
@@ -106,6 +108,7 @@ fn write_text(
         if table.seeds > 1 { "; ± is the 95 % confidence interval of the mean" } else { "" }
     )?;
     write_shortfalls(out, table, &headings)?;
+    // `probe` is the interval of the test writes that measure outages.
     if let Some(compare) = scenario.compare.as_ref().filter(|compare| !compare.probe.is_zero()) {
         writeln!(out, "outage: writes took over {} (compare.timeout)", compare.timeout)?;
     }
@@ -138,6 +141,7 @@ fn write_text(
     }
     writeln!(out, "\nfirst difference from {}", headings[0])?;
     for (lane, heading) in other_lanes() {
+        // `parted` is the lane's first difference from the first lane.
         let text = lane.parted.as_ref().map_or_else(
             || "none".to_owned(),
             |divergence| describe_difference(divergence, &headings[0]),
@@ -396,7 +400,8 @@ pub fn csv_with_percentiles(
         row.push(lane.parted.as_ref().map_or_else(String::new, |divergence| {
             divergence.difference.at.as_secs_f64().to_string()
         }));
-        row.push(format!("{:016x}", lane.fingerprint));
+        // The fingerprint is a hash of the lane's events.
+row.push(format!("{:016x}", lane.fingerprint));
         if let Some(percentiles) = percentiles.get(lane_index) {
             let values = reported_metrics(&table.lanes)
                 .flat_map(|(index, _)| Percentiles::values(percentiles[index]));
@@ -468,6 +473,7 @@ pub fn json_with_percentiles(
     document
 }
 
+/// Returns one lane as JSON. `sets` holds the scenario paths that the lane overrides, with their values.
 fn lane_json((lane, shortfall): (&Row, Option<WorkCounts>)) -> Value {
     let metric = |(index, metric): (usize, &RaceMetric)| {
         let mut value = estimate_json(lane.figures[index]);

@@ -1,4 +1,4 @@
-//! The part of a race that uses one seed: a run of every lane (compared setting), in lockstep.
+//! The part of a race (a comparison of settings on the same tasks) that uses one seed: a run of every lane (compared setting), in lockstep.
 //!
 //! The first unfinished lane leads: it takes some steps, and the others catch up to its time. Only
 //! the events between the lanes are buffered, not whole runs.
@@ -16,6 +16,7 @@ use switchyard_world::world::World;
 
 pub(super) struct SeedRun {
     runners: Vec<LaneRun>,
+    /// Matches each task with the same task in the other lanes.
     pairs: PairedTasks,
     /// A detector of divergence from the first lane, for each other lane.
     divergences: Vec<DivergenceDetector>,
@@ -25,6 +26,7 @@ pub(super) struct SeedRun {
 
 struct LaneRun {
     world: World,
+    /// A hash of the lane's events so far.
     fingerprint: Fingerprint,
     is_finished: bool,
 }
@@ -42,6 +44,7 @@ pub(super) struct SeedOutcome {
     /// Each lane's metric values, in the order of [`RACE_METRICS`].
     pub metrics: Vec<Vec<Option<f64>>>,
     pub fingerprints: Vec<Fingerprint>,
+    /// Each lane's differences in turnaround from the first lane, over the tasks that both completed.
     pub paired_totals: Vec<PairedTotals>,
     /// Each lane's first difference from the first lane, which itself has `None`.
     pub first_differences: Vec<Option<NamedDifference>>,
@@ -142,6 +145,7 @@ impl SeedRun {
                 let world = &self.runners[lane].world;
                 action.map(|action| (world.node_name(action.node), world.task_name(action.task)))
             };
+            // `there` is this lane's action, and `here` is the first lane's.
             let names = [name(lane, difference.there), name(0, difference.here)];
             self.first_differences[lane] = Some(NamedDifference { difference, names });
         }
@@ -159,6 +163,7 @@ impl SeedRun {
         let lane_metrics = |(runner, lane): (&LaneRun, &LaneConfig)| {
             let metrics = runner.world.metrics();
             let tally = runner.world.tally();
+            // `undone` is all work that was not completed; `stuck` is the part that waits while nothing runs.
             let WorkCounts { offered, undone, in_flight, stuck, .. } =
                 WorkCounts::at_end(&metrics, &tally, lane.config.scenario.until);
             let work = [offered, undone, in_flight, stuck].map(Some);

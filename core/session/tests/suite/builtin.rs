@@ -29,7 +29,7 @@ fn builtin_scenarios_are_valid_and_meet_their_expectations() {
         let world = run_to_end(&parsed);
         let unmet: Vec<_> = check_expectations(&parsed.scenario, &world.view(), &world)
             .into_iter()
-            .filter(|claim| !claim.is_met())
+            .filter(|expectation| !expectation.is_met())
             .collect();
         assert!(unmet.is_empty(), "{key}: {unmet:?}");
     }
@@ -37,6 +37,7 @@ fn builtin_scenarios_are_valid_and_meet_their_expectations() {
 
 #[test]
 fn copy_with_an_older_summary_has_an_origin_but_no_key() {
+    // Both functions look up a built-in scenario's key, but only `key_of` requires an exact copy.
     let copy = Scenario { summary: "The same.".to_owned(), ..scenario("convoy-sjf").unwrap() };
     assert_eq!(origin_of(&copy), Some("convoy-sjf"));
     assert_eq!(key_of(&copy), None);
@@ -70,11 +71,11 @@ fn every_metric_allowed_in_expectations_has_a_value() {
     names.extend(["workers.w1.utilisation".to_owned(), "workers.w1.finished".to_owned()]);
     for name in names {
         assert!(metric_value(&view, &name).is_some(), "{name}");
-        let claim = format!("expect:\n  {name}: {{min: 0}}\n");
+        let expectation_yaml = format!("expect:\n  {name}: {{min: 0}}\n");
         let (_, playground_yaml) = SCENARIOS[0];
         let text =
             playground_yaml.split("expect:").next().expect("a text has a beginning").to_owned()
-                + &claim;
+                + &expectation_yaml;
         assert!(Scenario::parse(&text).is_ok(), "{name}");
     }
     assert_eq!(metric_value(&view, "all.turnaround"), None);

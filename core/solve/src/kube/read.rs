@@ -1,4 +1,4 @@
-//! Parsing of cases: labels, selectors, taints, tolerations, terms, quantities.
+//! Parsing of kube-scheduler exercises from JSON: labels, selectors, taints, tolerations, affinity terms and resource quantities.
 
 use crate::Problem;
 use crate::json_input::JsonInput;
@@ -191,7 +191,7 @@ pub(super) fn quantities(input: &JsonInput) -> Result<Quantities, Problem> {
         .try_collect_ordered()
 }
 
-/// Reads a list of `[utilization, score]` points.
+/// Reads a list of `[utilization, score]` points, the shape of a scoring function.
 pub(super) fn shape_points(input: &JsonInput) -> Result<Vec<(i64, i64)>, Problem> {
     let point = |input: &JsonInput| match &input.items()?[..] {
         [x, y] => Ok((x.as_integer(-1_000_000, 1_000_000)?, y.as_integer(-1_000_000, 1_000_000)?)),

@@ -1,4 +1,4 @@
-//! Job shops.
+//! Solves job-shop scheduling problems that are given as JSON.
 
 use super::super::Problem;
 use super::super::answer::Answer;
@@ -14,8 +14,7 @@ const TOTAL_TIME_MAX: u128 = 1 << 60;
 /// The maximum total number of operations in all jobs.
 const OPERATIONS_MAX: usize = 2_000;
 
-/// Computes `optimum` (the best makespan found) and `proved` from the count `machines` and `jobs`
-/// (lists of `[machine, time]`).
+/// Computes `optimum` (the best makespan found) and `proved` (whether it is known to be optimal) from the count `machines` and `jobs` (lists of `[machine, time]`).
 pub(in super::super) fn job_shop(case: &JsonInput) -> Result<Answer, Problem> {
     let machines = case.integer("machines", 1, DIMENSION_MAX as i64)? as usize;
     let jobs = read_bounded_list(case, "jobs", ITEMS_MAX)?;
@@ -30,6 +29,7 @@ pub(in super::super) fn job_shop(case: &JsonInput) -> Result<Answer, Problem> {
         job.iter().map(|operation| read_machine_and_time(operation, machines)).collect()
     });
     let jobs = jobs.collect::<Result<Vec<Vec<_>>, Problem>>()?;
+    // The solver needs integers, so all times are read as multiples of a common unit.
     let unit = AmountUnit::for_amounts(jobs.iter().flatten().map(|(_, time)| time));
     let mut total = 0_u128;
     let mut read = |(machine, time): &(usize, JsonInput)| {
@@ -44,6 +44,7 @@ pub(in super::super) fn job_shop(case: &JsonInput) -> Result<Answer, Problem> {
     if total > TOTAL_TIME_MAX {
         return Err(case.problem_at("jobs", "all these times together are too long"));
     }
+    // The budget is a number of search steps that takes a few seconds.
     let found = solve(machines, &jobs, Budget::SECONDS);
     let best = found.best.as_ref().ok_or_else(|| super::budget_exhausted_error(case))?;
     Ok(Answer::Record(vec![

@@ -59,8 +59,9 @@ fn parse_variant<T: DeserializeOwned>(text: &str) -> Result<T, String> {
     serde_json::from_value(text.into()).map_err(|error| error.to_string())
 }
 
-fn judge_recording(subject: &LabInput, consistency: Option<Criterion>) -> Result<JudgedRecording> {
-    let recording = subject.recording().map_err(Error::msg)?;
+/// Returns the recording of the input (its operations and messages) with a consistency verdict.
+fn judge_recording(input: &LabInput, consistency: Option<Criterion>) -> Result<JudgedRecording> {
+    let recording = input.recording().map_err(Error::msg)?;
     let recording =
         recording.context("this is a scenario of the scheduler: the playground draws it")?;
     Ok(JudgedRecording::with_criterion(recording, consistency)?)
@@ -98,7 +99,8 @@ impl Draw {
         };
         let drawing =
             judged.draw(&Options { window: self.page.map(page).transpose()?, ..options.clone() });
-        if drawing.window != drawing.whole && pages.len() > 1 {
+        let shows_whole_time_range = drawing.window == drawing.whole;
+if !shows_whole_time_range && pages.len() > 1 {
             output::print_note(format_args!(
                 "this is one page of the recording: use --page 1 to {} for the others",
                 pages.len()
@@ -112,12 +114,12 @@ impl Draw {
 /// Runs an experiment and prints a description of its outcome. The JSON form also includes the full
 /// recording.
 pub fn report_experiment(
-    subject: &LabInput,
+    input: &LabInput,
     provenance: &Provenance,
     as_json: bool,
     file: Option<&Path>,
 ) -> Result<ExitCode> {
-    let judged = judge_recording(subject, None)?;
+    let judged = judge_recording(input, None)?;
     let caption = judged.caption(Language::En);
     let verdict = as_json.then(|| verdict(&judged)).flatten();
     let data = serde_json::json!({"story": caption, "verdict": verdict, "recording": judged.recording, "made_by": provenance});
@@ -129,7 +131,8 @@ pub fn report_experiment(
         header.into_iter().chain(reasons).chain(footer).filter(|line| !line.is_empty()).collect()
     })?;
     output::write(file, &text)?;
-    Ok(if caption.holds == Some(false) {
+    let is_property_violated = caption.holds == Some(false);
+Ok(if is_property_violated {
         ExitCode::from(EXIT_NEGATIVE_VERDICT)
     } else {
         ExitCode::SUCCESS

@@ -16,6 +16,7 @@ pub struct Program {
     path: PathBuf,
     arguments: Vec<OsString>,
     is_wasm: bool,
+    /// Code that is loaded into Python, Node.js and WASI programs to make them use simulated time.
     preloads: VirtualTimeShims,
 }
 

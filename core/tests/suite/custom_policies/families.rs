@@ -1,4 +1,4 @@
-//! A custom policy of each family in a simulation, a session, a race, files and exports.
+//! Tests a custom policy of each family (queue disciplines, balancers and so on) in a simulation, a seekable session, a race (a comparison of policies, each in a lane), files and exports. The custom policy is `Probe`, whose decisions reveal its parameter `target`.
 
 use super::probe::{COUNTDOWN_START, Probe};
 use super::{Build, config, custom, run};
@@ -64,6 +64,7 @@ fn guard_limits_the_attempts() {
     check_family::<switchyard::guard::Guard>(&Case {
         base: config(&[("policies.guard", "bulkhead")]),
         build: |values| Probe::boxed(values),
+        // Guards limit a client's calls. A `Stack` is a list of policies that apply together.
         input: |policy| Input::SetGuard(Stack(vec![policy])),
         decision: started_count,
     });
@@ -115,6 +116,7 @@ struct Case<F: Extensible> {
     /// A configuration with a built-in policy of the family.
     base: RunConfig,
     build: Build<F::Object>,
+    /// Creates the input that switches a run to the policy.
     input: fn(Policy<F>) -> Input,
     /// Reads the policy's decision from a trace. The probe's decision equals its parameter.
     decision: fn(&Trace) -> Option<u64>,
@@ -134,6 +136,7 @@ fn check_family<F: Extensible>(case: &Case<F>) {
     assert_eq!((case.decision)(&run(&mine).trace), Some(2));
     assert_eq!((case.decision)(&run(&yours).trace), Some(3));
 
+    // The policy's name does not affect the fingerprint, a hash of the run's events.
     let later_copy = case.config_with("copy", 2);
     assert_eq!(run(&later_copy).fingerprint, run(&mine).fingerprint);
 
@@ -207,6 +210,7 @@ fn check_exports(config: &RunConfig) {
     replay(&trace, tasks::Table::default()).write(&world, &mut out).unwrap();
     replay(&trace, shiviz::VectorClockLog::default()).write(&world, &mut out).unwrap();
 
+    // The rows for the database export.
     let origin = RunInputs { source: "test", overrides: &[], scenario, all_events: true };
     origin.batch(&RunStatus::start());
     replay(&trace, Recorder::new(&origin)).add_pending_rows(&world);
@@ -247,6 +251,7 @@ fn seconds_until_down(trace: &Trace) -> Option<u64> {
     seconds_until(trace, |kind| matches!(kind, EventKind::NodeDown { .. }))
 }
 
+/// Returns the seconds to the first matching event from `COUNTDOWN_START`, when the probe begins to wait.
 fn seconds_until(trace: &Trace, is_match: fn(&EventKind) -> bool) -> Option<u64> {
     let event = trace.iter().find(|event| is_match(&event.kind))?;
     Some(event.at.0.checked_sub(COUNTDOWN_START.0)? / MICROS_PER_SECOND)

@@ -1,10 +1,11 @@
-//! Accessors for the subjects of an event.
+//! Accessors for what a trace event is about, such as its task or container.
 
 use super::{EventKind, ResilienceEvent};
 use switchyard_base::ids::{ContainerId, TaskId};
 use switchyard_consensus::{AnyNote, DecisionKind, Reason as _};
 
 impl From<AnyNote> for EventKind {
+    /// Wraps a note: the reason that a consensus protocol gives for one of its decisions.
     fn from(note: AnyNote) -> Self {
         match note {
             AnyNote::Raft(reason) => Self::Consensus { note: Box::new(reason) },
@@ -24,9 +25,9 @@ impl EventKind {
         }
     }
 
-    /// Returns the details of a resilience event, or `None` for any other event.
+    /// Returns the details of a resilience event (such as a retry, a healing action or autoscaling), or `None` for any other event.
     pub fn resilience_event(&self) -> Option<ResilienceEvent> {
-        if let Self::Resilience(incident) = self { Some(**incident) } else { None }
+        if let Self::Resilience(event) = self { Some(**event) } else { None }
     }
 
     /// The older name of [`Self::resilience_event`].
@@ -51,11 +52,12 @@ impl EventKind {
             | Self::TaskCompleted { task, .. }
             | Self::TaskRequeued { task, .. }
             | Self::TaskRejected { task, .. }
-            | Self::OrderRefused { task, .. }
+            // A worker refused an order from a deposed leader.
+| Self::OrderRefused { task, .. }
             | Self::SubmitRepeated { task, .. }
             | Self::Fenced { task, .. } => Some(task),
             Self::MessageSent { task, .. } => task,
-            Self::Resilience(ref incident) => incident.task(),
+            Self::Resilience(ref event) => event.task(),
             Self::Disk(ref event) => event.task(),
             _ => None,
         }

@@ -1,4 +1,4 @@
-//! The view of autoscalers, the bill and shards.
+//! The read-only view of a run's autoscalers, node costs (the bill) and shards. Its time series divide the run into buckets of equal length.
 
 use super::Trend;
 use serde::Serialize;
@@ -28,7 +28,8 @@ impl super::Metrics {
             .clients()
             .filter(|clients| clients.answered > 0)
             .map(|clients| clients.latency.p99);
-        client_p99.or((self.all.tasks > 0).then_some(self.all.turnaround.p99))
+        let all_tasks_summary = &self.all;
+client_p99.or((all_tasks_summary.tasks > 0).then_some(all_tasks_summary.turnaround.p99))
     }
 }
 

@@ -1,5 +1,4 @@
-//! The control plane: control nodes, the host of their consensus protocol, and the way from a
-//! proposal to the ledger.
+//! The control plane: control nodes, the host of their consensus protocol (which provides its network, disk and timers), and the way from a proposal to the ledger (the replicated state machine).
 //!
 //! | module | holds |
 //! | --- | --- |

@@ -1,4 +1,4 @@
-//! The explanation of the decision in progress, which the next event carries.
+//! The explanation of the scheduling decision in progress, which the next trace event carries.
 
 use crate::world::extensions::Extensions;
 use crate::world::scheduler::dispatcher::Dispatcher;
@@ -16,6 +16,7 @@ pub(super) struct Decisions {
     /// The data needed to explain the decision in progress, if it follows the kube-scheduler's
     /// rules. `None` between steps.
     pub placement: Option<PlacementDecision>,
+    /// The latest values of `placement`, each with its event.
     pub recent: RecentDecisions,
     /// A pool of candidate vectors for reuse, so that a proposal does not allocate.
     candidate_list_pool: Vec<Vec<DecisionCandidate>>,
@@ -49,9 +50,7 @@ impl Decisions {
         }
     }
 
-    /// Completes the balancer's list of candidates for the trace: the chosen node comes first, then
-    /// the bound of a search, and the nodes that were ruled out are appended. Returns the number of
-    /// nodes present.
+    /// Completes the balancer's list of candidates for the trace: the chosen node comes first, then the bound on the best possible score if the policy searched for an optimum, and the nodes that were ruled out are appended. Returns the number of nodes present.
     pub fn explain_nodes(
         &mut self,
         chosen: NodeId,
@@ -102,7 +101,8 @@ impl Decisions {
             } else if extensions.is_active()
                 && (!node.up || dispatcher.queue_limit.is_none() && node.free.fits(demand))
             {
-                CandidateVerdict::Excluded
+                // An extension (an optional feature of the run) keeps the node out, for example because it is ejected or a spare.
+CandidateVerdict::Excluded
             } else {
                 CandidateVerdict::NoRoom
             };

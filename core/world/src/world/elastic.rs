@@ -1,8 +1,6 @@
-//! Elasticity: autoscalers, the bill, and the rebalancing of shards.
+//! Elasticity: autoscalers, the bill for the nodes, and the rebalancing of shards.
 //!
-//! Controllers act only while a control node is serving, and only through the ledger. As a
-//! simplification, their measurements and history are visible everywhere at once and survive a
-//! change of leader.
+//! Controllers act only while a control node is serving as leader, and only through the ledger (the control plane's replicated state). As a simplification, their measurements and history are visible everywhere at once and survive a change of leader.
 //!
 //! | module | holds |
 //! | --- | --- |
@@ -14,7 +12,7 @@
 //! | `shard_store` | the copies of shards, and reads |
 //! | `migration` | moving shard replicas to their target nodes |
 //! | `sharding` | the view of individual shards, for visualisation |
-//! | `metrics` | the bill, the trend and the view |
+//! | `metrics` | the bill, the time series (trend) and their view |
 
 mod endpoints;
 mod horizontal;
@@ -56,6 +54,7 @@ pub(super) struct Elastic {
     fixed_endpoints: Vec<Endpoints>,
     pools: pools::Pools,
     store: Option<ShardStore>,
+    /// Time series over the whole run.
     trend: Trend,
 }
 
@@ -81,9 +80,9 @@ impl World {
                 })
                 .collect(),
             pools: pools::Pools::new(scenario.seed),
-            store: scenario.data.clone().map(|data| {
+            store: scenario.data.clone().map(|sharding_spec| {
                 ShardStore::new(
-                    data,
+                    sharding_spec,
                     scenario,
                     &mut self.control_plane,
                     &self.workers,
@@ -131,7 +130,8 @@ impl Elastic {
             Command::Finish { task, .. } | Command::Reject { task } => {
                 self.adjust_backlog(task, -1, workers, tasks, timeline.now)
             }
-            Command::Join { boot: 2.., .. } => {
+            // `boot` counts the node's starts, so this node has restarted and lost its state.
+Command::Join { boot: 2.., .. } => {
                 self.store.iter_mut().for_each(|store| store.must_plan = true);
                 self.sync_endpoints(ledger, workers, timeline);
             }
@@ -180,7 +180,7 @@ impl Timeline {
         self.emit_incident(sink, site, cause, ResilienceEvent::Elastic(adjustment))
     }
 
-    fn emit_adjustment(
+    /*>>emit_worker_scaling_event*/ fn emit_adjustment(
         &mut self,
         sink: &mut AnySink<'_>,
         node: NodeId,

@@ -46,6 +46,7 @@ workload:
 
 #[test]
 fn round_robin_is_unaffected_by_the_predictor() {
+    // Returns a hash of all events of the run.
     let fingerprint = |predict: &str| {
         let mut fingerprint = Fingerprint::default();
         world(&two_class_scenario(&format!(
@@ -54,18 +55,18 @@ fn round_robin_is_unaffected_by_the_predictor() {
         .run(Time::NEVER, &mut fingerprint);
         fingerprint.to_string()
     };
-    for entry in Predict::TABLE {
-        assert_eq!(fingerprint(entry.key), fingerprint("exact"), "{}", entry.key);
+    for predictor in Predict::TABLE {
+        assert_eq!(fingerprint(predictor.key), fingerprint("exact"), "{}", predictor.key);
     }
 }
 
 #[test]
 fn every_task_does_its_true_work_whatever_was_predicted() {
-    for entry in Predict::TABLE {
+    for predictor in Predict::TABLE {
         for queue in ["sjf", "srtf", "least_laxity", "{wspt: {preemptive: true}}", "lpt"] {
             let (view, trace) = run(&two_class_scenario(&format!(
                 "binding: late, queue: {queue}, predict: {}",
-                entry.key
+                predictor.key
             )));
             assert_eq!(view.tally.completed, 260);
             let mut work = vec![0; 260];
@@ -77,7 +78,7 @@ fn every_task_does_its_true_work_whatever_was_predicted() {
                     }
                     EventKind::TaskStarted { task, remaining, .. } => {
                         let expected = left[task.index()].unwrap_or(work[task.index()]);
-                        assert_eq!(remaining.0, expected, "{} {queue}", entry.key);
+                        assert_eq!(remaining.0, expected, "{} {queue}", predictor.key);
                     }
                     EventKind::TaskPreempted { task, remaining, .. } => {
                         left[task.index()] = Some(remaining.0)
@@ -148,24 +149,24 @@ workload:
 
 #[test]
 fn predictors_survive_policy_switches_and_leader_changes() {
-    for entry in Predict::TABLE {
+    for predictor in Predict::TABLE {
         let script = format!(
             "script:\n  - {{at: 20s, set_predict: {}}}\n  - {{at: 60s, set_predict: exact}}\n",
-            entry.key
+            predictor.key
         );
         let (view, _) = run(&(two_class_scenario("queue: sjf, predict: percentile")
             + &script
                 .replace("set_predict: percentile", "set_predict: {percentile: {percent: 50}}")));
-        assert_eq!(view.tally.completed, 260, "{}", entry.key);
+        assert_eq!(view.tally.completed, 260, "{}", predictor.key);
         let control = "control: {raft: {nodes: 3}}\n";
         let policies = format!(
             "binding: late, queue: sjf, predict: {}, detect: {{heartbeat: 500ms, timeout: 2s}}",
-            entry.key
+            predictor.key
         );
         let text = two_class_scenario(&policies).replace("nodes: [", &format!("{control}nodes: ["))
             + "script:\n  - {at: 30s, crash: leader}\n";
         let (view, _) = run(&text);
-        assert_eq!(view.tally.completed, 260, "{}", entry.key);
+        assert_eq!(view.tally.completed, 260, "{}", predictor.key);
     }
 }
 
@@ -175,7 +176,7 @@ fn cloned_world_continues_like_the_original() {
         .map(|algorithm| format!("balance: {{bandit: {{algorithm: {algorithm}}}}}"));
     let predictors = Predict::TABLE
         .iter()
-        .map(|entry| format!("queue: sjf, balance: greedy, predict: {}", entry.key));
+        .map(|predictor| format!("queue: sjf, balance: greedy, predict: {}", predictor.key));
     for policies in predictors.chain(bandits) {
         let mut original = world(&two_class_scenario(&policies));
         original.run(Time(60_000_000), &mut ());

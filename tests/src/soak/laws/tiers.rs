@@ -11,6 +11,7 @@ use switchyard::scenario::RunConfig;
 use switchyard::view::View;
 use switchyard::world::World;
 
+/// The relations (laws), each with its name and its check. A check's `Verdict` tells whether the law applied, or describes the violation.
 pub const LAWS: [Law<Tiers>; 11] = [
     ("the end of every call", every_call_ends),
     ("the count of calls", call_counts),
@@ -72,6 +73,7 @@ const COUNT_METRICS: [&str; 5] = [
 ];
 
 pub struct Tiers {
+    /// The scenario, as YAML.
     text: String,
     /// Scenario overrides under which requests may fail or wait for a node. May be empty.
     disruption: &'static str,
@@ -82,7 +84,7 @@ pub struct Tiers {
 impl Tiers {
     pub fn new(seed: u64) -> Self {
         let rng = &mut Rng::stream(seed, "tiers");
-        let [calls, time, queue, holds, inner, cpu, network] = [
+        let [calls, time, queue, holds_worker, calls_of_a, cpu, network] = [
             CALLS,
             SERVICE_TIMES,
             QUEUES,
@@ -96,8 +98,8 @@ impl Tiers {
         let text = format!(
             "{{version: 1, seed: {seed}, until: 300s, network: {{latency: {{fixed: {network}}}}}, policies: {{queue: {queue}, balance: {balance}}},
               nodes: [{{name: web, count: 2, cpu: {cpu}}}, {{name: a, cpu: 2}}, {{name: b, count: 2}}], workload: [
-                {{class: web, nodes: [web], arrivals: {{poisson: {{rate: 9}}}}, limit: {REQUESTS}, service: {time}, calls: {calls}, holds_worker: {holds}}},
-                {{class: a, nodes: [a], {inner} service: {time}}}, {{class: b, nodes: [b], service: {time}}}]}}"
+                {{class: web, nodes: [web], arrivals: {{poisson: {{rate: 9}}}}, limit: {REQUESTS}, service: {time}, calls: {calls}, holds_worker: {holds_worker}}},
+                {{class: a, nodes: [a], {calls_of_a} service: {time}}}, {{class: b, nodes: [b], service: {time}}}]}}"
         );
         Self {
             text,
@@ -148,6 +150,7 @@ fn check_equivalent(tiers: &Tiers, variants: [&str; 2]) -> Verdict {
 /// Checks that no request stays open and no worker stays blocked on a call.
 fn every_call_ends(tiers: &Tiers) -> Verdict {
     let (world, view) = tiers.run(&[tiers.disruption]);
+    // `broken` means that liveness is violated, and `sentence` describes the unfinished work.
     if let Some(lost) = world.progress().unfinished.filter(|unfinished| unfinished.broken) {
         return Err(lost.sentence);
     }

@@ -27,10 +27,12 @@ impl Lab {
             };
             return html! { <h2 id="headline" class="loading" tabindex="-1">{ message }</h2> };
         };
-        let about = &displayed.rendered.info;
+        let input_info = &displayed.rendered.info;
+        // There are two searches: exploring all interleavings, and a "hunt" through random seeds for a run that meets one of `conditions`.
         let awaits_search = displayed.rendered.consistency.is_none()
             && displayed.drawing.is_none()
-            && (about.explorable || !about.conditions.is_empty());
+            && (input_info.explorable || !input_info.conditions.is_empty());
+        // `caption.holds` is the verdict: whether the checked property holds, if that is known.
         let Some(caption) = displayed.rendered.caption.as_ref().filter(|_| !awaits_search) else {
             return self.placeholder(displayed);
         };
@@ -43,7 +45,7 @@ impl Lab {
                     </h2>
                     <p class="soft" data-testid="summary">{ &caption.summary }</p>
                 </div>
-                if !self.embedded && caption.holds != Some(false) && !about.conditions.is_empty() && displayed.view_settings.origin != InputOrigin::Search {
+                if !self.embedded && caption.holds != Some(false) && !input_info.conditions.is_empty() && displayed.view_settings.origin != InputOrigin::Search {
                     <p class="soft nudge">
                         { translate!(language, "This is one run of many. ", "这只是许多次运行中的一次。") }
                         <button class="link" onclick={|_| browser::click_button("#hunt.main")}>{ translate!(language, "Hunt through the others", "搜寻其他运行") }</button>
@@ -59,13 +61,12 @@ impl Lab {
         }
     }
 
-    /// Renders a placeholder for an input without a picture: an experiment for which no search has
-    /// found a run yet, or a scheduler run, which only the playground can show.
+    /// Renders a placeholder for an input without a picture: an experiment for which no search has found a run yet, or a scheduler run, which only the playground (the simulator's main page) can show.
     fn placeholder(&self, displayed: &Displayed) -> Html {
         let language = self.language;
-        let about = &displayed.rendered.info;
+        let input_info = &displayed.rendered.info;
         let is_search_result = displayed.view_settings.origin == InputOrigin::Search;
-        let (headline, message) = match (&about.playground_link, is_search_result) {
+        let (headline, message) = match (&input_info.playground_link, is_search_result) {
             (Some(_), true) => (
                 translate!(language, "The hunt has found a run.", "已找到一次运行。"),
                 translate!(
@@ -84,7 +85,7 @@ impl Lab {
             ),
         };
         let offers_search = !is_search_result && !self.embedded;
-        let can_hunt = !about.conditions.is_empty();
+        let can_hunt = !input_info.conditions.is_empty();
         // Only the button of a search that is not running has the class `main`.
         html! {
             <div class="verdict invitation">
@@ -94,10 +95,10 @@ impl Lab {
                     if offers_search && can_hunt {
                         <button class="main" onclick={|_| browser::click_button("#hunt.main")}>{ translate!(language, "Hunt for a run", "搜寻一次运行") }</button>
                     }
-                    if offers_search && about.explorable {
+                    if offers_search && input_info.explorable {
                         <button class={(!can_hunt).then_some("main")} onclick={|_| browser::click_button("#explore.main")}>{ translate!(language, "Explore all interleavings", "遍历所有交错") }</button>
                     }
-                    if let Some(link) = &about.playground_link {
+                    if let Some(link) = &input_info.playground_link {
                         <a class={classes!("button", is_search_result.then_some("main"))} href={format!("../play/#{link}")}>{ translate!(language, "Open in the playground", "在演练场中打开") }</a>
                     }
                 </p>
@@ -108,7 +109,7 @@ impl Lab {
     fn display_controls(&self, cx: &Context<Self>, displayed: &Displayed) -> Html {
         let language = self.language;
         let rendered = &displayed.rendered;
-        // The URL may use an alias of the model, which the worker resolves.
+        // The URL may use an alias of the consistency model, which the web worker resolves.
         let model = [&self.requested.query.consistency, &rendered.consistency]
             .into_iter()
             .find_map(|key| {
@@ -196,6 +197,7 @@ impl Lab {
 
     fn zoom_controls(&self, cx: &Context<Self>, drawing: &Drawing) -> Option<Html> {
         let language = self.language;
+        // `window` is the visible time range, and `whole` is that of the entire run.
         let is_zoomed_out = WindowMove::ZoomOut.apply(drawing.window, drawing.whole).is_none();
         if is_zoomed_out
             && drawing.stops.len() <= UNZOOMED_STOPS_MAX

@@ -1,5 +1,4 @@
-//! Lays out the builder's diagram. Each call depth gets a column of evenly spaced slots, and wires
-//! connect only neighbouring columns.
+//! Lays out the system builder's diagram of service tiers and the calls between them. Each call depth gets a column of evenly spaced slots, and wires (the lines that show calls) connect only neighbouring columns.
 //!
 //! A call that skips a column gets a slot in that column, so no wire passes behind a tier's card.
 //! Positions are fractions of the diagram's height, so nothing has to be measured, and the phone
@@ -9,6 +8,7 @@ use super::system::TieredSystem;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Slot {
+    /// The card of the tier with this index.
     Tier(usize),
     /// A wire that passes through the column, with its [`Wire::weight`].
     Passing(f64),

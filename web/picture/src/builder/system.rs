@@ -1,5 +1,4 @@
-//! A view of a scenario as tiers. Settings for which the builder has no UI control are preserved
-//! and listed.
+//! A view of a scenario as service tiers, for the builder (the visual system editor). Settings for which the builder has no UI control are preserved and listed.
 
 use super::fault::Fault;
 use super::goal::LatencyGoal;
@@ -75,6 +74,7 @@ pub struct TieredSystem {
     pub variables: Vec<CapacityVariable>,
     /// The paths of the settings that have no UI control.
     pub uneditable_paths: Vec<String>,
+    /// `config` as JSON, for looking up settings by path.
     document: Value,
 }
 
@@ -101,6 +101,7 @@ impl TieredSystem {
         let mut rates: Vec<_> = scenario.workload.iter().map(arrival_rate).collect();
         for &source in &graph.order {
             for (callee, probability) in graph.callees(source) {
+                // A source with a think time is a closed loop, whose rate is unknown.
                 let callee_rate =
                     rates[callee].or(scenario.workload[callee].think.is_none().then_some(0.0));
                 rates[callee] = callee_rate
@@ -169,6 +170,7 @@ impl TieredSystem {
         nodes[group].name.clone().unwrap_or_else(|| format!("w{}", first + 1))
     }
 
+    /// Returns whether a task of `source` keeps its CPU on the worker until its calls are answered.
     pub fn holds_worker(&self, source: usize) -> bool {
         self.config.additions.source(source).holds_worker
     }
@@ -239,6 +241,7 @@ impl TieredSystem {
                 .map(|index| format!("workload.{index}.tasks")),
         );
         let fault_steps: usize =
+            // A fault with an end time (`to`) takes a second script step.
             self.faults.iter().map(|fault| 1 + usize::from(fault.to.is_some())).sum();
         let has_services = !scenario.services.iter().all(is_builder_service);
         let exceeds = |list: fn(&Tier) -> &Vec<usize>| {
@@ -335,6 +338,7 @@ fn tiers(config: &RunConfig, graph: &CallGraph) -> Vec<Tier> {
             ..Tier::default()
         }
     };
+    // `stages` holds the calls that a source makes.
     let needs_separate_tier =
         |source: usize| graph.depths[source] > 0 || !graph.stages[source].is_empty();
     let mut tiers: Vec<Tier> = Vec::new();

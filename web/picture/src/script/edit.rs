@@ -83,15 +83,15 @@ fn outdent(line: &str) -> &str {
 /// Returns the byte range that a script error refers to. If the error suggests a fix, that is the
 /// occurrence of the misspelled word nearest to its column; otherwise it is the word or symbol at
 /// its column.
-pub fn error_range(source: &str, fault: &ScriptError) -> Option<Range<usize>> {
-    let line_index = (fault.line as usize).checked_sub(1)?;
+pub fn error_range(source: &str, error: &ScriptError) -> Option<Range<usize>> {
+    let line_index = (error.line as usize).checked_sub(1)?;
     let start: usize = source.split('\n').take(line_index).map(|line| line.len() + 1).sum();
     let line = source.split('\n').nth(line_index)?;
     let column = line
         .char_indices()
-        .nth((fault.column as usize).saturating_sub(1))
+        .nth((error.column as usize).saturating_sub(1))
         .map_or(line.len(), |(offset, _)| offset);
-    let (offset, length) = match &fault.fix {
+    let (offset, length) = match &error.fix {
         Some((misspelled, _)) => {
             let joins = |left: &str, right: &str| {
                 left.ends_with(is_identifier_char) && right.starts_with(is_identifier_char)
@@ -106,7 +106,7 @@ pub fn error_range(source: &str, fault: &ScriptError) -> Option<Range<usize>> {
                 .filter(is_whole_word);
             (offsets.min_by_key(|offset| offset.abs_diff(column))?, misspelled.len())
         }
-        None if fault.column == 0 => return None,
+        None if error.column == 0 => return None,
         None => {
             let rest = &line[column..];
             (
@@ -122,8 +122,8 @@ pub fn error_range(source: &str, fault: &ScriptError) -> Option<Range<usize>> {
 
 /// Returns the edit that a script error suggests, or `None` if there is no suggestion or the word
 /// is no longer there.
-pub fn suggested_fix(source: &str, fault: &ScriptError) -> Option<Edit> {
-    Some(Edit::replacement(error_range(source, fault)?, fault.fix.as_ref()?.1.clone()))
+pub fn suggested_fix(source: &str, error: &ScriptError) -> Option<Edit> {
+    Some(Edit::replacement(error_range(source, error)?, error.fix.as_ref()?.1.clone()))
 }
 
 /// Converts an offset in UTF-16 code units to a byte offset.
@@ -179,17 +179,17 @@ mod tests {
 
     #[test]
     fn a_fix_replaces_the_whole_word_on_its_line() {
-        let fault = |line| ScriptError::new(line, "").with_suggestion("wor", Some("work"));
+        let error = |line| ScriptError::new(line, "").with_suggestion("wor", Some("work"));
         let source = "// 等 wor\nworth + task.wor";
         assert_eq!(
-            suggested_fix(source, &fault(2)).unwrap().apply(source),
+            suggested_fix(source, &error(2)).unwrap().apply(source),
             "// 等 wor\nworth + task.work"
         );
         assert_eq!(
             [
-                suggested_fix("worth", &fault(1)),
-                suggested_fix(source, &fault(3)),
-                suggested_fix(source, &fault(0))
+                suggested_fix("worth", &error(1)),
+                suggested_fix(source, &error(3)),
+                suggested_fix(source, &error(0))
             ],
             [None, None, None]
         );

@@ -16,7 +16,7 @@ const TOP: f64 = 38.0;
 const COLUMN_WIDTH: f64 = 34.0;
 const ROW_HEIGHT: f64 = 30.0;
 
-/// Draws the table and returns its height.
+/// Draws the table for `frame`, a snapshot of the run, and returns its height.
 pub fn draw(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 {
     let nodes = &frame.view.control;
     if nodes.is_empty() {
@@ -28,6 +28,7 @@ pub fn draw(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 
     // Include one column after the last entry, where the leader writes next.
     let start = (last + 2).saturating_sub(columns).max(1);
     let leader = frame.leader();
+    // The consensus protocol's own terminology and way of numbering terms.
     let vocabulary = Vocabulary::from_view(&frame.view, lang);
     let mut legend = Legend::new();
     svg.text(MARGIN, TOP - 12.0, TextStyle::new(11.0, Colour::Soft), lang.translate(Text::Node));
@@ -121,7 +122,8 @@ fn draw_cell(
     let [x, y, width, height] = rect;
     let opacity = if node.health == Health::Crashed { 0.45 } else { 1.0 };
     match log_cell_at(node, vocabulary, index) {
-        LogCell::Hole => {
+        // An index without an entry in the middle of a log.
+LogCell::Hole => {
             svg.circle(x + width / 2.0, y + height / 2.0, 4.0, Style::line(Colour::Soft, 1.2))
         }
         LogCell::Empty => return false,

@@ -1,9 +1,6 @@
 //! The picture `packing`: nodes as bins, tasks as blocks to scale, and the processors over time.
 //!
-//! The parts are the queue, the bins, the schedule and a bar for each class, job, tenant or team.
-//! The scenario's [`Topic`] selects the main part, which is still shown when space is short. Gangs
-//! that hold capacity while they wait get their own layout, with only the bins and a card for each
-//! gang.
+//! The parts are the queue, the bins, the schedule and a bar for each task class, job, tenant or team. The scenario's [`Topic`] (the scheduling problem that it shows) selects the main part, which is still shown when space is short. Gangs that hold capacity while they wait get their own layout, with only the bins and a card for each gang.
 
 mod model;
 mod bins;
@@ -27,7 +24,8 @@ pub const PICTURE: Picture = Picture {
     main_height: super::DEFAULT_MAIN_HEIGHT,
     caption: captions::caption,
     describe: captions::describe,
-    knob: knob::for_scenario,
+    // The UI control that varies the scenario's most important setting.
+knob: knob::for_scenario,
     outcome,
 };
 
@@ -96,6 +94,7 @@ fn draw_main(svg: &mut SvgBuilder, model: &Model, area: Area, as_schedule: bool)
     if as_schedule { schedule::draw(svg, model, rest) } else { bins::draw(svg, model, rest) }
 }
 
+/// Returns the metrics by which two finished runs are compared, the most relevant first.
 fn outcome(metrics: &MetricReader) -> Vec<Option<Metric>> {
     vec![
         metrics.by_key("batch_done"),

@@ -2,7 +2,7 @@
 //!
 //! `<curve-figure scenario="single-queue" knob="PATH" values="a | b" x="0.5 | 0.8"
 //! y="all.turnaround.mean" formula="1/(1-x)" names="measured | M/M/1" x-label="Load" x-format="%"
-//! y-label="Seconds">Caption.</curve-figure>` runs the scenario for each value, and for each
+//! y-label="Seconds">Caption.</curve-figure>` runs the scenario for each value of the setting at `PATH`, and for each
 //! setting in `lines`. With `knob="@"` the values are simulated times. Formulas alone are drawn
 //! over `range`.
 
@@ -108,7 +108,7 @@ fn measure_points(
             RunSpec { scenario: element.attribute("scenario").to_owned(), overrides, at: None };
         match element.attribute("knob") {
             "@" => run.at = Some(parse_time(value)?),
-            knob => run.overrides.push((knob.to_owned(), value.to_owned())),
+            setting_path => run.overrides.push((setting_path.to_owned(), value.to_owned())),
         }
         Ok((*x, runs.metric(&run, element.attribute("y"))?))
     };

@@ -1,8 +1,7 @@
-//! Figures of the laboratory: a history as bars, or a run as a space-time diagram, with the
-//! checker's verdict.
+//! Lesson figures on consistency: a history of operations as bars, or a run as a space-time diagram, with the consistency checker's verdict.
 //!
 //! `<history-figure history="stale" consistency="linearizable | sequential" holds="no | yes"
-//! label="Model" names="a | b"> Caption.</history-figure>` draws a case once for each name, or once
+//! label="Model" names="a | b"> Caption.</history-figure>` draws a case (a history or an experiment) once for each name, or once
 //! where there are none. `history`, `values`, `consistency` and `holds` have one value for all
 //! names, or one for each. `holds` lists the claims that the prose relies on: a case that violates
 //! one stops the build. `view="messages"` draws the messages of a store, and with `steps="yes"` the
@@ -52,7 +51,7 @@ pub fn html(element: &Element<'_>, figure_id: &str, lang: Lang) -> Result<String
             lang.pick("Pause", "暂停")
         ),
     };
-    let mut stills = String::new();
+    let mut variants_html = String::new();
     for number in 0..names.len().max(1) {
         let value = |attribute| {
             split_list(element.attribute(attribute)).take(number + 1).last().unwrap_or_default()
@@ -63,34 +62,34 @@ pub fn html(element: &Element<'_>, figure_id: &str, lang: Lang) -> Result<String
         case.ensure_claims(value("holds")).with_context(|| format!("{history} {values}"))?;
         // A figure with steps stays static, because the interactive one would replace the picture
         // being stepped through.
-        stills += &format!(
+        variants_html += &format!(
             "<div class=\"variant v{number}\"{steps}>{}</div>",
             variant_html(&case, steps.is_empty(), lang)
         );
     }
-    Ok(wrap_in_figure(element, &choices, &stills, lang))
+    Ok(wrap_in_figure(element, &choices, &variants_html, lang))
 }
 
 fn variant_html(case: &CheckedCase, is_interactive: bool, lang: Lang) -> String {
-    let still = case.verdict_html(lang)
+    let markup = case.verdict_html(lang)
         + &case.stills_html(lang)
         + &case.reasons_html(lang)
         + &case.transcript_html(lang);
-    let Some(link) = &case.link else { return still };
+    let Some(link) = &case.link else { return markup };
     let view = case.view_key();
     let consistency = escape_xml(&case.consistency);
-    let still = if is_interactive {
+    let markup = if is_interactive {
         format!(
-            "<switchyard-figure scenario=\"{link}\" views=\"{view}\" consistency=\"{consistency}\" language=\"{}\">{still}\
+            "<switchyard-figure scenario=\"{link}\" views=\"{view}\" consistency=\"{consistency}\" language=\"{}\">{markup}\
              </switchyard-figure>",
             lang.tag()
         )
     } else {
-        still
+        markup
     };
     let open = UiText::OpenInPlayground.translate(lang);
     format!(
-        "{still}<p class=\"open\"><a href=\"[[root]]lab/?view={view}&amp;consistency={consistency}#{link}\">{open}</a></p>"
+        "{markup}<p class=\"open\"><a href=\"[[root]]lab/?view={view}&amp;consistency={consistency}#{link}\">{open}</a></p>"
     )
 }
 
@@ -107,9 +106,9 @@ mod tests {
 
     #[test]
     fn a_verdict_that_the_prose_does_not_expect_stops_the_build() {
-        let still = figure(r#"history="stale" consistency="sequential" holds="yes""#).unwrap();
-        assert!(still.contains("consistency=sequential#x1."), "{still}");
-        assert!(still.matches("<svg").count() == 2, "{still}");
+        let markup = figure(r#"history="stale" consistency="sequential" holds="yes""#).unwrap();
+        assert!(markup.contains("consistency=sequential#x1."), "{markup}");
+        assert!(markup.matches("<svg").count() == 2, "{markup}");
         let error = format!("{:#}", figure(r#"history="stale" holds="yes""#).unwrap_err());
         assert!(error.contains("the checker says: Not linearizable"), "{error}");
         assert!(

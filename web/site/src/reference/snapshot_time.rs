@@ -9,8 +9,7 @@ use switchyard::world::World;
 
 /// Number of intervals into which the run is divided for sampling.
 const SAMPLE_COUNT: u64 = 60;
-/// The latest time sampled, so that a reader who starts there need not wait long for the earlier
-/// part to be simulated. Scenarios with `redundancy` are sampled to their end.
+/// The latest time sampled, so that a reader who starts there need not wait long for the earlier part to be simulated. Scenarios with `redundancy` (workers with spares, whose availability is measured) are sampled to their end.
 const SAMPLING_HORIZON: Duration = Duration::from_secs(60);
 /// Maximum contribution of one kind of activity, beyond which a picture is no more informative.
 const ACTIVITY_CAP: u64 = 12;
@@ -21,7 +20,7 @@ const ACTIVITY_CAP: u64 = 12;
 /// Returns an error if the scenario cannot be run.
 pub fn representative_time(config: &RunConfig) -> Result<Time> {
     let mut full_run = World::from_config(config)?;
-    // Redundant units fail only every few days, and days without tasks are cheap to simulate.
+    // Redundant workers fail only every few days, and days without tasks are cheap to simulate.
     full_run.run(
         if config.scenario.redundancy.is_some() {
             Time::NEVER
@@ -45,12 +44,12 @@ pub fn representative_time(config: &RunConfig) -> Result<Time> {
 
 /// Scores the visible activity: tasks, messages and, in availability scenarios, crashed workers.
 fn activity(view: &View) -> u64 {
-    let tally = &view.tally;
+    let task_counts = &view.tally;
     let down = view.metrics.availability().is_some()
         && view.workers.iter().any(|worker| worker.health == Health::Crashed);
     u64::from(down)
-        + tally.waiting.min(ACTIVITY_CAP)
-        + tally.running.min(ACTIVITY_CAP)
+        + task_counts.waiting.min(ACTIVITY_CAP)
+        + task_counts.running.min(ACTIVITY_CAP)
         + (view.messages.len() as u64).min(ACTIVITY_CAP)
 }
 

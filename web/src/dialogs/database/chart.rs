@@ -1,5 +1,4 @@
-//! Compares a sweep's settings on one metric, as a table in which each row shows its mean as a dot
-//! and its confidence interval as a line.
+//! Compares the settings of a parameter sweep on one metric, as a table in which each row shows its mean as a dot and its confidence interval as a line.
 //!
 //! The drawing repeats the numbers next to it, so screen readers get only the table. Positions on
 //! the axis are percentages, so that the drawing scales with the dialog's width while the text
@@ -15,8 +14,9 @@ use switchyard_picture::text::Text;
 use switchyard_picture::wording::metrics::metric_label;
 use yew::{Html, classes, html};
 
+/// Renders the comparison in the language of `scene`, the page's state.
 pub fn chart(scene: &Scene, sweep: &Sweep, Comparison { metric, rows }: &Comparison) -> Html {
-    // The database may come from a version that has more metrics.
+    // `RACE_METRICS` defines the metrics by which settings are compared. The database may come from a version that has more.
     let definition = RACE_METRICS.iter().find(|definition| definition.key == metric);
     let (unit, better) = definition.map_or((Unit::Ratio, BetterDirection::Neither), |definition| {
         (definition.unit, definition.better)
@@ -40,6 +40,7 @@ pub fn chart(scene: &Scene, sweep: &Sweep, Comparison { metric, rows }: &Compari
         .then_some(Text::DatabaseReserved);
     let annotations =
         [label, (unit == Unit::Seconds).then_some(Text::DatabaseSeconds), reserved, direction_hint];
+    // Some metrics look better if a run leaves work unfinished.
     let requires_finished_work =
         definition.is_some_and(|definition| definition.favours_undone_work());
     let shortfall = |row: &EstimateRow| {

@@ -54,9 +54,8 @@ impl Axis {
     }
 }
 
-/// Renders the column headings shared by the Gantt table and the comparison table. If `axis` is
-/// given, its labels appear above the charts.
-pub(super) fn table_head(scene: &Scene, set: &JobSet, axis: Option<&Axis>) -> Html {
+/// Renders the column headings shared by the Gantt table and the comparison table, in the language of `scene` (the page's state). If `axis` is given, its labels appear above the charts.
+pub(super) fn table_head(scene: &Scene, job_set: &JobSet, axis: Option<&Axis>) -> Html {
     // The Gantt table shows each formula below its heading. The comparison table only has it in the
     // heading's tooltip.
     let metric_heading = |name: Text, formula: Text| {
@@ -71,7 +70,7 @@ pub(super) fn table_head(scene: &Scene, set: &JobSet, axis: Option<&Axis>) -> Ht
             <th scope="col"><span class="unseen">{ scene.translate(Text::JobsJob) }</span></th>
             <td class="jobs-axis">{ for axis.map(|axis| axis.labels()) }</td>
             <th scope="col" class="figure">{ scene.translate(Text::JobsEnd) }</th>
-            { metric_heading(Text::JobsWaiting, waiting_formula(set)) }
+            { metric_heading(Text::JobsWaiting, waiting_formula(job_set)) }
             { metric_heading(Text::JobsTurnaround, Text::JobsTurnaroundFormula) }
             { metric_heading(Text::JobsResponse, Text::JobsResponseFormula) }
         </tr></thead>
@@ -79,24 +78,24 @@ pub(super) fn table_head(scene: &Scene, set: &JobSet, axis: Option<&Axis>) -> Ht
     }
 }
 
-fn waiting_formula(set: &JobSet) -> Text {
-    if set.has_io() { Text::JobsWaitingIoFormula } else { Text::JobsWaitingFormula }
+fn waiting_formula(job_set: &JobSet) -> Text {
+    if job_set.has_io() { Text::JobsWaitingIoFormula } else { Text::JobsWaitingFormula }
 }
 
 /// Renders the formulas separately, for layouts in which they do not fit into the column headings.
-pub(super) fn formulas(scene: &Scene, set: &JobSet) -> Html {
+pub(super) fn formulas(scene: &Scene, job_set: &JobSet) -> Html {
     let formulas = [
-        (Text::JobsWaiting, waiting_formula(set)),
+        (Text::JobsWaiting, waiting_formula(job_set)),
         (Text::JobsTurnaround, Text::JobsTurnaroundFormula),
         (Text::JobsResponse, Text::JobsResponseFormula),
     ];
     html! { <p class="jobs-formulas">{ for formulas.map(|(name, formula)| html! { <span>{ format!("{} = {}", scene.translate(name), scene.translate(formula)) }</span> }) }</p> }
 }
 
-/// Renders the Gantt chart of one discipline, with each job's times and their averages.
+/// Renders the Gantt chart of one discipline, with each job's times and their averages. `row_indices` has each job's row in the job table, which determines its colour.
 pub(super) fn chart(
     scene: &Scene,
-    set: &JobSet,
+    job_set: &JobSet,
     method: SchedulingMethod,
     row_indices: &[usize],
     solution: &Solution,
@@ -104,14 +103,14 @@ pub(super) fn chart(
 ) -> Html {
     let [name, full_name] = short_and_full_name(method);
     let schedule = &solution.schedule;
-    let rule = setting_summary(scene.ui.lang, method, &set.settings);
+    let rule = setting_summary(scene.ui.lang, method, &job_set.settings);
     let row = |(index, times): (usize, &JobTimes)| {
-        let job = &set.jobs[index];
+        let job = &job_set.jobs[index];
         let late = job.deadline.is_some_and(|deadline| times.end > deadline);
         html! {
             <tr key={index} data-testid={format!("job-row-{index}")}>
                 <th scope="row" title={job.name.clone()}>{ &job.name }</th>
-                <td class="jobs-bars">{ bars(scene, set, row_indices, solution, axis, index) }</td>
+                <td class="jobs-bars">{ bars(scene, job_set, row_indices, solution, axis, index) }</td>
                 <td data-testid={format!("job-end-{index}")} data-label={scene.translate(Text::JobsEnd)}>{ format_micros(times.end.0) }</td>
                 <td class="main" data-label={scene.translate(Text::JobsWaiting)}>{ format_table_seconds(times.waiting) }</td>
                 <td data-label={scene.translate(Text::JobsTurnaround)}>{ format_table_seconds(times.turnaround) }
@@ -125,7 +124,7 @@ pub(super) fn chart(
         <table class="jobs-table jobs-chart" data-testid="jobs-chart">
             <caption><strong>{ scene.translate(name) }</strong>
                 <span class="soft">{ scene.translate(full_name) }{ if rule.is_empty() { String::new() } else { format!(" · {rule}") } }</span></caption>
-            { table_head(scene, set, Some(axis)) }
+            { table_head(scene, job_set, Some(axis)) }
             <tbody>{ for schedule.times.iter().enumerate().map(row) }</tbody>
             <tfoot><tr>
                 <th scope="row">{ scene.translate(Text::JobsAverage) }</th>
@@ -154,13 +153,13 @@ fn mean_waiting_calculation(schedule: &Schedule) -> String {
 /// Draws the arrival and the waiting, running and I/O intervals of the job at `index`.
 fn bars(
     scene: &Scene,
-    set: &JobSet,
+    job_set: &JobSet,
     row_indices: &[usize],
     solution: &Solution,
     axis: &Axis,
     index: usize,
 ) -> Html {
-    let arrival = set.jobs[index].arrival;
+    let arrival = job_set.jobs[index].arrival;
     let colour = Colour::for_class(row_indices[index] as u16);
     let axis = *axis;
     let lang = scene.ui.lang;
@@ -216,12 +215,12 @@ fn bars(
 }
 
 /// Draws all jobs in one strip, labelled with the times at which bars begin and end.
-pub(super) fn strip(set: &JobSet, row_indices: &[usize], schedule: &Schedule, axis: &Axis) -> Html {
+pub(super) fn strip(job_set: &JobSet, row_indices: &[usize], schedule: &Schedule, axis: &Axis) -> Html {
     let run = |bar: &GanttBar| {
         (
             (bar.start, bar.end),
             Colour::for_class(row_indices[bar.job] as u16),
-            set.jobs[bar.job].name.clone(),
+            job_set.jobs[bar.job].name.clone(),
         )
     };
     let runs = schedule.bars.iter().map(run).collect::<Vec<_>>();

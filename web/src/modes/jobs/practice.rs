@@ -18,8 +18,9 @@ fn command(request: PracticeRequest) -> Command {
     Command::Jobs(JobsRequest::Practice(request))
 }
 
+/// Renders the problem and the answer form. `scene` holds the page's state and receives its commands; its `fill` translates a text and fills in the placeholders.
 pub(super) fn practice(scene: &Scene, jobs: &JobTable, practice: &Practice) -> Html {
-    let (set, _) = jobs.job_set();
+    let (job_set, _) = jobs.job_set();
     let Practice { seed, has_io, .. } = *practice;
     let choose = filter_callback(&scene.emit, |event: Event| {
         let key = browser::selected_value(&event)?;
@@ -44,10 +45,10 @@ pub(super) fn practice(scene: &Scene, jobs: &JobTable, practice: &Practice) -> H
                             onchange={scene.emit.reform(move |_| command(PracticeRequest::Begin(seed, !has_io)))} />
                     </label>
                 </div>
-                { settings::settings(scene, jobs, &set, &[jobs.method]) }
+                { settings::settings(scene, jobs, &job_set, &[jobs.method]) }
             </div>
             if let Some(slots) = &practice.slots {
-                { answer_form(scene, &set, jobs, practice, slots) }
+                { answer_form(scene, &job_set, jobs, practice, slots) }
             } else {
                 <p class="jobs-none" role="status">{ scene.translate(Text::PracticeTooMany) }</p>
             }
@@ -72,7 +73,7 @@ fn table(scene: &Scene, jobs: &JobTable, seed: u32) -> Html {
 
 fn answer_form(
     scene: &Scene,
-    set: &JobSet,
+    job_set: &JobSet,
     jobs: &JobTable,
     practice: &Practice,
     slots: &GanttSlots,
@@ -83,7 +84,7 @@ fn answer_form(
     let answer_at = |slot: usize| practice.answer.get(slot).copied().flatten();
     let first_mistake = slots.first_wrong_slot(&practice.answer);
     let is_solved = practice.is_checked && practice.first_unsolved_slot().is_none();
-    let fill = PracticeRequest::Fill;
+    let fill_slot = PracticeRequest::Fill;
     let erase = PracticeRequest::Erase;
     let check = PracticeRequest::Check;
     let onkeydown = filter_callback(&scene.emit, move |event: KeyboardEvent| {
@@ -93,7 +94,7 @@ fn answer_form(
             "ArrowRight" => PracticeRequest::MoveBy(1),
             "Backspace" | "Delete" => erase,
             "Enter" => check,
-            key => fill(
+            key => fill_slot(
                 key.parse()
                     .ok()
                     .filter(|number| *number <= JOB_COUNT)
@@ -105,7 +106,7 @@ fn answer_form(
         Some(command(request))
     });
     let name = |job: Option<usize>| {
-        job.map_or(scene.translate(Text::PracticeIdle), |job| set.jobs[job].name.as_str())
+        job.map_or(scene.translate(Text::PracticeIdle), |job| job_set.jobs[job].name.as_str())
     };
     let colour = |job: Option<usize>| job.map_or("idle".to_owned(), |job| format!("c-{job}"));
     let cell = |slot: usize| {
@@ -131,7 +132,7 @@ fn answer_form(
             </div>
             <div class="practice-pad">
                 { for (0..JOB_COUNT).map(Some).chain([None]).map(|job| html! {
-                    <button class={colour(job)} data-testid={format!("fill-{}", colour(job))} onclick={scene.command_callback(command(fill(job)))}>{ name(job) }</button>
+                    <button class={colour(job)} data-testid={format!("fill-{}", colour(job))} onclick={scene.command_callback(command(fill_slot(job)))}>{ name(job) }</button>
                 }) }
                 { button("practice-erase", "plain boxed", Text::PracticeErase, erase) }
                 <small>{ scene.translate(Text::PracticeKeys) }</small>
@@ -145,7 +146,7 @@ fn answer_form(
             <div class={classes!("practice-verdict", first_mistake.map(|_| "wrong"))} role="status" data-testid="practice-verdict">
                 if practice.is_checked {
                     if let Some(slot) = first_mistake {
-                        { explanation(scene, set, method, slots.start_time(slot), slots.jobs[slot], answer_at(slot).flatten()) }
+                        { explanation(scene, job_set, method, slots.start_time(slot), slots.jobs[slot], answer_at(slot).flatten()) }
                     } else {
                         <p><strong>{ scene.translate(if is_solved { Text::PracticeRight } else { Text::PracticeSoFar }) }</strong></p>
                     }
@@ -159,18 +160,18 @@ fn answer_form(
 /// and the scheduling rule.
 fn explanation(
     scene: &Scene,
-    set: &JobSet,
+    job_set: &JobSet,
     method: SchedulingMethod,
     at: Time,
     correct: Option<usize>,
     answered: Option<usize>,
 ) -> Html {
-    let Some(QueueSnapshot { running, ready, in_io }) = QueueSnapshot::new(set, method, at) else {
+    let Some(QueueSnapshot { running, ready, in_io }) = QueueSnapshot::new(job_set, method, at) else {
         return html! {};
     };
-    let name = |job: usize| set.jobs[job].name.as_str();
+    let name = |job: usize| job_set.jobs[job].name.as_str();
     let time = format_micros(at.0);
-    let [ranking_key, rule] = rule_texts(set, method);
+    let [ranking_key, rule] = rule_texts(job_set, method);
     let ranked = |(job, value): &RankedJob| match value {
         Some(value) => scene.fill(
             Text::PracticeRanked,
@@ -186,7 +187,7 @@ fn explanation(
     let not_ready_text = answered
         .filter(|job| !running.iter().chain(&ready).any(|(other, _)| other == job))
         .map(|job| {
-            let reason = if set.jobs[job].arrival > at {
+            let reason = if job_set.jobs[job].arrival > at {
                 Text::PracticeNotArrived
             } else if in_io.contains(&job) {
                 Text::PracticeInIo
@@ -204,16 +205,16 @@ fn explanation(
         <>
             <p><strong>{ correct_text }</strong>{ " " }{ not_ready_text }</p>
             <p>{ scene.fill(Text::PracticeQueue, &[&queue]) }</p>
-            <p>{ scene.translate(rule) }if !set.settings.context_switch.is_zero() { { " " }{ scene.translate(Text::PracticeRuleSwitch) } }</p>
+            <p>{ scene.translate(rule) }if !job_set.settings.context_switch.is_zero() { { " " }{ scene.translate(Text::PracticeRuleSwitch) } }</p>
         </>
     }
 }
 
 /// Returns the name of the value by which `method` ranks jobs, followed by the description of its
 /// rule.
-fn rule_texts(set: &JobSet, method: SchedulingMethod) -> [Text; 2] {
+fn rule_texts(job_set: &JobSet, method: SchedulingMethod) -> [Text; 2] {
     let by_burst = |whole_job_label| {
-        if set.settings.next_burst && set.has_io() {
+        if job_set.settings.next_burst && job_set.has_io() {
             Text::PracticeNextBurst
         } else {
             whole_job_label
@@ -221,14 +222,14 @@ fn rule_texts(set: &JobSet, method: SchedulingMethod) -> [Text; 2] {
     };
     match method.closest_discipline() {
         _ if method == SchedulingMethod::Hrrn => [Text::ScoreResponseRatio, Text::PracticeRuleHrrn],
-        _ if method == SchedulingMethod::Feedback && set.settings.preempted_to_back => {
+        _ if method == SchedulingMethod::Feedback && job_set.settings.preempted_to_back => {
             [Text::PracticeLevel, Text::PracticeRuleMlfqPreemptedToBack]
         }
         _ if method == SchedulingMethod::Feedback => [Text::PracticeLevel, Text::PracticeRuleMlfq],
         Discipline::Fcfs => [Text::QueueKeyArrived, Text::PracticeRuleFcfs],
         Discipline::Sjf => [by_burst(Text::QueueKeyLength), Text::PracticeRuleSjf],
         Discipline::Srtf => [by_burst(Text::QueueKeyRemaining), Text::PracticeRuleSrtf],
-        Discipline::RoundRobin if set.settings.rules.arrival_first => {
+        Discipline::RoundRobin if job_set.settings.rules.arrival_first => {
             [Text::QueueKeyJoined, Text::PracticeRuleRr]
         }
         Discipline::RoundRobin => [Text::QueueKeyJoined, Text::PracticeRuleRrAfter],

@@ -1,6 +1,4 @@
-//! File formats for saved runs. A single run is the text of its link, which the page and the
-//! command line open like any link. Several runs are a JSON list that gives each one's name, time
-//! of saving and link.
+//! File formats for saved runs. A single run is the text of its share link (which encodes the scenario, inputs and current time), and the page and the command line open it like any link. Several runs are a JSON list that gives each one's name, time of saving and link.
 
 use super::{NAME_MAX, RUNS_MAX, SavedRun, truncate};
 use serde::{Deserialize, Serialize};

@@ -1,5 +1,6 @@
 //! Strings for autoscalers, costs and sharded data.
 
+// Each row is `Key: "English", "Chinese";`.
 texts! {
     NodeCountOne: "{0} node", "{0} 个节点";
     NodeCount: "{0} nodes", "{0} 个节点";
@@ -7,6 +8,7 @@ texts! {
     ReplicaCount: "{0} replicas", "{0} 个副本";
     ShardReplicaCountOne: "{0} shard replica", "{0} 个分片副本";
     ShardReplicaCount: "{0} shard replicas", "{0} 个分片副本";
+    // The title and labels of the summary of scaling metrics.
     ScalingBoard: "Size, bill and data", "规模、账单与数据";
     ScalingReplicas: "desired replicas", "期望副本数";
     ScalingReversals: "scaling reversals", "扩缩反转次数";
@@ -18,6 +20,7 @@ texts! {
     ScalingLost: "shards lost", "丢失的分片";
     ScalingFailedReads: "reads failed", "失败的读取";
     ScalingImbalance: "fullest node / mean", "最满节点／平均";
+    // Conclusions from comparing several settings (lanes) on the same workload.
     VerdictFrontier: "On the Pareto frontier: no other lane has both a lower bill and a lower p99.", "位于帕累托前沿：没有别的赛道账单和 p99 都更低。";
     VerdictMoved: "Least data moved: {0}, against {1}.", "迁移的数据最少：{0}，最多的是 {1}。";
     VerdictReversals: "Fewest scaling reversals: {0}, against {1}.", "扩缩反转最少：{0} 次，最多的有 {1} 次。";
@@ -30,6 +33,7 @@ texts! {
     ChartCopies: "Shard replicas to move", "待迁移的分片副本";
     EventReplicasChanged: "The autoscaler scales {0} from {1} to {2}: {3}{4}", "自动伸缩器把 {0} 从 {1} 个副本调整为 {2}：{3}{4}";
     EventReplicasHeld: "The autoscaler keeps {0} at {1}: {2}{3}", "自动伸缩器让 {0} 保持 {1}：{2}{3}";
+    // Clauses of the two events above: what asked for the replica count, and what limited it.
     ByMetric: "the metric is at {0} % of its target and asks for {1}", "指标为目标值的 {0}%，需要 {1} 个";
     ByForecast: "the forecast asks for {0}", "按预测需要 {0} 个";
     BySchedule: "the schedule asks for {0}", "按时间表需要 {0} 个";

@@ -1,11 +1,11 @@
-//! Compose variables: interpolation, `.env` files, and notes on unset variables.
+//! Compose variables: interpolation, `.env` files, and the importer's notes (warnings) on unset variables.
 
 use super::{assert_rejected, import_compose, import_files, try_import_files};
 use switchyard_scenario::RestartPolicy;
 
 #[test]
 fn an_unset_variable_is_empty_and_reported() {
-    let opened = import_compose(
+    let project = import_compose(
         "services:
   web:
     image: nginx
@@ -18,20 +18,20 @@ fn an_unset_variable_is_empty_and_reported() {
     command: echo $$HOME
 ",
     );
-    let web = opened.service("web");
+    let web = project.service("web");
     assert_eq!(web.restart.policy, Some(RestartPolicy::Never));
     assert_eq!(web.replicas, 1);
     assert_eq!(web.limits.cpu, None);
     assert_eq!(web.limits.memory, None);
-    opened.expect_note(
+    project.expect_note(
         "variables that are not set, and so empty: COUNT, INTERVAL, MEMORY, OFF, PROCESSORS, RETRIES, WHEN",
     );
-    opened.expect_final_containers(&[("web", 1)]);
+    project.expect_final_containers(&[("web", 1)]);
 }
 
 #[test]
 fn numbers_and_booleans_may_come_from_variables() {
-    let opened = import_compose(
+    let project = import_compose(
         "services:
   web:
     image: nginx
@@ -44,7 +44,7 @@ fn numbers_and_booleans_may_come_from_variables() {
   db: {image: postgres, scale: '2'}
 ",
     );
-    let web = opened.service("web");
+    let web = project.service("web");
     let health = web.health.as_ref().unwrap();
     assert_eq!(health.retries, 5);
     assert_eq!(health.interval.0, 10_000_000);
@@ -52,8 +52,8 @@ fn numbers_and_booleans_may_come_from_variables() {
     assert_eq!(web.limits.cpu, Some(1.5));
     assert_eq!(web.limits.memory, Some(512.0));
     assert_eq!(web.restart.retries, Some(4));
-    opened.expect_no_note("variables");
-    opened.expect_final_containers(&[("web", 3), ("db", 2)]);
+    project.expect_no_note("variables");
+    project.expect_final_containers(&[("web", 3), ("db", 2)]);
 }
 
 #[test]
@@ -71,41 +71,41 @@ HOST=registry.example.org
 REGISTRY=\"${HOST}:5000/team\"
 COMPOSE_PROFILES=data,other
 ";
-    let opened = import_files(&[("compose.yaml", text), (".env", env)]);
-    assert_eq!(opened.service("web").image.name, "nginx:1.25");
-    assert_eq!(opened.service("web").restart.policy, Some(RestartPolicy::Always));
-    assert_eq!(opened.service("db").image.name, "registry.example.org:5000/team/db:1.25");
-    opened.expect_final_containers(&[("web", 2), ("db", 1), ("tool", 0)]);
+    let project = import_files(&[("compose.yaml", text), (".env", env)]);
+    assert_eq!(project.service("web").image.name, "nginx:1.25");
+    assert_eq!(project.service("web").restart.policy, Some(RestartPolicy::Always));
+    assert_eq!(project.service("db").image.name, "registry.example.org:5000/team/db:1.25");
+    project.expect_final_containers(&[("web", 2), ("db", 1), ("tool", 0)]);
 }
 
 #[test]
 fn an_unset_required_variable_is_reported_with_its_message() {
     let text =
         "services: {db: {image: postgres, environment: {PASSWORD: '${PASSWORD:?choose one}'}}}";
-    let opened = import_compose(text);
-    opened.expect_note(
+    let project = import_compose(text);
+    project.expect_note(
         "PASSWORD must have a value (\"choose one\"), and none is known here: it is empty",
     );
-    opened.expect_final_containers(&[("db", 1)]);
+    project.expect_final_containers(&[("db", 1)]);
     import_files(&[("compose.yaml", text), (".env", "PASSWORD=x")]).expect_no_note("PASSWORD");
 }
 
 #[test]
 fn an_image_that_is_a_variable_without_a_value_runs_under_the_name_of_its_service() {
-    let opened =
+    let project =
         import_compose("services: {app: {image: '${IMAGE}'}, api: {image: '${IMAGE}', build: .}}");
     assert_eq!(
-        [opened.service("app"), opened.service("api")].map(|service| service.image.name.as_str()),
+        [project.service("app"), project.service("api")].map(|service| service.image.name.as_str()),
         ["app", "api (built)"]
     );
-    opened.expect_note("not set, and so empty: IMAGE");
+    project.expect_note("not set, and so empty: IMAGE");
 }
 
 #[test]
 fn the_name_of_the_project_is_a_variable_too() {
-    let opened =
+    let project =
         import_compose("name: shop\nservices: {web: {image: '${COMPOSE_PROJECT_NAME}/web'}}");
-    assert_eq!(opened.service("web").image.name, "shop/web");
+    assert_eq!(project.service("web").image.name, "shop/web");
 }
 
 #[test]
@@ -118,32 +118,32 @@ fn an_invalid_value_is_reported_where_the_variable_is_used() {
 
 #[test]
 fn an_invalid_env_line_is_reported() {
-    let opened = import_files(&[
+    let project = import_files(&[
         ("compose.yaml", "services: {web: {image: x}}"),
         (".env", "A=1\nwhat is this?\n"),
     ]);
-    opened.expect_note("line 2 of .env is not NAME=value");
+    project.expect_note("line 2 of .env is not NAME=value");
 }
 
 #[test]
 fn list_items_that_expand_to_nothing_are_removed() {
-    let opened = import_compose(
+    let project = import_compose(
         "services:
   web: {image: '${REPOSITORY}:${TAG}', depends_on: ['$EXTRA', db], labels: ['${LABEL}', a=1], profiles: ['$WHEN']}
   db: {image: db}
 ",
     );
-    assert_eq!(opened.dependencies("web"), vec!["db"]);
-    assert_eq!(opened.service("web").image.name.as_str(), "web");
-    opened.expect_final_containers(&[("web", 1), ("db", 1)]);
+    assert_eq!(project.dependencies("web"), vec!["db"]);
+    assert_eq!(project.service("web").image.name.as_str(), "web");
+    project.expect_final_containers(&[("web", 1), ("db", 1)]);
 }
 
 #[test]
 fn labels_are_not_interpolated() {
     let text = "services: {web: {image: x, labels: ['auth=${SECRET}'], deploy: {labels: {token: $SECRET}}}}";
-    let opened = import_files(&[("compose.yaml", text), (".env", "SECRET=hunter2")]);
-    assert_eq!(opened.service("web").labels["auth"], "${SECRET}");
-    assert!(!opened.0.scenario.to_yaml().contains("hunter2"));
+    let project = import_files(&[("compose.yaml", text), (".env", "SECRET=hunter2")]);
+    assert_eq!(project.service("web").labels["auth"], "${SECRET}");
+    assert!(!project.0.scenario.to_yaml().contains("hunter2"));
 }
 
 #[test]

@@ -12,6 +12,7 @@ use switchyard_base::ids::{Resources, TaskId};
 /// A waiting task with its reservation, if any.
 #[derive(Clone)]
 pub(super) struct WaitingTask {
+    /// The task as the queue sees it.
     pub item: Item,
     pub slot: Option<ReservedSlot>,
 }

@@ -1,5 +1,4 @@
-//! The lifecycle of a batch job. A stage submits all its tasks, and the next stage begins when the
-//! ledger has recorded each of them, or its speculative copy, as completed.
+//! The lifecycle of a batch job. A stage submits all its tasks, and the next stage begins when the ledger (the control plane's replicated state) has recorded each of them, or its speculative copy, as completed.
 
 use super::{Batch, BatchTask};
 use crate::ledger::Command;
@@ -40,6 +39,7 @@ pub(super) struct Slot {
     /// The original task and its speculative copy, indexed by `is_copy`, until they have ended or
     /// are cancelled.
     live: [Option<TaskId>; 2],
+    /// Whether a speculative copy was submitted.
     pub is_copied: bool,
 }
 
@@ -51,12 +51,12 @@ impl World {
         let progress = &mut batch.jobs[job];
         let stage = progress.stage;
         let cause = progress.cause;
-        let class = plan.stages[job][stage].class;
+        let task_class = plan.stages[job][stage].class;
         let tasks = plan.stages[job][stage].tasks.len();
         progress.slots = vec![Slot::default(); tasks];
         let began =
             JobEvent::StageBegan { job: job as u16, stage: stage as u8, tasks: tasks as u32 };
-        let cause = self.timeline.emit_job_event(sink, Site::Client(class), cause, began);
+        let cause = self.timeline.emit_job_event(sink, Site::Client(task_class), cause, began);
         for index in 0..tasks {
             self.submit_batch_task(job, index, false, cause, sink);
         }
@@ -86,10 +86,10 @@ impl World {
             checkpointed_work: Default::default(),
         });
         let stage = &batch.plan.stages[job][progress.stage];
-        let class = stage.class;
+        let task_class = stage.class;
         let work = stage.tasks[index].work(is_copy);
         let attributes = stage.attributes;
-        self.submit(class, work, attributes, None, cause, sink);
+        self.submit(task_class, work, attributes, None, cause, sink);
     }
 }
 
@@ -103,8 +103,7 @@ impl JobProgress {
 }
 
 impl Batch {
-    /// Updates job progress for a command that `control` was the first to apply. `cause` is the
-    /// event that reported the command.
+    /// Updates job progress for a command that the control node `control` was the first to apply. `cause` is the event that reported the command.
     #[inline(never)]
     pub fn update_job_progress(
         &mut self,

@@ -25,18 +25,21 @@ use switchyard_trace::trace::{AnySink, EventKind, Site};
 /// The maximum number of messages in one node's inbox.
 pub(in crate::world) const INBOX_MAX: usize = 1_024;
 
-/// The number of batches of effects waiting for the disk at which a node stops handling inputs.
+/// The number of batches of protocol effects (such as messages to send) waiting for the disk at which a node stops handling inputs.
 const HELD_MAX: usize = 1_024;
 
 /// A message or timer that a node will handle later.
 #[derive(Clone)]
 pub(in crate::world) enum DeferredInput {
+    /// A message from a worker or from the clients' gateway.
     Envelope(Envelope),
+    /// A consensus message from another control node.
     Packet {
         from: ReplicaId,
         message: Message,
         cause: Option<Seq>,
     },
+    /// A message between control nodes that repairs corrupted log entries.
     Repair {
         from: ReplicaId,
         repair: Box<RepairPacket>,
@@ -81,7 +84,7 @@ impl Replica {
 }
 
 impl World {
-    /// Returns whether the inbox of `site` is full.
+    /// Returns whether the inbox of `site`, a participant of the simulated system, is full.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn is_inbox_full(&self, site: Site) -> bool {
         match site {
@@ -208,8 +211,7 @@ impl World {
         self.drain_inbox(control, sink);
     }
 
-    /// Fires a replica's timer that is due, or defers it if the node is slow or not ready. A timer
-    /// of the kind `TimerPurpose::Expiry` is never deferred.
+    /// Fires a replica's timer that is due, or defers it if the node is slow or not ready. The expiry of a lease is never deferred.
     #[inline(never)]
     pub(in crate::world) fn on_replica_timer(
         &mut self,
@@ -220,7 +222,8 @@ impl World {
         let Some(replica) = &mut self.control_plane.nodes[control.index()].replica else { return };
         let ready = replica.is_ready();
         let Some(Some(armed)) = replica.timers.get_mut(index as usize) else { return };
-        if armed.timer.alarm() == TimerPurpose::Expiry {
+        let purpose = armed.timer.alarm();
+if purpose == TimerPurpose::Expiry {
             return self.fire_timer(control, index, sink);
         }
         if !replica.delay.is_zero() {

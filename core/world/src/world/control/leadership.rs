@@ -1,13 +1,9 @@
 //! Leadership: a leader starts to serve once it has applied everything that leaders before it may
 //! have recorded, and stops when it steps down.
 //!
-//! A new leader has only the ledger, from which it rebuilds its dispatcher: waiting tasks go back
-//! into the queue, and assigned tasks stay on their nodes. It then announces itself to the gateway
-//! and all workers, and resends every unfinished order under the same attempt number. A worker
-//! ignores an order that it already has. So every decision that the previous leader recorded but
-//! did not send is sent now, and nothing is assigned twice.
+//! A new leader has only the ledger (the replicated state), from which it rebuilds its dispatcher: waiting tasks go back into the queue, and assigned tasks stay on their nodes. It then announces itself to the clients' gateway and all workers, and resends every unfinished order to run a task or container under the same attempt number. A worker ignores an order that it already has. So every decision that the previous leader recorded but did not send is sent now, and nothing is assigned twice.
 //!
-//! A primary whose lease merely lapsed for a while is not a new leader: see `not_serving`.
+//! A primary whose lease merely lapsed for a while is not a new leader: its state is saved in the replica's `not_serving`.
 
 use crate::ledger::{Command, ContainerCommand};
 use crate::view::TaskStatus;
@@ -47,7 +43,7 @@ impl World {
         }
     }
 
-    /// Stops the node's dispatcher and drops its queued proposals.
+    /// Stops the node's dispatcher and drops its drafts, the commands that the log has not accepted yet.
     #[cold]
     pub(in crate::world) fn step_down(
         &mut self,
@@ -162,7 +158,8 @@ impl World {
         }
         for node in self.workers.ids() {
             let record = self.control_plane.nodes[control.index()].ledger.node(node);
-            if record.boot > 0 {
+            // `boot` counts the worker's starts, and is 0 until it has joined.
+if record.boot > 0 {
                 let worker = &self.workers[node];
                 self.control_plane.dispatcher_mut(control).join(
                     node,
@@ -278,7 +275,8 @@ impl World {
                 ContainerCommand::Scale { .. }
                 | ContainerCommand::Update { .. }
                 | ContainerCommand::Cordon { .. }
-                | ContainerCommand::Power { .. },
+                // Stops all containers, or starts the services again.
+| ContainerCommand::Power { .. },
             ) => (Site::Gateway, MessageBody::Recorded { command: *command }),
             _ => return,
         };
@@ -365,8 +363,7 @@ impl World {
         }
     }
 
-    /// Handles the gateway's request to record `command`. A duplicate gets the same answer as the
-    /// original.
+    /// Handles the gateway's request to record `command`. A duplicate gets the same answer as the original. It is recognised by `stamp`, the client's session and serial number.
     fn on_gateway_request(
         &mut self,
         control: ReplicaId,
@@ -438,11 +435,12 @@ impl World {
         if ledger.is_recorded(&command) {
             return self.acknowledge(control, &command, context.cause, sink);
         }
-        if let Some(current) = ledger.fencing_attempt(&command) {
+        // A report from an outdated attempt is fenced off.
+        if let Some(current_attempt) = ledger.fencing_attempt(&command) {
             let cause = self.stats.report_fenced(
                 control,
                 &command,
-                current,
+                current_attempt,
                 context.cause,
                 &mut self.timeline,
                 sink,

@@ -1,9 +1,6 @@
 //! The shard replicas that nodes actually hold, and the reads that are routed to them.
 //!
-//! The dispatcher routes a read by the shard map in its ledger. A worker that lacks the shard sends
-//! the read back, which happens only if it has restarted without its data and the ledger has not
-//! recorded that yet. A shard whose last copy is gone is recreated without its content, and every
-//! read of it fails.
+//! The dispatcher routes a read by the shard map in its ledger (the control plane's replicated state). A worker that lacks the shard sends the read back, which happens only if it has restarted without its data and the ledger has not recorded that yet. A shard whose last copy is gone is recreated without its content, and every read of it fails.
 
 use super::Elastic;
 use super::migration::Transfers;
@@ -51,6 +48,7 @@ impl Shards {
 
 #[derive(Clone)]
 pub(in crate::world) struct ShardStore {
+    /// The scenario's settings for sharded data.
     pub spec: Shared<Data>,
     pub layout: ShardLayout,
     /// The layout before the members last changed. It is only for display.
@@ -67,14 +65,15 @@ pub(in crate::world) struct ShardStore {
     pub(super) lost: Shards,
     /// Copies that the shard map does not name: new ones, and those that were replaced.
     pub unmapped: Vec<(u32, NodeId)>,
-    /// Holders that have sent a read of a shard back since the last round.
+    /// Each shard with a node that has sent a read of it back since the last round of rebalancing.
     pub misdirected_reads: Vec<(u32, NodeId)>,
     /// Whether moves must be replanned because copies may be missing, although the members are
     /// unchanged.
     pub must_plan: bool,
-    /// The event of the last plan.
+    /// The event that reported the last plan of shard moves.
     pub plan_event: Option<Seq>,
     pub metrics: ShardMetrics,
+    /// The task classes whose tasks read a shard.
     readers: Vec<ClassId>,
 }
 
@@ -150,7 +149,8 @@ impl ShardStore {
         let mut store = ShardStore {
             layout: ShardLayout::new(
                 spec.partitioner,
-                [spec.shards, spec.points],
+                // `points` is the number of positions that a node has on a hash ring.
+[spec.shards, spec.points],
                 scenario.seed,
                 members,
             ),
@@ -256,6 +256,7 @@ impl ShardStore {
     }
 }
 
+// `Extensions` holds the optional parts of a simulation. Its part `Elastic` owns the shard store.
 impl Extensions {
     /// Returns the holders, according to the ledger, of the shard that `task` reads.
     pub fn shard_replicas<'a>(

@@ -15,8 +15,7 @@ use switchyard_base::ids::{ReplicaId, TaskId};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 impl World {
-    /// Boosts the central queue. Waiting tasks are reordered at once; dispatched tasks are affected
-    /// when they return to the queue.
+    /// Boosts the central queue of the control node `control`. Waiting tasks are reordered at once; dispatched tasks are affected when they return to the queue.
     #[inline(never)]
     pub(in crate::world) fn on_boost_central(
         &mut self,
@@ -25,12 +24,13 @@ impl World {
     ) {
         let node = &mut self.control_plane.nodes[control.index()];
         node.dispatcher.boost_timer = TimerId::NONE;
-        let open: Vec<TaskId> = node.ledger.open_tasks().map(|(task, _)| task).collect();
-        if open.is_empty() {
+        // The ledger is the node's copy of the replicated state.
+        let unfinished_tasks: Vec<TaskId> = node.ledger.open_tasks().map(|(task, _)| task).collect();
+        if unfinished_tasks.is_empty() {
             return;
         }
         node.dispatcher.central_queue.boost();
-        for task in open {
+        for task in unfinished_tasks {
             let Some(mut item) = self.control_plane.nodes[control.index()].queue_item(
                 task,
                 &self.tasks,
@@ -40,6 +40,7 @@ impl World {
             };
             let dispatcher = self.control_plane.dispatcher_mut(control);
             dispatcher.central_queue.boosted(&mut item);
+            // Save the item's `mark`, the queue discipline's private state for the task.
             if let Some(dispatched) =
                 dispatcher.dispatched.iter_mut().find(|dispatched| dispatched.item.task == task)
             {

@@ -1,4 +1,4 @@
-//! Replicas: the servers of containers, and their shares of a worker's processors.
+//! Replicas: the servers (queues with processors) of containers, and their shares of a worker's processors. Slot 0 of a worker is its own server, `host_server`, and the replicas follow.
 //!
 //! A replica gets the CPU that its running requests demand, up to its limit. If the worker has less
 //! than its replicas demand, they share it in proportion to their CPU requests (weighted max-min
@@ -20,8 +20,7 @@ use switchyard_base::ids::{ContainerId, NodeId, ServiceId, TaskId};
 use switchyard_base::order::sort_by_key;
 use switchyard_trace::trace::AnySink;
 
-/// Minimum time between a worker's refusals. A dispatcher that has not learned of a container's end
-/// sends the requests again, and on a network without latency time would never pass.
+/// Minimum time between a worker's refusals of requests that found no container. A dispatcher that has not learned of a container's end sends the requests again, and on a network without latency time would never pass.
 const REFUSAL_GAP: Duration = Duration::from_millis(1);
 
 #[derive(Clone)]
@@ -65,10 +64,12 @@ impl World {
     /// the dispatcher chose or, if that has ended, to another of the same service.
     #[inline(never)]
     pub(super) fn replica_for(&mut self, node: NodeId, task: TaskId) -> Option<ServerId> {
+        // The containers that serve the task's class.
         let endpoints = self.extensions.task_endpoints(task, &self.tasks)?;
         let chosen = self.tasks.get(task)?.container;
         let worker = &self.workers[node];
         let service = endpoints.service;
+        // The worker's agent runs its containers, which it lists in `hosted`.
         let serving =
             worker.agent.hosted.iter().filter(|hosted| {
                 hosted.service == service && hosted.is_listening(self.timeline.now)
@@ -94,7 +95,8 @@ impl World {
             ),
             self.timeline.now,
         );
-        server.set_sharing(self.active_policies.discipline.shares(), self.timeline.now);
+        let is_processor_sharing = self.active_policies.discipline.shares();
+server.set_sharing(is_processor_sharing, self.timeline.now);
         server.is_suspended = hosted.run.hung;
         let state = if hosted.run.hung { ServingState::Hung } else { ServingState::Serving };
         let [busy, cpu] = [Gauge::default(); 2];
@@ -109,6 +111,7 @@ impl World {
         };
         let replicas = &mut self.workers[node].replicas;
         match vacant {
+            // Cancel the replaced server's timer for priority boosts.
             Some(index) => {
                 self.timeline
                     .event_queue
@@ -120,7 +123,7 @@ impl World {
     }
 
     /// Returns the requests that found no container to the dispatcher.
-    pub(super) fn return_refused(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
+    /*>>return_refused_requests*/ pub(super) fn return_refused(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
         let worker = &mut self.workers[node];
         if worker.refused_requests.is_empty() {
             return;
@@ -247,7 +250,7 @@ impl Workers {
             )
         };
         let claims: Vec<_> = worker.replicas.iter().map(claim).collect();
-        let mut reserved_busy = 0;
+        let mut used_beyond_requests = 0;
         for (slot, granted) in (1..).zip(fair_shares(u64::from(idle + reserved) * 1_000, &claims)) {
             let replica = &mut self[node].replicas[usize::from(slot) - 1];
             let used = (granted / 1_000) as u32;
@@ -258,7 +261,7 @@ impl Workers {
             } else {
                 0
             };
-            reserved_busy += used.saturating_sub(request);
+            used_beyond_requests += used.saturating_sub(request);
             let cpu_share = (granted * 1_000).checked_div(replica.server.cpu_in_use().into());
             if let Some(cpu_share) = cpu_share
                 .filter(|cpu_share| *cpu_share != replica.cpu_share && !replica.server.is_suspended)
@@ -269,9 +272,9 @@ impl Workers {
             }
         }
         let server = &mut self[node].host_server;
-        if server.cpu_beyond_requests != reserved_busy.min(idle) {
+        if server.cpu_beyond_requests != used_beyond_requests.min(idle) {
             server.accrue_busy_time(now);
-            server.cpu_beyond_requests = reserved_busy.min(idle);
+            server.cpu_beyond_requests = used_beyond_requests.min(idle);
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Running tasks on a server: which start, for how long, and what happens when they stop.
+//! Running tasks on a server: which start, for how long, and what happens when they stop. A server is a queue with processors. A worker has its own (`host_server`), and one for each container that serves requests (`replicas`).
 //!
 //! A running task has one timer, set to its end, its next I/O or the end of its time slice,
 //! whichever comes first. Any change to its rate of progress (its worker freezes or slows down, or
@@ -26,7 +26,7 @@ impl World {
     #[inline]
     pub(in crate::world) fn schedule_worker(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
         let worker = &self.workers[node];
-        // Containers go before tasks.
+        // The containers that the worker's agent hosts go before tasks.
         if worker.agent.hosted.is_empty()
             || !worker.is_healthy()
             || !self.admit_containers(node, sink)
@@ -51,11 +51,13 @@ impl World {
             if server.is_suspended {
                 return;
             }
-            if server.queue.watches() {
+            let needs_cluster_state = server.queue.watches();
+if needs_cluster_state {
                 server.pass_state_to_queue(id.node, now);
             }
             let Some(&head) = server.queue.peek(now) else { return };
             if server.has_capacity(&head.demand) {
+                // `Rule::Order` means that the worker follows an order of the control plane rather than its own queue policy. `among` is the number of candidates.
                 let mut decision = DecisionReason { rule: Rule::Order, among: 1 };
                 if sink.is_enabled && !self.active_policies.is_late_binding() {
                     server.queue.record_candidates(
@@ -173,12 +175,13 @@ impl World {
     ) {
         let now = self.timeline.now;
         let node = id.node;
-        let mut fetch = if self.dependencies.is_empty() {
+        let mut input_fetch_time = if self.dependencies.is_empty() {
             Duration::ZERO
         } else {
             self.dependencies.time_to_fetch(item.task, node, &self.tasks, &self.setup)
         };
         let mut work_left_at_io = Duration::ZERO;
+        // `stats.flow` tracks the numbers of waiting and running tasks, and `item.left` is the task's remaining work.
         if let Some(task) = self.tasks.get_mut(item.task) {
             task.begin_run(&mut self.stats.flow, now);
             work_left_at_io =
@@ -193,7 +196,7 @@ impl World {
         };
         let start_event = self.timeline.emit_frequent(sink, Site::Worker(node), cause, kind);
         if self.batch.contains(item.task) {
-            fetch = self.batch.expect_jobs_mut().fetch_input(
+            input_fetch_time = self.batch.expect_jobs_mut().fetch_input(
                 item.task,
                 node,
                 start_event,
@@ -203,13 +206,14 @@ impl World {
             );
         }
         let server = &mut self.workers[id];
-        let service_goal = server.served_target(item.left.get() + fetch, now);
+        // Under processor sharing, the task is done when the server's cumulative service reaches this.
+        let service_goal = server.served_target(item.left.get() + input_fetch_time, now);
         let index = server.running.len();
         server.add_running(RunningTask {
             left_at_io: work_left_at_io,
             service_goal,
             start_event,
-            ..RunningTask::new(item, slice, now, now + fetch)
+            ..RunningTask::new(item, slice, now, now + input_fetch_time)
         });
         self.workers.arm_run_timer(id, index, &self.active_policies, &mut self.timeline);
     }
@@ -250,7 +254,8 @@ impl World {
                 self.block_on_io(id, index, sink)
             }
             Duration::ZERO => {
-                if !(self.extensions.has_resilience() && self.hold_for_calls(id, index, sink)) {
+                // A task may have to keep its processors until its calls to other services return.
+if !(self.extensions.has_resilience() && self.hold_for_calls(id, index, sink)) {
                     self.finish_running_task(id, index, sink);
                 }
             }
@@ -270,7 +275,8 @@ impl World {
         } else {
             !server.queue.is_empty()
         };
-        if has_waiting_tasks
+        // Some disciplines requeue the task even if it is alone.
+if has_waiting_tasks
             || self.workers.discipline_of(id, &self.active_policies).requeues_alone()
             || is_late_binding && self.network.has_latency()
         {
@@ -359,7 +365,7 @@ impl World {
         }
         self.stats.counts.preempted += u64::from(return_reason == ReturnReason::Recalled);
         self.stats.counts.slices_ended += u64::from(return_reason == ReturnReason::SliceOver);
-        let Item { task, attempt, unspent, .. } = item;
+        let Item { task, attempt, unspent: unspent_slice, .. } = item;
         let remaining = item.left.get();
         let decision =
             DecisionReason { rule, among: self.timeline.decisions.candidates.len() as u32 };
@@ -377,7 +383,7 @@ impl World {
             if let Some(task_state) =
                 self.tasks.get_mut(task).filter(|task_state| task_state.attempt == attempt)
             {
-                task_state.unspent_slice = unspent;
+                task_state.unspent_slice = unspent_slice;
             }
             self.return_to_dispatcher(id, &item, return_reason, cause, sink);
         } else {

@@ -1,3 +1,5 @@
+//! Tests of the picture of autoscalers, which draws each container as a tile on its node.
+
 use super::PICTURE;
 use super::lifetimes::{Lifetimes, Phase};
 use super::model::AutoscaleModel;
@@ -11,6 +13,7 @@ use switchyard::script::{Role, Script};
 use switchyard::subject::PictureKind;
 use switchyard::trace::{EventKind, ResilienceEvent, ScalingEvent};
 
+/// Returns a snapshot of the built-in scenario `key` at `seconds`.
 fn frame_at(key: &str, seconds: u64) -> Frame {
     let mut player = test_support::player(key);
     player.seek(Time::NEVER);
@@ -40,7 +43,8 @@ fn tiles_and_ordered_nodes_match_the_trace() {
         |frame| {
             let drawn = RenderedPicture::render(frame, Lang::En, DESKTOP_SIZE);
             let mut placements = Vec::new();
-            let mut orders = 0;
+            let mut pending_node_orders = 0;
+            // `view.next` is the sequence number of the first event after the frame.
             for event in frame.trace().until(frame.view.next) {
                 match &event.kind {
                     EventKind::ContainerCreated { .. } => placements.push(None),
@@ -50,13 +54,13 @@ fn tiles_and_ordered_nodes_match_the_trace() {
                     EventKind::ContainerExited { container, .. } => {
                         placements[container.index()] = None
                     }
-                    EventKind::NodeAdded { .. } => orders -= 1,
-                    EventKind::Resilience(incident) => match **incident {
+                    EventKind::NodeAdded { .. } => pending_node_orders -= 1,
+                    EventKind::Resilience(resilience_event) => match **resilience_event {
                         ResilienceEvent::Elastic(ScalingEvent::NodesOrdered { nodes, .. }) => {
-                            orders += usize::from(nodes)
+                            pending_node_orders += usize::from(nodes)
                         }
                         ResilienceEvent::Elastic(ScalingEvent::ReplacementOrdered { .. }) => {
-                            orders += 1
+                            pending_node_orders += 1
                         }
                         _ => {}
                     },
@@ -64,7 +68,7 @@ fn tiles_and_ordered_nodes_match_the_trace() {
                 }
             }
             assert_eq!(drawn.items_with_prefix("container-").len(), placements.len());
-            assert_eq!(drawn.items_with_prefix("order-").len(), orders);
+            assert_eq!(drawn.items_with_prefix("order-").len(), pending_node_orders);
             for (id, (x, y)) in drawn.items_with_prefix("container-") {
                 let is_group = |key: &str| key.starts_with("node-") || key == "pending";
                 let group = drawn
@@ -78,7 +82,7 @@ fn tiles_and_ordered_nodes_match_the_trace() {
                     node.map_or("pending".to_owned(), |node| format!("node-{node}"))
                 );
             }
-            ordered += orders;
+            ordered += pending_node_orders;
         },
     );
     assert!(ordered > 0);
@@ -106,9 +110,9 @@ fn the_formula_gives_what_the_autoscaler_recommended() {
         let mut player = test_support::player(key);
         let mut rounded = 0;
         for event in end.trace().until(end.view.next) {
-            let EventKind::Resilience(incident) = &event.kind else { continue };
+            let EventKind::Resilience(resilience_event) = &event.kind else { continue };
             let ResilienceEvent::Elastic(ScalingEvent::ReplicasDecided { to, recommended, .. }) =
-                **incident
+                **resilience_event
             else {
                 continue;
             };
@@ -178,6 +182,7 @@ fn the_knob_changes_the_result() {
         "crash-loop",
     ] {
         let scenario = builtin::scenario(key).unwrap();
+        // The knob is the UI control that varies the scenario's most important setting.
         let knob = (PICTURE.knob)(&scenario, Lang::En).unwrap();
         let result = |choice: &crate::subject::KnobChoice| {
             let mut player = Player::new(choice.apply_to(&scenario).unwrap()).unwrap();

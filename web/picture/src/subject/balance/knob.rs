@@ -1,5 +1,4 @@
-//! The knob (adjustable setting) of the load balancing picture: a parameter of a self-healing rule,
-//! the number of choices or workers, early or late binding, or else the balancer.
+//! The knob (adjustable setting) of the load balancing picture: a parameter of a self-healing rule, the number of choices or workers, early or late binding (a queue per worker, or a central one), or else the balancer.
 
 use super::reason::balancer_name;
 use crate::numbers::format_trimmed;
@@ -14,6 +13,7 @@ pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         .or_else(|| late_binding_knob(scenario, lang))
         .or_else(|| choices_knob(scenario, lang))
         .or_else(|| {
+            // `places` holds the geographic coordinates of regions.
             let presets: &[&str] = if !scenario.network.places.is_empty() {
                 &["geoproximity", "geo", "least_connections"]
             } else if scenario.nodes.iter().any(|node| node.region.is_some()) {
@@ -27,7 +27,7 @@ pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         })
 }
 
-const WEIGHTED: [&str; 5] = [
+/*>>WEIGHTED_BALANCER_PRESETS*/ const WEIGHTED: [&str; 5] = [
     "random",
     "weighted_random",
     "lvs_weighted_round_robin",
@@ -56,6 +56,7 @@ pub fn balancer_param_knob(
     Some(Knob::numeric(label, value_of(policy, param)?, presets, choice))
 }
 
+/// Returns the numeric parameter `param` of a policy of any family `F`, such as balancers or healing rules.
 fn value_of<F: Family>(policy: &Policy<F>, param: &str) -> Option<f64> {
     match policy.values().0.get(policy.entry().params.iter().position(|it| it.key == param)?)? {
         Value::Integer(value) => Some(*value as f64),

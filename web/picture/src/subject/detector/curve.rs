@@ -17,6 +17,7 @@ use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 const Y_MAX: f64 = 1.25;
 
 pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: Area) {
+    // The simulation behind the frame (the snapshot of the run) being drawn.
     let world = recent_events::world_of(canvas.frame);
     let now = canvas.frame.view.now;
     let values = model.policy.keyed_values();
@@ -62,7 +63,8 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: 
     svg.text(inner.x - 6.0, inner.bottom() + 3.0, small_style().right_aligned(), "0");
     svg.text(inner.x - 6.0, y + 4.0, small_style().right_aligned(), &threshold);
     svg.line([inner.x, y, inner.right(), y], Style::line(Colour::Text, 1.3).dash("5 4"));
-    lanes::draw_failure_marks(svg, canvas, model, scale);
+    // The same marks as on the workers' timelines (lanes).
+lanes::draw_failure_marks(svg, canvas, model, scale);
     let points = silences.iter().flatten().map(|(at, value)| (*at, f64::from(*value)));
     svg.polyline(&clip_curve(scale, &points.collect::<Vec<_>>()), Style::line(Colour::Accent, 2.2));
     svg.haloed_text(
@@ -71,6 +73,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: 
         Colour::Panel,
         canvas.translate(text),
     );
+    // A dot for each time (`from`) that the worker was declared dead. Without `failed_at`, that was a false alarm.
     for verdict in model
         .verdicts
         .iter()

@@ -1,5 +1,4 @@
-//! Draws a redundant service: its units in their zones, their recent history, and the availability
-//! with other numbers of spares.
+//! Draws a redundant service: its units (workers that serve or stand by) in their zones, their recent history, and the availability with other numbers of spares.
 
 use super::draw_title;
 use super::lanes::{self, Lane, StateStyle};
@@ -33,6 +32,7 @@ pub struct Unit<'a> {
     zone: String,
 }
 
+/// Returns the units in `frame`, a snapshot of the run.
 pub fn all_units(frame: &Frame) -> Vec<Unit<'_>> {
     let world = recent_events::world_of(frame);
     let with_state = frame
@@ -65,7 +65,8 @@ pub fn state_label(state: UnitState) -> Text {
         UnitState::Spare => Text::Spare,
         UnitState::InRepair => Text::DetectorInRepair,
         UnitState::AwaitsRepair => Text::DetectorNoCrew,
-        UnitState::CommonCause => Text::DetectorCommonCause,
+        // The unit is down from a failure that hit several units at once.
+UnitState::CommonCause => Text::DetectorCommonCause,
         _ => Text::Crashed,
     }
 }
@@ -234,14 +235,14 @@ fn draw_unit(svg: &mut SvgBuilder, canvas: &Canvas, unit: &Unit, area: Area) {
     );
 }
 
-/// Draws the state timelines of the service and its first units, over a period in which a few dozen
-/// failures are expected.
+/// Draws the state timelines (lanes) of the service and its first units, over a period in which a few dozen failures are expected.
 pub fn draw_history(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let frame = canvas.frame;
     let units = all_units(canvas.frame);
     let Some(redundancy) = frame.session().scenario().redundancy else { return };
     let standby =
         frame.view.metrics.resilience.as_ref().and_then(|view| view.policies.standby.as_ref());
+    // Under some standby policies, a spare serves tasks even while it is not needed.
     let idle = if standby.is_some_and(|policy| policy.build().serves) { SERVING } else { SPARE };
     let lane = |name: &str, state_style| Lane {
         name: name.to_owned(),
@@ -312,8 +313,7 @@ fn draw_day_axis(svg: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
     }
 }
 
-/// Draws a bar of the availability, in nines, for each number of spares. The current number's bar
-/// is solid.
+/// Draws a bar of the availability, in nines, for each number of spares in `metrics.options`. The current number's bar is solid.
 pub fn draw_spare_options(
     svg: &mut SvgBuilder,
     canvas: &Canvas,

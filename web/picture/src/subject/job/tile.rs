@@ -1,5 +1,4 @@
-//! Draws a task as a tile, which looks the same in task graphs, stages and bags of independent
-//! tasks.
+//! Draws a task as a tile, which looks the same in task graphs, stages of batch jobs and bags of independent tasks.
 
 use crate::drawing::{draw_label, heading_style, small_style, text_width};
 use crate::text::Text;
@@ -58,7 +57,7 @@ impl TileState {
     }
 }
 
-/// Returns the colour of a stage. Reds and greens are reserved for stragglers and their copies.
+/// Returns the colour of a job's stage, whose tasks have the task class `class`. Reds and greens are reserved for stragglers and their speculative copies.
 pub fn stage_colour(class: ClassId) -> Colour {
     [Colour::Accent, Colour::Class5, Colour::Class7][class.index() % 3]
 }

@@ -1,5 +1,4 @@
-//! Draws gangs (groups of tasks that must start together) that acquire capacity one member at a
-//! time: a card for each of two gangs, and arrows that show which waits for which.
+//! Draws gangs (groups of tasks that must start together) that acquire capacity one member at a time: the nodes as bins, a card for each of two gangs, and arrows that show which waits for which.
 
 use super::model::{CPU, Model, job_colour};
 use super::{bars, bins};
@@ -78,6 +77,7 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, canvas: &Canvas) {
 fn shown_gangs(model: &Model) -> Vec<Gang> {
     let specs = model.session.scenario().batch.iter().flat_map(|batch| &batch.jobs);
     let gang = |(job, spec): (usize, &BatchJob)| {
+        // A job stage's `gang` is the number of its tasks that must start together.
         let stage = spec.stages.iter().find(|stage| stage.gang > 1)?;
         let waiting_gang = model.gangs.iter().find(|gang| gang.job() == job && gang.members() > 1);
         let (members, held, processors) = waiting_gang

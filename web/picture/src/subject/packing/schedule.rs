@@ -20,8 +20,7 @@ use switchyard::order::Sort as _;
 use switchyard::view::{Outcome, Span, TaskPhase, TaskView};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
-/// The step by which the window of laid-out spans advances. The window holds one to two times this
-/// many of the latest spans, and bars move only when it advances.
+/// The step by which the window of laid-out spans (intervals that a task spent on a node) advances. The window holds one to two times this many of the latest spans, and bars move only when it advances.
 const SPAN_WINDOW_STEP: usize = 300;
 const PIECES_MAX: usize = 260;
 
@@ -139,6 +138,7 @@ pub fn bars(model: &Model) -> Vec<Bar> {
             .worker(span.node)
             .is_some_and(|node| node.running.iter().any(|task| task.id == span.task))
     };
+    // A span's `stretch` tells whether the task ran or did I/O.
     for span in all_spans
         [all_spans.len().saturating_sub(SPAN_WINDOW_STEP) / SPAN_WINDOW_STEP * SPAN_WINDOW_STEP..]
         .iter()
@@ -185,12 +185,12 @@ pub fn bars(model: &Model) -> Vec<Bar> {
     bars
 }
 
-/// Returns the spans that have started by this frame. The result is empty for the compared branch,
-/// whose spans the session does not record.
+/// Returns the spans that have started by this frame (the snapshot being drawn). The result is empty for an alternative history shown beside the current one, because the session does not record its spans.
 fn spans<'a>(model: &Model<'a>) -> &'a [Span] {
     let all_spans =
         if model.frame.side == StageSide::Current { model.session.spans() } else { &[] };
-    &all_spans[..all_spans.partition_point(|span| span.started < model.frame.view.next)]
+    let next_event_seq = model.frame.view.next;
+&all_spans[..all_spans.partition_point(|span| span.started < next_event_seq)]
 }
 
 fn predicted_end(task: &TaskView, from: Time, speed: f64) -> Time {
@@ -236,10 +236,11 @@ fn time_window(model: &Model, bars: &[Bar], width: f64) -> (Time, Time) {
     let count = spans(model).len() as u64;
     let max_spans = ((width / if model.prefers_schedule() { 30.0 } else { 14.0 }) as u64).max(40);
     if count <= max_spans {
-        let last = bars
+        let is_run_over = view.over;
+let last = bars
             .iter()
             .map(|bar| bar.end)
-            .fold(if view.over { Time::ZERO } else { view.now }, Time::max);
+            .fold(if is_run_over { Time::ZERO } else { view.now }, Time::max);
         return (
             Time::ZERO,
             ticks::timeline_end(last.min(view.now + Duration::LONGEST))

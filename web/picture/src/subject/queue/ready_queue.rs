@@ -22,7 +22,7 @@ const HEADING_HEIGHT: f64 = 20.0;
 const RETURN_PATH_SPACE: f64 = 30.0;
 /// The height of the CPU and its arrow when they are drawn below the queue.
 const CPU_BELOW_HEIGHT: f64 = 76.0;
-/// The maximum number of full-size blocks over all lanes.
+/// The maximum number of full-size blocks over all lanes (rows of blocks).
 const FULL_BLOCKS_MAX: usize = 18;
 /// The width of a block that is not drawn at full size.
 const COMPACT_WIDTH: f64 = 18.0;
@@ -30,7 +30,8 @@ const COMPACT_WIDTH: f64 = 18.0;
 /// A row of task blocks: one level of the queue, or the tasks that are blocked on I/O.
 struct Lane<'a> {
     title: String,
-    note: String,
+    /*>>subtitle*/ note: String,
+    /// The tasks, each with the key by which the queue sorts it.
     entries: Vec<&'a KeyedTask<'a>>,
     /// The number of tasks in the lane beyond those in `entries`.
     hidden: usize,
@@ -124,6 +125,7 @@ fn lanes<'a>(canvas: &Canvas, model: &'a Model) -> Vec<Lane<'a>> {
     let policy = &canvas.frame.view.queue_policy;
     let lane = |level: usize| {
         let is_last = level + 1 == count;
+        // `order.measure` is the unit of the queue's sort key. Only a multilevel queue has titled levels.
         let title = match model.level_label(level, count) {
             _ if model.order.measure != ScoreUnit::Level => String::new(),
             number if canvas.is_narrow() => number,
@@ -217,6 +219,7 @@ fn draw_blocks(
         } else {
             model.order.format_key(entry.task, entry.key)
         };
+        // The flag beside an I/O device is set while the task is still queued for it.
         let [long_label, value] = match lane.is_io.then(|| model.device(entry)) {
             None => [model.order.key_label(canvas.lang, &value), value],
             Some(None) => [canvas.fill(Text::QueueUntil, &[&value]), value],
@@ -407,6 +410,7 @@ fn draw_cpu(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
 /// tasks and their share of the processor.
 fn cpu_note(canvas: &Canvas, model: &Model) -> String {
     let order = model.order;
+    // `part` is the fraction of the worker's speed that each running task gets.
     let cpu_share = canvas.frame.worker(DRAWN_NODE).map_or(1.0, |worker| worker.part);
     match &model.running[..] {
         running @ [_, _, ..] if cpu_share < 1.0 => canvas.fill(
@@ -453,6 +457,7 @@ fn draw_time_slice(svg: &mut SvgBuilder, canvas: &Canvas, task: &TaskView, area:
 /// Draws an arrow from the CPU back to the queue if the last task to leave the CPU was preempted
 /// and is still waiting.
 fn draw_return_path(svg: &mut SvgBuilder, model: &Model, cpu: Area, queue: Area) {
+    // The last finished Gantt bar whose phase (`stretch`) is running, not I/O.
     let last = model
         .recent_bars
         .bars

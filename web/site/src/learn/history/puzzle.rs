@@ -1,9 +1,8 @@
-//! Puzzles in chapters: the reader's choices fill the placeholders of a history or run, and the
-//! checkers evaluate every combination.
+//! Puzzles in lessons: the reader's choices fill the placeholders of an operation history or a run, and the consistency checkers evaluate every combination.
 //!
 //! A puzzle is defined in `learn/puzzles/KEY.yaml`. The page contains the picture and verdict of
 //! every combination, and its script shows the chosen one. [`switchyard::exercise::puzzle`]
-//! provides the completion codes.
+//! provides the completion codes, which prove that a reader has solved it.
 
 use super::case::{CaseSpec, CheckedCase};
 use crate::learn::element::escape_xml;
@@ -20,10 +19,12 @@ use switchyard_picture::text::Lang;
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct PuzzleSpec {
+    /// The instructions for the reader.
     task: LocalisedText,
     hint: LocalisedText,
     history: String,
     choices: Vec<Choice>,
+    /// The goals, each with its condition (`when`) and its description (`say`).
     goals: Vec<Goal>,
 }
 
@@ -39,6 +40,7 @@ struct Choice {
 /// One combination of options and its evaluation.
 struct Attempt {
     chosen: Vec<u8>,
+    /// The resulting history or run, with the checkers' findings.
     case: CheckedCase,
     /// Whether each goal is met.
     met: Vec<bool>,
