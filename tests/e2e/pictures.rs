@@ -32,10 +32,10 @@ fn description(scenario: Scenario, at: Time) -> Result<String> {
     Ok((picture.describe)(&player.frame(), Lang::En).join(" "))
 }
 
-async fn wait_for_picture(page: &Page, subject: &str) -> Result<()> {
+async fn wait_for_picture(page: &Page, picture_key: &str) -> Result<()> {
     let drawn = "return document.querySelectorAll(`.picture[data-subject=${arguments[0]}] svg *`).length > 15";
-    page.wait_for(subject, async || {
-        Ok(page.evaluate::<bool>(drawn, vec![json!(subject)]).await?.then_some(()))
+    page.wait_for(picture_key, async || {
+        Ok(page.evaluate::<bool>(drawn, vec![json!(picture_key)]).await?.then_some(()))
     })
     .await
 }

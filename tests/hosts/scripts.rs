@@ -1,4 +1,4 @@
-//! Scripted policies: equal runs and equal errors on both hosts.
+//! Scripted policies: equal runs and equal errors on both hosts, native and wasm. A script's `Role` is the kind of policy that it implements.
 
 use std::fmt::Write as _;
 use switchyard::clock::Time;
@@ -55,6 +55,7 @@ fn scenario_with_script(role: Role, source: &str) -> Scenario {
 /// which it stopped the run.
 fn script_error(role: Role, source: &str) -> String {
     let mut session = Session::new(scenario_with_script(role, source)).expect("it is sound");
+    // Only compile errors matter here, not the script's adjustable parameters (sliders).
     if let Err(fault) = compile_sliders(role, &Script::new(source)) {
         return fault.to_string();
     }
@@ -88,7 +89,7 @@ fn stateful_random_scripts_give_the_same_trace_after_rewinding() {
 
 /// Both hosts compare with one file, written natively with `BLESS=1`.
 #[wasm_bindgen_test(unsupported = test)]
-fn a_mistake_stops_the_run_at_the_same_event_and_names_its_line() {
+fn a_script_error_stops_the_run_at_the_same_event_and_names_its_line() {
     let queue = FAULTY_STATEMENTS.map(|line| (Role::Queue, "key(task, now)", "0", line));
     let balance =
         [r#""w9""#, "nodes[7]"].map(|line| (Role::Balance, "pick(task, nodes)", "nodes[0]", line));

@@ -54,7 +54,7 @@ impl SweepPlan {
         race::loads_between(self.load_min, self.load_max, self.points)
     }
 
-    /// Returns the job that sweeps `config` once for each lane in `choices`.
+    /// Returns the job that sweeps `config` once for each lane (a set of policies to compare) in `choices`.
     ///
     /// # Errors
     /// Returns an error if the range or the number of points is invalid.
@@ -63,6 +63,7 @@ impl SweepPlan {
             scenario: Box::new(config.scenario),
             additions: config.additions,
             settings: lane_settings(choices),
+            // A load is called ρ (rho) in queueing theory.
             rhos: self.loads()?,
             seeds: self.seeds,
         })
@@ -197,6 +198,7 @@ pub async fn parse_file(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -
         WorkerMessage::Failed(error) => {
             drop(reject.call1(&JsValue::NULL, &error.to_string().into()))
         }
+        // `Tried` reports one trial of a search for a minimal setting.
         WorkerMessage::Ready
         | WorkerMessage::Progress(..)
         | WorkerMessage::Tried(..)
@@ -225,16 +227,16 @@ mod tests {
         let job = plan.job(scenario.clone().into(), &[choice.clone(), choice]).unwrap();
         let WorkerJob::Sweep { settings: expected_settings, .. } = &job else { panic!("no sweep") };
         let expected_settings = expected_settings.clone();
-        let WorkerJob::Sweep { scenario: decoded, settings, rhos, seeds, .. } =
+        let WorkerJob::Sweep { scenario: decoded, settings, rhos: loads, seeds, .. } =
             from_text(&serde_json::to_string(&job).unwrap()).unwrap()
         else {
             panic!("no sweep")
         };
         assert_eq!(&*decoded, &scenario);
-        assert_eq!(&rhos, &vec![0.2, 0.4]);
+        assert_eq!(&loads, &vec![0.2, 0.4]);
         assert_eq!(seeds, 1);
         assert_eq!(settings, expected_settings);
-        let mut sweep = race::Sweep::new(&decoded, &settings, rhos, seeds).unwrap();
+        let mut sweep = race::Sweep::new(&decoded, &settings, loads, seeds).unwrap();
         while !sweep.advance(u64::MAX).unwrap() {}
         let text = serde_json::to_string(&WorkerMessage::Progress(0.25, sweep.curves())).unwrap();
         match from_text(&text).unwrap() {

@@ -1,4 +1,4 @@
-//! The overview of a cluster: nodes, zones, pools, requests, workloads and pending pods.
+//! The overview of a Kubernetes cluster: nodes, zones, pools, requests, workloads and pending pods.
 
 use super::node;
 use super::pod::Controller;
@@ -70,6 +70,7 @@ impl Snapshot {
     /// Returns a summary of the cluster's nodes, workloads and resource usage.
     pub fn overview(&self) -> Overview {
         let cluster = self.cluster();
+        // `next_pod` is the pod that a workload would create next.
         let scalable = self
             .workloads
             .iter()
@@ -113,6 +114,7 @@ impl Snapshot {
         let mut groups = Vec::<PendingPodGroup>::new();
         let mut group_indices = BTreeMap::new();
         for pod in self.pods.iter().filter(|pod| pod.is_unscheduled()) {
+            // A pod has a `hold_reason` if it is held back before it reaches the scheduler's filters.
             let index = *group_indices
                 .entry((pod.template, pod.hold_reason.as_ref().map(|hold| &hold.text)))
                 .or_insert(groups.len());

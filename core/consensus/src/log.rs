@@ -78,7 +78,9 @@ pub struct Log<C> {
     base_index: Index,
     base_term: Term,
     last_index: Index,
+    /// The runs, each with the index of its first entry.
     runs: Vec<(Index, Run<C>)>,
+    /// The terms, each with the index of its first entry.
     terms: Vec<(Index, Term)>,
     memberships: Vec<(Index, Membership)>,
 }

@@ -82,6 +82,7 @@ impl Axis {
             let x = self.x(tick);
             let label = time_format.rounded_tick_label(tick, (first, last));
             let half_width = font.width(&label) / 2.0;
+            // `canvas.label` draws the text only if its place is free, and returns whether it did.
             if x - half_width >= next_free_x
                 && label != previous_label
                 && canvas.label(&[(x, y + 13.0)], font, Colour::Soft, &label)

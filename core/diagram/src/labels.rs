@@ -1,4 +1,4 @@
-//! Text labels for operations, shared by bars and captions so that both name an operation alike.
+//! Text labels for the operations of a client history, shared by the diagram's bars and captions so that both name an operation alike.
 
 use crate::Language;
 use crate::time_format::TimeFormat;
@@ -108,6 +108,7 @@ impl<'h> OperationLabels<'h> {
         let operation = self.operation(index);
         let answer = operation.answer();
         let argument = match &operation.action {
+            // `Take` is a dequeue or a pop.
             Action::Read | Action::Take | Action::Len => {
                 return answer.map_or("…".to_owned(), Value::to_string);
             }

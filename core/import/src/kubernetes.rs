@@ -105,7 +105,7 @@ impl Context {
     }
 }
 
-/// A service with the namespace, kind and name of the workload that it comes from.
+/// A service (the simulator's group of identical containers) with the namespace, kind and name of the workload that it comes from.
 struct NamespacedService {
     converted: ConvertedService,
     key: ObjectKey,
@@ -149,6 +149,7 @@ fn read_documents(name: &str, mut documents: Vec<Node>) -> Result<Imported, Read
             rest.push(object);
         }
     }
+    // A file without nodes describes only part of a cluster.
     cx.admission.is_partial = nodes.is_empty();
     let mut services = read_workloads(&rest, &mut cx)?;
     if services.is_empty() {
@@ -175,6 +176,7 @@ fn read_workloads(
     cx: &mut Context,
 ) -> Result<Vec<NamespacedService>, ReadError> {
     let cluster = live_cluster::group_by_owner(objects)?;
+    // Roots are objects that no controller in the file owns. Orphans are pods whose owner is not in the file.
     let mut namespaces = BTreeSet::new();
     for (object, _) in cluster.roots.iter().filter(|(object, _)| live_cluster::makes_pods(object)) {
         namespaces.insert(object.namespace().map_err(|error| object.locate_error(error))?);
@@ -205,7 +207,8 @@ fn read_workloads(
                 bare_pods.push(object.name()?);
             }
             for mut converted in workloads {
-                source::check_rendered(&converted.service, object.node.mark)?;
+                let source_position = object.node.mark;
+                source::check_rendered(&converted.service, source_position)?;
                 live_cluster::place_existing_pods(&mut converted, object, pods, cx)?;
                 services.push(NamespacedService { converted, key: object.key()? });
             }
@@ -302,7 +305,7 @@ fn unique_name(name: &str, key: &ObjectKey, taken: &mut BTreeSet<String>) -> Str
     names.find(|name| taken.insert(name.clone())).expect("numbers do not end")
 }
 
-fn finish(
+/*>>build_scenario*/ fn finish(
     name: &str,
     mut services: Vec<ServiceSpec>,
     mut nodes: Vec<NodeSpec>,

@@ -18,10 +18,10 @@ const WEIGHTS: [[u64; 4]; Step::KIND_COUNT] = [
     [0, 0, 0, 4],   // read
     [0, 0, 0, 2],   // restart
     [0, 0, 4, 12],  // deliver
-    [2, 8, 12, 16], // exchange
+    [2, 8, 12, 16], // exchange: deliver a message and its reply
     [0, 0, 0, 3],   // duplicate
     [0, 0, 0, 1],   // drop
-    [0, 0, 3, 8],   // talk
+    [0, 0, 3, 8],   // talk: deliver the messages within a group of replicas
 ];
 
 /// Takes up to `length` random steps from `replicas`, and returns them as soon as `condition`
@@ -45,8 +45,8 @@ pub(super) fn random_walk(
         let mut messages: Vec<_> = replicas.deliverable_messages().collect();
         // Most bugs need an exchange of messages to continue, so prefer the latest messages.
         if rng.below(10) < prefer_recent_tenths {
-            let latest = messages.iter().map(|(serial, _)| *serial).max().unwrap_or_default();
-            messages.retain(|(serial, _)| latest - serial < replicas.replica_set().len());
+            let latest = messages.iter().map(|(send_index, _)| *send_index).max().unwrap_or_default();
+            messages.retain(|(send_index, _)| latest - send_index < replicas.replica_set().len());
             enabled.retain(|step| !matches!(step, Step::Deliver(target) | Step::Duplicate(target) if messages.iter().all(|(_, message)| message != target)));
         }
         for (_, message) in messages {
@@ -70,11 +70,11 @@ pub(super) fn choose_weighted_step<'a>(
 ) -> Option<&'a Step> {
     let mut counts = [0; Step::KIND_COUNT];
     enabled.iter().for_each(|step| counts[step.kind_index()] += 1);
-    let weight = |verb: usize| if counts[verb] > 0 { weights[verb] } else { 0 };
+    let weight = |kind: usize| if counts[kind] > 0 { weights[kind] } else { 0 };
     let mut ticket = rng.below((0..Step::KIND_COUNT).map(weight).sum::<u64>().max(1));
-    let verb = (0..Step::KIND_COUNT)
-        .find(|verb| ticket.checked_sub(weight(*verb)).map(|rest| ticket = rest).is_none())?;
-    enabled.iter().filter(|step| step.kind_index() == verb).nth(rng.below(counts[verb]) as usize)
+    let kind = (0..Step::KIND_COUNT)
+        .find(|kind| ticket.checked_sub(weight(*kind)).map(|rest| ticket = rest).is_none())?;
+    enabled.iter().filter(|step| step.kind_index() == kind).nth(rng.below(counts[kind]) as usize)
 }
 
 /// Replays `steps` until `condition` holds. Returns the resulting replicas and the number of steps

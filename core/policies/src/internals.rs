@@ -1,4 +1,4 @@
-//! The formulas and the state of single policies, for textbook exercises and pictures.
+//! The formulas and the state of single policies, for textbook exercises and visualisations. `admit` is admission control, `detect` failure detection, `guard` client-side protection against overload, and `heal` self-healing.
 //!
 //! The crate `switchyard` does not re-export this module, so its items may change in any release.
 

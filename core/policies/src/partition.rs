@@ -13,6 +13,7 @@
 //! its number; when one leaves `ranges`, the neighbour with the smaller range takes over its range.
 //! Weights and splitting by load are not modelled.
 
+// The expected share of keys that move when the node count changes.
 pub mod moved;
 
 use crate::balance::circle::ring_fraction;
@@ -49,6 +50,7 @@ pub enum Partitioner {
 pub struct ShardLayout {
     partitioner: Partitioner,
     shards: u32,
+    /// The number of ring points (virtual nodes) per member.
     points: u32,
     seed: u64,
     /// The member nodes, in the order of their buckets or ranges.

@@ -6,9 +6,7 @@
 //! alongside the other keys. There is no `Deref`, because a coercion to `&Scenario` would silently
 //! drop the additions.
 //!
-//! Three released keys accept new forms: `calls`, `service` and the `by` of a scale-up. Their old
-//! fields then hold the closest value that their types can represent (the first call, the mean and
-//! 255 %), so that the [`Scenario`] alone is still valid.
+//! Three released keys accept new forms: a workload source's `calls` (downstream calls) and `service` (service time), and the `by` (step size) of a scale-up. Their old fields then hold the closest value that their types can represent (the first call, the mean and 255 %), so that the [`Scenario`] alone is still valid.
 
 pub(crate) mod added_keys;
 mod field_names;
@@ -29,9 +27,7 @@ use switchyard_base::yaml::parse_trusted;
 
 /// The complete contents of a scenario file.
 ///
-/// A source has keys in both `scenario.workload` and `additions.workload`. [`Self::sources`],
-/// [`Self::push_source`], [`Self::remove_source`] and [`Self::edit_source`] keep the two lists in
-/// step. If a source is removed or moved without its additions, [`Self::check`] refuses the result.
+/// A source (a generator of tasks) has keys in both `scenario.workload` and `additions.workload`. [`Self::sources`], [`Self::push_source`], [`Self::remove_source`] and [`Self::edit_source`] keep the two lists in step. If a source is removed or moved without its additions, [`Self::check`] refuses the result.
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_scenario as scenario; }
@@ -130,7 +126,7 @@ impl RunConfig {
     /// consistent.
     pub fn new(scenario: Scenario, additions: Additions) -> Self {
         let mut config = Self { scenario, additions };
-        // Joining would hide the mistake from `check`.
+        // Joining makes each source the owner of the additions at its index. If they already have another owner, that would hide the mismatch from `check`.
         if config.additions.check_owners(&config.scenario).is_ok() {
             config.join_sources();
         }
@@ -187,7 +183,7 @@ impl Additions {
         &mut self.workload[source]
     }
 
-    /// Returns the service name and the class of each source that has `served_by`.
+    /// Returns the service name and the task class of each source whose tasks run in a service's containers (`served_by`).
     #[doc(hidden)]
     pub fn served_classes<'a>(
         &'a self,

@@ -4,6 +4,7 @@
 use super::{Answer, JsonInput, Problem, Solver};
 use serde_json::Value;
 
+/// Each kind of exercise, with its solver.
 pub(super) const KINDS: &[(&str, Solver)] = &[
     ("history/check", |case| solve("history/check", case)),
     ("history/session", |case| solve("history/session", case)),
@@ -18,6 +19,7 @@ pub(super) const KINDS: &[(&str, Solver)] = &[
 ];
 
 fn solve(kind: &str, case: &JsonInput) -> Result<Answer, Problem> {
+    // The callback observes which fields of the case are read, so that unused ones can be reported.
     match switchyard_history::cases::solve_observed(kind, case.value(), &|object, key| {
         case.field_reads().record(object, key)
     }) {

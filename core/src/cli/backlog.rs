@@ -47,6 +47,7 @@ pub fn check_offered_load(scenario: &Scenario) -> anyhow::Result<()> {
     Ok(())
 }
 
+/// Returns the limit, which leaves extra room for the tasks that the input lists explicitly.
 fn waiting_max() -> u64 {
     memory::limit().0 / WAITING_TASK_BYTES + memory::listed_task_count()
 }
@@ -57,6 +58,7 @@ fn waiting_max() -> u64 {
 pub fn check_waiting_tasks(world: &World) -> anyhow::Result<()> {
     let task_counts = world.tally();
     let limit = waiting_max();
+    // A task is `submitting` from when it is sent until the scheduler records it.
     ensure!(
         task_counts.submitting + task_counts.waiting <= limit,
         "at {} more than {limit} tasks wait, since they arrive faster than they end: {}",

@@ -1,6 +1,7 @@
 //! Monitoring: a run exported to Prometheus, Grafana and OpenTelemetry.
 
 pub mod dashboard;
+// The Prometheus metric families.
 mod families;
 mod history;
 mod live;
@@ -102,10 +103,10 @@ impl Monitor {
     pub fn new(
         options: &Options,
         scenario: &Scenario,
-        source: &str,
+        scenario_source: &str,
         world: &World,
     ) -> Result<Self> {
-        let info_labels = families::info_labels(scenario, source);
+        let info_labels = families::info_labels(scenario, scenario_source);
         let serve = |address| {
             MetricsServer::serve(address, options, families::scrape_text(&info_labels, world))
         };
@@ -149,8 +150,8 @@ impl Monitor {
             .for_each(|live| live.publish(families::scrape_text(&self.info_labels, world)));
     }
 
-    pub fn write_history(&self, epoch: u64, out: &mut impl Write) -> io::Result<()> {
-        self.history.as_ref().map_or(Ok(()), |history| history.write(&self.info_labels, epoch, out))
+    pub fn write_history(&self, start_micros: u64, out: &mut impl Write) -> io::Result<()> {
+        self.history.as_ref().map_or(Ok(()), |history| history.write(&self.info_labels, start_micros, out))
     }
 
     /// Blocks for the `--linger` time, so that the final values can still be scraped.

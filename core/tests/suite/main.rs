@@ -14,15 +14,18 @@ mod capacity;
 mod check_cli;
 mod cli;
 mod cluster_cli;
+// Programming exercises.
 mod coding;
 mod control_metrics_cli;
 mod conventions_cli;
 mod custom_policies;
+// Correct and incorrect solutions of the exercises.
 mod solutions;
 mod database_edits_cli;
 mod file_kinds_cli;
 mod csv_injection;
 mod lms_exports_cli;
+// Grading of randomly generated classes of students.
 mod random_classes_cli;
 mod grade_cli;
 mod input_cli;
@@ -30,11 +33,13 @@ mod lab_cli;
 mod manual;
 mod metrics_cli;
 mod node_cli;
+// Warnings about a scenario.
 mod notes_cli;
 mod output_cli;
 mod package;
 mod percentiles_cli;
 mod pipes_cli;
+// Compatibility with earlier releases.
 mod released;
 mod resilience;
 mod schema;
@@ -47,6 +52,7 @@ mod store_page;
 mod sweep_cli;
 mod teaching_cli;
 mod test_cli;
+// Compared settings that leave work undone.
 mod shortfalls;
 
 #[cfg(target_arch = "wasm32")]

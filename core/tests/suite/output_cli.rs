@@ -48,7 +48,7 @@ fn folder_with_inputs(name: &str) -> TestFolder {
     for subfolder in ["class", "compose"] {
         fs::create_dir_all(folder.0.join(subfolder)).unwrap();
     }
-    for (released, copy) in [
+    for (fixture, copy) in [
         ("2/sweeps/shop.yaml", "shop.yaml"),
         ("2/databases/sweep.db", "runs.db"),
         ("2/experiments/store-quorum.yaml", "store.yaml"),
@@ -62,7 +62,7 @@ fn folder_with_inputs(name: &str) -> TestFolder {
         ("4/teaching/responses.xlsx", "responses.xlsx"),
     ] {
         fs::copy(
-            format!("{}/../tests/released/{released}", env!("CARGO_MANIFEST_DIR")),
+            format!("{}/../tests/released/{fixture}", env!("CARGO_MANIFEST_DIR")),
             folder.0.join(copy),
         )
         .unwrap();

@@ -1,4 +1,4 @@
-//! `switchyard homework` and `switchyard class`.
+//! Tests of `switchyard homework`, which generates exercise sheets, and `switchyard class`, which checks students' completion codes.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]

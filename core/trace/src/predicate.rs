@@ -88,6 +88,7 @@ pub(crate) enum Condition {
     Compare(Quantity, Comparison, Quantity),
     Node(Name, NodeState),
     Task(Name, TaskState),
+    /// One of the latest events is of this category.
     On(EventCategory),
 }
 
@@ -96,9 +97,13 @@ pub(crate) enum Condition {
 pub(crate) enum Quantity {
     Number(f64),
     Time,
+    /// The number of events so far.
     Events,
+    /// The length of the central queue.
     Queue,
+    /// The number of nodes in a group, optionally only those in a given state.
     Count(NodeGroup, Option<NodeState>),
+    /// A numeric property of the named node, such as `queue of w3`.
     Gauge(NodeGauge, Name),
     Metric(Name),
 }
@@ -158,7 +163,7 @@ impl Predicate {
         self.check_names(names)
     }
 
-    /// Returns whether the predicate is true for `facts`, where `latest_events` are the categories
+    /// Returns whether the predicate is true for `facts` (the run's current state), where `latest_events` are the categories
     /// of the latest events. A comparison or state test on something that does not exist, such as
     /// an unknown node, is false.
     pub fn holds(&self, facts: &(impl Facts + ?Sized), latest_events: EventCategories) -> bool {

@@ -28,8 +28,8 @@ pub struct Checks<'a> {
 
 impl<'a> Checks<'a> {
     /// Runs `checks` and prints the report. Returns whether all passed.
-    pub fn run(root: &'a Path, is_all: bool, checks: impl FnOnce(&mut Self) -> Result<()>) -> bool {
-        let mut this = Self { root, is_full_run: is_all, report: Report::begin() };
+    pub fn run(root: &'a Path, is_full_run: bool, checks: impl FnOnce(&mut Self) -> Result<()>) -> bool {
+        let mut this = Self { root, is_full_run, report: Report::begin() };
         if let Err(error) = checks(&mut this) {
             this.report.fail("the run", &error);
         }

@@ -1,5 +1,4 @@
-//! The pager of a long history or trace. A page is a time window; the worker chooses them so that
-//! each fills a picture.
+//! The pager of a long operation history or trace. A page is a time window; the background web worker chooses them so that each fills the diagram.
 
 use crate::controls::{format_count, icon_button};
 use switchyard_diagram::Language;
@@ -7,6 +6,7 @@ use switchyard_text::translate;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Event, Html, TargetCast, html};
 
+/// The start and end of a time window.
 type Window = (i64, i64);
 
 /// The pages and the displayed time window. After a zoom, or around a violation, the window is not
@@ -72,7 +72,7 @@ impl<'p> Pager<'p> {
     }
 
     /// Renders the page number field and the two buttons. The buttons come last, one Shift+Tab from
-    /// the picture.
+    /// the diagram.
     pub fn view(self, language: Language, show: &Callback<Window>) -> Html {
         let (first, last) = self.page_numbers();
         let total = format_count(self.pages.len() as u64);

@@ -38,6 +38,7 @@ const GROUPS: [&[(&str, &str)]; 4] = [
 pub fn menu_dialog(scene: &Scene) -> Html {
     let ui = &scene.ui;
     let theme = scene.fill(Text::Theme, &[scene.translate(ui.theme.label())]);
+    // Each of these is the current layout with one display setting toggled.
     let auto_slowdown = Layout { auto_slowdown: !ui.layout.auto_slowdown, ..ui.layout };
     let cluster_first =
         Layout { prefers_cluster_view: !ui.layout.prefers_cluster_view, ..ui.layout };

@@ -25,8 +25,7 @@ pub(super) struct Props {
     pub seq: Seq,
 }
 
-/// The most recently computed funnel, keyed by the session's revision and the decision's sequence
-/// number.
+/// The most recently computed funnel, keyed by the session's revision (which changes when the trace is rewritten) and the decision's sequence number.
 type CachedFunnel = Option<((u64, Seq), Rc<FunnelView>)>;
 
 /// Renders the funnel of a decision. Renders nothing if the decision did not use filters and
@@ -93,6 +92,7 @@ fn stages(scene: &Scene, funnel: &FunnelView) -> Html {
     };
     let format_rejected =
         |count: u32| if count == 0 { String::new() } else { format!("−{count}") };
+    // Each stage is one filter. `out` counts the nodes that it ruled out, and `left` those that remain.
     let remaining = funnel.stages.last().map_or(node_count, |stage| stage.left);
     let chosen = u32::from(funnel.chosen.is_some());
     html! {

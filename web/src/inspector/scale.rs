@@ -90,6 +90,7 @@ impl Component for Scale {
         };
         let count = workers.to_string();
         let open = self.open;
+        // `DraftInput` keeps re-rendering from resetting the slider while the user moves it.
         html! {
             <section class="scale" data-testid="scale">
                 <h3>{ scene.translate(Text::ScaleTitle) }</h3>

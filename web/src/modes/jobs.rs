@@ -1,8 +1,7 @@
 //! The job table for textbook CPU scheduling problems. Each keystroke updates a Gantt chart with
 //! waiting times, and a comparison of the same jobs under the other disciplines.
 //!
-//! The view replaces the stage and the panels. The page's run is the run of these jobs under the
-//! chosen discipline, so links and exports work as for any other run.
+//! The view replaces the animated diagram of the cluster and its panels. The page's run is the run of these jobs under the chosen discipline, so links and exports work as for any other run.
 
 mod chart;
 mod grid;
@@ -141,6 +140,7 @@ fn action_buttons(scene: &Scene, jobs: &JobTable) -> Html {
     let button = |key: &'static str, label: Text, command: Command| {
         html! { <button class="plain boxed" data-testid={key} onclick={scene.command_callback(command)}>{ scene.translate(label) }</button> }
     };
+    // Practice begins with seed 1 and without I/O.
     html! {
         <div class="jobs-files">
             { button("jobs-link", Text::JobsLink, Command::Share) }

@@ -1,5 +1,4 @@
-//! Presentation mode. The stage fills the screen below a caption that is large enough for a lecture
-//! hall, and a presenter's remote moves between cues (points at which playback pauses).
+//! Presentation mode. The stage (the animated view of the run) fills the screen below a caption that is large enough for a lecture hall, and a presenter's remote moves between cues (points at which playback pauses).
 //!
 //! Before an outcome is shown, the caption poses it as a question, which remains until the run has
 //! answered it. Both question and answer depend only on the simulated time.
@@ -56,6 +55,8 @@ pub fn present(scene: &Scene, present: Presentation) -> Html {
         |StageCaption { text, detail }| html! { <><p data-testid="said">{ text }</p><p data-testid="said-more">{ detail }</p></> },
     );
     let view = &scene.frame.view;
+    // `protocol_frames` has one frame for each consensus protocol that the scenario compares.
+    let has_task_classes = !view.classes.is_empty();
     html! {
         <>
             <Stylesheet text={STYLESHEET} />
@@ -63,7 +64,7 @@ pub fn present(scene: &Scene, present: Presentation) -> Html {
                 <div class="said" aria-live="polite">{ caption_html }</div>
                 <section class="stage" id="stage" data-testid="stage" aria-label={scene.translate(Text::Stage)} tabindex="-1">
                     if has_picture { { picture(scene) } } else if scene.frame.protocol_frames.is_empty() { { cluster_diagram(scene) } } else { { replica_rings(scene) } }
-                    if !has_picture && view.control.is_empty() && !view.classes.is_empty() && view.workers.len() < FEW_WORKERS {
+                    if !has_picture && view.control.is_empty() && has_task_classes && view.workers.len() < FEW_WORKERS {
                         // In a small run without a control plane, the schedule is the main point of
                         // interest.
                         <div class="chart-wide" ~style={format!("zoom:{}", format_decimal(browser::window_width() / CHART_WIDTH, 3))}><Gantt ..scene.clone() /></div>
@@ -82,6 +83,7 @@ fn stage_caption(scene: &Scene) -> Option<StageCaption> {
     let frame = &scene.frame;
     let cue =
         frame.cues.as_ref().and_then(|cues| cues.latest_at(frame.view.now)).map(|cue| &cue.topic);
+    // A stop is a breakpoint: a condition on which playback pauses.
     match cue {
         _ if !scene.ui.shows_picture(frame) => Some(cue_caption(scene)),
         Some(CueTopic::NextTaskQuestion(_) | CueTopic::StopQuestion(_) | CueTopic::StopHit(..))
@@ -219,12 +221,14 @@ fn decision_caption(scene: &Scene, event: &Event) -> StageCaption {
 }
 
 /// Renders the footer with the time, the run's progress and the buttons.
+/// The knob among them is a control that varies one parameter of the scenario.
 fn footer(scene: &Scene) -> Html {
     let frame = &scene.frame;
     let end_micros = frame.timeline_end.0.max(1) as f64;
     let percent = |at: Time| (at.0 as f64 / end_micros * 100.0).clamp(0.0, 100.0);
+    let next_event_seq = frame.view.next;
     // Hide future markers, which would give answers away.
-    let past = frame.timeline.marks().partition_point(|marker| marker.seq < frame.view.next);
+    let past = frame.timeline.marks().partition_point(|marker| marker.seq < next_event_seq);
     let now = frame.view.now;
     let leaders = frame
         .timeline

@@ -1,5 +1,4 @@
-//! Draws thousands of messages as small discs on a canvas over the worker map, with one call per
-//! animation frame.
+//! Draws thousands of messages as small discs on a canvas over the worker map (the heat map of a large cluster), with one call per animation frame.
 
 use super::draw_batch::{self, DrawBatch};
 use super::style::MessageStyle;
@@ -17,6 +16,7 @@ pub(super) struct MessageCanvas {
     /// The visible area of the worker map.
     pub viewport: Rect,
     context: CanvasRenderingContext2d,
+    /// The `[radius, colour, filled, opacity]` of each `MessageStyle`.
     styles: Array,
     batch: DrawBatch,
     /// Whether the canvas is blank.

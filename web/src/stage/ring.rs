@@ -100,6 +100,7 @@ fn centre_summary(scene: &Scene) -> Html {
     let Some([term, status, committed]) = centre_label(&scene.frame, scene.ui.lang) else {
         return html! {};
     };
+    // A `data-about` token identifies what an element shows.
     html! { <><strong data-about={CONSENSUS_TERM_TOKEN}>{ term }</strong><span>{ status }</span><span>{ committed }</span></> }
 }
 
@@ -108,11 +109,14 @@ struct Props {
     model: ControlNodeModel,
     index: usize,
     count: usize,
+    /// The protocol's own words for terms and roles.
     vocabulary: Vocabulary,
+    /// Whether the user has selected this node.
     chosen: bool,
     is_tab_stop: bool,
-    /// Whether this node's state differs in the compared branch.
+    /// Whether this node's state differs in the branch (alternative timeline) that the run is compared with.
     differs: bool,
+    /// The diagram that this ring is in, when several are shown side by side.
     side: StageSide,
     emit: Callback<Command>,
 }
@@ -120,7 +124,7 @@ struct Props {
 /// One node of the ring.
 #[component]
 fn Glyph(props: &Props) -> Html {
-    let Props { model, index, count, vocabulary, chosen, is_tab_stop, differs, side: stage, emit } =
+    let Props { model, index, count, vocabulary, chosen, is_tab_stop, differs, side: diagram_side, emit } =
         props;
     let [x, y] = ring_position(*index, *count);
     let id = model.id;
@@ -137,7 +141,7 @@ fn Glyph(props: &Props) -> Html {
         <button class={classes!("seat", side, model.shape_class(), health, term_css_class(model.term), model.leased.then_some("leased"), chosen.then_some("chosen"), differs.then_some("differs"))}
             ~style={format!("left:{}%;top:{}%", numbers::format_decimal(x, 2), numbers::format_decimal(y, 2))}
             data-site={format!("control-{}", id.0)} data-testid={format!("control-{}", model.name)} data-role={model.shape_class()}
-            data-health={health} data-term={model.term_label.clone()} id={stage.element_id(&format!("at-control-{}", id.0))} data-member="" data-about={data_about_token(subject)}
+            data-health={health} data-term={model.term_label.clone()} id={diagram_side.element_id(&format!("at-control-{}", id.0))} data-member="" data-about={data_about_token(subject)}
             tabindex={roving_focus::tabindex(*is_tab_stop)} onfocus={on_focus} aria-pressed={chosen.to_string()} onclick={inspect_on_click(emit, subject)}>
             <svg viewBox="0 0 80 80" aria-hidden="true">
                 <circle class="rim" cx="40" cy="40" r="36" />

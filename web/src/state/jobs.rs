@@ -1,4 +1,4 @@
-//! The table of jobs as it was typed, and the requests that change it.
+//! The table of jobs of a textbook CPU scheduling problem as it was typed, and the requests that change it.
 
 use super::practice::{Practice, PracticeRequest};
 use switchyard::clock::Duration;
@@ -57,7 +57,7 @@ impl SettingField {
 pub enum JobsRequest {
     /// Shows the table: with the jobs that run, or with an example.
     Open,
-    /// Shows the run of the jobs on the stage.
+    /// Closes the table and shows the animated run of its jobs.
     Close,
     /// Sets the text of the cell at the given row and column.
     SetCell(usize, Column, String),
@@ -215,6 +215,7 @@ impl JobTable {
 
     fn begin_practice(&mut self, seed: u32, has_io: bool) {
         self.rows = practice::generate_table(seed, has_io, self.method);
+        // The correct Gantt chart, divided into the time slots that the student fills in.
         let slots = self
             .job_set()
             .0

@@ -31,7 +31,7 @@ pub enum PresentRequest {
     Begin,
     /// Leaves presentation mode.
     End,
-    /// Moves to the next or previous cue.
+    /// Moves to the next or previous cue, a point of the run at which playback pauses.
     Cue(Direction),
     /// Switches between the dark and the projector theme.
     ToggleDark,

@@ -8,16 +8,18 @@ use yew::{Html, html};
 
 /// Renders the button for the suggestion, if there is one.
 pub fn next_button(scene: &Scene) -> Html {
+    // The knob is offered only with the scenario's topic-specific visualisation (picture).
     let knob = scene
         .knob_comparison
         .knob()
         .filter(|(knob, _)| !knob.is_numeric && scene.ui.shows_picture(&scene.frame));
-    let choice = knob.and_then(|(knob, chosen)| {
+    let choice = knob.and_then(|(knob, selected_index)| {
         let was_tried = |index: &usize| {
             scene.ui.knob.as_ref().is_some_and(|state| state.tried_outcomes.contains_key(index))
         };
+        // `knob.chosen` is the index of the scenario's original value.
         let index = (0..knob.choices.len())
-            .find(|index| ![chosen, knob.chosen].contains(index) && !was_tried(index))?;
+            .find(|index| ![selected_index, knob.chosen].contains(index) && !was_tried(index))?;
         Some((
             scene.fill(Text::NextChoice, &[knob.choices[index].short_label()]),
             Command::SetKnob(index),

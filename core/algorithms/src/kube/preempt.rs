@@ -60,6 +60,7 @@ impl Scheduler {
         budgets: &[DisruptionBudget],
     ) -> Option<Preemption> {
         let cluster = self.cluster();
+        // A scheduling attempt holds the filters for one pod.
         let attempt = Attempt::new(cluster, template);
         if let Some((node, _)) = cluster.nodes().find(|(node, _)| attempt.admits(*node)) {
             return Some(Preemption { node, victims: Vec::new(), violations: 0 });
@@ -188,6 +189,7 @@ impl BudgetMatcher<'_> {
 /// A scratch copy of one node's state, on which pods are tentatively removed and added back.
 struct Trial<'a> {
     cluster: &'a Cluster,
+    /// The filters for the incoming pod.
     attempt: Attempt<'a>,
     template: TemplateId,
     node: NodeId,

@@ -21,9 +21,11 @@ impl<'a> RemedySearch<'a> {
             let is_per_node = |key: &String| key == node::HOSTNAME_LABEL;
             let copy_would_reject =
                 verdict.rejections.iter().any(|rejection| match &rejection.reason {
+                    // Topology spread, the pod's anti-affinity, or that of other pods.
                     Reason::Skew { key, .. }
                     | Reason::Refused { key, .. }
                     | Reason::RefusedByOthers { key, .. } => !is_per_node(key),
+                    // Unmet pod affinity, or a missing topology label.
                     Reason::NotMet { .. } | Reason::NoTopology { .. } => true,
                     Reason::Untolerated { key, .. } => {
                         !node::is_condition_taint(&node::taint(key, Effect::NoSchedule))
@@ -36,6 +38,7 @@ impl<'a> RemedySearch<'a> {
             !copy_would_reject
                 && seen.insert((node::zone(node), node::pool(node), &node.allocatable))
         };
+        // A model is a node to copy: its ID, and the resources needed on the copy.
         let mut models: Vec<_> = self
             .verdicts
             .iter()
@@ -50,7 +53,6 @@ impl<'a> RemedySearch<'a> {
         // Nodes that are large enough come first; ties are ordered by CPU, then by memory in units
         // of 4 MiB, which fits in 32 bits.
         order::sort_by_key(&mut models, |model| {
-            // A model is a node's ID and the resources needed on its copy.
             let size = |resource| node::allocatable(snapshot.node(model.0), resource) as u64;
             (u64::from(is_too_small(model)) << 63 | size(CPU), (size(MEMORY) >> 22) as u32)
         });
@@ -72,6 +74,7 @@ impl<'a> RemedySearch<'a> {
         } else {
             format!("{} ({})", model_node.name, labels.join(", "))
         };
+        // `TouchesNothing` tells the user that no other pod is affected.
         let effect = if sizes.is_empty() { Phrase::TouchesNothing } else { Phrase::NodeNeeds };
         Some(Remedy {
             change: change.with(&[&description]),
@@ -91,6 +94,7 @@ impl<'a> RemedySearch<'a> {
             .daemons(node)
             .chain([self.pod])
             .flat_map(|pod| self.snapshot.cluster().requests(pod.template));
+        // Ports and volumes are modelled as resources too, but are not physical.
         for (name, requested) in requests.filter(|(name, _)| is_physical(name)) {
             needed
                 .entry(name.to_owned())

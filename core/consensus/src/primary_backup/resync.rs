@@ -6,8 +6,7 @@
 use super::{Message, PrimaryBackup};
 use crate::{Outbox, Value};
 
-/// The number of pings without a message from the primary after which a backup asks for the state.
-/// They span two leases, which is long enough for the view service to replace a failed primary.
+/// The number of a backup's periodic pings to the view service, without a message from the primary, after which it asks for the state. They span two leases, which is long enough for the view service to replace a failed primary.
 const SILENT_PINGS_MAX: u8 = 8;
 
 /// The time for which a backup has not heard from its primary, counted in pings.
@@ -37,6 +36,7 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
 
     pub(super) fn ask_for_state(&self, out: &mut Outbox<Self>) {
         if let Some(primary) = self.durable.view.primary {
+            // `Stale` tells the primary that this backup's state is out of date.
             out.send(primary, Message::Stale { view: self.durable.view.number });
         }
     }

@@ -7,6 +7,7 @@ use switchyard_base::ids::ReplicaId;
 
 impl<C: Value, S: Value> Serve for Vr<C, S> {
     fn replicate(&mut self, entries: Entries<C>, out: &mut Outbox<Self>) {
+        // `numbers` holds the replica's durable counters, such as its view number.
         let view = self.numbers.view;
         let first = self.log.last_index().next();
         let commit = self.log.commit_index();
@@ -34,6 +35,7 @@ impl<C: Value, S: Value> Serve for Vr<C, S> {
 
     fn compact(&mut self, index: Index, state: S, out: &mut Outbox<Self>) {
         if let Some(edit) = self.log.compact(index, state) {
+            // `Why` is the reason for a decision, recorded to explain the run.
             out.record_reason(Why::Compacted { op: index });
             self.persist_log(edit, out);
         }
@@ -46,7 +48,8 @@ impl<C: Value, S: Value> Serve for Vr<C, S> {
 
 impl<C: Value, S: Value> Vr<C, S> {
     fn append(&mut self, entries: Entries<C>, out: &mut Outbox<Self>) {
-        if self.params.disk {
+        let keeps_log_on_disk = self.params.disk;
+if keeps_log_on_disk {
             self.persist_log(Edit::Append(entries.clone()), out);
         }
         self.log.append(entries);
@@ -63,6 +66,7 @@ impl<C: Value, S: Value> Vr<C, S> {
         if view < self.numbers.view {
             return false;
         }
+        // The primary is alive, so restart the timer that detects its failure.
         self.params.common.set_timeout(Timer::Failure, out);
         if !self.is_normal_in(view) {
             // The view change may have replaced what is not committed. The old log stays until the

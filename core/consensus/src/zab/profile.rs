@@ -9,29 +9,39 @@ use switchyard_base::ids::ReplicaId;
 
 /// The human-readable description of Zab.
 pub const PROFILE: Profile = Profile {
+    // Epochs are numbered from 1.
     numbering: Numbering::FromOne,
+    // Zab's column in the table that compares the protocols.
     rosetta: [
+        // Its words for a term, the leader, the other roles and a log position.
         "epoch",
         "leader",
         "follower",
         "zxid",
+        // The election messages, who may lead, and what a failover does with uncommitted entries.
         "Vote, FollowerInfo, NewEpoch",
         "any node; the most advanced is elected",
         "the best history is taken whole",
+        // The replication messages, and its words for "committed".
         "Propose, Ack, Commit",
         "delivered up to",
+        // Messages, round trips and each replica's disk writes per command.
         "3 (n − 1)",
         "1, to a majority",
         "1",
+        // Messages and disk writes for a new leader.
         "the votes, then 6 (n − 1)",
         "2",
     ],
+    // The labels of the three phases of a failover.
     failover: ["votes", "histories", "first write"],
+    // The invariants that are checked besides those common to all protocols.
     promises: &[Invariant::LogMatching, Invariant::PeriodOrder],
     mistakes: MISTAKES,
     reasons: REASONS,
 };
 
+// Each row has a variant, its key, the invariants that the bug can violate, and a question that describes it.
 mistakes! {
     EpochForgotten "epoch_forgotten" [ElectionSafety] "What if the promised epoch were not on disk?";
     ZxidOnly "zxid_only" [LeaderCompleteness, StateMachineSafety] "What if histories were compared by their last zxid alone?";
@@ -41,6 +51,7 @@ mistakes! {
     CommitAcked "commit_acked" [StateMachineSafety, LeaderCompleteness] "What if a joining follower were told to commit what it acknowledged?";
 }
 
+// Each row has a reason with its fields, its protocol-independent meaning, and its sentence. A vote that `binds` cannot be changed.
 reasons! { "ZabWhy":
     Looks { epoch: Term, zxid: Zxid } => Became(Role::PreCandidate, epoch),
         "{node} looks for a leader and votes for itself, with zxid {zxid}";

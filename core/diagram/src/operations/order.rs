@@ -1,5 +1,4 @@
-//! The order that the checker found, drawn as points on the operations' bars, and the object's
-//! value along that order, drawn as a coloured band.
+//! The order of operations that the consistency checker found, drawn as points on the operations' bars, and the object's value along that order, drawn as a coloured band.
 
 use super::JudgedHistory;
 use super::bars::changes_state;
@@ -13,8 +12,9 @@ pub(super) const NUMBER_HEIGHT: f64 = 17.0;
 
 /// The point at which an operation takes effect.
 pub(super) struct Point {
-    /// An index into the scene's bars.
+    /// An index into the bars of the scene, which is the visible part of the history.
     pub bar: usize,
+    /// The operation's position in the order, counted from 1.
     pub number: usize,
     pub x: f64,
     /// Whether the point's number fits next to the previous number in its row.
@@ -23,6 +23,7 @@ pub(super) struct Point {
 
 /// A segment of the band, during which the object has one value.
 pub(super) struct BandSegment {
+    /// The x coordinate at which the segment begins.
     pub from: f64,
     pub colour: Colour,
     /// The candidate labels, longest first: the state with its key, and without.
@@ -105,6 +106,7 @@ pub(super) fn value_band(
     let order =
         judged.verdict.order.iter().filter(|point| history.operations[point.operation].key == *key);
     let order: Option<Vec<_>> = order.map(|point| Some((point.operation, point.at?))).collect();
+    // A caveat is an assumption behind the verdict, or the reason why it is unknown.
     let has_violation_line =
         scene.violation_time.is_some_and(|violation_time| violation_time >= scene.window.0)
             && judged.verdict.caveat.is_none();
@@ -186,6 +188,7 @@ pub(super) fn draw_number(canvas: &mut Canvas, middle: (f64, f64), number: usize
     let area = Area::centred_at(middle, number_width(number), NUMBER_HEIGHT);
     canvas.rect(area, NUMBER_HEIGHT / 2.0, Style::fill(Colour::Text));
     canvas.centred_text(middle, NUMBER_FONT, Colour::Panel, &number.to_string());
+    // Keep later labels off the number.
     canvas.reserve(area);
 }
 

@@ -1,4 +1,4 @@
-//! Properties of every picture.
+//! Properties of every diagram of a recorded run. A judged recording includes the verdict of a consistency check, and a lane is one participant's timeline.
 
 use crate::samples::{self, Lcg, failure_estimates, read_and_judge};
 use crate::svg_helpers::{assert_valid_layout, elements_by_tag, parse, text_contents};
@@ -88,6 +88,7 @@ fn markup_in_names_and_values_stays_text() {
         text: Text::untranslated(markup),
         tone: Severity::Bad,
     });
+    // `promise` is the key of the violated property.
     recording.broken =
         Some(ViolatedProperty { promise: "p", at: 1, text: Text::untranslated(markup) });
     let judged = JudgedRecording::new(recording, None).unwrap();
@@ -217,6 +218,7 @@ fn disorderly_recordings_with_extreme_times_are_drawn_tidily() {
 
 #[test]
 fn point_of_no_return_is_where_failure_becomes_certain_or_rises_most() {
+    // Each number counts the failures among 40 continuations of a run, sampled from one point in time.
     let cases: [(&[u32], _); 5] = [
         (&[1, 40, 39, 40, 40], Some(3)),
         (&[40, 40], Some(0)),
@@ -224,8 +226,8 @@ fn point_of_no_return_is_where_failure_becomes_certain_or_rises_most() {
         (&[9, 9, 2], None),
         (&[], None),
     ];
-    for (hits, expected_index) in cases {
-        assert_eq!(point_of_no_return(&failure_estimates(hits)), expected_index, "{hits:?}");
+    for (failure_counts, expected_index) in cases {
+        assert_eq!(point_of_no_return(&failure_estimates(failure_counts)), expected_index, "{failure_counts:?}");
     }
     let drawing = draw_failure_probability(
         &failure_estimates(&[3, 40, 40]),
@@ -233,6 +235,7 @@ fn point_of_no_return_is_where_failure_becomes_certain_or_rises_most() {
         &Options::default(),
     );
     let expected = "From 20 ms, 40 of 40 futures go wrong. Just before: n1 crashes. This is the point of no return.";
+    // Stops are the keyboard-focusable parts of the drawing.
     assert_eq!(drawing.stops[1].sentence, expected);
     assert!(
         draw_failure_probability(&[], TimeScale::Steps, &Options::default())

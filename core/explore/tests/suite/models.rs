@@ -1,4 +1,4 @@
-//! Two-phase commit and Paxos.
+//! Tests of the model checker on its models of two-phase commit and Paxos.
 
 use crate::reference::states_by_depth;
 use std::collections::BTreeSet;
@@ -11,6 +11,7 @@ fn explore_fully<M: Model>(model: &M) -> Report<M::Step> {
     explore(model, &SearchLimits::default(), &mut |_| true)
 }
 
+/// Returns whether each property holds, or `None` where the search did not decide it.
 fn verdicts<S>(report: &Report<S>) -> Vec<Option<bool>> {
     report.findings.iter().map(|finding| finding.holds(report.complete)).collect()
 }
@@ -24,6 +25,7 @@ fn renamed(step: Step, names: &[u8]) -> Step {
     match step {
         Step::Prepare(manager) => Step::Prepare(name(manager)),
         Step::Refuse(manager) => Step::Refuse(name(manager)),
+        // The coordinator counts this resource manager's vote.
         Step::Count(manager) => Step::Count(name(manager)),
         Step::Learn(manager, decision) => Step::Learn(name(manager), decision),
         Step::Decide(_) => step,
@@ -39,6 +41,7 @@ fn counterexample<M: Describe<Step: Debug>>(model: &M) -> Vec<String> {
     for step in explore_fully(model).findings.remove(0).path.expect("a counterexample") {
         let mut steps = Vec::new();
         model.steps(&state, &mut steps);
+        // `tell` describes a step: its text (`words`), the acting node's index (`lane`), its messages, and that node's change of state (`becomes`).
         let step_texts: BTreeSet<_> =
             steps.iter().map(|step| model.tell(&state, step).words).collect();
         assert_eq!(step_texts.len(), steps.len(), "{step_texts:?}");
@@ -127,6 +130,7 @@ fn symmetry_leaves_one_state_of_each_orbit() {
     }
 }
 
+/// `hasty` injects a bug: the coordinator may commit as soon as it has one vote.
 #[test]
 fn a_hasty_coordinator_commits_what_a_manager_has_aborted() {
     let lines = [

@@ -1,4 +1,4 @@
-//! The names of operations in files, and how each reads its argument.
+//! The names of operations in Jepsen-style history files, and how each reads its argument.
 
 use crate::{Access, Action, Value};
 
@@ -8,9 +8,11 @@ pub(crate) enum Verb {
     Read,
     Write,
     Delete,
+    /// Compare-and-set.
     Cas,
     Append,
     Add,
+    /// Dequeues or pops an element.
     Take,
     Remove,
     Contains,

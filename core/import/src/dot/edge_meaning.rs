@@ -27,13 +27,13 @@ const ARROWS_ATTRIBUTE: &str = "arrows";
 /// Returns the meaning of the edges of `graph`, with an optional note that explains the choice to
 /// the user.
 pub(super) fn detect(graph: &Graph) -> Result<(EdgeMeaning, Option<Message>), ReadError> {
-    if let Some((value, mark)) = graph.attributes.get(ARROWS_ATTRIBUTE) {
+    if let Some((value, position)) = graph.attributes.get(ARROWS_ATTRIBUTE) {
         let word: String = value.to_lowercase().chars().filter(char::is_ascii_alphabetic).collect();
         return match word.as_str() {
             "dependson" => Ok((EdgeMeaning::DependsOn, None)),
             "runsbefore" => Ok((EdgeMeaning::RunsBefore, None)),
             _ => Err(ReadError::at(
-                *mark,
+                *position,
                 message!(
                     "{:?} where depends_on or runs_before was expected",
                     "这里是“{}”，应为 depends_on 或 runs_before",

@@ -37,7 +37,7 @@ impl<'a> Lexer<'a> {
     /// Returns the next token and its source position, or `None` at the end of the input.
     pub fn next(&mut self) -> Result<Option<(Token, SourcePosition)>, ReadError> {
         self.skip_trivia()?;
-        let mark = self.mark();
+        let position = self.mark();
         let rest = &self.text[self.offset..];
         let Some(first) = rest.chars().next() else { return Ok(None) };
         let token = match first {
@@ -46,9 +46,9 @@ impl<'a> Lexer<'a> {
             '{' | '}' | '[' | ']' | '=' | ';' | ',' | ':' | '+' => {
                 self.take(1, Token::Punctuation(first))
             }
-            '"' => self.quoted(mark)?,
-            '<' => self.html(mark)?,
-            first if first.is_ascii_digit() || first == '-' || first == '.' => self.number(mark)?,
+            '"' => self.quoted(position)?,
+            '<' => self.html(position)?,
+            first if first.is_ascii_digit() || first == '-' || first == '.' => self.number(position)?,
             first if is_letter(first) => {
                 let end =
                     rest.find(|c: char| !is_letter(c) && !c.is_ascii_digit()).unwrap_or(rest.len());
@@ -57,12 +57,12 @@ impl<'a> Lexer<'a> {
             }
             other => {
                 return Err(ReadError::at(
-                    mark,
+                    position,
                     message!("{other:?} has no meaning here", "“{other}”在这里没有意义"),
                 ));
             }
         };
-        Ok(Some((token, mark)))
+        Ok(Some((token, position)))
     }
 
     fn take(&mut self, length: usize, token: Token) -> Token {
@@ -87,7 +87,7 @@ impl<'a> Lexer<'a> {
         self.offset += length;
     }
 
-    fn mark(&self) -> SourcePosition {
+    /*>>position*/ fn mark(&self) -> SourcePosition {
         SourcePosition { line: self.line, column: self.column + 1 }
     }
 
@@ -114,7 +114,7 @@ impl<'a> Lexer<'a> {
         }
     }
 
-    fn quoted(&mut self, mark: SourcePosition) -> Result<Token, ReadError> {
+    fn quoted(&mut self, position: SourcePosition) -> Result<Token, ReadError> {
         let rest = &self.text[self.offset..];
         let mut text = String::new();
         let mut characters = rest.char_indices().skip(1);
@@ -130,10 +130,10 @@ impl<'a> Lexer<'a> {
                 other => text.push(other),
             }
         }
-        Err(ReadError::at(mark, phrase!("unterminated string", "这个引号中的文本没有结束")))
+        Err(ReadError::at(position, phrase!("unterminated string", "这个引号中的文本没有结束")))
     }
 
-    fn html(&mut self, mark: SourcePosition) -> Result<Token, ReadError> {
+    fn html(&mut self, position: SourcePosition) -> Result<Token, ReadError> {
         let rest = &self.text[self.offset..];
         let mut depth = 0_u32;
         for (offset, character) in rest.char_indices() {
@@ -147,10 +147,10 @@ impl<'a> Lexer<'a> {
                 return Ok(self.take(offset + 1, Token::Name { text, is_bare: false }));
             }
         }
-        Err(ReadError::at(mark, phrase!("unterminated HTML", "这段 HTML 没有结束")))
+        Err(ReadError::at(position, phrase!("unterminated HTML", "这段 HTML 没有结束")))
     }
 
-    fn number(&mut self, mark: SourcePosition) -> Result<Token, ReadError> {
+    fn number(&mut self, position: SourcePosition) -> Result<Token, ReadError> {
         let rest = &self.text[self.offset..];
         let sign = usize::from(rest.starts_with('-'));
         let end = rest[sign..]
@@ -164,7 +164,7 @@ impl<'a> Lexer<'a> {
                     .next()
                     .unwrap_or(text);
                 Err(ReadError::at(
-                    mark,
+                    position,
                     message!(
                         "{:?} is neither a name nor a number: put it in quotes",
                         "“{}”既不是名称也不是数：请加上引号",
@@ -177,7 +177,7 @@ impl<'a> Lexer<'a> {
                 Ok(self.take(end, Token::Name { text, is_bare: false }))
             }
             Err(_) => Err(ReadError::at(
-                mark,
+                position,
                 message!(
                     "{:?} is neither a name nor a number",
                     "“{}”既不是名称也不是数",

@@ -1,5 +1,4 @@
-//! A first pass over a table: its formats of numbers and dates, its epoch, and the program that
-//! printed it.
+//! A first pass over an imported table of jobs: its formats of numbers and dates, its epoch, and the program that printed it.
 
 use super::calendar::{self, Date, DateOrder, SECONDS_PER_DAY, SECONDS_PER_HOUR};
 use super::columns::Columns;
@@ -49,6 +48,7 @@ pub(super) struct TableConventions {
     pub may_have_serial_dates: bool,
     /// Whether the table is the job log of a recognised program.
     pub is_log: bool,
+    /// The Slurm-specific state, if Slurm printed the table.
     pub slurm: Option<SlurmTable>,
     /// The line of a row of units below the header.
     pub units_line: Option<u64>,
@@ -101,6 +101,7 @@ impl TableConventions {
         }
         let number_format =
             NumberFormat { date_order: seen.order(), ..seen.number_format(sheet.separator) };
+        // Decide whether one of the CPU burst columns is the total of the others.
         sheet.columns.resolve_total(&sheet.header, &first_rows, number_format);
         let arrival = sheet.columns.position_of("arrival").map(|(index, _)| index);
         let heading = arrival.map(|index| sheet.header[index].to_lowercase()).unwrap_or_default();
@@ -144,7 +145,7 @@ fn cell<'r>(row: &'r StringRecord, columns: &Columns, column: &str) -> Option<&'
 struct Observations {
     number_format: Option<NumberFormat>,
     /// The order of day and month, once a date has implied it.
-    order: Option<DateOrder>,
+    /*>>date_order*/ order: Option<DateOrder>,
     /// The day and month numbers of the first ambiguous date.
     day: Option<[i64; 2]>,
     /// Whether a later date differs from `day`.
@@ -260,7 +261,7 @@ impl Observations {
 
     /// Returns the order of day and month. If all dates are on one day, either order gives the same
     /// run.
-    fn order(&self) -> DateOrder {
+    /*>>date_order*/ fn order(&self) -> DateOrder {
         self.order.unwrap_or(if self.has_other_days {
             DateOrder::Unclear
         } else {

@@ -38,18 +38,20 @@ impl ThreatScenario {
             self.token_lifetime,
             Duration::from_millis(100)..=*DURATION_RANGE.end(),
         )?;
+        // `patience` is the time within which a submitted task must start.
         check_range("patience", self.patience, DURATION_RANGE)?;
         self.check_clients()?;
         check_range("script", self.script.len(), 0..=STEPS_MAX)?;
         for (index, step) in self.script.iter().enumerate() {
             check_range(&format!("script.{index}.at"), step.at, Duration::ZERO..=self.until)?;
-            let allowed_actors = match step.does {
+            let action = &step.does;
+let allowed_actors = match action {
                 Action::Crash => self.node_lanes(),
                 Action::Campaign => self.control_lanes(),
                 _ => self.client_lanes(),
             };
             self.check_name(&format!("script.{index}.who"), &step.who, allowed_actors)?;
-            self.check_action(&format!("script.{index}.does"), &step.does)?;
+            self.check_action(&format!("script.{index}.does"), action)?;
         }
         self.check_attacker()
     }
@@ -78,9 +80,11 @@ impl ThreatScenario {
         check_range("attacker.links", attacker.links.len(), 0..=LIST_MAX)?;
         for (index, link) in attacker.links.iter().enumerate() {
             self.check_ends(&format!("attacker.links.{index}.between"), &link.between)?;
-            check_range(&format!("attacker.links.{index}.can"), link.can.len(), 1..=4)?;
+            let capabilities = &link.can;
+            check_range(&format!("attacker.links.{index}.can"), capabilities.len(), 1..=4)?;
         }
         for (key, names, lanes) in [
+            // The participants that share a network with the attacker.
             ("neighbour_of", &attacker.neighbour_of, self.lanes()),
             ("stolen_tokens", &attacker.stolen_tokens, self.client_lanes()),
             ("stolen_keys", &attacker.stolen_keys, self.lanes()),
@@ -103,7 +107,8 @@ impl ThreatScenario {
                 attempts <= STEPS_MAX,
                 format!("expected at most {STEPS_MAX} attempts in all"),
             )?;
-            self.check_attack(&format!("{path}.tries"), &attempt.tries)?;
+            let attack = &attempt.tries;
+            self.check_attack(&format!("{path}.tries"), attack)?;
         }
         Ok(())
     }
@@ -127,6 +132,7 @@ impl ThreatScenario {
             Attack::VoteTwice(name) => {
                 self.check_name(&format!("{path}.vote_twice"), name, self.control_lanes())
             }
+            // This attack removes an entry from the victim's audit log.
             Attack::Erase { of: victim, entry } => {
                 self.check_name(&format!("{path}.erase.of"), victim, self.control_lanes())?;
                 check_range(&format!("{path}.erase.entry"), *entry, 1..=2 * STEPS_MAX as u32)
@@ -155,7 +161,7 @@ impl ThreatScenario {
         }
     }
 
-    fn check_ends(&self, path: &str, ends: &[String; 2]) -> CheckResult {
+    /*>>check_link_ends*/ fn check_ends(&self, path: &str, ends: &[String; 2]) -> CheckResult {
         let mut named = ends.iter().enumerate().filter(|(_, name)| *name != WILDCARD_NAME);
         named.try_for_each(|(end, name)| {
             self.check_name(&format!("{path}.{end}"), name, self.lanes())

@@ -1,6 +1,7 @@
-//! Helpers of the tests.
+//! Helpers for the tests of attack scenarios.
 
 mod attacks;
+// The attacker's knowledge under the Dolev-Yao rules.
 mod derivation;
 mod files;
 

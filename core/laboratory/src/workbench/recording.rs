@@ -1,5 +1,4 @@
-//! A run as a recording for the space-time diagram. Servers have lanes; an operation is a mark on
-//! the lane of its node.
+//! A Maelstrom-style test run as a recording for the space-time diagram. Each server has a lane (its timeline); an operation is a mark on the lane of its node.
 
 use super::journal::{Address, Delivery, SentMessage};
 use super::lost_value::LostValue;
@@ -36,6 +35,7 @@ impl Run {
             window_around(&operations, |(call, _)| self.history[*call].time / 1_000 <= focus.0);
         let mut recording = self.build_recording(kept_ids, kept_operations, reason);
         if kept_ids.len() < ids.len() || kept_operations.len() < operations.len() {
+            // Facts are general remarks shown with the diagram.
             recording.facts.push(text!(
                 "The recording is cut to {EVENTS_MAX} messages and {EVENTS_MAX} operations.",
                 "记录最多保留 {EVENTS_MAX} 条消息和 {EVENTS_MAX} 个操作，其余已略去。"
@@ -90,6 +90,7 @@ impl Run {
         recording.marks.sort_by_key(|mark| mark.at);
         recording.broken =
             reason.filter(|reason| reason.holds == Holds::No).map(|reason| ViolatedProperty {
+                // The key of the violated property.
                 promise: "workload",
                 at: reason.at.0 as i64,
                 text: Text::untranslated(format!("{}.", reason.sentence)),
@@ -218,5 +219,6 @@ fn operation_label(call: &Entry, outcome: Option<&Entry>) -> Text {
         }
         _ => String::new(),
     };
-    Text::untranslated(format!("{}{argument}{answer}", call.f))
+    let operation_name = &call.f;
+    Text::untranslated(format!("{operation_name}{argument}{answer}"))
 }

@@ -23,6 +23,7 @@ struct Exact;
 
 impl Predictor for Exact {
     fn predict(&self, _task: &TaskFeatures) -> Option<Duration> {
+        // Without a prediction, the simulator uses the true work.
         None
     }
 

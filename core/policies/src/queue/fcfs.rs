@@ -22,8 +22,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
 #[derive(Clone, Default)]
 struct Fcfs {
     waiting: VecDeque<Item>,
-    /// Invariant: tasks queued at or after this time are sorted by key, arrival and ID. Before it,
-    /// a requeued task may be behind younger tasks that were queued at the same instant.
+    /// Invariant: tasks queued at or after this time are sorted by key (the time at which they were queued), arrival and ID. Before it, a requeued task may be behind younger tasks that were queued at the same instant.
     ordered_from: Time,
 }
 
@@ -86,6 +85,7 @@ mod tests {
 
     #[test]
     fn tasks_run_in_the_order_of_arrival() {
+        // Each job is written as `arrival,work`.
         assert_eq!(gantt("fcfs", "0,24 0,3 0,3"), "P1 0-24 P2 24-27 P3 27-30");
         assert_eq!(gantt("fcfs", "4,2 0,3 1,1"), "P2 0-3 P3 3-4 P1 4-6");
     }

@@ -26,6 +26,7 @@ fn policies() -> Vec<String> {
 struct BusyMachine {
     queue: Box<dyn QueueDiscipline>,
     machine: Machine,
+    /// The tasks that are running on the machine.
     held: Vec<PlacedTask>,
     rng: Rng,
     now: Time,
@@ -63,6 +64,7 @@ impl BusyMachine {
     /// Starts tasks for as long as they fit.
     fn fill(&mut self) {
         loop {
+            // A discipline whose order depends on the machines and their running tasks "watches" them.
             if self.queue.watches() {
                 self.queue
                     .watch(self.now, &Cluster { machines: &[self.machine], held: &self.held });
@@ -120,6 +122,7 @@ fn decides() {
     for policy in policies() {
         for &size in queue_lengths() {
             let mut busy = BusyMachine::new(&policy, size);
+            // Valgrind counts only the instructions inside `counted`.
             counted(STEPS, &mut || busy.step());
             assert!(busy.queue.len() + busy.held.len() >= size as usize, "{policy}");
         }
@@ -130,6 +133,7 @@ fn decides() {
 /// selects this test by its name.
 #[test]
 fn no_cost_bends_upwards() {
+    // `window` is the number of waiting tasks that a policy must examine by definition.
     let rows: Vec<_> =
         policies().into_iter().map(|policy| MeasuredPolicy { policy, window: 1 }).collect();
     assert_cost_scales("queue", &rows, STEPS);

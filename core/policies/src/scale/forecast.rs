@@ -12,7 +12,9 @@ const FIT_SAMPLES: usize = 8;
 /// A load forecaster with its recent samples.
 #[derive(Clone, Debug)]
 pub struct Forecast {
+    /// The number of samples to look ahead.
     lead: usize,
+    /// The number of samples after which the load repeats.
     season: Option<usize>,
     /// The samples, oldest first. Invariant: at most `season + 1` of them, or [`FIT_SAMPLES`] if
     /// that is more.

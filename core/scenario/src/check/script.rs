@@ -1,5 +1,4 @@
-//! Checks of the scenario's script: every step must name nodes that exist at its time, and classes
-//! that the scenario has.
+//! Checks of the scenario's script (its timed inputs): every step must name nodes that exist at its time, and task classes that the scenario has.
 
 mod known_names;
 
@@ -28,11 +27,12 @@ pub(super) fn check(
     steps: &[Step],
     names: Vec<String>,
     controls: Vec<String>,
-    largest: &LargestNodes,
+    largest_nodes: &LargestNodes,
     regions: &Regions,
     tasks: usize,
 ) -> CheckResult {
     let classes = scenario.classes().into_iter().map(str::to_owned).collect();
+    // The prefixes of node names that are only determined at run time, such as those in pools.
     let prefixes = dynamic_prefixes(scenario);
     let specs = scenario.nodes.iter().flat_map(|spec| repeat_n(spec, spec.count.into())).collect();
     let mut roster = KnownNames {
@@ -70,6 +70,7 @@ pub(super) fn check(
     let mut tasks = tasks;
     let workers: BTreeSet<_> = roster.names.iter().cloned().collect_ordered();
     let is_worker = |name: &str| workers.contains(name) || has_prefix(name, &prefixes);
+    // The checker for the inputs that concern resilience, such as injected errors.
     let resilience = scenario.resilience_context(workers.len(), &is_worker);
     for (index, step) in order {
         match &step.input {
@@ -138,6 +139,7 @@ pub(super) fn check(
                 .map_err(|problem| problem.within("scale")),
             Input::Drain(name) => roster.check_worker("drain", name, step.at),
             Input::Uncordon(name) => roster.check_worker("uncordon", name, step.at),
+            // These inputs name no node: they act on all services (`Down`, `Up`), on election timers, on one message, or on the whole network.
             Input::Down(_)
             | Input::Up(_)
             | Input::SplitVote(_)
@@ -151,7 +153,7 @@ pub(super) fn check(
                 roster.check_slow(slow, step.at).map_err(|problem| problem.within("slow"))
             }
             Input::RemoveNode(name) => roster.remove(name, step.at),
-            Input::Submit(submit) => check_submit(submit, scenario, largest, regions, &mut tasks)
+            Input::Submit(submit) => check_submit(submit, scenario, largest_nodes, regions, &mut tasks)
                 .map_err(|problem| problem.within("submit")),
             Input::SetPlace(policy) => scenario
                 .policies
@@ -165,6 +167,7 @@ pub(super) fn check(
                 "cancel",
                 message!("there is no class {class:?}", "没有类别“{class}”"),
             )),
+            // `Stall` pauses a worker for a while. `Warn` makes it show signs of failure, and then crash.
             input @ (Input::Stall(condition) | Input::Warn(condition))
                 if roster.selector(&condition.node).is_some() =>
             {
@@ -240,7 +243,7 @@ fn check_impair(roster: &KnownNames, impair: &Impair, at: Time) -> CheckResult {
 fn check_submit(
     submit: &Submit,
     scenario: &Scenario,
-    largest: &LargestNodes,
+    largest_nodes: &LargestNodes,
     regions: &Regions,
     tasks: &mut usize,
 ) -> CheckResult {
@@ -268,5 +271,5 @@ fn check_submit(
     }
     let attributes = submit.declared_attributes();
     check_attributes(&attributes, regions)?;
-    largest.check(&attributes)
+    largest_nodes.check(&attributes)
 }

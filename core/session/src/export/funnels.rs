@@ -22,7 +22,8 @@ pub struct FunnelWriter {
     /// Decisions that may have a funnel and have not been written yet.
     unwritten: Vec<Event>,
     written_count: u64,
-    evicted_count: u64,
+    /// The number of decisions that the `World` discarded before they could be written.
+    /*>>discarded_count*/ evicted_count: u64,
 }
 
 /// The older name of [`FunnelWriter`].
@@ -121,6 +122,7 @@ fn write_funnel(
     }
     writeln!(out)?;
     write_stage(out, "nodes", funnel.looked_at, "")?;
+    // Each stage is one filter. `out` counts the nodes that it ruled out, and `left` those that remain.
     for stage in funnel.stages.iter().filter(|stage| stage.out > 0) {
         let is_rejected_by_stage = |candidate: &&FunnelNode| match &candidate.outcome {
             Outcome::Rejected(reasons) => {

@@ -1,4 +1,4 @@
-//! Undo and redo of the user's actions in a session.
+//! Undo and redo of the user's actions in a session: an interactive run whose branches are alternative timelines.
 //!
 //! Each undo entry is a `SessionSpec`: the timed inputs of each branch, and the user's position.
 //! Restoring one reuses the unchanged branches and rebuilds the others from branches that share
@@ -65,6 +65,7 @@ impl UndoHistory {
 /// The data from which a whole session can be reconstructed.
 #[derive(Clone)]
 pub(super) struct SessionSpec {
+    /// The run's ID. Each replacement of the scenario gets a new one.
     pub run: u32,
     pub config: Rc<RunConfig>,
     pub branches: Vec<BranchSpec>,
@@ -77,6 +78,7 @@ pub(super) struct SessionSpec {
 pub(super) struct BranchSpec {
     pub id: BranchId,
     pub name: Option<Rc<str>>,
+    /// The branch from which this one forked, and the time of the fork.
     pub parent: Option<(BranchId, Time)>,
     pub inputs: Vec<Step>,
     pub simulated_until: Time,
@@ -196,6 +198,7 @@ impl Session {
         }
         self.current = self.index_of(spec.current).unwrap_or(0);
         self.snapshot = self.branches[self.current].snapshot_at(spec.position);
+        // The branch that the current one is compared with may have been added or removed.
         self.refresh_comparison();
     }
 
@@ -207,6 +210,7 @@ impl Session {
         let nearest = same_run
             .chain(&self.branches)
             .max_by_key(|branch| branch.common_prefix_len(&branch_spec.inputs));
+        // A new revision signals that the trace has changed other than by appending.
         let revision = self.next_ids.next_revision();
         match nearest {
             Some(nearest) => {

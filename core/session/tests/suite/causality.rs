@@ -57,6 +57,7 @@ fn task_submitted_by_the_user_leads_back_to_the_user_input() {
     );
     let chain = chain(&session, started).unwrap();
     assert_eq!(chain.links.last().unwrap().seq, first);
+    // `Hand` means an input from the user.
     assert_eq!(chain.origin, Origin::Hand);
 }
 
@@ -68,11 +69,12 @@ fn an_election_leads_back_to_the_crash_of_the_leader() {
     let elected = find_event(
         &session,
         4,
-        |event| matches!(&event.kind, EventKind::Consensus { note } if matches!(**note, Why::BecameLeader { .. })),
+        |event| matches!(&event.kind, EventKind::Consensus { note: reason } if matches!(**reason, Why::BecameLeader { .. })),
     );
     let chain = chain(&session, elected).unwrap();
     assert_eq!(chain.links.last().unwrap().seq, crash);
     assert_eq!(chain.origin, Origin::Hand);
+    // `how` is the kind of causal link: here, a timer expired because messages stopped. `beside` is a contributing cause that the chain does not follow.
     let silence = chain.links.iter().find(|link| link.how == EdgeKind::Silence).unwrap();
     let (edge, last_received) = silence.beside.unwrap();
     assert_eq!(edge, EdgeKind::LastHeard);
@@ -95,6 +97,7 @@ fn a_lost_vote_leads_back_to_the_script() {
     for lost in session.trace().iter().filter(|event| is_lost(event)) {
         let chain = chain(&session, lost.seq).unwrap();
         assert_eq!(chain.origin, Origin::Script, "{}", lost.seq);
+        // An obstacle is an earlier event that prevented the delivery.
         assert_eq!(chain.links[0].how, EdgeKind::Obstacle);
         assert!(matches!(kinds(&session, &chain).last(), Some(EventKind::NetworkCut { .. })));
         assert!(matches!(chain.links[0].beside, Some((EdgeKind::Cause, _))));
@@ -105,7 +108,7 @@ fn a_lost_vote_leads_back_to_the_script() {
     let refused = find_event(
         &session,
         0,
-        |event| matches!(&event.kind, EventKind::Consensus { note } if matches!(**note, Why::Voted { granted: false, .. })),
+        |event| matches!(&event.kind, EventKind::Consensus { note: reason } if matches!(**reason, Why::Voted { granted: false, .. })),
     );
     assert_eq!(chain(&session, refused).unwrap().origin, Origin::Script);
 }
@@ -146,6 +149,7 @@ fn every_chain_goes_back_and_ends_at_an_origin() {
                 "{key} {}",
                 event.seq
             );
+            // `Forgotten` would mean that the earlier events are no longer retained.
             assert_ne!(chain.origin, Origin::Forgotten, "{key} {}: {chain:?}", event.seq);
             *origin_counts.entry(format!("{:?}", chain.origin)).or_insert(0) += 1;
             let last = session.trace().get(chain.links.last().unwrap().seq).unwrap();

@@ -177,7 +177,7 @@ pub(in super::super) fn rendezvous(case: &JsonInput) -> Result<Answer, Problem> 
     Ok(Answer::Record(vec![("picks", Answer::Verbatim(Value::Object(picks)))]))
 }
 
-fn number(number: usize) -> Answer {
+/*>>number_answer*/ fn number(number: usize) -> Answer {
     Answer::Number(number as f64)
 }
 

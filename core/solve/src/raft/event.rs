@@ -1,4 +1,4 @@
-//! The events that a case applies to its server.
+//! The events that a Raft exercise (a case) applies to its server.
 
 use super::{
     Message, RaftHarness, read_entries, read_index, read_replica, read_replicas, read_term,
@@ -22,8 +22,7 @@ impl RaftHarness {
         let kind = event.text("type")?;
         match kind {
             "ElectionTimeout" => {
-                // The minimum election timeout has also passed, after which a leader abandons a
-                // leadership transfer (Ongaro's dissertation, section 3.10).
+                // The minimum election timeout has also passed, after which a follower may grant votes again (leader stickiness ends) and a leader abandons a leadership transfer (Ongaro's dissertation, section 3.10).
                 self.fire_if_set(Timer::Stickiness);
                 self.fire_if_set(Timer::Transfer);
                 self.on_timer(Timer::Election);
@@ -34,6 +33,7 @@ impl RaftHarness {
                 self.fire_if_set(Timer::Transfer);
             }
             "ClientRequest" => {
+                // A stamp is a client session and serial number, for detecting retries. Exercises need none.
                 let proposal = Proposal { id: RequestId(0), stamp: Stamp::default(), command: () };
                 self.on_request(Request::Propose(proposal));
             }
@@ -51,6 +51,7 @@ impl RaftHarness {
             }
             "HeartbeatRoundAck" => {
                 let from = sender(event)?;
+                // The acknowledgement is for the last heartbeat round sent to this peer.
                 let round = self.rounds[from.index()];
                 let (_, match_index) = self.next_and_match_index(from);
                 let outcome = Appended::Accepted { match_index };

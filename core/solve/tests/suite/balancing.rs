@@ -37,6 +37,7 @@ impl Harness {
         let work = Duration::SECOND;
         let region = RegionId(0);
         let demand = Resources::default();
+        // The task is not a vertex of a dependency graph.
         let request = Request { task, work, key, region, demand, weight: 1, vertex: None };
         let now = Time::ZERO;
         let rng = &mut self.rng;
@@ -45,6 +46,7 @@ impl Harness {
             rng,
             distance: &|_, _| Duration::ZERO,
             kilometres: &|_, _| None,
+            // No explanation of the choice is collected.
             why: None,
         };
         self.balancer.pick(&mut cx, &request, nodes).unwrap().index()
@@ -114,15 +116,15 @@ fn consistent_hashing_moves_only_the_keys_of_the_changed_node() {
             // Ring points are random too: with 160 points, a node's share deviates by about 8
             // percent.
             let spread = if policy == "ketama" { 0.35 / f64::from(n) } else { 0.0 };
-            let leave = 1.0 / f64::from(n);
-            let join = 1.0 / f64::from(n + 1);
+            let expected_share_on_leave = 1.0 / f64::from(n);
+            let expected_share_on_join = 1.0 / f64::from(n + 1);
             assert!(
-                is_within_sampling_error(forced, leave, KEYS.into())
-                    || (forced - leave).abs() < spread,
+                is_within_sampling_error(forced, expected_share_on_leave, KEYS.into())
+                    || (forced - expected_share_on_leave).abs() < spread,
                 "{policy} {n}: {forced}"
             );
             assert!(
-                is_within_sampling_error(taken, join, KEYS.into()) || (taken - join).abs() < spread,
+                is_within_sampling_error(taken, expected_share_on_join, KEYS.into()) || (taken - expected_share_on_join).abs() < spread,
                 "{policy} {n}: {taken}"
             );
         }
@@ -160,7 +162,7 @@ fn ring_hash_and_maglev_move_few_extra_keys_but_modulo_moves_most() {
     assert_eq!(others, 0.0);
 }
 
-fn answer(kind: &str, case: &Value) -> Value {
+/*>>solve_balance_case*/ fn answer(kind: &str, case: &Value) -> Value {
     let answers = solve(&json!({"kind": format!("balance/{kind}"), "cases": [case]}).to_string());
     assert!(answers.all_solved, "{}", answers.text);
     serde_json::from_str::<Value>(&answers.text).unwrap()[0].take()

@@ -52,15 +52,20 @@ enum Format {
 
 #[derive(Serialize)]
 struct StoredRun {
+    /// The run's number in the database.
     run: i64,
     title: String,
     seed: String,
     version: String,
+    /// `unfinished`, `stopped` or `finished`.
     state: String,
+    /// The simulated time that the run reached.
     reached: Time,
     events: i64,
     tasks: i64,
+    /// The hash of the run's events.
     fingerprint: String,
+    /// Whether the scenario's expectations were met, or `None` if the run did not finish.
     claims_met: Option<bool>,
 }
 

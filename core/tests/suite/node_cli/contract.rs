@@ -72,8 +72,10 @@ fn replies(messages: Vec<Value>) -> Vec<Value> {
 struct Cluster {
     command: Command,
     nodes: [Option<Process>; 2],
+    /// The channel through which the node processes' output lines reach `output`.
     sender: Sender<Value>,
     output: Receiver<Value>,
+    /// The virtual time in microseconds.
     now: u64,
 }
 

@@ -58,7 +58,7 @@ fn good_canary_is_promoted_after_its_trial() {
 }
 
 #[test]
-fn a_replacement_serves_the_layer_of_the_worker_that_it_replaces() {
+fn a_replacement_serves_the_workload_of_the_worker_that_it_replaces() {
     let scenario = parse_scenario(
         "until: 20s\nnodes: [{count: 2}]\nworkload: [{tasks: [{work: 2s}], nodes: [w2]}]
 policies: {detect: fixed_timeout, heal: {replace: {after: 1s}}}\nscript: [{at: 1s, crash: w2}]",

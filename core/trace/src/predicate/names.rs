@@ -71,12 +71,14 @@ impl ValidNames<'_> {
                 phrase!("node", "节点"),
             ),
             Condition::Task(name, _) => self.check_task(name),
+            // `On` tests the category of an event, so it contains no name.
             Condition::On(_) => Ok(()),
         }
     }
 
     pub(super) fn check_quantity(&self, quantity: &Quantity) -> Result<(), ParseError> {
         match quantity {
+            // A gauge is a numeric property of the named node.
             Quantity::Gauge(gauge, name) => match gauge.node_group() {
                 NodeGroup::Workers => {
                     self.check_node(name, &self.workers, phrase!("worker", "工作节点"))

@@ -1,5 +1,4 @@
-//! The table of metrics that `expect` accepts, with the label and the unit under which each is
-//! printed.
+//! The table of metrics that a scenario's `expect` section accepts, with the label and the unit under which each is printed.
 
 use Unit::{Count, Money, Number, PerSecond, Seconds, Share};
 
@@ -9,7 +8,7 @@ use Unit::{Count, Money, Number, PerSecond, Seconds, Share};
 pub struct Metric {
     /// The key under which the metric was first released. `NAME` and `REASON` are placeholders, and
     /// `STAT` is `mean`, `p50`, `p90`, `p95`, `p99`, `p999` or `max`. A key that starts with `all`
-    /// also exists for each class, with `classes.NAME` instead of `all`.
+    /// also exists for each task class, with `classes.NAME` instead of `all`.
     pub key: &'static str,
     /// The English label of the metric.
     pub label: &'static str,

@@ -1,4 +1,4 @@
-//! The ledger's commands, their outcomes, and its records of tasks and nodes.
+//! The commands of the ledger (the scheduler's replicated state machine), their outcomes, and its records of tasks and nodes.
 
 use super::ContainerCommand;
 use crate::view::TaskStatus;
@@ -103,8 +103,7 @@ pub enum Command {
     Write {
         /// The time at which the client sent the write.
         sent: Time,
-        /// The one-character name of the write in a script, or `None` for a write of the probe
-        /// client.
+        /// The one-character name of the write in a scenario's script, or `None` for a write of the probe, a client that measures the control plane.
         letter: Option<char>,
     },
 }
@@ -119,6 +118,7 @@ impl Command {
             | Self::Requeue { .. }
             | Self::NodeDown { .. }
             | Self::NodeUp { .. } => true,
+            // `Displace` takes a container away from a lost node.
             Self::Container(
                 ContainerCommand::Displace { .. } | ContainerCommand::MoveShard { .. },
             ) => true,

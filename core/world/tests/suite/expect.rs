@@ -7,7 +7,7 @@ use switchyard_world::expect::{ExpectationResult, check_expectations};
 use switchyard_world::world::World;
 
 #[test]
-fn a_plain_name_works_alone_and_in_a_condition() {
+fn a_metric_name_works_alone_and_in_a_condition() {
     let text = "version: 1\nnodes: [{}]\nworkload: [{tasks: [{work: 1s}]}]
 expect: {tasks.completed: 1, tasks.completed above 0: true}";
     let scenario = Scenario::parse(text).unwrap();

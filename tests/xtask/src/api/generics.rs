@@ -75,6 +75,7 @@ impl Generics {
             angle_brackets(&parameters),
             self.predicates.join(", ")
         );
+        // A placeholder is a `_` in place of a name.
         (!has_placeholder(&header)).then_some(header)
     }
 }

@@ -1,3 +1,5 @@
+//! Tests of the system builder, which edits a scenario as tiers of services that call each other.
+
 use super::*;
 use crate::library;
 use crate::text::Lang;
@@ -11,6 +13,7 @@ fn apply_edit(config: &RunConfig, edit: &Edit) -> Result<RunConfig, library::Ope
     edit.apply(config.clone(), &TieredSystem::from_config(config.clone()))
 }
 
+/// Applies `edits` to a starter scenario. Template 0 is a single server, and 1 a shop with web, cache and database tiers.
 fn edited_template(template: usize, edits: &[Edit]) -> RunConfig {
     edits
         .iter()
@@ -34,14 +37,15 @@ fn edits_with_inverses(system: &TieredSystem) -> Vec<[Edit; 2]> {
         system
             .variables
             .iter()
-            .filter(|it| it.is_replicas)
+            .filter(|variable| variable.is_replicas)
             .take(1)
-            .map(|it| set(&it.path, (it.value + 1).to_string(), it.value.to_string())),
+            .map(|variable| set(&variable.path, (variable.value + 1).to_string(), variable.value.to_string())),
     );
     if let Some(node) = system.tiers.first().and_then(|tier| tier.first_replica.clone()) {
         let fault =
             Fault { kind: FaultKind::Slow(0.375), node, from: Time(1_234), to: Some(Time(2_345)) };
         let index = system.faults.iter().filter(|other| other.from <= fault.from).count();
+        // `Edit::Fault` holds the index of a fault to remove, and a fault to add.
         pairs.push([Edit::Fault(None, Some(fault)), Edit::Fault(Some(index), None)]);
     }
     if let Some(source) = scenario.workload.first() {
@@ -84,6 +88,7 @@ fn every_built_in_scenario_keeps_its_fingerprint_after_an_edit_and_its_opposite(
         let mut config = RunConfig::from(library::builtin(index).unwrap());
         config.scenario.summary.clear();
         let system = TieredSystem::from_config(config.clone());
+        // A wire is the line drawn for a call. Its ends are positions along two columns, from 0 to 1.
         assert!(
             layout_columns(&system)
                 .iter()
@@ -116,6 +121,7 @@ fn templates_have_a_control_for_everything_and_no_setting_without_effect() {
         let config = template.config("");
         let system = TieredSystem::from_config(config.clone());
         assert!(system.uneditable_paths.is_empty(), "{}", template.key);
+        // Notes warn of settings without effect. The goal is a latency target.
         assert_eq!(config.notes(), Vec::new(), "{}", template.key);
         assert!(system.goal.is_some(), "{}", template.key);
     }
@@ -169,7 +175,7 @@ fn the_bottleneck_is_the_tier_that_the_others_wait_for() {
 }
 
 #[test]
-fn every_shape_keeps_the_mean() {
+fn every_distribution_shape_keeps_the_mean() {
     let config = edited_template(0, &[]);
     let system = TieredSystem::from_config(config.clone());
     let shapes = [DistributionForm::service(&system, 0), DistributionForm::arrivals(&system, 0)]
@@ -214,6 +220,7 @@ fn a_call_that_skips_a_column_has_a_slot_in_it() {
         &[Edit::Calls(1, vec![Call::to("database")])],
     ));
     let columns = layout_columns(&system);
+    // `Passing` is the slot of a wire that only crosses the column, with its weight.
     assert_eq!(columns[1].slots, [Slot::Tier(1), Slot::Passing(0.2)]);
     assert_eq!(
         columns[2].wires.iter().map(|wire| wire.ends).collect::<Vec<_>>(),

@@ -6,7 +6,7 @@ use std::fmt::Write as _;
 use switchyard::clock::Time;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle, svg_number};
 
-/// Returns the part of `lane` between two times.
+/// Returns the part of `lane` (a row of the chart) between two times.
 pub fn bar_area(scale: Scale, lane: Area, (from, to): (Time, Time)) -> Area {
     let x = scale.x(from);
     Area { x, width: scale.x(to) - x, ..lane }

@@ -25,13 +25,16 @@ pub(crate) enum ColourSource {
 /// Returns the CSS classes that select the shape for a kind of message.
 pub(crate) fn shape_css_classes(kind: MessageKind) -> &'static str {
     match kind {
+        // `Order` gives a task to a worker, `Recall` takes it back, `Announce` names a new leader, and `Operate` is an operator's change request.
         MessageKind::Submit
         | MessageKind::Order
         | MessageKind::Recall
         | MessageKind::Resilience(ResilienceMessage::Cancel)
         | MessageKind::Announce
         | MessageKind::Operate => "request",
+        // A worker sends `Report` for a finished task, and `Returned` for a stopped one.
         MessageKind::Reply | MessageKind::Report | MessageKind::Returned => "reply",
+        // `Expired` is the notice that a client session has expired.
         MessageKind::Ack | MessageKind::Redirect | MessageKind::Expired => "reply small",
         MessageKind::Heartbeat | MessageKind::LeaderBeat | MessageKind::Resilience(_) => {
             "heartbeat"
@@ -46,6 +49,7 @@ pub(crate) fn shape_css_classes(kind: MessageKind) -> &'static str {
             "reply append small"
         }
         MessageKind::Protocol(name) => match name.purpose() {
+            // `Ask` requests support, for example to become leader, and `State` is a state transfer.
             MessagePurpose::Ask => "request vote",
             MessagePurpose::Vote => "reply vote",
             MessagePurpose::Beat => "heartbeat",

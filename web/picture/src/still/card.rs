@@ -20,8 +20,8 @@ pub fn draw_worker_card(
 ) {
     let Rect { x, y, width, height } = rect;
     let is_compact = height < 70.0;
-    let (health_class, _) = model.health_label();
-    let is_unavailable = matches!(health_class, "crashed" | "suspected");
+    let (health_css_class, _) = model.health_label();
+    let is_unavailable = matches!(health_css_class, "crashed" | "suspected");
     svg.rect([x, y, width, height], 12.0, Style::fill(Colour::Panel));
     if model.busy_percent > 0 {
         svg.rect(
@@ -67,8 +67,8 @@ pub fn draw_worker_card(
         Style::line(Colour::Line, 1.0)
     };
     svg.rect([x, y, width, height], 12.0, edge);
-    draw_header(svg, lang, model, health_class, rect);
-    let opacity = if health_class == "crashed" { 0.45 } else { 1.0 };
+    draw_header(svg, lang, model, health_css_class, rect);
+    let opacity = if health_css_class == "crashed" { 0.45 } else { 1.0 };
     let pad = if is_compact { 8.0 } else { 12.0 };
     let left = x + pad;
     let inner_width = width - 2.0 * pad;
@@ -139,7 +139,7 @@ fn draw_header(
     svg: &mut SvgBuilder,
     lang: Lang,
     model: &WorkerModel,
-    health_class: &str,
+    health_css_class: &str,
     rect: Rect,
 ) {
     let is_compact = rect.height < 70.0;
@@ -154,8 +154,8 @@ fn draw_header(
         - text_fit::plain_text_width(&name, 13.0)
         - if model.unreachable_label.is_some() { 26.0 } else { 8.0 };
     svg.text(left, baseline, TextStyle::new(13.0, Colour::Text).bold(), &name);
-    let is_unavailable = matches!(health_class, "crashed" | "suspected");
-    let sign = match health_class {
+    let is_unavailable = matches!(health_css_class, "crashed" | "suspected");
+    let sign = match health_css_class {
         "crashed" => "✕ ",
         "suspected" => "? ",
         _ => "",
@@ -184,7 +184,7 @@ pub fn draw_partition_mark(svg: &mut SvgBuilder, [x, y]: [f64; 2]) {
     svg.line([x - 2.0, y + 5.0, x + 2.0, y - 5.0], Style::line(Colour::Bad, 1.6));
 }
 
-/// Draws a progress bar for each running task.
+/// Draws a progress bar for each running task, in the colour of its task class.
 fn draw_progress_bars(
     svg: &mut SvgBuilder,
     model: &WorkerModel,
@@ -226,7 +226,7 @@ fn draw_progress_bars(
 }
 
 /// Draws the waiting and blocked tasks, and the free queue slots.
-fn queue_slots(
+/*>>draw_queue_slots*/ fn queue_slots(
     svg: &mut SvgBuilder,
     lang: Lang,
     model: &WorkerModel,
@@ -301,7 +301,7 @@ pub fn draw_waiting_task(
 }
 
 /// Draws a box for each container, styled by its service and status.
-fn container_boxes(
+/*>>draw_container_boxes*/ fn container_boxes(
     svg: &mut SvgBuilder,
     lang: Lang,
     model: &WorkerModel,
@@ -322,7 +322,7 @@ fn container_boxes(
 
 /// Draws one line per container with its name, followed by the number of containers that do not
 /// fit.
-fn container_list(
+/*>>draw_container_list*/ fn container_list(
     svg: &mut SvgBuilder,
     lang: Lang,
     model: &WorkerModel,

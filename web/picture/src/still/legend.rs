@@ -85,18 +85,28 @@ pub fn draw_message_symbol(
 #[derive(Clone, Debug, PartialEq)]
 pub enum Symbol {
     Class(u16),
+    /// A task that has waited long.
     LongWait(u16),
+    /// A message, and for a reply whether it grants the request.
     Message(MessageKind, Option<bool>),
     Term(u64),
+    /// A leader.
     Crown(u64),
     Candidate(u64),
+    /// An election timer or a lease.
     Timer(u64),
+    /// A hatched box, as for a crashed node.
     Hatched,
+    /// A cut network link.
     Cut,
+    /// A lost message.
     Lost,
+    /// A log entry that is not committed.
     Uncommitted(u64),
+    /// A log entry that has been applied.
     Applied(u64),
     Glyph(&'static str),
+    /// A line with its colour and dash pattern.
     Stroke(Colour, &'static str),
     BlockedOnIo(u16),
     Container(ContainerStatus),

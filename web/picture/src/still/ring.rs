@@ -141,6 +141,7 @@ pub fn draw_nodes(
 ) {
     let nodes = &frame.view.control;
     let count = nodes.len();
+    // The protocol's own words for terms and roles.
     let vocabulary = Vocabulary::from_view(&frame.view, lang);
     for (index, (node, (_, rect))) in nodes.iter().zip(node_rects(nodes, area)).enumerate() {
         let model = ControlNodeModel::new(node, nodes, vocabulary);
@@ -221,9 +222,9 @@ fn draw_node_icon(
         _ => svg.circle(40.0, 40.0, 29.0, body),
     }
     let foreground = if pale { Colour::Text } else { Colour::OnTerm };
-    for ballot in &model.ballots {
-        let [x, y] = vote_marker_position(ballot, index, count);
-        match ballot.kind {
+    for vote in &model.ballots {
+        let [x, y] = vote_marker_position(vote, index, count);
+        match vote.kind {
             "granted" => svg.circle(x, y, 4.2, Style::fill(foreground)),
             "refused" => {
                 svg.circle(x, y, 4.2, Style::line(foreground, 1.3));
@@ -309,7 +310,7 @@ fn draw_node_name(
     svg.text(x, y + 13.5, status_style, status);
 }
 
-/// Draws an unreplicated control plane as a single disc.
+/// Draws an unreplicated control plane as a single disc. It is labelled as the ledger (the scheduler's state machine), and shows the number of recorded tasks or ready containers.
 pub fn draw_unreplicated(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, rect: Rect) {
     let middle = rect.middle();
     let (count, label) = ring::control_plane_counter(&frame.view);

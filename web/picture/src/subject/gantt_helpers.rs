@@ -20,7 +20,7 @@ use switchyard::trace::{Event, EventKind};
 use switchyard::view::{Outcome, Span};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
-/// The maximum number of recent spans that are read.
+/// The maximum number of recent spans (the recorded intervals that become bars) that are read.
 const SPANS_LOOK_BACK: usize = 5_000;
 /// The maximum number of recent events that are read.
 const EVENTS_LOOK_BACK: usize = 400;
@@ -42,6 +42,7 @@ impl RecentBars {
     pub fn collect(frame: &Frame, nodes: usize, max_count: usize) -> Self {
         let session = frame.session();
         let view = &frame.view;
+        // `span.started` and `view.next` are event sequence numbers: of the span's start, and of the first event after the playhead.
         let started =
             &session.spans()[..session.spans().partition_point(|span| span.started < view.next)];
         let (older, recent) = started.split_at(started.len().saturating_sub(SPANS_LOOK_BACK));
@@ -81,7 +82,7 @@ impl RecentBars {
         (self.from, to.min(frame.view.until).max(Time(self.from.0 + 1)))
     }
 
-    /// Returns the rectangle of `bar` within `lane`, or `None` if it ends before the axis begins.
+    /// Returns the rectangle of `bar` within `lane` (a row of the chart), or `None` if it ends before the axis begins.
     pub fn area(&self, scale: Scale, bar: &Span, lane: Area) -> Option<Area> {
         let end = bar.end.unwrap_or(self.now);
         (end > scale.span.0).then(|| bar_area(scale, lane, (bar.start, end)))

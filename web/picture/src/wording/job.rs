@@ -6,7 +6,7 @@ use crate::numbers::format_duration;
 use crate::text::{Lang, Text, class_name};
 use switchyard::trace::JobEvent;
 
-/// Describes a batch job `event` that occurred at the site named `site_name`.
+/// Describes a batch job `event` that occurred at the site (such as a worker or a control node) named `site_name`.
 pub(super) fn describe_job_event(
     frame: &Frame,
     lang: Lang,
@@ -18,42 +18,46 @@ pub(super) fn describe_job_event(
     let scenario = session.scenario();
     let task_name = |task| frame.task_name(task);
     let spec = |job: u16| scenario.batch.as_ref()?.jobs.get(usize::from(job));
+    // Job and stage names are translated like the names of task classes.
     let name = |job| spec(job).map_or("", |job| class_name(lang, &scenario.title, &job.name));
     match event {
         JobEvent::StageBegan { job, stage: 0, tasks } => {
             fill(Text::EventJobArrived, &[&name(job), &tasks])
         }
         JobEvent::StageBegan { job, stage, tasks } => {
-            let class =
+            let stage_name =
                 spec(job).and_then(|job| job.stages.get(usize::from(stage))?.name.as_deref());
-            let stage = class.map_or((stage + 1).to_string(), |class| {
-                class_name(lang, &scenario.title, class).to_owned()
+            let stage = stage_name.map_or((stage + 1).to_string(), |stage_name| {
+                class_name(lang, &scenario.title, stage_name).to_owned()
             });
             fill(Text::EventStageBegan, &[&name(job), &stage, &tasks])
         }
         JobEvent::GangAdmitted { job, members } => {
             fill(Text::EventGangAdmitted, &[&name(job), &members])
         }
+        // The gang has reserved capacity for `held` of its `needed` members.
         JobEvent::GangHolding { job, held, needed } => {
             fill(Text::EventGangHolding, &[&name(job), &held, &needed])
         }
         JobEvent::GangStopped { job, members } => {
             fill(Text::EventGangStopped, &[&name(job), &members])
         }
+        // Tasks of other queues were preempted to give the job's queue its share.
         JobEvent::ShareReclaimed { job, tasks } => {
             fill(Text::EventShareReclaimed, &[&name(job), &tasks])
         }
-        JobEvent::WorkLost { task, lost, kept } if kept.is_zero() => {
+        JobEvent::WorkLost { task, lost, kept: checkpointed } if checkpointed.is_zero() => {
             fill(Text::EventWorkLost, &[&task_name(task), &format_duration(lost)])
         }
-        JobEvent::WorkLost { task, lost, kept } => fill(
+        JobEvent::WorkLost { task, lost, kept: checkpointed } => fill(
             Text::EventWorkKept,
-            &[&task_name(task), &format_duration(lost), &format_duration(kept)],
+            &[&task_name(task), &format_duration(lost), &format_duration(checkpointed)],
         ),
         JobEvent::InputFetching { task, shuffle, time } => fill(
             if shuffle { Text::EventShuffle } else { Text::EventBlockFetch },
             &[&task_name(task), &site_name, &format_duration(time)],
         ),
+        // A speculative copy of a slow task.
         JobEvent::CopyLaunched { task, progress } => {
             fill(Text::EventCopyLaunched, &[&task_name(task), &progress])
         }

@@ -38,6 +38,7 @@ pub fn fits_answer(cx: &ViewContext, fits: &CapacityReport) -> Html {
     let node = |node: &NamedCount| {
         meter(&node.name, node.count as f64, max_count as f64, node.count.to_string())
     };
+    // Stranded resources remain free once the nodes are full, but this pod cannot use them.
     let stranded = fits.stranded.iter().map(|group| {
         cx.card(
             "",
@@ -59,8 +60,8 @@ pub fn fits_answer(cx: &ViewContext, fits: &CapacityReport) -> Html {
                 { usage(cx) }
             </div>
             <div class="kube-first kube-stack">
-                if let Some(limit) = &fits.limit {
-                    <section><h3>{ cx.translate(Text::ClusterLimit) }</h3><ul class="kube-cards"><li>{ cx.translate_sentence(limit) }</li></ul></section>
+                if let Some(limiting_reason) = &fits.limit {
+                    <section><h3>{ cx.translate(Text::ClusterLimit) }</h3><ul class="kube-cards"><li>{ cx.translate_sentence(limiting_reason) }</li></ul></section>
                 }
                 if !fits.stranded.is_empty() {
                     <section><h3>{ cx.translate(Text::ClusterStranded) }</h3><ul class="kube-cards">{ for stranded }</ul></section>
@@ -72,6 +73,7 @@ pub fn fits_answer(cx: &ViewContext, fits: &CapacityReport) -> Html {
 
 pub fn repack_answer(cx: &ViewContext, repack: &Repack) -> Html {
     let mut nodes_by_cause: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    // The kept nodes are those that repacking cannot empty.
     for retained in &repack.kept {
         let name = retained.pod.as_ref().map_or_else(
             || retained.node.clone(),
@@ -129,6 +131,7 @@ fn usage(cx: &ViewContext) -> Html {
     }
 }
 
+/// Renders a labelled bar that is filled to `part` of `total`.
 fn meter(name: &str, part: f64, total: f64, label: String) -> Html {
     html! {
         <li>

@@ -1,4 +1,4 @@
-//! The user's selections in the cluster view, and the query built from them.
+//! The user's selections in the view that analyses a Kubernetes cluster, and the query built from them.
 
 use crate::background::cluster::ClusterQuestion;
 use switchyard::cluster::{Change, NameHandling, Overview};
@@ -21,9 +21,13 @@ spec:
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Tab {
+    /// Explains why a pod is pending.
     WhyPending,
+    /// Shows the effects of a change to the cluster.
     WhatIf,
+    /// Counts how many more pods fit.
     Fits,
+    /// Finds the nodes that can be emptied by moving their pods.
     Repack,
 }
 
@@ -38,6 +42,7 @@ pub const TABS: [(Tab, &str, Text); 4] = [
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum ChangeKind {
     Drain,
+    /// An outage of the selected nodes.
     Lose,
     Upgrade,
     Scale,
@@ -55,7 +60,7 @@ pub struct Choices {
     pub tab: Tab,
     /// A pending pod or a workload; empty in a cluster that has neither.
     pub pod: String,
-    /// Index of the remedy whose node is highlighted.
+    /// Index of the remedy (a suggested fix for the pending pod) whose node is highlighted.
     pub remedy: usize,
     pub change_kind: ChangeKind,
     /// A node, `zone=NAME` or `pool=NAME`.
@@ -66,6 +71,7 @@ pub struct Choices {
     /// The workload whose additional pods are counted. Empty selects the pod in `manifest`.
     pub fit_workload: String,
     pub manifest: String,
+    /// Whether names are anonymised when the cluster is shared.
     pub names: NameHandling,
     /// Number of rows that a long list currently shows.
     pub rows: usize,

@@ -47,7 +47,8 @@ fn family(name: &str) -> Option<PolicyFamily> {
 pub fn input_controls(scene: &Scene, active: &ActiveExercise) -> Html {
     let exercise = active.assignment.exercise();
     let used_count = active.inputs.len();
-    let has_begun = used_count > 0 || scene.frame.view.now > active.assignment.file().at;
+    let opening_time = active.assignment.file().at;
+let has_begun = used_count > 0 || scene.frame.view.now > opening_time;
     let starts_over = has_begun && active.starts_over_for_policy(scene.frame.at_end());
     let remaining = exercise.inputs_max.saturating_sub(used_count);
     let node = match selected(scene) {
@@ -55,9 +56,9 @@ pub fn input_controls(scene: &Scene, active: &ActiveExercise) -> Html {
         SelectedItem::Replica(id) => scene.frame.replica(id).map(|node| node.name.clone()),
         _ => None,
     };
-    let allowed = exercise.may.iter().map(String::as_str);
-    let wants_node = allowed.clone().any(|name| node_input(name).is_some());
-    let buttons = allowed.clone().filter(|name| family(name).is_none()).filter_map(|name| {
+    let allowed_input_kinds = exercise.may.iter().map(String::as_str);
+    let wants_node = allowed_input_kinds.clone().any(|name| node_input(name).is_some());
+    let buttons = allowed_input_kinds.clone().filter(|name| family(name).is_none()).filter_map(|name| {
         // In Paxos no leader is elected: a node whose timer runs out proposes.
         let is_proposal = name == "timeout" && scene.frame.picture_kind == PictureKind::Paxos;
         let text = scene.translate(if is_proposal { Text::ExercisePropose } else { allowed_input_label(name)? });
@@ -71,7 +72,7 @@ pub fn input_controls(scene: &Scene, active: &ActiveExercise) -> Html {
     });
     html! {
         <div class="deeds">
-            { for allowed.filter_map(family).map(|family| html! { <PolicyForm key={format!("{} {family:?}", active.assignment.name())} scene={scene.clone()} {family} {starts_over} /> }) }
+            { for allowed_input_kinds.filter_map(family).map(|family| html! { <PolicyForm key={format!("{} {family:?}", active.assignment.name())} scene={scene.clone()} {family} {starts_over} /> }) }
             <div class="verbs">if wants_node { { nodes(scene) } }{ for buttons }</div>
             if wants_node || exercise.inputs_max > 1 {
                 <h3>{ scene.fill(Text::ExerciseActionsLeft, &[&remaining.to_string(), &exercise.inputs_max.to_string()]) }</h3>
@@ -92,7 +93,7 @@ fn selected(scene: &Scene) -> SelectedItem {
 }
 
 /// Renders the selector for the node to act on. Clicking a node in the drawing has the same effect.
-fn nodes(scene: &Scene) -> Html {
+/*>>node_selector*/ fn nodes(scene: &Scene) -> Html {
     let view = &scene.frame.view;
     let selected = selected(scene);
     let replicas =
@@ -129,9 +130,9 @@ fn command_for_input_kind(
         (Some(_), None) => return Err(scene.translate(Text::ExerciseSelect).to_owned()),
         _ if name == "heal" => Input::Heal(All::All),
         _ => {
-            let halves = actions::find_action("halves")
+            let partition_in_half = actions::find_action("halves")
                 .map(|action| ActionContext::new(&scene.frame, &scene.ui).command(action));
-            return halves.unwrap_or_else(|| Err(String::new()));
+            return partition_in_half.unwrap_or_else(|| Err(String::new()));
         }
     };
     input_command(&scene.frame, scene.ui.lang, input)
@@ -193,6 +194,7 @@ impl Component for PolicyForm {
         let disabled = pending_input.is_none();
         let onclick = pending_input
             .map_or_else(Callback::noop, |input| scene.command_callback(Command::TryPolicy(input)));
+        // With `uses_pickers`, durations are chosen from a list instead of typed.
         html! {
             <div class="rule">
                 <PolicyChooser family={*family} {policy} lang={scene.ui.lang} prefix="task-" uses_pickers=true pinned={self.pinned.clone()} emit={cx.link().callback(|input| input)} />

@@ -15,7 +15,8 @@ pub fn broken_rule_notice(scene: &Scene) -> Html {
         .unwrap_or_default()
 }
 
-fn line(scene: &Scene, question: &str) -> Html {
+/// Renders the "What if ...?" `question` that describes the broken rule, with a link to the resulting safety violation, if any.
+/*>>notice_line*/ fn line(scene: &Scene, question: &str) -> Html {
     let view = &scene.frame.view;
     let violation_link = view.broken.zip(view.broken_at).and_then(|(violation, seq)| {
         let at = format_time(scene.frame.trace().get(seq)?.at);

@@ -1,4 +1,4 @@
-//! The tests of a code exercise, each with its value against its bound, and the hints.
+//! The tests of a code exercise, in which the student writes a policy as a script. Shows each test's measured value against its bound, and the hints.
 //!
 //! Tests run on request, not at every pause in typing: each runs all seeds to their end.
 
@@ -39,6 +39,7 @@ pub enum Msg {
 pub struct Tests {
     /// The test results for the running script. Empty until the tests have run.
     results: Vec<TestVerdict>,
+    /// The grader and its progress, while the tests run.
     running: Option<(Judge, GradingState)>,
     timer: Option<Timeout>,
 }
@@ -61,15 +62,16 @@ impl Component for Tests {
                 Some(Timeout::new(SETTLING_MS, move || link.send_message(Msg::ContinueTests)));
             return true;
         }
-        let Some((coding, script)) = exercise.assignment.coding().zip(script.as_ref()) else {
+        let Some((code_rules, script)) = exercise.assignment.coding().zip(script.as_ref()) else {
             return self.timer.take().is_some();
         };
         self.timer = Some(Timeout::new(0, move || link.send_message(Msg::ContinueTests)));
-        let (judge, judging) = self
+        // With an empty list of seeds, the judge uses those of the exercise.
+        let (judge, grading) = self
             .running
-            .get_or_insert_with(|| (Judge::new(coding, &[]), GradingState::new(script.clone())));
-        let Some(judged) = judge.advance(judging, STEPS_PER_SLICE) else { return false };
-        *self = Self { results: judged, ..Self::default() };
+            .get_or_insert_with(|| (Judge::new(code_rules, &[]), GradingState::new(script.clone())));
+        let Some(verdicts) = judge.advance(grading, STEPS_PER_SLICE) else { return false };
+        *self = Self { results: verdicts, ..Self::default() };
         if self.is_solved() {
             scene.send(Command::Script(ScriptRequest::Solved));
         }
@@ -88,7 +90,7 @@ impl Component for Tests {
     fn view(&self, cx: &Context<Self>) -> Html {
         let Props { scene, exercise, script } = cx.props();
         let file = exercise.assignment.file();
-        let title = match exercise.assignment.coding().map_or(0, |coding| coding.seeds().len()) {
+        let title = match exercise.assignment.coding().map_or(0, |code_rules| code_rules.seeds().len()) {
             1 => scene.translate(Text::CodeTestsOnce).to_owned(),
             seeds => scene.fill(Text::CodeTests, &[&seeds.to_string()]),
         };
@@ -113,7 +115,7 @@ impl Component for Tests {
 
 impl Tests {
     fn is_solved(&self) -> bool {
-        !self.results.is_empty() && self.results.iter().all(|judged| judged.passed)
+        !self.results.is_empty() && self.results.iter().all(|verdict| verdict.passed)
     }
 
     fn result(&self, scene: &Scene, script: &Script) -> Html {
@@ -147,8 +149,8 @@ impl Tests {
     }
 }
 
-fn test_row(scene: &Scene, test: &Test, judged: Option<&TestVerdict>) -> Html {
-    let (class, status_label) = match judged.map(|judged| judged.passed) {
+fn test_row(scene: &Scene, test: &Test, verdict: Option<&TestVerdict>) -> Html {
+    let (class, status_label) = match verdict.map(|verdict| verdict.passed) {
         None => ("open", Text::GoalPending),
         Some(true) => ("reached", Text::GoalReached),
         Some(false) => ("missed", Text::GoalMissed),
@@ -157,11 +159,11 @@ fn test_row(scene: &Scene, test: &Test, judged: Option<&TestVerdict>) -> Html {
     html! {
         <li {class} data-testid="goal" data-mark={class}>
             <span class="unseen">{ scene.translate(status_label) }{ ": " }</span>{ description }
-            if let Some(judged) = judged {
-                { " " }<span class="soft">{ describe_test_result(scene.ui.lang, judged) }</span>
-                if !judged.passed {
-                    { " " }<button class="link" data-testid="show-seed" onclick={scene.command_callback(Command::Script(ScriptRequest::ShowSeed(judged.seed)))}>
-                        { scene.fill(Text::CodeShow, &[&judged.seed.to_string()]) }</button>
+            if let Some(verdict) = verdict {
+                { " " }<span class="soft">{ describe_test_result(scene.ui.lang, verdict) }</span>
+                if !verdict.passed {
+                    { " " }<button class="link" data-testid="show-seed" onclick={scene.command_callback(Command::Script(ScriptRequest::ShowSeed(verdict.seed)))}>
+                        { scene.fill(Text::CodeShow, &[&verdict.seed.to_string()]) }</button>
                 }
             }
         </li>
@@ -170,12 +172,12 @@ fn test_row(scene: &Scene, test: &Test, judged: Option<&TestVerdict>) -> Html {
 
 /// Renders the button that restores the exercise's starter code.
 pub fn start_over_button(scene: &Scene) -> Html {
-    let Some(coding) = scene.ui.exercise.as_ref().and_then(|exercise| exercise.assignment.coding())
+    let Some(code_rules) = scene.ui.exercise.as_ref().and_then(|exercise| exercise.assignment.coding())
     else {
         return html! {};
     };
     let onclick = scene.command_callback(Command::Script(ScriptRequest::TrySource(
-        coding.starter_script().source().into(),
+        code_rules.starter_script().source().into(),
     )));
     html! { <button class="plain" data-testid="task-again" {onclick}>{ scene.translate(Text::ExerciseRestart) }</button> }
 }

@@ -1,5 +1,6 @@
 //! Strings for containers, their services and the nodes that host them, and for the task graph.
 
+// Each entry is `Key: "English", "Chinese";`. `{0}`, `{1}`, ... are placeholders.
 texts! {
     // Containers.
     RuledOutCordoned: "being drained", "正在排空";
@@ -9,6 +10,7 @@ texts! {
     RuledOutAntiAffinity: "anti-affinity not met", "不满足反亲和性";
     RuledOutSkewed: "topology spread not met", "不满足拓扑分布约束";
     RuleKube: "kube-scheduler", "kube-scheduler";
+    // The funnel shows how filters and scores narrow the nodes down to one.
     FunnelStages: "Nodes left after each step", "每一步之后剩下的节点";
     FunnelNodes: "Nodes", "节点";
     FunnelScored: "Scored", "打分";
@@ -92,13 +94,15 @@ texts! {
     GraphRuns: "running", "运行中";
     GraphDone: "done", "已完成";
     GraphCritical: "critical path, {0} of work", "关键路径，共 {0} 的工作量";
-    GraphLabel: "{0}: {1}", "{0}：{1}";
+    // A task's name {0}, its state {1} and its node {2}.
+GraphLabel: "{0}: {1}", "{0}：{1}";
     GraphLabelOn: "{0} {2}: {1}", "{0} {2}：{1}";
     Containers: "Containers", "容器";
     NoServices: "This run has no containers.", "本次运行没有容器。";
     ServicesHint: "Boxes are services in the order in which they start. Arrow keys go from box to box, a click or Enter shows details.", "方框是按启动次序排列的服务：方向键逐个移动，点击或按回车查看详情。";
     ServicesLegend: "Dependencies come first. A line is solid once its condition is met. ○ waiting, ◐ starting, ✓ ready, ✕ failing, ◑ stopping.", "被等待的服务排在前面。所需条件满足后连线变为实线。○ 等待，◐ 启动中，✓ 就绪，✕ 出错，◑ 正在停止。";
-    ServiceLabel: "{0} {2}: {1}", "{0} {2}：{1}";
+    // A service's name {0}, its state {1} and its container counts {2}.
+ServiceLabel: "{0} {2}: {1}", "{0} {2}：{1}";
     ServiceStateWaits: "waits for others", "等待其他服务";
     ServiceStateEmpty: "nothing to run", "无需运行";
     ServiceStateStarts: "starting", "启动中";
@@ -114,11 +118,13 @@ texts! {
     Met: "met", "已满足";
     NotMet: "not yet", "尚未满足";
     WhyPending: "Why it is pending: nodes ruled out", "等待原因：被排除的节点";
-    ImageRow: "image", "镜像";
+    // Keys that end in `Row` label the rows of a table of properties.
+ImageRow: "image", "镜像";
     VersionRow: "version", "版本";
     UpdatedRow: "up to date", "该版本的容器";
     CountOfTotal: "{0} of {1}", "{1} 个中的 {0} 个";
-    StartWaveRow: "wave", "启动批次";
+    // Services start in waves, in dependency order.
+StartWaveRow: "wave", "启动批次";
     RestartsRow: "restarts", "重启";
     ReadyAfterRow: "ready after", "就绪用时";
     SinceRow: "since", "开始于";

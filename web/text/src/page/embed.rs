@@ -1,5 +1,6 @@
 //! Strings for figures embedded in other pages, and for exercises.
 
+// Each entry is `Key: "English", "Chinese";`. `{0}`, `{1}`, ... are placeholders.
 texts! {
     // A figure in another page.
     EmbedFailed: "This figure cannot be shown with these settings.", "此图无法按页面的要求显示。";
@@ -45,6 +46,7 @@ texts! {
     EmbedDialogPictureDescription: "For places that allow neither. The picture links to the run.", "适用于两者都不接受之处。图片链接到这次运行。";
     EmbedDialogPanel: "Panel", "面板";
     EmbedDialogNoPanel: "none", "无";
+    // The stage is the main, animated view of a run.
     EmbedDialogStage: "Stage", "主视图";
     EmbedDialogFrom: "Begins", "起点";
     EmbedDialogNow: "at this moment, {0}", "当前时刻，{0}";

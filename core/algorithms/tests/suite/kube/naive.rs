@@ -1,4 +1,4 @@
-//! A naive reference implementation of the filters, which rescans all pods for every check.
+//! A naive reference implementation of the kube-scheduler's filters, which rescans all pods for every check.
 
 use switchyard_algorithms::kube::{
     BoundPod, Cluster, Container, Effect, Labels, Node, NodeId, NodePolicy, PodId, PodTemplate,
@@ -239,6 +239,7 @@ impl NaiveScheduler<'_> {
         if refused { Status::Unschedulable } else { Status::Fits }
     }
 
+    /// Returns whether the affinity `term` of the pod `owner` selects the pod `other`.
     fn covers(&self, term: &PodTerm, owner: &PodTemplate, other: &PodTemplate) -> bool {
         let same_namespace_only = term.namespaces.is_empty() && term.namespace_selector.is_none();
         let labels = self.cluster.namespace(&other.namespace).cloned().unwrap_or_else(Labels::new);

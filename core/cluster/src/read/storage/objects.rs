@@ -60,7 +60,9 @@ pub struct Claim {
     /// The node for which the scheduler has requested provisioning of the volume.
     pub selected_node: Option<String>,
     pub size: i64,
+    /// The access modes, such as `ReadWriteOnce`.
     pub modes: Vec<String>,
+    /// Whether the volume mode is `Block` rather than a file system.
     is_block: bool,
     selector: Selector,
 }
@@ -187,12 +189,12 @@ impl StorageClass {
     }
 }
 
-fn class<'n>(node: &'n Node) -> Option<&'n str> {
+/*>>storage_class_name*/ fn class<'n>(node: &'n Node) -> Option<&'n str> {
     annotation(node, BETA_STORAGE_CLASS_ANNOTATION)
         .or_else(|| text_at(node, &["spec", "storageClassName"]))
 }
 
-fn modes(node: &Node) -> Vec<String> {
+/*>>access_modes*/ fn modes(node: &Node) -> Vec<String> {
     list_at(node, &["spec", "accessModes"])
         .iter()
         .filter_map(|mode| read_string(mode).ok())
@@ -203,7 +205,7 @@ fn is_block(node: &Node) -> bool {
     text_at(node, &["spec", "volumeMode"]) == Some("Block")
 }
 
-fn term(requirements: Vec<Requirement>) -> NodeTerm {
+/*>>node_selector_term*/ fn term(requirements: Vec<Requirement>) -> NodeTerm {
     NodeTerm { labels: requirements.into_iter().collect(), ..NodeTerm::default() }
 }
 

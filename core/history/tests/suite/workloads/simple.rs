@@ -1,5 +1,6 @@
-//! Tests of the echo, ID, set, counter and register workloads, and of the checks common to all
-//! workloads.
+//! Tests of Maelstrom's echo, ID, set, counter and register workloads, and of the checks common to all workloads.
+//!
+//! A case is a script of operations (`process operation argument => outcome`) and the names of the problems (findings) that the checker must report. Those in brackets count only under the strict rules, which go beyond Maelstrom's, and those with `?` are undecided.
 
 use super::{
     assert_findings, check_script, finding_names, first_finding_sentence, history_from_script,
@@ -115,6 +116,7 @@ fn a_value_that_a_node_lacks_is_valid_only_for_maelstrom() {
     let missing = finding.missing.as_ref().unwrap();
     assert_eq!(missing.node.as_str(), "n3");
     assert_eq!(&missing.value, &json!(17));
+    // `invoked` is the index of the broadcast in the history.
     assert_eq!(missing.invoked, 0);
 }
 

@@ -32,10 +32,14 @@ pub use self::RunInputs as Origin;
 
 /// The progress of a run, stored in the last columns of the `runs` table.
 pub struct RunStatus {
+    /// `unfinished`, `stopped` or `finished`.
     state: &'static str,
     now: Time,
+    /// The number of events so far.
     events: u64,
+    /// The hash of the events so far.
     fingerprint: String,
+    /// Whether the scenario's expectations (claims) were met, or `None` if the run has not finished.
     claims_met: Option<bool>,
 }
 
@@ -68,8 +72,7 @@ pub struct Recorder {
     classes: BTreeSet<ClassId>,
     /// The nodes whose names have been written.
     nodes: BTreeSet<NodeId>,
-    /// Role changes that are not yet written, because the names of control nodes must be looked up
-    /// in the `World`.
+    /// Role changes (event number, time, replica, new role and term) that are not yet written, because the names of control nodes must be looked up in the `World`.
     pending_role_changes: Vec<(Seq, Time, ReplicaId, &'static str, u64)>,
     replica_names: Vec<String>,
 }
@@ -130,12 +133,12 @@ impl RunStatus {
 
 impl Recorder {
     /// Creates a recorder for a run that has not started.
-    pub fn new(origin: &RunInputs) -> Self {
+    pub fn new(inputs: &RunInputs) -> Self {
         Self {
             batch: Batch::default(),
-            all_events: origin.all_events,
+            all_events: inputs.all_events,
             lifecycles: LifecycleTracker::default(),
-            outages: if origin.scenario.is_replicated() {
+            outages: if inputs.scenario.is_replicated() {
                 Outages::without_leader()
             } else {
                 Outages::default()
@@ -152,27 +155,27 @@ impl Recorder {
         &mut self,
         world: &World,
         fingerprint: Fingerprint,
-        end: &RunResults,
+        results: &RunResults,
     ) -> RunStatus {
         self.add_pending_rows(world);
         for lifecycle in self.lifecycles.take_open() {
             self.add_task(world, &lifecycle);
         }
         self.add_metrics(world);
-        self.batch.add(Table::Documents, &row!["text", &end.text]);
-        self.batch.add(Table::Documents, &row!["json", &end.json]);
+        self.batch.add(Table::Documents, &row!["text", &results.text]);
+        self.batch.add(Table::Documents, &row!["json", &results.json]);
         // Expectations apply only to the end of a run.
-        if end.is_early {
+        if results.is_early {
             return RunStatus { state: "stopped", ..RunStatus::from_world(world, fingerprint) };
         }
-        for claim in &end.report.claims {
+        for claim in &results.report.claims {
             let cells =
                 row![&claim.name, claim.bounds.min, claim.bounds.max, claim.value, claim.is_met()];
             self.batch.add(Table::Claims, &cells);
         }
         RunStatus {
             state: "finished",
-            claims_met: Some(end.report.meets_expectations()),
+            claims_met: Some(results.report.meets_expectations()),
             ..RunStatus::from_world(world, fingerprint)
         }
     }
@@ -222,10 +225,10 @@ impl Recorder {
             arrival,
             work,
             first_run,
-            ran,
+            ran: time_run,
             end,
             outcome,
-            late,
+            late: missed_deadline,
             ..
         } = *lifecycle;
         if self.classes.insert(class) {
@@ -244,10 +247,10 @@ impl Recorder {
             arrival,
             work,
             first_run,
-            ran,
+            time_run,
             end,
             outcome,
-            late
+            missed_deadline
         ];
         self.batch.add(Table::Tasks, &cells);
         self.batch
@@ -283,6 +286,7 @@ impl Sink for Recorder {
             return;
         }
         self.outages.on_event(&event);
+        // An event's milestone is its meaning in terms common to all consensus protocols.
         if let (Some(DecisionKind::Became(role, term)), Site::Control(replica)) =
             (event.kind.milestone(), event.site)
         {
@@ -333,13 +337,14 @@ fn is_routine(kind: &EventKind) -> bool {
 }
 
 fn attempt_cells(attempt: &Attempt) -> [Cell<'static>; 9] {
+    let candidate_count = attempt.why.among;
     let (requeued, reason) = attempt.requeued.unzip();
     row![
         attempt.number,
         attempt.node.0,
         attempt.assigned,
         attempt.rule_key(),
-        attempt.why.among,
+        candidate_count,
         attempt.score,
         attempt.started,
         requeued,

@@ -110,6 +110,7 @@ fn speculation_helps_with_faulty_nodes_but_not_with_skewed_data() {
     assert!(skewed.batch().wasted > 60.0);
 }
 
+/// A race runs one scenario under several settings, its lanes.
 #[test]
 fn lanes_of_a_race_may_differ_in_rules_but_not_in_jobs() {
     let scenario = built_in("mapreduce", &[]);

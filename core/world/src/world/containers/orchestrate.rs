@@ -1,6 +1,6 @@
 //! The orchestrator: reconciles the actual containers with the desired ones.
 //!
-//! The orchestrator runs on the leader with the dispatcher, and decides from the ledger alone.
+//! The orchestrator runs on the leader with the dispatcher (which assigns tasks), and decides from the ledger (the replicated state machine) alone.
 //! Whenever a change to containers or nodes is recorded, it compares the actual state with the
 //! desired state and proposes the changes of the first kind that is needed (`plan`). It decides
 //! nothing more until all of them are recorded. So a new leader continues where its predecessor
@@ -74,6 +74,7 @@ impl World {
             }
             orchestrator.is_due = false;
             let cause = orchestrator.cause;
+            // Daemon services must learn of the workers that were added since the last round.
             self.services.match_daemons(&self.workers, &self.setup);
             let mut plan = self.reconcile_plan(control);
             self.control_plane.dispatcher_mut(control).emit_obstacles(
@@ -92,6 +93,7 @@ impl World {
                 self.control_plane.dispatcher_mut(control).orchestrator.in_flight =
                     steps.len() as u32;
             }
+            // The placement round keeps the nodes that each placement attempt compared, to explain the decision.
             let round = plan.round;
             for Step { change, attempt } in steps {
                 let mut context = ProposalContext::caused_by(cause);
@@ -106,6 +108,7 @@ impl World {
                     {
                         context.decision_reason = Some(DecisionReason {
                             rule: Rule::Kube,
+                            // The number of candidates.
                             among: round.nodes().len() as u32,
                         });
                         self.timeline.decisions.candidates = round.compared_nodes(attempt);
@@ -147,12 +150,12 @@ impl Dispatcher {
             let orchestrator = &mut self.orchestrator;
             let previous = std::mem::replace(&mut orchestrator.drain_blockers, blocked.clone());
             for view in blocked.iter().filter(|view| !previous.contains(view)) {
-                let DrainBlockerView { container, node, ready, must_stay } = *view;
+                let DrainBlockerView { container, node, ready, must_stay: min_ready } = *view;
                 timeline.emit(
                     sink,
                     site,
                     cause,
-                    EventKind::DrainBlocked { container, node, ready, must_stay },
+                    EventKind::DrainBlocked { container, node, ready, must_stay: min_ready },
                 );
             }
         }

@@ -129,6 +129,7 @@ impl World {
                 let kind = EventKind::DiskSlowed { sync: *sync };
                 world.timeline.emit(sink, Site::Control(node), None, kind);
             }),
+            // A lying disk loses its latest `writes` in a crash, although it reported them as durable.
             Input::LyingDisk { node, writes } => self.with_control(node, |world, node| {
                 world
                     .control_plane
@@ -162,6 +163,7 @@ impl World {
                 let Some(index) = control.replica.as_ref().map(|replica| replica.applied) else {
                     return;
                 };
+                // The ledger is the scheduler's replicated state machine.
                 let state = Arc::new(control.ledger.clone());
                 let bytes = control.ledger.snapshot_bytes();
                 let request = Request::Snapshot { index, state, bytes };
@@ -179,6 +181,7 @@ impl World {
                 world.read_at(node, |id| Request::ReadAs(id, reads), sink);
             }),
             Input::Write(label) => {
+                // The probe is a test client that writes to the control plane.
                 self.send_probe_write(Some(*label), sink);
                 true
             }
@@ -189,6 +192,7 @@ impl World {
                 self.set_election_timers(|world, _| latest.unwrap_or(world.timeline.now))
             }
             Input::SpreadTimers(_) => {
+                // `patience` is the range of the election timeout.
                 let Some([min, max]) =
                     self.control_plane.replicated.as_ref().map(|plane| plane.params.patience())
                 else {
@@ -260,6 +264,7 @@ impl World {
             cut_links +=
                 u32::from(self.network.cut(site, other)) + u32::from(self.network.cut(other, site));
         }
+        // `ways` counts each direction of a link separately.
         self.timeline.emit(sink, site, None, EventKind::NetworkCut { ways: cut_links });
     }
 
@@ -272,6 +277,7 @@ impl World {
                 continue;
             };
             for (slot, armed) in replica.timers.iter_mut().enumerate() {
+                // `alarm` returns what a timer is for.
                 let Some(armed) =
                     armed.as_mut().filter(|armed| armed.timer.alarm() == TimerPurpose::Election)
                 else {

@@ -68,7 +68,7 @@ struct EligibilityCache {
 
 impl EligibilityCache {
     #[inline]
-    fn mark(&mut self, node: &mut NodeState) {
+    /*>>update_eligibility*/ fn mark(&mut self, node: &mut NodeState) {
         node.eligible = self.rule.admits(node);
         if node.eligible {
             self.min_free = combine_resources(&self.min_free, &node.free, u32::min);

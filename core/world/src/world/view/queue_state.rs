@@ -8,12 +8,13 @@ use switchyard_policies::queue::Item;
 
 impl World {
     /// Returns the current sort key of each of `tasks`, in the discipline's
-    /// [`switchyard_base::policy::Measure`]. The key is `None` for a task that is neither in the
+    /// [`switchyard_base::policy::ScoreUnit`]. The key is `None` for a task that is neither in the
     /// central queue nor waiting, running or doing I/O on `node`.
     pub fn queue_keys(&self, node: NodeId, tasks: &[TaskId]) -> Vec<Option<i64>> {
         let mut keys = vec![None; tasks.len()];
         let mut missing = tasks.len();
         let Some(worker) = self.workers.get(node) else { return keys };
+        // Each control node has a dispatcher; the one shown is the leader's, if there is a leader.
         let central = &*self.control_plane.shown_dispatcher().central_queue;
         for server in worker.servers() {
             let discipline =

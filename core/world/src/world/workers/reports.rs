@@ -1,4 +1,4 @@
-//! A worker's reports to a replicated control plane, and their retransmission.
+//! A worker's reports (of task outcomes and container states) to a replicated control plane, and their retransmission. Orders are the control plane's commands to the worker.
 //!
 //! A worker remembers the highest term that it has seen, and refuses orders of earlier terms, which
 //! come from a deposed leader. It keeps each report until a leader acknowledges it, and repeats it
@@ -66,6 +66,7 @@ pub(in crate::world) struct ReportOutbox {
     unresponsive: ReplicaSet,
     /// The control node that has acknowledged a report since the worker last tried another one.
     acknowledged_by: Option<ReplicaId>,
+    /// The state that keeps the search for a leader from circling through stale redirects.
     search: LeaderSearch,
     /// The number of heartbeats since a leader last answered, or a redirect was followed.
     unanswered_heartbeats: u8,
@@ -139,7 +140,7 @@ impl ReportOutbox {
     }
 }
 
-/// Returns the task and the attempt number of a `Report` or `Returned` message.
+/// Returns the task and the attempt number of a `Report` (the task finished) or `Returned` (the task was handed back unfinished) message.
 fn attempt_of(body: &MessageBody) -> Option<(TaskId, u32)> {
     match *body {
         MessageBody::Report { task, attempt, .. } | MessageBody::Returned { task, attempt, .. } => {
@@ -199,6 +200,7 @@ impl World {
                 }
             }
             if !std::mem::replace(&mut outbox.has_timer, true) {
+                // A lane of the event queue is a fast path for timers that are added nearly in order.
                 self.timeline.event_queue.push_to_lane(
                     Lane::Retransmission,
                     self.timeline.now + TIMEOUT,
@@ -361,6 +363,7 @@ impl World {
                 outbox.results.retain(|result| (result.task, result.attempt) != (task, attempt));
                 false
             }
+            // `Welcome` acknowledges the `Hello` that a worker sends when it starts. `boot` counts its starts.
             MessageBody::Welcome { boot } => {
                 outbox.on_acknowledged(from);
                 outbox.remove_settled(
@@ -468,6 +471,7 @@ impl World {
             }
             return false;
         }
+        // A server is one of the worker's task queues, with the processors that serve it.
         match self.workers.find_in_servers(node, |server| server.find(|item| item.task == task)) {
             Some((_, held)) if held.attempt >= attempt => false,
             Some((id, _)) => {

@@ -19,7 +19,7 @@ pub(in crate::world) const FULL_SPEED: u64 = 1_000_000;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(in crate::world) struct ServerId {
     pub node: NodeId,
-    /// Index of the server on its worker: 0 for the worker's own server, then its replicas.
+    /// Index of the server on its worker: 0 for the worker's own server, then those of its containers (service replicas).
     pub slot: u16,
 }
 
@@ -48,6 +48,7 @@ pub(in crate::world) struct Server {
     pub processor_share: Option<SharingState>,
     /// Timer for the queue's next priority boost.
     pub boost_timer: TimerId,
+    /// The task that was scheduled most recently.
     pub last_task: Option<TaskId>,
     /// Thousandths of processors that count as busy although they are free: replicas use them
     /// beyond their requests.
@@ -56,14 +57,14 @@ pub(in crate::world) struct Server {
     pub switching_cpu: u32,
     /// Thousandths of busy processors, integrated over time until `metered_until`.
     busy: u128,
+    /// The time up to which `busy` has been accumulated.
     pub metered_until: Time,
 }
 
 /// A task that runs.
 #[derive(Clone, Debug)]
 pub(in crate::world) struct RunningTask {
-    /// The task's queue item. Its `left` and `remaining` are as of `since`, and its `queued` is the
-    /// time at which it was scheduled.
+    /// The task's queue item. Its `left` (true remaining work) and `remaining` (predicted remaining work) are as of `since`, and its `queued` is the time at which it was scheduled.
     pub item: Item,
     /// The time from which the task's work is not yet accounted for. It is in the future during a
     /// context switch or an input fetch.
@@ -216,13 +217,13 @@ impl Server {
         // `Machine::speed` is in thousandths, and the server's speed in millionths.
         let machine =
             Machine { node, up: true, capacity, free, speed: (speed / 1_000).max(1) as u32 };
-        let held = |running: &RunningTask| PlacedTask {
+        let placed = |running: &RunningTask| PlacedTask {
             item: self.current_item(running, now),
             node,
             since: now,
         };
-        let held: Vec<_> = self.running.iter().map(held).collect();
-        self.queue.watch(now, &Cluster { machines: &[machine], held: &held });
+        let placed: Vec<_> = self.running.iter().map(placed).collect();
+        self.queue.watch(now, &Cluster { machines: &[machine], held: &placed });
     }
 
     /// Accounts for what every running task has done, before the speed changes or the server stops.
@@ -278,6 +279,7 @@ impl Server {
     pub fn clear_discipline_state(&mut self) {
         let running = self.running.iter_mut().map(|running| &mut running.item);
         for item in running.chain(self.blocked.iter_mut().map(|blocked| &mut blocked.item)) {
+            // `mark` is the discipline's private value for the task, and `unspent` the rest of its time slice.
             item.mark = 0;
             item.unspent = Duration::ZERO;
         }

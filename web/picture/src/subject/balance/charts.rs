@@ -21,6 +21,7 @@ const BARS_MAX: f64 = 24.0;
 /// The minimum number of histogram bars.
 const BARS_MIN: f64 = 10.0;
 
+/// Returns whether one of the run's self-healing rules is a canary rollout.
 pub fn has_canary(frame: &Frame) -> bool {
     frame
         .view
@@ -71,7 +72,7 @@ pub fn draw_title_row(
     area.split_top(20.0, 0.0).1
 }
 
-/// Draws the histogram of the latencies so far. The first bar includes all shorter latencies.
+/// Draws the histogram of the latencies so far, and the outline of the baseline (the run before the user changed a parameter), if any. The first bar includes all shorter latencies.
 pub fn draw_latency_histogram(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let metrics = &canvas.frame.view.metrics;
     let text = if canvas.frame.baseline.is_some() {
@@ -84,7 +85,7 @@ pub fn draw_latency_histogram(svg: &mut SvgBuilder, canvas: &Canvas, area: Area)
         draw_title_row(svg, area, name_style(), canvas.translate(Text::BalanceLatency), &note);
     let bars = &metrics.series.latency.bars;
     let bucket = |seconds: f64| 2.0 * libm::log2((seconds * 1e6).max(1.0));
-    let (Some(&(first_top, _)), Some(&(last_top, _))) = (bars.first(), bars.last()) else {
+    let (Some(&(first_upper_bound, _)), Some(&(last_upper_bound, _))) = (bars.first(), bars.last()) else {
         return draw_label(
             svg,
             (area.x, area.y + 16.0),
@@ -96,16 +97,16 @@ pub fn draw_latency_histogram(svg: &mut SvgBuilder, canvas: &Canvas, area: Area)
     let baseline =
         canvas.frame.baseline.as_ref().map_or(&[][..], |it| &it.view.metrics.series.latency.bars);
     let end_bucket =
-        bucket(baseline.last().map_or(last_top, |&(top, _)| top.max(last_top))).round() + 1.0;
+        bucket(baseline.last().map_or(last_upper_bound, |&(upper_bound, _)| upper_bound.max(last_upper_bound))).round() + 1.0;
     let first_bucket =
-        (bucket(first_top).round() - 1.0).clamp(end_bucket - BARS_MAX, end_bucket - BARS_MIN);
+        (bucket(first_upper_bound).round() - 1.0).clamp(end_bucket - BARS_MAX, end_bucket - BARS_MIN);
     // Use fractions rather than counts, because the baseline run is complete and the current one
     // may not be.
     let [shares, baseline] = [bars, baseline].map(|bars: &[_]| {
         let mut shares = vec![0.0; (end_bucket - first_bucket) as usize];
         let total = bars.iter().map(|&(_, count)| f64::from(count)).sum::<f64>();
-        bars.iter().for_each(|(top, count)| {
-            shares[(bucket(*top).round() - first_bucket - 1.0) as usize] +=
+        bars.iter().for_each(|(upper_bound, count)| {
+            shares[(bucket(*upper_bound).round() - first_bucket - 1.0) as usize] +=
                 f64::from(*count) / total
         });
         shares
@@ -176,6 +177,7 @@ pub fn draw_latency_histogram(svg: &mut SvgBuilder, canvas: &Canvas, area: Area)
     }
 }
 
+/// Draws the balancer's recent picks of a worker or, under late binding, the history of the central queue.
 pub fn draw_decision_history(
     svg: &mut SvgBuilder,
     canvas: &Canvas,

@@ -15,7 +15,7 @@ use switchyard::policy_internals::Status;
 use switchyard::view::WorkerView;
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
-/// The maximum number of intervals drawn in a lane. Earlier ones are left blank.
+/// The maximum number of intervals drawn in a lane (one row of a timeline). Earlier ones are left blank.
 const INTERVALS_MAX: usize = 40;
 
 /// The appearance of a state.
@@ -32,6 +32,7 @@ pub const SUSPECT: StateStyle =
     StateStyle { label: Text::DetectorSuspect, colour: Colour::Class1, is_solid: false };
 pub const DEAD: StateStyle =
     StateStyle { label: Text::DetectorDead, colour: Colour::Text, is_solid: true };
+/// The style of a suspect under gossip, which only means that no newer heartbeat is known.
 const NO_NEWS: StateStyle =
     StateStyle { label: Text::DetectorNoNews, colour: Colour::Class1, is_solid: false };
 const UNDETECTED: StateStyle =
@@ -45,6 +46,7 @@ impl StateStyle {
             Status::Alive => ALIVE,
             Status::Suspect if method == DetectionMethod::Gossip => NO_NEWS,
             Status::Suspect => SUSPECT,
+            // SWIM's name for a confirmed failure.
             Status::Confirm => DEAD,
         }
     }
@@ -156,8 +158,7 @@ pub fn draw_legend(
     draw_title(svg, area, title)
 }
 
-/// Marks the times at which the focused worker failed and was declared dead, with labels in the 16
-/// pixels above the plot.
+/// Marks the times at which the focused worker (normally the latest to fail) failed and was declared dead, with labels in the 16 pixels above the plot.
 pub fn draw_failure_marks(
     svg: &mut SvgBuilder,
     canvas: &Canvas,

@@ -22,6 +22,7 @@ struct Column {
     name: String,
     arrival: Time,
     work: Duration,
+    /// The task's progress, which determines the style of its rectangle (tile).
     state: TileState,
 }
 
@@ -105,7 +106,8 @@ fn columns(model: &JobModel) -> Vec<Column> {
         let is_running =
             detail.node.and_then(|node| session.world().task_progress(node, id)).is_some();
         let task = detail.task;
-        let state = TileState::from_status(Some(detail.status), is_running, true);
+        let is_unblocked = true;
+let state = TileState::from_status(Some(detail.status), is_running, is_unblocked);
         Some(Column {
             task: Some(id),
             name: task.name,
@@ -120,6 +122,7 @@ fn columns(model: &JobModel) -> Vec<Column> {
     sort_by_key(&mut listed, |task| (task.arrival.0, 0));
     columns.extend(listed.iter().skip(arrived as usize).map(|task| {
         let name = task.name.clone().unwrap_or_default();
+        // A task that has not arrived counts as `Held`.
         Column { task: None, name, arrival: task.arrival, work: task.work, state: TileState::Held }
     }));
     columns

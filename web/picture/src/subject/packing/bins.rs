@@ -49,6 +49,7 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
             .sum::<f64>()
             .max(1.0);
     let gap = (0.14 * full_slot_width).min(28.0);
+    // The task at the head of the queue, if it fits on no node.
     let blocked_task = model.blocked_task();
     let mut x = bins_area.x;
     let mut bins = Vec::new();
@@ -137,6 +138,7 @@ struct Bin<'a> {
 }
 
 impl Bin<'_> {
+    /// Returns the node's free processors, memory and disk.
     fn free(&self) -> [f64; 3] {
         self.model.free(self.node)
     }
@@ -307,6 +309,7 @@ impl Bin<'_> {
         );
     }
 
+    /// Draws capacity that is reserved for a member of a gang.
     fn draw_held(&self, svg: &mut SvgBuilder, block: Area, colour: Colour, name: &str) {
         svg.rect(
             block.inset(2.0, 2.0),
@@ -404,9 +407,9 @@ pub fn draw_name_and_note(
 /// Draws the waiting tasks in columns, each as tall as it would be in a bin. The head of the queue
 /// is at the bottom, next to the bins.
 pub fn draw_queue(svg: &mut SvgBuilder, model: &Model, area: Area) {
-    let queue = &model.frame.view.central;
+    let central_queue = &model.frame.view.central;
     let queue_area = blocks_area(area);
-    let title = model.lang.translate_with(Text::PackingWaiting, &[&queue.length.to_string()]);
+    let title = model.lang.translate_with(Text::PackingWaiting, &[&central_queue.length.to_string()]);
     let style = if text_width(heading_style(), &title) <= area.width {
         heading_style()
     } else {
@@ -422,7 +425,7 @@ pub fn draw_queue(svg: &mut SvgBuilder, model: &Model, area: Area) {
         ],
         Style::line(Colour::Strong, 1.5),
     );
-    if queue.length == 0 {
+    if central_queue.length == 0 {
         svg.rect(
             Area { width: queue_area.width - 6.0, ..queue_area }.inset(0.5, 2.0),
             6.0,
@@ -439,7 +442,7 @@ pub fn draw_queue(svg: &mut SvgBuilder, model: &Model, area: Area) {
     let mut column = 0;
     let mut used = 0.0;
     let mut drawn = 0;
-    for task in &queue.tasks {
+    for task in &central_queue.tasks {
         let height = (queue_area.height * task.demand[CPU] / model.largest_capacity(CPU))
             .clamp(1.0, queue_area.height);
         if used + height > queue_area.height + 0.5 {
@@ -475,9 +478,9 @@ pub fn draw_queue(svg: &mut SvgBuilder, model: &Model, area: Area) {
             },
         );
     }
-    if drawn < queue.length {
+    if drawn < central_queue.length {
         let overflow_note =
-            model.lang.translate_with(Text::PictureMore, &[&(queue.length - drawn).to_string()]);
+            model.lang.translate_with(Text::PictureMore, &[&(central_queue.length - drawn).to_string()]);
         draw_label(
             svg,
             (area.x, queue_area.bottom() + 15.0),

@@ -1,5 +1,4 @@
-//! The packing picture's knob, a control that lets the user choose the policy that allocates
-//! capacity.
+//! The knob of the bin-packing visualisation (picture): a control that lets the user choose the policy that allocates capacity.
 
 use crate::subject::{Knob, KnobChoice};
 use crate::text::{Lang, Text, policy_name_by_key};
@@ -7,6 +6,7 @@ use switchyard::place::Place;
 use switchyard::queue::{Queue, QueuePolicy};
 use switchyard::scenario::{Batch, GangAdmission, Scenario, Source};
 
+/// Each rule for admitting a gang of tasks, with its value in a scenario file and its label.
 const GANG_ADMISSION_CHOICES: [(&str, GangAdmission, Text); 4] = [
     ("one_by_one", GangAdmission::OneByOne, Text::PackingOneByOne),
     ("strict", GangAdmission::Strict, Text::PackingStrict),
@@ -60,6 +60,7 @@ pub fn for_scenario(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     })
 }
 
+/// Returns the knob for batch jobs: whether a queue reclaims its guaranteed share by preemption or, without queues, how gangs are admitted.
 fn batch_knob(batch: &Batch, lang: Lang) -> Knob {
     if !batch.queues.is_empty() {
         let current = if batch.reclaim { "true" } else { "false" };

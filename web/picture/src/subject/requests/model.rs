@@ -45,25 +45,32 @@ pub struct Model {
 pub struct Tier {
     pub depth: usize,
     pub name: String,
+    /// The task classes of the sources.
     pub classes: Vec<ClassId>,
     pub nodes: Vec<NodeId>,
     pub clients: usize,
     pub timeout: Option<Duration>,
+    /// The delay after which a hedged attempt is sent.
     pub hedge: Option<Duration>,
     pub attempts_max: u32,
     /// The flows to draw: first attempts and retries if there is one class, or else one flow per
     /// class.
     pub streams: Vec<Stream>,
-    /// The gauges of the retry policy, the guards and admission control, in that order.
+    /// The gauges of the retry policy, the guards (client-side protections such as circuit breakers) and admission control, in that order.
     pub gauges: Vec<Gauge>,
+    /// The rate of new requests.
     pub requested: f64,
     pub retried: f64,
+    /// The rate of attempts that workers finish.
     pub served: f64,
+    /// The rate of requests whose clients get an answer.
     pub answered: f64,
+    /// The rate of attempts whose work went into an error, or into a response that no client waits for.
     pub wasted: f64,
     /// Attempts refused by guards, refused by admission, and dropped at the server.
     pub lost: [FailureRates; 3],
     pub failed_attempts: FailureRates,
+    /// The rates of requests that fail for good.
     pub failed: FailureRates,
     /// The highest attempt number sent within the window.
     pub highest_attempt: u32,
@@ -73,6 +80,7 @@ pub struct Tier {
     pub queue: Vec<Option<u8>>,
 }
 
+/// One drawn flow of attempts, with its rates per second.
 pub struct Stream {
     pub name: String,
     pub colour: Colour,
@@ -163,9 +171,7 @@ impl Model {
     }
 }
 
-/// Returns the period over which rates are measured: two seconds or, below one request per second,
-/// long enough for about 8 to 16 requests. The period is shorter at the start of the run, or if its
-/// earliest events are outside the event window.
+/// Returns the period over which rates are measured: two seconds or, below one request per second, long enough for about 8 to 16 requests. The period is shorter at the start of the run, or if its earliest events are older than the recent events that can be read.
 fn window(frame: &Frame, trace: &Trace, mean_rate: f64) -> (Time, Time) {
     let now = frame.view.now;
     let horizon = recent_events::window_start(frame, trace);
@@ -306,13 +312,13 @@ impl RateCounter<'_> {
                 self.count_client_incident(model.tier(class)?, class, incident)
             }
             (EventKind::Resilience(incident), site) => {
-                let ResilienceEvent::TaskDropped { task, reason, admit, .. } = **incident else {
+                let ResilienceEvent::TaskDropped { task, reason, admit: admission_rule, .. } = **incident else {
                     return None;
                 };
                 let class =
                     self.class_of(model, task, site).filter(|_| reason != Failure::Cancelled)?;
                 let tier = model.tier(class)?;
-                let is_refused = admit.is_some() && site == Site::Gateway;
+                let is_refused = admission_rule.is_some() && site == Site::Gateway;
                 tier.lost[if is_refused { LOST_AT_ADMISSION } else { LOST_AT_SERVER }].0
                     [reason as usize] += self.rate_per_event;
                 let stream = tier

@@ -1,3 +1,5 @@
+//! Tests of the visualisation (picture) of client requests. A tier, or layer, is one depth of a call chain.
+
 use super::PICTURE;
 use super::model::{GUARD_GAUGE, Model, format_per_second};
 use crate::frame::Frame;
@@ -119,7 +121,8 @@ fn caption_and_gauge_match_the_breaker_state() {
     let mut open = 0;
     for millis in (1..15).rev().map(|second| second * 1_000) {
         let frame = frame_at(&mut player, millis);
-        let is_open = frame.view.metrics.clients().unwrap().each[0].circuit == Some(Circuit::Open);
+        let clients = &frame.view.metrics.clients().unwrap().each;
+        let is_open = clients[0].circuit == Some(Circuit::Open);
         assert_eq!((PICTURE.caption)(&frame, Lang::En).text.contains("breaker is open"), is_open);
         assert_eq!(texts(&frame, "gauge-0-1").contains("open for"), is_open);
         open += usize::from(is_open);
@@ -142,6 +145,7 @@ fn a_budget_that_refuses_is_empty() {
             let time = end.trace().get(count.last.unwrap()).unwrap().at;
             player.seek(time);
             let model = Model::from_frame(&player.frame(), Lang::En);
+            // Guards are client-side protections, such as retry budgets and circuit breakers.
             let reading = &model.tiers[0].gauges[GUARD_GAUGE].readings[0];
             assert!(
                 reading.value_and_max[0] <= reading.threshold.unwrap_or(0.0),
@@ -155,7 +159,7 @@ fn a_budget_that_refuses_is_empty() {
 }
 
 #[test]
-fn caption_reports_a_fault_older_than_the_event_window() {
+fn caption_reports_a_fault_older_than_the_recent_events() {
     let caption = (PICTURE.caption)(&frame_at(&mut player("metastable"), 20_000), Lang::En).text;
     assert!(caption.starts_with("The fault ended 14 s ago, yet goodput is 0 /s"), "{caption}");
 }
@@ -167,6 +171,7 @@ fn work_on_discarded_tasks_counts_as_served() {
     assert!(model.tiers[0].served == model.tiers[0].wasted);
 }
 
+/// A knob is the picture's control that varies one setting of the scenario.
 #[test]
 fn each_knob_changes_the_result() {
     let scenarios =

@@ -1,5 +1,4 @@
-//! The caption, text description and headline metric of the ring picture. They report the effect of
-//! the last membership change, or else the current ownership.
+//! The caption, text description and headline metric of the hash ring visualisation (picture). They report the effect of the last membership change, or else which nodes own the items (keys, shards or their copies).
 
 use super::owners::{MOVED_COLOUR, Owners, RingItem};
 use crate::frame::Frame;
@@ -21,7 +20,7 @@ pub fn main_metric(
     owners: &Owners,
     recent: &RecentPicks,
 ) -> (Colour, [String; 3]) {
-    let noun = lang.translate(owners.noun);
+    let items_noun = lang.translate(owners.noun);
     let share = |share| lang.translate_with(Text::BalancePercent, &[&format_percent(share)]);
     let method = if owners.has_ring() {
         fill_text(lang, Text::RingPoints, &[&owners.current_points().len()])
@@ -37,7 +36,7 @@ pub fn main_metric(
             MOVED_COLOUR,
             [
                 share(owners.share_of_items(RingItem::has_moved)),
-                lang.translate_with(Text::RingChange, &[noun]),
+                lang.translate_with(Text::RingChange, &[items_noun]),
                 ideal_note,
             ],
         )
@@ -52,7 +51,7 @@ pub fn main_metric(
             Colour::Text,
             [
                 owners.total.to_string(),
-                fill_text(lang, Text::RingOnNodes, &[&noun, &owners.current_members().len()]),
+                fill_text(lang, Text::RingOnNodes, &[&items_noun, &owners.current_members().len()]),
                 method,
             ],
         )
@@ -91,13 +90,12 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
         .collect()
 }
 
-/// Returns the number of recent picks that overflowed. A bounded-load balancer considers a second
-/// node only when the first is full.
+/// Returns the number of the balancer's recent picks that overflowed. A bounded-load balancer considers a second node only when the first is full.
 fn overflow_count(frame: &Frame, recent: &RecentPicks) -> usize {
     recent.count(|pick| pick.candidates(frame).len() > 1)
 }
 
-fn data_metrics(frame: &Frame) -> Option<ShardMetrics> {
+/*>>shard_metrics*/ fn data_metrics(frame: &Frame) -> Option<ShardMetrics> {
     frame.view.metrics.elastic.as_ref()?.data
 }
 
@@ -109,11 +107,11 @@ fn event_caption(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
         .filter_map(|node| frame.worker(*node))
         .find(|worker| worker.health == Health::Crashed);
     let copying = data_metrics(frame)
-        .filter(|data| data.pending > 0)
-        .map(|data| fill(Text::RingCopying, &[&data.pending]));
-    if let Some((down, data)) = down.zip(data_metrics(frame)) {
+        .filter(|shards| shards.pending > 0)
+        .map(|shards| fill(Text::RingCopying, &[&shards.pending]));
+    if let Some((down, shards)) = down.zip(data_metrics(frame)) {
         let sentence =
-            fill(Text::RingHolderDown, &[&down.name, &data.under_replicated, &data.lost]);
+            fill(Text::RingHolderDown, &[&down.name, &shards.under_replicated, &shards.lost]);
         return StageCaption {
             text: sentence,
             detail: copying.unwrap_or_else(|| describe_spread(frame, lang, owners)),
@@ -174,6 +172,7 @@ fn describe_change(frame: &Frame, lang: Lang, owners: &Owners) -> String {
         lang.translate_with(text, &[&lang.join_with_and(&names)])
     });
     let changes_text = changes.collect::<Vec<_>>().join(lang.translate(Text::ListComma));
+    // The alternative is another assignment method, shown for comparison.
     let [moved, alternative] =
         [owners.share_of_items(RingItem::has_moved), owners.alternative_share()]
             .map(format_percent);
@@ -199,13 +198,13 @@ fn describe_spread(frame: &Frame, lang: Lang, owners: &Owners) -> String {
         || owners.current_members().iter().map(|node| (owners.owned_counts(*node)[1], *node));
     let ((max_count, largest_owner), (min_count, smallest_owner)) =
         counts().max().zip(counts().min()).unwrap_or_default();
-    let noun = lang.translate(owners.noun);
+    let items_noun = lang.translate(owners.noun);
     fill_text(
         lang,
         Text::RingSpread,
         &[
             &frame.node_name(largest_owner),
-            &noun,
+            &items_noun,
             &max_count,
             &frame.node_name(smallest_owner),
             &min_count,
@@ -215,18 +214,18 @@ fn describe_spread(frame: &Frame, lang: Lang, owners: &Owners) -> String {
 
 fn result_caption(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
     let tally = &frame.view.tally;
-    let data = data_metrics(frame);
-    let sentence = match data {
-        Some(data) => fill_text(
+    let shards = data_metrics(frame);
+    let sentence = match shards {
+        Some(shards) => fill_text(
             lang,
             Text::RingEndData,
-            &[&format_percent(data.moved_share), &data.lost, &data.failed_reads],
+            &[&format_percent(shards.moved_share), &shards.lost, &shards.failed_reads],
         ),
         None => fill_text(lang, Text::RingEndKeys, &[&tally.moved, &tally.arrived]),
     };
-    let copying = data
-        .filter(|data| data.pending > 0)
-        .map(|data| fill_text(lang, Text::RingCopying, &[&data.pending]));
+    let copying = shards
+        .filter(|shards| shards.pending > 0)
+        .map(|shards| fill_text(lang, Text::RingCopying, &[&shards.pending]));
     let fallback = || {
         if owners.has_membership_changed() {
             describe_change(frame, lang, owners)

@@ -77,6 +77,7 @@ impl Chart<'_> {
 
     fn line(&self, index: usize) -> line::Series<'_, f64> {
         let series = &self.series[index];
+        // Series borrow the palette of the task classes.
         let colour = Colour::for_class(index as u16);
         let style = match index
             .checked_sub(self.series.iter().filter(|series| series.is_measured).count())

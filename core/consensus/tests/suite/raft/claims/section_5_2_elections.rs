@@ -70,6 +70,7 @@ fn the_first_candidate_gets_the_vote() {
     cluster.time_out(id(0));
     cluster.time_out(id(1));
     cluster.deliver_only(|envelope| envelope.to != id(0) && envelope.to != id(1));
+    // Each replica notes the reason (`Why`) for each of its decisions.
     let rules = cluster.notes.iter().filter_map(|(voter, reason)| match reason {
         Why::Voted { candidate, granted, rule, .. } if *voter == id(2) => {
             Some((*candidate, *granted, *rule))
@@ -86,7 +87,8 @@ fn a_vote_survives_a_crash() {
     let mut cluster = Cluster::new(3, Params::without_extensions());
     cluster.time_out(id(0));
     cluster.deliver_only(|envelope| envelope.to == id(2));
-    cluster.crash(id(2), 0);
+    let surviving_unsynced_writes = 0;
+cluster.crash(id(2), surviving_unsynced_writes);
     cluster.restart(id(2));
     cluster.time_out(id(1));
     cluster.deliver_among(&[1, 2]);
