@@ -1,5 +1,4 @@
-//! Accessibility checks of the playground with axe-core: in both themes and languages, with each
-//! panel and dialog open.
+//! Accessibility checks of the playground (the simulator's page) with axe-core: in both themes and languages, with each panel and dialog open.
 
 use crate::harness::{Page, sample_evenly, with_page};
 use anyhow::{Context, Result, ensure};
@@ -32,6 +31,7 @@ async fn check_playground(name: &str, theme: &str, chinese: bool) -> Result<()> 
         if chinese {
             page.click("language").await?;
         }
+        // `sample_evenly` takes only that many items, unless the tests run with `--all`.
         for scenario in sample_evenly(1, SCENARIOS) {
             page.select_option("scenario", scenario).await?;
             wait_for_busy_worker(page).await?;
@@ -51,6 +51,7 @@ async fn check_playground(name: &str, theme: &str, chinese: bool) -> Result<()> 
                 }
             }
         }
+        // Each of these keyboard shortcuts opens a dialog.
         for key in sample_evenly(2, ["e", "?", "p", "b", "w", "j", "q"]) {
             page.type_text(key).await?;
             page.wait_for("a sheet", async || {

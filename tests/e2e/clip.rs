@@ -34,7 +34,8 @@ async fn open_clip_export(page: &Page, seconds: u32) -> Result<()> {
     page.open_at("leader-crash", Time(12_000_000)).await?;
     page.devtools_command("Page.setBypassCSP", json!({ "enabled": false })).await?;
     page.evaluate::<()>(CAPTURE_DOWNLOAD, vec![]).await?;
-    page.type_text("w").await?;
+    // The keyboard shortcut for the export dialog.
+page.type_text("w").await?;
     page.select_option("clip-length", &seconds.to_string()).await
 }
 
@@ -82,6 +83,7 @@ async fn a_clip_is_cancelled_or_saved_and_plays() -> Result<()> {
         page.fill("clip-to", "1").await?;
         page.click("save-webm").await?;
         page.expect_text("clip-problem", &["the end must be after the start"]).await?;
+        // axe-core is the accessibility checker.
         let Some(axe) = axe_source()? else { return Ok(()) };
         check_accessibility(page, &axe, "the export sheet").await
     })

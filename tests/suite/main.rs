@@ -3,11 +3,15 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 mod colours;
+// Every field of a scenario has an effect on a run.
 mod effect;
 mod figures;
+// Fuzzing of untrusted input.
 mod hostile;
 mod languages;
+// The web page's modules have no dependency cycles.
 mod layers;
+// The released Rust API still exists.
 mod released;
 mod scripts;
 mod soak;

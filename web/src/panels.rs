@@ -1,5 +1,4 @@
-//! The panels and their tab strip. They appear under the stage or, in a short window, in a drawer
-//! shared with the inspector. On a phone the strip also has a button for the stage.
+//! The panels and their tab strip. They appear under the stage (the animated picture of the run) or, in a short window, in a drawer shared with the inspector, which shows the details of the selected item. On a phone the strip also has a button for the stage.
 
 mod events;
 pub mod gantt;
@@ -22,7 +21,7 @@ use switchyard_picture::panel::Tab;
 use switchyard_picture::text::Text;
 use yew::{Html, KeyboardEvent, classes, html};
 
-/// Renders the tab strip, the selected panel and the pinned panel, if any.
+/// Renders the tab strip, the selected panel and the pinned panel, if any, from the page state in `scene`.
 pub fn panels(scene: &Scene) -> Html {
     let ui = &scene.ui;
     let pinned = pinned_tab(scene);
@@ -57,8 +56,9 @@ pub fn panels(scene: &Scene) -> Html {
     }
 }
 
+// Generates `body` from the table of panels, using only each row's `Tab` variant and module.
 macro_rules! bodies {
-    ($($name:ident $key:literal $module:ident $applies:ident $still:ident;)*) => {
+    ($($name:ident $key:literal $module:ident $applies_to_run:ident $static_figure:ident;)*) => {
         /// Renders the contents of the panel for `tab`.
         fn body(scene: &Scene, tab: Tab) -> Html {
             match tab { $(Tab::$name => $module::panel(scene),)* }

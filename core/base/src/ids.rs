@@ -1,9 +1,9 @@
-//! Identifiers, which are small integers. The scenario and the world store the matching names; the
-//! trace and the policies see only the identifiers.
+//! Identifiers, which are small integers. The scenario and the world (the simulation's state) store the matching names; the trace and the policies see only the identifiers.
 
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
+// Defines an ID type from its name, its integer type and the prefix with which it is displayed.
 macro_rules! id {
     ($(#[$doc:meta])* $name:ident, $inner:ty, $prefix:literal) => {
         $(#[$doc])*

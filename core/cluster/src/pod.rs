@@ -33,11 +33,13 @@ pub(super) enum Phase {
 pub(super) struct Pod {
     /// The pod's name, as `namespace/name`.
     pub name: String,
+    /// The index of the [`Workload`] that owns the pod.
     pub workload: Option<usize>,
     pub controller: Controller,
     /// The pod's ordinal in its StatefulSet.
     pub ordinal: Option<u32>,
     pub template: TemplateId,
+    /// The pod's ID in the scheduler, while it is bound to a node.
     pub bound_id: Option<PodId>,
     /// The node on which this pod has preempted others, and which reserves capacity for it.
     pub nominated_node: Option<NodeId>,
@@ -54,11 +56,12 @@ pub(super) struct Pod {
     pub has_local_data: bool,
     /// Whether node autoscalers may evict the pod, if an annotation specifies it.
     pub safe_to_evict: Option<bool>,
+    /// The amounts that the pod counts against resource quotas.
     pub quota_charge: Arc<QuotaCharge>,
     pub facts: Arc<PodFacts>,
     /// Indices of the disruption budgets that select the pod.
     pub budgets: Vec<usize>,
-    /// The reason why the pod is held back before it reaches the scheduler's filters.
+    /// The reason why the pod is held back before it reaches the scheduler's filters, as a translatable sentence.
     pub hold_reason: Option<Sentence>,
     /// The message that the real cluster reported for the pod.
     pub message: Option<String>,
@@ -79,7 +82,7 @@ pub(super) struct PodFacts {
     pub unchecked_if_shared: Vec<String>,
 }
 
-/// A claim that confines a pod to some nodes.
+/// A persistent volume claim that confines a pod to some nodes.
 #[derive(Clone, Debug)]
 pub(super) struct Mount {
     pub claim: String,

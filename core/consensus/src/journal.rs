@@ -1,5 +1,4 @@
-//! A gapless log that follows a checkpoint, in three forms: on disk (`Journal`), in a message
-//! (`Suffix`), and in a replica that applies it (`LogExecutor`).
+//! A gapless log that follows a checkpoint, in three forms: on disk (`Journal`), in a message (`Suffix`), and in a replica that applies it (`LogExecutor`). `C` is the type of commands, and `S` that of snapshots.
 
 use super::{Entries, Index, Log, Outbox, Protocol, Role, Status, StorageSummary, Term, Value};
 use switchyard_base::ids::ReplicaId;
@@ -106,6 +105,7 @@ pub struct LogExecutor<C, S> {
     /// The commit index. Invariant: it only grows, and is an index in the log or the log's base
     /// index.
     commit: Index,
+    /// The number of committed entries after the checkpoint at which a snapshot is requested.
     snapshot_entries: u64,
 }
 
@@ -188,6 +188,7 @@ impl<C: Value, S: Value> LogExecutor<C, S> {
         if index <= self.commit {
             return false;
         }
+        // An outbox that keeps only messages would discard the entries to apply.
         while out.keeps_all_effects() && self.commit < index {
             let first = self.commit.next();
             let entries = self.log().shared_entries(first, index);

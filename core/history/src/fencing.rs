@@ -9,7 +9,7 @@ use crate::verdict::Finding;
 use crate::{Action, Error, History, Value, Verdict};
 use std::collections::BTreeMap;
 
-/// Operations with their tokens, by key and in the order of their calls.
+/// Pairs of an operation's index and its token, by key and in the order of their calls.
 type Tokens<'h> = BTreeMap<&'h Value, Vec<(usize, i64)>>;
 
 /// Checks that fencing tokens are respected. A rejected write counts as failed, and a client that
@@ -20,22 +20,21 @@ type Tokens<'h> = BTreeMap<&'h Value, Vec<(usize, i64)>>;
 pub fn check(history: &History) -> Result<Verdict, Error> {
     let mut grants = Tokens::new();
     let mut writes = Tokens::new();
-    let mut held = vec![0; history.clients.len()];
+    let mut token_by_client = vec![0; history.clients.len()];
     for (index, operation) in
         history.operations.iter().enumerate().filter(|(_, operation)| !operation.was_refused())
     {
         match (&operation.action, operation.answer()) {
             (Action::Acquire, Some(&Value::Int(token))) => {
-                held[operation.client] = token;
+                token_by_client[operation.client] = token;
                 grants.entry(&operation.key).or_default().push((index, token));
             }
             (Action::Acquire, Some(other)) => {
-                return Err(operation
-                    .place
-                    .error(format!("expected a whole number as the token, not {other}")));
+                let source_position = &operation.place;
+return Err(source_position.error(format!("expected a whole number as the token, not {other}")));
             }
             (Action::Write(_) | Action::Append(_) | Action::Cas(..), Some(_)) => {
-                writes.entry(&operation.key).or_default().push((index, held[operation.client]));
+                writes.entry(&operation.key).or_default().push((index, token_by_client[operation.client]));
             }
             _ => {}
         }

@@ -41,11 +41,11 @@ pub struct Lag {
 /// Returns an error if a value is written twice, a value is read but never written, or an operation
 /// is neither a read nor a write.
 pub fn lags(history: &History, mut work: WorkBudget) -> Result<Option<Vec<Lag>>, Error> {
+    // Trace each read to the write whose value it returned. A read out of thin air has none.
     let traced = TracedHistory::new(history)?;
     if let Some(Finding::ThinAir { read }) = traced.thin_air_read {
-        return Err(history.operations[read]
-            .place
-            .error("a value is read that no operation wrote"));
+        let source_position = &history.operations[read].place;
+return Err(source_position.error("a value is read that no operation wrote"));
     }
     Ok(measure(history, &traced, &mut work).ok())
 }

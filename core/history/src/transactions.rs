@@ -72,10 +72,10 @@ pub fn check(
     work: WorkBudget,
 ) -> Result<Verdict, Error> {
     let versions = Versions::new(history, order)?;
-    let (dependencies, searched) = search(history, &versions, level, work);
+    let (dependencies, search_result) = search(history, &versions, level, work);
     Ok(build_verdict(
         dependencies.findings(|anomaly| anomaly.weakest_forbidding_level() <= level),
-        searched,
+        search_result,
         versions.is_order_partial,
     ))
 }
@@ -87,13 +87,13 @@ pub fn check(
 /// Returns an error in the same cases as [`check`].
 pub fn read_uncommitted(history: &History, work: WorkBudget) -> Result<Verdict, Error> {
     let versions = Versions::new(history, None)?;
-    let (dependencies, searched) = search(history, &versions, Isolation::ReadCommitted, work);
+    let (dependencies, search_result) = search(history, &versions, Isolation::ReadCommitted, work);
     // Reads of a list that disagree are allowed here, and hide the order of its versions.
     let is_order_partial = versions.is_order_partial
         || dependencies.anomalies.contains_key(&Anomaly::IncompatibleOrder);
     Ok(build_verdict(
         dependencies.findings(|anomaly| matches!(anomaly, Anomaly::G0 | Anomaly::Duplicate)),
-        searched,
+        search_result,
         is_order_partial,
     ))
 }
@@ -106,10 +106,10 @@ fn search(
 ) -> (Dependencies, Result<(), BudgetExhausted>) {
     let mut dependencies = Dependencies::default();
     let mut work = plus_linear_pass_cost(history, work);
-    let searched = dependencies
+    let search_result = dependencies
         .collect(history, versions, &mut work)
         .and_then(|()| record_cycle_anomalies(history, &mut dependencies, level, &mut work));
-    (dependencies, searched)
+    (dependencies, search_result)
 }
 
 /// Adds to `work` the cost of the linear passes over the history, so that the caller's budget
@@ -124,12 +124,13 @@ fn plus_linear_pass_cost(history: &History, work: WorkBudget) -> WorkBudget {
 
 fn build_verdict(
     findings: Vec<Finding>,
-    searched: Result<(), BudgetExhausted>,
+    search_result: Result<(), BudgetExhausted>,
     is_order_partial: bool,
 ) -> Verdict {
     let mut verdict = Verdict::from_findings(Ok(findings));
-    verdict.caveat = match searched {
+    verdict.caveat = match search_result {
         Err(BudgetExhausted) => Some(Caveat::OutOfWork),
+        // `VersionsOpen` means that the version order is undetermined.
         Ok(()) => (is_order_partial && verdict.holds == Holds::Yes).then_some(Caveat::VersionsOpen),
     };
     if verdict.holds == Holds::Yes && verdict.caveat.is_some() {

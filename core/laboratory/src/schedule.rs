@@ -58,6 +58,7 @@ pub struct Schedule {
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct Budget {
+    /// The limit on elections that a replica is told to start.
     campaigns: u8,
     timeouts: u8,
     heartbeats: u8,
@@ -105,6 +106,7 @@ impl Budget {
             duplicates,
             ..
         } = self;
+        // An exchange delivers a message and its reply, and a talk all messages among some replicas.
         let [deliveries, exchanges, drops, talks] = [None; 4];
         [
             Some(campaigns),
@@ -126,7 +128,9 @@ impl Budget {
 /// A random walk that meets the search condition, after shrinking.
 pub(super) struct ShrunkWalk {
     pub schedule: Schedule,
+    /// The length of the walk before shrinking.
     pub steps_before: usize,
+    /// A description of the steps, followed by the verdict.
     pub storyboard: Vec<Text>,
 }
 
@@ -149,13 +153,13 @@ impl Schedule {
             Err(Problem { path: format!("schedule.{path}"), message })
         };
         let plan = self.control.build();
-        let Some(abilities) = self.control.abilities() else {
+        let Some(capabilities) = self.control.abilities() else {
             return invalid("control", "expected a protocol, such as raft".to_owned());
         };
         if let Err((key, message)) = plan.check() {
             return invalid(&format!("control.{}.{key}", self.control.key()), message);
         }
-        if self.learners > 0 && !abilities.membership {
+        if self.learners > 0 && !capabilities.membership {
             return invalid("learners", "this protocol has no learners".to_owned());
         }
         if plan.nodes() + usize::from(self.learners) > CONTROL_NODES_MAX as usize {
@@ -244,6 +248,7 @@ impl Schedule {
     }
 
     fn guarantees(&self) -> impl Iterator<Item = Guarantee> {
+        // A protocol's profile lists the invariants that it promises beyond the common ones.
         let protocol_invariants =
             profile(self.control.key()).map_or(&[][..], |profile| profile.promises);
         let task_invariants = [Invariant::ExactlyOnce, Invariant::Fencing];
@@ -269,6 +274,7 @@ impl Schedule {
             .collect()
     }
 
+    /// Replays the steps and records them for a space-time diagram, whose `facts` are remarks on the run.
     pub(super) fn recording(&self) -> Recording {
         let mut recording = record_steps(self.initial_replicas(true), &self.control, &self.steps);
         recording.facts.extend(self.drifts_too_far().then(protocol_params::excess_drift_text));
@@ -398,8 +404,8 @@ impl Schedule {
         let mut start = self.initial_replicas(false);
         let prefix = prefix.iter().filter(|step| start.take_step(step)).cloned().collect();
         let limits = self.at_most.by_step_kind();
-        let budget = std::array::from_fn(|verb| {
-            limits[verb].map(|max| max.saturating_add(start.step_counts[verb]))
+        let budget = std::array::from_fn(|kind_index| {
+            limits[kind_index].map(|max| max.saturating_add(start.step_counts[kind_index]))
         });
         let mut properties: Vec<_> = self
             .guarantees()
@@ -497,7 +503,7 @@ impl Model for StateSpace {
     /// predicates' values, which can depend on the last step's events.
     fn fingerprint(&self, state: &Replicas) -> u64 {
         let used: [u8; Step::KIND_COUNT] =
-            std::array::from_fn(|verb| self.budget[verb].map_or(0, |_| state.step_counts[verb]));
+            std::array::from_fn(|kind_index| self.budget[kind_index].map_or(0, |_| state.step_counts[kind_index]));
         let met = self.properties.iter().fold(0_u64, |bits, (.., check)| match check {
             PropertyCheck::Meets(condition) => bits << 1 | u64::from(state.meets(condition)),
             PropertyCheck::NotViolated(_) | PropertyCheck::WriteAnswered => bits,

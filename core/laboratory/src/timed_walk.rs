@@ -1,9 +1,6 @@
-//! Long random walks in which most messages arrive soon, and some are held back for several
-//! election timeouts.
+//! Long random walks through the states of a consensus protocol, in which most messages arrive soon, and some are held back for several election timeouts.
 //!
-//! A walk is a series of episodes. An episode usually begins with a calm network, because leases
-//! and stickiness matter only under a settled leader. Then some links stall, several replicas time
-//! out together, and random steps follow.
+//! A walk is a series of episodes. An episode usually begins with a calm network, because leases and leader stickiness matter only under a settled leader. Then some links stall, several replicas time out together, and random steps follow.
 
 use super::condition::Condition;
 use super::random_walk::{choose_weighted_step, replay_until};
@@ -11,8 +8,7 @@ use super::replicas::{Replicas, Step};
 use switchyard_base::rng::Rng;
 use switchyard_consensus::ReplicaSet;
 
-/// The maximum length of a walk. Together with the steps from `probe_stale_read`, it must fit into
-/// a schedule.
+/// The maximum length of a walk. Together with the steps from `probe_stale_read`, it must fit into a schedule (a list of steps that can be replayed).
 const STEPS_MAX: usize = 150;
 /// The minimum number of steps from one episode to the next. The actual number is below twice this.
 const EPISODE_STEPS: usize = 16;
@@ -29,10 +25,10 @@ const WEIGHTS: [[u64; 4]; Step::KIND_COUNT] = [
     [0, 0, 1, 3],     // read
     [0, 0, 0, 1],     // restart
     [16, 32, 48, 64], // deliver
-    [0, 16, 32, 32],  // exchange
+    [0, 16, 32, 32],  // exchange: deliver a message and its reply
     [0, 0, 0, 2],     // duplicate
     [0, 0, 1, 2],     // drop
-    [0, 0, 0, 0],     // talk, which would deliver the held messages too
+    [0, 0, 0, 0],     // talk: deliver all messages, which would include the held ones
 ];
 
 /// Returns random steps from `replicas` after which `condition` holds, if this walk finds any.

@@ -34,7 +34,7 @@ const NAME_HEADINGS: [&str; 8] =
 pub enum TableContent<'a> {
     /// Tasks, with the headings that the user has named.
     Tasks(&'a ColumnMap),
-    /// The operations of a history.
+    /// The operations of a client history, for consistency checking.
     History,
     /// One student in each row.
     Students,
@@ -62,6 +62,7 @@ pub fn read_table(bytes: &[u8], content: TableContent) -> Result<Option<Workbook
         if archive::is_zip(bytes)
             && bytes.windows(SHEET_FOLDER.len()).any(|part| part == SHEET_FOLDER)
         {
+            // `DAMAGED` is the error message for a corrupt workbook.
             zip::ZipArchive::new(Cursor::new(bytes)).context(workbook::DAMAGED)?;
         }
         return Ok(None);

@@ -21,6 +21,7 @@ mod tickets;
 pub(crate) mod mlfq;
 pub(crate) mod task_heap;
 mod top_k;
+// A priority queue for keys that change with time.
 mod kinetic;
 mod keyed_queue;
 mod priority;
@@ -105,8 +106,7 @@ pub struct Item {
 #[repr(Rust, packed(2))] // Packed so that `class` does not make `Item` larger.
 pub struct RemainingWork {
     work: Duration,
-    /// The task's class, for scripts. It is stored here because [`Item`] is released and cannot
-    /// gain fields.
+    /// The task's class, for policy scripts. It is stored here because [`Item`] is part of the released API and cannot gain fields.
     class: ClassId,
 }
 
@@ -411,7 +411,8 @@ impl Family for Queue {
     type Object = dyn QueueDiscipline;
     const NAME: &'static str = "queue";
     const ABBREVIATIONS: &'static [(&'static str, &'static str)] = &[("rr", "round_robin")];
-    const LATER_PARAMS: &'static [&'static str] =
+    // The parameters that were added after a release, which are serialised only if they differ from their default.
+const LATER_PARAMS: &'static [&'static str] =
         &["next_burst", "larger_first", "preempted_to_back", "fcfs_levels", "sjf_levels"];
     const SCRIPTED: Option<&'static ScriptSupport<dyn QueueDiscipline>> =
         Some(&crate::script::queue::SCRIPTED);

@@ -122,6 +122,7 @@ pub fn homework(options: &Options) -> Result<ExitCode> {
     settings.sheets = options.sheets;
     settings.seed = options.seed;
     let homework = Homework::new(&settings).map_err(Error::msg)?;
+    // The notes say what was guessed or omitted while the table was parsed.
     homework.notes().iter().for_each(output::print_note);
     for option in homework.unused_options() {
         output::print_note(format_args!(

@@ -1,4 +1,4 @@
-//! `switchyard hunt`, `explore`, `futures` and `draw`, and `run` of an experiment.
+//! Tests of the commands for consistency and protocol experiments: `switchyard hunt` (random search for a violation), `explore` (model checking), `futures` (a violation's probability over time), `draw` and `run`.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]

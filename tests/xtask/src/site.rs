@@ -66,7 +66,7 @@ impl Site {
         Ok(Self { root: root.to_owned(), folder: folder.to_owned(), profile })
     }
 
-    /// Writes the playground's page, without its worker and its interpreter.
+    /// Writes the page of the playground (the interactive simulator), without its web worker and its interpreter of scripted policies.
     ///
     /// # Errors
     /// Returns an error if the program does not compile.
@@ -175,7 +175,7 @@ fn remove_stale_files(reference: &Path, folder: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Removes the source hash of `dist/`, whose contents are about to change.
+/// Removes the stamp file with the source hash of `dist/`, whose contents are about to change.
 fn remove_stamp(root: &Path) -> Result<()> {
     let stamp = sources::stamp_path(root);
     if stamp.exists() { Ok(fs::remove_file(stamp)?) } else { Ok(()) }
@@ -203,6 +203,7 @@ pub fn build_module(root: &Path, profile: Profile) -> Result<()> {
 /// Returns an error if the interpreter does not compile.
 pub fn add_interpreter(root: &Path, folder: &Path) -> Result<()> {
     compile(root, Profile::Release, &[Program::Interpreter])?;
+    // The engine is the program that the web workers run.
     let name = format!("{}{INTERPRETER_SUFFIX}", Program::Engine.package());
     Ok(fs::copy(Program::Interpreter.wasm_path(root, Profile::Release), folder.join(name))
         .map(drop)?)

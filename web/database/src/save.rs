@@ -11,8 +11,7 @@ use switchyard::scenario::{Problem, RunConfig};
 use switchyard::trace::Fingerprint;
 use switchyard::world::World;
 
-/// Number of steps between two calls of `Recorder::add_pending_rows`, which must collect names
-/// before the world discards them.
+/// Number of steps between two calls of `Recorder::add_pending_rows`, which must collect names before the simulation discards them.
 const STEPS_PER_BATCH: u64 = 1_000;
 /// The memory limit for the rows, in bytes, enough for about 400,000 tasks.
 const BYTES_MAX: usize = 140_000_000;
@@ -39,16 +38,16 @@ pub fn save_run(source: &str, config: &RunConfig, at: Time) -> Result<Vec<u8>, S
     let mut probe = world.clone();
     probe.run(at, &mut ());
     probe.check_scripts().map_err(SaveFailure::Scenario)?;
-    let is_early = !probe.is_over();
+    let is_stopped_early = !probe.is_over();
     drop(probe);
 
-    let origin = RunInputs { source, overrides: &[], scenario, all_events: false };
+    let run_inputs = RunInputs { source, overrides: &[], scenario, all_events: false };
     let mut fingerprint = Fingerprint::default();
-    let mut recorder = Recorder::new(&origin);
+    let mut recorder = Recorder::new(&run_inputs);
     let mut is_done = false;
     while !is_done {
         is_done = world.run_with_step_limit(
-            if is_early { at } else { Time::NEVER },
+            if is_stopped_early { at } else { Time::NEVER },
             STEPS_PER_BATCH,
             &mut fingerprint.wrap_sink(&mut recorder),
         );
@@ -66,14 +65,15 @@ pub fn save_run(source: &str, config: &RunConfig, at: Time) -> Result<Vec<u8>, S
         summary::text_with_progress(scenario, &view, &report, &progress),
         provenance.footer_line(source)
     );
+    // Warnings about the scenario, and about scripted steps that could not be taken.
     let notes = world.append_skipped_step_notes(config.notes());
-    let json = Document::new(&report, &view, &provenance, is_early)
+    let json = Document::new(&report, &view, &provenance, is_stopped_early)
         .with_progress(&progress)
         .with_notes(&notes)
         .to_json();
-    let end = RunResults { report: &report, text, json, is_early };
-    let reached = recorder.finish(&world, fingerprint, &end);
-    build_database(&[&origin.batch_with(&config.additions, &reached), &recorder.batch])
+    let end = RunResults { report: &report, text, json, is_early: is_stopped_early };
+    let run_status = recorder.finish(&world, fingerprint, &end);
+    build_database(&[&run_inputs.batch_with(&config.additions, &run_status), &recorder.batch])
         .ok_or(SaveFailure::TooLong)
 }
 

@@ -1,4 +1,4 @@
-//! The text editor for the laboratory's input.
+//! The text editor for the input of the laboratory, the page for consistency and protocol experiments.
 
 use crate::controls::error_alert;
 use switchyard_diagram::Language;
@@ -12,7 +12,7 @@ use yew::{
 /// The properties of [`Editor`].
 #[derive(PartialEq, Properties)]
 pub struct Props {
-    /// The text of the displayed input. The draft is reset when it changes.
+    /// The text of the displayed input. The draft (the text being edited) is reset when it changes.
     pub text: String,
     /// The error from the most recently run draft.
     pub error: Option<String>,

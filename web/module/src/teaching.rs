@@ -1,5 +1,4 @@
-//! A teacher's tools: homework sheets, and the completion codes of a class. The guide's pages are
-//! built on them.
+//! A teacher's tools: homework sheets, and checking the completion codes with which students prove that they solved an exercise. The pages of the teaching guide are built on them.
 
 use crate::convert::{parse_options, to_js};
 use crate::error::{JsException, record_call};

@@ -25,7 +25,7 @@ pub struct Cue {
     pub topic: CueTopic,
 }
 
-/// The question or outcome that a cue shows.
+/// The question or outcome that a cue shows. A [`Seq`] is the sequence number of an event in the trace.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum CueTopic {
     /// The question of which node leads after this event.
@@ -47,7 +47,7 @@ pub enum CueTopic {
     Event(Seq),
 }
 
-/// The cues of one branch of a run.
+/// The cues of one branch (alternative history) of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cues {
     /// The revision of the branch from which the cues were derived; see
@@ -147,7 +147,8 @@ impl Cues {
         let Event { seq, at, site, .. } = *event;
         let topic = match (&event.kind, site) {
             (EventKind::Consensus { .. } | EventKind::Protocol { .. }, Site::Control(id)) => {
-                match event.kind.milestone() {
+                let protocol_decision = event.kind.milestone();
+match protocol_decision {
                     Some(DecisionKind::Became(Role::Leader, _)) => {
                         self.leader = Some(id);
                         self.is_leader_unknown = false;
@@ -181,15 +182,18 @@ impl Cues {
             }
             // Detecting a failed node is worth a cue only if tasks are affected.
             (EventKind::NodeDown { node, .. }, _) if !self.failed_workers.contains(node) => return,
+            // An invariant was violated.
             (EventKind::Broken { .. }, _) => {
                 self.add_question(CueTopic::InvariantsQuestion, at);
                 CueTopic::Event(seq)
             }
+            // `why.among` is the number of tasks that the scheduler chose from.
             (EventKind::TaskStarted { why, .. }, _) if self.asks_each_choice && why.among > 1 => {
                 self.add_question(CueTopic::NextTaskQuestion(seq), at);
                 CueTopic::Event(seq)
             }
             (EventKind::NetworkHealed, _) => CueTopic::Event(seq),
+            // Other faults, and changes such as a new policy or a node joining.
             (kind, _)
                 if matches!(
                     timeline_mark_kind(kind),

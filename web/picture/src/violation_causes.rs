@@ -18,8 +18,8 @@ const STEPS_MAX: usize = 6;
 pub fn explain_violation(trace: &Trace, violation_seq: Seq) -> Option<Vec<Seq>> {
     let EventKind::Broken { violation } = trace.get(violation_seq)?.kind else { return None };
     let commits = |kind: &EventKind| {
-        let EventKind::Consensus { note } = kind else { return false };
-        matches!(**note, Why::CommitAdvanced { from, to, .. } if from < violation.index && violation.index <= to)
+        let EventKind::Consensus { note: raft_decision } = kind else { return false };
+        matches!(**raft_decision, Why::CommitAdvanced { from, to, .. } if from < violation.index && violation.index <= to)
     };
     // The most informative kinds come first, because the list is truncated.
     let predicates: [&dyn Fn(&EventKind) -> bool; 9] = [
@@ -38,10 +38,12 @@ pub fn explain_violation(trace: &Trace, violation_seq: Seq) -> Option<Vec<Seq>> 
             )
         },
         &commits,
+        // An event's milestone is its meaning independent of the consensus protocol.
         &|kind| matches!(kind.milestone(), Some(DecisionKind::Became(Role::Leader, _))),
         &|kind| matches!(kind, EventKind::ReplicaCrashed { .. }),
         &|kind| matches!(kind, EventKind::NetworkCut { .. }),
         &|kind| matches!(kind, EventKind::ReplicaPaused),
+        // A crash lost writes that the disk had confirmed.
         &|kind| matches!(kind, EventKind::DiskForgot { .. }),
     ];
     let find_last = |predicate: &&dyn Fn(&EventKind) -> bool| {
@@ -77,6 +79,7 @@ mod tests {
     fn lying_disk_is_explained_by_false_write_commit_crash_and_election() {
         let frame = final_frame(builtin::scenario("lying-disk").unwrap());
         let trace = frame.trace();
+        // `broken_at` is the event of the run's safety violation.
         let steps = explain_violation(&trace, frame.view.broken_at.unwrap()).unwrap();
         let sentences =
             steps.iter().map(|seq| wording::sentence(&frame, Lang::En, trace.get(*seq).unwrap()));

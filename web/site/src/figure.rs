@@ -35,18 +35,21 @@ pub struct Options {
     /// Its language
     #[arg(long, default_value = "en", value_parser = PossibleValuesParser::new(["en", "zh"]))]
     language: String,
+    // The colour scheme: for a light or a dark background.
     /// For which ground
     #[arg(long, default_value = "light", value_parser = PossibleValuesParser::new(ColourScheme::ALL.map(ColourScheme::class_name)))]
     theme: String,
     /// Its width in CSS pixels
     #[arg(long, default_value_t = 960, value_parser = parse_width)]
     width: u32,
+    // A storyboard is a series of pictures of the run at different times.
     /// How many frames a storyboard has
     #[arg(long, default_value_t = 6, value_parser = parse_frames)]
     frames: usize,
     /// Leave out the title, the moment and the sentence below it
     #[arg(long)]
     no_caption: bool,
+    // The playground is the simulator's interactive web page.
     /// The address of a playground, where the caption's link opens this run at this moment
     #[arg(long, value_name = "ADDRESS", value_parser = parse_url)]
     page: Option<String>,
@@ -88,6 +91,7 @@ pub fn export_figure(options: &Options) -> Result<()> {
         writeln!(io::stderr(), "note: {note}")?;
     }
     let mut run_link = link::RunLink::from_config(loaded.config);
+    // A link stores the run's inputs as a tree of alternative histories.
     run_link.link.tree = BranchTree::single_branch(loaded.inputs);
     let (session, _) = run_link.open().with_context(|| options.source.clone())?;
     let at = match options.at.or(loaded.at) {
@@ -112,6 +116,7 @@ pub fn export_figure(options: &Options) -> Result<()> {
     });
     let request = FigureOptions {
         kind,
+        // Draw the whole figure, not just its main part.
         main_only: false,
         lang: Lang::from_tag(&options.language),
         colour_scheme,

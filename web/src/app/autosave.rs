@@ -39,7 +39,7 @@ pub struct Autosave {
     is_dirty: bool,
     /// Whether the user has done anything yet. Recovery is no longer offered after that.
     has_acted: bool,
-    /// The encoded link that was autosaved last.
+    /// The encoded link that was autosaved last. A run is saved as its shareable link.
     last_saved: String,
     /// The name that the user gave to the saved run from which the current run derives.
     name: Option<String>,
@@ -49,7 +49,7 @@ pub struct Autosave {
     storage_failed: Rc<Cell<bool>>,
 }
 
-/// Returns whether `command` changes the run in a way that would be lost without saving.
+/// Returns whether `command` changes the run in a way that would be lost without saving. That includes the policies of lanes (the configurations that are compared side by side).
 fn is_edit(command: &Command) -> bool {
     matches!(
         command,
@@ -64,8 +64,7 @@ fn is_edit(command: &Command) -> bool {
     )
 }
 
-/// Returns whether `command` is a deliberate action on the page, unlike a note timing out, a focus
-/// change or a change of theme.
+/// Returns whether `command` is a deliberate action on the page, unlike a toast message timing out, a focus change or a change of theme.
 fn is_user_action(command: &Command) -> bool {
     !matches!(
         command,
@@ -133,6 +132,7 @@ impl App {
                 id
             });
             let name = self.autosave.name.clone().unwrap_or_default();
+            // `last_fragment` is the fragment of this tab's URL, which may hold the whole run or only a part.
             let closed_tab = ClosedTab {
                 address: self.last_fragment.clone(),
                 is_address_complete: self.last_fragment == text,
@@ -227,7 +227,8 @@ impl App {
                 self.autosave.name = Some(name);
             }
             SaveCommand::Saved(Err(error)) => {
-                self.ui_mut().offer = Some(Offer::File(
+                // Offer to save the run as a file instead.
+self.ui_mut().offer = Some(Offer::File(
                     lang.translate_with(Text::NotSaved, &[&error.describe(lang)]),
                 ));
             }
@@ -308,7 +309,8 @@ impl App {
         spawn_local(async move {
             emit.emit(Command::Saved(match store::load_link(&entry.id).await {
                 Ok(text) => {
-                    switchyard_interpreter::preload_if_needed(|| library::probe_for_script(&text))
+                    // Load the script interpreter first if the run has a policy script.
+switchyard_interpreter::preload_if_needed(|| library::probe_for_script(&text))
                         .await;
                     SaveCommand::Open(entry, text)
                 }

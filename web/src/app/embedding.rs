@@ -73,6 +73,7 @@ fn start_player(ui: &mut Ui) -> (Player, Embedding) {
 /// Replaces the UI state with `view`, using the language and theme from `options`.
 fn apply_view(ui: &mut Ui, view: ViewRequest, player: &Player, options: &EmbedOptions) {
     let requested_ui = share::ui_for(view, player);
+    // `scaled_workers` is the worker count of the default scenario, which the user can resize.
     let (builtin_index, scaled_workers) = identify_builtin(player);
     *ui = Ui {
         builtin_index,
@@ -87,7 +88,7 @@ fn apply_view(ui: &mut Ui, view: ViewRequest, player: &Player, options: &EmbedOp
             .map(Rc::new),
         ..requested_ui
     };
-    // An embedded player shows only the run of a script. The editor opens only for an exercise.
+    // An embedded player shows only the run of a policy script. The code editor opens only for an exercise.
     if ui.exercise.is_some() {
         ui.choose_mode_for(player.session().borrow().scenario());
     }
@@ -192,8 +193,7 @@ impl App {
         Ok(())
     }
 
-    /// Resets an embedded player to the state that its URL specifies. In the playground, restarts
-    /// the exercise.
+    /// Resets an embedded player to the state that its URL specifies. In the playground (the full, standalone page), restarts the exercise.
     pub(super) fn reset_embed_or_exercise(&mut self) {
         let Some(options) = self.embedding.options.clone() else {
             if let Some(exercise) = self.ui.exercise.as_deref().cloned() {
@@ -313,6 +313,7 @@ impl App {
         }
     }
 
+    /// Grades the active exercise by the user's inputs, unless it is a coding exercise.
     fn grade_exercise(&mut self) {
         let Some(exercise) =
             self.ui.exercise.clone().filter(|exercise| exercise.assignment.coding().is_none())
@@ -323,6 +324,7 @@ impl App {
         let graded =
             (!exercise.is_graded_for(session.inputs())).then(|| exercise.graded(session.inputs()));
         drop(session);
+        // An exercise shows as solved only once playback has reached its last goal.
         let revealed = graded
             .as_ref()
             .unwrap_or(&exercise)
@@ -384,6 +386,7 @@ pub fn footer(scene: &Scene) -> Html {
     html! {
         <nav class="embed-foot" aria-label="Switchyard">
             <button class="plain" data-testid="reset" onclick={scene.command_callback(Command::Reset)}>{ lang.translate(Text::Reset) }</button>
+            // The knob switches a scenario parameter between presets. `main_only` limits the picture to its main part.
             if scene.ui.embed.is_some_and(|embed| embed.controls && embed.knob && !embed.main_only) && scene.ui.mode.editor().is_none() && scene.ui.exercise.is_none() { { parameter_knob(scene) } }
             if !page_url::site_root_url().is_empty() {
                 <a href={page_url::playground_url("")} target="_blank" rel="noopener" data-testid="outside" {onclick}>{ lang.translate(Text::OpenInSwitchyard) }</a>

@@ -1,5 +1,4 @@
-//! The dashboard of batch jobs and their queues: under the stage, and at the top of the metrics
-//! panel.
+//! The dashboard of batch jobs and their queues: under the animated picture of the run, and at the top of the metrics panel.
 
 use super::resilience;
 use crate::state::Scene;
@@ -14,8 +13,7 @@ const STYLESHEET: &str = include_str!("batch/style.css");
 /// Maximum number of jobs listed. If there are more, only waiting and running jobs are listed.
 const JOBS_MAX: usize = 12;
 
-/// Renders the dashboard below the stage while the panels are closed, unless another dashboard is
-/// shown there.
+/// Renders the dashboard below the run's picture while the panels are closed, unless the dashboard of resilience or of autoscaling (`elastic`) is shown there.
 pub(crate) fn dashboard(scene: &Scene) -> Html {
     let metrics = &scene.frame.view.metrics;
     html! {
@@ -74,6 +72,7 @@ fn key_metrics(scene: &Scene, view: &BatchView) -> Vec<(&'static str, Text, Stri
 fn job_row(scene: &Scene, job: &BatchJobView) -> Html {
     let status = match job.status {
         BatchStatus::Expected => scene.translate(Text::JobNotSubmitted).to_owned(),
+        // `held` counts the gang members for which the job holds capacity that it does not use yet.
         BatchStatus::Waiting if job.held > 0 => {
             scene.fill(Text::JobHoldsSlots, &[&job.held.to_string()])
         }
@@ -103,6 +102,7 @@ fn localised_name(scene: &Scene, name: &str) -> String {
 }
 
 fn stage_progress_bar(scene: &Scene, stage: &BatchStageView, is_named: bool, held: u32) -> Html {
+    // `fetching` counts the tasks that are fetching their input, and `copies` the speculative copies.
     let BatchStageView { class, tasks, done, running, fetching, copies } = *stage;
     let segment = |kind: &'static str, count: u32| {
         html! { if count > 0 { <i class={kind} ~style={format!("width:{}%", format_decimal(f64::from(count) * 100.0 / f64::from(tasks), 2))}></i> } }

@@ -1,4 +1,4 @@
-//! The inspector of a service: status, dependencies, containers and actions.
+//! The inspector (details pane) of a service: status, dependencies, containers and actions.
 
 use super::container::container_rows;
 use super::parts::{action_buttons, heading, property_row, verdict_list};
@@ -17,6 +17,7 @@ pub(super) fn service(scene: &Scene, id: ServiceId) -> Html {
     let (_, sign, label) = ServiceHealth::from_service(scene, service).appearance();
     let containers: Vec<_> =
         scene.frame.view.containers.iter().filter(|container| container.service == id).collect();
+    // `ruled_out` lists the reasons why nodes rejected a pending container.
     let waiting = containers.iter().find(|container| !container.ruled_out.is_empty());
     let action_keys: &[&'static str] = match service.kind {
         ServiceKind::Service => &["scale-up", "scale-down", "rollout"],
@@ -58,6 +59,7 @@ fn status_section(scene: &Scene, service: &ServiceView) -> Html {
                 { property_row(scene.translate(Text::ImageRow), service.image.clone()) }
                 { property_row(scene.translate(Text::VersionRow), service.version.to_string()) }
                 { property_row(scene.translate(Text::UpdatedRow), scene.fill(Text::CountOfTotal, &[&service.updated.to_string(), &service.containers.to_string()])) }
+                // Services start in waves, each after the services that it depends on.
                 { property_row(scene.translate(Text::StartWaveRow), (service.wave + 1).to_string()) }
                 { property_row(scene.translate(Text::RestartsRow), service.restarts.to_string()) }
                 if let Some(at) = service.time_to_ready {

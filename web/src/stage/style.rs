@@ -1,5 +1,4 @@
-//! The style of a message: the shape shows its kind, and the colour its task's class or its
-//! sender's term.
+//! The style of a message in the animated cluster diagram: the shape shows its kind, and the colour its task's class or its sender's consensus term.
 
 use crate::widgets::colour::Colours;
 use switchyard::consensus::MessagePurpose;
@@ -41,14 +40,17 @@ impl MessageStyle {
     /// task's class or, between control nodes, on the sender's term.
     pub(super) fn from_message(message: &MessageView, world: &World) -> Self {
         let shape = match message.what {
+            // Requests to submit, run (`Order`), take back (`Recall`) or cancel a task, a leader's announcement, and an operator's change.
             MessageKind::Submit
             | MessageKind::Order
             | MessageKind::Recall
             | MessageKind::Resilience(ResilienceMessage::Cancel)
             | MessageKind::Announce
             | MessageKind::Operate => Shape::Request,
-            MessageKind::Reply | MessageKind::Report | MessageKind::Returned => Shape::Reply,
-            MessageKind::Ack | MessageKind::Redirect | MessageKind::Expired => Shape::Ack,
+            // A task is done, or was stopped and returned.
+MessageKind::Reply | MessageKind::Report | MessageKind::Returned => Shape::Reply,
+            // `Expired` concerns a client's session.
+MessageKind::Ack | MessageKind::Redirect | MessageKind::Expired => Shape::Ack,
             MessageKind::Heartbeat | MessageKind::LeaderBeat | MessageKind::Resilience(_) => {
                 Shape::Heartbeat
             }
@@ -63,6 +65,7 @@ impl MessageStyle {
             MessageKind::AppendReply | MessageKind::SnapshotReply | MessageKind::ReadIndexReply => {
                 Shape::Ack
             }
+            // Messages of protocols other than Raft. `Ask` requests support for a leader, and `State` is a state transfer.
             MessageKind::Protocol(name) => match name.purpose() {
                 MessagePurpose::Ask => Shape::Vote,
                 MessagePurpose::Vote => Shape::VoteReply,
@@ -76,6 +79,7 @@ impl MessageStyle {
             },
         };
         let colour_index = match (message.from, message.to, message.task) {
+            // The ordinal numbers the sender's leadership period: its term, view or ballot round.
             (Site::Control(from), Site::Control(_), _) => match world.period_ordinal(from) {
                 0 => CLASSES,
                 term => CLASSES + 1 + ((term - 1) % (TERMS as u64 - 1)) as usize,

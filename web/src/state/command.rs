@@ -40,14 +40,14 @@ pub enum Command {
     SeekEnd,
     /// Plays from the start.
     Replay,
-    /// Seeks to an event and selects its subject.
+    /// Seeks to the event with this sequence number and selects its subject, such as its task or node.
     ExplainEvent(Seq),
     /// Seeks to a cause of the explained event and selects its subject, keeping the original
     /// explanation open.
     VisitCause(Seq),
     /// Changes the speed.
     SetSpeed(Speed),
-    /// Shows another branch.
+    /// Shows another branch (alternative history) of the run.
     SwitchBranch(BranchId),
     /// Applies a manual input, such as a fault, to the run.
     ApplyInput(Input),
@@ -76,9 +76,9 @@ pub enum Command {
     TryPolicy(Input),
     /// Selects an item for the inspector.
     Select(SelectedItem),
-    /// Records which item on the stage has the focus, so that Tab returns to it.
+    /// Records which item on the stage (the animated view of the run) has the focus, so that Tab returns to it.
     Focus(SelectedItem),
-    /// Shows the scenario's picture on the stage, or the whole cluster.
+    /// Shows the diagram of the scenario's topic (its picture) on the stage for `true`, or else the whole cluster.
     ShowPicture(bool),
     /// Sets the picture's knob (its adjustable parameter) to the value at the given index.
     SetKnob(usize),
@@ -86,7 +86,7 @@ pub enum Command {
     ShowPanel(Tab),
     /// Pins a panel next to the selected one, or unpins it for `None`.
     PinPanel(Option<Tab>),
-    /// Sets whether the panel in the drawer covers the whole stage.
+    /// Sets whether the panel in the drawer, which holds the panels in a short window, covers the whole stage.
     WidenPanel(bool),
     /// Changes the page layout.
     SetLayout(Layout),
@@ -110,13 +110,13 @@ pub enum Command {
     Columns(column_mapping::Request),
     /// Reports that a file could not be read, given its name and the error message.
     ReadFailed(String, String),
-    /// Copies the link.
+    /// Copies a link to the current run.
     Share,
     /// Resets an embedded figure or an exercise to its initial state.
     Reset,
     /// Restarts the exercise for the student with the given ID.
     SetStudent(String),
-    /// Points the given link element to the current run in the playground.
+    /// Points the given link element to the current run in the playground (the full, standalone page).
     LinkToPlayground(Element),
     /// Reports whether the link was copied to the clipboard.
     LinkCopied(bool),
@@ -128,9 +128,9 @@ pub enum Command {
     BrowseFiles,
     /// Dismisses the banner.
     DismissBanner,
-    /// Shows a note for a short while.
+    /// Shows a toast message for a short while.
     ShowNote(&'static str),
-    /// Hides the note.
+    /// Hides the toast message.
     HideNote,
     /// Reports whether a file is being dragged over the page.
     DragFile(bool),
@@ -140,21 +140,21 @@ pub enum Command {
     CloseTopmost,
     /// Opens (`true`) or closes the race, a side-by-side comparison of policies.
     Race(bool),
-    /// Opens a race between the current work predictor and the exact one.
+    /// Opens a race between the current predictor of task lengths and one that knows them exactly.
     RaceExactPredictor,
     /// Switches to a tab of the race.
     ShowRaceTab(RaceTab),
     /// Changes the lanes (competing configurations) of the race.
     Lanes(LaneRequest),
-    /// Changes, starts or ends the sweep.
+    /// Changes, starts or ends the sweep, which repeats the race at several loads.
     Sweep(SweepRequest),
-    /// Presents the run to a class.
+    /// Presents the run to a classroom.
     Present(PresentRequest),
     /// Shows or changes the table of jobs.
     Jobs(JobsRequest),
     /// Opens the script editor, or changes the script.
     Script(ScriptRequest),
-    /// Opens the builder, or changes the system in it.
+    /// Opens the visual system builder, or changes the system in it.
     Build(BuildRequest),
     /// Shows a Kubernetes cluster, or the run again.
     Cluster(Option<ClusterDump>),

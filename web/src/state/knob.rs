@@ -76,9 +76,10 @@ impl KnobState {
 /// all components.
 #[derive(Clone, Default)]
 pub struct KnobComparison {
-    /// The run ID and language for which `knob` was computed.
+    /// The cache key: the run ID and language for which `knob` was computed.
     key: Option<(u32, Lang)>,
     knob: Option<Rc<Knob>>,
+    /// Index of the knob's selected value.
     chosen: usize,
     /// The final frames of this run and of the baseline run before the knob changed. Each is `None`
     /// if it is not known yet, the knob is untouched, or manual inputs also affect the result.

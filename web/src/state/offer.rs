@@ -17,7 +17,7 @@ pub enum SaveCommand {
     Offer(Offer),
     /// Dismisses the offer.
     Decline,
-    /// Loads a saved run's link from storage in order to open it.
+    /// Loads a saved run's link (the run, encoded as for a URL) from storage in order to open it.
     Fetch(Box<SavedRun>),
     /// Opens a saved run, given the link loaded by `Fetch`.
     Open(Box<SavedRun>, String),

@@ -1,8 +1,6 @@
 //! The state of the script editor, and the requests that change it.
 //!
-//! The active script is stored in the scenario, so links, undo and races do not depend on this
-//! state. The editor's source differs from it only while the source has an error or the interpreter
-//! is loading.
+//! The active script is stored in the scenario, so shared links, undo and races (comparisons of policies) do not depend on this state. The editor's source differs from it only while the source has an error or the interpreter is loading.
 
 use super::draft::Draft;
 use super::exercise::ActiveExercise;
@@ -43,9 +41,7 @@ impl EditorState {
         }
     }
 
-    /// Returns the editor state with the newest draft for `role`. If the scenario has a script,
-    /// only a draft that is based on it and differs from it counts. Falls back to that script, and
-    /// then to the role's first example.
+    /// Returns the editor state with the newest draft (source saved in the browser) for `role`. If the scenario has a script, only a draft that is based on it and differs from it counts. Falls back to that script, and then to the role's first example.
     pub fn for_role(scenario: &Scenario, role: Role) -> Self {
         let script = scenario.policies.script(role).map(|script| script.source());
         let is_applicable = |draft: &Draft| {
@@ -70,17 +66,17 @@ impl EditorState {
     /// Returns the editor state for a coding exercise. At its start, the student's stored source is
     /// restored.
     fn for_exercise(scenario: &Scenario, exercise: &ActiveExercise) -> Option<Self> {
-        let coding = exercise.assignment.coding()?;
+        let coding_rules = exercise.assignment.coding()?;
         if scenario != exercise.scenario() {
-            return Some(Self::for_role(scenario, coding.role()));
+            return Some(Self::for_role(scenario, coding_rules.role()));
         }
         // Released versions kept the bare text under the key itself.
         let stored = Draft::find(&exercise.draft_key(), |_| true)
             .map(|draft| draft.text)
             .or_else(|| browser::load_stored(&exercise.draft_key()))
             .or_else(page_url::solution_parameter);
-        let source = stored.unwrap_or_else(|| coding.starter_script().source().to_owned());
-        Some(Self::untried(coding.role(), &source))
+        let source = stored.unwrap_or_else(|| coding_rules.starter_script().source().to_owned());
+        Some(Self::untried(coding_rules.role(), &source))
     }
 }
 
@@ -89,7 +85,7 @@ impl EditorState {
 pub enum ScriptRequest {
     /// Opens the editor on this run, or on a sample scenario if the role has no effect in this run.
     Open(Role),
-    /// Opens the editor on the role's sample.
+    /// Opens the editor on the role's sample scenario.
     OpenSample(Role),
     /// Closes the editor. The script remains active.
     Close,

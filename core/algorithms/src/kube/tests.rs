@@ -22,6 +22,7 @@ fn pending_pod_has_an_explanation() {
     let mut scheduler = Scheduler::default();
     let template = scheduler.add_template(pod(100)).unwrap();
     assert_eq!(scheduler.schedule(template), Decision { node: None, score: 0 });
+    // `funnel(n)` explains how each node was filtered and scored, `n` decisions before the latest.
     assert_eq!(scheduler.funnel(0).unwrap().pending_reason().unwrap(), "there are no nodes");
     let taints = vec![Taint { key: "gpu".into(), value: "yes".into(), effect: Effect::NoSchedule }];
     scheduler.add_node(Node { taints, ..node("a", 50) }).unwrap();

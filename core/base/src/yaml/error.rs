@@ -6,6 +6,7 @@ use crate::hint::truncate_for_message;
 use std::fmt;
 use switchyard_text::{Message, Phrase, phrase};
 
+/// The word for a field in error messages, in English and Chinese.
 const FIELD: Phrase = phrase!("field", "字段");
 
 /// An error from reading YAML. As it propagates, its path grows, and its position is set once. It
@@ -15,7 +16,7 @@ pub struct ReadError(Box<Details>);
 
 #[derive(Clone, Debug)]
 struct Details {
-    mark: Option<SourcePosition>,
+    /*>>position*/ mark: Option<SourcePosition>,
     /// Path segments, innermost first.
     path: Vec<String>,
     message: Message,
@@ -35,10 +36,10 @@ impl ReadError {
         }))
     }
 
-    /// Creates an error at the position `mark`.
+    /// Creates an error at `position`.
     #[cold]
-    pub fn at(mark: SourcePosition, message: impl Into<Message>) -> Self {
-        Self::unlocated(message).with_fallback_position(mark)
+    pub fn at(position: SourcePosition, message: impl Into<Message>) -> Self {
+        Self::unlocated(message).with_fallback_position(position)
     }
 
     #[cold]
@@ -56,11 +57,11 @@ impl ReadError {
         self
     }
 
-    /// Sets the error's position to `mark`, unless it already has one.
+    /// Sets the error's position, unless it already has one.
     #[cold]
     #[inline(never)]
-    pub fn with_fallback_position(mut self, mark: SourcePosition) -> Self {
-        self.0.mark.get_or_insert(mark);
+    pub fn with_fallback_position(mut self, position: SourcePosition) -> Self {
+        self.0.mark.get_or_insert(position);
         self
     }
 

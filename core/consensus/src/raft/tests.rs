@@ -9,6 +9,7 @@ use switchyard_base::ids::ReplicaId;
 
 type Server = Raft<u32, ()>;
 
+/// Returns an entry of `term`. Its stamp, the client session and serial number that identify a retry, does not matter here.
 fn entry(term: u64) -> Entry<u32> {
     Entry { term: Term(term), payload: Payload::Command { stamp: Stamp::default(), command: 0 } }
 }
@@ -162,7 +163,8 @@ fn conflict_by_term() {
     assert_eq!(compacted.conflict_by_term(Index(5), Term(4)), Index(2));
 }
 
-fn server(id: u8, terms: &[u64], setting: PresetRole, params: Params) -> Server {
+/// Returns a replica that starts directly in `role`, in term 9, with a log of `terms`.
+fn server(id: u8, terms: &[u64], role: PresetRole, params: Params) -> Server {
     let mut storage = Storage { current_term: Term(9), ..Storage::default() };
     storage.write(Write::Append { previous: Index(0), entries: entries(terms) });
     let boot = StartupConfig {
@@ -173,7 +175,7 @@ fn server(id: u8, terms: &[u64], setting: PresetRole, params: Params) -> Server 
     };
     Raft::from_preset(
         boot,
-        PresetState { role: setting, commit_index: Index(0) },
+        PresetState { role, commit_index: Index(0) },
         &mut Outbox::default(),
     )
 }

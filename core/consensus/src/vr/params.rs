@@ -44,9 +44,11 @@ const PARAMS: &[Param] = &[
     ),
     SNAPSHOT_ENTRIES_PARAM,
     reads_param(Reads::ReadIndex),
-    SYNC_PARAM,
-    SESSIONS_PARAM,
-    Mistake::PARAM,
+    // The duration of a disk sync.
+SYNC_PARAM,
+SESSIONS_PARAM,
+// The choice of a deliberate bug.
+Mistake::PARAM,
 ];
 
 /// The parameters of Viewstamped Replication.
@@ -65,6 +67,7 @@ impl ProtocolParams for Params {
         self.common.check()
     }
 
+    /// Returns the shortest and longest time for which a backup waits for the primary before it starts a view change.
     fn patience(&self) -> [Duration; 2] {
         self.common.timeout
     }

@@ -5,6 +5,7 @@ use stateright::Expectation;
 use std::hash::Hash;
 use switchyard_explore::{Expect, Model, Property, fingerprint};
 
+/// A model that is borrowed from `stateright`, for our model checker to search.
 pub struct Borrowed<M: stateright::Model> {
     model: M,
     properties: Vec<stateright::Property<M>>,

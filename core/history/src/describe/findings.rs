@@ -1,4 +1,4 @@
-//! Rendering of a checker's findings as English text.
+//! Rendering of a consistency checker's findings as English text.
 
 use super::{Describer, format_duration, key_name, pluralise};
 use crate::transactions::WriteEvidence;
@@ -53,6 +53,7 @@ impl Describer<'_> {
 
     fn anomaly(&self, finding: &Finding, anomaly: Anomaly, edges: &[Edge]) -> Vec<String> {
         let real_time = finding.real_time_edges();
+        // The heading uses the name that Jepsen's Elle checker gives to the anomaly.
         let heading = finding
             .elle_name()
             .filter(|_| !real_time.is_empty())
@@ -76,6 +77,7 @@ impl Describer<'_> {
         format_steps(heading.as_deref().unwrap_or(anomaly_heading(anomaly)), lines.into_iter())
     }
 
+    /// Describes a dependency between two transactions: write-write (ww), write-read (wr), read-write (rw) or read-read (rr).
     fn edge(&self, edge: &Edge) -> String {
         let from = self.operation_label(edge.from);
         let to = self.operation_label(edge.to);

@@ -7,6 +7,7 @@ use crate::{Action, History, Model, Operation, Outcome, SourcePosition, Value};
 
 /// A client's call, before it is paired with a response.
 pub(crate) struct Call {
+    /// The kind of operation, such as a read or a write, and its name.
     pub(crate) verb: (Verb, &'static str),
     pub(crate) key: Value,
     pub(crate) argument: Value,
@@ -76,7 +77,8 @@ impl HistoryBuilder {
             initial: Value::Nil,
             clients: self.clients.names,
             operations: self.operations,
-            decimals: 0,
+            // Times are whole numbers.
+decimals: 0,
         }
     }
 

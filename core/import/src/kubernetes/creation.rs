@@ -16,6 +16,7 @@ use switchyard_base::hint::truncate_for_message;
 use switchyard_scenario::{ServiceKind, ServiceSpec};
 use switchyard_text::{Message, message, phrase};
 
+/// Reduces each service to the replicas that Kubernetes would admit, and explains each reduction in `cx.ignored`, the import's notes to the user.
 pub fn admit_replicas(services: &mut [NamespacedService], quotas: &mut [Quota], cx: &mut Context) {
     let existing = services.iter().flat_map(|service| &service.converted.existing_pods);
     quota::charge_existing(quotas, existing.map(|(pod, count)| (&pod.charge, *count as i64)));
@@ -39,10 +40,10 @@ pub fn admit_replicas(services: &mut [NamespacedService], quotas: &mut [Quota], 
 /// never split.
 pub fn split_unplaced(converted: &mut ConvertedService, cx: &mut Context) -> Option<ServiceSpec> {
     let ConvertedService {
-        service, next_pod, existing_pods, is_scheduling_blocked: is_held, ..
+        service, next_pod, existing_pods, is_scheduling_blocked, ..
     } = converted;
     let placed = service.placed_on.len() as u16;
-    if service.kind == ServiceKind::Daemon || service.replicas <= placed || placed == 0 && !*is_held
+    if service.kind == ServiceKind::Daemon || service.replicas <= placed || placed == 0 && !*is_scheduling_blocked
     {
         return None;
     }
@@ -56,7 +57,7 @@ pub fn split_unplaced(converted: &mut ConvertedService, cx: &mut Context) -> Opt
         // The pending pods come after the bound ones, if there are any.
         existing_pods.get(usize::from(placed > 0)).map_or(next_pod, |(pending, _)| pending),
     );
-    if *is_held {
+    if *is_scheduling_blocked {
         cx.ignored.add(message!(
             "pods of {} wait for a scheduling gate or a volume: no node matches them",
             "{} 的 Pod 在等待调度门控或卷：任何节点都不匹配",
@@ -154,8 +155,7 @@ fn gets_daemon(node: &Node, pod: &PodTemplate) -> bool {
         && node.taints.iter().all(is_tolerated)
 }
 
-/// Adds a note for each class that is not in the file, unless existing pods already show its
-/// effect.
+/// Adds a note for each priority or runtime class that is not in the file, unless existing pods already show its effect.
 fn note_unknown_classes(
     ConvertedService { service, next_pod, existing_pods, .. }: &ConvertedService,
     cx: &mut Context,

@@ -23,6 +23,7 @@ const DEPTH_MAX: usize = 4;
 
 /// A Kubernetes object and its location in the file.
 pub struct Object<'n, 'a> {
+    /// The object's node in the YAML tree. Its `mark` is its line and column.
     pub node: &'n Node<'a>,
     pub kind: String,
     /// The API group, such as `apps` for `apps/v1`. It is empty for the core group.
@@ -204,6 +205,7 @@ fn add_named<'n, 'a>(
     };
     if pairs.is_empty() || !pairs.iter().all(|pair| has_objects(&pair.node)) {
         let missing = || ReadError::at(node.mark, phrase!("\"kind\" is missing", "缺少“kind”"));
+        // The map may belong to a Helm chart or a kustomization that has yet to be rendered.
         return Err(source::unrendered_source_error(node).unwrap_or_else(missing));
     }
     for pair in pairs {

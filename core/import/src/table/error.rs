@@ -1,8 +1,8 @@
-//! The error type for reading tables.
+//! The error type for importing tables of tasks, such as CSV files.
 
 use switchyard_scenario::ScenarioError;
 
-/// An error in a table, with the column that the user could map to fix it.
+/// An error in a table, with the required column to which the user could assign one of the table's headings to fix it.
 #[doc(hidden)]
 #[derive(Clone, Debug, PartialEq)]
 pub struct TableError {

@@ -1,5 +1,4 @@
-//! Estimates the probability of a condition over time, by sampling futures (random continuations)
-//! from points in one run.
+//! Estimates the probability of a condition over time, by sampling futures (random continuations) from points in one run of a simulated data store.
 //!
 //! A future keeps the state, the messages in flight, the timers and the script; all later random
 //! draws are new.
@@ -15,6 +14,7 @@ use switchyard_diagram::{FailureEstimate, Severity};
 const INTERVALS: u64 = 20;
 /// The total budget for all futures, in the units of [`Sim::cost`]. A long run gets fewer samples.
 const BUDGET: u64 = 2_500_000;
+/// The maximum number of an interval's events that are listed as possible causes of its estimate.
 const CAUSES_MAX: usize = 6;
 
 impl Store {

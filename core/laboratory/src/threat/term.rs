@@ -8,7 +8,7 @@ use std::rc::Rc;
 pub(super) enum Term {
     /// The end of a list, or a field that is left empty.
     Nothing,
-    /// The name of the client or node with this index (its lane).
+    /// The name of the client or node with this index, which is called its lane.
     Name(usize),
     Number(u64),
     /// A protocol message body, which contains no secret.
@@ -30,8 +30,11 @@ pub(super) enum Term {
 pub(super) enum Key {
     /// Signs certificates and tokens.
     Authority,
+    /// The long-term key pair of a client or node.
     Identity {
+        /// The owner's index.
         lane: usize,
+        /// The number of times that the key has been rotated.
         generation: u64,
     },
     /// A key pair generated for one handshake.
@@ -41,8 +44,10 @@ pub(super) enum Key {
 /// A value that cannot be guessed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Nonce {
+    /// A client's access token.
     Token {
         client: usize,
+        /// The number of times that the token has been renewed.
         generation: u64,
     },
     /// The confidential input of a task.

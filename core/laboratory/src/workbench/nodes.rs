@@ -1,4 +1,4 @@
-//! The interface between the workbench and the nodes under test.
+//! The interface between the workbench (a Maelstrom-style test harness) and the nodes under test.
 
 use switchyard_base::clock::Time;
 

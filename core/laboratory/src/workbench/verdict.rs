@@ -1,5 +1,4 @@
-//! The verdict on a run, from the checkers' findings, a challenge's thresholds and the recorded
-//! messages.
+//! The verdict on a Maelstrom-style test run of a user's node program, from the checkers' findings, the test's performance thresholds and the recorded messages (the journal).
 
 use super::clients::is_unhandled_failure;
 use super::lost_value::LostValue;
@@ -22,7 +21,7 @@ pub struct Verdict {
     pub strict_failure: Option<FailureReason>,
     /// A summary of what was checked.
     pub summary: String,
-    /// Sentences about likely mistakes of the node.
+    /// Sentences about likely bugs in the node program.
     pub hints: Vec<String>,
     /// Sentences with the counts of operations, messages and faults, the latencies, and malformed
     /// answers.
@@ -45,6 +44,7 @@ pub struct FailureReason {
     pub(super) entries: Vec<usize>,
     /// The time of the last entry that shows the failure, or the end of the run if no entry does.
     pub(super) at: Time,
+    /// The explanation of how a value was lost, if the failure is a lost value.
     pub(super) lost_value: Option<LostValue>,
 }
 
@@ -144,6 +144,7 @@ impl Run {
     }
 
     fn explain(&self, finding: &Finding) -> FailureReason {
+        // `missing` is the value that the finding reports as absent, if any.
         let Finding { name, holds, sentence, mut entries, missing, .. } = finding.clone();
         let last = entries
             .iter()
@@ -189,6 +190,7 @@ impl Run {
         );
         facts.push(self.faults_text());
         facts.extend(self.latencies_text());
+        // Stable latency is the time until a value becomes permanently visible.
         facts.extend(report.stable_latencies.map(|Latencies { median, p95, max, .. }| {
             format!(
                 "Stable latency: median {median} ms, 95th percentile {p95} ms, maximum {max} ms."
@@ -275,12 +277,12 @@ impl Run {
 impl Thresholds {
     /// Returns a sentence that lists the metrics which are not below their thresholds, if there are
     /// any.
-    fn missed_text(self, ratio: f64, latencies: Option<Latencies>) -> Option<String> {
+    fn missed_text(self, messages_per_operation: f64, latencies: Option<Latencies>) -> Option<String> {
         let Self { messages_per_operation: message_limit, median_ms, maximum_ms } = self;
         let (median, max) = latencies.map_or((0, 0), |latencies| (latencies.median, latencies.max));
         let clauses = [
-            (ratio >= message_limit as f64).then(|| {
-                format!("{ratio:.2} messages per operation are not below {message_limit}")
+            (messages_per_operation >= message_limit as f64).then(|| {
+                format!("{messages_per_operation:.2} messages per operation are not below {message_limit}")
             }),
             (median >= median_ms)
                 .then(|| format!("the median latency of {median} ms is not below {median_ms} ms")),

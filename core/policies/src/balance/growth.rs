@@ -10,6 +10,7 @@ use switchyard_base::policy::Family;
 use switchyard_base::rng::Rng;
 use switchyard_support::growth::{MeasuredPolicy, assert_cost_scales, counted, queue_lengths};
 
+/// The number of decisions that are measured at each size.
 const STEPS: u64 = 200;
 
 struct LoadedBalancer {
@@ -34,7 +35,8 @@ impl LoadedBalancer {
             rng: &mut self.rng,
             distance: &|_, _| Duration::ZERO,
             kilometres: &|_, _| None,
-            why: None,
+            // Record no explanation of the choice.
+why: None,
         };
         let request = Request { task, key: Key::Task(task), ..request_with_work(1_000) };
         let node =
@@ -60,13 +62,13 @@ fn decides() {
         let balancer = BalancePolicy::new(entry.key).expect("it is in the table").build();
         let nodes = nodes_with_weights(&[1, 2, 3]);
         let rng = Rng::stream(1, "growth");
-        let mut busy =
+        let mut loaded =
             LoadedBalancer { balancer, nodes, assigned: VecDeque::new(), rng, next_task: 0 };
         for &size in queue_lengths() {
-            (busy.assigned.len()..size as usize).for_each(|_| busy.arrive());
-            counted(STEPS, &mut || busy.step());
+            (loaded.assigned.len()..size as usize).for_each(|_| loaded.arrive());
+            counted(STEPS, &mut || loaded.step());
             assert_eq!(
-                busy.nodes.iter().map(|node| node.active).sum::<u32>(),
+                loaded.nodes.iter().map(|node| node.active).sum::<u32>(),
                 size,
                 "{}",
                 entry.key
@@ -79,6 +81,7 @@ fn decides() {
 /// selects this test by its name.
 #[test]
 fn no_cost_bends_upwards() {
+    // `window` is the number of waiting tasks that a policy must examine for a decision.
     let rows: Vec<_> = Balance::TABLE
         .iter()
         .map(|entry| MeasuredPolicy { policy: entry.key.to_owned(), window: 1 })

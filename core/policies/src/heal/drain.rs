@@ -25,6 +25,7 @@ pub(super) const ENTRY: Entry<dyn Healer> = Entry {
 
 #[derive(Clone)]
 struct Drain {
+    /// The maximum number of workers that are drained at once.
     budget: usize,
     drained: Vec<NodeId>,
 }
@@ -32,7 +33,9 @@ struct Drain {
 impl Healer for Drain {
     fn on(&mut self, cx: &mut Context, signal: Signal) {
         match signal {
+            // `Warned` means that the worker is predicted to fail.
             Signal::Warned(node) if self.drained.contains(&node) => {}
+            // The budget is spent, so the drain is withheld.
             Signal::Warned(node) if self.drained.len() == self.budget => {
                 cx.remedies.push(Remedy::Withheld { node })
             }

@@ -24,6 +24,7 @@ struct FirstFit {
 }
 
 impl Placer for FirstFit {
+    /// Returns the number of waiting tasks that one decision considers.
     fn window(&self) -> usize {
         self.order.window()
     }
@@ -36,7 +37,8 @@ impl Placer for FirstFit {
     ) -> Option<Placement> {
         self.order.task_indices(waiting, nodes).into_iter().find_map(|task| {
             let node = nodes.iter().find(|node| node.can_take(&waiting[task]))?.id;
-            cx.record_candidate(node, i64::from(node.0) + 1);
+            // The score in the trace is the node's turn: its position in the order, from 1.
+cx.record_candidate(node, i64::from(node.0) + 1);
             Some(Placement { task, node })
         })
     }

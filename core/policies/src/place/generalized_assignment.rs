@@ -72,6 +72,7 @@ mod tests {
         // The first task takes one second, and the others half a second each.
         assert_eq!(candidates[1].score, 2_000_000);
         assert_eq!(candidates[0].score, 2_000_000);
-        assert_eq!(candidates[0].verdict, CandidateVerdict::Proved);
+        // The plan is proved optimal.
+assert_eq!(candidates[0].verdict, CandidateVerdict::Proved);
     }
 }

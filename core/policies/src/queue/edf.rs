@@ -41,6 +41,7 @@ mod tests {
     #[test]
     fn an_earlier_deadline_takes_over() {
         // Silberschatz, ch. 5: periods 50 and 80, bursts 25 and 35, up to 150.
+        // Each job is `arrival,work,dDEADLINE`, and `gantt` returns the resulting schedule as text.
         let jobs = "0,25,d50 0,35,d80 50,25,d100 80,35,d160 100,25,d150";
         assert_eq!(gantt("edf", jobs), "P1 0-25 P2 25-60 P3 60-85 P4 85-100 P5 100-125 P4 125-145");
     }

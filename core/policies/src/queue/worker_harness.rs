@@ -1,5 +1,4 @@
-//! A test harness that runs a discipline on one worker. It takes jobs and returns a Gantt chart,
-//! both as text.
+//! A test harness that runs a queue discipline on one worker. It takes jobs and returns a Gantt chart, both as text.
 //!
 //! A job is `arrival,work` in microseconds, followed by optional attributes: a bare number is its
 //! priority, `d9` its deadline, `t9` its period, `w9` its weight, and `i2:5` an I/O of 5 after
@@ -62,14 +61,17 @@ pub(crate) fn queue_item(id: u32, arrival: u64, work: u64, priority: i32) -> Ite
         work: Duration(work),
         remaining: Duration(work),
         done: Duration::ZERO,
-        left: RemainingWork::new(Duration(work)),
+        // The true remaining work, whereas `remaining` is a prediction.
+left: RemainingWork::new(Duration(work)),
         priority,
         deadline: Time::NEVER,
         weight: 1,
         period: Duration::LONGEST,
         tenant: TenantId(0),
         demand: Resources::default(),
-        mark: 0,
+        // The discipline's private state for the task.
+mark: 0,
+// The unused part of the last time slice.
         unspent: Duration::ZERO,
         attempt: 1,
     }
@@ -110,11 +112,13 @@ pub(crate) fn run_with_io(
 
 struct Worker<'a> {
     queue: &'a mut dyn QueueDiscipline,
+    /// Each task's work between I/Os, and the length of each I/O.
     ios: &'a [(u64, u64)],
     arrivals: std::iter::Peekable<std::vec::IntoIter<Item>>,
     running: Option<Running>,
     /// The tasks doing I/O, each with its end time, in the order in which they blocked.
     blocked: VecDeque<(u64, Item)>,
+    /// The time of the discipline's next priority boost.
     next_boost: Option<Time>,
     last_task: Option<TaskId>,
     bars: Vec<Bar>,
@@ -166,7 +170,8 @@ impl Worker<'_> {
         {
             self.finish_or_block(now);
         }
-        if self.queue.arrival_first() {
+        let arrivals_precede_slice_end = self.queue.arrival_first();
+if arrivals_precede_slice_end {
             self.boost(now);
             self.take_arrivals(now);
             self.end_slice(now);
@@ -223,6 +228,7 @@ impl Worker<'_> {
 
     fn end_slice(&mut self, now: u64) {
         let Some(run) = self.running.as_mut().filter(|run| run.slice_end <= now) else { return };
+        // A lone task continues with a new slice, unless the discipline requeues even that one.
         if self.queue.is_empty() && !self.queue.requeues_alone() {
             let item = Item { unspent: Duration::ZERO, ..run.current_item(now) };
             run.slice_end =

@@ -14,8 +14,9 @@ pub(super) const ENTRY: Entry<Schedule> = Entry {
     measure: ScoreUnit::Duration,
     params: BACKOFF,
     build: |values| {
-        Schedule::backoff(values.by_key(ENTRY.params), |schedule, turn| {
-            turn.draw * schedule.capped_delay(turn)
+        Schedule::backoff(values.by_key(ENTRY.params), |schedule, retry| {
+let random_share = retry.draw;
+random_share * schedule.capped_delay(retry)
         })
     },
 };

@@ -1,4 +1,4 @@
-//! The names that a script can use, for the editor and the manual. Times are seconds.
+//! The names that a user's policy script can use, for the editor and the manual. Times are seconds.
 
 use super::Role::{self, Autoscaler, Balance, Place, Queue, Retry};
 
@@ -15,6 +15,7 @@ pub struct ScriptIdentifier {
 /// The older name of [`ScriptIdentifier`].
 pub use self::ScriptIdentifier as Name;
 
+/// Each row has the roles (the kinds of policy that a script can implement) that offer a name, the name, and its description.
 const NAMES: &[(&[Role], &str, &str)] = &[
     (&[Queue, Balance, Place], "task.work", "seconds of work that it needs in all"),
     (&[Queue, Balance, Place], "task.remaining", "seconds of work still to do"),

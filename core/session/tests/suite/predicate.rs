@@ -138,6 +138,7 @@ fn names_are_checked_against_the_scenario() {
 fn run_until_predicate(session: &mut Session, text: &str) -> Option<BreakpointHit> {
     match session.advance_until(Time::NEVER, u64::MAX, &mut Watch::new([parse(text)])) {
         AdvanceOutcome::Stopped(hit) => Some(hit),
+        // The run ended without a hit.
         AdvanceOutcome::Arrived => None,
         AdvanceOutcome::Paused => panic!("there was no limit"),
     }
@@ -156,10 +157,10 @@ fn a_run_stops_at_exactly_the_event() {
         session.task(switchyard_base::ids::TaskId(6)).unwrap().status,
         TaskStatus::Completed
     );
-    let end = session.view().next;
+    let next_event_seq = session.view().next;
     assert_eq!(
         session.trace().iter().next_back().map(|event| event.seq.0 + 1),
-        Some(end.0),
+        Some(next_event_seq.0),
         "nothing was seen beyond"
     );
     session.step_back();
@@ -169,7 +170,7 @@ fn a_run_stops_at_exactly_the_event() {
     );
     // The predicate stays true, so it does not trigger again.
     session.step();
-    assert_eq!(session.view().next, end);
+    assert_eq!(session.view().next, next_event_seq);
     assert_eq!(run_until_predicate(&mut session, "task T7 finished"), None);
 
     session.seek(Time::ZERO);
@@ -186,8 +187,8 @@ fn a_run_stops_at_exactly_the_event() {
             "leader change {nth}"
         );
     }
-    assert_eq!(
-        session.view().control_tally.offices,
+    let leaders_that_served = session.view().control_tally.offices;
+assert_eq!(leaders_that_served,
         1,
         "the second one leads and has not taken office"
     );
@@ -272,7 +273,7 @@ workload: [{tasks: [{name: A, work: 1s}, {work: 2s}]}]"
         )
     };
     let read = |expect: &str| Scenario::parse(&text(expect));
-    let claims_of = |expect: &str| {
+    let checked_expectations = |expect: &str| {
         let scenario = read(expect).unwrap_or_else(|error| panic!("{expect}: {error}"));
         assert_eq!(Scenario::parse(&scenario.to_yaml()).as_ref(), Ok(&scenario), "{expect}");
         let mut world = World::new(&scenario).unwrap();
@@ -281,11 +282,11 @@ workload: [{tasks: [{name: A, work: 1s}, {work: 2s}]}]"
     };
     let all = "{one leader: true, two leaders: false, leaders: 1, tally.completed: 2, queue of w1: {max: 0},
         task A finished: true, 'queue of w2 > 3': false, finished on w1: {min: 1}, makespan: {min: 2, max: 4}}";
-    for claim in claims_of(all) {
-        assert!(claim.is_met(), "{claim}");
+    for expectation in checked_expectations(all) {
+        assert!(expectation.is_met(), "{expectation}");
     }
-    assert!(!claims_of("{two leaders: true}")[0].is_met());
-    assert!(!claims_of("{leaders: 2}")[0].is_met());
+    assert!(!checked_expectations("{two leaders: true}")[0].is_met());
+    assert!(!checked_expectations("{leaders: 2}")[0].is_met());
     for (expect, expected) in [
         ("{queue of w3: 1}", "expect.queue of w3: character 10: there is no worker \"w3\""),
         ("{queue of w1 >: true}", "character 14: the text ends"),

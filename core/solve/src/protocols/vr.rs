@@ -1,5 +1,4 @@
-//! The exercise `vr/vectors`, on Viewstamped Replication. As in a simulation, requests pass the
-//! client table before they reach the replica.
+//! The solver for the exercise `vr/vectors`, whose test vectors give a Viewstamped Replication replica's state and the events that it handles. As in a simulation, requests pass the client table before they reach the replica.
 
 use super::{
     Answer, JsonInput, ReadResult, Server, ServerNumbers, answer_from_json, command_entry,
@@ -47,6 +46,7 @@ impl Clients {
 }
 
 pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
+    // The mapping between the exercise's server numbers and replica IDs.
     let servers = ServerNumbers::from_voters(case)?;
     let initial = case.field("given", "an object")?;
     let mut server = Server::<Vr<_, _>>::new(
@@ -57,6 +57,7 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
     );
     let view = initial.count_or("view", 0)?;
     let commit = Index(initial.count_or("commit", 0)?);
+    // The counters that a replica keeps on disk, as the first part of its storage. `starts` counts its boots.
     let numbers =
         Numbers { starts: 1, view, last_normal_view: initial.count_or("lastNormalView", view)? };
     server.replica.mode = initial.choice("status", &MODES)?;

@@ -1,5 +1,4 @@
-//! Formulas for retry amplification, closed queueing networks and availability. Tests compare
-//! simulations against them.
+//! Formulas for retry amplification, closed queueing networks and availability. Each solver reads its problem from the JSON object `case`. Tests compare simulations against them.
 
 use super::{
     COUNT_MAX, JsonInput, Problem, SolveResult, list_answer, number_answer, record_answer,
@@ -73,14 +72,14 @@ pub(crate) fn closed_network(case: &JsonInput) -> SolveResult {
 
 fn read_markov_chain(
     case: &JsonInput,
-    [failure, repair]: [&str; 2],
+    [failure_rate_key, repair_rate_key]: [&str; 2],
 ) -> Result<AvailabilityChain, Problem> {
     Ok(AvailabilityChain {
         needed: case.integer("needed", 1, COUNT_MAX.into())? as u32,
         spares: case.read("spares", JsonInput::as_small_count)?,
-        failure: case.positive_number(failure)?,
+        failure: case.positive_number(failure_rate_key)?,
         spare_failure: 0.0,
-        repair: case.read(repair, JsonInput::as_non_negative)?,
+        repair: case.read(repair_rate_key, JsonInput::as_non_negative)?,
         crews: case.read("repairers", JsonInput::as_small_count)?,
         fails_while_down: case.read_or("failsWhileDown", JsonInput::as_flag, true)?,
     })
@@ -99,6 +98,7 @@ pub(crate) fn availability_with_repair(case: &JsonInput) -> SolveResult {
     ])
 }
 
+/// Computes the mean time to failure of N needed units with M hot or cold spares.
 pub(crate) fn n_plus_m(case: &JsonInput) -> SolveResult {
     let cold = read_markov_chain(case, ["failure_rate", "repair_rate"])?;
     let spare_failure =

@@ -1,4 +1,4 @@
-//! Outlier ejection.
+//! Solvers for problems about Envoy's outlier ejection. Each reads its problem from the JSON object `case` and runs one of the simulator's self-healing ([`Heal`]) policies.
 
 use super::{
     Answer, JsonInput, SolveResult, list_answer, number_answer, read_mapped_policy, record_answer,
@@ -13,12 +13,14 @@ use switchyard_policies::internals::{SuccessRate, replay_signals};
 /// The limit on the number of ejection sweeps times the number of hosts.
 const EFFORT_MAX: u64 = 10_000_000;
 
+/// Replays a script of the hosts' responses, and returns when each host is ejected and when it returns.
 pub(crate) fn script(case: &JsonInput) -> SolveResult {
-    let names = "consecutive5xx:errors intervalMs:interval baseEjectionMs:base maxEjectionMs:cap maxEjectionPercent:max_percent";
+    // Each pair maps a JSON field to a parameter of the policy.
+    let field_mapping = "consecutive5xx:errors intervalMs:interval baseEjectionMs:base maxEjectionMs:cap maxEjectionPercent:max_percent";
     let policy = read_mapped_policy::<Heal>(
         "consecutive_errors",
         case.optional_field("config")?.as_ref(),
-        names,
+        field_mapping,
     )?;
     let hosts = case.integer("hosts", 1, 10_000)?;
     let until = case.read("untilMs", JsonInput::as_millis)?;

@@ -42,10 +42,10 @@ pub struct Explore {
 
 impl Explore {
     pub fn run(&self) -> Result<ExitCode> {
-        let subject = self.source.open()?;
-        let subject = if self.after_steps { subject.after_steps() } else { subject };
+        let experiment = self.source.open()?;
+        let experiment = if self.after_steps { experiment.after_steps() } else { experiment };
         ensure!(
-            subject.about().explorable,
+            experiment.about().explorable,
             "only an experiment with a model or a schedule can be explored, such as two-phase-commit or \
              raft-two-campaigns: to search the runs of a scenario or a store, use switchyard hunt"
         );
@@ -60,12 +60,13 @@ impl Explore {
             progress::update(&spinner, states, || format!("depth {depth}, {states} states"));
             true
         };
-        let exploration = subject.explore(&limits, &mut show_progress).map_err(Error::msg)?;
+        let exploration = experiment.explore(&limits, &mut show_progress).map_err(Error::msg)?;
         spinner.finish_and_clear();
         let refuted =
             || exploration.properties.iter().filter(|outcome| outcome.holds == Some(false));
-        if let Some(text) = refuted().find_map(|outcome| outcome.text.as_deref()) {
-            save_if_requested(self.output.as_deref(), text)?;
+        // A refuted property's `text` is its shortest counterexample, as a scenario.
+        if let Some(counterexample) = refuted().find_map(|outcome| outcome.text.as_deref()) {
+            save_if_requested(self.output.as_deref(), counterexample)?;
         }
         print_json_or_lines(self.json, &exploration, || {
             let Exploration { states, transitions, depth, .. } = exploration;

@@ -1,5 +1,4 @@
-//! The metrics that a sweep can compare: the standard ones of `switchyard race`, and any that a
-//! scenario's `expect` section accepts.
+//! The metrics that a parameter sweep can compare: the standard ones of `switchyard race` (the command that compares policies), and any that a scenario's `expect` section accepts.
 
 use anyhow::{Result, anyhow};
 use switchyard::expect;
@@ -26,8 +25,7 @@ impl Metric {
         definition.map_or_else(|| Self::Expectation(key.to_owned()), Self::Standard)
     }
 
-    /// Parses a metric name from a plan. Returns an error unless it is a standard metric or one
-    /// that `scenario` provides.
+    /// Parses a metric name from a sweep's plan file. Returns an error unless it is a standard metric or one that `scenario` provides.
     pub fn parse(name: &str, scenario: &Scenario) -> Result<Self> {
         let metric = Self::from_key(name);
         match (&metric, scenario.check_metric_name(&canonical_metric_key(name))) {
@@ -44,8 +42,7 @@ impl Metric {
         }
     }
 
-    /// Returns the key stored in a sweep's design. A standard metric uses its originally released
-    /// name, so that both of its spellings identify the same sweep.
+    /// Returns the key that is stored with a sweep in the database. A standard metric uses its originally released name, so that both of its spellings identify the same sweep.
     pub fn key(&self) -> &str {
         match self {
             Self::Standard(definition) => definition.key,
@@ -53,6 +50,7 @@ impl Metric {
         }
     }
 
+    /// Returns the key to show to the user, which is the clearer alias if the metric has one.
     pub fn preferred_key(&self) -> &str {
         if let Self::Standard(definition) = self { definition.display_key() } else { self.key() }
     }
@@ -77,8 +75,7 @@ impl Metric {
         }
     }
 
-    /// Returns whether the undone work in `shortfall` disqualifies a setting from winning on this
-    /// metric.
+    /// Returns whether the undone work in `shortfall` disqualifies a setting (one of the compared configurations) from winning on this metric.
     pub fn disqualifies(&self, shortfall: Option<WorkCounts>) -> bool {
         match self {
             Self::Standard(definition) => definition.disqualifies(shortfall),

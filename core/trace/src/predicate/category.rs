@@ -38,7 +38,7 @@ impl EventCategory {
         Self::Crash,
     ];
 
-    /// Returns the category's name in predicates.
+    /// Returns the category's name in predicates (the conditions of breakpoints).
     pub fn name(self) -> &'static str {
         match self {
             Self::Election => "election",
@@ -82,7 +82,8 @@ impl EventCategories {
     pub fn from_event(event: &Event) -> Self {
         let kinds: &[EventCategory] = match &event.kind {
             EventKind::Consensus { .. } | EventKind::Protocol { .. } => {
-                match event.kind.milestone() {
+                let protocol_decision = event.kind.milestone();
+match protocol_decision {
                     Some(DecisionKind::Became(Role::Candidate, _)) => &[EventCategory::Election],
                     Some(DecisionKind::Became(Role::Leader, _)) => &[EventCategory::LeaderChange],
                     Some(DecisionKind::Committed) => &[EventCategory::Commit],

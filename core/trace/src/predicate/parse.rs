@@ -1,4 +1,4 @@
-//! The recursive descent parser of predicates: one function for each line of the grammar.
+//! The recursive descent parser of predicates (conditions on a run, such as `at least 2 leaders`): one function for each line of the grammar. Error messages are written in English and Chinese.
 //!
 //! ```text
 //! disjunction         = conjunction { "or" conjunction }
@@ -212,6 +212,7 @@ impl Parser {
             return Ok(Quantity::Number(number));
         }
         let start = self.next;
+        // A gauge is a number that each node has, such as its queue length.
         if let Some(gauge) = self.take_keyword(&NodeGauge::KEYWORDS) {
             if self.take("of") || self.take("on") {
                 return Ok(Quantity::Gauge(

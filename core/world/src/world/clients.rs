@@ -2,9 +2,9 @@
 //!
 //! | module | holds |
 //! | --- | --- |
-//! | `source` | classes of arrivals, and every task of the run |
+//! | `source` | the arrivals of each task class, and every task of the run |
 //! | `timing` | the parts of a task's turnaround time |
-//! | `flags` | the flags that extensions set on tasks |
+//! | `flags` | the flags that optional features set on tasks |
 //! | `keys` | the routing keys of tasks |
 //! | `dependencies` | tasks that wait for others |
 //! | `gateway` | the clients' side of a replicated control plane: sessions, timeouts, retries |

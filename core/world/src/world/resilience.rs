@@ -1,10 +1,10 @@
 //! Resilience: clients that wait for answers, and the parts that detect, heal and prevent failures.
 //!
-//! A run that uses none of this has no [`Resilience`] among its [`Extensions`].
+//! A run that uses none of this has no [`Resilience`] among its [`Extensions`] (the state of its optional features).
 //!
 //! | module | holds |
 //! | --- | --- |
-//! | `client_groups` | the clients of each source with their guards; closed loops |
+//! | `client_groups` | the clients of each task source with their guards (such as circuit breakers); closed loops |
 //! | `requests` | the life of a request: attempts, timeouts, retries, the answer |
 //! | `calls` | the requests that an attempt makes to other tiers |
 //! | `client_metrics` | the metrics that clients observe |
@@ -52,12 +52,14 @@ use switchyard_scenario::{Additions, Errors, Scenario};
 #[derive(Clone, Default)]
 pub(super) struct Resilience {
     pub clients: ClientPool,
-    /// The admission rules by tier.
+    /// The admission rules of each service tier.
     admission_rules: Vec<serving::AdmissionRules>,
+    /// The injected rates at which workers answer with an error.
     errors: Errors,
     detection: Option<Detection>,
     pub healing: healing::Healing,
     alarms: Vec<alarms::Alarm>,
+    /// The active and spare workers of a redundant service, which fail and are repaired.
     units: Option<RedundantUnits>,
     /// Deferred actions and their causing events, keyed by the number in `Timer::DeferredAction`.
     actions: BTreeMap<u32, (inputs::DeferredAction, Option<Seq>)>,

@@ -189,6 +189,7 @@ pub fn metrics_charts(series: &view::Series, axis_end: Time) -> [MetricChart; 4]
 
 /// Returns the charts for the run's clients and its failure detector.
 pub(crate) fn resilience_charts(metrics: &Metrics, axis_end: Time) -> Vec<MetricChart> {
+    // A trend is a set of time series, in buckets of length `width`.
     let suspicion = |trend: &Trend| {
         let lines = trend.lines.iter().map(|line| MetricLine::new(0, None, line)).collect();
         MetricChart {

@@ -1,5 +1,4 @@
-//! The side-by-side runs ("lanes") of a scenario that compares protocols. They are derived from the
-//! scenario and the inputs, so no command opens them.
+//! The side-by-side runs ("lanes") of a scenario that compares consensus protocols. They are derived from the scenario and the inputs (the user's actions, such as crashing a node), so no UI command opens them.
 
 use super::Player;
 use crate::frame::{Frame, FrameData, StageSide};
@@ -47,18 +46,19 @@ impl Player {
     /// to none.
     pub(super) fn check_protocols_support(&self, input: &Input) -> Result<(), ActionRejected> {
         let compared = self.session.borrow().scenario().compared_protocols();
-        let mut all_abilities = compared.iter().filter_map(ControlPolicy::abilities);
-        all_abilities
-            .try_for_each(|abilities| input.check_supported(abilities))
+        let mut features_by_protocol = compared.iter().filter_map(ControlPolicy::abilities);
+        features_by_protocol
+            .try_for_each(|features| input.check_supported(features))
             .map_err(|reason| ActionRejected(reason.to_owned()))
     }
 }
 
 impl ProtocolLanes {
-    /// Returns a frame for each lane, so that code which draws a run can also draw a lane.
+    /// Returns a frame (a snapshot for drawing) for each lane, so that code which draws a run can also draw a lane.
     pub fn frames(&self, run: &FrameData) -> Vec<Frame> {
         let frame = |(index, lane): (u8, &LaneSnapshot)| {
             let branch = lane.session().branch();
+            // The side identifies the lane's picture among those shown next to each other.
             let data =
                 run.for_side(StageSide::Protocol(index), lane.view.clone(), Timeline::new(0));
             Frame(Rc::new(FrameData { branch, session: Rc::clone(&lane.session), ..data }))
@@ -66,6 +66,7 @@ impl ProtocolLanes {
         (0..).zip(self.lanes.snapshots().iter()).map(frame).collect()
     }
 
+    /// Returns whether a safety invariant is broken in any lane.
     pub fn has_violation(&self) -> bool {
         self.lanes.snapshots().iter().any(|lane| lane.view.broken.is_some())
     }

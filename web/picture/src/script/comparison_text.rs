@@ -11,30 +11,30 @@ use switchyard::exercise::TestVerdict;
 use switchyard::race::{WorkCounts, shortfalls};
 
 /// Formats a metric's value. The comparison treats values with the same text as equal.
-pub fn format_value(measure: &ComparisonMetric, value: f64) -> String {
+pub fn format_value(metric: &ComparisonMetric, value: f64) -> String {
     match value {
-        _ if !measure.is_time => format_trimmed(value, 2),
+        _ if !metric.is_time => format_trimmed(value, 2),
         1e-6..0.1 => format!("{} ms", format_trimmed(value * 1e3, 1)),
         _ => format!("{} s", format_trimmed(value, if value < 2.0 { 2 } else { 1 })),
     }
 }
 
 /// Describes the value that an exercise's test measured and the bound that it requires.
-pub fn describe_test_result(lang: Lang, judged: &TestVerdict) -> String {
-    if let Some(fault) = &judged.fault {
+pub fn describe_test_result(lang: Lang, verdict: &TestVerdict) -> String {
+    if let Some(fault) = &verdict.fault {
         return describe_script_error(lang, fault);
     }
     // A value that misses its bound must not look equal to it.
     let is_distinguishable = |digits: &u32| {
         let formatted = |value: Option<f64>| value.map(|value| format_trimmed(value, *digits));
-        judged.passed
-            || [judged.min, judged.max]
+        verdict.passed
+            || [verdict.min, verdict.max]
                 .into_iter()
-                .all(|bound| formatted(bound) != formatted(judged.value))
+                .all(|bound| formatted(bound) != formatted(verdict.value))
     };
     let digits = (3..9).find(is_distinguishable).unwrap_or(3);
     let [value, min, max] =
-        [judged.value, judged.min, judged.max].map(|it| it.map(|it| format_trimmed(it, digits)));
+        [verdict.value, verdict.min, verdict.max].map(|it| it.map(|it| format_trimmed(it, digits)));
     let bound = match (min, max) {
         (Some(min), Some(max)) if min == max => min,
         (Some(min), Some(max)) => lang.translate_with(Text::CodeBetween, &[&min, &max]),
@@ -45,12 +45,13 @@ pub fn describe_test_result(lang: Lang, judged: &TestVerdict) -> String {
 }
 
 impl Row {
-    /// Returns the row's value for the measure at `index`.
+    /// Returns the row's value for the metric at `index`.
     pub fn value(&self, index: usize) -> Option<f64> {
         let Some(Outcome::Done { values, .. }) = &self.outcome else { return None };
         *values.get(index)?
     }
 
+    /// Returns how much work the row's run was offered and how much it left undone.
     fn work(&self) -> Option<WorkCounts> {
         let Some(Outcome::Done { work, .. }) = &self.outcome else { return None };
         Some(*work)
@@ -66,9 +67,9 @@ impl PolicyComparison {
         shortfalls(&totals)[0]
     }
 
-    /// Returns whether `row` has the best value of the measure at `index`, and some other row does
-    /// not.
+    /// Returns whether `row` has the best value of the metric at `index`, and some other row does not.
     pub fn is_best(&self, row: &Row, index: usize) -> bool {
+        // The metrics depend on the script's role: the kind of policy that it replaces.
         let text = |value| format_value(&comparison_metrics(self.role)[index], value);
         let eligible_value =
             |row: &Row| row.value(index).filter(|_| self.unfinished_work(row).is_none());
@@ -119,17 +120,17 @@ impl PolicyComparison {
         Some(lang.translate_with(Text::BenchmarkAgainst, &[name(rival), &changes]))
     }
 
-    /// Returns a clause for each measure in which two rows differ.
+    /// Returns a clause for each metric in which two rows differ.
     fn changes(&self, lang: Lang, from: &Row, to: &Row) -> Vec<String> {
-        let change = |(index, measure): (usize, &ComparisonMetric)| {
+        let change = |(index, metric): (usize, &ComparisonMetric)| {
             let values = [from.value(index), to.value(index)];
             let [old, new] = values.map(|value| {
-                value.map_or_else(|| "–".to_owned(), |value| format_value(measure, value))
+                value.map_or_else(|| "–".to_owned(), |value| format_value(metric, value))
             });
             let text =
                 if values[1] < values[0] { Text::BenchmarkFalls } else { Text::BenchmarkRises };
             (old != new)
-                .then(|| lang.translate_with(text, &[lang.translate(measure.label), &old, &new]))
+                .then(|| lang.translate_with(text, &[lang.translate(metric.label), &old, &new]))
         };
         comparison_metrics(self.role).iter().enumerate().filter_map(change).collect()
     }
@@ -143,14 +144,14 @@ mod tests {
     use switchyard::script::{Role, Script};
 
     fn finished_comparison(scenario: &Scenario, role: Role, source: &str) -> PolicyComparison {
-        let mut rivals = PolicyComparison::new(
+        let mut comparison = PolicyComparison::new(
             &scenario.with_script(role, Script::new(source)).into(),
             role,
             None,
         );
-        assert!(rivals.summary_sentence(Lang::En).is_none());
-        assert!(rivals.advance(|| false));
-        rivals
+        assert!(comparison.summary_sentence(Lang::En).is_none());
+        assert!(comparison.advance(|| false));
+        comparison
     }
 
     fn compare_queue_key(key: &str) -> PolicyComparison {
@@ -164,21 +165,21 @@ mod tests {
     #[test]
     fn the_table_has_the_textbook_values_and_marks_the_best() {
         switchyard_script::install();
-        let rivals = compare_queue_key("task.work");
+        let comparison = compare_queue_key("task.work");
         let cell = |row: &Row, index| {
-            let mark = if rivals.is_best(row, index) { "*" } else { "" };
+            let mark = if comparison.is_best(row, index) { "*" } else { "" };
             format!(
                 "{mark}{}",
                 format_value(&comparison_metrics(Role::Queue)[index], row.value(index).unwrap())
             )
         };
         let rows: Vec<_> =
-            rivals.rows.iter().map(|row| format!("{}, {}", cell(row, 0), cell(row, 1))).collect();
+            comparison.rows.iter().map(|row| format!("{}, {}", cell(row, 0), cell(row, 1))).collect();
         assert_eq!(
             rows,
             ["5.6 s, 20 s", "10.3 s, *15 s", "5.6 s, 20 s", "*4.5 s, 20 s", "5.1 s, 21 s"]
         );
-        assert_eq!(rivals.rows[4].policy, ComparedPolicy::Optimum);
+        assert_eq!(comparison.rows[4].policy, ComparedPolicy::Optimum);
     }
 
     #[test]
@@ -203,11 +204,11 @@ mod tests {
         let coding = assignment.coding().unwrap();
         let failed = coding.judge(&coding.starter_script(), &[1]).remove(0);
         let describe = |value, min, max| {
-            let mut judged = failed.clone();
-            judged.value = Some(value);
-            judged.min = min;
-            judged.max = max;
-            describe_test_result(Lang::En, &judged)
+            let mut verdict = failed.clone();
+            verdict.value = Some(value);
+            verdict.min = min;
+            verdict.max = max;
+            describe_test_result(Lang::En, &verdict)
         };
         assert_eq!(describe(10.25, None, Some(5.625)), "Measured 10.25, required at most 5.625.");
         assert_eq!(
@@ -220,16 +221,16 @@ mod tests {
     fn every_role_has_rivals_with_all_their_values() {
         switchyard_script::install();
         for role in Role::ALL {
-            let rivals = finished_comparison(
+            let comparison = finished_comparison(
                 &sample_scenario(role).0,
                 role,
                 role.examples().next().unwrap().source,
             );
             assert!(
-                rivals.rows.len() > crate::script::comparison::builtin_policy_keys(role).len(),
+                comparison.rows.len() > crate::script::comparison::builtin_policy_keys(role).len(),
                 "{role:?}"
             );
-            for row in &rivals.rows {
+            for row in &comparison.rows {
                 assert!(!row.policy.name(role, Lang::Zh).is_ascii(), "{:?}", row.policy);
                 assert!(
                     (0..comparison_metrics(role).len()).all(|index| row.value(index).is_some()),
@@ -262,8 +263,8 @@ mod tests {
             [("nodes.0.cpu", "2"), ("script", "[{at: 2s, pause: cpu}, {at: 3s, resume: cpu}]")]
         {
             let scenario = sample_scenario(Role::Queue).0.with(&[(path, value)]).unwrap();
-            let rivals = finished_comparison(&scenario, Role::Queue, "fn key(task, now) { 1 }");
-            assert!(rivals.rows.iter().all(|row| row.policy != ComparedPolicy::Optimum), "{path}");
+            let comparison = finished_comparison(&scenario, Role::Queue, "fn key(task, now) { 1 }");
+            assert!(comparison.rows.iter().all(|row| row.policy != ComparedPolicy::Optimum), "{path}");
         }
     }
 }

@@ -1,4 +1,4 @@
-//! A static Gantt chart up to the figure's time, with node names and a legend.
+//! A static Gantt chart up to the figure's time, with node names and a legend. Each bar is a span: an interval in which a task ran or did I/O.
 
 use super::legend::{self, Legend, Symbol, add_to_legend};
 use super::text_fit::{plain_text_width, truncate};
@@ -29,6 +29,7 @@ pub fn draw(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 
     let (window, mut spans) = visible_spans(frame, session.spans());
     let rows = rows(&frame.view.workers, &spans);
     spans.retain(|span| span.start < now);
+    // A node's row has several lanes if its bars overlap in time.
     let lanes = f64::from(lane_count(&rows));
     let names_width =
         rows.iter().map(|row| plain_text_width(&row.name, 12.0)).fold(24.0, f64::max).min(120.0)
@@ -39,7 +40,8 @@ pub fn draw(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 
     let caption = &|span: &Span| frame.task_name(span.task);
     let chart = Gantt { scale, rows: &rows, now, known_until: now, caption, wrap_bar: None };
     let mut legend = Legend::new();
-    if chart.draw(svg, frame, &spans) {
+    let has_downtime = chart.draw(svg, frame, &spans);
+if has_downtime {
         add_to_legend(&mut legend, lang, Symbol::Hatched, Text::Crashed);
     }
     for row in &rows {
@@ -48,6 +50,7 @@ pub fn draw(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 
         svg.text(area.x - 10.0, y, TextStyle::new(12.0, Colour::Text).right_aligned(), &name);
     }
     for span in spans {
+let phase = span.stretch;
         if span.outcome == Outcome::Lost {
             add_to_legend(
                 &mut legend,
@@ -55,7 +58,7 @@ pub fn draw(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 
                 Symbol::Stroke(Colour::Bad, "3 2"),
                 Text::FigureLostRun,
             );
-        } else if span.stretch == TaskPhase::Io {
+        } else if phase == TaskPhase::Io {
             add_to_legend(&mut legend, lang, Symbol::BlockedOnIo(span.class.0), Text::DoingIo);
         }
     }

@@ -1,4 +1,4 @@
-//! Reads and formats the metrics of a finished run, from which each picture selects its outcome.
+//! Reads and formats the metrics of a finished run. Each topic-specific picture selects some of them as the run's outcome.
 
 use crate::frame::Frame;
 use crate::numbers::{format_duration, format_seconds};
@@ -12,12 +12,12 @@ pub type Metric = (Text, String);
 
 /// The metrics of a finished run. A method returns `None` if the run does not have its metric.
 pub struct MetricReader<'a> {
-    /// The run's final frame.
+    /// The run's final frame: the snapshot of its state at the end.
     pub frame: &'a Frame,
 }
 
 impl MetricReader<'_> {
-    /// Returns the metric with this `key` in [`RACE_METRICS`], under its label in a race.
+    /// Returns the metric with this `key` in [`RACE_METRICS`], under its label in a race (a side-by-side comparison of policies).
     pub fn by_key(&self, key: &str) -> Option<Metric> {
         self.labelled(metric_label(key)?, key)
     }
@@ -63,8 +63,9 @@ impl MetricReader<'_> {
 /// Returns the outcome of a run that is about the control plane. Safety violations come first.
 pub fn control_plane_outcome(metrics: &MetricReader) -> Vec<Option<Metric>> {
     let view = &metrics.frame.view;
+let safety_violations = view.control_tally.broken;
     vec![
-        Some((Text::DisksSafetyViolations, view.control_tally.broken.to_string())),
+        Some((Text::DisksSafetyViolations, safety_violations.to_string())),
         metrics.by_key("disks_down"),
         (view.tally.arrived > 0).then(|| (Text::MetricDone, view.tally.completed.to_string())),
         Some((Text::MetricLeaderless, format_duration(Duration(view.control_tally.leaderless_us)))),

@@ -42,20 +42,21 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let decree = DecreeHistory::from_frame(canvas.frame);
     let area = canvas.area;
     if area.width >= 900.0 {
-        let (stage, side) =
+        let (flow_area, side) =
             area.split_left(area.width - (0.26 * area.width).max(290.0) - 2.0 * GAP, 2.0 * GAP);
-        message_flow::draw(svg, canvas, &decree, stage);
+        message_flow::draw(svg, canvas, &decree, flow_area);
         ballots::draw_with_verdict(svg, canvas, &decree, side);
         return area.height;
     }
+    // The verdict states whether a value has been chosen.
     let (verdict, rest) = area.split_top(if area.height < 440.0 { 28.0 } else { 48.0 }, 6.0);
     ballots::draw_verdict(svg, canvas, &decree, verdict);
     if canvas.is_short() || !canvas.is_narrow() && area.height < 500.0 {
         message_flow::draw(svg, canvas, &decree, rest);
     } else {
-        let (stage, below) =
+        let (flow_area, below) =
             rest.split_top(rest.height - (0.4 * area.height - 92.0).max(86.0), 8.0);
-        message_flow::draw(svg, canvas, &decree, stage);
+        message_flow::draw(svg, canvas, &decree, flow_area);
         ballots::draw_alone(svg, canvas, &decree, below);
     }
     area.height
@@ -67,14 +68,11 @@ fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     canvas.area.height
 }
 
-/// Returns the setting that the user can vary. If the scenario deliberately breaks a protocol rule,
-/// the knob toggles that rule. If the script starts two proposers and the timeouts are random and
-/// too long for a duel, it sets the second proposer's start time. Otherwise it sets the random
-/// backoff.
+/// Returns the knob: the setting that the user can vary. If the scenario deliberately breaks a protocol rule, the knob toggles that rule. If the scenario's script starts two proposers and the timeouts are random and too long for a duel, it sets the second proposer's start time. Otherwise it sets the random backoff.
 fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let control = scenario.control.as_ref()?;
-    if let Some(mistake) = control.injected_bug() {
-        return Some(deliberate_bug_knob(control.key(), mistake, lang));
+    if let Some(bug) = control.injected_bug() {
+        return Some(deliberate_bug_knob(control.key(), bug, lang));
     }
     let ControlPlaneConfig::Replicas { params: AnyParams::Paxos(params), .. } = *control.build()
     else {
@@ -131,16 +129,16 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     ))
 }
 
-/// Returns a knob that switches between the correct `protocol` and its variant with the deliberate
-/// bug `mistake`.
-pub(super) fn deliberate_bug_knob(protocol: &str, mistake: &str, lang: Lang) -> Knob {
-    Knob::categorical(lang.translate(Text::PaxosKnobRule), mistake, &["none", mistake], |key| {
+/// Returns a knob that switches between the correct `protocol` and its variant with the deliberate `bug`.
+pub(super) fn deliberate_bug_knob(protocol: &str, bug: &str, lang: Lang) -> Knob {
+    Knob::categorical(lang.translate(Text::PaxosKnobRule), bug, &["none", bug], |key| {
         let label =
             lang.translate(if key == "none" { Text::PaxosKnobKept } else { Text::PaxosKnobBroken });
         KnobChoice::new(label, &format!("control.{protocol}.mistake"), key)
     })
 }
 
+/// Returns the metrics that sum up a finished run, most important first.
 fn outcome(metrics: &MetricReader) -> Vec<Option<Metric>> {
     let time_to_choose = match chosen_at(metrics.frame) {
         Some(at) => format_duration(at.since(Time::ZERO)),

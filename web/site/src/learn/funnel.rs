@@ -27,9 +27,9 @@ pub fn html(frame: &Frame, lang: Lang) -> String {
 
 /// Renders a bar with the remaining node count for each filter that rejected a node.
 fn stages(funnel: &FunnelView, lang: Lang) -> String {
-    let total = funnel.looked_at;
+    let examined_count = funnel.looked_at;
     let bar = |name: Text, remaining: u32, rejected: u32| {
-        let width = u64::from(remaining) * 100 / u64::from(total.max(1));
+        let width = u64::from(remaining) * 100 / u64::from(examined_count.max(1));
         let margin = (100 - width) as f64 / 2.0;
         let rejected = if rejected == 0 { String::new() } else { format!("−{rejected}") };
         let name = escape_xml(lang.translate(name));
@@ -37,13 +37,14 @@ fn stages(funnel: &FunnelView, lang: Lang) -> String {
             "<li><span>{name}</span><span aria-hidden=\"true\"><svg viewBox=\"0 0 100 1\" preserveAspectRatio=\"none\"><rect x=\"{margin}\" width=\"{width}\" height=\"1\"/></svg></span><b>{remaining}</b><small>{rejected}</small></li>"
         )
     };
-    let remaining = funnel.stages.last().map_or(total, |stage| stage.left);
+    // Each stage is one filter: `out` counts the nodes that it rejected, and `left` those that remain.
+    let remaining = funnel.stages.last().map_or(examined_count, |stage| stage.left);
     let filters = funnel.stages.iter().filter(|stage| stage.out > 0);
     let filters: String =
         filters.map(|stage| bar(filter_text(stage.filter), stage.left, stage.out)).collect();
     let scored = bar(Text::FunnelScored, remaining, 0);
     let chosen = bar(Text::FunnelChosen, u32::from(funnel.chosen.is_some()), 0);
-    bar(Text::FunnelNodes, total, 0) + &filters + &scored + &chosen
+    bar(Text::FunnelNodes, examined_count, 0) + &filters + &scored + &chosen
 }
 
 /// Lists each examined node with its first rejection reason or its total score.

@@ -142,6 +142,7 @@ impl Question {
             let reseeded =
                 Self { overrides: format!("{}; seed={seed}", self.overrides), ..self.clone() };
             let answer = match objective {
+                // `hit.sentence` is the index of the condition that became true.
                 None => reseeded.run_until_a_choice_holds(runs).map(|(_, hit)| hit.sentence),
                 Some((metric, sign)) => reseeded
                     .solve_by_comparing(metric, sign, runs, lang)
@@ -167,16 +168,16 @@ impl Question {
     /// the condition that was hit.
     fn run_until_a_choice_holds(&self, runs: &RunCache) -> Result<(Session, BreakpointHit)> {
         let config = runs.config(&self.run_spec("")?)?;
-        let claims =
+        let conditions =
             self.choices.iter().map(|choice| parse_predicate(&choice.condition, &config.scenario));
-        let claims: Vec<_> = claims.collect::<Result<_>>()?;
+        let conditions: Vec<_> = conditions.collect::<Result<_>>()?;
         let mut session = Session::from_config(config)?;
         session.seek(parse_time(&self.at)?);
         // A choice that already holds would not be a prediction.
         let holds =
-            claims.iter().any(|claim| claim.holds(session.world(), EventCategories::default()));
+            conditions.iter().any(|condition| condition.holds(session.world(), EventCategories::default()));
         ensure!(!holds, "a choice is true at {} already", session.now());
-        match session.advance_until(session.until(), u64::MAX, &mut Watch::new(claims)) {
+        match session.advance_until(session.until(), u64::MAX, &mut Watch::new(conditions)) {
             AdvanceOutcome::Stopped(hit) => Ok((session, hit)),
             _ => bail!("no choice ever comes true"),
         }
@@ -203,6 +204,7 @@ impl Question {
             causes.chain(turning_points).map(|event| (event.seq, event)).collect();
         let line = |event: &&Event| {
             let sentence = escape_xml(&wording::sentence(&frame, lang, event));
+            // `among` is the number of candidates that the decision had.
             let is_choice = decision_reason(&event.kind).is_some_and(|reason| reason.among > 1);
             let compared = brief_explanation(&frame, lang, event.seq).filter(|_| is_choice);
             let compared = compared
@@ -211,6 +213,7 @@ impl Question {
             format!("<li><time>{}</time> {sentence}{compared}</li>", format_time(event.at))
         };
         let mut reasons: String = listed_events.values().map(line).collect();
+        // The picture is the diagram of the scenario's topic. Its caption describes the current state.
         if let Some(picture) = Picture::of_kind(frame.picture_kind) {
             let state = escape_xml(&(picture.caption)(&frame, lang).text);
             reasons +=
@@ -260,7 +263,7 @@ impl Question {
         })
     }
 
-    /// Returns a playground URL that starts at the question's time and plays until the answer.
+    /// Returns a URL of the playground (the interactive simulator) that starts at the question's time and plays until the answer.
     fn playback_address(&self, session: &Session, solution: &Solution) -> String {
         let mut run_link = RunLink::from_session(session);
         if let Some(at) = solution.at {
@@ -292,19 +295,19 @@ impl Question {
                 let at: Time = parse_time(at)?;
                 let mut session = Session::from_config(runs.config(&self.run_spec("")?)?)?;
                 session.seek(at);
-                let stamp = format_time(at);
+                let time_label = format_time(at);
                 let open = UiText::OpenInPlayground.translate(lang);
                 let link = self.playback_address(&session, &solution);
-                let drawn = render_stills(
+                let static_images = render_stills(
                     &mut Player::from_session(session),
                     at,
                     &self.views,
                     WIDE_WIDTH,
                     lang,
                 )?;
-                drawn
+                static_images
                     + &format!(
-                        "<p class=\"open\"><time>{stamp}</time> <a href=\"{link}\">{open}</a></p>"
+                        "<p class=\"open\"><time>{time_label}</time> <a href=\"{link}\">{open}</a></p>"
                     )
             }
         };

@@ -1,4 +1,4 @@
-//! What-if analysis of a change: ready pods over time, problems, and pod moves.
+//! What-if analysis of a change to a Kubernetes cluster: ready pods over time, setbacks (blocked evictions, and pods that stay pending or are lost), and pod moves.
 
 use super::choices::{CHANGE_KINDS, ChangeKind, Choice};
 use super::parts::{ViewContext, option, option_group};
@@ -13,6 +13,7 @@ use yew::{Event, Html, TargetCast, html};
 /// Approximate limit on the number of points in the curve. More would exceed its pixel resolution.
 const POINTS_MAX: usize = 2_000;
 
+/// Renders the controls that describe the change. `cx.choices` has what the user has selected so far, and `cx.overview` the cluster's nodes and workloads.
 pub fn controls(cx: &ViewContext) -> Html {
     let choices = cx.choices;
     let overview = cx.overview;
@@ -49,6 +50,7 @@ pub fn controls(cx: &ViewContext) -> Html {
     controls.into_iter().collect()
 }
 
+/// Renders the options for the zone, pool or node that the change affects.
 fn targets(cx: &ViewContext) -> Html {
     let options = |prefix: &str, groups: &[NamedCount], (singular, plural)| {
         let line = |group: &NamedCount| {
@@ -139,6 +141,7 @@ fn problem_card(cx: &ViewContext, setback: &Setback) -> Html {
 /// Renders the number of ready pods as a step chart between its minimum and maximum, with a dashed
 /// line at the initial value.
 fn curve(cx: &ViewContext, result: &WhatIf) -> Html {
+    // `ready` holds pairs of a time in seconds and the number of ready pods.
     let [(_, first), .., (settled, last)] = result.ready[..] else { return html! {} };
     let (min, max) = result
         .ready

@@ -1,4 +1,4 @@
-//! Formats of a dump, and the errors for a bad one.
+//! Formats of a Kubernetes cluster dump (the output of `kubectl get`), and the errors for a bad one.
 
 use super::{Edit, cluster, file, joined_text, list_file, node, object, pod};
 use serde_json::json;
@@ -97,6 +97,7 @@ fn a_large_text_is_read_like_a_small_one() {
         let cpu = &snapshot.overview().usage[0];
         assert_eq!(cpu.requested, 250 * count as i64);
         assert_eq!(cpu.allocatable, 3_920 * count as i64);
+        // The number of further pods like `web-1` that would fit.
         assert_eq!(snapshot.capacity_for_existing("web-1").unwrap().count, 14 * count);
     }
 }
@@ -146,6 +147,7 @@ fn truncated_dump_gives_a_result_or_an_error() {
         let truncated = File { name: "cut".to_owned(), bytes: EXAMPLE.as_bytes()[..end].to_vec() };
         match Snapshot::read(&[truncated]) {
             Ok(snapshot) => {
+                // Whatever can be read must also support an analysis, here repacking the pods onto fewer nodes.
                 readable_count += usize::from(!snapshot.repack().summary.text.is_empty())
             }
             Err(refusal) => {

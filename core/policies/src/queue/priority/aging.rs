@@ -21,6 +21,7 @@ use switchyard_base::ids::TaskId;
 pub(super) struct AgingQueue {
     /// Waiting time per aging step. Invariant: above 0.
     interval: Duration,
+    /// The amount by which a priority number falls per interval.
     step: i64,
     /// The tasks by phase, ranked by their priority number as of the run's first interval, then
     /// tie-breaker, then ID.
@@ -29,6 +30,7 @@ pub(super) struct AgingQueue {
     heap: Vec<(HeapEntry, u128)>,
     /// Invariant: maps each key to its index in `heap`.
     positions: BTreeMap<u128, usize>,
+    /// The number of pushes so far, which makes each key in `tree` unique.
     pushes: u64,
 }
 
@@ -92,6 +94,7 @@ impl AgingQueue {
 
     fn index_of_first(&self, now: Time) -> Option<usize> {
         let passed = self.tree.min_up_to(key(now.0 % self.interval.0, u64::MAX));
+        // A point of the tree is a task's rank and its key.
         let ((number, tie, task), key) = self.tree.min_point()?;
         let behind = ((number + i128::from(self.step), tie, task), key);
         let (_, first) = passed.map_or(behind, |passed| passed.min(behind));

@@ -4,6 +4,7 @@
 use super::{Run, built_in, parse};
 use switchyard_base::clock::{MICROS_PER_SECOND, Time};
 
+/// Returns the share of the cluster that each queue currently uses.
 fn shares(run: &Run) -> Vec<f64> {
     run.batch().queues.iter().map(|queue| queue.share).collect()
 }

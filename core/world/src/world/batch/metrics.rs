@@ -1,4 +1,4 @@
-//! The metrics of jobs and queues, and their view.
+//! The metrics of batch jobs and their queues, and their view (the snapshot for display).
 
 use crate::view::{BatchJobView, BatchQueueView, BatchStageView, BatchStatus, BatchView};
 use crate::world::batch::Batch;
@@ -16,7 +16,9 @@ pub(super) struct BatchCounts {
     pub preempted: u64,
     /// The lost work, in processor seconds.
     pub wasted: f64,
+    /// The number of speculative copies of slow tasks.
     pub copies: u32,
+    /// The number of speculative copies that finished before their original.
     pub copies_won: u32,
     /// The number of task starts on a node that lacks the task's input.
     pub remote_starts: u64,
@@ -120,7 +122,8 @@ impl Batch {
             status: match progress.ended {
                 Some(_) if progress.failed => BatchStatus::Failed,
                 Some(_) => BatchStatus::Done,
-                None if progress.stage == 0 && progress.slots.is_empty() => BatchStatus::Expected,
+                // The job has not arrived: its first stage has no task slots yet.
+None if progress.stage == 0 && progress.slots.is_empty() => BatchStatus::Expected,
                 None => BatchStatus::Waiting,
             },
             wait: progress
@@ -131,7 +134,8 @@ impl Batch {
                 .since(spec.arrival)
                 .as_secs_f64(),
             turnaround: progress.ended.map(|ended| ended.since(spec.arrival).as_secs_f64()),
-            held: self
+            // The nodes that the job holds, according to the state of the serving control node.
+held: self
                 .serving_ledger(control_plane)
                 .and_then(|batch_ledger| batch_ledger.jobs.get(job))
                 .map_or(0, |job_ledger| job_ledger.held_nodes.len() as u32),
@@ -148,6 +152,7 @@ impl Batch {
         tasks: &Tasks,
         now: Time,
     ) -> Usage<'_> {
+        // A worker's `host_server` runs the tasks outside containers, and has its whole capacity.
         let capacities = workers
             .iter()
             .filter(|worker| worker.is_reachable())

@@ -1,5 +1,4 @@
-//! A control node: a copy of the ledger, a dispatcher that works while the node leads, and, with a
-//! replicated control plane, the replica of the protocol with its disk, its timers and its health.
+//! A control node: a copy of the ledger (the scheduler's replicated state machine), a dispatcher that assigns tasks while the node leads, and, with a replicated control plane, the replica of the protocol with its disk, its timers and its health.
 //!
 //! A disk makes writes durable after a while. Until then the effects that follow a write are held
 //! back, in order, and a crash forgets them together with the write. Only the messages that the
@@ -46,6 +45,7 @@ pub(in crate::world) struct Replica {
     pub disk: Disk,
     /// Whether the node has failed a checksum and has not started since.
     pub halted: bool,
+    /// The repair of corrupted log entries, while one is in progress.
     pub repairing: Option<RepairState>,
     /// The effects that wait for the disk, oldest first.
     pub held_effects: VecDeque<HeldEffects>,
@@ -86,6 +86,7 @@ pub(in crate::world) struct Replica {
 pub(in crate::world) struct HeldEffects {
     pub due: Time,
     pub effects: Outbox<Process>,
+    /// The trace event that caused the effects.
     pub cause: Option<Seq>,
 }
 
@@ -134,14 +135,14 @@ impl ControlNode {
         name: Arc<str>,
         region: RegionId,
         dispatcher: Dispatcher,
-        sync: Duration,
+        disk_sync_time: Duration,
         rng: Rng,
     ) -> Self {
         let replica = Replica {
             name,
             region,
             process: None,
-            disk: Disk::new(sync),
+            disk: Disk::new(disk_sync_time),
             halted: false,
             repairing: None,
             held_effects: VecDeque::new(),

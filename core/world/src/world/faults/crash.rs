@@ -193,14 +193,17 @@ impl World {
         let lost = replica.pending_write_count();
         let timers = std::mem::take(&mut replica.timers);
         replica.process = None;
-        replica.not_serving = None;
+        // Forget the state that a primary saves while it temporarily does not serve.
+replica.not_serving = None;
         let lost_acknowledged = replica.disk.crash();
         if let Some(plane) = &mut self.control_plane.replicated {
             plane.checker.record_crash(control);
             if lost > 0 {
-                plane.checker.retract_commits(plane.last_applied);
+                // Tell the safety checker that unacknowledged commits may have been lost with the writes.
+plane.checker.retract_commits(plane.last_applied);
             }
         }
+        // Drop the effects that were waiting for disk writes.
         replica.held_effects.clear();
         replica.inbox.clear();
         replica.paused = false;
@@ -279,6 +282,7 @@ impl World {
         index.map(|index| ReplicaId(index as u8))
     }
 
+    /// Runs `action` on the control node called `name`. Returns whether there is one.
     pub(in crate::world) fn with_control(
         &mut self,
         name: &str,

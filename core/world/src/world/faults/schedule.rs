@@ -1,17 +1,17 @@
-//! The scheduled inputs, and the steps of the scenario's script that could not be taken at their
-//! time, such as the restart of a node that is up.
+//! The scheduled inputs (outside actions on a run, such as faults), and the steps of the scenario's script that could not be taken at their time, such as the restart of a node that is up.
 
 use crate::world::World;
 use switchyard_scenario::{Note, Step};
 use switchyard_text::{message, with_bilingual_error};
 use switchyard_trace::trace::AnySink;
 
-/// The maximum number of skipped steps that get a note.
+/// The maximum number of skipped steps that get a note (a warning to the user).
 const NOTES_MAX: usize = 20;
 
 /// The inputs that are scheduled for a run.
 #[derive(Clone, Default)]
 pub(in crate::world) struct Inputs {
+    /// All scheduled inputs, each with its time.
     pub script: Vec<Step>,
     /// Whether the caller may still schedule inputs beyond the script. If so, the run does not stop
     /// when it becomes idle.
@@ -37,8 +37,7 @@ impl World {
         &self.inputs.notes
     }
 
-    /// Returns all notes of the run: the given `notes` about the input, followed by those about
-    /// skipped steps.
+    /// Returns all notes of the run: the given `notes` about the scenario, followed by those about skipped steps.
     #[doc(hidden)]
     pub fn append_skipped_step_notes(&self, mut notes: Vec<Note>) -> Vec<Note> {
         notes.extend_from_slice(&self.inputs.notes);

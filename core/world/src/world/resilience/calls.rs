@@ -1,10 +1,6 @@
-//! Calls: the requests that an attempt makes to other tiers once its own work is done.
+//! Calls: the requests that an attempt (one try of a client's request, run as a task) makes to other service tiers once its own work is done.
 //!
-//! Calls are made in stages. The calls of a stage begin together, and the next stage begins when
-//! all of them have ended, unless one failed. Without `holds_worker`, the task has left its worker
-//! by then, and the gateway withholds the reply. With it, the task stays on its processors with no
-//! work left and no timer. Each stage then begins from the worker, so a worker that is down makes
-//! no more calls.
+//! Calls are made in stages. The calls of a stage begin together, and the next stage begins when all of them have ended, unless one failed. Normally the task has left its worker by then, and the gateway (the clients' entry point) withholds the reply. With the workload option `holds_worker`, the task stays on its processors with no work left and no timer. Each stage then begins from the worker, so a worker that is down makes no more calls.
 
 use super::ClientPool;
 use super::client_groups::DrawPurpose;
@@ -82,7 +78,7 @@ impl ClientPool {
                 .iter()
                 .position(|running| running.item.task == task && running.awaits_calls())
         };
-        // A server that is frozen sets all of its timers when it resumes.
+        // A server (a queue and its processors on a worker) that is frozen sets all of its timers when it resumes.
         if let Some((id, index)) =
             workers.find_in_servers(node, find).filter(|(id, _)| !workers[*id].is_suspended)
         {
@@ -154,25 +150,25 @@ impl World {
         let Some(&attempt) = clients.attempts.get(task) else { return };
         let spec = Arc::clone(&clients.client_group_mut(attempt.client).spec);
         let stage = attempt.calls.stages;
-        let key = attempt.rng_for(DrawPurpose::Call).next_u64();
+        let rng_key = attempt.rng_for(DrawPurpose::Call).next_u64();
         let draw = |(index, &(callee, probability)): (u64, &(usize, f64))| {
-            let mut rng = Rng::from_key(key, [stage.into(), index]);
-            let key = if (stage, index) == (0, 0) { key } else { rng.next_u64() };
-            (probability >= 1.0 || rng.next_f64() < probability).then_some((callee as u16, key))
+            let mut rng = Rng::from_key(rng_key, [stage.into(), index]);
+            let rng_key = if (stage, index) == (0, 0) { rng_key } else { rng.next_u64() };
+            (probability >= 1.0 || rng.next_f64() < probability).then_some((callee as u16, rng_key))
         };
         let calls: Vec<_> = (0..).zip(&spec.calls[usize::from(stage)]).filter_map(draw).collect();
-        // A guard may refuse a call at once, so all are counted before the first begins.
+        // A client's guard, such as a circuit breaker, may refuse a call at once, so all are counted before the first begins.
         let count = calls.len() as u16;
         let first = clients.next_request;
         let progress =
             CallProgress { stages: stage + 1, count, first, pending: count, ..attempt.calls };
         clients.attempts.modify(task, |attempt| attempt.calls = progress);
-        for (callee, key) in calls {
+        for (callee, rng_key) in calls {
             let clients = self.extensions.expect_clients_mut();
             let client = clients.next_client(callee);
             let request = RequestSpec {
                 parent: Some(task),
-                ..clients.draw_request_spec(client, key, &self.setup)
+                ..clients.draw_request_spec(client, rng_key, &self.setup)
             };
             self.begin_request(request, attempt.deadline, attempt.cause, sink);
         }
@@ -227,7 +223,8 @@ impl World {
             );
         }
         match attempt.stage {
-            AttemptStage::Open | AttemptStage::Recorded => {}
+            // The task has not ended, or only the control plane has recorded its end and the gateway does not know yet.
+AttemptStage::Open | AttemptStage::Recorded => {}
             AttemptStage::Replied if has_next_stage => {
                 self.extensions
                     .expect_clients_mut()

@@ -13,11 +13,13 @@ use switchyard_base::clock::{Duration, MICROS_PER_SECOND, Time};
 use switchyard_base::failure::Failure;
 use switchyard_base::ids::Seq;
 
-/// The lines of [`ClientMetrics::trend`].
+/// The lines of [`ClientMetrics::trend`], the time series of client activity.
 pub(super) enum TrendLine {
     Requests,
     Attempts,
+    /// Attempts that a worker finished, whether or not the client still waited.
     Served,
+    /// Requests whose client got an answer.
     Answered,
 }
 
@@ -35,7 +37,9 @@ pub(super) struct Counters {
 #[derive(Clone)]
 pub(super) struct ClientStats {
     pub counters: Counters,
+    /// The work spent on attempts that failed or were no longer awaited.
     pub wasted: Duration,
+    /// The work spent on the answers to requests.
     useful: Duration,
     /// Latencies of the answered requests that began after the warm-up.
     latencies: ClassStats,
@@ -121,7 +125,7 @@ impl World {
         } else {
             1.0 - ratio(counted - successes, counted)
         };
-        let layer = |&ClientGroup { metrics, .. }: &ClientGroup| TierMetrics {
+        let tier_metrics = |&ClientGroup { metrics, .. }: &ClientGroup| TierMetrics {
             amplification: ratio(metrics.attempts, metrics.requests),
             ..metrics
         };
@@ -143,10 +147,13 @@ impl World {
             wasted: ratio(tally.wasted.0, (tally.wasted + tally.useful).0),
             latency: tally.latencies.summary().turnaround,
             outage: outages.seconds as f64,
-            calm: self.timeline.now.since(outages.healthy_since).as_secs_f64(),
+            // The time since the last outage ended.
+calm: self.timeline.now.since(outages.healthy_since).as_secs_f64(),
             failures: tally.failures.into_iter().filter(|count| count.requests > 0).collect(),
-            layers: clients.groups.iter().map(layer).collect(),
-            each: clients
+            // Each group of clients calls one service tier.
+layers: clients.groups.iter().map(tier_metrics).collect(),
+            // The view of each individual client.
+each: clients
                 .groups
                 .iter()
                 .flat_map(|group| group.clients.iter().take(MAX_ITEMS_SHOWN))

@@ -1,5 +1,4 @@
-//! Runs a membership protocol: drives its periods, carries its datagrams, and records the verdicts
-//! of the observer (the control plane's member) in the ledger.
+//! Runs a membership protocol: drives its periods, carries its datagrams, and records the verdicts of the observer (the control plane's member) in the control plane's replicated state.
 //!
 //! Datagrams are subject to the network's latency, losses, cuts and impairments. A frozen worker
 //! loses those that reach it. The observer runs on the leader, and its membership table survives a
@@ -35,9 +34,11 @@ pub(super) struct Datagrams {
 struct Datagram {
     /// Sender and receiver.
     members: [usize; 2],
+    /// The network endpoints of sender and receiver.
     sites: [Site; 2],
     message: Message,
     lost: bool,
+    /// The sequence number of the `MessageSent` trace event.
     sent: Option<Seq>,
 }
 
@@ -113,14 +114,14 @@ impl World {
             refutes: None,
         };
         step(&mut **protocol, &mut cx);
-        let Context { sends, suspects, refutes, .. } = cx;
+        let Context { sends, suspects: suspected_member, refutes: refuting_incarnation, .. } = cx;
         if let Some(node) =
-            suspects.and_then(|member| member.checked_sub(1)).map(|index| NodeId(index as u16))
+            suspected_member.and_then(|member| member.checked_sub(1)).map(|index| NodeId(index as u16))
         {
             detection.count_suspicion(node, self.timeline.now);
             self.timeline.emit_incident(sink, site, cause, ResilienceEvent::NodeSuspected { node });
         }
-        if let Some(incarnation) = refutes {
+        if let Some(incarnation) = refuting_incarnation {
             self.timeline.emit_incident(
                 sink,
                 site,
@@ -216,8 +217,7 @@ impl World {
         );
     }
 
-    /// Proposes `NodeDown` or `NodeUp` for each worker on which the observer and the dispatcher
-    /// disagree. `NodeUp` is proposed only for a worker that is really healthy.
+    /// Proposes `NodeDown` or `NodeUp` for each worker on which the observer and the dispatcher (the scheduler on `control`) disagree. `NodeUp` is proposed only for a worker that is really healthy.
     fn propose_observer_verdicts(
         &mut self,
         control: ReplicaId,

@@ -1,9 +1,7 @@
 //! The lifecycle of a request at its client: attempts, timeouts, retries, and the answer or the
 //! reason why there is none.
 //!
-//! Each attempt is a task of its own, and the ledger completes each task once. So a request that is
-//! retried after a timeout may be worked on twice, as it is by a server that does not remember the
-//! ids of requests.
+//! Each attempt is a task of its own, and the ledger (the control plane's record of tasks) completes each task once. So a request that is retried after a timeout may be worked on twice, as it is by a server that does not remember the ids of requests.
 
 use super::ClientPool;
 use super::calls::CallProgress;
@@ -34,10 +32,9 @@ pub(super) struct RequestSpec {
     /// service-time distribution.
     pub work: Duration,
     pub attributes: TaskAttributes,
-    /// The source index and the index in its `listed_tasks`, if the scenario lists the task
-    /// explicitly.
+    /// The index of the workload source and the task's index in that source's list, if the scenario lists the task explicitly.
     pub listed_position: Option<(u16, u32)>,
-    /// The upstream attempt that waits for this request, if the request is a call.
+    /// The upstream attempt that waits for this request, if the request is a call from one service tier to another.
     pub parent: Option<TaskId>,
     /// Whether the client sends another request after this one and a think time.
     pub is_closed_loop: bool,
@@ -47,16 +44,19 @@ pub(super) struct RequestSpec {
 pub(super) struct Request {
     pub spec: RequestSpec,
     pub began: Time,
+    /// Whether the request has been open for a second or more and is stuck, so that it counts towards an outage.
     pub is_stalled: bool,
     deadline: Time,
     pub attempts: u32,
     /// The attempts that the client waits for.
     pub live_attempts: Vec<TaskId>,
     retrying: bool,
+    /// The previous retry delay, in microseconds.
     last_delay: Option<f64>,
-    /// Timer for the next attempt, or for the end of a wait at a guard.
+    /// Timer for the next attempt, or for the end of a wait at a guard (a client-side limiter, such as a bulkhead).
     timer: TimerId,
     deadline_timer: TimerId,
+    /// The trace event that causes the request's next step.
     cause: Option<Seq>,
 }
 
@@ -66,13 +66,16 @@ pub(super) struct Attempt {
     pub request: RequestId,
     pub client: ClientId,
     pub class: ClassId,
+    /// Seed of the request's random draws.
     pub key: u64,
     pub number: u32,
     sent: Time,
     /// The deadline that the server knows of.
     pub deadline: Time,
     timeout_timer: TimerId,
+    /// Timer at which the client withdraws the attempt if it has not started.
     reneging_timer: TimerId,
+    /// Timer at which `deadline` expires on the worker.
     pub expiry_timer: TimerId,
     /// Whether the client still waits for this attempt.
     pub awaited: bool,
@@ -88,10 +91,11 @@ pub(super) struct Attempt {
 /// The server-side progress of an attempt.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum AttemptStage {
+    /// The attempt has not ended.
     Open,
     /// The ledger has recorded the attempt's end.
     Recorded,
-    /// The gateway has learned of the attempt's end.
+    /// The gateway, through which clients reach the control plane, has learned of the attempt's end.
     Replied,
 }
 
@@ -136,7 +140,7 @@ impl ClientPool {
         timeline: &mut Timeline,
     ) {
         let task = tasks.next_id();
-        let client = active_policies.policies.client.unwrap_or_default();
+        let client_policy = active_policies.policies.client.unwrap_or_default();
         let Some(request) = self.requests.get_mut(id) else { return };
         request.live_attempts.push(task);
         let Request {
@@ -153,7 +157,7 @@ impl ClientPool {
             .client_group_mut(client_id)
             .spec
             .timeout
-            .or(client.timeout)
+            .or(client_policy.timeout)
             .map_or(Time::NEVER, |timeout| timeline.now + timeout);
         let max_queue_wait = self.client_group_mut(client_id).spec.abandon_after.as_ref();
         let reneges_at = max_queue_wait.map_or(Time::NEVER, |sampler| {
@@ -166,7 +170,7 @@ impl ClientPool {
             key,
             number,
             sent: timeline.now,
-            deadline: if client.propagate { deadline.min(timeout) } else { Time::NEVER },
+            deadline: if client_policy.propagate { deadline.min(timeout) } else { Time::NEVER },
             timeout_timer: timeline.set_timer_at(timeout, Timer::Timeout(task)),
             reneging_timer: timeline.set_timer_at(reneges_at, Timer::Renege(task)),
             expiry_timer: TimerId::NONE,
@@ -378,6 +382,7 @@ impl World {
             &mut self.timeline,
         )?;
         if late && attempt.stage == AttemptStage::Open {
+            // Report the failure to the self-healing policies.
             self.signal_answer(task, false, attempt.cause, sink);
         }
         if !late || self.active_policies.policies.client.is_some_and(|client| client.cancel) {
@@ -465,7 +470,7 @@ impl World {
         clients.emit_circuit_change(spec.client, cause, &mut self.timeline, sink);
         let group = &mut clients.groups[usize::from(spec.client.source)];
         let Some(request) = clients.requests.get_mut(id) else { return };
-        let turn = PendingRetry {
+        let pending_retry = PendingRetry {
             retry: request.attempts,
             previous: request.last_delay,
             draw: DrawPurpose::Jitter.rng(spec.key, request.attempts).next_f64(),
@@ -473,8 +478,8 @@ impl World {
         let time_left = request.deadline.since(self.timeline.now).0 as f64;
         request.last_delay = match &mut group.retry_script {
             _ if !reason.is_retryable() => None,
-            Some(delays) => delays.delay(turn, time_left),
-            None => group.retry.delay(turn, time_left),
+            Some(delays) => delays.delay(pending_retry, time_left),
+            None => group.retry.delay(pending_retry, time_left),
         };
         request.cause = cause;
         match request.last_delay {

@@ -1,5 +1,4 @@
-//! The assignment of a task to a node: the balancer's choice, the reservation of capacity, the
-//! order to the worker, and the release of the reservation.
+//! The assignment of a task to a node by the dispatcher (the scheduler on a control node): the balancer's choice, the reservation of capacity, the order to the worker, and the release of the reservation.
 
 use crate::ledger::{Command, Outcome};
 use crate::world::World;
@@ -31,6 +30,7 @@ impl World {
         ) else {
             return;
         };
+        // Extensions are the optional features of a run. A task that has nowhere to go is parked until it has.
         if self.extensions.is_active() {
             if let Some(resilience) = self.extensions.resilience() {
                 resilience.exclude_ejected_workers(self.control_plane.dispatcher_mut(control));
@@ -39,7 +39,8 @@ impl World {
                 return self.control_plane.dispatcher_mut(control).parked.push_back(task);
             }
         }
-        let mut route = self.route_for(control, &item);
+        // A route lists the candidates (nodes or service replicas) of a task that not every node may run.
+let mut route = self.route_for(control, &item);
         let dispatcher = self.control_plane.dispatcher_mut(control);
         let has_eligible = match &route {
             Some(route) => route.eligible_nodes().next().is_some(),
@@ -62,8 +63,7 @@ impl World {
         self.routes.recycle(route);
     }
 
-    /// Lets the balancer choose among the eligible nodes, reserves capacity there, and proposes the
-    /// assignment to the ledger.
+    /// Lets the balancer choose among the eligible nodes, reserves capacity there, and proposes the assignment to the ledger (the control plane's state machine).
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn assign(
         &mut self,
@@ -73,6 +73,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
+        // Avoid the hosts that already have a copy of the task.
         if let Some(clients) = self.extensions.clients() {
             clients.exclude_hosts_of_copies(
                 item.task,
@@ -81,7 +82,8 @@ impl World {
                 &mut self.tasks,
             );
         }
-        let candidate_set = route.as_ref().map_or(0, |route| route.candidate_set);
+        // The balancer keeps separate state for each set of candidates. Set 0 is all nodes.
+let candidate_set = route.as_ref().map_or(0, |route| route.candidate_set);
         let request = policy_request(&self.keys, &self.tasks, &self.setup, item);
         let setup = &self.setup;
         let dispatcher = self.control_plane.dispatcher_mut(control);
@@ -91,6 +93,7 @@ impl World {
             rng: rng.get_mut(candidate_set, item.left.class()),
             distance: &|a, b| setup.region_latency(a, b),
             kilometres: &|a, b| setup.kilometres(a, b),
+            // The buffer for the candidates and scores that explain the choice in the trace.
             why: if sink.is_enabled { Some(&mut self.timeline.decisions.candidates) } else { None },
         };
         // During a canary trial, the new balancer places a share of the tasks.
@@ -148,6 +151,7 @@ impl World {
         task.backlog_work = item.remaining;
         task.dispatched_at = self.timeline.now;
         task.reserved = reserved;
+        // Keep the queue discipline's private state for the task.
         task.queue_mark = item.mark;
         task.unspent_slice = item.unspent;
         let mut context = ProposalContext::caused_by(cause);
@@ -197,7 +201,8 @@ impl World {
         };
         debug_assert_eq!(item.attempt, attempt, "the ledger counts attempts");
         let dispatcher = self.control_plane.dispatcher_mut(control);
-        dispatcher.needs_decision |= std::mem::take(&mut dispatcher.recall_awaits_assignment);
+        // A recall, which takes a task back from its worker, may have been waiting for this commit.
+dispatcher.needs_decision |= std::mem::take(&mut dispatcher.recall_awaits_assignment);
         let item = if let Some(batch) = self.batch.get_mut() {
             batch.resume_from_checkpoint(item, &self.workers, &self.tasks, self.timeline.now)
         } else {

@@ -1,5 +1,4 @@
-//! The log of one control node in memory and on its disk, at any index: a view holds only the last
-//! entries in memory.
+//! The log of one control node in memory and on its disk, at any index. The world's view (its snapshot for display) holds only the last entries in memory.
 
 use crate::world::World;
 use crate::world::control::host::Process;
@@ -11,8 +10,7 @@ use switchyard_consensus::{Index, Outbox, Protocol as _, StartupConfig, Term};
 #[non_exhaustive]
 pub struct ReplicaLog<'a> {
     replica: &'a Replica,
-    /// The state that a restart would recover. It is present only if the node is down or has
-    /// unsynced writes.
+    /// The consensus process as a restart would recover it. It is present only if the node is down or has unsynced writes.
     restarted: Option<Process>,
 }
 
@@ -29,7 +27,8 @@ impl World {
                 membership: plane.initial_membership,
                 storage,
             };
-            Process::start(boot, &mut Outbox::without_notes())
+            let mut untraced_outbox = Outbox::without_notes();
+Process::start(boot, &mut untraced_outbox)
         });
         Some(ReplicaLog { replica, restarted })
     }

@@ -18,10 +18,12 @@ const CAPTION_MICROS: u64 = 20_000_000;
 /// The maximum number of recent events that are searched for a node event.
 const LOOK_BACK: usize = 2_000;
 
+/// Returns the caption for the stage (the animated picture of the run).
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let session = frame.session();
     let model = AutoscaleModel::new(frame, &session, lang);
-    if frame.view.over {
+    let has_run_ended = frame.view.over;
+if has_run_ended {
         return final_caption(&model);
     }
     let candidates = [
@@ -81,6 +83,7 @@ fn steady_text(model: &AutoscaleModel) -> String {
 }
 
 fn cost_text(model: &AutoscaleModel) -> String {
+    // `elastic` is the state of autoscaling and billing, if the run has any.
     let bill = model.elastic.map(|elastic| model.format_money(elastic.bill.total));
     bill.map(|bill| fill_text(model, Text::AutoscaleCosts, &[&model.price_label(), &bill]))
         .unwrap_or_default()
@@ -152,6 +155,7 @@ fn no_leader_caption(model: &AutoscaleModel) -> Option<StageCaption> {
 fn no_capacity_caption(model: &AutoscaleModel) -> Option<StageCaption> {
     let view = &model.frame.view;
     let tally = model.frame.view.container_tally;
+    // `ruled_out` lists the reasons why nodes rejected a container.
     let unplaced = view.containers.iter().find(|container| !container.ruled_out.is_empty())?;
     let summary = fill_text(
         model,
@@ -166,9 +170,10 @@ fn no_capacity_caption(model: &AutoscaleModel) -> Option<StageCaption> {
 fn node_event_caption(model: &AutoscaleModel) -> Option<StageCaption> {
     let frame = model.frame;
     let trace = model.frame.trace();
+let next_event = frame.view.next;
     let recent = || {
         trace
-            .until(frame.view.next)
+            .until(next_event)
             .rev()
             .take(LOOK_BACK)
             .take_while(|it| frame.view.now.since(it.at).0 <= CAPTION_MICROS)

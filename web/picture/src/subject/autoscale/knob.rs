@@ -30,6 +30,7 @@ pub fn for_scenario(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         );
     }
     let mut services = scenario.services.iter().enumerate();
+    // For a service whose containers fail, the knob sets the longest restart back-off.
     if let Some((index, spec)) = services.clone().find(|(_, spec)| spec.fails.is_some()) {
         let presets = [1.0, 3.0, 6.0, 12.0, 30.0, 60.0]
             .map(|factor| factor * spec.restart.backoff.as_secs_f64().max(1.0));

@@ -24,8 +24,10 @@ const HEADER_HEIGHT: f64 = 24.0;
 const MARGIN: f64 = 6.0;
 
 struct Group<'a> {
+    /// The identity of the group's SVG element across frames.
     key: String,
     name: String,
+    /// The small text beside the name: a status or a price.
     note: String,
     style: Style,
     node: Option<NodeId>,
@@ -129,6 +131,7 @@ fn groups<'a>(model: &AutoscaleModel<'a>) -> Vec<Group<'a>> {
         |container: &ContainerView| groups.iter().any(|group| group.node == container.node);
     let pending: Vec<_> = all_containers.iter().filter(|container| !is_placed(container)).collect();
     if !pending.is_empty() {
+        // `ruled_out` lists the reasons why nodes rejected a container.
         let note = if pending.iter().all(|it| it.ruled_out.is_empty()) {
             ""
         } else {
@@ -173,6 +176,7 @@ fn node_note_and_style(
         (_, Some(RetirementReason::SpotNotice)) => Text::AutoscaleNotice,
         _ if node.cordoned || retiring.is_some() => Text::AutoscaleDraining,
         _ => {
+            // Prices are shown only in runs that have `elastic`, the state of autoscaling and billing.
             let price = model.elastic.map(|_| model.format_hourly(node.price));
             return (
                 price.unwrap_or_default(),

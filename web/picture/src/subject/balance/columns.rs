@@ -101,6 +101,7 @@ pub fn draw(
     source: Option<(f64, f64)>,
 ) {
     let frame = canvas.frame;
+    // A pick is one decision of the balancer. `labels` has the score of each worker that it considered, the winner first.
     let pick = recent.shown_pick(canvas.frame);
     let labels =
         pick.map_or(Vec::new(), |pick| PickExplanation::new(frame, canvas.lang, pick).labels);

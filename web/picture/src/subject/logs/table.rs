@@ -26,6 +26,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
         0.0
     };
     let row_height = ((area.height - HEADER_HEIGHT - footer_height) / count).max(16.0);
+    // Tall rows are split into a strip for the log in memory and one for the log on disk.
     let is_split = row_height
         >= if canvas.is_narrow() {
             100.0
@@ -47,6 +48,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
         .max(if area.width >= 900.0 { 44.0 } else { 24.0 });
     let max_columns =
         ((cells.width / min_column_width) as usize).min(200 / count as usize).clamp(3, 18);
+    // The protocol's own words for terms, leaders and so on.
     let vocabulary = Vocabulary::from_view(&canvas.frame.view, canvas.lang);
     let table = Table {
         canvas,
@@ -177,13 +179,14 @@ impl Table<'_> {
     /// workload, because they would otherwise flicker.
     fn draw_transfers(&self, svg: &mut SvgBuilder) {
         let view = &self.canvas.frame.view;
+        let task_classes = &view.classes;
         for message in view.messages.iter().filter(|message| !message.lost) {
             let (Site::Control(from), Site::Control(to)) = (message.from, message.to) else {
                 continue;
             };
             let Some(row) = self.logs.rows.get(to.index()) else { continue };
             let (colour, index) = match message.what {
-                MessageKind::Append if view.classes.is_empty() => (
+                MessageKind::Append if task_classes.is_empty() => (
                     Colour::Accent,
                     self.logs.peer(row).map(|peer| peer.next_index.0.min(row.last_index + 1)),
                 ),

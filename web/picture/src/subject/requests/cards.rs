@@ -1,5 +1,4 @@
-//! The cards above a pipeline: the attempts of the retry policy, a breaker's states, and levels of
-//! budgets and limits.
+//! The cards above a service tier's request pipeline: the attempts of the retry policy, a circuit breaker's states, and levels of budgets and limits.
 
 use super::gauge::{Gauge, Reading};
 use super::model::{RETRY_GAUGE, Tier};
@@ -16,7 +15,7 @@ use switchyard::guard::Circuit;
 use switchyard::script::Role;
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
-/// Draws the card for `tier.gauges[index]`.
+/// Draws the card for `tier.gauges[index]`. A gauge shows the state of one family of policies (retry, client guards or admission), with a reading for each policy and request source.
 pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, tier: &Tier, index: usize, area: Area) {
     let gauge = &tier.gauges[index];
     let inner = area.inset(10.0, if area.height < 80.0 { 4.0 } else { 9.0 });

@@ -37,11 +37,13 @@ enum Clock {
     Physical,
     Lamport,
     Vector,
+    /// Lamport and vector timestamps.
     Both,
 }
 
 struct Event<'a> {
     name: &'a str,
+    /// The index of the event's process, which is its line in the diagram.
     lane: usize,
     physical_ms: i64,
     lamport: i64,
@@ -81,6 +83,7 @@ impl Event<'_> {
     }
 }
 
+/// Parses a [`ClocksSpec`] from `text`. Returns the contents of its space-time diagram, the truth of each claim that a lesson can make about it, and the diagram's headline.
 pub(super) fn run(text: &str) -> Result<(Recording, ClaimResults, Text)> {
     let spec: ClocksSpec = from_text(text).map_err(|error| anyhow!("{error}"))?;
     let event_index = |name: &String| {

@@ -1,4 +1,4 @@
-//! The picture `autoscale`.
+//! The texts of the picture that explains autoscaling, each as a key, its English and its Chinese.
 
 texts! {
     AutoscaleLoad: "Load", "负载";
@@ -90,6 +90,7 @@ texts! {
     AutoscaleResultPools: "The bill is {0} for {1} node-hours. Nodes replaced by cheaper ones: {2}; reclaimed: {3}.", "账单 {0}，共 {1} 节点小时。{2} 个节点换成了更便宜的，{3} 个被回收。";
     AutoscaleResultServices: "The run ends with {0} of {1} containers ready, {2} of them up to date. Restarts: {3}.", "运行结束时 {1} 个容器中有 {0} 个就绪，其中 {2} 个已是目标版本，共重启 {3} 次。";
     AutoscaleNode: "{0}: containers {1}, ready {2}.", "{0}：{1} 个容器，{2} 个就绪。";
+    // Labels of the knob: the scenario parameter that the user can switch between presets.
     AutoscaleKnobTarget: "Target of the autoscaler", "自动伸缩的目标值";
     AutoscaleKnobWindow: "Scale-down stabilisation window", "缩容稳定窗口";
     AutoscaleKnobIgnore: "New containers are not measured for", "新容器多久之内不计入指标";

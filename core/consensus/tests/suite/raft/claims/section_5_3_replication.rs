@@ -44,7 +44,8 @@ fn followers_learn_of_commits_with_the_next_append() {
 fn the_leader_retries_until_a_follower_has_everything() {
     let mut cluster = Cluster::new(3, Params::without_extensions());
     cluster.elect(id(0));
-    cluster.crash(id(2), 0);
+    let surviving_writes = 0;
+cluster.crash(id(2), surviving_writes);
     for command in 0..20 {
         cluster.propose(id(0), command);
         cluster.fire_timer(id(0), Timer::Heartbeat);
@@ -85,6 +86,7 @@ fn consistency_check_rejects_an_append_without_a_matching_previous_entry() {
         let mut cluster = Cluster::with_disks(disks, Params::without_extensions());
         cluster.time_out(id(0));
         cluster.deliver_all();
+        // `notes` holds every decision that a replica reported, with its reason (`Why`).
         let refused = cluster.notes.iter().find_map(|(replica, reason)| match reason {
             Why::AppendRejected { rule, prev_log_index, .. } if *replica == id(1) => {
                 Some((*rule, prev_log_index.0))
