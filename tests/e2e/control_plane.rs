@@ -147,7 +147,7 @@ async fn messages_can_be_dropped_and_held_while_paused() -> Result<()> {
 }
 
 #[tokio::test]
-async fn partition_is_drawn_across_the_ring_until_it_heals() -> Result<()> {
+async fn partition_is_drawn_across_the_circle_of_control_nodes_until_it_heals() -> Result<()> {
     with_page("a_partition_is_a_rift", async |page| {
         page.open_at("partition", Time::ZERO).await?;
         page.click_timeline(0.3).await?;

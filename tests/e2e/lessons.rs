@@ -1,5 +1,4 @@
-//! Tests of the lessons: they fit every screen, pass axe-core's accessibility checks, and remember
-//! the reader's guesses.
+//! Tests of the lessons: they fit every screen, pass axe-core's accessibility checks, and remember the reader's guesses at quiz questions. A figure is a simulation embedded in a lesson.
 
 use anyhow::{Result, ensure};
 use fantoccini::{Locator, key::Key};
@@ -189,6 +188,7 @@ let playing = async || Ok(Some(state().await?).filter(|(_, is_playing, _)| *is_p
 let first = page.wait_for("the figure to run", playing).await?;
 let (first_time, _, is_answered) = &first;
 ensure!(!is_answered, "{first:?}");
+// Let the virtual clock run freely.
 page.grant_time(u32::MAX).await?;
 let answered = async || Ok(Some(state().await?).filter(|(_, _, is_answered)| *is_answered));
 let last = page.wait_for("the answer", answered).await?;

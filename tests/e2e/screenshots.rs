@@ -55,6 +55,7 @@ enum Step {
 
 use Step::{Click, JumpForward, Press, Type};
 
+/// A state of the page to capture.
 struct Scene {
     name: &'static str,
     link: String,
@@ -246,6 +247,8 @@ pub fn busy_cluster_link() -> Result<String> {
 
 /// Scores how much a screenshot of `view` would show, or 0 unless exactly one worker is down.
 /// Running tasks weigh the most, and the counts of messages and waiting tasks are capped.
+///
+/// `view.tally` holds the task counts by state.
 fn activity_score(view: &View) -> usize {
     let down = view.workers.iter().filter(|worker| worker.health == Health::Crashed).count();
     let in_flight =

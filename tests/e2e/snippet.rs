@@ -1,5 +1,4 @@
-//! Tests of the embed dialog: its output runs in another page, degrades gracefully, and works
-//! offline.
+//! Tests of the embed dialog, which produces an HTML snippet for a figure (an embedded simulation player): the snippet runs in another page, degrades gracefully, and works offline.
 
 use anyhow::{Context, Result, ensure};
 use fantoccini::{Locator, key::Key};
@@ -14,8 +13,7 @@ use crate::{
     harness::{Page, scratch_dir, with_page, with_page_under},
 };
 
-/// Returns a link to a run with a manual crash, and the run's fingerprints at the linked time and
-/// at `LATER`.
+/// Returns a link to a run with a manual crash, and the run's fingerprints (hashes of its events) at the linked time and at `LATER`.
 fn link_and_fingerprints() -> Result<(String, [String; 2])> {
     let scenario =
         switchyard::builtin::scenario("leader-crash").context("it comes with the program")?;
@@ -46,10 +44,10 @@ async fn open_embed_dialog(page: &Page) -> Result<()> {
 }
 
 async fn wait_for_preview(page: &Page) -> Result<()> {
-    let busy = "return document.querySelector('[data-testid=embed-preview]').getAttribute('aria-busy') === 'false'
+    let is_ready_script = "return document.querySelector('[data-testid=embed-preview]').getAttribute('aria-busy') === 'false'
         && !!document.querySelector('[data-testid=embed-preview] > *')";
     page.wait_for("the picture", async || {
-        Ok(page.evaluate::<bool>(busy, vec![]).await?.then_some(()))
+        Ok(page.evaluate::<bool>(is_ready_script, vec![]).await?.then_some(()))
     })
     .await
 }
@@ -247,7 +245,8 @@ async fn the_dialog_is_used_by_keys_alone() -> Result<()> {
         for _ in 0..30 {
             page.press(&[Key::Tab]).await?;
             let Some(stop) = page.focus().await? else { continue };
-            ensure!(stop.seen && !stop.name.is_empty(), "{stop:?}");
+            // Each tab stop must have a visible focus ring and a name.
+ensure!(stop.seen && !stop.name.is_empty(), "{stop:?}");
             if stops.contains(&stop.id) {
                 break;
             }

@@ -69,8 +69,8 @@ async fn check_every_part(page: &Page, name: &str, script: &str) -> Result<()> {
         Ok(())
     };
     // A narrow layout shows one part at a time, selected by tabs.
-    let panes = "return getComputedStyle(document.querySelector('[data-testid=tab-stage]')).display !== 'none'";
-    if page.evaluate(panes, Vec::new()).await? {
+    let is_narrow_script = "return getComputedStyle(document.querySelector('[data-testid=tab-stage]')).display !== 'none'";
+    if page.evaluate(is_narrow_script, Vec::new()).await? {
         page.click("tab-stage").await?;
     }
     check("stage").await?;
@@ -135,7 +135,7 @@ return found;"#;
 #[ignore = "with --all"]
 async fn reduced_motion_stops_message_animation() -> Result<()> {
     with_page("where_motion_is_unwelcome", async |page| {
-        // The distance that a message mark moves per frame depends on the size of the cluster view.
+        // The distance that a message mark (the dot for a message in flight) moves per frame depends on the size of the cluster view.
         page.simulate_first_visit().await?;
         // Use a virtual clock, because late frames also increase that distance, and the number of
         // messages in flight varies over time.

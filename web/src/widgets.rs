@@ -10,10 +10,14 @@ pub mod stylesheet;
 pub mod draft_input;
 pub mod dialog;
 pub mod glossary;
+// The control for a scenario's adjustable parameter.
 pub mod knob;
+// The suggestion of what to try when a run ends.
 pub mod next_suggestion;
+// Warnings about settings that have no effect or conflict.
 pub mod notes;
 pub mod script;
+// Incremental updates of SVG elements in the DOM.
 pub mod reconcile;
 pub mod drawing;
 pub mod plot;

@@ -1,4 +1,4 @@
 //! Limits that several crates share.
 
-/// Maximum length of a shared link that is accepted, in characters.
+/// Maximum accepted length of a share link (a run encoded in a URL), in characters.
 pub const LINK_LIMIT: usize = 4_000_000;

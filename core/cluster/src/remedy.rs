@@ -32,7 +32,7 @@ const REQUEST_PERMILLE_MIN: i64 = 100;
 /// A change that lets a pod run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Remedy {
-    /// The suggested change.
+    /// The suggested change, as a message template (`Phrase`) filled with its arguments.
     pub change: Sentence,
     /// The side effects of the change.
     pub effect: Sentence,
@@ -94,13 +94,13 @@ pub(super) fn await_victims(snapshot: &Snapshot, pod: &Pod) -> Option<Remedy> {
         scheduler.unbind(victim.bound_id?);
     }
     scheduler.feasible_nodes(pod.template).find(|id| *id == node)?;
-    let highest = victims
+    let highest_victim_priority = victims
         .iter()
         .map(|victim| snapshot.cluster().pod_template(victim.template).priority)
         .max()?;
     let names = join_distinct(victims.iter().map(|victim| node::unqualified_name(&victim.name)));
     Some(Remedy {
-        change: Phrase::Preempt.with(&[&names, &highest]).with_detail(Detail::ByItself, &[&names]),
+        change: Phrase::Preempt.with(&[&names, &highest_victim_priority]).with_detail(Detail::ByItself, &[&names]),
         effect: Phrase::StopsPods.with(&[&victims.len()]),
         node: Some(snapshot.node(node).name.clone()),
     })
@@ -121,6 +121,7 @@ struct RemedySearch<'a> {
     snapshot: &'a Snapshot,
     pod: &'a Pod,
     template: &'a PodTemplate,
+    /// The reasons for which the scheduler's filters reject each node.
     verdicts: &'a [NodeRejections],
 }
 
@@ -137,6 +138,7 @@ impl<'a> RemedySearch<'a> {
         Some(Remedy { change, effect, node: Some(self.snapshot.node(node).name.clone()) })
     }
 
+    /// Returns the verdicts of the nodes that only the scheduler filter `gate` rejects.
     fn verdicts_failing_only(
         &self,
         gate: FilterGate<'static>,
@@ -155,7 +157,7 @@ impl<'a> RemedySearch<'a> {
                 _ => None,
             })
         };
-        let permille = |verdict| {
+        let free_permille_of_request = |verdict| {
             lacking(verdict).map(|(_, requested, free)| free * 1_000 / requested).min().unwrap_or(0)
         };
         let short_of_resources = self
@@ -165,8 +167,8 @@ impl<'a> RemedySearch<'a> {
             .filter(|verdict| verdict.fails_only(|gate| gate.resource().is_some()));
         // Cutting a request to less than a tenth is not a realistic remedy.
         let best = short_of_resources
-            .max_by_key(|verdict| permille(verdict))
-            .filter(|verdict| permille(verdict) >= REQUEST_PERMILLE_MIN)?;
+            .max_by_key(|verdict| free_permille_of_request(verdict))
+            .filter(|verdict| free_permille_of_request(verdict) >= REQUEST_PERMILLE_MIN)?;
         // A manifest states requests without the overhead.
         let overhead = |name: &str| self.template.overhead.get(name).copied().unwrap_or(0);
         let requests = self
@@ -209,6 +211,7 @@ impl<'a> RemedySearch<'a> {
                 format_with_resource(resource, *container.requests.get(resource)?)
             ))
         };
+        // `facts.containers` holds the containers' names.
         let shares: Vec<String> =
             containers.zip(&self.pod.facts.containers).filter_map(share).collect();
         if shares.len() > 1 {
@@ -317,6 +320,7 @@ impl<'a> RemedySearch<'a> {
         });
         affinity_remedy.or_else(|| {
             self.template.anti_affinity.first()?;
+            // Keep the synthetic terms that model volume constraints.
             let edit = |pod: &mut PodTemplate| {
                 pod.anti_affinity.retain(|term| term.topology_key == VOLUME_PREFIX)
             };
@@ -358,7 +362,7 @@ impl<'a> RemedySearch<'a> {
             .or_else(|| attempt(self.with_raised_siblings()?, PRIORITY_MAX))?;
         let victims: Vec<&Pod> =
             preemption.victims.iter().map(|id| &snapshot.pods[id.0 as usize]).collect();
-        let highest = victims
+        let highest_victim_priority = victims
             .iter()
             .map(|pod| snapshot.cluster().pod_template(pod.template).priority)
             .max()?;
@@ -367,16 +371,16 @@ impl<'a> RemedySearch<'a> {
             if preemption.violations > 0 { Phrase::BreaksBudget } else { Phrase::StopsPods };
         let effect = effect.with(&[&victims.len()]);
         let node = Some(snapshot.node(preemption.node).name.clone());
-        if highest >= current_priority {
+        if highest_victim_priority >= current_priority {
             let edit = |pod: &mut PodTemplate| {
-                pod.priority = highest + 1;
+                pod.priority = highest_victim_priority + 1;
                 pod.never_preempts = false;
             };
             let remedy =
-                self.confirm(&edit, Phrase::RaisePriority.with(&[&names, &highest]), effect)?;
+                self.confirm(&edit, Phrase::RaisePriority.with(&[&names, &highest_victim_priority]), effect)?;
             return Some(Remedy { node, ..remedy });
         }
-        let change = match Phrase::Preempt.with(&[&names, &highest]) {
+        let change = match Phrase::Preempt.with(&[&names, &highest_victim_priority]) {
             change if self.template.never_preempts => {
                 change.with_detail(Detail::MayNotPreempt, &[])
             }

@@ -98,14 +98,14 @@ impl Snapshot {
     /// or adds too many replicas.
     pub fn what_if(&self, change: &Change) -> Result<WhatIf, ClusterError> {
         let mut run = Run::new(self);
-        let mut progress = None;
+        let mut stalled_upgrade_sentence = None;
         match change {
             Change::Drain(nodes) => drop(run.drain(&self.find_nodes(nodes)?)),
             Change::Lose(nodes) => run.make_unreachable(&self.find_nodes(nodes)?),
             Change::Upgrade(nodes) => {
                 let nodes = self.find_nodes(nodes)?;
                 let done = nodes.iter().take_while(|node| run.upgrade(**node)).count();
-                progress = nodes.get(done).map(|id| {
+                stalled_upgrade_sentence = nodes.get(done).map(|id| {
                     Phrase::UpgradeStops.with(&[&self.node(*id).name, &done, &nodes.len()])
                 });
             }
@@ -124,7 +124,7 @@ impl Snapshot {
             }
         }
         let (mut result, caveats) = run.finish();
-        result.summary = progress.into_iter().chain(summary(&result, &caveats)).collect();
+        result.summary = stalled_upgrade_sentence.into_iter().chain(summary(&result, &caveats)).collect();
         Ok(result)
     }
 }
@@ -160,8 +160,7 @@ fn summary(result: &WhatIf, caveats: &Caveats) -> Vec<Sentence> {
     sentences
 }
 
-/// Returns the summary's closing sentence. It reports full success only if no workload was down, no
-/// pod returned to a drained node, and nothing was left unchecked.
+/// Returns the summary's closing sentence. It reports full success ("All is well after ...") only if no workload was down, no pod returned to a drained node, and no constraint was left unchecked. Otherwise it says when the cluster settled, and lists those caveats.
 fn conclusion(result: &WhatIf, Caveats { unchecked, returned_pods }: &Caveats) -> Sentence {
     let mut sentence = Phrase::WellAfter.with(&[&format_duration(result.seconds)]);
     if !(result.outages.is_empty() && unchecked.is_empty() && returned_pods.is_empty()) {

@@ -19,6 +19,7 @@ impl<'de, C: Deserialize<'de>> Deserialize<'de> for Entries<C> {
 
 #[derive(Serialize, Deserialize)]
 struct LogFields<E> {
+    /// The index that precedes the first stored entry. Entries up to it have been compacted.
     base_index: Index,
     base_term: Term,
     entries: E,

@@ -7,7 +7,7 @@
 //! of averages are skipped, and notes report this. Task names are kept unchanged.
 //!
 //! A log may give a start and an end instead of a length. Arrivals that are dates, Unix times or
-//! times of day are relative to the earliest one (`survey.rs`). In `sacct` output (`slurm.rs`),
+//! times of day are relative to the earliest one (`conventions.rs`). In `sacct` output (`slurm.rs`),
 //! steps and jobs that never started are omitted; `log_formats.rs` recognises other logs. Unknown
 //! headings can be mapped to columns (`map.rs`, `chooser.rs`).
 //!
@@ -107,7 +107,7 @@ pub(super) const BURSTS_DROPPED_NOTE: Phrase = phrase!(
     "I/O 时间未被采用：每个任务的各段 CPU 时间合为一段"
 );
 
-/// A table with the details that the released [`Table`] has no field for.
+/// A table with the details that cannot be added to [`Table`] without breaking the public API.
 #[doc(hidden)]
 #[derive(Debug)]
 #[non_exhaustive]
@@ -132,10 +132,11 @@ pub fn read_with_columns(text: &str, map: &ColumnMap) -> Result<MappedTable, Tab
 pub(super) struct ParsedTable {
     pub tasks: Vec<TaskSpec>,
     pub notes: Vec<Message>,
+    /// The I/O bursts of the tasks.
     pub additions: Additions,
     pub kind: TableKind,
     pub time_units: Vec<f64>,
-    /// The note that matters least, to go after those about the scenario.
+    /// The least important note, to be listed after those that arise when the scenario is built.
     pub trailing_note: Option<Message>,
 }
 
@@ -153,21 +154,21 @@ pub(super) enum TableKind {
 pub(super) fn parse_table(text: &str, map: &ColumnMap) -> Result<ParsedTable, TableError> {
     let mut sheet = Sheet::find(text, map)?;
     name_from_first_column(&mut sheet);
-    let survey = TableConventions::from_sheet(&mut sheet);
+    let conventions = TableConventions::from_sheet(&mut sheet);
     let mut notes = Notes::default();
     let (rows_above_header, _) = sheet.rows();
     rows_above_header
         .iter()
         .filter(|row| !is_separator_directive(row))
         .for_each(|row| notes.note_skipped(row));
-    notes.note_header(&sheet, &survey);
+    notes.note_header(&sheet, &conventions);
     if !sheet.columns.has("arrival") {
         notes.add(phrase!(
             "no column says when tasks arrive: all do at 0 s",
             "没有说明到达时间的列：所有任务都在 0 s 到达"
         ));
     }
-    let (mut tasks, additions) = tasks(&sheet, &survey, &mut notes)?;
+    let (mut tasks, additions) = tasks(&sheet, &conventions, &mut notes)?;
     if tasks.is_empty() {
         let reason = phrase!(
             "none of them started, or their submit and run times are unknown",
@@ -182,7 +183,7 @@ pub(super) fn parse_table(text: &str, map: &ColumnMap) -> Result<ParsedTable, Ta
         })
         .into());
     }
-    if survey.epoch != Epoch::RunStart {
+    if conventions.epoch != Epoch::RunStart {
         let first = tasks.iter().map(|task| task.arrival.0).min().unwrap_or_default();
         tasks.iter_mut().for_each(|task| task.arrival.0 -= first);
     }
@@ -194,7 +195,7 @@ pub(super) fn parse_table(text: &str, map: &ColumnMap) -> Result<ParsedTable, Ta
         ));
     }
     let has_periods = tasks.iter().any(|task| task.period.is_some());
-    let kind = if survey.is_log {
+    let kind = if conventions.is_log {
         TableKind::Log
     } else if has_periods && has_phases(&sheet, &tasks) {
         TableKind::Periodic
@@ -210,14 +211,14 @@ pub(super) fn parse_table(text: &str, map: &ColumnMap) -> Result<ParsedTable, Ta
     }
     let trailing_note = notes.trailing_note.take();
     let time_units = notes.units.units();
-    let notes = notes.into_notes(&tasks, &sheet, survey.epoch);
+    let notes = notes.into_notes(&tasks, &sheet, conventions.epoch);
     Ok(ParsedTable { tasks, notes, additions, kind, time_units, trailing_note })
 }
 
 /// Parses the rows below the header into tasks and their I/O bursts.
 fn tasks(
     sheet: &Sheet,
-    survey: &TableConventions,
+    conventions: &TableConventions,
     notes: &mut Notes,
 ) -> Result<(Vec<TaskSpec>, Additions), ScenarioError> {
     let mut additions = Additions::default();
@@ -228,12 +229,12 @@ fn tasks(
     let mut rows = sheet.data_rows().peekable();
     while let Some(record) = rows.next() {
         let record = record.map_err(scenario_error)?;
-        let row = Row { record: &record, columns: &sheet.columns, survey };
+        let row = Row { record: &record, columns: &sheet.columns, survey: conventions };
         let is_last =
             || !matches!(rows.peek(), Some(Ok(next)) if next.iter().any(|cell| !cell.is_empty()));
         if is_blank_or_divider(&record)
             || record == sheet.header
-            || record.position().map(csv::Position::line) == survey.units_line
+            || record.position().map(csv::Position::line) == conventions.units_line
         {
             continue;
         }
@@ -263,7 +264,7 @@ fn tasks(
         {
             ids.insert(id.to_owned(), name.clone());
         }
-        if survey.slurm.is_some() {
+        if conventions.slurm.is_some() {
             priorities.push(row.slurm_priority()?);
         }
         tasks.push(task);
@@ -280,7 +281,8 @@ fn is_runnable(row: &Row, last_job_id: &mut String, notes: &mut Notes) -> bool {
     let slurm = row.survey.slurm.as_ref();
     let kind =
         slurm.map_or(RowKind::Job, |slurm| slurm.row_kind(id, row.cell_text("name"), last_job_id));
-    if kind == RowKind::Step {
+    // Slurm also lists the steps within each job, which are not jobs themselves.
+if kind == RowKind::Step {
         notes.step_rows += 1;
         return false;
     }

@@ -1,4 +1,4 @@
-//! Scheduling rules for large jobs in a shared cluster, as functions of plain data.
+//! Scheduling rules for large jobs in a shared cluster, as functions of plain data. Simulation runs and the solver of textbook exercises use them.
 //!
 //! | module | decides | used by |
 //! | --- | --- | --- |

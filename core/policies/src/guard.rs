@@ -87,8 +87,7 @@ pub enum Circuit {
 
 /// A guard that keeps a client from making an overload worse.
 ///
-/// [`Policy::custom`](switchyard_base::policy::Policy::custom) makes an element of
-/// `policies.guard`:
+/// [`Policy::custom`](switchyard_base::policy::Policy::custom) makes an element of a scenario's `policies.guard`, a `Stack` of guards that are consulted in order:
 ///
 /// ```
 /// # mod switchyard { pub use {switchyard_base::*, switchyard_policies::*}; }
@@ -147,10 +146,11 @@ pub trait Gate: DynClone + Send {
 
 dyn_clone::clone_trait_object!(Gate);
 
-/// The family of guards.
+/// The marker type of the policy family whose members implement [`Gate`].
 #[derive(Clone, Debug, PartialEq)]
 pub struct Guard;
 
+// Programs may implement guards of their own.
 impl Extensible for Guard {}
 
 impl Family for Guard {

@@ -1,8 +1,6 @@
 //! Retry policies: how many attempts a client makes at one request, and when.
 //!
-//! `attempts` includes the first attempt, like gRPC's `maxAttempts`. A policy is stateless: a delay
-//! depends only on the retry's number, the previous delay and a random draw. The client's guards
-//! ([`crate::guard`]) decide whether a retry is allowed at all.
+//! `attempts` includes the first attempt, like gRPC's `maxAttempts`. A policy is stateless: a delay depends only on the retry's number, the previous delay and a random draw. The client's guards ([`crate::guard`]), such as retry budgets and circuit breakers, decide whether a retry is allowed at all.
 
 mod none;
 mod fixed;
@@ -27,6 +25,7 @@ pub struct Schedule {
     base: f64,
     cap: f64,
     factor: f64,
+    /// The function that computes a retry's delay.
     rule: fn(&Self, PendingRetry) -> f64,
 }
 
@@ -53,9 +52,9 @@ impl Schedule {
 
     /// Returns the delay before a retry, or `None` if the attempts are used up or the delay is not
     /// below `time_left`. Both times are in microseconds.
-    pub fn delay(&self, turn: PendingRetry, time_left: f64) -> Option<f64> {
-        Some((self.rule)(self, turn))
-            .filter(|delay| turn.retry < self.attempts && *delay < time_left)
+    pub fn delay(&self, pending: PendingRetry, time_left: f64) -> Option<f64> {
+        Some((self.rule)(self, pending))
+            .filter(|delay| pending.retry < self.attempts && *delay < time_left)
     }
 
     /// Creates a schedule from the parameters in [`BACKOFF`], of which `cap` and `factor` may be
@@ -75,8 +74,8 @@ impl Schedule {
 
     /// Returns the capped exponential delay. Jitter is applied afterwards, because capping after
     /// the draw would put all late retries at the same instant.
-    fn capped_delay(&self, turn: PendingRetry) -> f64 {
-        (1..turn.retry).fold(self.base, |delay, _| delay * self.factor).min(self.cap)
+    fn capped_delay(&self, pending: PendingRetry) -> f64 {
+        (1..pending.retry).fold(self.base, |delay, _| delay * self.factor).min(self.cap)
     }
 }
 

@@ -1,5 +1,4 @@
-//! Notes about settings that a scenario accepts and its run ignores, or that are most likely a
-//! mistake.
+//! Notes: warnings about settings that a scenario accepts and its run ignores, or that are most likely a mistake.
 //!
 //! A setting gets a note if the rest of the scenario prevents it from having any effect, whatever
 //! the seed. Two kinds get no note: a setting that waits for an event, such as a disruption budget
@@ -83,7 +82,7 @@ impl Scenario {
 }
 
 impl RunConfig {
-    /// Returns notes like [`Scenario::notes`], but also covers the keys in `additions`.
+    /// Returns notes like [`Scenario::notes`], but also covers `additions`, the settings that `Scenario` has no fields for.
     pub fn notes(&self) -> Vec<Note> {
         Context::new(
             &self.scenario,
@@ -133,6 +132,7 @@ struct Context<'a> {
     scenario: &'a Scenario,
     additions: &'a Additions,
     policies: &'a Policies,
+    /// The actions of the script and of alarms, each with its location in the scenario.
     steps: Vec<(StepPath, &'a Input)>,
     /// Every policy that is active at some time.
     policy_uses: Vec<policies::PolicyUse<'a>>,
@@ -141,6 +141,7 @@ struct Context<'a> {
     has_tasks: bool,
     has_io: bool,
     has_clients: bool,
+    /// Whether a failure detector is configured.
     has_detector: bool,
     has_retries: bool,
     /// Whether `policies.place` delegates the choice of node to the balancer.

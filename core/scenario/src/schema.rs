@@ -26,8 +26,7 @@ impl JsonSchema for RunConfig {
         Scenario::schema_name()
     }
 
-    /// Returns the schema of `Scenario`, extended at each level with the properties of its
-    /// additions.
+    /// Returns the schema of `Scenario`, extended at each level with its additions: the newer settings, which are stored in separate structs.
     fn json_schema(generator: &mut SchemaGenerator) -> Schema {
         let mut schema = Scenario::json_schema(generator);
         add_properties(schema.get_mut("properties"), &Additions::json_schema(generator));
@@ -46,15 +45,13 @@ fn add_properties(properties: Option<&mut Value>, additions: &Schema) {
     );
 }
 
-/// Returns the schema of a source's `calls`: a single class name (the released form), or a list of
-/// calls.
+/// Returns the schema of a workload source's `calls`: a single task class name (the original syntax), or a list of calls.
 pub(super) fn calls(generator: &mut SchemaGenerator) -> Schema {
     let call = json!({"anyOf": [{"type": "string"}, generator.subschema_for::<Call>()]});
     json_schema!({"anyOf": [{"type": "string"}, {"type": "array", "items": call}, {"type": "null"}]})
 }
 
-/// Returns the schema of a source's `service`: a `Distribution` (the released form), or a
-/// `ServiceTime`.
+/// Returns the schema of a workload source's `service`: a `Distribution` (the original syntax), or a `ServiceTime`.
 pub(super) fn service(generator: &mut SchemaGenerator) -> Schema {
     let forms =
         [generator.subschema_for::<Distribution>(), generator.subschema_for::<ServiceTime>()];
@@ -128,7 +125,8 @@ impl JsonSchema for super::Policies {
     }
 
     fn json_schema(generator: &mut SchemaGenerator) -> Schema {
-        super::policies::Written::json_schema(generator)
+        // `Written` has the form that the policies take in a file.
+super::policies::Written::json_schema(generator)
     }
 }
 

@@ -26,6 +26,7 @@ impl RunConfig {
     /// [custom policy](switchyard_base::policy::Policy::custom). The error has a path but no line.
     pub fn try_to_yaml(&self) -> Result<String, ScenarioError> {
         let yaml = self.to_yaml();
+        // Unlike `parse`, `parse_long` accepts a text above the usual length limit.
         Self::parse_long(&yaml, &[]).map_err(|error| ScenarioError {
             line: 0,
             column: 0,

@@ -30,11 +30,13 @@ pub struct Program {
     source: String,
     params: Vec<(String, f64)>,
     ast: AST,
+    /// The constants and state accesses found at compile time, shared by all calls.
     tables: Rc<ProgramTables>,
     /// The variable names for the values in [`ScriptOutline::state`].
     state_names: Vec<String>,
     /// Each function's name and parameter names.
     signatures: Vec<(String, Vec<ImmutableString>)>,
+    /// The summary that the simulation sees: the script's functions, parameters and initial values.
     pub outline: ScriptOutline,
     /// The state built from [`ScriptOutline::state`].
     pub initial_state: State,
@@ -74,6 +76,7 @@ impl Program {
         if variables.map(|(.., value)| datum_size(value)).sum::<u64>() > INITIAL_STATE_MAX {
             return Err(state_too_large(INITIAL_STATE_MAX));
         }
+        // A slider is an adjustable parameter that the script declared with `param(...)`.
         let sliders = context.top_level.unwrap_or_default().sliders;
         let declared: Vec<_> = sliders.iter().map(|slider| slider.name.as_str()).collect();
         if let Some((name, _)) = params.iter().find(|(name, _)| !declared.contains(&name.as_str()))
@@ -101,7 +104,7 @@ impl Program {
             }
         }
         let mut functions = Vec::new();
-        let mut arguments = Vec::new();
+        let mut signatures = Vec::new();
         for function in ast.iter_functions() {
             let name = function.name.to_owned();
             let defines_function = |line: &str| {
@@ -109,7 +112,7 @@ impl Program {
             };
             let line = text.lines().position(defines_function).map_or(0, |index| index as u32 + 1);
             scope.push(name.clone(), ());
-            arguments
+            signatures
                 .push((name.clone(), function.params.iter().map(|&name| name.into()).collect()));
             functions.push(Function { name, arguments: function.params.len(), line });
         }
@@ -142,7 +145,7 @@ impl Program {
             ast,
             tables,
             state_names: names,
-            signatures: arguments,
+            signatures,
             outline,
             initial_state,
         })
@@ -152,6 +155,7 @@ impl Program {
         let Call { function, arguments, state, random_seed: seed, operations: operations_allowed } =
             call;
         let mut scope = Scope::new();
+        // A proxy lets the script access entries of a state variable without copying all of it.
         for (index, name) in self.state_names.iter().enumerate() {
             scope.push(name.as_str(), StateProxy::for_variable(index));
         }
@@ -164,8 +168,10 @@ impl Program {
             operations_allowed,
             rng: seed.map(|seed| Rng::from_key(seed, [0, 0])),
             tables: Some(Rc::clone(&self.tables)),
-            unread_argument: signature.and_then(|(_, names)| names.last().cloned()),
-            store: Store::new(state, seed.is_none()),
+            // Cleared when the script reads its last argument.
+unread_argument: signature.and_then(|(_, names)| names.last().cloned()),
+            // A call without a seed is pure: it may not change the state.
+store: Store::new(state, seed.is_none()),
             ..Context::default()
         };
         let arguments: Vec<_> = arguments.into_iter().map(to_dynamic).collect();
@@ -201,7 +207,7 @@ impl Program {
     }
 }
 
-/// Returns the first line with the operator `^` or `^=`.
+/// Returns the first line with the operator `^` or `^=`, which is often mistaken for a power.
 fn xor_line(ast: &AST) -> Option<u32> {
     let mut lines = Vec::new();
     ast.walk(&mut |path: &[ASTNode]| {

@@ -1,5 +1,6 @@
 //! The built-in scenarios.
 
+// The built-in scenario that demonstrates each policy.
 pub mod shown;
 
 #[cfg(test)]
@@ -7,6 +8,7 @@ pub(crate) mod tests;
 
 use switchyard_scenario::{RunConfig, Scenario};
 
+/// Defines `SCENARIOS` and `TITLES` from scenario keys, which are the stems of the YAML file names.
 macro_rules! table {
     ($($key:literal),+ $(,)?) => {
         /// The key and YAML source of every built-in scenario, in the order of the web page's
@@ -241,7 +243,7 @@ pub fn config(key: &str) -> Option<RunConfig> {
     Some(RunConfig::parse(text).expect("a test reads every built-in scenario"))
 }
 
-/// Returns the built-in scenario named `key`, unless it has keys that only [`config`] can return.
+/// Returns the built-in scenario named `key`, unless it has settings that a `Scenario` cannot hold. Use [`config`] for those.
 pub fn scenario(key: &str) -> Option<Scenario> {
     config(key)?.as_scenario().cloned()
 }
@@ -265,9 +267,7 @@ pub fn key_of_config(config: &RunConfig) -> Option<&'static str> {
     find(&config.scenario.title, &|builtin| builtin == config)
 }
 
-/// Returns the key of the built-in scenario that has the same title as `scenario` and runs
-/// identically. Unlike [`key_of`], this accepts a copy with another summary, such as one stored
-/// before a correction. The keys added after 0.1.0 are not compared.
+/// Returns the key of the built-in scenario that has the same title as `scenario` and runs identically. Unlike [`key_of`], this accepts a copy with another summary, such as one stored before a correction. Settings added to the file format after 0.1.0 are not compared.
 #[doc(hidden)]
 pub fn origin_of(scenario: &Scenario) -> Option<&'static str> {
     find(&scenario.title, &|builtin| {

@@ -1,5 +1,4 @@
-//! Causality: the happened-before order of a trace, and the chain of causes from an event back to
-//! an input.
+//! Causality: the happened-before order of a trace, and the chain of causes from an event back to an external input, such as an injected fault.
 //!
 //! Both are computed from the retained trace and never modify it. Three rules order events: an
 //! event follows its recorded cause, a message is delivered after it is sent, and the events at one
@@ -9,6 +8,7 @@
 
 mod cone;
 mod kinds;
+// Events caused by the absence of another, such as timeouts.
 mod omission;
 mod chain;
 

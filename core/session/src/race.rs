@@ -30,6 +30,7 @@ mod minimum_search;
 #[cfg(not(target_arch = "wasm32"))]
 mod parallel;
 
+// These lists include older aliases, kept for compatibility: `Figure` for `RaceMetric`, `product` for `combine_axes`, and so on. An axis is one setting with the values to compare.
 pub use divergence::{
     Difference, Divergence, DivergenceDetector, Move, TaskTransition, WorkerAction,
 };
@@ -77,7 +78,7 @@ const PROGRESS_STEPS: u64 = 20_000;
 ///
 /// ```
 /// # mod switchyard { pub use {switchyard_session::race, switchyard_scenario as scenario}; }
-/// use switchyard::race::{Race, axis, product};
+/// use switchyard::race::{Race, combine_axes, parse_axis};
 /// use switchyard::scenario::RunConfig;
 ///
 /// let config = RunConfig::parse("
@@ -85,7 +86,7 @@ const PROGRESS_STEPS: u64 = 20_000;
 /// nodes: [{}]
 /// workload: [{tasks: [{work: 24s}, {work: 3s}, {work: 3s}]}]
 /// ").unwrap();
-/// let settings = product(&[axis("queue=fcfs,sjf").unwrap()]).unwrap();
+/// let settings = combine_axes(&[parse_axis("queue=fcfs,sjf").unwrap()]).unwrap();
 /// let mut race = Race::from_config(&config, &settings, 1).unwrap();
 /// while !race.advance(1_000).unwrap() {}
 /// let table = race.table();
@@ -112,7 +113,7 @@ impl Race {
         Self::from_config(&base.clone().into(), settings, seeds)
     }
 
-    /// Creates a race from a `RunConfig`, including the scenario keys added after 0.1.0.
+    /// Creates a race from a `RunConfig`, which also holds the settings that `Scenario` has no fields for.
     ///
     /// # Errors
     /// Returns an error if the lanes or seeds are invalid, as for [`Race::new`].

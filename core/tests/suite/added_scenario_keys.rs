@@ -1,5 +1,4 @@
-//! Tests that the scenario keys stored outside `Scenario`, in `RunConfig`'s additions, survive
-//! files, overrides, links, databases, races and sweeps.
+//! Tests that the YAML keys that `Scenario` has no fields for, and that `RunConfig` stores beside it, survive files, overrides, share links, databases, races (comparisons of settings) and parameter sweeps.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
@@ -177,8 +176,8 @@ fn burst_columns_and_settings_take_effect_or_are_reported() {
     ];
     const JOBS: &str = "name,arrival,burst\nA,0,7\nB,1,4\nC,2,9\n";
     for (args, input, expected) in cases {
-        let (_, out, notes) = crate::check_cli::run_with_stdin(args, &input);
-        assert!(out.contains(expected) || notes.contains(expected), "{args}: {out}{notes}");
+        let (_, stdout, stderr) = crate::check_cli::run_with_stdin(args, &input);
+        assert!(stdout.contains(expected) || stderr.contains(expected), "{args}: {stdout}{stderr}");
     }
 }
 

@@ -1,4 +1,4 @@
-//! Write latency, failover time and stale reads in summaries, JSON, expectations, races and sweeps.
+//! Tests of the control plane's write latency, failover time and stale reads in summaries, JSON, a scenario's expectations, races (comparisons of settings) and parameter sweeps. Write latency is measured by the probe, a client that writes at a fixed interval.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
@@ -28,6 +28,7 @@ script: [{{at: 0s, timeout: n1}}, {steps}]
     )
 }
 
+/// Runs the scenario `text` to its end and returns its liveness and availability metrics.
 fn run(text: &str) -> Progress {
     let mut world = World::new(&Scenario::parse(text).unwrap()).unwrap();
     world.run(Time::NEVER, &mut ());

@@ -1,9 +1,12 @@
-//! Clients, detectors, healing, alarms and redundancy in whole runs, and the exercises about them.
+//! Tests of clients, failure detectors, self-healing, alarms and redundancy in whole runs, and of the solver's textbook exercises about them.
 
 mod clients;
 mod detection;
+// The solver against answers from independent sources.
 mod oracles;
+// Simulations against published results and formulas.
 mod published;
+// Self-healing rules, alarms and standby nodes.
 mod supervision;
 
 use serde_json::{Value, json};

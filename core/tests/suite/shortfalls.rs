@@ -1,5 +1,4 @@
-//! Tests that a compared setting (a "lane") that leaves work undone is flagged, and cannot win on a
-//! metric by doing so.
+//! Tests that in a race (a comparison of settings, each called a "lane"), a lane that leaves work undone is flagged with a shortfall, and cannot win on a metric by doing so.
 
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -14,7 +13,7 @@ use switchyard::scenario::Scenario;
 /// A scenario with two long tasks and a short one. The task of a lost worker never completes.
 const THREE_TASKS: &str =
     "{version: 1, nodes: [{count: 3}], workload: [{tasks: [{work: 1s}, {work: 9s}, {work: 9s}]}]}";
-const QUEUE: &str = "{version: 1, nodes: [{}], policies: {binding: late},
+/*>>SINGLE_QUEUE_SCENARIO*/ const QUEUE: &str = "{version: 1, nodes: [{}], policies: {binding: late},
   workload: [{arrivals: {poisson: {rate: 0.9}}, service: {exponential: {mean: 1s}}, limit: 300}]}";
 
 fn settings(lanes: &[&str]) -> Vec<Setting> {
@@ -48,7 +47,8 @@ fn a_run_falls_short_when_it_is_stuck_or_leaves_far_more_than_another() {
         ([1.0, 0.0, 1.0], [1.0, 0.0, 1.0], true),
     ] {
         let runs = [candidate, other].map(|[undone, in_flight, stuck]| {
-            WorkCounts::new([1_000.0, undone, in_flight, stuck, 0.5])
+            let utilisation = 0.5;
+WorkCounts::new([1_000.0, undone, in_flight, stuck, utilisation])
         });
         assert_eq!(shortfalls(&runs)[0].is_some(), falls_short, "{candidate:?} against {other:?}");
     }
@@ -134,7 +134,7 @@ fn copies_that_are_cancelled_are_no_work_left_undone() {
 }
 
 #[test]
-fn a_lane_that_falls_short_is_off_the_frontier_and_beats_no_other() {
+fn a_lane_that_falls_short_is_off_the_pareto_frontier_and_beats_no_other() {
     let shortfall = Some(WorkCounts::new([10.0, 5.0, 0.0, 5.0, 0.5]));
     assert_eq!(
         frontier_without_shortfalls(&[shortfall, None], &[Some([1.0, 1.0]), Some([2.0, 2.0])]),

@@ -18,7 +18,7 @@ pub struct Props {
     pub id: AttrValue,
     /// A one-sentence accessible label.
     pub label: String,
-    /// The drawing. Its SVG comes from the worker, which escapes all text taken from a file.
+    /// The drawing. Its SVG comes from the web worker, which escapes all text taken from a file.
     pub drawing: Rc<Drawing>,
     /// The language of the hints.
     pub language: Language,
@@ -85,9 +85,9 @@ pub fn Picture(Props { id, label, drawing, language, children }: &Props) -> Html
             }
         }
     };
-    let list = is_list_open.setter();
+    let set_list_open = is_list_open.setter();
     let ontoggle = move |event: Event| {
-        list.set(event.target_unchecked_into::<Element>().has_attribute("open"))
+        set_list_open.set(event.target_unchecked_into::<Element>().has_attribute("open"))
     };
     let hint = translate!(
         language,
@@ -138,8 +138,7 @@ fn target_stop(event: &Event) -> Option<usize> {
         .ok()
 }
 
-/// Returns the index of the stop that `key` selects. Left and right follow the stops' order; up and
-/// down go to the nearest stop in the next row that has one.
+/// Returns the index of the stop that `key` selects. Left and right follow the stops' order; up and down go to the stop with the nearest start time (`at`) in the next row that has one.
 fn stop_after_key(stops: &[Stop], from: Option<usize>, key: &str) -> Option<usize> {
     let last = stops.len().checked_sub(1)?;
     let nearest_in_next_row = |from: usize, is_in_direction: fn(&usize, &usize) -> bool| {

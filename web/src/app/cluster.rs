@@ -1,4 +1,4 @@
-//! Command handling while a Kubernetes cluster is shown. The run stays behind it, paused.
+//! Command handling while an imported Kubernetes cluster is shown. The simulation run stays behind it, paused.
 
 use super::App;
 use crate::browser;
@@ -19,7 +19,8 @@ impl App {
                 .for_each(|file| files::open_as_run(file.clone(), self.emit.clone()));
         }
         self.on_presentation_request(cx, PresentRequest::End);
-        self.set_race_open(false);
+        // Close the comparisons of policies (the race) and of alternative timelines (branches).
+self.set_race_open(false);
         self.player.compare_branch(None);
         self.player.set_playing(false);
         let ui = self.ui_mut();

@@ -59,6 +59,7 @@ pub struct SavedRunsDialog {
 
 impl Component for SavedRunsDialog {
     type Message = Msg;
+    /// The simulation and UI state that the page's components share.
     type Properties = Scene;
 
     fn create(cx: &Context<Self>) -> Self {
@@ -189,6 +190,7 @@ impl SavedRunsDialog {
         self.listing.as_ref()?.entries.iter().find(|entry| entry.id == id)
     }
 
+    /// Returns the runs that the user saved, without the autosaves that closed browser tabs left behind.
     fn saved_runs(&self) -> impl Iterator<Item = &SavedRun> {
         self.listing
             .iter()
@@ -312,6 +314,7 @@ impl SavedRunsDialog {
         let name = display_name(entry, lang);
         let action_button = |key: &str, text: Text, msg: fn(String) -> Msg| {
             let id = id.clone();
+            // The rows reuse the generic labels of the branch dialog: "{0}: {1}", "Name of {0}" and "Delete".
             let label = scene.fill(Text::BranchSummary, &[&name, scene.translate(text)]);
             html! {
                 <button class="plain boxed" data-testid={format!("{key}-run")} aria-label={label} onclick={link.callback(move |_| msg(id.clone()))}>

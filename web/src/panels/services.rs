@@ -19,7 +19,7 @@ use yew::{Html, KeyboardEvent, classes, html};
 /// The width and height of a box.
 const BOX_SIZE: (u32, u32) = (164, 58);
 
-/// Sizes for a graph with edges, leaving space for the edge labels.
+/// Sizes for a graph with edges, leaving space for the edge labels. `lane` is the room for an edge that crosses a layer.
 const WITH_EDGES: LayerSizes =
     LayerSizes { cell: BOX_SIZE, layer_gap: 112, gap: 14, lane: 24, rows: 2, is_vertical: false };
 
@@ -52,7 +52,7 @@ pub enum ServiceHealth {
 }
 
 impl ServiceHealth {
-    /// Returns the current status of `service`.
+    /// Returns the current status of `service` in `scene`, the simulation and UI state being rendered.
     pub fn from_service(scene: &Scene, service: &ServiceView) -> Self {
         let containers =
             scene.frame.view.containers.iter().filter(|container| container.service == service.id);
@@ -105,6 +105,7 @@ pub fn panel(scene: &Scene) -> Html {
     if services.is_empty() {
         return html! { <p class="soft empty">{ scene.translate(Text::NoServices) }</p> };
     }
+    // A service's wave is its depth in the start-up order.
     let item = |service: &ServiceView| GraphItem {
         layer: usize::from(service.wave),
         dependencies: service

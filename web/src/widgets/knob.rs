@@ -10,14 +10,12 @@ use switchyard_picture::text::Text;
 use web_sys::HtmlInputElement;
 use yew::{Html, InputEvent, TargetCast, html};
 
-/// Renders the knob if the stage shows a picture that has one, unless the user has changed a policy
-/// manually.
+/// Renders the knob if the page shows the diagram of the scenario's topic and that has one, unless the user has changed a policy manually.
 pub fn parameter_knob(scene: &Scene) -> Html {
     html! { if scene.ui.shows_picture(&scene.frame) && !has_manual_policy_change(&scene.frame) { { control(scene) } } }
 }
 
-/// Returns whether the user has changed a policy manually. The knob and headline must then stop
-/// naming the scenario's policy.
+/// Returns whether the user has changed a policy manually. The knob and the headline (the run's summary line) must then stop naming the scenario's policy.
 pub fn has_manual_policy_change(frame: &Frame) -> bool {
     frame
         .session()
@@ -27,6 +25,7 @@ pub fn has_manual_policy_change(frame: &Frame) -> bool {
 }
 
 fn control(scene: &Scene) -> Html {
+    // `chosen` is the index of the user's choice, and `knob.chosen` that of the scenario's own value.
     let Some((knob, chosen)) = scene.knob_comparison.knob() else { return html! {} };
     // In embedded figures and presentations, the knob shares one line with other controls.
     let is_compact = scene.ui.embed.is_some() || scene.ui.presentation.is_some();
@@ -54,6 +53,7 @@ fn slider(scene: &Scene, knob: &Knob, chosen: usize) -> Html {
 }
 
 fn segments(scene: &Scene, knob: &Knob, chosen: usize) -> Html {
+    // The final metrics of the runs with the user's choice and with the scenario's own value.
     let outcomes = &scene.knob_comparison.outcomes;
     let mut tried =
         scene.ui.knob.as_ref().map(|state| state.tried_outcomes.clone()).unwrap_or_default();

@@ -34,6 +34,7 @@ macro_rules! texts {
 }
 
 mod page_layout;
+// The main picture, with its headline and caption.
 mod stage;
 mod time;
 mod inspector;
@@ -42,20 +43,24 @@ mod control_plane;
 mod disks;
 mod containers;
 mod events;
+// Side-by-side comparisons of policies.
 mod race;
 mod jobs;
 mod files;
 mod embed;
 mod exercise_editor;
+// The scenario builder.
 mod builder;
 mod script;
 mod presentation;
 mod protocols;
 mod resilience;
+// Autoscalers, costs and sharded data.
 mod elastic;
 mod batch;
 mod cluster;
 mod database;
+// The diagrams that are specific to a scenario's topic.
 mod subject {
     pub mod common;
     pub mod queue;

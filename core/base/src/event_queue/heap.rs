@@ -3,7 +3,9 @@
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Entry<T> {
+    /// The time at which the entry is due.
     pub at: u64,
+    /// The tie-breaker among entries of the same time; the lowest comes first.
     pub order: u64,
     pub item: T,
 }

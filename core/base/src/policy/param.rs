@@ -183,7 +183,7 @@ impl fmt::Display for ParamKind {
     }
 }
 
-/// The values of a policy's parameters, in the order of its table entry.
+/// The values of a policy's parameters, in the order in which the policy declares them.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Values(pub Vec<Value>);
 
@@ -195,8 +195,7 @@ impl Param {
 }
 
 impl Values {
-    /// Returns the duration at `index`. Panics if the parameter is of another kind, which means
-    /// that the constructor disagrees with its own table entry.
+    /// Returns the duration at `index`. Panics if the parameter is of another kind, which means that the policy's constructor disagrees with its own parameter declarations.
     pub fn duration(&self, index: usize) -> Duration {
         match self.0[index] {
             Value::Duration(v) => v,

@@ -47,9 +47,12 @@ const PARAMS: &[Param] = &[
     ),
     SNAPSHOT_ENTRIES_PARAM,
     reads_param(Reads::ReadIndex),
-    SYNC_PARAM,
-    SESSIONS_PARAM,
-    Mistake::PARAM,
+    // The disk's fsync time.
+SYNC_PARAM,
+// The limit on open client sessions.
+SESSIONS_PARAM,
+// The deliberate bug to inject.
+Mistake::PARAM,
 ];
 
 /// The parameters of Multi-Paxos.
@@ -74,6 +77,7 @@ impl ProtocolParams for Params {
         self.common.check()
     }
 
+    /// Returns the minimum and maximum election timeout.
     fn patience(&self) -> [Duration; 2] {
         self.common.timeout
     }

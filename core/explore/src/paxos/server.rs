@@ -1,4 +1,4 @@
-//! A server: proposer, acceptor and learner in one. Its messages to itself take no step.
+//! A Paxos server: proposer, acceptor and learner in one. Its messages to itself are handled at once, without a step of the model checker.
 
 use super::{Ballot, Envelope, Message, Outbox, Paxos, Proposal, SERVERS, Value};
 
@@ -75,6 +75,7 @@ impl Server {
         // A chosen value was accepted by a majority, which overlaps this one: the latest proposal
         // reported carries it.
         let latest = self.promises.iter().flatten().flatten().max();
+        // `own_value` injects a bug: the leader proposes its client's value regardless.
         if let Some(latest) = latest.filter(|_| !rules.own_value) {
             self.value = Some(latest.value);
         }

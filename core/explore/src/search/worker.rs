@@ -1,5 +1,4 @@
-//! The part of the search that runs on several threads: it takes steps, and changes nothing that is
-//! shared.
+//! The part of the model checker's breadth-first search that runs on several threads: it computes successor states, and changes nothing that is shared.
 
 use super::UndecidedProperties;
 use super::fingerprint_set::FingerprintSet;
@@ -35,7 +34,9 @@ pub struct Expansion {
 
 /// A node that no earlier batch has found.
 pub struct CandidateNode {
+    /// The deduplication key, which covers the state and its unmet `Eventually` properties.
     pub key: u64,
+    /// The hash of the state alone.
     pub fingerprint: u64,
     pub edge: Edge,
     /// A bitset of the undecided properties that the node's state proves or refutes.
@@ -84,6 +85,7 @@ impl<M: Model> Batch<'_, M> {
 
 /// The state that one thread keeps between batches.
 pub struct Worker<M: Model> {
+    /// A cursor that rebuilds the states of the tree's last level, from left to right.
     walk: FrontierWalk<M>,
     steps: Vec<M::Step>,
     /// A direct-mapped cache of the mixed keys that this worker has seen, indexed by their low
@@ -109,7 +111,7 @@ impl<M: Model> Worker<M> {
     }
 
     fn expand(&mut self, batch: &Batch<M>, parents: Range<usize>) -> Expansion {
-        let Batch { model, tree, seen, undecided: open } = *batch;
+        let Batch { model, tree, seen, undecided } = *batch;
         let mut expansion = Expansion::default();
         for parent in parents {
             let from = self.walk.advance_to(model, tree, parent);
@@ -127,12 +129,12 @@ impl<M: Model> Worker<M> {
                     != mixed_key
                     && !seen.contains(key)
                 {
-                    let settles = open.decided_by(model, &node.state);
+                    let decided_properties = undecided.decided_by(model, &node.state);
                     expansion.candidates.push(CandidateNode {
                         key,
                         fingerprint,
                         edge: Edge { parent, step: step_index },
-                        decided_properties: settles,
+                        decided_properties,
                     });
                 }
             }

@@ -11,7 +11,7 @@ use std::error::Error;
 use std::fs;
 use std::path::Path;
 use std::time::Instant;
-use switchyard_history::{History, Holds, Work, order, read};
+use switchyard_history::{History, Holds, WorkBudget, order, read};
 
 const ROUNDS: usize = 7;
 
@@ -49,7 +49,7 @@ fn main() -> Result<(), Box<dyn Error>> {
 
 fn compare(name: &str, histories: &[History], peer: &str, peer_check: &dyn Fn(usize) -> bool) {
     let our_check = |index: usize| {
-        let holds = order::linearizable(&histories[index], Work::DEFAULT)
+        let holds = order::linearizable(&histories[index], WorkBudget::DEFAULT)
             .expect("registers and appends")
             .holds;
         assert_ne!(holds, Holds::Unknown, "{name}");

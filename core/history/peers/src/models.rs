@@ -27,6 +27,7 @@ pub fn operations<M: Translated>(history: &History) -> Vec<Operation<M>> {
     history.operations.iter().filter(is_relevant).map(translate).collect()
 }
 
+/// Converts `operations` to the sequence of calls and responses that the `todc-utils` checker takes.
 pub fn actions(operations: &[Operation<Register>]) -> todc_utils::History<Step> {
     use todc_utils::Action::{Call, Response};
     let call_and_response = |(number, operation): (usize, &Operation<Register>)| {
@@ -50,6 +51,7 @@ pub enum Step {
     Read(i32),
     Write(i32),
     Cas(i32, i32),
+    /// A compare-and-set without a response, whose comparison may have failed.
     UnansweredCas(i32, i32),
 }
 

@@ -21,9 +21,8 @@ pub(super) fn expand(history: &mut History) -> Result<(), Error> {
         let items = match &mut operation.outcome {
             Outcome::Ok(answer) if operation.name == "drain" => std::mem::take(answer),
             Outcome::Unknown if operation.name == "drain" => {
-                return Err(operation
-                    .place
-                    .error("this drain may have taken any items: expected an answer to it"));
+                let source_position = &operation.place;
+return Err(source_position.error("this drain may have taken any items: expected an answer to it"));
             }
             _ => Value::Nil,
         };

@@ -1,9 +1,6 @@
-//! `g-counter` and `pn-counter`: a final read is the sum of all `ok` adds and of some of the `info`
-//! adds.
+//! The checker of Maelstrom's `g-counter` and `pn-counter` workloads: a final read is the sum of all `ok` (acknowledged) adds and of some of the `info` (indeterminate) adds.
 //!
-//! The strict rules also require a final read from every node. Each earlier read must lie between
-//! the sums of the negative and of the positive adds invoked so far, because a node may have seen
-//! any subset of those and no others.
+//! The strict rules, which go beyond Maelstrom's, also require a final read from every node. Each earlier read must lie between the sums of the negative and of the positive adds invoked so far, because a node may have seen any subset of those and no others.
 
 use super::calls::{Call, check_final_reads};
 use super::report::{CheckResult, EXAMPLES_MAX, Finding, Rules};
@@ -20,6 +17,7 @@ pub(super) fn check(calls: &[Call], work: WorkBudget) -> CheckResult {
     let mut adds = Vec::new();
     let mut reads = Vec::new();
     for call in calls.iter().filter(|call| call.outcome() != Kind::Fail) {
+        // `f` is Jepsen's name for an operation's function.
         let (numbers, value) = match (call.invoke.f, call.answer()) {
             ("read", None) => continue,
             ("read", Some(answer)) => (&mut reads, answer),

@@ -1,5 +1,4 @@
-//! `kafka`: each key is a log in which an offset has 1 message, no acknowledged message is lost,
-//! and clients move forward without skipping.
+//! The checker of Maelstrom's `kafka` workload: each key is a log in which an offset has 1 message, no acknowledged message is lost, and clients move forward without skipping.
 //!
 //! Offsets may have gaps, so a skip is a jump over an entry that some send or poll has revealed.
 //! Maelstrom checks neither committed offsets nor whether a polled message was sent; the strict
@@ -37,6 +36,7 @@ struct Errors(BTreeMap<&'static str, (usize, Vec<Finding>)>);
 pub(super) fn check(calls: &[Call]) -> CheckResult {
     let mut result = CheckResult::default();
     let mut errors = Errors::default();
+    // The steps are the calls, decoded into this workload's operations.
     let steps = steps::parse(calls, &mut result);
     let logs = Logs::new(&steps, &mut errors);
     logs.check_messages(&steps, &mut errors);

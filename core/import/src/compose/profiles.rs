@@ -11,9 +11,8 @@ use std::collections::BTreeSet;
 use switchyard_scenario::ServiceKind;
 use switchyard_text::message;
 
-/// Scales the services of inactive profiles to zero replicas. `active` is a comma-separated list of
-/// profiles.
-pub(super) fn apply_profiles(services: &mut [Service], active: &str, ignored: &mut ImportNotes) {
+/// Scales the services of inactive profiles to zero replicas. `active` is a comma-separated list of profiles. Explanations for the user go to `import_notes`.
+pub(super) fn apply_profiles(services: &mut [Service], active: &str, import_notes: &mut ImportNotes) {
     // An empty list activates the profile named "", which files use for services that start unless
     // another profile is chosen.
     let mut active: BTreeSet<&str> = active.split(',').map(str::trim).collect();
@@ -26,7 +25,7 @@ pub(super) fn apply_profiles(services: &mut [Service], active: &str, ignored: &m
     if let Some(first) =
         first.as_deref().filter(|_| !services.iter().any(|service| starts(service, &active)))
     {
-        ignored.add(message!(
+        import_notes.add(message!(
             "every service belongs to a profile: those of {first:?} are started",
             "所有服务都属于某个 profile：启动属于“{first}”的服务"
         ));
@@ -36,13 +35,13 @@ pub(super) fn apply_profiles(services: &mut [Service], active: &str, ignored: &m
     // Start the required dependencies too, transitively.
     let mut pending: Vec<usize> = (0..services.len()).filter(|index| started[*index]).collect();
     while let Some(index) = pending.pop() {
-        let Service { spec, optional, .. } = &services[index];
-        for name in spec.depends_on.keys().filter(|name| !optional.contains(*name)) {
+        let Service { spec, optional: optional_dependencies, .. } = &services[index];
+        for name in spec.depends_on.keys().filter(|name| !optional_dependencies.contains(*name)) {
             let Some(other) = services.iter().position(|other| other.spec.name == *name) else {
                 continue;
             };
             if !std::mem::replace(&mut started[other], true) {
-                ignored.add(message!(
+                import_notes.add(message!(
                     "{name} belongs to a profile that is not active, and starts as {} needs it",
                     "{name} 属于未启用的 profile，但 {} 需要它，所以启动",
                     spec.name
@@ -68,7 +67,7 @@ pub(super) fn apply_profiles(services: &mut [Service], active: &str, ignored: &m
             }
             let name = &service.spec.name;
             let profiles = service.profiles.join(", ");
-            ignored.add(message!(
+            import_notes.add(message!(
                 "{name} belongs to a profile that is not active ({profiles}), so it is not started",
                 "{name} 属于未启用的 profile（{profiles}），所以不启动"
             ));

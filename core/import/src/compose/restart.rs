@@ -60,13 +60,14 @@ pub(super) fn read_restart(node: &Node, restart: &mut Restart) -> Result<(), Rea
                 "没有重启策略“{other}”：可用的有 {}{hint}",
                 choices.join(", ")
             );
-            return Err(ReadError::at(node.mark, message));
+            let position = node.mark;
+return Err(ReadError::at(position, message));
         }
     });
     Ok(())
 }
 
-/// Parses `deploy.restart_policy`, which takes precedence over `restart`.
+/// Parses `deploy.restart_policy`, which takes precedence over `restart`. Adds a warning to `ignored` for keys that the import does not use.
 pub(super) fn read_restart_policy(
     node: &Node,
     restart: &mut Restart,

@@ -1,12 +1,7 @@
 //! Generates machines with the labels that services require, so that every service can be
 //! scheduled.
 //!
-//! There are three identical machines, or more if the number of pods, a service's anti-affinity to
-//! itself or its `min_domains` requires it. If no machine has the labels that a service requires,
-//! they are added to every machine, unless the machine has conflicting labels or would no longer
-//! match an earlier service. If no machine can accept them, new machines are added. Finally, all
-//! machines get the topology labels used by affinity and spread rules, such as zones. If containers
-//! are already bound to nodes that no file describes, those nodes are the initial machines.
+//! There are three identical machines (`NODE_COUNT`), or more if the number of pods, a service's anti-affinity to itself or the `min_domains` of its topology spread constraints requires it. If no machine has the labels that a service requires, they are added to every machine, unless the machine has conflicting labels or would no longer match an earlier service. If no machine can accept them, new machines are added. Finally, all machines get the topology labels used by affinity and spread rules, such as zones. If containers are already bound to nodes that no file describes, those nodes are the initial machines.
 
 use super::NODE_COUNT;
 use super::labels::{Labels, add_kubelet_labels, canonical_key, label_value_not_in};
@@ -240,9 +235,9 @@ fn required_terms(service: &ServiceSpec) -> Vec<Match> {
 /// Returns the number of machines that `service` needs to satisfy its anti-affinity and spread
 /// constraints.
 fn min_machine_count(service: &ServiceSpec) -> u16 {
-    let hard =
+    let hard_constraints =
         service.spread.iter().filter(|spread| spread.unsatisfied == Unsatisfied::DoNotSchedule);
-    let domains = hard.filter_map(|spread| spread.min_domains).max().unwrap_or(0);
+    let domains = hard_constraints.filter_map(|spread| spread.min_domains).max().unwrap_or(0);
     let mut labels = service.labels.clone();
     labels.entry("service".to_owned()).or_insert_with(|| service.name.clone());
     let mut terms = service.affinity.anti.required.iter();

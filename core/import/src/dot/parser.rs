@@ -1,4 +1,4 @@
-//! The parser of DOT. Subgraphs are kept on an explicit stack, so that their depth has a bound.
+//! The parser of Graphviz DOT, in which each vertex describes a task. Subgraphs are kept on an explicit stack, so that their depth has a bound.
 
 use super::Attributes;
 use super::lexer::{Lexer, Token};
@@ -128,8 +128,8 @@ impl<'a> Parser<'a> {
     fn expected<T>(&mut self, description: impl Into<Message>) -> Result<T, ReadError> {
         let description = description.into();
         Err(match self.take()? {
-            Some((token, mark)) => ReadError::at(
-                mark,
+            Some((token, position)) => ReadError::at(
+                position,
                 message!(
                     "{} where {description} was expected",
                     "这里是{}，应为{description}",
@@ -148,19 +148,19 @@ impl<'a> Parser<'a> {
         if !matches!(self.peek()?, Some(Token::Name { .. })) {
             return Ok(None);
         }
-        let Some((Token::Name { mut text, .. }, mark)) = self.take()? else { return Ok(None) };
+        let Some((Token::Name { mut text, .. }, position)) = self.take()? else { return Ok(None) };
         while self.eat(&Token::Punctuation('+'))? {
             match self.take()? {
                 Some((Token::Name { text: suffix, .. }, _)) => text.push_str(&suffix),
                 _ => {
                     return Err(ReadError::at(
-                        mark,
+                        position,
                         phrase!("a text was expected after +", "+ 后面应为文本"),
                     ));
                 }
             }
         }
-        Ok(Some((text, mark)))
+        Ok(Some((text, position)))
     }
 
     fn read(&mut self) -> Result<(), ReadError> {
@@ -202,8 +202,8 @@ impl<'a> Parser<'a> {
         match self.take()? {
             None => Ok(()),
             // A second graph would be a separate scenario.
-            Some((_, mark)) => Err(ReadError::at(
-                mark,
+            Some((_, position)) => Err(ReadError::at(
+                position,
                 phrase!(
                     "something follows the graph: expected one only",
                     "图的后面还有内容：只能有一个图"
@@ -346,7 +346,7 @@ impl<'a> Parser<'a> {
                 if self.eat(&Token::Punctuation(';'))? || self.eat(&Token::Punctuation(','))? {
                     continue;
                 }
-                let Some((name, mark)) = self.name()? else {
+                let Some((name, position)) = self.name()? else {
                     return self.expected(phrase!("an attribute or ]", "属性或 ]"));
                 };
                 let value = if self.eat(&Token::Punctuation('='))? {
@@ -355,7 +355,7 @@ impl<'a> Parser<'a> {
                         None => return self.expected(phrase!("a value", "值")),
                     }
                 } else {
-                    ("true".to_owned(), mark)
+                    ("true".to_owned(), position)
                 };
                 attributes.insert(name, value);
             }

@@ -12,6 +12,7 @@ fn assert_error(name: &str, bytes: &[u8], expected: &str) {
     }
 }
 
+/// A job log in the Standard Workload Format (SWF).
 const LOG: &str = "\
 ; Version: 2.2
 ; Computer: Toy
@@ -32,7 +33,8 @@ fn a_log_becomes_one_machine_and_a_class_for_each_queue() {
     assert_eq!(scenario.title.as_str(), "Toy");
     assert_eq!(scenario.nodes[0].cpu, 16.0);
     assert_eq!(scenario.nodes[0].memory, 32.0);
-    assert_eq!(scenario.policies.binding, Binding::Late);
+    // Late binding keeps jobs in a central queue until they can start.
+assert_eq!(scenario.policies.binding, Binding::Late);
     assert_eq!(scenario.policies.queue.key(), "fcfs");
     let [interactive, batch] = &scenario.workload[..] else { panic!("{:?}", scenario.workload) };
     assert_eq!(interactive.class.as_str(), "interactive");
@@ -53,7 +55,7 @@ fn a_log_becomes_one_machine_and_a_class_for_each_queue() {
         ]
     );
     assert_eq!(scenario.notes[..3], ["Version: 2.2", "Computer: Toy", "MaxProcs: 16"]);
-    // The header has 6 lines, and the import adds 2 notes.
+    // The scenario's free-text notes hold the 6 header lines and the import's 2 warnings.
     assert_eq!(scenario.notes.len(), 6 + 2);
 }
 

@@ -1,5 +1,4 @@
-//! Evaluates a finished store run: finds lost writes, compares the replicas, and builds the
-//! recording with its summary sentences (`facts`).
+//! Evaluates a finished simulation of a replicated key-value store: finds lost writes, compares the replicas, and builds the recording with its summary sentences (`facts`). The recording describes a space-time diagram, with a lane for each client or node, marks for instants and spans for intervals. These come from the journal, the log of what happened in the run.
 //!
 //! A recipe is a coordination pattern, such as a lock, that each client runs for several rounds.
 
@@ -27,11 +26,12 @@ impl Sim<'_> {
         let arrivals =
             self.journal.messages.iter().map(|message| message.arrived.unwrap_or(message.sent));
         let last = arrivals.chain(self.journal.marks.iter().map(|mark| mark.at)).max().unwrap_or(0);
+        // Close the spans that are still open: of clients that hold a lock or the like, and of outages.
         (0..self.recipe_clients.len()).for_each(|client| self.record_holding_span(client));
         self.now.0 = last as u64;
         (0..self.lanes.len()).for_each(|lane| self.end_outage(lane));
         let history = self.history();
-        let question = self.consistency_query(WorkBudget::DEFAULT).or(eventual);
+        let consistency_check = self.consistency_query(WorkBudget::DEFAULT).or(eventual);
         let mut messages = self.journal.messages;
         let mut spans = self.journal.spans;
         messages.order_by_key(|message| message.sent);
@@ -47,7 +47,7 @@ impl Sim<'_> {
             messages,
             spans,
             history,
-            question,
+            question: consistency_check,
             broken: violation,
             facts,
         }
@@ -61,12 +61,12 @@ impl Sim<'_> {
         } else {
             WorkBudget(0)
         };
-        let question = ConsistencyCheck {
+        let consistency_check = ConsistencyCheck {
             consistency: Consistency::EVENTUAL,
             bound: staleness::StalenessBound::default(),
             work,
         };
-        (self.store.checked_consistency() == ConsistencyLevel::Eventual).then_some(question)
+        (self.store.checked_consistency() == ConsistencyLevel::Eventual).then_some(consistency_check)
     }
 
     /// Returns whether all replicas of each key are equal. Returns `None` unless the run has
@@ -92,6 +92,7 @@ impl Sim<'_> {
         let entries = &self.journal.operations;
         let Some(quorum) = &self.store.quorum else { return self.lost_from_log() };
         let is_lost = |(key, write): &&(String, Version)| {
+            // `quorum.versions` is the conflict resolution rule, and `stamp` is a write's timestamp.
             let supersedes_write = |older: &Version| match quorum.versions {
                 ConflictResolution::LastWriterWins => older.stamp > write.stamp,
                 ConflictResolution::Vectors => older.vector_clock.covers(&write.vector_clock),
@@ -116,6 +117,7 @@ impl Sim<'_> {
             .established_leader()
             .filter(|_| self.has_healed())
             .map_or(u64::MAX, |leader| leader.applied_index.0);
+        // A write's rank is its position in the store's order of writes, starting with its log index.
         let beyond = self
             .journal
             .write_ranks
@@ -164,6 +166,7 @@ impl Sim<'_> {
     fn unreported_violation(&self) -> Option<ViolatedProperty> {
         let is_reported = self.history_violates_model(self.consistency_query(VERDICT_WORK_MAX));
         let guaranteed = self.store.checked_consistency();
+        // A violation's `promise` is the key of the violated property.
         let recorded = self
             .journal
             .violations
@@ -285,6 +288,7 @@ impl Sim<'_> {
         };
         let mut facts = Vec::new();
         let lags = staleness::lags(&history, VERDICT_WORK_MAX).ok().flatten().unwrap_or_default();
+        // A read's lag is the number of versions that it missed, and how many microseconds it was behind.
         let stale: Vec<_> =
             lags.iter().filter(|lag| lag.versions > 0).map(|lag| lag.behind as u64).collect();
         if let Some(max_lag) = stale.iter().max() {

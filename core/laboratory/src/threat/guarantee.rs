@@ -1,5 +1,4 @@
-//! The checker of security and safety properties, which observes the whole run without taking part.
-//! A lane is the index of a client or node.
+//! The checker of security and safety properties, which observes the whole run without taking part. A lane is the index of a client or node, and a mark is a label on that participant's timeline in the run's diagram.
 
 use super::control::RaftMessage;
 use super::envelope::{Command, Refusal};
@@ -32,6 +31,7 @@ pub(super) struct Checker {
     pub settled_commands: Vec<Command>,
     /// The highest log index that any replica has applied.
     pub applied: Index,
+    /// The lane of each term's leader.
     leaders: BTreeMap<Term, usize>,
     /// The control nodes whose logs failed the audit.
     pub failed_audits: Vec<usize>,
@@ -99,7 +99,7 @@ impl Sim<'_> {
 
     /// Returns false, and ends the run, if `message` shows that a leader of the node's term or a
     /// later one lacks an entry that the node knows to be committed.
-    pub fn check_commits_kept(&mut self, lane: usize, message: &RaftMessage) -> bool {
+    /*>>check_leader_completeness*/ pub fn check_commits_kept(&mut self, lane: usize, message: &RaftMessage) -> bool {
         let raft::Message::AppendEntries { term, prev_log_index, prev_log_term, entries, .. } =
             message
         else {
@@ -177,6 +177,7 @@ impl Sim<'_> {
             return;
         }
         let client = self.participant_name(command.client);
+        // `threat` is the configuration of the attack experiment.
         let start_timeout = self.threat.patience;
         let leader = self.leader();
         let Text { en, zh } =

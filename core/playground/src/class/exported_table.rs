@@ -1,8 +1,7 @@
 //! Reads tables exported by a course system or form, which have a student and their answers in each
 //! row.
 //!
-//! The header is the row above the first completion code that has the most known headings. Rows
-//! above it are titles. A later row with known headings begins another table.
+//! The header is the row with the most known headings above the first completion code (a student's proof of solving an exercise, which starts with `SY1.`). Rows above it are titles. A later row with known headings begins another table.
 
 use super::headings::{ColumnKind, classify_heading, look_up_heading};
 use super::pasted;
@@ -66,8 +65,8 @@ impl Table {
             None => usize::from(needs_cells(rows, is_answer)),
         };
         let mut rows = split_records(Some(text).filter(|text| !pasted::is_mail(text))?, rank)?;
-        let head = find_header_row(&rows).and_then(|index| rows.drain(..=index).next_back());
-        Some(Self { header: head.map(|(_, cells)| cells).unwrap_or_default(), rows })
+        let header = find_header_row(&rows).and_then(|index| rows.drain(..=index).next_back());
+        Some(Self { header: header.map(|(_, cells)| cells).unwrap_or_default(), rows })
     }
 
     /// Reads a sheet without a header under this table's header, if both have their answers in the
@@ -100,10 +99,10 @@ impl Table {
         let starts_table = |(_, cells): &Record| {
             !self.header.is_empty() && (*cells == self.header || is_later_header(cells))
         };
-        let later_heads = self.rows.iter().filter(|row| starts_table(row)).map(|(_, cells)| cells);
+        let later_headers = self.rows.iter().filter(|row| starts_table(row)).map(|(_, cells)| cells);
         let tables =
-            [&self.header].into_iter().chain(later_heads).zip(self.rows.split(starts_table));
-        tables.flat_map(|(head, rows)| attempts_from_rows(head, rows, is_answer)).collect()
+            [&self.header].into_iter().chain(later_headers).zip(self.rows.split(starts_table));
+        tables.flat_map(|(header, rows)| attempts_from_rows(header, rows, is_answer)).collect()
     }
 }
 
@@ -158,17 +157,17 @@ fn has_code(cells: &[String]) -> bool {
 /// it are wider.
 fn find_header_row(rows: &[Record]) -> Option<usize> {
     let above = rows.iter().take_while(|(_, cells)| !has_code(cells)).enumerate();
-    let (index, (_, head)) =
+    let (index, (_, header)) =
         above.min_by_key(|(_, (_, cells))| Reverse(known_heading_count(cells)))?;
     let below = || rows[index + 1..].iter().map(|(_, cells)| cells);
     // "student" may be a role rather than a heading, in which case it recurs in its column.
     let is_heading = |(column, cell): (usize, &String)| {
         look_up_heading(cell).is_some()
-            && !below().any(|cells| cells.get(column) == Some(cell) && cells != head)
+            && !below().any(|cells| cells.get(column) == Some(cell) && cells != header)
     };
     let wider =
-        below().filter(|cells| cells.iter().skip(head.len()).any(|cell| !cell.is_empty())).count();
-    (head.len() > 1 && head.iter().enumerate().any(is_heading) && 2 * wider <= below().count())
+        below().filter(|cells| cells.iter().skip(header.len()).any(|cell| !cell.is_empty())).count();
+    (header.len() > 1 && header.iter().enumerate().any(is_heading) && 2 * wider <= below().count())
         .then_some(index)
 }
 
@@ -183,14 +182,14 @@ fn needs_cells(rows: &[Record], is_answer: AnswerPredicate) -> bool {
         || has_names() && cells().any(|cell| is_answer(cell) && !pasted::has_code(cell))
 }
 
-/// Returns the field of each column, with its rank among the columns of that field.
-fn column_fields(head: &[String], rows: &[Record]) -> Vec<(ColumnKind, usize)> {
-    let mut fields: Vec<_> = head.iter().map(|heading| classify_heading(heading)).collect();
+/// Returns the kind of each column, with its rank among the columns of that kind.
+/*>>column_kinds*/ fn column_fields(header: &[String], rows: &[Record]) -> Vec<(ColumnKind, usize)> {
+    let mut kinds: Vec<_> = header.iter().map(|heading| classify_heading(heading)).collect();
     // The "ID" of Microsoft Forms counts the responses.
-    if head.len() > 2 && head[0].eq_ignore_ascii_case("id") && fields[1].0 == ColumnKind::Skipped {
-        fields[0].0 = ColumnKind::Skipped;
+    if header.len() > 2 && header[0].eq_ignore_ascii_case("id") && kinds[1].0 == ColumnKind::Skipped {
+        kinds[0].0 = ColumnKind::Skipped;
     }
-    for (column, (field, _)) in fields.iter_mut().enumerate() {
+    for (column, (field, _)) in kinds.iter_mut().enumerate() {
         let first_cell = rows.first().and_then(|(_, cells)| cells.get(column));
         let may_be_identifier =
             *field == ColumnKind::Id || *field == ColumnKind::Answer && column == 0;
@@ -198,15 +197,15 @@ fn column_fields(head: &[String], rows: &[Record]) -> Vec<(ColumnKind, usize)> {
             *field = ColumnKind::MoodleParticipant;
         }
     }
-    fields
+    kinds
 }
 
 fn attempts_from_rows(
-    head: &[String],
+    header: &[String],
     rows: &[Record],
     is_answer: AnswerPredicate,
 ) -> Vec<Attempt> {
-    let fields = column_fields(head, rows);
+    let kinds = column_fields(header, rows);
     let cell = |cells: &[String], column: usize| {
         let text = pasted::clean_name(&pasted::without_codes(
             cells.get(column).map_or("", String::as_str),
@@ -216,11 +215,11 @@ fn attempts_from_rows(
     let columns = |wanted: ColumnKind| {
         let is_used =
             |column: &usize| rows.iter().any(|(_, cells)| !cell(cells, *column).is_empty());
-        let mut found: Vec<_> = (0..fields.len())
-            .filter(|column| fields[*column].0 == wanted)
+        let mut found: Vec<_> = (0..kinds.len())
+            .filter(|column| kinds[*column].0 == wanted)
             .filter(is_used)
             .collect();
-        found.order_by_key(|column| fields[*column].1);
+        found.order_by_key(|column| kinds[*column].1);
         found
     };
     let [ids, accounts, mut names, first_names, last_names, mails] = [
@@ -235,7 +234,7 @@ fn attempts_from_rows(
     let participants = columns(ColumnKind::MoodleParticipant);
     let has_ids =
         [&ids, &accounts, &mails, &participants].iter().any(|columns| !columns.is_empty());
-    let origin = if fields.iter().any(|(field, _)| *field == ColumnKind::ReadFailure) {
+    let origin = if kinds.iter().any(|(field, _)| *field == ColumnKind::ReadFailure) {
         IdentitySource::File
     } else if has_ids {
         IdentitySource::TableWithIds
@@ -247,7 +246,7 @@ fn attempts_from_rows(
     if is_unnamed {
         let first_code = first_answer_column(rows, is_answer);
         let is_kept = |column: &usize| {
-            fields.get(*column).is_none_or(|(field, _)| *field != ColumnKind::Skipped)
+            kinds.get(*column).is_none_or(|(field, _)| *field != ColumnKind::Skipped)
         };
         names = (0..first_code.unwrap_or(1)).filter(is_kept).collect();
     }
@@ -292,7 +291,7 @@ fn attempts_from_rows(
             participant_number(&participant).unwrap_or(&participant).to_owned();
         let cells_where = |wanted: fn(ColumnKind) -> bool| {
             let field =
-                |column: usize| fields.get(column).map_or(ColumnKind::Answer, |(field, _)| *field);
+                |column: usize| kinds.get(column).map_or(ColumnKind::Answer, |(field, _)| *field);
             cells
                 .iter()
                 .enumerate()

@@ -10,16 +10,17 @@ pub enum ColumnKind {
     FirstName,
     LastName,
     Mail,
+    /// The participant number in Moodle's grading worksheet.
     MoodleParticipant,
     /// The reason why a submitted file could not be read.
     ReadFailure,
     /// A column that holds neither student details nor an answer.
     Skipped,
+    /// A student's submission.
     Answer,
 }
 
-/// The `|`-separated headings of each field. If two columns match one field, the heading listed
-/// earlier wins.
+/// The `|`-separated headings of each column kind. If two columns are of one kind, the heading listed earlier wins.
 const HEADINGS: [(ColumnKind, &str); 10] = [
     (
         ColumnKind::Id,
@@ -52,17 +53,16 @@ fn normalise(heading: &str) -> String {
         .join(" ")
 }
 
-/// Returns the field of a heading listed in `HEADINGS`, and its rank among that field's headings.
+/// Returns the column kind of a heading listed in `HEADINGS`, and its rank among that kind's headings.
 pub fn look_up_heading(heading: &str) -> Option<(ColumnKind, usize)> {
     // A cell of 200 bytes or more is too long for a heading.
     let heading = normalise(Some(heading).filter(|heading| heading.len() < 200)?);
-    HEADINGS.iter().find_map(|(field, headings)| {
-        Some((*field, headings.split('|').position(|candidate| candidate == heading)?))
+    HEADINGS.iter().find_map(|(kind, headings)| {
+        Some((*kind, headings.split('|').position(|candidate| candidate == heading)?))
     })
 }
 
-/// Returns the field and rank of any heading. Falls back to keywords, because a form's heading is a
-/// question such as "What is your student ID?".
+/// Returns the column kind and rank of any heading. Falls back to keywords, because a form's heading is a question such as "What is your student ID?".
 pub fn classify_heading(heading: &str) -> (ColumnKind, usize) {
     let text = normalise(heading);
     let has = |word: &str| text.split(' ').any(|token| token == word);

@@ -1,5 +1,4 @@
-//! Formats the results of a class as tables and CSV: one row per completion code, or a gradebook
-//! with one row per student.
+//! Formats the results of a class of students as tables and CSV: one row per completion code (the text that a student submits as proof of solving an exercise), or a gradebook with one row per student.
 
 use super::{ClassEntry, CodeVerdict, GradedClass};
 use crate::markup::{Markup, element, table, table_row, text_element};
@@ -123,7 +122,7 @@ impl GradedClass {
             .collect()
     }
 
-    /// Returns the notes, followed by the table of [`Self::rows`], as markup for a web page.
+    /// Returns the notes on what was guessed while reading the submissions, followed by the table of [`Self::rows`], as markup for a web page.
     pub fn table(&self) -> Markup {
         let rows = self.rows();
         let styled_row = |(entry, cells): (&ClassEntry, &Vec<String>)| {
@@ -180,6 +179,7 @@ impl GradedClass {
     pub fn gradebook(&self) -> String {
         let mut exercises = Vec::<&ClassEntry>::new();
         let mut students = BTreeMap::<_, Vec<_>>::new();
+        // A duplicate group holds the students who may be the same person.
         let mut solved_by_group = vec![BTreeSet::new(); self.duplicate_groups.len()];
         for entry in &self.entries {
             let has_unclear_owner = entry.verdict == CodeVerdict::NotRead && !entry.code.is_empty();

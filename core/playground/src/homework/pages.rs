@@ -63,8 +63,8 @@ pub fn answer_page(homework: &Homework, sheet: &Sheet) -> Markup {
     let section = |(method, solution): (&SchedulingMethod, &Solution)| {
         let mut content = vec![gantt(lang, jobs, solution)];
         let schedule = &solution.schedule;
-        let is_plain = !sheet.job_set.has_io() && homework.settings.context_switch.is_zero();
-        content.extend(decision_list(lang, *method, jobs, schedule).filter(|_| is_plain));
+        let has_no_io_or_switch_time = !sheet.job_set.has_io() && homework.settings.context_switch.is_zero();
+        content.extend(decision_list(lang, *method, jobs, schedule).filter(|_| has_no_io_or_switch_time));
         content.push(results_table(lang, worked_solution(lang, &sheet.job_set, schedule)));
         policy_section(homework, *method, content)
     };
@@ -339,7 +339,7 @@ fn worked_solution(lang: Lang, set: &JobSet, schedule: &Schedule) -> Vec<Markup>
         table_row("tr", &[&[job.name.clone(), end][..], &calculations].concat())
     };
     let count = jobs.len();
-    // Show two more decimals than the table has.
+    // Show two more decimals than the job table has. `time_step` is the granularity of its times.
     let unit = (10_u64.pow(variant_search::time_step(set).ilog10()) / 100).max(1);
     let mean = |metric: fn(&JobTimes) -> Duration| {
         let sum = schedule.times.iter().map(|times| metric(times).0).sum();

@@ -1,9 +1,7 @@
 //! Controlled delay, RFC 8289: drops at the head of a queue whose delay has been above `target` for
 //! a whole `interval`.
 //!
-//! Further drops follow at `interval` / √count. The count resumes if the last episode ended less
-//! than 16 intervals ago. An attempt with at most one other behind it is never dropped. The rule is
-//! made for senders that slow down, which an open loop does not.
+//! Further drops follow at `interval` / √count. The count resumes if the last episode of drops ended less than 16 intervals ago. A request with at most one other behind it is never dropped. The rule is made for senders that slow down, which open-loop clients do not.
 
 use super::{Admitter, QueueHead};
 use switchyard_base::clock::{Duration, Time};
@@ -44,7 +42,9 @@ struct State {
     phase: Phase,
     /// The time of the next drop, in microseconds.
     drop_next: f64,
+    /// The drop count, which sets the gap between drops.
     count: u32,
+    /// The value of `count` when the latest episode began.
     last_count: u32,
 }
 

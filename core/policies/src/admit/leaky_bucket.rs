@@ -1,4 +1,4 @@
-//! Leaky bucket as a queue: attempts leave the gateway evenly, 1 / `rate` apart.
+//! Leaky bucket as a queue: attempts (requests and their retries) leave the gateway evenly, 1 / `rate` apart.
 //!
 //! Turner, *New Directions in Communications* (1986). An attempt that would have to wait is
 //! rejected if `queue` others are already waiting. An attempt that leaves at the current instant
@@ -31,6 +31,7 @@ pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
 /// A leaky bucket. Times are in microseconds.
 #[derive(Clone)]
 struct Bucket {
+    /// Interval between two departures.
     gap: f64,
     queue_limit: f64,
     /// Earliest time at which the next attempt may leave.
@@ -49,6 +50,7 @@ impl Admitter for Bucket {
         Ok(delay)
     }
 
+    /// Returns the number of delayed attempts and its limit.
     fn gauge_reading(&self, arrival: &Arrival) -> Option<[f64; 2]> {
         let gaps = (self.next_departure - arrival.now.0 as f64) / self.gap;
         Some([(gaps - 1e-9).max(0.0).floor(), self.queue_limit])
@@ -61,6 +63,7 @@ mod tests {
 
     #[test]
     fn queue_slot_is_freed_when_an_attempt_leaves() {
+// An arrival is (time in ms, queue length, priority). `+` means admitted and `-` rejected.
         assert_eq!(
             admission_pattern(
                 "leaky_bucket: {rate: 10, queue: 1}",

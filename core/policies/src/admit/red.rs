@@ -26,6 +26,7 @@ pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
 /// The state of random early detection.
 #[derive(Clone)]
 pub struct Red {
+    /// Weight of the current queue length in the moving average.
     weight: f64,
     max_p: f64,
     /// Number of arrivals since the last drop, or −1 while the average is below `min`, as in the
@@ -50,6 +51,7 @@ impl Red {
 }
 
 impl Admitter for Red {
+    /// Admits the arrival with a delay of 0, or sheds it. `arrival.queue` is the queue length, and `arrival.draw` a random number in [0, 1).
     fn admit(&mut self, arrival: &Arrival) -> Result<f64, Failure> {
         self.average += self.weight * (f64::from(arrival.queue) - self.average);
         if self.average < self.random_drop_range.start {
@@ -68,6 +70,7 @@ impl Admitter for Red {
         reject_if(drops, Failure::Shed)
     }
 
+    /// Returns the average queue length, and the length from which all arrivals are rejected.
     fn gauge_reading(&self, _arrival: &Arrival) -> Option<[f64; 2]> {
         Some([self.average, self.random_drop_range.end])
     }
@@ -79,6 +82,7 @@ mod tests {
 
     #[test]
     fn the_count_spaces_drops_evenly() {
+// An arrival is (time in ms, queue length, priority). `+` means admitted and `-` rejected.
         assert_eq!(
             admission_pattern("red: {weight: 1, max_p: 0.5}", &[(0, 10, 0); 10]),
             "+++-++-++-"

@@ -25,6 +25,7 @@ struct Geo;
 
 impl Balancer for Geo {
     fn pick(&mut self, cx: &mut Context, request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
+        // The best node so far, ranked by distance and then by its number of unfinished (`active`) tasks.
         let mut best: Option<((Duration, u32), NodeId)> = None;
         for node in nodes.iter().filter(|node| node.eligible) {
             let distance = (cx.distance)(request.region, node.region);
@@ -47,7 +48,7 @@ mod tests {
     use crate::balance::test_driver::{BalancerDriver, nodes_with_weights, request_with_work};
     use switchyard_base::ids::RegionId;
 
-    /// The driver's regions lie on a line, one unit apart.
+    /// In the test driver, regions lie on a line, one unit apart.
     #[test]
     fn picks_the_least_loaded_node_of_the_nearest_region() {
         let mut driver = BalancerDriver::new("geo");

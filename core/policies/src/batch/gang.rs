@@ -5,7 +5,7 @@
 //! member, two can each hold a part of the slots for ever. At one instant slots are freed before
 //! any are taken. Left out: time slices, reservations, and members of different sizes.
 //!
-//! Only `solve` uses this; the gangs of a run are admitted by the world's batch scheduler.
+//! Only the exercise solver (`solve`) uses this; a simulation admits its gangs through its own batch scheduler.
 
 use switchyard_base::clock::{Duration, Time};
 
@@ -35,14 +35,14 @@ pub enum Admission<'a> {
 /// Returns each gang's start time, or `None` for a gang that never starts.
 pub fn start_times(slots: u32, gangs: &[Gang], mut admission: Admission) -> Vec<Option<Time>> {
     let mut starts = vec![None; gangs.len()];
-    let mut held = vec![0; gangs.len()];
+    let mut slots_held = vec![0; gangs.len()];
     let mut now = Time::ZERO;
     let mut free = slots;
     // Every iteration after the first handles an arrival or a completion, so the loop ends.
     loop {
         for (index, gang) in gangs.iter().enumerate() {
             if starts[index].is_some_and(|start| start + gang.runs <= now) {
-                free += std::mem::take(&mut held[index]);
+                free += std::mem::take(&mut slots_held[index]);
             }
         }
         if let Admission::Members(order) = &mut admission {
@@ -51,8 +51,8 @@ pub fn start_times(slots: u32, gangs: &[Gang], mut admission: Admission) -> Vec<
             {
                 *order = rest;
                 free -= 1;
-                held[index] += 1;
-                starts[index] = (held[index] == gangs[index].members).then_some(now);
+                slots_held[index] += 1;
+                starts[index] = (slots_held[index] == gangs[index].members).then_some(now);
             }
         } else {
             for (index, gang) in gangs.iter().enumerate().filter(|(_, gang)| gang.arrives <= now) {
@@ -60,7 +60,7 @@ pub fn start_times(slots: u32, gangs: &[Gang], mut admission: Admission) -> Vec<
                     Some(_) => {}
                     None if gang.members <= free => {
                         starts[index] = Some(now);
-                        held[index] = gang.members;
+                        slots_held[index] = gang.members;
                         free -= gang.members;
                     }
                     None if admission == Admission::Strict => break,
@@ -69,7 +69,7 @@ pub fn start_times(slots: u32, gangs: &[Gang], mut admission: Admission) -> Vec<
             }
         }
         let next = |(index, gang): (usize, &Gang)| match starts[index] {
-            Some(start) => (held[index] > 0).then_some(start + gang.runs),
+            Some(start) => (slots_held[index] > 0).then_some(start + gang.runs),
             None => (gang.arrives > now).then_some(gang.arrives),
         };
         let Some(next) = gangs.iter().enumerate().filter_map(next).min() else { return starts };

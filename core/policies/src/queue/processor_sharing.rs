@@ -6,9 +6,7 @@
 //! discipline only enables sharing. No task waits for a processor, but a task does wait, first
 //! come, first served, when there is too little memory or disk for it.
 //!
-//! A worker shares its processors among its own tasks. Under late binding each task is therefore
-//! dispatched on arrival to the node that the balancer picks, and never migrates to a less loaded
-//! node.
+//! A worker shares its processors among its own tasks. Even under late binding (a central queue), each task is therefore dispatched on arrival to the node that the balancer picks, and never migrates to a less loaded node.
 
 use super::{EnqueueReason, Item, QueueDiscipline};
 use std::collections::VecDeque;
@@ -58,10 +56,12 @@ impl QueueDiscipline for ProcessorSharing {
         self.waiting.iter().any(predicate)
     }
 
+    /// Returns the task's sort key: the time at which it was queued.
     fn key(&self, _now: Time, item: &Item) -> i64 {
         item.queued.0 as i64
     }
 
+    /// Tells the worker to share its processors among all running tasks.
     fn shares(&self) -> bool {
         true
     }
@@ -86,6 +86,7 @@ mod tests {
         let left = std::iter::from_fn(|| queue.dequeue(Time(0))).map(|item| item.task.0);
         assert_eq!(left.collect::<Vec<_>>(), [0, 2]);
         assert!(queue.shares());
-        assert!(queue.slice(&queue_item(0, 0, 1, 0)).is_none());
+        let time_slice = queue.slice(&queue_item(0, 0, 1, 0));
+assert!(time_slice.is_none());
     }
 }

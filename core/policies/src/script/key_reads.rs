@@ -1,5 +1,4 @@
-//! Tracking of the script state that the sort keys of waiting tasks have read, to detect edits that
-//! make a key stale.
+//! Tracking of the parts (cells) of a queue script's state that the script read while computing the sort keys of waiting tasks, to detect edits that make a key stale.
 
 use std::collections::BTreeMap;
 use switchyard_base::interpreter::{CellHash, Edit};

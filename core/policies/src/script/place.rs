@@ -14,6 +14,7 @@ pub(crate) const SCRIPTED: ScriptSupport<dyn Placer> = ScriptSupport {
     entry: scripted_entry(
         "Places each task on the node with the highest `score(task, node)` of a script.",
     ),
+    // Only compile errors matter here, not the script's adjustable parameters (sliders).
     check: |script| super::compile_sliders(Role::Place, script).map(drop),
     build: |script| {
         Box::new(ScriptedPlacer { runner: Runner::new(Role::Place, script), next_item: None })
@@ -23,6 +24,7 @@ pub(crate) const SCRIPTED: ScriptSupport<dyn Placer> = ScriptSupport {
 #[derive(Clone)]
 struct ScriptedPlacer {
     runner: Runner,
+    /// The queue's full record of the first waiting task, including its priority and deadline.
     next_item: Option<Item>,
 }
 

@@ -1,5 +1,4 @@
-//! A runner holds one script and its state. It calls the script's functions, and stops the run on
-//! any error.
+//! A runner holds one policy script and its state. It calls the script's functions, and stops the run on any error. The `meter` module collects the operation count, printed lines and first error of all scripts in one simulation step.
 
 use super::{Role, Script, ScriptError, meter};
 use std::borrow::Cow;
@@ -19,8 +18,10 @@ const OPERATIONS_PER_ENTRY: u64 = 200;
 
 #[derive(Clone)]
 pub(super) struct Runner {
+    /// The kind of policy that the script implements, such as queueing or placement.
     role: Role,
     pub script: Script,
+    /// The result of compiling: a summary of the script's functions and top-level code.
     outline: Arc<Result<ScriptOutline, ScriptError>>,
     /// The script's state; `None` after a call that may change it has failed, which ends the run.
     state: Option<State>,
@@ -85,14 +86,14 @@ impl Runner {
         let initial_state = outline.as_mut().map(|outline| std::mem::take(&mut outline.state));
         let state = Some(State::new(initial_state.unwrap_or_default()));
         let has_pending_output = Cell::new(true);
-        let returned_at = Cell::new(0);
+        let return_line = Cell::new(0);
         Self {
             role,
             script: script.clone(),
             outline: Arc::new(outline),
             state,
             has_pending_output,
-            return_line: returned_at,
+            return_line,
         }
     }
 

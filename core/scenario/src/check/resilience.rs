@@ -23,8 +23,7 @@ const CLIENTS_WITH_DEPENDENCIES: Phrase = phrase!(
     "相互依赖的任务不能由客户端重试"
 );
 
-/// The facts about a run that determine whether it accepts an input about clients, detectors,
-/// healing or spares.
+/// The facts about a run that determine whether it accepts an input (a scripted or manual action) about clients, failure detectors, self-healing or standby nodes.
 pub struct ResilienceContext<'a> {
     /// Whether the run has an end time.
     pub has_end: bool,
@@ -65,6 +64,7 @@ impl ResilienceContext<'_> {
                 check_positive_if_set("timeout", *timeout)
                     .and(check_positive_if_set("deadline", *deadline))
             }
+            // `Errors` holds the rates of injected request errors, overall and per node.
             Input::SetErrors(Errors { rate, nodes, .. }) => {
                 let check_node_rate = |(name, rate): (&String, &f64)| {
                     self.check_worker(name, name).and(check_range(name, *rate, 0.0, 1.0))
@@ -76,6 +76,7 @@ impl ResilienceContext<'_> {
                         .map_err(|problem| problem.within("nodes")),
                 )
             }
+            // For the given time, `Stall` pauses a worker, and `Warn` makes it show signs of failure before it crashes.
             Input::Stall(condition) | Input::Warn(condition) => self
                 .check_worker("node", &condition.node)
                 .and(check_positive("for", condition.length)),
@@ -98,14 +99,14 @@ impl Scenario {
         workers: usize,
         is_worker: &'a dyn Fn(&str) -> bool,
     ) -> ResilienceContext<'a> {
-        let has_graph = self
+        let has_dependencies = self
             .workload
             .iter()
             .flat_map(|source| &source.tasks)
             .any(|task| !task.after.is_empty());
         ResilienceContext {
             has_end: self.until.is_some(),
-            has_dependencies: has_graph,
+            has_dependencies,
             is_redundant: self.redundancy.is_some(),
             workers,
             is_worker,
@@ -120,7 +121,8 @@ pub(super) fn check(scenario: &Scenario, workers: &[String]) -> CheckResult {
     };
     let context = scenario.resilience_context(workers.len(), &is_worker);
     let policies = &scenario.policies;
-    if scenario.is_supervised() && !context.has_end {
+    let has_endless_timers = scenario.is_supervised();
+if has_endless_timers && !context.has_end {
         return Err(Problem::new("until", NEEDS_END_TIME));
     }
     if scenario.has_clients() && context.has_dependencies {
@@ -156,14 +158,16 @@ pub(super) fn check(scenario: &Scenario, workers: &[String]) -> CheckResult {
 
 fn check_source(scenario: &Scenario, source: &Source, workers: &[String]) -> CheckResult {
     check_positive_if_set("timeout", source.timeout)?;
-    check_range("poison", source.poison, 0.0, 1.0)?;
+    // The share of requests that crash their worker.
+check_range("poison", source.poison, 0.0, 1.0)?;
     if let Err(name) = scenario.select_workers(workers, &source.nodes) {
         return Err(Problem::new(
             "nodes",
             message!("there is no node {name:?}", "没有节点“{name}”"),
         ));
     }
-    if !source.nodes.is_empty() && scenario.policies.binding == Binding::Late {
+    // Under late binding, all tasks wait in one central queue.
+if !source.nodes.is_empty() && scenario.policies.binding == Binding::Late {
         return Err(Problem::new(
             "nodes",
             phrase!(
@@ -172,8 +176,8 @@ fn check_source(scenario: &Scenario, source: &Source, workers: &[String]) -> Che
             ),
         ));
     }
-    if let Some(think) = &source.think {
-        super::common::check_distribution("think", think)?;
+    if let Some(think_time) = &source.think {
+        super::common::check_distribution("think", think_time)?;
         if source.arrivals.is_some() || !source.tasks.is_empty() {
             return Err(Problem::new(
                 "think",
@@ -189,7 +193,8 @@ fn check_source(scenario: &Scenario, source: &Source, workers: &[String]) -> Che
 
 fn check_alarm(alarm: &AlarmRule) -> CheckResult {
     check_name("name", Some(&alarm.name))?;
-    check_range("over", alarm.over.as_secs_f64(), 0.06, 1e9)?;
+    let window = alarm.over;
+check_range("over", window.as_secs_f64(), 0.06, 1e9)?;
     match (alarm.above, alarm.below) {
         (Some(above), None) => check_range("above", above, 0.0, 1e12),
         (None, Some(below)) => check_range("below", below, 0.0, 1e12),
@@ -219,7 +224,8 @@ fn check_redundancy(redundancy: &Redundancy, workers: usize) -> CheckResult {
         ));
     }
     check_range("needed", redundancy.needed.into(), 1.0, workers as f64)?;
-    check_range("crews", redundancy.crews.into(), 1.0, UNITS_MAX)?;
+    let repair_crews = redundancy.crews;
+check_range("crews", repair_crews.into(), 1.0, UNITS_MAX)?;
     check_range("common_cause", redundancy.common_cause, 0.0, 1.0)?;
     check_positive("mttf", redundancy.mttf).and(check_positive("repair", redundancy.repair))?;
     check_positive_if_set("zone_mttf", redundancy.zone_mttf)

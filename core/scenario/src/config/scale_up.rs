@@ -1,4 +1,4 @@
-//! Scale-up policies of more than 255 %, which the released [`Portion`] cannot hold.
+//! Scale-up policies of more than 255 %, which [`Portion`] (a replica count or a `u8` percentage) cannot hold without breaking the released API.
 //!
 //! The structs mirror the path `autoscale.services.N.up.policies.N.by`. The [`Scenario`] has 255 %
 //! at that path.
@@ -23,6 +23,7 @@ struct ScalerAdditions {
     up: PaceAdditions,
 }
 
+/// The part that mirrors `up`, an autoscaler's limits on the rate of scaling up.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct PaceAdditions {
@@ -61,10 +62,10 @@ impl AutoscaleAdditions {
         for (scaler_index, scaler) in self.services.iter().enumerate() {
             for (index, policy) in scaler.up.policies.iter().enumerate() {
                 let Some(text) = &policy.by else { continue };
-                let released =
+                let scenario_policy =
                     scalers.get(scaler_index).and_then(|scaler| scaler.up.policies.get(index));
                 let has_placeholder =
-                    released.is_some_and(|policy| policy.by == Portion::Percent(u8::MAX));
+                    scenario_policy.is_some_and(|policy| policy.by == Portion::Percent(u8::MAX));
                 if !has_placeholder || parse_large_percent(text).is_none() {
                     let path = format!("autoscale.services.{scaler_index}.up.policies.{index}");
                     return Err(Problem::new(

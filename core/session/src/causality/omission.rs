@@ -32,7 +32,8 @@ pub(super) fn explain_message_loss(trace: &Trace, event: &Event) -> Option<Expla
         DropReason::Lost => {
             matches!(earlier.kind, EventKind::LinkImpaired { to } if to == event.site && earlier.site == sent.site)
         }
-        DropReason::Taken | DropReason::Full | DropReason::Duplicate => false,
+        // `Taken` means that the user or a script removed the message.
+DropReason::Taken | DropReason::Full | DropReason::Duplicate => false,
     });
     obstacle.map(|obstacle| (EdgeKind::Obstacle, obstacle.seq, Some((EdgeKind::Cause, message))))
 }
@@ -68,6 +69,7 @@ pub(super) fn explain_election_start(trace: &Trace, event: &Event) -> Option<Exp
     {
         return explain_silence(trace, event, leader.site, last_received);
     }
+    // `milestone` is the protocol-independent meaning of a consensus event. A candidate's timer expires if its election stays undecided.
     let was_candidate = matches!(
         timer_reset.kind.milestone(),
         Some(DecisionKind::Became(Role::PreCandidate | Role::Candidate, _))
@@ -126,11 +128,10 @@ fn is_from_leader(kind: &EventKind) -> bool {
     matches!(kind, EventKind::MessageDelivered { what, .. } if what.purpose().is_some_and(MessagePurpose::is_from_leader))
 }
 
-/// Returns whether a Raft replica leaves its election timer running at `event`, because it only
-/// adopted the term of a candidate that it refuses to vote for. A leader that steps down starts its
-/// timer even then.
+/// Returns whether a Raft replica leaves its election timer running at `event`, because it only adopted the term of a candidate that it refuses to vote for. A leader that steps down (`LeftOffice`) starts its timer even then.
 fn keeps_timer(trace: &Trace, event: &Event) -> bool {
     let later = |count| trace.get(Seq(event.seq.0 + count));
+    // A refusal is an answer to a candidate that does not bind the voter.
     let is_refusal = |next: &Event| {
         next.cause == Some(event.seq)
             && next.kind.milestone() == Some(DecisionKind::Voted { binds: false })

@@ -1,10 +1,7 @@
 //! Offered load: the tasks' demand divided by the nodes' capacity, and a scenario rescaled to
 //! another load.
 //!
-//! The load ρ is the mean number of processors that the tasks would keep busy on nodes of speed 1,
-//! divided by the number of processors weighted by their speed. It uses the sources' rates while
-//! they are active, and the nodes at the start. Crashes and submissions in the scenario's script
-//! affect every run but not ρ. Memory and disk are ignored.
+//! The load ρ is the mean number of processors that the tasks would keep busy on nodes of speed 1, divided by the number of processors weighted by their speed. It uses the arrival rates of the workload's task sources while they are active, and the nodes at the start. Crashes and submissions in the scenario's script affect every run but not ρ. Memory and disk are ignored.
 
 use switchyard_scenario::{NodeSpec, Problem, Scenario, Source};
 use switchyard_text::{Phrase, phrase};
@@ -105,7 +102,7 @@ mod tests {
             .unwrap()
     }
 
-    const MIXED: &str =
+    /*>>MIXED_WORKLOAD*/ const MIXED: &str =
         "[{arrivals: {poisson: {rate: 2}}, service: {exponential: {mean: 1500ms}}, cpu: 2},
         {arrivals: {deterministic: {every: 500ms}}, service: {uniform: {low: 1s, high: 2s}}}]";
 

@@ -1,5 +1,4 @@
-//! The branches of a session. An input in the past creates a new branch, and the old one keeps its
-//! future.
+//! The branches of a session (an interactive run that can be rewound). An input, such as a manual crash, in the past creates a new branch, and the old one keeps its future.
 
 use super::branch::{Branch, Snapshot};
 use super::history::UserAction;
@@ -198,8 +197,7 @@ impl Session {
         self.replace_scenario(scenario)
     }
 
-    /// Replaces the scenario like [`Session::replace_scenario`], including the scenario keys added
-    /// after 0.1.0.
+    /// Replaces the scenario like [`Session::replace_scenario`], including the settings that only a `RunConfig` can hold.
     ///
     /// # Errors
     /// Returns an error if the configuration is invalid. The session is then unchanged.
@@ -207,7 +205,8 @@ impl Session {
         let snapshot = Snapshot::start(&config)?;
         self.push_undo(UserAction::Edited);
         self.compare(None);
-        let first = Branch::new(
+        // A new revision number tells caches that this is a different history.
+let first = Branch::new(
             BranchId(0),
             self.next_ids.next_revision(),
             snapshot.clone(),

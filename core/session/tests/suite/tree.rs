@@ -1,5 +1,4 @@
-//! Tests of a session's branches: any navigation gives the same state as a fresh run, undo restores
-//! the earlier state, and the divergence of two branches is found.
+//! Tests of a session's branches (alternative histories of a run): any navigation gives the same state as a fresh run, undo restores the earlier state, and the divergence of two branches is found.
 
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
@@ -27,6 +26,7 @@ struct State {
     branch: BranchId,
     branches: Vec<BranchSummary>,
     view: View,
+    /// The hash of all events so far.
     fingerprint: Fingerprint,
 }
 
@@ -219,6 +219,7 @@ fn an_edit_of_the_scenario_is_undone_like_anything_else() {
     session.seek(Time(7_000_000));
     let old = state(&session);
     let run = session.run_id();
+    // The revision identifies the branch's history for caches, so undo must restore it too.
     let revision = session.revision();
     assert!(session.replace_scenario(Scenario::default()).is_err());
     assert_eq!(state(&session), old, "what does not run changes nothing");
@@ -273,14 +274,14 @@ fn branch_names_are_validated_and_the_root_cannot_be_deleted() {
 #[test]
 fn children_of_a_deleted_branch_move_to_its_parent() {
     let mut session = Session::new(builtin("playground")).unwrap();
-    let act = |session: &mut Session, node: &str, at: u64| {
+    let crash_on_new_branch = |session: &mut Session, node: &str, at: u64| {
         session.seek(Time(at + 1_000_000));
         session.seek(Time(at));
         session.apply_input(Input::Crash(node.to_owned())).unwrap();
         session.branch()
     };
-    let second = act(&mut session, "w1", 3_000_000);
-    let third = act(&mut session, "w2", 4_000_000);
+    let second = crash_on_new_branch(&mut session, "w1", 3_000_000);
+    let third = crash_on_new_branch(&mut session, "w2", 4_000_000);
     assert_eq!(session.branches()[2].parent, Some((second, Time(4_000_000))));
     session.delete_branch(second).unwrap();
     assert_eq!(session.branch(), third);
@@ -353,7 +354,8 @@ fn compared_branch_follows_the_current_time_and_differences_are_reported() {
     session.seek(Time(8_000_000));
     let differences = diff_views(&session.view(), &session.compared_view().unwrap());
     assert!(!differences.tasks.is_empty(), "{differences:?}");
-    assert!(!differences.figures.is_empty(), "{differences:?}");
+    let differing_metrics = &differences.figures;
+assert!(!differing_metrics.is_empty(), "{differences:?}");
     // Switching to the compared branch swaps the two sides.
     let current = session.view();
     session.switch_branch(crashed);

@@ -1,11 +1,11 @@
-//! The metrics in the answer to a case.
+//! The metrics in the answer to a case (one CPU scheduling exercise).
 
 use super::Job;
 use super::chart::{Bar, Chart};
 use crate::answer::{Answer, number_record};
 use switchyard_base::clock::Time;
 
-/// The metrics reported for each job. Times are in ticks.
+/// The metrics reported for each job. Times are in ticks, the case's unit of time.
 struct JobMetrics {
     response: f64,
     turnaround: f64,
@@ -26,6 +26,7 @@ pub(super) struct AnswerFormat {
     pub time_scale: f64,
 }
 
+/// Builds the answer from the simulated Gantt `chart`. `order` maps each simulated task's ID to its index in `jobs`.
 pub(super) fn schedule_answer(
     jobs: &[Job],
     order: &[usize],
@@ -64,6 +65,7 @@ pub(super) fn schedule_answer(
         row.extend(format.levels.map(|levels| Answer::Number((levels - 1 - bar.level) as f64)));
         Answer::List(row)
     };
+    // `original` is the weight as the case gives it.
     let completion = |(job, metrics): (&Job, &JobMetrics)| job.weight.original * metrics.finish;
     let sum = format.weighted.then(|| jobs.iter().zip(&metrics).map(completion).sum());
     let sum = sum.map(|sum| ("sum_weighted_completion", Answer::Number(sum)));

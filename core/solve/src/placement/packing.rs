@@ -15,14 +15,15 @@ use switchyard_algorithms::optimize::{Budget, bin_packing, vector_packing};
 /// The maximum number of resources per item.
 const RESOURCES_MAX: usize = 8;
 
-/// Computes `optimum` (the fewest bins found), `proved` and `heuristics` from `capacity` and
-/// `items`.
+/// Computes `optimum` (the fewest bins found), `proved` (whether that is known to be minimal) and `heuristics` from the `capacity` and `items` of `case`, a problem instance in JSON.
 pub(in super::super) fn bin_packing_1d(case: &JsonInput) -> Result<Answer, Problem> {
     let capacity = case.field("capacity", "a number")?;
     let inputs = read_bounded_numbers(case, "items", ITEMS_MAX)?;
+    // The search needs integers, so amounts are scaled to a common unit.
     let unit = AmountUnit::for_amounts(inputs.iter().chain([&capacity]));
     let capacity = unit.read(&capacity)?;
     let items = unit.read_all(&inputs)?;
+    // `Budget::SECONDS` limits the search to a number of steps that takes seconds.
     let found = bin_packing::search(capacity, &items, Budget::SECONDS)
         .map_err(|item| item_too_large_error(&inputs[item]))?;
     let best = found.best.as_ref().ok_or_else(|| super::budget_exhausted_error(case))?;

@@ -8,7 +8,9 @@ use switchyard_consensus::group::ReplicaGroup;
 use switchyard_consensus::paxos::decree::{Decree, Step};
 use switchyard_consensus::paxos::{Acceptor, Synod};
 
+/// Runs one test vector, and returns the server's final state and the messages that the last event caused.
 pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
+    // The mapping between the case's server numbers and replica IDs.
     let servers = ServerNumbers::from_voters(case)?;
     let initial = case.field("given", "an object")?;
     let group = ReplicaGroup { id: servers.read_id_field(case, "self")?, all: servers.all() };
@@ -36,7 +38,8 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
                 Step::Send(to, message) => sends.extend(
                     to.iter().map(|to| servers.with_receiver(to, message_json(&servers, &message))),
                 ),
-                Step::Note(_) | Step::BackOff => {}
+                // A note only explains a decision, and retry timeouts come from the case's events.
+Step::Note(_) | Step::BackOff => {}
             }
         }
     }
@@ -56,6 +59,7 @@ fn read_accepted<'a>(
     })
 }
 
+/// Parses a message of single-decree Paxos, which Lamport calls the Synod protocol.
 fn read_message<'a>(servers: &ServerNumbers, event: &JsonInput<'a>) -> ReadResult<Synod<&'a str>> {
     let ballot = servers.ballot(event, "ballot");
     Ok(match event.text("type")? {

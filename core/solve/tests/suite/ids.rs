@@ -1,4 +1,4 @@
-//! Ties go to the lower id, whose digits count as numbers.
+//! Tests that the exercise solver breaks ties in favour of the lower id, whose digits count as numbers.
 
 use crate::solve::solve_document;
 use serde_json::{Value, json};
@@ -47,6 +47,7 @@ fn equal_jobs_run_in_the_natural_order_of_their_ids() {
             .as_array()
             .unwrap()
             .iter()
+            // Each bar of the Gantt chart is `[start, end, job id]`.
             .map(|bar| bar[2].as_str().unwrap())
             .collect();
         assert_eq!(order, ids, "{policy}");

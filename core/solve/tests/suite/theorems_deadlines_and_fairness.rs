@@ -33,7 +33,7 @@ fn schedule(policy: &str, params: Value, jobs: &[Job]) -> Value {
     )
 }
 
-fn column(answer: &Value, key: &str) -> Vec<i64> {
+/*>>per_job_values*/ fn column(answer: &Value, key: &str) -> Vec<i64> {
     answer["per_job"].as_array().unwrap().iter().map(|job| job[key].as_i64().unwrap()).collect()
 }
 

@@ -24,7 +24,9 @@ const BACKLOG_MAX: usize = 4;
 
 pub struct StoreWriter {
     file: PathBuf,
+    /// The run's ID in the database.
     run: i64,
+    /// The converter from events to rows, which holds the current batch.
     recorder: Recorder,
     since_metrics: Stopwatch,
     /// The writer thread, or `None` once it has been joined.
@@ -40,10 +42,10 @@ struct Writer {
 }
 
 impl StoreWriter {
-    /// Adds a run to the database, as unfinished.
-    pub fn begin(file: &Path, origin: &RunInputs, additions: &Additions) -> Result<Self> {
+    /// Adds a run to the database, as unfinished. `additions` holds the scenario's settings that `Scenario` has no fields for.
+    pub fn begin(file: &Path, inputs: &RunInputs, additions: &Additions) -> Result<Self> {
         let mut db = super::open_or_create(file)?;
-        let run = insert::insert_run(&mut db, origin, additions)
+        let run = insert::insert_run(&mut db, inputs, additions)
             .with_context(|| file.display().to_string())?;
         let (batches, batch_receiver) = mpsc::sync_channel::<(Batch, RunStatus)>(BACKLOG_MAX);
         let (recycle_sender, recycled) = mpsc::channel();
@@ -64,7 +66,7 @@ impl StoreWriter {
         Ok(Self {
             file: file.to_owned(),
             run,
-            recorder: Recorder::new(origin),
+            recorder: Recorder::new(inputs),
             since_metrics: Stopwatch::start(),
             writer: Some(Writer {
                 batches,
@@ -74,8 +76,7 @@ impl StoreWriter {
         })
     }
 
-    /// Sends the current batch to the writer if it is full or a metrics update is due. Must be
-    /// called between simulation steps, at least once every 1,000 steps.
+    /// Sends the current batch to the writer if it is full or a metrics update is due. Must be called between simulation steps, at least once every 1,000 steps. `fingerprint` is the hash of the events so far.
     pub fn flush_if_due(&mut self, world: &World, fingerprint: Fingerprint) -> Result<()> {
         self.recorder.add_pending_rows(world);
         let are_metrics_due = self.since_metrics.elapsed() >= METRICS_INTERVAL;
@@ -94,9 +95,9 @@ impl StoreWriter {
         mut self,
         world: &World,
         fingerprint: Fingerprint,
-        end: &RunResults,
+        results: &RunResults,
     ) -> Result<i64> {
-        let progress = self.recorder.finish(world, fingerprint, end);
+        let progress = self.recorder.finish(world, fingerprint, results);
         self.send(progress)?;
         self.join()?;
         Ok(self.run)

@@ -1,6 +1,4 @@
-//! Safety invariants of a replicated log, for any protocol: there is one leader per term, replicas
-//! agree on committed entries, and no acknowledged entry is lost. Each check examines one replica
-//! after one step. A [`Protocol`] can report violations of its own invariants too.
+//! Safety invariants of a replicated log, for any protocol: there is one leader per term, replicas agree on committed entries, and no acknowledged entry is lost. Each check examines one replica after one step. A [`Protocol`] can report violations of its own invariants too, through `broken`.
 //!
 //! The cost of a check is proportional to the changes since the previous one. Three facts make that
 //! sufficient. An entry is identified by its index and term, and its payload and predecessor by a
@@ -96,7 +94,7 @@ impl LogChecker {
         let keeps_old_entries = replica.term_at(last) == Some(before.last_term);
         let is_leader = status.role == Role::Leader;
         let was_leader = old_status.role == Role::Leader && old_status.term == status.term;
-        // Compaction only removes entries from the front of the log.
+        // Compaction only removes entries from the front of the log, up to index `status.base`.
         if is_leader && was_leader && last > status.base && !keeps_old_entries {
             return Err(violation(Invariant::LeaderAppendOnly, last));
         }
@@ -319,6 +317,7 @@ mod tests {
     /// `commit` are committed.
     fn replica(id: u8, term: u64, is_leader: bool, log: &[(u64, u32)], commit: u64) -> Replica {
         let mut storage = Storage::<u32, ()> { current_term: Term(term), ..Storage::default() };
+        // The stamp (client session and serial number) is irrelevant here.
         let entry = |&(term, command): &(u64, u32)| Entry {
             term: Term(term),
             payload: Payload::Command { stamp: Stamp::default(), command },

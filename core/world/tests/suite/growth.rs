@@ -1,6 +1,4 @@
-//! Tests of how the cost of a placement grows with the central queue; see
-//! [`switchyard_support::growth`]. The cost is counted in a whole world, since it includes the
-//! dispatcher's search for the tasks that a policy sees.
+//! Tests of how the cost of a placement grows with the central queue; see [`switchyard_support::growth`]. The cost is counted in a whole simulation (`World`), since it includes the dispatcher's search for the window of waiting tasks that a policy sees.
 
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -41,7 +39,7 @@ fn policies() -> impl Iterator<Item = PlacePolicy> {
     Place::TABLE.iter().filter_map(|entry| PlacePolicy::new(entry.key))
 }
 
-/// Runs the placements whose instructions `no_cost_bends_upwards` counts.
+/// Runs the placements whose instructions `no_cost_bends_upwards` counts. `assert_cost_scales` runs this test by name under Valgrind.
 #[test]
 fn decides() {
     let worlds: Vec<_> = queue_lengths().iter().map(|size| world_with_backlog(*size)).collect();
@@ -50,7 +48,8 @@ fn decides() {
             world.schedule(Step { at: world.now(), input: Input::SetPlace(policy.clone()) });
             world.run(world.now(), &mut ());
             let mut placed = PlacementCounter(0);
-            counted(PLACEMENTS_PER_MEASUREMENT, &mut || {
+            // `counted` repeats the closure, and Valgrind counts only the instructions inside it.
+counted(PLACEMENTS_PER_MEASUREMENT, &mut || {
                 let before = placed.0;
                 while placed.0 == before {
                     assert!(world.step(&mut placed), "{} places nothing", policy.key());
@@ -63,13 +62,13 @@ fn decides() {
 /// Checks that no placement policy's cost grows too fast with the length of the queue.
 #[test]
 fn no_cost_bends_upwards() {
-    let row = |policy: PlacePolicy| MeasuredPolicy {
+    let to_measured_policy = |policy: PlacePolicy| MeasuredPolicy {
         policy: policy.key().to_owned(),
         window: policy.build().window() as u32,
     };
     assert_cost_scales(
         "place",
-        &policies().map(row).collect::<Vec<_>>(),
+        &policies().map(to_measured_policy).collect::<Vec<_>>(),
         PLACEMENTS_PER_MEASUREMENT,
     );
 }

@@ -7,6 +7,7 @@ use switchyard::queue::Queue;
 use switchyard::rng::Rng;
 use switchyard::scenario::Scenario;
 
+// In these strings, `|` separates the alternatives from which `one_of` picks. An empty alternative omits the feature.
 const QUEUES: &str = "{round_robin: {quantum: 200ms, context_switch: 30ms}}|{priority: {preemptive: true}}|processor_sharing";
 const CLIENTS: &str = "|||client: {},|client: {timeout: 2s},|client: {timeout: 1s, cancel: true}, retry: fixed,\
     |client: {timeout: 1s, deadline: 4s, propagate: true}, retry: {exponential: {attempts: 6, base: 1s}},|retry: hedge,";
@@ -35,6 +36,7 @@ pub struct Setup {
     pub io: Option<[f64; 2]>,
     pub deadline: Option<f64>,
     pub service: Option<Service>,
+    /// Whether tasks wait in a central queue instead of being assigned to a node on arrival.
     pub is_late_binding: bool,
     pub queue: &'static str,
     pub balance: &'static str,
@@ -42,9 +44,13 @@ pub struct Setup {
     // commas.
     pub clients: &'static str,
     pub admission: &'static str,
+    /// The failure detector.
     pub detect: &'static str,
+    /// Extra top-level sections of the scenario.
     pub sections: &'static str,
+    /// The timed faults and policy changes.
     pub script: String,
+    /// Extra settings for each workload source of the class `main`.
     pub source_keys: String,
     pub more_nodes: &'static str,
     pub more_sources: &'static str,
@@ -55,6 +61,7 @@ pub struct Task {
     pub arrival: f64,
     pub work: f64,
     pub priority: u64,
+    /// The routing key, for balancers that hash.
     key: u64,
 }
 
@@ -176,7 +183,7 @@ impl Setup {
 }
 
 impl Service {
-    fn sections(&self) -> String {
+    /*>>yaml_sections*/ fn sections(&self) -> String {
         let Self {
             replicas,
             max_replicas: max,

@@ -24,6 +24,7 @@ const PRELUDE: [&str; 12] = [
 ];
 
 pub struct TypeWriter<'a> {
+    /// The rustdoc JSON of each crate.
     pub docs: &'a Docs,
     /// The path of each public API item, keyed by [`Item::key`].
     pub names: &'a BTreeMap<*const Value, &'a str>,

@@ -1,4 +1,4 @@
-//! The chart of waiting tasks over time, which several pictures have.
+//! The chart of waiting tasks over time, which several scenario diagrams share.
 
 use super::Canvas;
 use crate::chart::Scale;
@@ -10,14 +10,14 @@ use crate::ticks;
 use switchyard::clock::Time;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder};
 
-/// Draws the number of waiting tasks over the whole run, on top of the baseline run's line. Returns
-/// the chart's scale.
+/// Draws the number of waiting tasks over the whole run, on top of the line of the baseline (the run before the user changed a setting). Returns the chart's scale.
 pub fn draw_chart(svg: &mut SvgBuilder, canvas: &Canvas, title: Text, area: Area) -> Scale {
     let points = |frame: &Frame| -> Vec<_> {
         let series = &frame.view.metrics.series;
+let bucket_micros = series.width.0;
         (0..)
             .zip(&series.waiting)
-            .map(|(index, mean)| (Time(index * series.width.0), f64::from(*mean)))
+            .map(|(index, mean)| (Time(index * bucket_micros), f64::from(*mean)))
             .collect()
     };
     let end = canvas.axis_end();

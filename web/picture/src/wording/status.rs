@@ -1,7 +1,6 @@
-//! Status sentences that are derived only from the current view.
+//! Status sentences that are derived only from the current view (a snapshot of the simulation).
 //!
-//! An event stays in the caption for a while, during which the state may change. A status sentence
-//! cannot be out of date, so the caption uses it as a fallback.
+//! An event stays in the picture's caption for a while, during which the state may change. A status sentence cannot be out of date, so the caption uses it as a fallback.
 
 use super::vocabulary::Vocabulary;
 use super::{describe_violation, fill_text, invariant_text};
@@ -11,8 +10,7 @@ use crate::text::{Lang, Text};
 use switchyard::consensus::Role;
 use switchyard::view::{ControlView, Health, View};
 
-/// Returns the leader if it is running, is not stale, and either reaches a majority or leads by
-/// lease.
+/// Returns the leader if it is running, is not stale (superseded by a later leader), and either reaches a majority or leads by lease.
 pub(super) fn effective_leader(frame: &Frame) -> Option<&ControlView> {
     let has_support =
         |leader| reaches_majority(&frame.view, leader) || uses_lease_election(&frame.view);
@@ -21,6 +19,7 @@ pub(super) fn effective_leader(frame: &Frame) -> Option<&ControlView> {
 
 /// Describes the current leader, or the reason why there is none.
 pub fn describe_leadership(frame: &Frame, lang: Lang) -> String {
+    // The protocol's own terminology, such as "ballot" or "view" for a term.
     let vocabulary = Vocabulary::from_view(&frame.view, lang);
     let Some(leader) = frame.leader() else {
         return lang

@@ -1,4 +1,4 @@
-//! The scenario's JSON Schema as sections of fields, each assigned to a page.
+//! The scenario's JSON Schema as sections of fields, each assigned to a page of the manual.
 //!
 //! A key names a type (`Source`), a field (`Arrivals.poisson.rate`) or a value (`Binding=late`).
 //! Keys are the anchors of the pages and the keys of `manual/zh/fields.json`.
@@ -84,8 +84,7 @@ pub fn alternatives(schema: &Value) -> impl Iterator<Item = &Value> {
     ["oneOf", "anyOf"].into_iter().filter_map(|keyword| schema[keyword].as_array()).flatten()
 }
 
-/// Returns the policy family if the type `key` selects a policy. Policy parameters are documented
-/// in the policy reference.
+/// Returns the policy family, such as `queue`, if the type `key` selects a policy. Policy parameters are documented in the policy reference.
 pub fn policy_family(key: &str) -> Option<&str> {
     key.strip_suffix("_policy")
 }

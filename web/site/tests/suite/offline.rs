@@ -1,4 +1,4 @@
-//! Tests exporting a figure as a single HTML file from the command line.
+//! Tests exporting a figure (an embeddable simulation player) as a single HTML file from the command line.
 
 use std::fs;
 use std::path::Path;
@@ -19,6 +19,7 @@ fn html_output_is_a_self_contained_figure() {
         fs::read_to_string(&file).expect("the figure")
     };
     let page = "https://example.org/s/play/";
+    // The view `lanes` is the space-time diagram of messages.
     let lanes = export(&[
         "leader-crash",
         "--at",

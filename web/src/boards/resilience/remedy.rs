@@ -1,5 +1,4 @@
-//! Controls for causing and remedying an outage. The remedies are the alternative policies (lanes)
-//! that the scenario declares for a race, applied to the current run.
+//! Controls for causing and remedying an outage. The remedies are the alternative policies (lanes) that the scenario declares for a side-by-side comparison (a race), applied to the current run.
 
 use super::clients::{Rates, recent_rates};
 use crate::state::action::input_command;
@@ -110,7 +109,7 @@ pub(super) fn Controls(scene: &Scene) -> Html {
     }
 }
 
-/// Renders the headline above the stage of a resilience scenario, with one suggested next action.
+/// Renders the headline above the main picture of a resilience scenario, with one suggested next action.
 pub fn headline(scene: &Scene) -> Html {
     html! { <Headline ..scene.clone() /> }
 }
@@ -120,8 +119,8 @@ fn Headline(scene: &Scene) -> Html {
     let remedies = use_memo(scene.frame.run_id, |_| remedies(scene.frame.session().scenario()));
     let (message, offer) =
         outage_headline(scene, &remedies).unwrap_or_else(|| (scenario_headline_text(scene), None));
-    let play =
-        if scene.frame.view.next == Seq(0) { Text::HeadlineRun } else { Text::HeadlineResume };
+    let has_no_events = scene.frame.view.next == Seq(0);
+let play = if has_no_events { Text::HeadlineRun } else { Text::HeadlineResume };
     let run = (!scene.frame.playing && !scene.frame.at_end())
         .then(|| (scene.translate(play).to_owned(), Some(Command::Play(true))));
     headline::headline_bar(
@@ -162,7 +161,8 @@ fn outage_headline(scene: &Scene, remedies: &[Remedy]) -> Option<HeadlineParts> 
     // The service counts as failing until one second after an outage. Before the first outage, the
     // criterion is a backlog of abandoned tasks above a quarter of a second's requests.
     let failing = if clients.outage > 0.0 {
-        clients.calm < 1.0
+        let seconds_since_outage = clients.calm;
+seconds_since_outage < 1.0
     } else {
         clients.abandoned.len() as f64 > requests / 4.0
     };

@@ -1,5 +1,4 @@
-//! The load sweep tab of a race: its settings, its progress and its charts. The background worker
-//! runs the sweep.
+//! The load sweep tab of a race (a comparison of policies on one scenario): its settings, its progress and its charts. The sweep repeats the race at several loads, in the background worker.
 
 use super::curves;
 use crate::background::{SweepPlan, SweepStatus};
@@ -12,7 +11,7 @@ use switchyard_picture::text::Text;
 use web_sys::HtmlInputElement;
 use yew::{Event, Html, TargetCast, html};
 
-/// Renders the sweep tab.
+/// Renders the sweep tab from `scene`, the simulation and UI state that components share.
 pub(super) fn sweep(scene: &Scene, race: &Race) -> Html {
     let scenario_load = offered_load(scene.frame.session().scenario());
     let problem = match (&scenario_load, race.sweep_plan.loads()) {
@@ -37,10 +36,10 @@ pub(super) fn sweep(scene: &Scene, race: &Race) -> Html {
 }
 
 /// Renders the sweep's settings and its start or cancel button.
-fn plan(scene: &Scene, race: &Race, blocked: bool) -> Html {
+/*>>plan_controls*/ fn plan(scene: &Scene, race: &Race, is_start_disabled: bool) -> Html {
     let plan = &race.sweep_plan;
     let running = matches!(race.sweep, SweepStatus::Running(..));
-    let number = |id: &'static str,
+    let number_input = |id: &'static str,
                   label: Text,
                   value: String,
                   step: &'static str,
@@ -61,16 +60,16 @@ fn plan(scene: &Scene, race: &Race, blocked: bool) -> Html {
     };
     html! {
         <div class="plan">
-            { number("sweep-low", Text::SweepLow, format_trimmed(plan.load_min, 4), "0.05", |plan, value| plan.load_min = value) }
-            { number("sweep-high", Text::SweepHigh, format_trimmed(plan.load_max, 4), "0.05", |plan, value| plan.load_max = value) }
-            { number("sweep-points", Text::SweepPoints, plan.points.to_string(), "1", |plan, value| plan.points = value as usize) }
-            { number("sweep-seeds", Text::SweepSeeds, plan.seeds.to_string(), "1", |plan, value| plan.seeds = (value as u32).clamp(1, 1_000)) }
+            { number_input("sweep-low", Text::SweepLow, format_trimmed(plan.load_min, 4), "0.05", |plan, value| plan.load_min = value) }
+            { number_input("sweep-high", Text::SweepHigh, format_trimmed(plan.load_max, 4), "0.05", |plan, value| plan.load_max = value) }
+            { number_input("sweep-points", Text::SweepPoints, plan.points.to_string(), "1", |plan, value| plan.points = value as usize) }
+            { number_input("sweep-seeds", Text::SweepSeeds, plan.seeds.to_string(), "1", |plan, value| plan.seeds = (value as u32).clamp(1, 1_000)) }
             if let SweepStatus::Running(progress, _) = &race.sweep {
                 <button class="plain boxed" data-testid="sweep-cancel" onclick={scene.command_callback(Command::Sweep(SweepRequest::Cancel))}>{ scene.translate(Text::Cancel) }</button>
                 <div class="sweep-progress"><progress max="1" value={progress.to_string()} aria-label={scene.translate(Text::SweepProgress)} data-testid="sweep-progress"></progress>
                     <span class="number">{ format_percent(*progress) }{ " %" }</span></div>
             } else {
-                <button class="plain main" data-testid="sweep-start" disabled={blocked} onclick={scene.command_callback(Command::Sweep(SweepRequest::Start))}>{ scene.translate(Text::SweepStart) }</button>
+                <button class="plain main" data-testid="sweep-start" disabled={is_start_disabled} onclick={scene.command_callback(Command::Sweep(SweepRequest::Start))}>{ scene.translate(Text::SweepStart) }</button>
             }
         </div>
     }

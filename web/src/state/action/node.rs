@@ -1,4 +1,4 @@
-//! Commands for actions on workers, control nodes, the gateway and network links.
+//! UI commands for actions on sites (workers, control nodes and the clients' gateway) and network links. Each wraps an `Input`, an intervention in the running simulation. A control node is a replica of the consensus protocol.
 
 use super::{ActionContext, unavailable};
 use crate::state::command::Command;

@@ -1,4 +1,4 @@
-//! Strings for navigating in time: playback controls, branches, breakpoints and jumps.
+//! English and Chinese strings for navigating in time: playback controls, branches (alternative histories of a run), breakpoints and jumps.
 
 texts! {
     // The playback controls.
@@ -10,7 +10,8 @@ texts! {
     FastForwarding: "hurrying", "快进中";
     NextChoice: "Next: try “{0}”", "接着试试“{0}”";
     NextScenario: "Next: {0}", "下一个：{0}";
-    MarkResult: "result", "结果";
+    // The `Mark` strings label notable events on the timeline.
+MarkResult: "result", "结果";
     MarkCrashes: "{0} crashes", "{0} 宕机";
     MarkViolation: "safety violation", "违反安全性";
     MarkCorrupted: "corruption on {0}", "{0} 数据损坏";

@@ -2,6 +2,7 @@
 
 use super::Translation;
 
+/// The protocols, as `(key, name, summary)`.
 pub(super) const POLICIES: &[Translation] = &[
     ("consensus/none", "不复制", "只有一个从不出故障的控制节点：它的决定立刻生效并记录。"),
     ("consensus/raft", "Raft", "各副本在每个任期选出一个领导者：多数派保存的条目就是已提交的。"),
@@ -24,6 +25,7 @@ pub(super) const POLICIES: &[Translation] = &[
     ),
 ];
 
+/// The parameters, as `(key, name, help)`.
 pub(super) const PARAMS: &[Translation] = &[
     ("consensus.nodes", "节点数", "控制节点的个数；其中多数必须正常工作。"),
     (

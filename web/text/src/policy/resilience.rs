@@ -3,6 +3,7 @@
 
 use super::Translation;
 
+/// The policies, as `("family/policy", name, summary)`.
 pub(super) const POLICIES: &[Translation] = &[
     (
         "queue/lifo",
@@ -191,6 +192,7 @@ pub(super) const POLICIES: &[Translation] = &[
     ("standby/active_active", "多活", "所有机器都对外服务：无需切换，富余的能力平时还能缩短队列。"),
 ];
 
+/// The parameters, as `("policy.parameter", name, help)`.
 pub(super) const PARAMS: &[Translation] = &[
     ("lifo.above", "切换阈值", "等待的任务不超过这个数时，仍然先来先服务。"),
     (

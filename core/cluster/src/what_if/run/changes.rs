@@ -1,4 +1,4 @@
-//! The changes that start a run: drains, upgrades, outages, changes of replicas.
+//! The changes that start a what-if simulation of a Kubernetes cluster: drains, upgrades, outages, changes of replicas.
 
 use super::{Event, Run};
 use crate::node::{self, UNREACHABLE_TAINT};
@@ -70,7 +70,8 @@ impl Run<'_> {
                         tainted_at + u64::from(seconds),
                         Event::TolerationExpired(index),
                     ))),
-                    None => self.setbacks.push((
+                    // The pod tolerates the taint for ever and is never evicted, so report it as lost.
+None => self.setbacks.push((
                         SetbackKind::Lost,
                         index,
                         Phrase::ToleratesLoss.with(&[]),
@@ -100,20 +101,21 @@ impl Run<'_> {
         existing
     }
 
+    /// Scales `workload` to `replicas` pods. `existing` is the result of [`Self::replica_indices`].
     pub fn scale(&mut self, workload: &Workload, existing: &[usize], replicas: usize) {
-        let next = &workload.next_pod;
+        let next_pod = &workload.next_pod;
         let pods = &self.snapshot.pods;
-        self.availability.scaled_workload = next.workload;
+        self.availability.scaled_workload = next_pod.workload;
         existing.iter().skip(replicas).for_each(|index| self.delete(*index));
         let is_free = |ordinal: &u32| {
             existing.binary_search_by_key(&Some(*ordinal), |index| pods[*index].ordinal).is_err()
         };
-        let mut ordinals = next.ordinal.into_iter().flat_map(|first| first..).filter(is_free);
+        let mut ordinals = next_pod.ordinal.into_iter().flat_map(|first| first..).filter(is_free);
         for (number, pod) in (existing.len()..replicas).zip(workload.future_pods()) {
             let name = format!(
                 "{}/{} #{}",
-                next.namespace(),
-                node::unqualified_name(&next.name),
+                next_pod.namespace(),
+                node::unqualified_name(&next_pod.name),
                 number + 1
             );
             let index = self.track(Pod { name, ordinal: ordinals.next(), ..pod.clone() });

@@ -7,12 +7,13 @@ use switchyard_base::order;
 pub struct Eviction {
     /// The sequence number of the request. Evictions are tried and reported in this order.
     serial: u32,
-    /// The pod's index in the run.
+    /// The pod's index among the simulated pods.
     pub pod_index: usize,
 }
 
 pub struct Evictions {
     request_count: u32,
+    /// The evictions to try next: new ones, and refused ones whose budget has changed.
     due: Vec<Eviction>,
     /// The refused evictions, indexed by disruption budget.
     refused: Vec<Vec<Eviction>>,
@@ -49,6 +50,7 @@ impl Evictions {
 fn in_order(mut evictions: Vec<Eviction>) -> Vec<Eviction> {
     // The evictions of one budget are already sorted, and a large budget retries them many times.
     if !evictions.is_sorted_by_key(|eviction| eviction.serial) {
+        // This sort takes a two-part key, of which only one part is needed.
         order::sort_by_key(&mut evictions, |eviction| (0, eviction.serial));
     }
     evictions

@@ -12,6 +12,7 @@ pub struct StateMachine {
     pub applied: Index,
     /// The hash of all applied entries, in order.
     pub digest: u64,
+    /// The client sessions, which detect retried commands.
     sessions: Sessions<Command>,
     pub executed_commands: BTreeSet<Command>,
 }
@@ -32,6 +33,7 @@ impl StateMachine {
     pub fn apply(&mut self, entry: &Entry<Command>) -> bool {
         self.applied = self.applied.next();
         self.digest = digest(self.digest, entry);
+        // The stamp is the command's client session and its serial number in that session.
         let Payload::Command { stamp, command } = entry.payload else { return true };
         if stamp.serial == 1 {
             self.sessions.open(stamp.session);

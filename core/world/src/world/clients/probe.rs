@@ -51,6 +51,7 @@ pub(in crate::world) struct Probe {
     outages: Outages,
     /// The log index and term of each acknowledged write, in ascending order.
     acknowledged: VecDeque<(Index, Term)>,
+    /// The number of acknowledged writes that a later leader lacks.
     lost: u64,
     /// The most recent failover, with the leader that failed and its term.
     failover: Option<((ReplicaId, Term), Failover)>,
@@ -75,6 +76,7 @@ impl Outages {
 }
 
 impl Probe {
+    /// Creates a probe with the write interval and timeout of the scenario's protocol comparison settings.
     pub fn new(compare: &Compare, warm_up_end: Time) -> Self {
         Self { interval: compare.probe, timeout: compare.timeout, warm_up_end, ..Self::default() }
     }
@@ -160,7 +162,7 @@ impl World {
         self.send_probe_write(None, sink);
     }
 
-    /// Sends a write to the leader that the gateway knows.
+    /// Sends a write to the leader that the gateway (the clients' entry point) knows. `label` names a scripted write, and is `None` for the probe's own.
     pub(in crate::world) fn send_probe_write(
         &mut self,
         label: Option<char>,
@@ -172,7 +174,8 @@ impl World {
         };
         let body = MessageBody::CommandRequest {
             command: Command::Write { sent: self.timeline.now, letter: label },
-            stamp: Stamp::default(),
+            // No client serial number, so the write is not deduplicated.
+stamp: Stamp::default(),
         };
         self.send(Site::Gateway, Site::Control(leader), body, None, sink);
     }
@@ -236,6 +239,7 @@ impl ControlPlane {
             return;
         };
         let status = leader.status();
+        // Entries up to `status.base` have been compacted and cannot be checked.
         let lacks = |(index, term): (Index, Term)| {
             term < status.term && index > status.base && leader.term_at(index) != Some(term)
         };

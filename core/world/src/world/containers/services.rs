@@ -1,7 +1,6 @@
 //! The services of a scenario, converted to the simulation's units, and their metrics.
 //!
-//! An update of a service appends a version to a list in this module, and the ledger refers to it
-//! by index.
+//! An update of a service appends a version to a list in this module, and the ledger (the control plane's replicated state) refers to it by index.
 
 use super::apply::is_service_ready;
 use crate::ledger::{Command, ContainerCommand, Ledger, ServiceRecord};
@@ -105,8 +104,11 @@ pub(in crate::world) struct Version {
 /// The model of a container's spontaneous failures.
 #[derive(Clone, Debug)]
 pub(in crate::world) struct FailureModel {
+    /// The distribution of the time until a container fails.
     pub after: Sampler,
+    /// The way in which it fails.
     pub how: Failure,
+    /// The maximum number of failures.
     pub times: u32,
 }
 
@@ -140,7 +142,9 @@ pub(in crate::world) struct Services {
     pub container_info: Vec<ContainerInfo>,
     /// The metrics, indexed by service.
     pub metrics: Vec<ServiceMetrics>,
+    /// The number of times that a container was taken away from a lost node.
     pub displaced: u64,
+    /// The number of times that a container was evicted from a draining node.
     pub evicted: u64,
     /// The time at which each dead node was declared dead.
     pub declared_dead_at: BTreeMap<NodeId, Time>,
@@ -352,8 +356,10 @@ impl World {
                 Some(nodes) => nodes.len() as u16,
                 None => setup.spec.replicas,
             },
-            stays: eviction::eviction_delay(&setup.spec) != EvictionDelay::default(),
-            everywhere: setup.is_daemon(),
+            // Whether containers stay bound to a dead node until they are evicted.
+stays: eviction::eviction_delay(&setup.spec) != EvictionDelay::default(),
+            // Daemons may also be placed on draining nodes.
+everywhere: setup.is_daemon(),
             ..ServiceRecord::default()
         };
         let records = (0..).zip(&self.setup.services).map(record).collect();
@@ -420,7 +426,7 @@ impl World {
         input: &Input,
         sink: &mut AnySink<'_>,
     ) -> bool {
-        let order = self.services.last_request_number + 1;
+        let request_number = self.services.last_request_number + 1;
         let change = match input {
             Input::Update(Rollout { service, image, fails }) => {
                 let Ok(service) = self.setup.service_by_name(service) else { return true };
@@ -429,22 +435,23 @@ impl World {
                 };
                 let versions = &mut self.services.versions[service.index()];
                 versions.push(version);
-                ContainerCommand::Update { service, version: (versions.len() - 1) as u16, order }
+                ContainerCommand::Update { service, version: (versions.len() - 1) as u16, order: request_number }
             }
             Input::Scale { service, replicas } => {
                 let Ok(service) = self.setup.service_by_name(service) else { return true };
-                ContainerCommand::Scale { service, replicas: *replicas, order }
+                ContainerCommand::Scale { service, replicas: *replicas, order: request_number }
             }
             Input::Drain(name) | Input::Uncordon(name) => {
                 let Ok(node) = self.workers.node_by_name(name) else { return true };
-                ContainerCommand::Cordon { node, drain: matches!(input, Input::Drain(_)), order }
+                ContainerCommand::Cordon { node, drain: matches!(input, Input::Drain(_)), order: request_number }
             }
             Input::Down(_) | Input::Up(_) => {
-                ContainerCommand::Power { up: matches!(input, Input::Up(_)), order }
+                // Stop all containers, or start the services again.
+ContainerCommand::Power { up: matches!(input, Input::Up(_)), order: request_number }
             }
             _ => return false,
         };
-        self.services.last_request_number = order;
+        self.services.last_request_number = request_number;
         self.propose_for_input(Command::Container(change), None, sink);
         true
     }

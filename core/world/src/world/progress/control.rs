@@ -31,6 +31,7 @@ impl World {
         // Elections end only where a round trip with its writes is much shorter than the timeouts
         // (Raft, section 5.6).
         let is_slow = |replica: &Replica| {
+            // `held_effects` are the replica's outputs that wait for a disk write.
             let write_time = replica
                 .held_effects
                 .back()
@@ -46,8 +47,8 @@ impl World {
             round_trip.saturating_mul(3) > min_election_timeout.0 * 2
                 || replica.clock_rate != NOMINAL_CLOCK_RATE
         };
-        if plane.params.waits_for_all()
-            && !can_commit
+        // Primary-backup replication waits for all peers' acknowledgements instead of a majority's.
+if plane.params.waits_for_all() && !can_commit
             && any_replica(&|replica| !replica.is_healthy())
         {
             Some(Cause::NoPrimary)
@@ -61,7 +62,8 @@ impl World {
         } else if is_cut {
             Some(Cause::Partition)
         } else if self.stats.violation.is_some() || plane.protocol.mistake.is_some() {
-            Some(Cause::Unsafe)
+            // Safety has been violated, or the protocol runs with an injected bug (`mistake`).
+Some(Cause::Unsafe)
         } else {
             (any_replica(&is_slow) || self.setup.loss >= DISRUPTIVE_LOSS_RATE)
                 .then_some(Cause::TooSlow)
@@ -112,12 +114,12 @@ impl ControlPlane {
                 .as_ref()
                 .and_then(|replica| replica.process.as_ref());
             let Some(view) = process.map(|process| process.view()) else { return false };
-            let is_dead = |from, to| network.is_dead(Site::Control(from), Site::Control(to));
+            let is_link_dead = |from, to| network.is_dead(Site::Control(from), Site::Control(to));
             let writers = self.replicas_matching(&|id, replica| {
                 replica.is_healthy()
                     && !self.is_blocked_by_disk(replica)
-                    && !is_dead(leader, id)
-                    && !is_dead(id, leader)
+                    && !is_link_dead(leader, id)
+                    && !is_link_dead(id, leader)
             });
             let writers = writers.difference(recovering);
             writers.contains(leader)

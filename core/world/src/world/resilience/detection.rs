@@ -28,10 +28,12 @@ pub(super) type SuspicionCurve = [(Time, f32); 10];
 #[derive(Clone)]
 pub(in crate::world) struct Detection {
     pub detector: Detector,
+    /// The in-flight messages of a peer-to-peer membership protocol, such as SWIM.
     pub(super) datagrams: Datagrams,
+    /// Number of messages sent for failure detection.
     pub messages: u64,
     timer: TimerId,
-    /// Number of half periods that have elapsed.
+    /// Number of half periods of the detector that have elapsed. Its timer fires twice per period.
     half_periods: u64,
     /// Total time that nodes took part in detection, summed over nodes.
     total_node_time: Duration,
@@ -42,6 +44,7 @@ pub(in crate::world) struct Detection {
     false_alarms: u64,
     time_to_detect: Mean,
     time_to_suspect: Mean,
+    /// The time series of each plotted worker's suspicion level.
     trend: TrendBuilder,
     /// Recent suspicion curves of each worker, oldest first. They are used only for display.
     pub suspicion_curves: [VecDeque<SuspicionCurve>; PLOTTED_MAX],
@@ -128,13 +131,13 @@ impl Detection {
 
     fn record_suspicion_curve(&mut self, node: NodeId, dispatcher: &Dispatcher, now: Time) {
         if node.index() < PLOTTED_MAX
-            && let Some(silence) = self.current_suspicion_curve(node, dispatcher, now)
+            && let Some(curve) = self.current_suspicion_curve(node, dispatcher, now)
         {
-            let silences = &mut self.suspicion_curves[node.index()];
-            if silences.len() == MAX_SUSPICION_CURVES {
-                silences.pop_front();
+            let curves = &mut self.suspicion_curves[node.index()];
+            if curves.len() == MAX_SUSPICION_CURVES {
+                curves.pop_front();
             }
-            silences.push_back(silence);
+            curves.push_back(curve);
         }
     }
 

@@ -26,7 +26,9 @@ use switchyard_trace::trace::{AnySink, ResilienceEvent, Site};
 
 #[derive(Clone, Default)]
 pub(in crate::world) struct Healing {
+    /// The active rules, each with its index in the table of healing policies.
     rules: Vec<(u8, Box<dyn Healer>)>,
+    /// The timer for the earliest time at which a rule asked to be woken with `Signal::Due`.
     timer: Option<(Time, TimerId)>,
     /// Ejected workers. A worker appears once for each rule that ejected it.
     pub ejected: Vec<NodeId>,
@@ -61,10 +63,10 @@ impl Healing {
     }
 
     fn arm_timer(&mut self, timeline: &mut Timeline) {
-        let next = self.rules.iter().filter_map(|(_, rule)| rule.next()).min();
-        if self.timer.map(|(due, _)| due) != next {
+        let next_wake_up = self.rules.iter().filter_map(|(_, rule)| rule.next()).min();
+        if self.timer.map(|(due, _)| due) != next_wake_up {
             timeline.event_queue.cancel(self.timer.map_or(TimerId::NONE, |(_, id)| id));
-            self.timer = next.map(|at| (at, timeline.set_timer_at(at, Timer::Heal)));
+            self.timer = next_wake_up.map(|at| (at, timeline.set_timer_at(at, Timer::Heal)));
         }
     }
 }
@@ -100,7 +102,8 @@ impl World {
         let mut loads = Vec::new();
         if signal == Signal::Due {
             self.extensions.expect_resilience_mut().healing.timer = None;
-            loads.extend(
+            // Read the loads from the leader's dispatcher, which is also the one shown in views.
+loads.extend(
                 self.control_plane
                     .shown_dispatcher()
                     .nodes
@@ -140,7 +143,8 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some((node, took)) = self
+        // The ledger, the control plane's replicated state, records the task's worker.
+let Some((node, response_time)) = self
             .control_plane
             .ledger()
             .get(task)
@@ -149,14 +153,15 @@ impl World {
         else {
             return;
         };
+        // The balancer keeps separate state for each set of candidate hosts, and knows a host by its ID in that set.
         let (set, candidate) =
             self.control_plane.shown_dispatcher().routed.set_and_candidate(task, node);
         let state = self.extensions.expect_resilience_mut();
         let canary = self.tasks.flags.get(&task).is_some_and(|flags| flags.canary);
         if let Some(trial) = state.healing.canary.as_mut().filter(|_| canary) {
-            trial.balancer.for_set(set).finished(self.timeline.now, candidate, task, Some(took));
+            trial.balancer.for_set(set).finished(self.timeline.now, candidate, task, Some(response_time));
         }
-        self.signal_healers(Signal::Answer { node, ok, took, canary }, cause, sink);
+        self.signal_healers(Signal::Answer { node, ok, took: response_time, canary }, cause, sink);
     }
 
     pub(in crate::world) fn on_task_lost(
@@ -204,7 +209,8 @@ impl World {
             Remedy::Replace { .. } => metrics.replacements += 1,
             Remedy::Drain { .. } => metrics.drains += 1,
             Remedy::Promote { .. } => metrics.promotions += 1,
-            Remedy::Withheld { .. } => metrics.withheld += 1,
+            // The rule did not act, because its budget is spent.
+Remedy::Withheld { .. } => metrics.withheld += 1,
             Remedy::RollBack { .. } => {
                 metrics.rollbacks += 1;
                 *canary = None;
@@ -298,8 +304,7 @@ impl World {
         }
     }
 
-    /// Replaces `node` with a new worker that serves the same sources. The old worker stays if the
-    /// worker limit is reached or no name is free.
+    /// Replaces `node` with a new worker that serves the same workload sources. The old worker stays if the worker limit is reached or no name is free.
     fn replace(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let new_node = NodeId(self.workers.len() as u16);
         let add = Input::AddNode(self.workers.replacement_spec(node, &self.setup));

@@ -1,4 +1,4 @@
-//! Builds the view of services and containers.
+//! Builds the view (the snapshot for display) of services and containers, mostly from the ledger, the control plane's replicated state.
 
 use crate::ledger::{ContainerRecord, Ledger};
 use crate::view::{
@@ -21,6 +21,7 @@ impl World {
     }
 
     fn container_view(&self, id: ContainerId, record: &ContainerRecord) -> ContainerView {
+        // The worker's own state of the container.
         let hosted = record.node.and_then(|node| {
             let hosted = self.workers[node].agent.hosted.iter();
             hosted.clone().find(|hosted| hosted.id == id && hosted.attempt == record.attempt)
@@ -28,6 +29,7 @@ impl World {
         let is_waiting = |hosted: &&HostedContainer| {
             matches!(hosted.phase, Phase::Pulling | Phase::BackingOff | Phase::Terminating(_))
         };
+        // Views show the dispatcher of the serving leader, or else that of the first control node.
         let orchestrator = &self.control_plane.shown_dispatcher().orchestrator;
         ContainerView {
             id,
@@ -50,7 +52,8 @@ impl World {
                 .filter(|due| *due != Time::NEVER),
             failed_checks: hosted.map_or(0, |hosted| hosted.run.failed_checks()),
             stop: record.stop,
-            ruled_out: match record.status {
+            // The reasons why the container is pending, each with the number of nodes that it ruled out.
+ruled_out: match record.status {
                 ContainerStatus::Pending => {
                     orchestrator.unplaced.get(&id).cloned().unwrap_or_default()
                 }
@@ -67,6 +70,7 @@ impl Services {
     }
 
     pub fn views(&self, ledger: &Ledger, setup: &Setup) -> Vec<ServiceView> {
+        // The census groups the containers by service.
         let census = ContainerCensus::new(ledger.containers(), &setup.services);
         let count =
             |index: usize, predicate: fn(&ContainerRecord) -> bool| census.count(index, predicate);
@@ -84,7 +88,8 @@ impl Services {
                 id,
                 name: service_setup.spec.name.clone(),
                 kind: service_setup.spec.kind,
-                wave: service_setup.wave,
+                // The service's depth in the start-up order.
+wave: service_setup.wave,
                 image: self.image_name(id, record.version),
                 version: record.version,
                 desired: record.replicas,
@@ -96,7 +101,8 @@ impl Services {
                 updated: census.count(index, |container| container.version == record.version),
                 restarts: metrics.restarts,
                 time_to_ready: metrics.ready_at.map(Time::as_secs_f64),
-                opened: record.opened,
+                // Whether the dependencies have been met, so that the service could start.
+opened: record.opened,
                 gave_up: record.failed,
                 depends_on: service_setup.depends_on.iter().map(dependency).collect(),
             }

@@ -1,5 +1,4 @@
-//! The world's answers to predicates. They are queried after every event, so a view is built only
-//! when needed.
+//! The simulation state that predicates, such as breakpoint conditions, can query. They are evaluated after every event, so a view (a full snapshot) is built only when needed.
 
 use crate::expect::sampled_metric;
 use crate::ledger::Ledger;
@@ -20,6 +19,7 @@ impl Facts for World {
         self.timeline.next_seq.0
     }
 
+    /// Returns the number of tasks that wait at the leader's dispatcher: in the central queue, or parked because no node is eligible.
     fn queue(&self) -> u64 {
         (self.control_plane.shown_dispatcher().central_queue.len()
             + self.control_plane.shown_dispatcher().parked().count()) as u64
@@ -52,6 +52,7 @@ impl Facts for World {
 
     fn node(&self, name: &str, state: NodeState) -> Option<bool> {
         match self.workers.worker_named(name) {
+            // The ledger is the control plane's replicated record of nodes and tasks.
             Some((index, worker)) => worker.is_in_state(index, state, self.control_plane.ledger()),
             None => is_replica_in_state(self.control_plane.replica_named(name)?, state),
         }
@@ -105,7 +106,7 @@ impl Facts for World {
             "tally.completed" => Some(self.stats.counts.completed as f64),
             "tally.arrived" => Some(self.stats.counts.arrived as f64),
             "tally.rejected" => Some(self.stats.counts.rejected as f64),
-            // The released views have no field for these.
+            // Views have no fields for these, because adding any would break the public API.
             "tally.interrupted" => {
                 Some((self.stats.counts.preempted + self.stats.counts.slices_ended) as f64)
             }
@@ -136,7 +137,8 @@ impl World {
             ("requests", "latency") => {
                 self.extensions.request_latency(statistic, &self.setup, self.timeline.now)
             }
-            ("probe", "latency") => self
+            // The probe is a client that writes to the control plane at a fixed interval.
+("probe", "latency") => self
                 .control_plane
                 .replicated
                 .as_ref()

@@ -85,6 +85,7 @@ impl<'a> RegionMap<'a> {
         self.regions.iter().all(|region| region.location.is_some())
     }
 
+    /// Draws the map, with arrows for the load balancer's `recent` choices of a worker.
     pub fn draw(&self, svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: Area) {
         let inner = draw_card_background(svg, area);
         let points =
@@ -131,7 +132,7 @@ impl<'a> RegionMap<'a> {
                     let lines = [share]
                         .into_iter()
                         .chain(latency)
-                        .map(|it| (TextStyle::new(12.0, colour).bold(), it));
+                        .map(|line| (TextStyle::new(12.0, colour).bold(), line));
                     labels.push(LabelRequest {
                         anchor: midpoint,
                         gap: 9.0,
@@ -158,8 +159,8 @@ impl<'a> RegionMap<'a> {
             region.draw(svg, canvas.frame, points[index], radius, self.share(recent, index, index));
         }
 
-        let regions = labels.iter().filter(|it| it.region.is_some());
-        let links = labels.iter().filter(|it| it.region.is_none());
+        let regions = labels.iter().filter(|label| label.region.is_some());
+        let links = labels.iter().filter(|label| label.region.is_none());
         regions.chain(links).for_each(|request| {
             draw_label_near_anchor(svg, area.inset(3.0, 3.0), request, &mut occupied)
         });
@@ -170,7 +171,7 @@ impl<'a> RegionMap<'a> {
         let classes = &self.regions[from].classes;
         let workers = &self.regions[to].workers;
         let routed = recent.count(|pick| {
-            classes.contains(&pick.class) && workers.iter().any(|it| it.id == pick.node)
+            classes.contains(&pick.class) && workers.iter().any(|worker| worker.id == pick.node)
         });
         routed as f64 / recent.count(|pick| classes.contains(&pick.class)).max(1) as f64
     }
@@ -183,7 +184,7 @@ impl<'a> RegionMap<'a> {
     ) -> Vec<(TextStyle, String)> {
         let region = &self.regions[index];
         let local_share = self.share(recent, index, index);
-        let up = region
+        let available_workers = region
             .workers
             .iter()
             .filter(|worker| unavailable_reason(canvas.frame, worker).is_none())
@@ -203,11 +204,11 @@ impl<'a> RegionMap<'a> {
         if !region.workers.is_empty() {
             let style = TextStyle::new(
                 11.0,
-                if up < region.workers.len() { Colour::Bad } else { Colour::Soft },
+                if available_workers < region.workers.len() { Colour::Bad } else { Colour::Soft },
             );
             lines.push((
                 style,
-                canvas.fill(Text::BalanceUp, &[&up.to_string(), &region.workers.len().to_string()]),
+                canvas.fill(Text::BalanceUp, &[&available_workers.to_string(), &region.workers.len().to_string()]),
             ));
         }
         lines
@@ -222,11 +223,11 @@ impl<'a> RegionMap<'a> {
             let (min, max) = locations
                 .iter()
                 .map(coordinate)
-                .fold((180.0, -180.0), |(a, b), it| (it.min(a), it.max(b)));
+                .fold((180.0, -180.0), |(a, b), degrees| (degrees.min(a), degrees.max(b)));
             ((min + max) / 2.0, (max - min).max(1.0))
         };
-        let (longitude, longitude_span) = range(|it| it.0);
-        let (latitude, latitude_span) = range(|it| it.1);
+        let (longitude, longitude_span) = range(|location| location.0);
+        let (latitude, latitude_span) = range(|location| location.1);
         let scale =
             ((area.width - 90.0) / longitude_span).min((area.height * 0.9 - 40.0) / latitude_span);
         let (x, y) = area.middle();
@@ -252,8 +253,8 @@ impl<'a> RegionMap<'a> {
         let first = if count == 2.0 && area.width > area.height { 0.5 } else { 0.75 };
         let angles = (0..self.regions.len()).map(|index| TAU * (first + index as f64 / count));
         angles
-            .map(|it| {
-                (x + area.width * 0.34 * libm::cos(it), y + area.height * 0.32 * libm::sin(it))
+            .map(|angle| {
+                (x + area.width * 0.34 * libm::cos(angle), y + area.height * 0.32 * libm::sin(angle))
             })
             .collect()
     }
@@ -376,7 +377,7 @@ fn draw_label_near_anchor(
         let Some(area) = sides
             .map(area_on_side)
             .into_iter()
-            .find(|area| !occupied.iter().any(|it| it.overlaps(*area)))
+            .find(|area| !occupied.iter().any(|other| other.overlaps(*area)))
         else {
             continue;
         };

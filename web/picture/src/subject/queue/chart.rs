@@ -1,5 +1,4 @@
-//! The Gantt chart of the processor, a row for each task or class below it, and the metrics next to
-//! them.
+//! The Gantt chart of the processor (the "strip"), a row for each task or task class below it, and the metrics next to them.
 
 use super::metrics::{self, Row};
 use super::model::{DRAWN_NODE, Model};
@@ -37,18 +36,18 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
         if area.height < 200.0 { area.inset(10.0, 7.0) } else { inner },
     );
     let (title, rows) = metrics::metric_rows(model);
+    // The workload is either a few explicitly listed tasks, or a stream of generated ones.
     let slots = model.listed.map_or(rows.len(), |listed| listed.count).max(1);
-    // If there are several processors, the Gantt chart has a row per processor instead of a row per
-    // level.
+    // If there are several processors, the Gantt chart has a row per processor instead of a row per level of a multilevel queue.
     let has_one_processor =
         model.frame.worker(DRAWN_NODE).is_some_and(|worker| worker.capacity[0] <= 1.0);
     let levels = if has_one_processor { model.level_rows(canvas.area.height) } else { 1 };
-    let spare = inner.height - AXIS_HEIGHT - ROW_HEIGHT_MIN * slots as f64;
-    let has_rows = spare >= (ROW_HEIGHT_MIN * levels as f64).max(20.0);
+    let spare_height = inner.height - AXIS_HEIGHT - ROW_HEIGHT_MIN * slots as f64;
+    let has_rows = spare_height >= (ROW_HEIGHT_MIN * levels as f64).max(20.0);
     // A feedback queue has a row for each level, so that demotions and boosts are visible.
     let preferred_height = (0.16 * inner.height).clamp(20.0, 46.0).max(18.0 * levels as f64);
     let strip_height =
-        if has_rows { spare.min(preferred_height) } else { inner.height - AXIS_HEIGHT + 4.0 };
+        if has_rows { spare_height.min(preferred_height) } else { inner.height - AXIS_HEIGHT + 4.0 };
     let names_width = rows
         .iter()
         .map(|row| text_width(heading_style(), &row.name) + 10.0)
@@ -141,21 +140,21 @@ fn draw_rows(
 
 /// Draws the run's headline metric and returns the remaining area.
 fn draw_metric(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) -> Area {
-    let score = metrics::run_metric(model);
-    let colour = if score.is_bad { Colour::Bad } else { Colour::Text };
+    let metric = metrics::run_metric(model);
+    let colour = if metric.is_bad { Colour::Bad } else { Colour::Text };
     if canvas.is_narrow() || area.width < 800.0 && area.height >= 150.0 {
         let (rest, line) = area.split_top(area.height - 22.0, 4.0);
         keyed_group(svg, "figure", (0.0, 0.0), |svg| {
-            draw_metric_line(svg, line, colour, [score.name, &score.value])
+            draw_metric_line(svg, line, colour, [metric.name, &metric.value])
         });
         return rest;
     }
     let (rest, side) = area.split_left(area.width - 204.0, 24.0);
     svg.line([side.x - 12.0, side.y, side.x - 12.0, side.bottom()], Style::line(Colour::Line, 1.0));
-    let note = if side.height >= 76.0 { score.note.as_str() } else { "" };
+    let note = if side.height >= 76.0 { metric.note.as_str() } else { "" };
     let side = side.inset(0.0, ((side.height - 76.0) / 2.0).max(0.0));
     keyed_group(svg, "figure", (0.0, 0.0), |svg| {
-        draw_headline_metric(svg, side, colour, [score.name, &score.value, note])
+        draw_headline_metric(svg, side, colour, [metric.name, &metric.value, note])
     });
     rest
 }
@@ -229,9 +228,11 @@ fn draw_gantt_chart(svg: &mut SvgBuilder, model: &Model, scale: Scale, levels: u
     let strip = scale.area;
     let recent = &model.recent_bars;
     let mut bars = BarRenderer::default();
+    // A bar is a stretch of time in which a task either ran or did I/O.
     let runs = || recent.bars.iter().filter(|bar| bar.stretch == TaskPhase::Run);
     let levels = Some(levels)
         .filter(|levels| *levels > 1 && strip.height >= ROW_HEIGHT_MIN * *levels as f64);
+    // A lane is a row of the strip: a queue level, or else a processor.
     let lane =
         |bar: &Span| levels.map_or(bar.lane.into(), |levels| model.level_of(bar).min(levels - 1));
     let lanes = levels.unwrap_or_else(|| runs().map(|bar| lane(bar) + 1).max().unwrap_or(1).min(8));
@@ -285,7 +286,7 @@ fn draw_history(svg: &mut SvgBuilder, model: &Model, row: &Row, scale: Scale) {
         row.task.map_or(class == row.class, |detail| detail.task.id == task)
     };
     let colour = model.colour(row.task.map_or(TaskId(0), |detail| detail.task.id), row.class);
-    let lane =
+    let bar_area =
         scale.area.inset(0.0, (0.18 * scale.area.height).max((scale.area.height - 26.0) / 2.0));
     let end = |detail: &TaskDetail| detail.completed.unwrap_or(model.recent_bars.now);
     let is_visible =
@@ -297,30 +298,30 @@ fn draw_history(svg: &mut SvgBuilder, model: &Model, row: &Row, scale: Scale) {
             .filter(|detail| belongs_to_row(detail.task.id, detail.task.class))
             .filter(is_visible)
     };
-    let y = lane.middle().1;
+    let y = bar_area.middle().1;
     let mut waits = String::new();
-    let mut reached = Time::ZERO;
+    let mut drawn_until = Time::ZERO;
     for detail in tasks() {
         let [from, to] =
-            [detail.task.arrival, end(detail)].map(|at| svg_number(scale.x(at.max(reached))));
+            [detail.task.arrival, end(detail)].map(|at| svg_number(scale.x(at.max(drawn_until))));
         let _ = write!(waits, "M{from} {}H{to}", svg_number(y));
-        reached = reached.max(end(detail));
+        drawn_until = drawn_until.max(end(detail));
     }
     svg.path(&waits, Style::line(colour, 1.5).dash("1.5 3"));
     let mut bars = BarRenderer::default();
     for bar in model.recent_bars.bars.iter().filter(|bar| belongs_to_row(bar.task, bar.class)) {
-        let Some(area) = model.recent_bars.area(scale, bar, lane) else { continue };
+        let Some(area) = model.recent_bars.area(scale, bar, bar_area) else { continue };
         match bar.stretch {
             TaskPhase::Run => bars.add(svg, area, Style::fill(colour)),
             TaskPhase::Io => bars.add(
                 svg,
-                area.inset(0.0, (lane.height - 4.0) / 2.0),
+                area.inset(0.0, (bar_area.height - 4.0) / 2.0),
                 Style::fill(Colour::Strong),
             ),
         }
     }
     bars.finish(svg);
-    let is_sparse = (tasks().count() as f64) < lane.width / 24.0 || model.has_deadlines();
+    let is_sparse = (tasks().count() as f64) < bar_area.width / 24.0 || model.has_deadlines();
     for detail in tasks() {
         if is_sparse && detail.task.arrival >= scale.span.0 {
             svg.circle(
@@ -330,11 +331,11 @@ fn draw_history(svg: &mut SvgBuilder, model: &Model, row: &Row, scale: Scale) {
                 Style::fill(Colour::Panel).with_outline(colour, 1.5),
             );
         }
-        draw_deadline(svg, detail, end(detail), Scale { area: lane, ..scale });
+        draw_deadline(svg, detail, end(detail), Scale { area: bar_area, ..scale });
     }
     if let Some(detail) = row.task {
-        draw_estimate(svg, detail, Scale { area: lane, ..scale });
-        draw_completion(svg, model, detail, Scale { area: lane, ..scale });
+        draw_estimate(svg, detail, Scale { area: bar_area, ..scale });
+        draw_completion(svg, model, detail, Scale { area: bar_area, ..scale });
     }
 }
 
@@ -368,8 +369,8 @@ fn draw_completion(svg: &mut SvgBuilder, model: &Model, detail: &TaskDetail, sca
 /// `end`.
 fn draw_deadline(svg: &mut SvgBuilder, detail: &TaskDetail, end: Time, scale: Scale) {
     let due = detail.task.deadline;
-    let lane = scale.area;
-    let (x, y) = (scale.x(due), lane.y - 2.0);
+    let bar_area = scale.area;
+    let (x, y) = (scale.x(due), bar_area.y - 2.0);
     if due < scale.span.0 || due > scale.span.1 {
         return;
     }

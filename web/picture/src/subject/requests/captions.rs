@@ -1,4 +1,4 @@
-//! The caption and the description of the pipelines.
+//! The caption and the text description of the request diagram on the stage (the page's main picture). The diagram has a tier for each depth of the call chain, in which attempts pass client-side guards (such as circuit breakers) and admission control on their way to a server.
 
 use super::charts::alarm_state;
 use super::model::{
@@ -42,7 +42,8 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
         };
     };
     let context = CaptionContext { frame, lang, model: &model, tier, metrics };
-    if frame.view.over {
+    let has_run_ended = frame.view.over;
+if has_run_ended {
         return context.result_caption();
     }
     let candidates = [
@@ -116,6 +117,7 @@ impl CaptionContext<'_> {
 
     fn breaker_caption(&self) -> Option<StageCaption> {
         let tiers = self.model.tiers.iter();
+        // A gauge is the displayed state of a tier's retry, guard or admission policies.
         let mut readings = tiers.flat_map(|tier| {
             tier.gauges[GUARD_GAUGE].readings.iter().map(move |reading| (tier, reading))
         });

@@ -1,5 +1,4 @@
-//! The charts below the request pipelines: goodput over time with the faults, and next to it the
-//! alarms, the latencies or the queue length.
+//! The charts below the diagram of requests flowing from clients to servers: goodput over time with the faults, and next to it the alarms, the latencies or the queue length.
 
 use super::model::Model;
 use crate::chart::Scale;
@@ -27,7 +26,7 @@ const ANSWERS_MAX: usize = 700;
 /// The maximum number of recent faults that are marked in the chart.
 const FAULTS_MAX: usize = 24;
 
-// Indices into `Trend::lines`.
+// Indices into `Trend::lines`, the clients' time series, whose buckets last `Trend::width`.
 const REQUESTED_LINE: usize = 0;
 const SENT_LINE: usize = 1;
 const ANSWERED_LINE: usize = 3;
@@ -48,6 +47,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let (first, second) =
         area.split_left(area.width * if has_second_chart(canvas) { 0.64 } else { 1.0 }, GAP);
     let chart_area = if area.height < 140.0 { first } else { draw_card_background(svg, first) };
+    // A tier holds the clients at one depth of the call chain. The first is the outermost.
     let Some(tier) = model.tiers.first() else { return };
     // Hedging targets tail latency, so show the latencies instead of the goodput.
     if tier.hedge.is_some() && !has_second_chart(canvas) {
@@ -93,6 +93,7 @@ fn draw_goodput(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     };
     let [requested, sent, answered] =
         [REQUESTED_LINE, SENT_LINE, ANSWERED_LINE].map(|line| rate(trend, line));
+    // The baseline is the run before the user changed a setting.
     let baseline = canvas.baseline_series(span.1, |frame| {
         frame
             .view
@@ -218,7 +219,8 @@ fn draw_latencies(
 }
 
 pub fn alarm_state(alarm: &AlarmView) -> (Text, Colour) {
-    match (alarm.firing, alarm.holds) {
+    let is_condition_true = alarm.holds;
+match (alarm.firing, is_condition_true) {
         (true, _) => (Text::AlarmFiring, Colour::Bad),
         (false, true) => (Text::AlarmPending, Colour::Term3),
         (false, false) => (Text::AlarmQuiet, Colour::Soft),

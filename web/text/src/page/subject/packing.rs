@@ -1,4 +1,4 @@
-//! The picture `packing`.
+//! English and Chinese strings for the diagram of how tasks are packed onto nodes.
 
 texts! {
     PackingProcessors: "Processors", "处理器";
@@ -68,7 +68,8 @@ texts! {
     PackingPreemptedForTenant: "{0} was preempted on {1}, so that another tenant gets its share.", "{1} 上的 {0} 被抢占，把份额让给另一个租户。";
     PackingNode: "{0}: {1} of {2} processors are free.", "{0}：{2} 个处理器中有 {1} 个空闲。";
     PackingRow: "{0}, {1}: {2}.", "{0}，{1}：{2}。";
-    PackingKnobGangs: "Admission of gangs", "成组作业的准入方式";
+    // Labels and choices of the knob, the control for the scenario's adjustable parameter.
+PackingKnobGangs: "Admission of gangs", "成组作业的准入方式";
     PackingOneByOne: "One by one", "逐个占位";
     PackingStrict: "All or none, in order", "整组准入，严格按序";
     PackingSkip: "All or none, any may pass", "整组准入，允许插队";

@@ -1,4 +1,4 @@
-//! The picture `ring`.
+//! English and Chinese strings for the hash ring diagram, which shows the nodes that own keys or shards.
 
 texts! {
     // The drawing.
@@ -48,7 +48,7 @@ texts! {
     RingEndData: "{0} % of the data was copied. Shards lost: {1}. Failed reads: {2}.", "共复制了 {0}% 的数据；丢失分片 {1} 个，读取失败 {2} 次。";
     RingOwns: "{0} owns {1} {2}; before, {3}.", "{0} 拥有 {1} 个{2}，此前为 {3} 个。";
 
-    // The knob.
+    // The knob: the control for the scenario's adjustable parameter.
     RingKnobMethod: "Where a key goes", "键的分配方法";
     RingKnobPartitioner: "Where a shard goes", "分片的分配方法";
     RingKnobReplicas: "Replicas of each shard", "每个分片的副本数";
