@@ -4,8 +4,8 @@
 //!
 //! The bare loop draws the same numbers from the same generators and records the same metrics with
 //! the same collectors (response, wait, turnaround and slowdown with percentiles, and the numbers
-//! of waiting and running tasks over time). `World` adds clients, the network, the task ledger,
-//! policies, placement and failure handling. The trace keeps as many events as a session does. The
+//! of waiting and running tasks over time). `World` adds clients, the network, the task records,
+//! policies, placement and failure handling. The trace keeps as many events as an interactive run does. The
 //! ratios carry over to other machines, but the absolute times do not.
 //!
 //! Natively: `cargo bench -p switchyard`. In Chromium: `cargo xtask bench`, which runs both.
@@ -47,27 +47,29 @@ fn run_baseline(servers: u64) -> f64 {
     let mean = |secs: f64| Distribution::Exponential {
         mean: Duration::from_secs_f64(secs).expect("a mean is a length of time"),
     };
-    let gap = Sampler::new(&mean(1.0 / (0.8 * servers as f64))).expect("a mean is above 0");
+    let interarrival = Sampler::new(&mean(1.0 / (0.8 * servers as f64))).expect("a mean is above 0");
     let service = Sampler::new(&mean(1.0)).expect("a mean is above 0");
-    let mut gaps = Rng::stream(1, "arrivals");
-    let mut services = Rng::stream(1, "service");
+    let mut arrival_rng = Rng::stream(1, "arrivals");
+    let mut service_rng = Rng::stream(1, "service");
+    // An event has its time, a sequence number, and the customer who is done (`None` for an arrival).
     let mut heap: BinaryHeap<Reverse<(u64, u64, Option<Customer>)>> = BinaryHeap::new();
     let mut waiting: VecDeque<(u64, u64)> = VecDeque::new();
     let mut sequence = 0;
     let mut idle = servers;
     let mut remaining = TASKS;
     let mut stats = ClassStats::default();
+    // The numbers of waiting and running tasks over time.
     let mut flow = TaskFlow::default();
-    heap.push(Reverse((gap.sample(&mut gaps).0, sequence, None)));
+    heap.push(Reverse((interarrival.sample(&mut arrival_rng).0, sequence, None)));
     while let Some(Reverse((now, _, done))) = heap.pop() {
         match done {
             None => {
                 remaining -= 1;
                 flow.wait(Time(now));
-                waiting.push_back((now, service.sample(&mut services).0));
+                waiting.push_back((now, service.sample(&mut service_rng).0));
                 if remaining > 0 {
                     sequence += 1;
-                    heap.push(Reverse((now + gap.sample(&mut gaps).0, sequence, None)));
+                    heap.push(Reverse((now + interarrival.sample(&mut arrival_rng).0, sequence, None)));
                 }
             }
             Some(Customer { arrived, started }) => {
@@ -158,6 +160,7 @@ fn bare_timers() -> u64 {
 fn event_queue_timers() -> u64 {
     let mut rng = Rng::stream(1, "timers");
     let mut pending = EventQueue::default();
+    // The rank orders events that are due at the same time.
     let set = |pending: &mut EventQueue<u32>, at, timer| {
         pending.set_timer(Time(at), EventRank::Timer, timer)
     };

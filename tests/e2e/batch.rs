@@ -1,5 +1,4 @@
-//! Tests of the batch view: the stages of jobs, the shares of queues, and a race between batch
-//! scheduler settings.
+//! Tests of the batch view: the stages of jobs, the shares of queues, and a race (a side-by-side comparison) between batch scheduler settings.
 
 use crate::harness::with_page;
 use crate::resilience::{expect_accessible, open_at_second};
@@ -24,6 +23,7 @@ async fn jobs_show_their_stages_and_a_race_frees_two_gangs() -> Result<()> {
             &["12 tasks are unfinished, stuck since 0:18.025", "(deadlock)"],
         )
         .await?;
+        // The key V starts the race, which shows each setting in a lane.
         page.type_text("v").await?;
         page.expect_text("lane-1-name", &["gangs: backfill"]).await?;
         page.expect_text("race-verdict", &["B", "Most jobs done: 3, against 1"]).await?;

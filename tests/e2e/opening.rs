@@ -140,15 +140,15 @@ async fn page_layout_is_painted_without_the_wasm_module() -> Result<()> {
             })
             .await?;
         ensure!(error_text.contains("Switchyard could not start"), "the page says {error_text:?}");
-        let frame = page
+        let layout = page
             .wait_for("paint", async || {
                 page.evaluate::<Option<PageLayout>>(MEASURE_LAYOUT, Vec::new()).await
             })
             .await?;
-        ensure!(frame.top.width > 1_000.0 && frame.top.y == 0.0, "{frame:?}");
-        ensure!(frame.stage.height > 300.0 && frame.lead.height > 60.0, "{frame:?}");
-        let bottom = frame.transport.y + frame.transport.height;
-        ensure!(frame.transport.height > 40.0 && (bottom - 900.0).abs() < 1.0, "{frame:?}");
+        ensure!(layout.top.width > 1_000.0 && layout.top.y == 0.0, "{layout:?}");
+        ensure!(layout.stage.height > 300.0 && layout.lead.height > 60.0, "{layout:?}");
+        let bottom = layout.transport.y + layout.transport.height;
+        ensure!(layout.transport.height > 40.0 && (bottom - 900.0).abs() < 1.0, "{layout:?}");
         // The only console errors allowed are about the missing wasm module.
         let console_errors = page.console_problems().await?;
         let expected = |message: &&String| {
@@ -162,7 +162,7 @@ async fn page_layout_is_painted_without_the_wasm_module() -> Result<()> {
         page.devtools_command("Network.setBlockedURLs", json!({ "urls": [] })).await?;
         page.open("").await?;
         let later: PageLayout = page.evaluate(MEASURE_LAYOUT, Vec::new()).await?;
-        ensure!(frame == later, "the program moves the frame: {frame:?} becomes {later:?}");
+        ensure!(layout == later, "the program moves the frame: {layout:?} becomes {later:?}");
         Ok(())
     })
     .await

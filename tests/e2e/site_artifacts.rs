@@ -50,7 +50,7 @@ async fn no_style_sheet_has_nested_rules() -> Result<()> {
 }
 
 #[test]
-fn the_site_and_the_module_have_the_licences_of_their_dependencies() -> Result<()> {
+fn the_site_and_the_es_module_have_the_licences_of_their_dependencies() -> Result<()> {
     let dist = site::dist_dir(&workspace_root()?);
     ensure!(fs::read_to_string(dist.join(THIRD_PARTY_FILE))?.contains("\nyew v"));
     ensure!(fs::read_to_string(dist.join("module").join(THIRD_PARTY_FILE))?.contains("\nrhai v"));

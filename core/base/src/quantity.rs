@@ -60,6 +60,7 @@ pub fn schema(generator: &mut schemars::SchemaGenerator) -> schemars::Schema {
 }
 
 struct Visitor {
+    /// A description of the accepted input, in English and Chinese.
     expected: Phrase,
     parse: fn(&str) -> Option<f64>,
 }

@@ -1,4 +1,4 @@
-//! Resources and their amounts.
+//! Kubernetes resources and their amounts.
 //!
 //! The scheduler's filters for host ports and volume zones are modelled as synthetic resources:
 //! every node has each port, and nodes that can reach a volume have an effectively unlimited amount

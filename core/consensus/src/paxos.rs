@@ -75,7 +75,7 @@ pub enum Write<C, S> {
 pub struct Paxos<C, S> {
     group: ReplicaGroup,
     params: Params,
-    /// Whether the deliberate bug `any_value` is enabled.
+    /// Whether the deliberate bug (mistake) `any_value` is enabled, with which a proposer adopts any accepted value, whatever its ballot.
     adopts_any: bool,
     /// The log of chosen values. Invariant: every entry is applied.
     chosen: LogExecutor<C, S>,
@@ -89,6 +89,7 @@ pub struct Paxos<C, S> {
     /// The last log index that the lock holder has assigned to an entry.
     last_assigned: Index,
     backoff: Backoff,
+    /// The actions that wait for the commit index to advance.
     commit_waiters: CommitWaiters,
 }
 
@@ -100,6 +101,7 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
     type Storage = Storage<C, S>;
     type Write = Write<C, S>;
     type Params = Params;
+    /// The reason for a decision, which is recorded for the trace.
     type Note = Why;
 
     fn start(boot: StartupConfig<Self>, out: &mut Outbox<Self>) -> Self {
@@ -115,7 +117,7 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
             decrees.insert(index, Decree::new(group, params.mistake, acceptor));
         }
         let stored_index = chosen.last_index();
-        let waiting = CommitWaiters::default();
+        let commit_waiters = CommitWaiters::default();
         Self {
             group,
             params,
@@ -127,7 +129,7 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
             queue: Vec::new(),
             last_assigned: stored_index,
             backoff: Backoff::default(),
-            commit_waiters: waiting,
+            commit_waiters,
         }
     }
 
@@ -137,6 +139,7 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
 
     fn on_message(&mut self, from: ReplicaId, message: Message<C, S>, out: &mut Outbox<Self>) {
         match message {
+            // Synod is Lamport's name for the protocol of a single decree.
             Message::Synod(decree, message) => self.on_synod(from, decree, message, out),
             Message::Alive { lock, last } => self.on_alive(from, lock, last, out),
             Message::Learn { last } => {
@@ -178,12 +181,12 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
         self.chosen.log().get(index)
     }
 
-    /// Skips the Log Matching check: the log holds only chosen values, whose agreement is checked
-    /// anyway.
+    /// Returns `false`, so that logs that share an entry are not checked for sharing all earlier ones (Log Matching). The log holds only chosen values, whose agreement is checked anyway.
     fn has_one_past(&self) -> bool {
         false
     }
 
+    /// Returns the invariant that this replica violates, if any: `PeriodOrder` if it has accepted a ballot above its promise.
     fn broken(&self) -> Option<Invariant> {
         let Acceptor { promised, accepted } = &self.decrees.get(&self.first_unchosen())?.acceptor;
         // `AcceptWithoutPromise` deliberately lets the accepted ballot exceed the promise. The run
@@ -215,6 +218,7 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
             .unwrap_or_default();
         let accepted = acceptor.accepted.map_or(Ballot::NONE, |(ballot, _)| ballot);
         Some(Details {
+            // The name of the replica's role.
             part: match self.role {
                 Role::Leader => "lock holder",
                 Role::Follower => "acceptor",
@@ -229,8 +233,7 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
         })
     }
 
-    /// Releases only `Accept` early. It follows the replies to a `Prepare`, which was sent only
-    /// after the proposer's ballot was durable.
+    /// Lets only `Accept` be sent before pending writes are durable. It follows the replies to a `Prepare`, which was sent only after the proposer's ballot was durable.
     fn release_early(message: &mut Message<C, S>, _: &Storage<C, S>, _: Index) -> bool {
         matches!(message, Message::Synod(_, Synod::Accept { .. }))
     }

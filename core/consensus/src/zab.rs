@@ -65,6 +65,7 @@ struct Followers {
     synchronized: ReplicaSet,
     /// The followers that have answered since the last quorum check.
     heard: ReplicaSet,
+    /// The highest log index that each replica has acknowledged.
     acks: Acks,
 }
 
@@ -77,7 +78,9 @@ pub struct Zab<C, S> {
     accepted_epoch: Term,
     /// The last epoch whose history this replica has adopted.
     current_epoch: Term,
+    /// The log, with its commit index.
     history: LogExecutor<C, S>,
+    /// The ZooKeeper transaction ID (an epoch and a counter) of the last entry.
     last_zxid: Zxid,
     #[doc(hidden)]
     pub phase: Phase,
@@ -87,8 +90,7 @@ pub struct Zab<C, S> {
     /// The candidates that this replica has elected and that did not answer. Votes for them are
     /// ignored.
     unresponsive: ReplicaSet,
-    /// Whether, in this election, a new round without a better vote has already interrupted the
-    /// wait for `Timer::Settle`.
+    /// Whether, in this election, a new round without a better vote has already interrupted the wait for `Timer::Settle`, which makes a vote final.
     was_interrupted: bool,
     followers: Followers,
     /// The highest epoch in a `FollowerInfo`.
@@ -96,8 +98,9 @@ pub struct Zab<C, S> {
     /// The sender, current epoch and history of the best `AckEpoch`, if its history is better than
     /// the leader's.
     best_history: Option<(ReplicaId, Term, History<C, S>)>,
-    /// The write of a new history that [`Mistake::AckBeforeDisk`] defers until the next write.
+    /// The write of a new history that the deliberate bug [`Mistake::AckBeforeDisk`] defers until the next write.
     deferred_write: Option<Write<C, S>>,
+    /// The actions that wait for the commit index to advance.
     commit_waiters: CommitWaiters,
 }
 
@@ -109,6 +112,7 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
     type Storage = Storage<C, S>;
     type Write = Write<C, S>;
     type Params = Params;
+    /// The reason for a decision, which is recorded for the trace.
     type Note = Why;
 
     fn start(boot: StartupConfig<Self>, out: &mut Outbox<Self>) -> Self {
@@ -148,6 +152,7 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
         match message {
             Message::Vote { round, vote } => self.on_vote(from, round, vote, out),
             Message::Leading if self.phase == Phase::Election => self.follow(from, out),
+            // The host has chosen the sender to lead, which skips the election.
             Message::Nominate => self.follow(from, out),
             Message::FollowerInfo { accepted_epoch } => {
                 self.on_follower_info(from, accepted_epoch, out)
@@ -213,6 +218,7 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
         self.history.log().get(index)
     }
 
+    /// Returns the invariant that this replica violates, if any: `PeriodOrder` if its epochs are out of order.
     fn broken(&self) -> Option<Invariant> {
         (![self.last_zxid.epoch, self.current_epoch, self.accepted_epoch].is_sorted())
             .then_some(Invariant::PeriodOrder)
@@ -235,6 +241,7 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
     fn details(&self) -> Option<Details> {
         let vote = (self.phase == Phase::Election).then(|| ("vote", self.election.vote.id.into()));
         Some(Details {
+            // The name of the replica's role or phase.
             part: match self.phase {
                 Phase::Election => "looking",
                 Phase::Discovery => "discovery",
@@ -255,9 +262,7 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
         })
     }
 
-    /// Releases a leader's messages early once its epoch is durable, so that they stay in order.
-    /// `Commit` waits, because it may safely arrive late. A follower's `Pong` is released too, and
-    /// then acknowledges only durable entries.
+    /// Releases a leader's messages early (before pending writes are durable) once its epoch is durable, so that they stay in order. `Commit` waits, because it may safely arrive late. A follower's `Pong` is released too, and then acknowledges only durable entries.
     fn release_early(message: &mut Message<C, S>, durable: &Storage<C, S>, applied: Index) -> bool {
         match message {
             Message::Leading => true,

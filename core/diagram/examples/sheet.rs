@@ -16,9 +16,10 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
         serde_json::json!({ "width": width.parse::<u32>()?, "theme": theme, "language": language });
     let options: Options = serde_json::from_value(options)?;
     let is_wanted = |name: &str| names.is_empty() || names.iter().any(|wanted| wanted == name);
-    for (_, judged) in samples::all().into_iter().filter(|(name, _)| is_wanted(name)) {
-        for view in judged.views() {
-            println!("{}", judged.draw(&Options { view, ..options.clone() }).svg);
+    for (_, sample) in samples::all().into_iter().filter(|(name, _)| is_wanted(name)) {
+        // A view is a kind of diagram: of operations or of messages.
+        for view in sample.views() {
+            println!("{}", sample.draw(&Options { view, ..options.clone() }).svg);
         }
     }
     if is_wanted("chances") {

@@ -8,15 +8,18 @@ use crate::{Caption, Drawing, Language, Options, Stop, Theme};
 const MARGIN: f64 = 16.0;
 /// The maximum number of lines in one paragraph.
 const LINES_MAX: usize = 12;
-/// The maximum number of a caption's reasons, and of its facts, that are drawn.
+/// The maximum number of a caption's reasons (questions with answers), and of its facts (general statements), that are drawn.
 const ITEMS_MAX: usize = 16;
 
 /// A picture without its frame.
 pub(crate) struct Picture {
     pub canvas: Canvas,
     pub height: f64,
+    /// The elements that the keyboard focus can move to.
     pub focus_stops: Vec<Stop>,
+    /// The start and end of the time range that is shown.
     pub window: (i64, i64),
+    /// The start and end of the whole time range.
     pub full_range: (i64, i64),
     /// The sentences of the legend.
     pub legend: Vec<String>,
@@ -42,6 +45,7 @@ impl Picture {
 
 /// Creates a canvas as wide as the picture inside the frame.
 pub(crate) fn new_canvas(options: &Options) -> Canvas {
+    // `Theme::Page` is for a picture that is embedded in a page.
     let margins = if options.theme == Theme::Page { 0.0 } else { 2.0 * MARGIN };
     Canvas::new(options.theme, width(options) - margins)
 }

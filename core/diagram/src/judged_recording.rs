@@ -1,4 +1,4 @@
-//! A recording with its verdict.
+//! A recording of a distributed run (its messages and its history of client operations) with the verdict of a consistency check.
 
 use crate::frame::{self, Picture};
 use crate::labels::{self, OperationLabels};
@@ -20,7 +20,9 @@ pub struct JudgedRecording {
     pub verdict: Option<Verdict>,
     /// The consistency model that was checked; `None` if the recording has no history.
     pub consistency: Option<Consistency>,
+    /// The exact model, which is a plain `Consistency` or an isolation level.
     criterion: Option<Criterion>,
+    /// Data derived from the history for drawing, such as its keys.
     index: HistoryIndex,
     /// The verdict used for captions and pictures. For linearizability, its order omits reads that
     /// are answered after the violation.
@@ -31,8 +33,7 @@ pub struct JudgedRecording {
 pub use self::JudgedRecording as Judged;
 
 impl JudgedRecording {
-    /// Checks the recording's history, if it has one. `consistency` overrides the model in
-    /// [`Recording::question`].
+    /// Checks the recording's history, if it has one. `consistency` overrides the model in [`Recording::question`], the check that the recording asks for.
     ///
     /// # Errors
     /// Returns an error if the model is not defined for some operation, located at the first such
@@ -74,16 +75,16 @@ impl JudgedRecording {
             };
         let verdict = criterion.judge(history, &ConsistencyCheck { work, ..question })?;
         let index = HistoryIndex::new(history, consistency, &verdict);
-        let explained = (consistency == Consistency::Linearizable)
+        let displayed_verdict = (consistency == Consistency::Linearizable)
             .then(|| operations::without_reads_after_violation(history, &verdict));
-        let explained = explained.or_else(|| Some(verdict.clone()));
+        let displayed_verdict = displayed_verdict.or_else(|| Some(verdict.clone()));
         Ok(Self {
             recording,
             verdict: Some(verdict),
             consistency: Some(consistency),
             criterion: Some(criterion),
             index,
-            displayed_verdict: explained,
+            displayed_verdict,
         })
     }
 
@@ -102,8 +103,8 @@ impl JudgedRecording {
     pub fn caption(&self, language: Language) -> Caption {
         // Diverged replicas alone decide eventual consistency, so the history's verdict is then
         // omitted.
-        let has_diverged =
-            self.recording.broken.is_some() && self.consistency == Some(Consistency::EVENTUAL);
+        let has_violation = self.recording.broken.is_some();
+        let has_diverged = has_violation && self.consistency == Some(Consistency::EVENTUAL);
         let history_caption =
             self.judged_history(language).zip(self.criterion).filter(|_| !has_diverged).map(
                 |(judged, criterion)| {
@@ -123,6 +124,7 @@ impl JudgedRecording {
     /// Returns the views that have something to show, the most informative first.
     pub fn views(&self) -> Vec<View> {
         let Recording { marks, messages, spans, broken: violation, .. } = &self.recording;
+        // The message view has a lane for each process, with its marks (labelled moments) and spans (labelled periods).
         let has_lanes = !(marks.is_empty() && messages.is_empty() && spans.is_empty());
         let views = [(View::Operations, !self.index.keys.is_empty()), (View::Messages, has_lanes)];
         let mut views: Vec<_> = views
@@ -161,6 +163,7 @@ impl JudgedRecording {
                 &translate!(language, "There are no operations.", "没有操作。"),
             ),
             (View::Messages, judged) => {
+                // Marks for the operations that the caption mentions.
                 let cited = judged
                     .map(|judged| judged.cited_marks(&self.recording.lanes))
                     .unwrap_or_default();
@@ -199,7 +202,8 @@ impl JudgedRecording {
                 (starts.chain(spans.iter().map(|span| span.from)).collect(), messages::PAGE_SIZE)
             }
         };
-        window::pages(starts, page_size, self.draw(options).whole)
+        let full_range = self.draw(options).whole;
+        window::pages(starts, page_size, full_range)
     }
 
     fn judged_history(&self, language: Language) -> Option<JudgedHistory<'_>> {

@@ -1,8 +1,6 @@
 //! Sequential specifications: how an object responds when operations are applied one at a time.
 //!
-//! A state is a [`Value`], such as a register's content, a queue's items, or whether a lock is
-//! held. [`Model::apply`] is the reference definition, and every optimisation in a search has to
-//! agree with it.
+//! A state is a [`Value`], such as a register's content, a queue's items, or whether a lock is held. [`Model::apply`] is the reference definition, and every optimisation in the search for a valid order of operations has to agree with it.
 
 use crate::{Access, Action, Operation, Value};
 use serde::Serialize;
@@ -42,7 +40,7 @@ impl Model {
         ("transactions", Self::Transactions),
     ];
 
-    /// Looks up a model by its name in this crate, Knossos, Elle or porcupine.
+    /// Looks up a model by its name in this crate, or in the checkers Knossos, Elle or porcupine.
     pub fn from_name(name: &str) -> Option<Self> {
         match &*name.replace('_', "-") {
             "cas-register" | "cas" | "etcd" => Some(Self::Register),

@@ -34,7 +34,7 @@ pub fn open_several(
     files: &[(&str, &str)],
     loader: FileLoader,
 ) -> Result<Imported, ScenarioError> {
-    let mut parts = Vec::<InputFile>::new();
+    let mut input_files = Vec::<InputFile>::new();
     let mut notes = Vec::new();
     let mut definitions = BTreeMap::new();
     for &(name, text) in files {
@@ -43,11 +43,12 @@ pub fn open_several(
         let explained = |error| import_text(format, name, &text, loader).err().unwrap_or(error);
         let documents = yaml::parse_documents(&text)
             .map_err(|error| prefix_error(name, &explained(error.into())))?;
+        // A YAML node's `mark` is its position in the text.
         for document in documents.iter().filter(|_| format == Format::Kubernetes) {
             let Some(key) = key(document) else { continue };
             let object = truncate_for_message(&format!("{} {}", key.kind, key.name));
-            if let Some((file, line)) = definitions.insert(key, (parts.len(), document.mark.line))
-                && let Some(earlier) = parts.get_mut(file)
+            if let Some((file, line)) = definitions.insert(key, (input_files.len(), document.mark.line))
+                && let Some(earlier) = input_files.get_mut(file)
             {
                 earlier.remove_document(line);
                 notes.push(message!(
@@ -58,18 +59,18 @@ pub fn open_several(
             }
         }
         let lines = text.lines().map(|line| format!("{line}\n")).collect();
-        parts.push(InputFile {
+        input_files.push(InputFile {
             name,
             lines,
             document_start_lines: documents.iter().map(|document| document.mark.line).collect(),
         });
     }
-    let joined: String = parts
+    let joined: String = input_files
         .iter()
-        .flat_map(|part| part.lines.iter().map(String::as_str).chain([DOCUMENT_END]))
+        .flat_map(|input_file| input_file.lines.iter().map(String::as_str).chain([DOCUMENT_END]))
         .collect();
     let imported = import_text(format, title, &joined, loader)
-        .map_err(|error| locate_error(title, &parts, error))?;
+        .map_err(|error| locate_error(title, &input_files, error))?;
     Ok(imported.with_notes(notes))
 }
 
@@ -97,24 +98,24 @@ impl InputFile<'_> {
 }
 
 /// Maps an error in the concatenated text to its file, line and document number.
-fn locate_error(title: &str, parts: &[InputFile], mut error: ScenarioError) -> ScenarioError {
-    for part in parts {
+fn locate_error(title: &str, input_files: &[InputFile], mut error: ScenarioError) -> ScenarioError {
+    for input_file in input_files {
         // The extra line is the document end marker.
-        let length = part.lines.len() as u32 + 1;
+        let length = input_file.lines.len() as u32 + 1;
         if error.line > length {
             error.line -= length;
         } else if error.line > 0 {
             if let Some(numbered) = error.path.strip_prefix(DOCUMENT) {
                 let path = numbered.trim_start_matches(|ch: char| ch == ' ' || ch.is_ascii_digit());
-                error.path = match part.document_start_lines.len() {
+                error.path = match input_file.document_start_lines.len() {
                     1 => path.trim_start_matches('.').to_owned(),
                     _ => format!(
                         "{DOCUMENT} {}{path}",
-                        part.document_start_lines.partition_point(|line| *line <= error.line)
+                        input_file.document_start_lines.partition_point(|line| *line <= error.line)
                     ),
                 };
             }
-            return prefix_error(part.name, &error);
+            return prefix_error(input_file.name, &error);
         }
     }
     prefix_error(title, &error)

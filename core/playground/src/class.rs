@@ -55,6 +55,7 @@ pub struct GradedClass {
     entries: Vec<ClassEntry>,
     /// The index of the first student who may be the same person, for each student.
     duplicate_groups: Vec<usize>,
+    /// The guesses that the teacher should check.
     notes: Vec<String>,
 }
 
@@ -208,7 +209,7 @@ impl GradedClass {
                 student,
             });
         }
-        // A puzzle has a handful of solutions, so its codes are equal in any class.
+        // A puzzle (an exercise with only a few choices) has a handful of solutions, so its codes are equal in any class.
         let codes: Vec<_> = entries
             .iter()
             .map(|entry| if is_puzzle_code(&entry.code) { "" } else { &entry.code })
@@ -297,11 +298,13 @@ fn verify_code(code: &str, custom: Option<&Assignment>) -> CodeVerdict {
         None if is_puzzle_code(code) => puzzle::verify(code).map(|_| ReplayMatch::Same),
         None => exercise::verify(code).map(|solved| solved.replayed),
     };
+    // `Same` means that the replay reproduced the run for which the code was issued.
     match replayed {
         Ok(ReplayMatch::Same) => CodeVerdict::Solved,
         Ok(_) => CodeVerdict::SolvedEarlier,
         Err(CodeError::Unknown(_)) => CodeVerdict::UnknownExercise,
         Err(CodeError::NoCode(_) | CodeError::Changed) => CodeVerdict::Damaged,
+        // A foul is a forbidden input. `OtherRun` means that the inputs now give a different run, which they do not solve.
         Err(CodeError::Foul(_) | CodeError::OtherRun | CodeError::Unsolved(_)) => {
             CodeVerdict::Unsolved
         }

@@ -1,4 +1,4 @@
-//! Exact rational numbers, for the inputs and the answers of a case.
+//! Exact rational numbers, for the JSON inputs and the answers of textbook exercises.
 
 use super::Problem;
 use super::json_input::JsonInput;

@@ -7,8 +7,7 @@
 //! scheduling cases run a simulation, and balancing cases use the same policy implementations as
 //! scenarios. File and terminal I/O is left to the command line.
 //!
-//! This crate must not depend on sessions or importers. Use it through the `switchyard` crate. Its
-//! own API has no compatibility guarantee.
+//! This crate must not depend on the crates for interactive sessions or for importing files. Use it through the `switchyard` crate. Its own API has no compatibility guarantee.
 
 mod answer;
 mod balance;
@@ -165,8 +164,7 @@ const OPTIONAL_KINDS: &[(&str, Solver)] = history::KINDS;
 #[cfg(not(feature = "history"))]
 const OPTIONAL_KINDS: &[(&str, Solver)] = &[];
 
-/// Returns the kinds of exercise that every build solves. The feature `history` supports further
-/// kinds about histories and stores.
+/// Returns the kinds of exercise that every build solves. The feature `history` supports further kinds, about histories of concurrent operations and about stores such as ZooKeeper.
 pub fn kinds() -> impl Iterator<Item = &'static str> {
     KINDS.iter().map(|(kind, _)| *kind)
 }
@@ -217,6 +215,7 @@ pub fn solve_with_notes(text: &str) -> (Answers, Vec<Note>) {
 
 impl Answers {
     fn add_document(&mut self, document: &Value, notes: &mut Vec<Note>) {
+        // Tracks which fields the solver reads, so that the others can be reported as unused.
         let reads = FieldReads::default();
         let document = JsonInput::document(document, &reads);
         match solver(&document).and_then(|solver| Ok((solver, document.list("cases")?))) {

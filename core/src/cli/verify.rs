@@ -1,4 +1,4 @@
-//! `switchyard verify-code`: replays a completion code or a run's link, and grades it.
+//! `switchyard verify-code`: replays a completion code (a student's encoded inputs for an exercise) or the link of a shared run, and grades it.
 
 use super::{list, output};
 use anyhow::{Context as _, Error, Result, anyhow, bail};
@@ -33,6 +33,7 @@ struct Report {
     student: Option<String>,
     goals: Vec<GoalResult>,
     inputs: Vec<Step>,
+    /// A remark for a code that an earlier version of the program issued.
     note: Option<&'static str>,
     /// The completion code earned by a link that solves the exercise.
     code: Option<String>,
@@ -40,7 +41,7 @@ struct Report {
 
 #[derive(Serialize)]
 struct GoalResult {
-    /// The kind of goal: `reach`, `never` or `end`.
+    /// The kind of goal: a condition to `reach`, one that must `never` hold, or one that must hold at the `end`.
     kind: &'static str,
     condition: String,
     met: bool,
@@ -68,8 +69,8 @@ pub fn verify(options: &Options) -> Result<ExitCode> {
 
 /// Replays a completion code. Returns an error if it does not solve its exercise.
 fn replay(code: &str, custom_exercise: Option<Assignment>) -> Result<Report> {
-    if custom_exercise.is_none()
-        && exercise::exercise_name_in_code(code).and_then(exercise::puzzle::solutions).is_some()
+    // A puzzle has so few choices that its solutions are listed, so it needs no replay.
+    if custom_exercise.is_none() && exercise::exercise_name_in_code(code).and_then(exercise::puzzle::solutions).is_some()
     {
         return Ok(Report {
             exercise: exercise::puzzle::verify(code)?.to_owned(),
@@ -120,8 +121,7 @@ pub fn read_assignment(source: &str) -> Result<Assignment> {
     let assignment = Assignment::parse(&text)
         .map_err(with_advice)
         .with_context(|| format!("the exercise {source:.60}"))?;
-    // Skip the notes for a coding exercise, whose scenario is incomplete without a student's
-    // script.
+    // Skip the warnings about the scenario for a coding exercise, whose scenario is incomplete without a student's script.
     if assignment.coding().is_none() {
         assignment.config().notes().iter().for_each(output::print_note);
     }
@@ -179,6 +179,7 @@ fn goal_results(exercise: &Exercise, grade: &Grade) -> Vec<GoalResult> {
         );
     }
     for (index, condition) in exercise.never.iter().enumerate() {
+        // `broken` holds the index of a violated `never` condition and the time of the violation.
         let violation = grade.broken.filter(|(violated_index, _)| *violated_index == index);
         let result = violation.map_or("holds".to_owned(), |(_, at)| format!("violated at {at}"));
         add("never", condition.text(), violation.is_none(), result);

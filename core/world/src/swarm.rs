@@ -95,6 +95,7 @@ fn draw_faults(faults: &Faults, seed: u64, controls: &[String], workers: &[Strin
             (
                 Input::CorruptDisk {
                     node: pick_one(controls, rng),
+                    // The entry's distance from the end of the log.
                     back: rng.below(CORRUPTION_WINDOW) as u32,
                 },
                 None,
@@ -105,6 +106,7 @@ fn draw_faults(faults: &Faults, seed: u64, controls: &[String], workers: &[Strin
         });
         builder
             .draw("timeout", rates.timeout, |rng| (Input::Timeout(pick_one(controls, rng)), None));
+        // A transfer of leadership.
         builder.draw("transfer", rates.transfer, |rng| {
             (Input::Transfer(pick_one(controls, rng)), None)
         });
@@ -120,6 +122,7 @@ fn draw_faults(faults: &Faults, seed: u64, controls: &[String], workers: &[Strin
             (Input::Impair(impair), Some(Input::Heal(All::All)))
         });
         builder.draw("membership", rates.membership, |rng| {
+            // Joint consensus, or one member at a time.
             let method =
                 if rng.below(2) == 0 { MembershipMethod::Joint } else { MembershipMethod::Single };
             let first = rng.below(controls.len() as u64) as usize;
@@ -194,9 +197,9 @@ impl FaultScriptBuilder<'_> {
             }
             let (injection, recovery) = fault(&mut rng);
             self.steps.push(Step { at, input: injection });
-            let length = exponential(&mut rng) * self.faults.length.0 as f64 / 1e6;
+            let fault_seconds = exponential(&mut rng) * self.faults.length.0 as f64 / 1e6;
             if let Some(input) = recovery {
-                let at = (at + seconds(length)).min(self.faults.until);
+                let at = (at + seconds(fault_seconds)).min(self.faults.until);
                 self.steps.push(Step { at, input });
             }
         }

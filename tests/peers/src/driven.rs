@@ -1,8 +1,8 @@
-//! Configures each Switchyard protocol and elects its leader without a clock.
+//! Configures each of Switchyard's consensus protocols for benchmarks, and elects its leader without a clock.
 
 use crate::{Command, SwitchyardCluster};
 use switchyard_consensus::{
-    Common, Protocol, Request, multi_paxos, paxos, primary_backup, raft, vr, zab,
+    CommonParams, Protocol, Request, multi_paxos, paxos, primary_backup, raft, vr, zab,
 };
 
 /// A protocol that [`SwitchyardCluster`] can drive.
@@ -19,8 +19,9 @@ pub trait DrivableProtocol: Protocol<Command = Command, Snapshot = (), Storage: 
     }
 }
 
-fn common() -> Common {
-    Common { snapshot_entries: 0, ..Common::default() }
+/// Returns the parameters that several protocols share, with snapshots disabled.
+fn common() -> CommonParams {
+CommonParams { snapshot_entries: 0, ..CommonParams::default() }
 }
 
 impl DrivableProtocol for raft::Raft<Command, ()> {
@@ -73,14 +74,15 @@ impl DrivableProtocol for primary_backup::PrimaryBackup<Command, ()> {
     /// alone, and the next view adds the others as backups.
     fn elect(cluster: &mut SwitchyardCluster<Self>, replica: usize) {
         use primary_backup::Timer::{Lease, Ping, Silent, Tick};
-        let service = cluster.size() - 1;
-        let others = || (0..service).filter(|other| *other != replica);
+        let view_service = cluster.size() - 1;
+        let others = || (0..view_service).filter(|other| *other != replica);
+        // `Silent` is the view service's timeout for hearing from a server.
         let mut fire = |node, timer| cluster.run_until_quiet(node, |node, out| node.on_timer(timer, out));
         others()
-            .for_each(|other| fire(service, Silent(switchyard_base::ids::ReplicaId(other as u8))));
-        fire(service, Lease);
+            .for_each(|other| fire(view_service, Silent(switchyard_base::ids::ReplicaId(other as u8))));
+        fire(view_service, Lease);
         for _ in 0..2 {
-            for (node, timer) in [(service, Tick), (replica, Ping), (replica, Ping)] {
+            for (node, timer) in [(view_service, Tick), (replica, Ping), (replica, Ping)] {
                 fire(node, timer);
             }
             others().for_each(|other| fire(other, Ping));

@@ -18,8 +18,7 @@ pub const NAME: &str = "progress";
 
 /// The time in seconds at which the random arrivals end.
 const ARRIVALS_END_SECS: u64 = 12;
-/// The seconds allowed after the last fault. The slowest scenario has 6,000 tasks, of which late
-/// binding completes 8 per second on a slow network.
+/// The seconds allowed after the last fault. The slowest scenario has 6,000 tasks, of which late binding (one central queue) completes 8 per second on a slow network.
 const DRAIN_SECS: u64 = 1_500;
 /// The step limit. Exceeding it indicates a flood of messages.
 const STEPS_MAX: u64 = 30_000_000;
@@ -64,9 +63,11 @@ struct ScenarioBuilder {
     /// The time in seconds at which the last fault ends.
     faults_end: u64,
     features: Vec<&'static str>,
+    /// The causes for which this scenario may get stuck, each with its coverage goal.
     exemptions: Vec<(Cause, &'static str)>,
 }
 
+/// Appends a formatted line to the string `$part`.
 macro_rules! line {
     ($part:expr, $($text:tt)+) => {{
         let text = format!($($text)+);
@@ -75,6 +76,7 @@ macro_rules! line {
 }
 
 impl ScenarioBuilder {
+    /// Returns a random one of the `|`-separated `choices`.
     fn pick(&mut self, choices: &'static str) -> &'static str {
         one_of(&mut self.rng, choices)
     }
@@ -92,7 +94,8 @@ impl ScenarioBuilder {
 
     /// Picks a control plane and returns its number of nodes, or 0 if it is not replicated.
     fn add_control_plane(&mut self) -> u64 {
-        let Some(trial) =
+        // A `Trial` is a consensus protocol under test.
+        let Some(protocol) =
             Trial::all().nth(self.rng.below(Trial::all().count() as u64 + 2) as usize)
         else {
             return 0;
@@ -105,7 +108,7 @@ impl ScenarioBuilder {
             ("sync", self.pick("0|0|0|1ms")),
             ("check_quorum", self.pick("true|false")),
         ];
-        let control = trial.control_yaml(&params);
+        let control = protocol.control_yaml(&params);
         if control.contains("disk: false") {
             self.exemptions.push((Cause::LogLost, LOG_LOST));
         }
@@ -367,6 +370,7 @@ fn run(seed: u64) -> Result<Vec<&'static str>, String> {
         };
         let exemption = exemptions.iter().find(|(cause, _)| *cause == unfinished.cause);
         stuck_for = if exemption.is_some() { stuck_for + 1 } else { 0 };
+        // `bound` is the time within which a task must make progress, and `broken` means that liveness is violated.
         match exemption {
             Some((_, reason)) if Duration(stuck_for * 1_000_000) > unfinished.bound => {
                 return Ok([features, vec![reason]].concat());

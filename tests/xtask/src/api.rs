@@ -37,6 +37,7 @@ fn any<T>() -> T { unreachable!() }
 /// # Errors
 /// Returns an error if rustdoc fails.
 pub fn generate_program(root: &Path) -> Result<String> {
+    // The crates' items, from rustdoc's JSON output.
     let docs = Docs::read(root)?;
     let mut paths = Vec::new();
     for name in STABLE_CRATES {
@@ -61,6 +62,7 @@ pub fn generate_program(root: &Path) -> Result<String> {
 
 /// Generated code that uses one item of the public API.
 struct ApiUse {
+    /// The item's path.
     subject: String,
     /// The code, or `None` if it would have to name a type or trait that has no stable public path.
     source: Option<String>,

@@ -1,8 +1,6 @@
 //! `cargo xtask dist`: the files of a release, with their checksums. It publishes nothing.
 //!
-//! Each format is written by its own tool: cargo, npm, maturin, and for the archives Python, which
-//! maturin needs anyway. The command line is compiled once, by maturin, so the archive and the
-//! wheel have the same program.
+//! Each format is written by its own tool: cargo, npm, maturin (for the Python wheel), and for the archives Python, which maturin needs anyway. The command-line program is compiled once, by maturin, so the archive and the wheel have the same executable.
 
 use std::{
     fs,
@@ -65,6 +63,7 @@ struct Release<'a> {
     profile: Profile,
     /// The staging folder in which the contents of the archives are assembled.
     stage: PathBuf,
+    /// The folder that receives the finished release files.
     out: PathBuf,
 }
 

@@ -1,6 +1,4 @@
-//! `cargo xtask serve`: serves the playground's page first, and the whole site once it is built.
-//! Until then the server shows a placeholder for missing pages, and `serve/coming.js` shows a
-//! notice on the playground.
+//! `cargo xtask serve`: serves the playground (the simulator's interactive page) first, and the whole site once it is built. Until then the server shows a placeholder for missing pages, and `serve/coming.js` shows a notice on the playground.
 
 use std::{
     fs,

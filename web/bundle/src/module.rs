@@ -30,12 +30,12 @@ pub fn write(root: &Path, site: &Path, profile: Profile) -> Result<()> {
         fs::remove_dir_all(&folder)?;
     }
     fs::create_dir_all(folder.join("examples"))?;
-    let mut bound = generate_bindings(root, profile, Program::Module)?;
-    bound.script = patch_wasm_url(&bound.script)? + INTERPRETER_LOCATOR;
-    bound.write(&folder, name)?;
+    let mut bindings = generate_bindings(root, profile, Program::Module)?;
+    bindings.script = patch_wasm_url(&bindings.script)? + INTERPRETER_LOCATOR;
+    bindings.write(&folder, name)?;
     fs::write(
         folder.join(format!("{name}.d.ts")),
-        public_declarations(&bound.declarations)? + INTERPRETER_TYPE,
+        public_declarations(&bindings.declarations)? + INTERPRETER_TYPE,
     )?;
     let source = root.join("web/module");
     for file in ["package.json", "node.js", "README.md"] {

@@ -1,12 +1,11 @@
-//! The engine: the program that the web workers of the playground and the laboratory run. It
-//! contains the whole core, so the pages only need the code for what they display, and a user of
-//! both downloads it once.
+//! The engine: the program that runs in the web workers of two pages, the playground (the scheduler simulator) and the laboratory (the consistency checker). It contains all the core crates, so the pages only need the code for what they display, and a user of both downloads it once.
 
 mod worker_scope;
 mod playground;
 mod lab;
 
 fn main() {
+    // The interpreter for user scripts is a separate file, which is served next to the worker's.
     switchyard_interpreter::install(switchyard_interpreter::source_beside_worker);
     if worker_scope::name() == switchyard_picture::worker::PLAYGROUND_WORKER_NAME {
         playground::serve()

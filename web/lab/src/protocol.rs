@@ -1,4 +1,4 @@
-//! The protocol between the page and its web workers.
+//! The protocol between the laboratory page, which checks and draws histories of distributed systems, and its web workers.
 //!
 //! A message to a worker is an array of a [`Request`] as JSON and the source that it applies to (a
 //! built-in example's name, a link or a file's text). Requests are self-contained, so a worker can
@@ -88,7 +88,7 @@ pub enum Reply {
 /// The built-in examples and consistency models that the user can choose from.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Catalogue {
-    /// The title of each group, with the name and the title of each built-in.
+    /// The title of each group of built-in examples, with the name and the title of each example. A `Text` has both languages.
     pub groups: Vec<(Text, Vec<(String, Text)>)>,
     /// The consistency models.
     pub models: Vec<ConsistencyModel>,
@@ -116,7 +116,7 @@ pub struct SourceInfo {
     pub text: Option<String>,
     /// The URL fragment that opens the source, or `None` if it is too long.
     pub link: Option<String>,
-    /// The URL fragment that opens the source in the playground, if it is a scheduler scenario.
+    /// The URL fragment that opens the source in the playground (the scheduler simulator's page), if it is a scheduler scenario.
     #[serde(rename = "playground")]
     pub playground_link: Option<String>,
     /// The suggested conditions for a seed search. Empty if the source cannot be searched.

@@ -1,4 +1,4 @@
-//! The catalogue of scenarios and policies, read from the core's tables.
+//! The catalogue of scenarios and policies for JavaScript callers, read from the simulator's tables.
 
 use crate::convert::to_js;
 use crate::error::{JsException, record_call};
@@ -99,6 +99,7 @@ pub fn declare_types(out: &mut crate::typescript::Declarations) {
 /// Returns the built-in scenarios, in the order in which the playground lists them.
 #[wasm_bindgen(unchecked_return_type = "BuiltinScenario[]")]
 pub fn scenarios() -> Result<JsValue, JsException> {
+    // The call is recorded so that a panic report can name it.
     record_call("scenarios".to_owned())?;
     let entry = |(key, _): &(&'static str, &str)| {
         let scenario = builtin::config(key).unwrap_or_default().scenario;

@@ -1,11 +1,7 @@
 //! A dedicated picture for each scenario topic ([`PictureKind`]), with its caption, its text
 //! description, its outcome and its knob (the one setting that the user can adjust beside it).
 //!
-//! A picture is a pure function of one [`Frame`]. It has no state, so it rewinds with the run and
-//! looks the same on the page, in presentations, in embeds and in exported images. The page redraws
-//! it in every animation frame, so it reads only a bounded part of the run and summarises what is
-//! too large to draw. Adding a picture takes a submodule here, a file of texts, and a line in
-//! [`Picture::of_kind`].
+//! A picture is a pure function of one [`Frame`] (a snapshot of the run). It has no state, so it rewinds with the run and looks the same on the page, in presentations, embedded in other pages and in exported images. The page redraws it in every animation frame, so it reads only a bounded part of the run and summarises what is too large to draw. Adding a picture takes a submodule here, a file of texts, and a line in [`Picture::of_kind`].
 
 mod canvas;
 #[cfg(test)]
@@ -56,8 +52,7 @@ pub struct Picture {
     pub main: fn(&mut SvgBuilder, &Canvas) -> f64,
     /// The display height for the main part alone, in CSS pixels.
     pub main_height: u32,
-    /// Returns a caption about what has just happened or, at the end of the run, about its result
-    /// and key metric.
+    /// Returns the caption under the stage (the area that shows the picture): what has just happened or, at the end of the run, its result and key metric.
     pub caption: fn(&Frame, Lang) -> StageCaption,
     /// Describes the picture in sentences for a screen reader.
     pub describe: fn(&Frame, Lang) -> Vec<String>,
@@ -80,8 +75,8 @@ impl Picture {
     }
 
     /// Returns the picture for a topic, or `None` if the topic is the whole cluster.
-    pub fn of_kind(subject: PictureKind) -> Option<Self> {
-        Some(match subject {
+    pub fn of_kind(kind: PictureKind) -> Option<Self> {
+        Some(match kind {
             PictureKind::Queue => queue::PICTURE,
             PictureKind::Balance => balance::PICTURE,
             PictureKind::Ring => ring::PICTURE,

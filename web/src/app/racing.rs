@@ -1,5 +1,4 @@
-//! Request handling for a race, which runs one workload under several sets of policies (lanes). The
-//! player runs the lanes, and a background worker runs the load sweep.
+//! Request handling for a race, which runs one workload under several sets of policies (lanes). The player (the page's playback engine) runs the lanes, and a background worker runs the load sweep, which repeats the race at several loads.
 
 use super::{App, Msg};
 use crate::background::{BackgroundWorker, SweepStatus, WorkerMessage};
@@ -45,9 +44,7 @@ const PRESET_LANES: &[(&str, &[&str])] = &[
     ("slow-node", &["", "balance=least_connections", "balance=random"]),
 ];
 
-/// Returns the initial lanes for a race of `scenario`: a script and its built-in rivals, or the
-/// lanes from `PRESET_LANES` and the scenario, or else the unchanged scenario and another queue
-/// discipline.
+/// Returns the initial lanes for a race of `scenario`: a user's policy script and the built-in policies of the same kind (role), or the lanes from `PRESET_LANES` and the scenario, or else the unchanged scenario and another queue discipline.
 pub fn initial_lane_choices(scenario: &Scenario, key: Option<&str>) -> Vec<LaneChoice> {
     let current = LaneChoice::from_scenario(scenario);
     if let Some(role) = scripted_role(scenario).filter(|_| scenario.lanes.is_empty()) {
@@ -139,10 +136,9 @@ impl App {
     pub(super) fn carry_over_race(&mut self) {
         if self.ui.race.is_some() {
             let view = self.player.view();
-            self.set_race_open(
-                (!view.classes.is_empty() || view.metrics.resilience.is_some())
-                    && !view.workers.is_empty(),
-            );
+            // A workload shows as task classes, or as resilience metrics such as those of clients.
+            let has_workload = !view.classes.is_empty() || view.metrics.resilience.is_some();
+            self.set_race_open(has_workload && !view.workers.is_empty());
         }
     }
 
@@ -174,8 +170,7 @@ impl App {
                 if let Some(LaneChoice { policies, .. }) = race.lane_choices.get_mut(index) {
                     policies.binding = binding;
                     if binding == Binding::Early {
-                        // Placement policies choose among nodes with free capacity, which only late
-                        // binding considers.
+                        // Placement policies choose among nodes with free capacity, which only late binding (dispatch from a central queue) considers.
                         policies.place = Policies::default().place;
                     }
                 }
@@ -239,6 +234,7 @@ impl App {
         }
         let Some(race) = &mut self.ui_mut().race else { return };
         match message {
+            // `Written` and `Tried` answer other jobs: exports and searches.
             WorkerMessage::Ready | WorkerMessage::Written(_) | WorkerMessage::Tried(..) => {}
             WorkerMessage::Progress(progress, curves) => {
                 race.sweep = SweepStatus::Running(progress, Rc::new(curves))

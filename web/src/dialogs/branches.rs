@@ -9,7 +9,7 @@ use crate::widgets::draft_input::DraftInput;
 use crate::widgets::icons::icon;
 use switchyard::clock::Time;
 use switchyard::scenario::{Input, Step};
-use switchyard::session::{BRANCH_NAME_MAX, BranchId, BranchView, Deed};
+use switchyard::session::{BRANCH_NAME_MAX, BranchId, BranchView, UserAction};
 use switchyard_picture::actions;
 use switchyard_picture::frame::Frame;
 use switchyard_picture::numbers::format_time;
@@ -80,21 +80,19 @@ fn short_value(value: &serde_json::Value) -> Option<String> {
 }
 
 /// Returns a short label for a user action.
-pub fn action_label(lang: Lang, action: &Deed) -> String {
+pub fn action_label(lang: Lang, action: &UserAction) -> String {
     let text = match action {
-        Deed::Acted(input) => return input_label(input),
-        Deed::Opened => Text::ActionOpened,
-        Deed::Switched => Text::ActionSwitched,
-        Deed::Renamed => Text::ActionRenamed,
-        Deed::Deleted => Text::ActionDeleted,
-        Deed::Edited => Text::ActionEdited,
+        UserAction::Acted(input) => return input_label(input),
+        UserAction::Opened => Text::ActionOpened,
+        UserAction::Switched => Text::ActionSwitched,
+        UserAction::Renamed => Text::ActionRenamed,
+        UserAction::Deleted => Text::ActionDeleted,
+        UserAction::Edited => Text::ActionEdited,
     };
     lang.translate(text).to_owned()
 }
 
-/// Returns the time at which `other` diverges from `current`: the first input that only one of them
-/// has, or the point at which one was forked from the other, whichever is earlier. Without either,
-/// returns the time up to which both have been simulated.
+/// Returns the time at which `other` diverges from `current`: the first input that only one of them has, or the point at which one was forked from the other, whichever is earlier. Without either, returns the time up to which both have been simulated (`known_until`).
 pub fn fork_time(current: &BranchView, other: &BranchView) -> Time {
     let shared = current
         .inputs
@@ -205,6 +203,7 @@ fn branch_row(scene: &Scene, branch: &BranchView) -> Html {
     };
     html! {
         <li key={id.0} class={classes!("branch", is_current.then_some("shown"))} data-testid={format!("branch-{}", id.0)}>
+            // The wrapper keeps a redraw from overwriting what the user is typing.
             <DraftInput value={branch.name.as_deref().unwrap_or_default().to_owned()}>
                 <input type="text" maxlength={BRANCH_NAME_MAX.to_string()} placeholder={name.clone()}
                     aria-label={scene.fill(Text::BranchRename, &[&name])} data-testid={format!("name-{}", id.0)} {onchange} />
@@ -246,14 +245,14 @@ pub fn seek_to_pointer_callback(
         if (is_move && event.buttons() & 1 == 0) || event.button() > 0 {
             return;
         }
-        let mark = event
+        let marker = event
             .target_dyn_into::<web_sys::Element>()
             .and_then(|target| target.closest("[data-seek]").ok()?);
         // Browsers redirect a touch on the rail to the nearest marker, so ignore a marker that ends
         // above the pointer.
-        let mark = mark
-            .filter(|mark| f64::from(event.client_y()) <= mark.get_bounding_client_rect().bottom());
-        if let Some(at) = mark.and_then(|mark| mark.get_attribute("data-seek")?.parse().ok()) {
+        let marker = marker
+            .filter(|marker| f64::from(event.client_y()) <= marker.get_bounding_client_rect().bottom());
+        if let Some(at) = marker.and_then(|marker| marker.get_attribute("data-seek")?.parse().ok()) {
             return emit.emit(Command::Seek(Time(at)));
         }
         if !is_move {

@@ -1,5 +1,4 @@
-//! The workspace for a user's policy script: the editor next to the run's picture, with a
-//! comparison against built-in policies or an exercise's tests below.
+//! The workspace for a user's policy script: the editor next to the stage (the run's picture), with a comparison against built-in policies or an exercise's tests below. A script's role is the kind of policy that it implements.
 
 mod code;
 mod reference;
@@ -43,6 +42,7 @@ struct Props {
 fn Editor(Props { scene, state }: &Props) -> Html {
     let role = state.role;
     let script = scene.frame.session().scenario().policies.script(role).cloned();
+    // The script's adjustable parameters.
     let sliders = use_memo((role, script.clone()), |(role, script)| {
         script
             .as_ref()
@@ -50,6 +50,7 @@ fn Editor(Props { scene, state }: &Props) -> Html {
             .unwrap_or_default()
     });
     let active_exercise = scene.ui.exercise.as_ref();
+let [_role_name, role_description] = role_texts(role);
     html! {
         <div class="desk" data-testid="desk">
             <Stylesheet text={STYLESHEET} />
@@ -57,7 +58,7 @@ fn Editor(Props { scene, state }: &Props) -> Html {
                 if let Some(active_exercise) = active_exercise {
                     <p class="desk-task" data-testid="lead">{ active_exercise.assignment.file().task.translate(scene.ui.lang.tag()) }</p>
                 } else {
-                    <h2 data-testid="lead">{ scene.translate(role_texts(role)[1]) }</h2>
+                    <h2 data-testid="lead">{ scene.translate(role_description) }</h2>
                     { roles(scene, role) }
                     <button class="plain square" data-testid="close-script" title={scene.translate(Text::ScriptClose)} aria-label={scene.translate(Text::ScriptClose)}
                         onclick={scene.command_callback(Command::Script(ScriptRequest::Close))}>{ icon("close") }</button>
@@ -83,16 +84,17 @@ fn code_editor(
     script: Option<&Script>,
     sliders: &[Slider],
 ) -> Html {
-    let halt = scene
+    let failure = scene
         .frame
         .session()
         .world()
         .script_fault()
-        .filter(|halt| halt.role == state.role)
+        .filter(|failure| failure.role == state.role)
         .cloned();
+    // A source is `Untried` until the interpreter has loaded. `stopped` is the time at which an error ended the run.
     let (fault, stopped) = match &state.status {
         ScriptStatus::Faulty(fault) => (Some(fault.clone()), None),
-        ScriptStatus::Running => halt.map(|halt| (halt.fault, halt.at)).unzip(),
+        ScriptStatus::Running => failure.map(|failure| (failure.fault, failure.at)).unzip(),
         ScriptStatus::Untried => (None, None),
     };
     let note = match &state.status {
@@ -159,7 +161,7 @@ fn Loading(Props { scene, state }: &Props) -> Html {
     html! { <span class="desk-loading">{ scene.translate(Text::ScriptLoading) }</span> }
 }
 
-fn roles(scene: &Scene, current: Role) -> Html {
+/*>>role_selector*/ fn roles(scene: &Scene, current: Role) -> Html {
     let onchange = filter_callback(&scene.emit, |event: Event| {
         Some(Command::Script(ScriptRequest::OpenSample(Role::from_key(&browser::selected_value(
             &event,

@@ -29,6 +29,7 @@ pub fn panel(scene: &Scene) -> Html {
     }
 }
 
+/// Renders the row of `node`. Its `data-about` attribute names the node for the page's selection.
 fn lane(scene: &Scene, node: &ControlView, axis_end: Time) -> Html {
     html! {
         <div class="lane" key={node.id.0} data-about={data_about_token(SelectedItem::Replica(node.id))}>
@@ -60,6 +61,7 @@ fn role_span(
         Some(Role::Candidate | Role::PreCandidate) => "candidate",
         Some(Role::Follower) => "follower",
     };
+    // The running protocol's own words for roles and terms, such as "primary" and "view".
     let vocabulary = scene.vocabulary();
     let name = span.role.map_or(scene.translate(Text::Crashed), |role| vocabulary.role_name(role));
     let term_label = vocabulary.term_label(span.period);

@@ -1,4 +1,4 @@
-//! The caption under the stage: the latest event, paced so that it can be read.
+//! The caption under the stage (the animated view of the run): the latest event, paced so that it can be read.
 //!
 //! During playback each sentence stays long enough to be read. Events skipped in the meantime
 //! appear in the event list.
@@ -24,7 +24,7 @@ pub struct Caption {
     since_ms: f64,
 }
 
-/// Returns the caption for the picture or cluster view that is on the stage.
+/// Returns the caption for what is on the stage: a picture dedicated to the scenario's topic, or the whole cluster.
 fn caption(scene: &Scene) -> StageCaption {
     let picture = scene
         .ui
@@ -43,11 +43,12 @@ fn picture_buttons(scene: &Scene) -> Html {
     let is_shown = scene.ui.shows_picture(&scene.frame);
     let (label, icon_name) =
         if is_shown { (Text::ShowCluster, "protocols") } else { (Text::Picture, "export") };
-    let role =
+    // The kind of policy whose decisions the picture shows, unless the editor is already open.
+    let policy_role =
         role_for_picture(scene.frame.picture_kind).filter(|_| scene.ui.mode.editor().is_none());
     html! {
         <>
-            { role.map(|role| editor_button(scene, role, "picture-write")) }
+            { policy_role.map(|role| editor_button(scene, role, "picture-write")) }
             <button class="plain boxed switch" data-testid="switch-stage" aria-label={scene.translate(label)} onclick={scene.command_callback(Command::ShowPicture(!is_shown))}>
                 { icon(icon_name) }<span class="word">{ scene.translate(label) }</span>
             </button>

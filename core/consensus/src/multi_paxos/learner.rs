@@ -1,4 +1,4 @@
-//! The learner, which finds out which instances are chosen and applies them in order.
+//! The Multi-Paxos learner, which finds out which instances (log positions) are chosen and applies them in order. Instances are stored in runs: consecutive ones that differ only in their values.
 
 use super::{Message, Mistake, MultiPaxos, Why, Write};
 use crate::{Ballot, Checkpoint, Entry, Index, Outbox, Payload, Role, Suffix, Term, Value};
@@ -19,6 +19,7 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         let Some(run) = self.state.run_mut(index, commit) else {
             return (self.skips_holes && self.skip_hole(index)).then_some(index);
         };
+        // A `Mistake` is a deliberate bug.
         run.chosen |= run.ballot == ballot || self.params.mistake == Some(Mistake::CommitAnyBallot);
         run.chosen.then_some(run.last)
     }
@@ -41,6 +42,7 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         commit: Index,
         out: &mut Outbox<Self>,
     ) {
+        // Refuse a ballot below the promised one.
         if !self.admit_ballot(from, ballot, out) {
             return;
         }
@@ -108,6 +110,7 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         while let Some(run) = self.state.run_at(self.commit.next()).filter(|run| run.chosen) {
             self.commit = run.last;
         }
+        // Some outboxes keep only messages and responses, so the other effects need not be built.
         if out.keeps_all_effects() && first <= self.commit {
             out.apply(first, self.state.values(first, self.commit));
             if (1..=self.commit.since(self.state.base_index()))

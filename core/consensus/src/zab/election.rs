@@ -1,4 +1,4 @@
-//! Fast leader election. It only picks a prospective leader: safety rests on the phases after it.
+//! Zab's fast leader election, which ranks candidates by epoch and by last transaction ID (zxid). It only picks a prospective leader: safety rests on the phases after it.
 //!
 //! ZooKeeper's connections break in both directions at once. Here a replica may be able to send
 //! while it hears nothing, so two rules are added: a candidate that did not answer is passed over,
@@ -69,6 +69,7 @@ impl<C: Value, S: Value> Zab<C, S> {
     }
 
     pub(super) fn start_election(&mut self, out: &mut Outbox<Self>) {
+        // The replica looks for a leader, as in ZooKeeper's LOOKING state.
         out.record_reason(Why::Looks { epoch: self.accepted_epoch, zxid: self.last_zxid });
         self.switch_leader(None, out);
         self.election = Election::new(self.election.round + 1, self.vote_for_self());
@@ -101,6 +102,7 @@ impl<C: Value, S: Value> Zab<C, S> {
             return out.send(from, Message::Vote { round: current_round, vote: current_vote });
         }
         if (round, vote) > current {
+            // A new round without a better vote may interrupt the settling only once.
             let interrupts = self.election.settling && vote <= self.election.vote;
             if interrupts && self.was_interrupted {
                 return;

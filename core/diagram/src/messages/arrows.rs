@@ -1,4 +1,4 @@
-//! The arrow, label and description of a message in a space-time diagram.
+//! The arrow, label and description of a message in a space-time diagram, in which each process has a vertical lane.
 
 use super::layout::{Event, Layout, STUB_HEIGHT};
 use super::scene::{Columns, Scene};
@@ -28,8 +28,7 @@ enum Delivery {
     Never,
 }
 
-/// Returns an arrow for each message of `scene`. Messages whose labels begin with the same word
-/// share a colour.
+/// Returns an arrow for each message of `scene`, the visible part of a recorded run. Messages whose labels begin with the same word share a colour.
 pub(super) fn arrows(scene: &Scene, layout: &Layout, columns: Columns) -> Vec<Arrow> {
     let mut kinds: Vec<&str> = Vec::new();
     let mut arrows = Vec::new();
@@ -48,7 +47,7 @@ pub(super) fn arrows(scene: &Scene, layout: &Layout, columns: Columns) -> Vec<Ar
         // coincide, one to each side.
         let stub_dx = (target - start).signum() * (columns.width * 0.3).min(30.0);
         let y_of = |event| layout.event_y.get(&event).copied();
-        let (from, to, end) = match (y_of(Event::Send(index)), y_of(Event::Arrive(index))) {
+        let (from, to, delivery) = match (y_of(Event::Send(index)), y_of(Event::Arrive(index))) {
             (Some(sent), Some(arrived)) if message.from == message.to => {
                 ((start, sent), (target, arrived), Delivery::ToSelf)
             }
@@ -58,12 +57,12 @@ pub(super) fn arrows(scene: &Scene, layout: &Layout, columns: Columns) -> Vec<Ar
                 ((target - stub_dx, y - 8.0), (target, y), Delivery::Arrives)
             }
             (Some(sent), None) => {
-                let end =
+                let delivery =
                     if message.arrived.is_some() { Delivery::AfterWindow } else { Delivery::Never };
-                ((start, sent), (start + stub_dx, sent + STUB_HEIGHT), end)
+                ((start, sent), (start + stub_dx, sent + STUB_HEIGHT), delivery)
             }
         };
-        arrows.push(Arrow { from, to, colour, delivery: end });
+        arrows.push(Arrow { from, to, colour, delivery });
     }
     arrows
 }
@@ -124,6 +123,7 @@ impl Arrow {
             .filter(|_| self.delivery == Delivery::Arrives)
             .map(above_arrow);
         let candidates: Vec<_> = [next_to_sender(dx.signum())].into_iter().chain(further).collect();
+        // The halo is an outline that keeps the label legible over lines.
         canvas.haloed_label(&candidates, FONT, self.colour, &label)
     }
 }

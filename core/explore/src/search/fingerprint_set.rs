@@ -1,4 +1,4 @@
-//! A set of 64-bit numbers at about ten bytes each.
+//! A set of 64-bit fingerprints of a model checker's visited states, at about ten bytes each.
 //!
 //! The table of `std` doubles, and holds both copies while it does: up to 31 bytes for each number.
 //! This one is split into shards that grow one at a time, by an eighth. Each is an ordered hash

@@ -26,8 +26,10 @@ pub struct ZooKeeper {
 struct Node {
     data: Value,
     version: i64,
+    /// The session that created the node, if the node is ephemeral.
     owner: Option<Session>,
     children: BTreeSet<String>,
+    /// The number of children ever created, which is the next sequence number.
     child_sequence: u64,
 }
 

@@ -29,6 +29,7 @@ const OVERRIDES: [&str; 4] = [
 pub(super) struct Project {
     /// The base directory for relative paths, itself relative to the root file.
     folder: String,
+    /// The environment variables for `${NAME}` interpolation.
     pub variables: Variables,
     /// The chain of files that led to this project through `include`, starting with the root file.
     chain: Vec<String>,
@@ -156,9 +157,9 @@ impl Project {
             _ => vec![list.clone()],
         };
         for (index, entry) in listed.iter().enumerate() {
-            let within =
+            let add_error_path =
                 |error: ReadError| error.with_parent_index(index).with_parent_key("include");
-            let entry = Entry::read(entry).map_err(within)?;
+            let entry = Entry::read(entry).map_err(add_error_path)?;
             if let Some(included) = self.read_included(&entry, files)? {
                 add_services(root, included);
             }
@@ -179,7 +180,7 @@ impl Project {
         Ok(())
     }
 
-    /// Reads and merges the files of one `include` entry. Missing files are skipped with a note.
+    /// Reads and merges the files of one `include` entry. Missing files are skipped with a note to the user.
     fn read_included(
         &mut self,
         entry: &Entry,
@@ -272,9 +273,11 @@ impl Project {
 
 /// One entry of `include`.
 struct Entry {
+    /// The entry's position in its file, which YAML parsers call a mark.
     mark: SourcePosition,
     /// The path of the included file, followed by those of its override files.
     paths: Vec<String>,
+    /// The value of `project_directory`.
     folder: Option<String>,
     /// The paths listed under `env_file`.
     env_files: Vec<String>,

@@ -1,4 +1,4 @@
-//! The state of a form in which the user assigns a table's headings to known columns.
+//! The state of a form in which the user assigns the headings of an imported table of tasks to known columns, such as `arrival` and `length`.
 
 use super::columns::{Columns, Heading};
 use super::conventions::TableConventions;
@@ -30,14 +30,14 @@ pub struct ColumnChooser {
 }
 
 impl ColumnChooser {
-    /// Creates a chooser for the table in `text`. Returns `None` if it has no header, or if every
-    /// column is recognised or holds results.
+    /// Creates a chooser for the table in `text`. Returns `None` if it has no header, or if every column is recognised or holds scheduling results instead of inputs.
     pub fn from_text(text: &str) -> Option<Self> {
         let head = sheet::leading_lines(text);
         let map = ColumnMap::default();
+        // A sheet is the table's text with its detected separator, header and columns.
         if let Ok(mut sheet) = Sheet::find(head, &map) {
-            let survey = TableConventions::from_sheet(&mut sheet);
-            survey
+            let conventions = TableConventions::from_sheet(&mut sheet);
+            conventions
                 .unused_columns(&sheet)
                 .find(|index| !Heading::parse(&sheet.header[*index]).is_result_column())?;
             let first_row =

@@ -1,4 +1,4 @@
-//! Logs in the Standard Workload Format as archives have them, with odd headers and odd jobs.
+//! Job logs in the Standard Workload Format as archives have them, with odd headers and odd jobs. `Imported::ignored` holds the importer's notes on what it left out or assumed.
 
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::TaskId;
@@ -76,7 +76,8 @@ fn a_job_that_never_started_delays_no_others() {
     let mut world = World::new(&imported.scenario).unwrap();
     world.run(Time::NEVER, &mut ());
     assert_eq!(world.view().metrics.all.wait.max, 0.0);
-    assert_eq!(world.tally().completed, 3);
+    let task_counts = world.tally();
+    assert_eq!(task_counts.completed, 3);
 }
 
 #[test]
@@ -161,6 +162,7 @@ fn jobs_that_are_submitted_together_keep_their_order() {
     world.run(Time(7_000_000), &mut ());
     let names: Vec<_> = (0..6).map(|task| world.task_name(TaskId(task))).collect();
     assert_eq!(names, ["J1", "J2", "J3", "J4", "J5", "J6"]);
+// The jobs fall into four task classes, by their processor counts.
     assert_eq!(
         world.view().classes.iter().map(|class| class.name.as_str()).collect::<Vec<_>>().len(),
         4

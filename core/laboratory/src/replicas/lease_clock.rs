@@ -1,5 +1,4 @@
-//! The model of time for leases: a lease lasts until the timers that have fired prove that it is
-//! over.
+//! The model checker's notion of time for leases: a lease lasts until the timers that have fired prove that it is over.
 //!
 //! Messages take no time, and a timer may be late but never early. So a timer that was set during a
 //! lease proves, when it fires, that its shortest delay has passed since then. The model assumes
@@ -15,7 +14,7 @@ use switchyard_consensus::{AnyTimer, ProtocolTimer as _, TimerPurpose};
 
 const MILLION: u128 = 1_000_000;
 
-/// A timer and the replica that has set it.
+/// A replica and a timer that it has set. `AnyTimer` is a timer of any consensus protocol.
 type TimerId = (ReplicaId, AnyTimer);
 
 #[derive(Clone, Debug, Hash)]
@@ -28,6 +27,7 @@ pub(super) struct LeaseClock {
 
 #[derive(Clone, Debug, Hash)]
 struct Lease {
+    /// The timer that ends the lease.
     timer: TimerId,
     /// The longest time that the lease can still last, in microseconds of the fastest clock.
     remaining: u64,
@@ -82,5 +82,6 @@ impl LeaseClock {
 }
 
 pub(super) fn ends_a_lease(timer: AnyTimer) -> bool {
-    timer.alarm() == TimerPurpose::Expiry
+    let purpose = timer.alarm();
+    purpose == TimerPurpose::Expiry
 }

@@ -1,5 +1,4 @@
-//! A naive tick-by-tick model of one processor that shares no code with the simulator. Both must
-//! give the same schedule for random tables.
+//! A naive tick-by-tick model of one processor that shares no code with the simulator. Both must give the same schedule for random tables of jobs.
 //!
 //! Each tick handles arrivals, then I/O completions, then the end of a burst or quantum, and then
 //! picks a job. If the expired job queues before arrivals, the end of a quantum is handled first.
@@ -24,7 +23,9 @@ struct Job {
     priority: i64,
     /// The remaining bursts.
     bursts: Vec<Burst>,
+    /// The total length of the job's CPU bursts.
     work: u64,
+    /// The job's level in the multilevel feedback queue.
     level: usize,
     /// The number of ticks used of the current quantum.
     used: u64,
@@ -38,6 +39,7 @@ struct Model<'a> {
     ready: Vec<usize>,
     /// The job on the processor, and the ticks of switching that are left.
     running: Option<(usize, u64)>,
+    /// The job that was dispatched last.
     last: Option<usize>,
     /// The jobs doing I/O, each with its completion tick, in request order.
     io: Vec<(usize, u64)>,
@@ -47,12 +49,13 @@ struct Model<'a> {
 }
 
 impl Model<'_> {
+    /// Returns the CPU ticks in the next `count` bursts of `job`.
     fn remaining_cpu(&self, job: usize, count: usize) -> i64 {
         let bursts = self.jobs[job].bursts.iter().take(count);
         bursts.map(|burst| if let Burst::Cpu(ticks) = burst { *ticks as i64 } else { 0 }).sum()
     }
 
-    /// Returns the value that selection and preemption compare. Smaller values run first.
+    /// Returns the value that selection and preemption compare. Smaller values run first. With `next_burst`, SJF and SRTF compare only the next CPU burst, and with `larger_first`, a larger priority number wins.
     fn key(&self, job: usize) -> i64 {
         match self.method.closest_discipline() {
             _ if self.method == SchedulingMethod::Feedback => self.jobs[job].level as i64,
@@ -243,9 +246,9 @@ fn a_thousand_random_tables_with_bursts_devices_and_switches_equal_the_model() {
         };
         let context_switch = Duration::from_secs(rng.below(3));
         let settings = Settings { rules, context_switch, next_burst, preempted_to_back, levels };
-        let (reading, io) = table::parse_jobs_with_io(&rows);
+        let (parsed, io) = table::parse_jobs_with_io(&rows);
         let set =
-            JobSet { jobs: reading.jobs.into_iter().map(|(_, job)| job).collect(), io, settings };
+            JobSet { jobs: parsed.jobs.into_iter().map(|(_, job)| job).collect(), io, settings };
         let method = methods[seed as usize % methods.len()];
         let schedule = set.solve(method).unwrap().unwrap().schedule;
 

@@ -39,7 +39,9 @@ impl Balancer for Geoproximity {
                 (cx.kilometres)(request.region, node.region)
             };
             let km = km.unwrap_or(UNKNOWN_KM);
+            // The distance is the node's score in the trace of this decision.
             cx.record_candidate(node.id, (km + 0.5) as i64);
+            // `active` counts the node's unfinished tasks.
             if best.is_none_or(|(best, _)| (km, node.active) < best) {
                 best = Some(((km, node.active), node.id));
             }
@@ -86,7 +88,7 @@ mod tests {
         }
     }
 
-    /// The driver's regions lie 100 km apart on a line, and have no coordinates from region 5 on.
+    /// The regions of the test harness `BalancerDriver` lie 100 km apart on a line, and have no coordinates from region 5 on.
     #[test]
     fn picks_the_nearest_and_treats_missing_coordinates_as_farthest() {
         let mut driver = BalancerDriver::new("geoproximity");

@@ -44,9 +44,12 @@ mod tests {
         ];
         let (plan, candidates) = run_placer("min_cost", &waiting, &nodes);
         assert!(plan.iter().all(|(_, node)| *node != 0), "{plan:?}");
-        assert_eq!(candidates[1].score, 16_000);
-        assert_eq!(candidates[0].score, 16_000);
-        assert_eq!(candidates[0].verdict, CandidateVerdict::Proved);
+        // The decision records the lower bound on the cost and the plan's cost. `Proved` means proved optimal.
+        let lower_bound = &candidates[0];
+        let plan_cost = &candidates[1];
+        assert_eq!(plan_cost.score, 16_000);
+        assert_eq!(lower_bound.score, 16_000);
+        assert_eq!(lower_bound.verdict, CandidateVerdict::Proved);
         let (plan, _) = run_placer("vector_packing", &waiting, &nodes);
         assert!(plan.iter().all(|(_, node)| *node == 0), "{plan:?}");
     }

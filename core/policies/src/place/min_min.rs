@@ -17,6 +17,7 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     source: "Maheswaran et al. 1999, section 4.1",
     measure: ScoreUnit::Duration,
     params: PARAMS,
+    // `Mapper` implements the heuristics that map a batch of waiting tasks to nodes.
     build: |values| Box::new(Mapper::new(Rule::MinMin, values)),
 };
 
@@ -27,6 +28,8 @@ mod tests {
 
     #[test]
     fn the_short_ones_go_first_and_the_long_one_waits() {
-        assert_eq!(placed_nodes("min_min", &[6, 2, 2, 1], &[1, 1]), [1, 1, 0, 0].map(NodeId));
+        let task_lengths = [6, 2, 2, 1];
+        let node_speeds = [1, 1];
+        assert_eq!(placed_nodes("min_min", &task_lengths, &node_speeds), [1, 1, 0, 0].map(NodeId));
     }
 }

@@ -17,10 +17,12 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     measure: ScoreUnit::Duration,
     params: &[NEXT_BURST],
     build: |values| {
+        let is_preemptive = false;
+        // With `next_burst`, the sort key is the task's next CPU burst instead of all its work.
         if values.by_key(ENTRY.params).flag("next_burst") {
-            KeyedQueue::by_next_burst(false)
+        KeyedQueue::by_next_burst(is_preemptive)
         } else {
-            KeyedQueue::boxed(|item| item.work.0 as i64, false)
+        KeyedQueue::boxed(|item| item.work.0 as i64, is_preemptive)
         }
     },
 };
@@ -31,6 +33,7 @@ mod tests {
 
     #[test]
     fn the_shortest_waiting_task_runs_to_its_end() {
+        // Each job is `arrival,work`, and the result is the Gantt chart as text.
         assert_eq!(gantt("sjf", "0,6 0,8 0,7 0,3"), "P4 0-3 P1 3-9 P3 9-16 P2 16-24");
         assert_eq!(gantt("sjf", "0,8 1,4 2,9 3,5"), "P1 0-8 P2 8-12 P4 12-17 P3 17-26");
     }

@@ -90,6 +90,7 @@ impl Packing {
         self.pod_count()
     }
 
+    /// Returns the sum of the unused fractions of CPU and memory on the new nodes.
     fn waste(&self) -> f64 {
         let unused = |resource: usize| {
             let free: f64 = self.free.iter().map(|free| free[resource] as f64).sum();
@@ -116,11 +117,11 @@ pub struct ScaleUpOption {
 pub use self::ScaleUpOption as Offer;
 
 impl Expander {
-    /// Returns the index of the chosen offer, or `None` if no offer schedules any pod.
-    pub fn pick(self, offers: &[ScaleUpOption], rng: &mut Rng) -> Option<usize> {
+    /// Returns the index of the chosen option, or `None` if no option schedules any pod.
+    pub fn pick(self, options: &[ScaleUpOption], rng: &mut Rng) -> Option<usize> {
         let mut best = None;
         for (index, ScaleUpOption { packing, priority, price }) in
-            offers.iter().enumerate().filter(|(_, offer)| offer.packing.pods > 0)
+            options.iter().enumerate().filter(|(_, option)| option.packing.pods > 0)
         {
             let cost = match self {
                 Self::LeastWaste => packing.waste(),

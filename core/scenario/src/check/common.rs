@@ -1,4 +1,4 @@
-//! Checks that several sections share: nodes, sources, distributions, task attributes, regions.
+//! Checks that several sections of a scenario file share: nodes, sources (of tasks), distributions, task attributes, regions. Messages are given in English and Chinese.
 
 use super::{CheckResult, LISTED_TASKS_MAX, NAME_LENGTH_MAX, Problem};
 use crate::{DeclaredAttributes, Distribution, Input, NodeSpec, Scenario, Source, Step};
@@ -98,14 +98,14 @@ impl Source {
         check_name("class", Some(&self.class))?;
         let defaults = self.declared_attributes();
         check_attributes(&defaults, regions)?;
-        // `Scenario` stores only the first of a source's calls, so any caller might reach this
-        // source. One that is never called gets a note instead of an error.
+        // A source's tasks may call other sources. `Scenario` stores only the first of those calls, so any caller might reach this source. One that is never called gets a warning instead of an error.
         let is_called = || scenario.workload.iter().any(|other| other.calls.is_some());
+        // `think` is the think time of closed-loop clients, and `service` the distribution of a task's work.
         match (&self.arrivals, self.tasks.is_empty()) {
             (None, true) if self.think.is_some() || is_called() => {
                 largest.check(&defaults)?;
                 self.check_keys()?;
-                // A class that is only called ends with its callers.
+                // A source that is only called ends with its callers.
                 self.check_generated(if self.think.is_some() {
                     scenario.until
                 } else {
@@ -270,6 +270,7 @@ pub(crate) fn check_distribution(path: &str, distribution: &Distribution) -> Che
         .map_err(|error| distribution_problem(error, distribution.kind()).within(path))
 }
 
+/// Converts an invalid parameter (a `Fault`) of a distribution of this `kind` into a problem.
 pub(crate) fn distribution_problem((param, message): Fault, kind: &str) -> Problem {
     Problem::new(param, Message::verbatim(message)).within(kind)
 }

@@ -1,4 +1,4 @@
-//! Notes on scenario fields that are set but never read, with one function per section.
+//! Notes (warnings to the user, in English and Chinese) on scenario fields that are set but never read, with one function per section.
 
 use super::{Context, NO_TASKS_REASON, Note};
 use crate::{
@@ -15,6 +15,7 @@ const NO_BANDWIDTH: Phrase = phrase!(
     "没有设置 network.bandwidth，传输不耗时"
 );
 
+/// Adds the notes for all sections. `cx` holds the scenario and facts about its run.
 pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     let scenario = cx.scenario;
     let mut root = Section { path: String::new(), notes };
@@ -43,6 +44,7 @@ fn note_general(cx: &Context, section: &mut Section) {
         section.note_if("policies.queue_limit", policies.queue_limit.is_some(), NO_TASKS_REASON);
         section.note_if("policies.client", policies.client.is_some(), NO_TASKS_REASON);
         section.note_if("errors", scenario.errors.is_some(), NO_TASKS_REASON);
+        // An alarm's `above` is its upper threshold.
         for (index, alarm) in scenario.alarms.iter().enumerate() {
             section.note_if(
                 &format!("alarms.{index}"),
@@ -65,6 +67,7 @@ fn note_general(cx: &Context, section: &mut Section) {
             phrase!("autoscale.services is empty", "没有设置 autoscale.services"),
         );
     }
+    // The section `data` describes sharded data.
     if let Some(data) = scenario.data.as_ref().filter(|data| data.partitioner != Partitioner::Ring)
     {
         section.note_if(
@@ -107,6 +110,7 @@ fn note_node(cx: &Context, section: &mut Section, node: &NodeSpec) {
     section.note_if("weight", node.weight != 1 && !cx.has_tasks, NO_TASKS_REASON);
 }
 
+/// Adds notes on a source of tasks. `think` is the think time of its closed-loop clients.
 fn note_source(cx: &Context, section: &mut Section, source: &Source) {
     if source.arrivals.is_none() && source.think.is_none() {
         let cause = phrase!("this source has no arrivals of its own", "这个任务来源自己不产生任务");
@@ -150,6 +154,7 @@ fn note_additions(cx: &Context, root: &mut Section) {
                 "它没有 arrivals，也没有任务来源调用它"
             ),
         );
+        // With `holds_worker`, a task keeps its CPU until its calls are answered. A stage is a group of calls that start together.
         let added = additions.source(index);
         section.note_if(
             "holds_worker",
@@ -266,8 +271,8 @@ fn note_autoscale(cx: &Context, section: &mut Section, autoscale: &Autoscale) {
 fn note_batch(cx: &Context, section: &mut Section, batch: &Batch) {
     let has_input =
         batch.jobs.iter().flat_map(|job| &job.stages).any(|stage| stage.input.is_some());
-    section.note_if(
-        "late",
+    // `late` holds the settings of LATE, the algorithm for speculative execution.
+    section.note_if("late",
         !is_default(&batch.late) && !batch.speculate,
         phrase!("batch.speculate is false", "没有开启 batch.speculate"),
     );

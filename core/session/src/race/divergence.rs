@@ -85,8 +85,8 @@ impl DivergenceDetector {
             let Some(at) = next.filter(|at| *at < end) else { return };
             let [left, right] = [0, 1].map(|lane| self.take_instant(lane, at));
             if left != right {
-                let first_missing = |moves: &[TaskTransition], other_moves: &[TaskTransition]| {
-                    moves.iter().copied().find(|entry| !other_moves.contains(entry))
+                let first_missing = |transitions: &[TaskTransition], other_transitions: &[TaskTransition]| {
+                    transitions.iter().copied().find(|entry| !other_transitions.contains(entry))
                 };
                 self.found = Some(Difference {
                     at,
@@ -115,16 +115,16 @@ impl DivergenceDetector {
 
     /// Removes and returns the actions of `lane` at time `at`, with starts before stops.
     fn take_instant(&mut self, lane: usize, at: Time) -> Vec<TaskTransition> {
-        let moves = &mut self.pending[lane];
-        let count = moves.iter().take_while(|(time, _)| *time == at).count();
-        let mut moves: Vec<_> = moves.drain(..count).map(|(_, entry)| entry).collect();
+        let transitions = &mut self.pending[lane];
+        let count = transitions.iter().take_while(|(time, _)| *time == at).count();
+        let mut transitions: Vec<_> = transitions.drain(..count).map(|(_, entry)| entry).collect();
         // Keep duplicates: a task can start and stop any number of times in one instant.
-        switchyard_base::order::sort_by_key(&mut moves, |entry| {
+        switchyard_base::order::sort_by_key(&mut transitions, |entry| {
             // The key sorts by action, then by node (16 bits), then by task (32 bits).
             let stop_bit = u64::from(entry.doing == WorkerAction::Stops) << 48;
             (stop_bit | u64::from(entry.node.0) << 32 | u64::from(entry.task.0), 0)
         });
-        moves
+        transitions
     }
 }
 
@@ -137,6 +137,7 @@ mod tests {
     fn starts(at: u64, node: u16, task: u32) -> Event {
         let node = NodeId(node);
         let task = TaskId(task);
+        // The task was first in the queue's order, among one candidate.
         let reason = DecisionReason { rule: Rule::Order, among: 1 };
         let kind = EventKind::TaskStarted {
             node,

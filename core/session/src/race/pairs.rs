@@ -1,5 +1,4 @@
-//! Paired comparison: checks that each task is the same in all lanes (compared settings) of a race,
-//! and compares its turnaround times.
+//! Paired comparison: checks that each task is the same in all lanes (compared settings) of a race (side-by-side runs of one workload), and compares its turnaround times.
 //!
 //! Tasks are numbered in order of arrival, so equal IDs mean the same task. A task is retained only
 //! until it has ended in all lanes.
@@ -29,6 +28,7 @@ struct PairedTask {
 enum TaskOutcome {
     Open,
     Rejected,
+    /// The task completed with this turnaround time.
     Done(Duration),
 }
 
@@ -51,6 +51,7 @@ pub(super) struct PairedTasks {
 pub(super) struct PairedTotals {
     /// The sum of this lane's turnaround times minus the first lane's, in microseconds.
     pub difference: i128,
+    /// The number of tasks that were faster in this lane. `equal` and `slower` count the rest.
     pub faster: u64,
     pub equal: u64,
     pub slower: u64,
@@ -69,6 +70,7 @@ impl PairedTasks {
 
     pub fn on_event(&mut self, lane: usize, event: &Event) {
         match event.kind {
+            // The events of clients and of batch jobs are both of the kind `Resilience`.
             EventKind::Resilience(ref incident)
                 if matches!(
                     **incident,

@@ -6,13 +6,14 @@ use switchyard_base::order::nearest_rank;
 /// The distribution of a metric over the seeds that have a value. Percentiles are by nearest rank.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 pub struct Percentiles {
+    /// The number of seeds that have a value.
     pub(crate) seeds: usize,
     median: f64,
     p99: f64,
     max: f64,
 }
 
-/// The percentiles of each metric for one lane of a race, in the order of [`super::RACE_METRICS`].
+/// The percentiles of each metric for one lane (setting) of a race (a comparison of settings on the same tasks), in the order of [`super::RACE_METRICS`].
 pub type LanePercentiles = Vec<Option<Percentiles>>;
 
 impl Percentiles {

@@ -1,4 +1,4 @@
-//! One branch of a session: its inputs, its trace, and checkpoints to go back to.
+//! One branch (alternative timeline) of an interactive simulation: the user's inputs, the trace of events, and checkpoints to go back to.
 
 use super::history::Position;
 use super::shared::{IntermediateHash, IntermediateHashes};
@@ -45,12 +45,14 @@ pub(super) struct Branch {
     /// A number that changes whenever the trace changes other than by appending.
     pub revision: u64,
     pub name: Option<Rc<str>>,
+    /// The branch that this one was forked from, and the time up to which they share their history.
     pub parent: Option<(BranchId, Time)>,
     /// The user's inputs. Invariant: their times ascend.
     pub inputs: Vec<Step>,
     record: Record,
     /// The checkpoints, oldest first. The first is the start of the run.
     checkpoints: Vec<Rc<Checkpoint>>,
+    /// The number of simulation steps between checkpoints.
     spacing: u64,
     /// The furthest time that has been simulated.
     simulated_until: Time,
@@ -67,8 +69,10 @@ struct Checkpoint {
 #[derive(Clone)]
 struct Record {
     trace: Trace,
+    /// The bars of the Gantt chart.
     spans: Spans,
-    marks: IntermediateHashes,
+    /// The values that the hash of all events had at points along the run.
+    /*>>intermediate_hashes*/ marks: IntermediateHashes,
     /// The sequence number of the first event that has not been simulated yet.
     first_unseen_seq: Seq,
 }
@@ -232,7 +236,7 @@ impl Branch {
         &self.record.trace
     }
 
-    pub fn marks(&self) -> &[IntermediateHash] {
+    /*>>intermediate_hashes*/ pub fn marks(&self) -> &[IntermediateHash] {
         self.record.marks.all()
     }
 
@@ -328,12 +332,11 @@ impl Branch {
         snapshot
     }
 
-    /// Returns whether nothing is left to happen. An idle world is not finished while an input is
-    /// pending.
+    /// Returns whether nothing is left to happen, or an error in a user's script has stopped the run. An idle world is not finished while an input is pending.
     pub fn is_over(&self, snapshot: &Snapshot) -> bool {
-        let input =
+        let has_pending_input =
             self.next_input(snapshot).is_some_and(|step| step.at <= snapshot.world.end_time());
-        !input && snapshot.world.is_over() || snapshot.world.script_fault().is_some()
+        !has_pending_input && snapshot.world.is_over() || snapshot.world.script_fault().is_some()
     }
 
     pub fn view(&self, snapshot: &Snapshot) -> View {

@@ -1,5 +1,4 @@
-//! Tests of network faults and slow receivers. Faults work on every link between two sites, and all
-//! message buffers are bounded.
+//! Tests of network faults and slow receivers. Faults work on every link between two sites (clients, their gateway, control nodes and workers), and all message buffers are bounded.
 
 use crate::world::parse_scenario;
 use std::collections::BTreeMap;
@@ -86,8 +85,10 @@ fn a_leader_that_is_too_slow_is_replaced_and_comes_back_as_a_follower() {
         "  - {at: 2s, slow: {node: n1, delay: 400ms}}\n  - {at: 6s, slow: {node: n1, delay: 0s}}\n";
     let (world, _) = run(&format!("{THREE_REPLICAS}{slow}"));
     let view = world.view();
-    assert!(view.control_tally.offices > 1, "{:?}", view.control_tally);
+    let leaders_elected = view.control_tally.offices;
+    assert!(leaders_elected > 1, "{:?}", view.control_tally);
     assert_eq!(view.control[0].health, Health::Up);
+    // `unread` counts the messages and timers that wait in the node's inbox.
     assert_eq!(view.control[0].unread, 0);
     assert_eq!(world.violation(), None);
 }
@@ -116,7 +117,8 @@ fn a_node_whose_disk_is_too_far_behind_reads_no_more_until_it_has_caught_up() {
     let (world, _) = run(&format!("{text}{full}  - {{at: 8s, free_disk: n3}}\n"));
     let view = world.view();
     assert_eq!(view.control[2].unread, 0);
-    assert_eq!(view.control[2].unsynced, 0);
+    let unsynced_writes = view.control[2].unsynced;
+    assert_eq!(unsynced_writes, 0);
     let commits: Vec<_> = view.control.iter().map(|node| node.replica.commit_index).collect();
     assert!(commits.iter().all(|commit| *commit == commits[0]), "{commits:?}");
 }
@@ -200,6 +202,7 @@ fn messages_of_every_kind_are_held_dropped_and_delivered() {
     let submit = find_in_flight(&session, MessageKind::Submit).unwrap();
     session.apply_input(Input::Drop(submit.0)).unwrap();
     session.seek(Time(230_000));
+    // An order is the control plane's command to a worker to run a task.
     let order = find_in_flight(&session, MessageKind::Order);
     assert_eq!(order, None, "the second task's submission was lost");
     session.seek(Time(425_000));

@@ -1,4 +1,4 @@
-//! Tests that a session's state at a given time does not depend on how that time was reached.
+//! Tests that the state of a session (an interactive, rewindable simulation) at a given time does not depend on how that time was reached.
 
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
@@ -40,8 +40,7 @@ const TIME_SHARING_POLICIES: [&str; 4] = [
     "processor_sharing",
 ];
 
-/// Asserts that the session's state equals that of a fresh run of the same scenario and inputs to
-/// the same time.
+/// Asserts that the session's state, including its fingerprint (the hash of its events), equals that of a fresh run of the same scenario and inputs to the same time.
 fn assert_same_as_fresh(session: &mut Session, context: &str) {
     let now = session.now();
     session.seek(now); // Finish all events of the current microsecond.
@@ -49,6 +48,7 @@ fn assert_same_as_fresh(session: &mut Session, context: &str) {
     fresh.seek(now);
     assert_eq!(fresh.fingerprint(), session.fingerprint(), "{context}");
     assert_eq!(fresh.view(), session.view(), "{context}");
+    // `next` is the next event's sequence number, and so the number of events so far.
     assert_eq!(fresh.trace().len(), session.view().next.0 as usize, "{context}");
     let seen: Vec<_> = session.trace().iter().take(fresh.trace().len()).collect();
     assert!(fresh.trace().iter().eq(seen), "{context}");
@@ -151,7 +151,7 @@ fn invalid_input_is_rejected_and_changes_nothing() {
 }
 
 #[test]
-fn bars_are_those_of_a_straight_run_on_every_branch() {
+fn gantt_bars_are_those_of_a_straight_run_on_every_branch() {
     for scenario in std::iter::once(scenario()).chain(TIME_SHARING_POLICIES.map(with_io)) {
         let mut session = Session::new(scenario).unwrap();
         session.seek(Time(40_000_000));
@@ -165,7 +165,7 @@ fn bars_are_those_of_a_straight_run_on_every_branch() {
 }
 
 #[test]
-fn io_has_bars_and_lanes_of_its_own() {
+fn io_has_gantt_bars_and_rows_of_its_own() {
     let scenario = "
 version: 1
 until: 20s
@@ -179,6 +179,7 @@ script: [{at: 7500ms, crash: w1}]
 ";
     let mut session = Session::new(Scenario::parse(scenario).unwrap()).unwrap();
     session.seek(Time(20_000_000));
+    // A span is a Gantt bar. Its `stretch` is the phase (running or I/O), and its `lane` is its row. Times are in tenths of a second.
     let bar = |span: &Span| {
         (
             span.task.0,

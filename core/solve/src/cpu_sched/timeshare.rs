@@ -1,5 +1,4 @@
-//! Reads the parameters, tickets, weights and I/O of time-sharing exercises, and builds the answer
-//! for lottery scheduling.
+//! Reads the parameters, tickets, weights and I/O of time-sharing exercises, and builds the answer for lottery scheduling. A tick, the exercises' unit of time, is one simulated second.
 
 use super::chart::Chart;
 use super::{Job, one_or_many, read_positive_ticks, read_ticks, time_answer, with_params};
@@ -29,11 +28,11 @@ pub(super) fn read_timeshare_policy(
         "feedback" => feedback(new(), params)?,
         "lottery" => lottery(new(), params)?,
         "stride" => {
-            let big = match params.optional_field("big")? {
-                Some(big) => big.as_integer(1, 1_000_000_000_000)?,
+            let stride_numerator = match params.optional_field("big")? {
+                Some(input) => input.as_integer(1, 1_000_000_000_000)?,
                 None => 10_000,
             };
-            new().with("quantum", quantum(params)?).with("big", Value::Integer(big))
+            new().with("quantum", quantum(params)?).with("big", Value::Integer(stride_numerator))
         }
         "cfs" => {
             let time = |name| {
@@ -245,7 +244,7 @@ pub(super) fn time_scale(policy: &QueuePolicy, jobs: &[Job]) -> u64 {
     if fits { TIME_SCALE } else { 1 }
 }
 
-/// Builds the answer with `winner_sequence` and `finish`.
+/// Builds the answer with `winner_sequence` and `finish` from the run's Gantt `chart`. `order` maps a task's index to its index in `jobs`.
 pub(super) fn lottery_answer(jobs: &[Job], order: &[usize], chart: &Chart) -> Answer {
     let id = |index: usize| Answer::Verbatim(jobs[index].id.clone());
     let winners = chart.start_order.iter().map(|task| id(order[task.index()])).collect();

@@ -6,6 +6,7 @@ use crate::answer::Answer;
 use crate::json_input::JsonInput;
 use switchyard_algorithms::kube::hpa::{self, PodMeasurement, Tolerance, Usage};
 
+/// The largest metric value or resource request: 2⁵³, up to which JSON numbers are exact.
 const AMOUNT_MAX: i64 = 1 << 53;
 
 /// Computes the desired number of pods from `metric` and `current_replicas`. The other inputs
@@ -55,6 +56,7 @@ pub(crate) fn hpa(case: &JsonInput) -> Result<Answer, Problem> {
             ));
         }
     };
+    // The answer has the form `{"expect": desired}`.
     Ok(wrap_in_expect_field(Answer::Number(f64::from(desired))))
 }
 

@@ -1,4 +1,4 @@
-//! Failure detectors.
+//! Solves textbook exercises on failure detectors. Each solver takes one case as JSON.
 
 use super::{
     Answer, JsonInput, Problem, SolveResult, list_answer, millis_answer_from_micros, number_answer,
@@ -26,6 +26,7 @@ pub(crate) fn phi(case: &JsonInput) -> SolveResult {
 }
 
 pub(crate) fn phi_accrual_script(case: &JsonInput) -> SolveResult {
+    // Pairs of a JSON field and the policy parameter that it sets. A leading `!` would mark a required field.
     let names = "threshold:threshold max_sample_size:window min_std_deviation_ms:min_deviation \
         acceptable_heartbeat_pause_ms:pause first_heartbeat_estimate_ms:heartbeat";
     let mut monitor = PhiAccrual::new(
@@ -51,6 +52,7 @@ pub(crate) fn phi_accrual_script(case: &JsonInput) -> SolveResult {
     record_answer([("values", Answer::List(values))])
 }
 
+/// Runs the detector of Chen, Toueg and Aguilera, which estimates when the next heartbeat arrives.
 pub(crate) fn chen(case: &JsonInput) -> SolveResult {
     let detector = read_mapped_policy::<Detection>(
         "chen",
@@ -101,6 +103,7 @@ pub(crate) fn first_detection(case: &JsonInput) -> SolveResult {
 
 const STATUSES: [&str; 3] = ["alive", "suspect", "confirm"];
 
+/// Reads what a SWIM member believes about another. `Confirm` means confirmed dead. The generation rises only when such a member rejoins, which exercises leave out.
 fn read_member_state(status: &JsonInput, incarnation: &JsonInput) -> Result<Belief, Problem> {
     let status =
         [Status::Alive, Status::Suspect, Status::Confirm][status.as_option_index(&STATUSES)?];

@@ -1,4 +1,4 @@
-//! Integration tests of the crate's public interface, with a module for each subject.
+//! Integration tests of the solver for textbook exercises, with a module for each subject.
 
 #![allow(clippy::unwrap_used)]
 

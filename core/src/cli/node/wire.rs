@@ -1,4 +1,4 @@
-//! Maelstrom's messages: parsing the requests of clients, and formatting the replies.
+//! The messages of Maelstrom, Jepsen's workbench for distributed systems: parsing the requests of clients, and formatting the replies.
 
 use super::store::{ErrorCode, Operation, Outcome};
 use anyhow::{Context as _, Result, ensure};
@@ -57,6 +57,7 @@ impl Envelope {
         }
     }
 
+    /// Returns `field` as JSON text with sorted keys, so that equal values have equal texts.
     fn canonical_field(&self, field: &str) -> Result<String, Outcome> {
         let Some(mut value) = self.body.get(field).cloned() else {
             return Err(ErrorCode::Malformed.with_message(format!("the field {field} is missing")));

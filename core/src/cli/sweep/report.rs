@@ -1,4 +1,4 @@
-//! The result of a sweep as text and as CSV.
+//! The result of a parameter sweep as text and as CSV. A sweep's design lists the settings to compare, the seeds and the metrics. A trial is one run of a setting with one seed.
 
 use super::metric::Metric;
 use super::result::{Comparison, Row, SweepResult};
@@ -9,11 +9,11 @@ use switchyard::export::database::interval::{format_estimate, mean_and_bounds};
 use switchyard::export::text_cell;
 use switchyard::race::{BetterDirection, Estimate, Percentiles, Unit, WorkCounts};
 
-pub fn text(conclusion: &SweepResult) -> String {
-    let mut text = format!("{}\n{}\n", conclusion.design.title, provenance_line(conclusion));
-    for comparison in &conclusion.comparisons {
+pub fn text(result: &SweepResult) -> String {
+    let mut text = format!("{}\n{}\n", result.design.title, provenance_line(result));
+    for comparison in &result.comparisons {
         let line = |row: &Row| {
-            let note = row_note(row, conclusion.seeds);
+            let note = row_note(row, result.seeds);
             [
                 row.setting.to_owned(),
                 row.seeds.to_string(),
@@ -28,21 +28,21 @@ pub fn text(conclusion: &SweepResult) -> String {
             headline(comparison),
             output::format_table(header, comparison.rows.iter().map(line))
         );
-        if conclusion.has_percentiles {
+        if result.has_percentiles {
             text += &format!("\n{}", percentile_table(comparison));
         }
     }
-    let notes = shortfall_notes(conclusion);
+    let notes = shortfall_notes(result);
     if !notes.is_empty() {
         text += &format!("\n{}\n", notes.join("\n"));
     }
-    if conclusion.unmet_trial_count > 0 {
+    if result.unmet_trial_count > 0 {
         text += &format!(
             "\nThe scenario's expectations are unmet in {} trials.\n",
-            conclusion.unmet_trial_count
+            result.unmet_trial_count
         );
     }
-    text + &expectation_lines(conclusion)
+    text + &expectation_lines(result)
 }
 
 /// Returns a note that explains why `row` cannot win, or that its difference is not significant.
@@ -70,8 +70,7 @@ fn percentile_table(comparison: &Comparison) -> String {
     output::format_table(["setting", median, p99, max], comparison.rows.iter().map(line))
 }
 
-/// Returns lines that list the settings that meet the expectations with every seed, and those that
-/// do so with only some.
+/// Returns lines that list the settings that meet the scenario's expectations (its assertions) with every seed, and those that do so with only some.
 fn expectation_lines(
     SweepResult { design, seeds, passing_seed_counts: met, .. }: &SweepResult,
 ) -> String {
@@ -93,20 +92,20 @@ fn expectation_lines(
 }
 
 /// Returns a sentence for each setting that leaves too much work undone.
-pub fn shortfall_notes(conclusion: &SweepResult) -> Vec<String> {
+pub fn shortfall_notes(result: &SweepResult) -> Vec<String> {
     let describe = |(setting, share): (&str, f64)| {
         format!(
             "{setting} leaves {:.1} % of its work undone, so it cannot win on times or cost.",
             share * 100.0
         )
     };
-    conclusion.shortfalls().map(describe).collect()
+    result.shortfalls().map(describe).collect()
 }
 
 /// Returns a line with the seeds, the confidence level and the program version behind the result.
 pub fn provenance_line(SweepResult { design, seeds, .. }: &SweepResult) -> String {
     let stopped = match design.stop.filter(|_| *seeds < design.seeds as usize) {
-        Some(stop) => format!(" (enough for intervals within {} of their means)", stop.within),
+        Some(stopping_rule) => format!(" (enough for intervals within {} of their means)", stopping_rule.within),
         None => String::new(),
     };
     format!(
@@ -138,23 +137,23 @@ pub fn headline(comparison: &Comparison) -> String {
 
 /// Returns CSV with a row for each metric and setting. If any setting leaves too much work undone,
 /// a final `undone` column holds that fraction, from 0 to 1.
-pub fn csv(conclusion: &SweepResult) -> Result<String> {
+pub fn csv(result: &SweepResult) -> Result<String> {
     let mut csv = csv::Writer::from_writer(Vec::new());
     let header = "figure,setting,seeds,mean,low,high,against,difference,difference_low,difference_high,winner";
-    let has_undone = conclusion.shortfalls().next().is_some();
-    let percentile_names = Percentiles::NAMES.into_iter().filter(|_| conclusion.has_percentiles);
+    let has_undone = result.shortfalls().next().is_some();
+    let percentile_names = Percentiles::NAMES.into_iter().filter(|_| result.has_percentiles);
     csv.write_record(
         header.split(',').chain(percentile_names).chain(has_undone.then_some("undone")),
     )?;
-    for Comparison { metric_key: metric, baseline, winner, rows, .. } in &conclusion.comparisons {
+    for Comparison { metric_key: metric, baseline, winner, rows, .. } in &result.comparisons {
         for (Row { setting, seeds, estimate, percentiles, difference, .. }, shortfall) in
-            rows.iter().zip(&conclusion.shortfalls)
+            rows.iter().zip(&result.shortfalls)
         {
             let wins = *winner == Some(setting);
             let [metric, setting, baseline] =
                 [metric, setting, baseline].map(|text| text_cell(text));
             let mut extra = Vec::new();
-            if conclusion.has_percentiles {
+            if result.has_percentiles {
                 extra.extend(Percentiles::values(*percentiles));
             }
             extra.extend(has_undone.then(|| shortfall.map(WorkCounts::share_undone)));
@@ -173,6 +172,7 @@ pub fn csv(conclusion: &SweepResult) -> Result<String> {
     Ok(String::from_utf8(csv.into_inner()?)?)
 }
 
+/// Returns CSV with a row for each trial, including its fingerprint (the hash of its events).
 pub fn trials_csv(
     SweepResult { design, seeds, .. }: &SweepResult,
     trials: &Trials,
@@ -181,13 +181,13 @@ pub fn trials_csv(
     let metrics = design.figures.iter().map(String::as_str);
     csv.write_record(["setting", "seed", "fingerprint", "unmet"].into_iter().chain(metrics))?;
     for (index, trial) in trials.all[..seeds * design.settings.len()].iter().flatten().enumerate() {
-        let (replication, setting) = trials.replication_and_setting(index);
+        let (seed_index, setting) = trials.replication_and_setting(index);
         let name = &design.settings[setting].name;
         let fingerprint = format!("{:016x}", trial.fingerprint);
         let unmet = trial.unmet_expectations.as_deref().map(text_cell);
         csv.serialize((
             text_cell(name),
-            design.seed(replication),
+            design.seed(seed_index),
             fingerprint,
             unmet,
             &trial.values,

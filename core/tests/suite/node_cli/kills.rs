@@ -97,6 +97,7 @@ fn append_torn_record(log: &Path, rng: &mut Rng) {
 
 struct Cluster {
     nodes: Vec<Process>,
+    /// The JSON messages that the nodes write to standard output.
     output: Receiver<Value>,
 }
 

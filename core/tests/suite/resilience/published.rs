@@ -24,7 +24,8 @@ fn assert_near(label: &str, actual: f64, expected: f64, relative_tolerance: f64)
 #[test]
 fn one_retry_sustains_the_outage_and_every_mitigation_except_jitter_ends_it() {
     let scenario = builtin_scenario("metastable", &[("until", "116s")]);
-    let lanes = scenario.lanes.iter().map(String::as_str).chain([
+    // A scenario's lanes are the alternative settings that it compares.
+    let settings = scenario.lanes.iter().map(String::as_str).chain([
         "retry=none",
         "client.propagate=true",
         "client.cancel=true",
@@ -40,9 +41,9 @@ fn one_retry_sustains_the_outage_and_every_mitigation_except_jitter_ends_it() {
         (10, 1, 3),
         (10, 1, 3),
     ];
-    assert_eq!(lanes.clone().count(), expected.len());
-    for (lane, (recovered, min_outage, max_outage)) in lanes.zip(expected) {
-        let overrides = race::parse_setting(lane).unwrap().sets;
+    assert_eq!(settings.clone().count(), expected.len());
+    for (setting, (recovered, min_outage, max_outage)) in settings.zip(expected) {
+        let overrides = race::parse_setting(setting).unwrap().sets;
         let scenario = scenario
             .with(&overrides.iter().map(|(path, value)| (&**path, &**value)).collect::<Vec<_>>())
             .unwrap();
@@ -59,25 +60,26 @@ fn one_retry_sustains_the_outage_and_every_mitigation_except_jitter_ends_it() {
         // A run has recovered if its last outage was at least 5 s ago.
         let recovered_count =
             runs.iter().filter(|[time_since_outage, ..]| *time_since_outage >= 5.0).count();
-        println!("{lane}: {recovered_count} recovered, {outage} s of outage, goodput {goodput:.1}");
-        assert!(recovered_count == recovered, "{lane}");
-        assert!((f64::from(min_outage)..=f64::from(max_outage)).contains(&outage), "{lane}");
-        assert!(if recovered == 0 { goodput < 4.0 } else { goodput > 63.0 }, "{lane}");
+        println!("{setting}: {recovered_count} recovered, {outage} s of outage, goodput {goodput:.1}");
+        assert!(recovered_count == recovered, "{setting}");
+        assert!((f64::from(min_outage)..=f64::from(max_outage)).contains(&outage), "{setting}");
+        assert!(if recovered == 0 { goodput < 4.0 } else { goodput > 63.0 }, "{setting}");
     }
 }
 
 #[test]
 fn short_stall_or_low_load_recovers_unaided() {
-    for set in [("script.0.stall.for", "300ms"), ("workload.0.arrivals.poisson.rate", "40")] {
+    for path_and_value in [("script.0.stall.for", "300ms"), ("workload.0.arrivals.poisson.rate", "40")] {
         assert!(
-            final_metrics(&builtin_scenario("metastable", &[set]), ["clients.calm"])[0] > 20.0,
-            "{set:?}"
+            final_metrics(&builtin_scenario("metastable", &[path_and_value]), ["clients.calm"])[0] > 20.0,
+            "{path_and_value:?}"
         );
     }
 }
 
 #[test]
 fn closed_loops_meet_mean_value_analysis() {
+    // The quick test run uses the first list, and the full run the second.
     for &clients in quick_or_full(&[12][..], &[1, 5, 12, 40]) {
         let case = json!({"clients": clients, "thinkTime": 1, "stations": [{"demand": 0.06}, {"demand": 0.1}]});
         let expected = solve_case("queueing/closed", &case)["throughput"].as_f64().unwrap();

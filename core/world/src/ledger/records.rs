@@ -1,5 +1,4 @@
-//! The ledger's task records: a queue indexed by task ID, whose older records are shared between
-//! clones (copy-on-write).
+//! The task records of the ledger (the control plane's replicated state): a queue indexed by task ID, whose older records are shared between clones (copy-on-write).
 //!
 //! A replica takes a snapshot after a fixed number of log entries, however many tasks are open.
 //! Deep copies would make the cost of a run quadratic in its load. The newest records (in most
@@ -14,6 +13,7 @@ use switchyard_base::order::SliceQueue;
 /// The number of records in a shared chunk. Cloning costs time for each chunk, and the first write
 /// to a shared chunk copies all its records.
 const CHUNK: usize = 64;
+/// The length of `recent` above which its oldest records move into shared chunks.
 const RECENT_MAX: usize = 2 * super::RETAINED_TASK_RECORDS;
 
 #[derive(Clone, Debug, Default)]
@@ -61,8 +61,7 @@ impl Records {
         }
     }
 
-    /// Returns the record of `task`, unless it is forgotten. Extends the queue up to `task` with
-    /// `UNRECORDED_TASK` records if necessary.
+    /// Returns the record of `task`, unless it is forgotten. Extends the queue up to `task` with placeholder records (`UNRECORDED_TASK`) if necessary.
     #[inline]
     pub fn entry(&mut self, task: TaskId) -> Option<&mut TaskRecord> {
         let Some(index) = task.0.checked_sub(self.recent_start) else { return self.unshare(task) };

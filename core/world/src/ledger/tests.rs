@@ -1,4 +1,4 @@
-//! Tests of the commands that the ledger accepts and refuses.
+//! Tests of the commands that the ledger (the scheduler's replicated state machine) accepts and refuses.
 
 use super::*;
 
@@ -8,6 +8,7 @@ const B: NodeId = NodeId(1);
 
 fn ledger_after(commands: &[Command]) -> Ledger {
     let mut ledger = Ledger::default();
+    // `boot` counts the node's starts.
     for node in [A, B] {
         ledger.apply(&Command::Join { node, boot: 1 });
     }
@@ -25,6 +26,7 @@ fn lost_node_cannot_finish_a_reassigned_task() {
         Command::Requeue { task: TASK, attempt: 1, reason: RequeueReason::NodeLost },
         Command::Assign { task: TASK, node: B },
     ]);
+    // A stale command is fenced off: the outcome names the current attempt.
     let late = Command::Finish { task: TASK, node: A, attempt: 1 };
     assert_eq!(ledger.apply(&late), Outcome::Fenced { current: 2 });
     let done = Command::Finish { task: TASK, node: B, attempt: 2 };
@@ -43,6 +45,7 @@ fn a_submit_sent_twice_is_recorded_once() {
 #[test]
 fn repeated_request_gets_the_original_reply() {
     let submit = Command::Submit { task: TASK, work: Duration::SECOND };
+    // A stamp identifies a client's command. `unanswered` is the lowest serial number that awaits a reply.
     let stamp = Stamp { session: SessionId(1), serial: 1, unanswered: 1 };
     let mut ledger = Ledger::default();
     ledger.reset_sessions(2, [SessionId(1)].into_iter());
@@ -94,6 +97,7 @@ fn every_replica_evicts_the_same_session() {
 
 #[test]
 fn orphans_are_kept_until_the_node_restarts_or_is_declared_down_again() {
+    // A node's orphans are the tasks that it was running when it was declared down, with their attempt numbers.
     let down = Command::NodeDown { node: A, silence: Duration::SECOND };
     let mut ledger = ledger_after(&[
         Command::Submit { task: TASK, work: Duration::SECOND },

@@ -1,4 +1,4 @@
-//! CPU utilisation over time, in as many equal buckets as [`super::TaskFlow`] keeps.
+//! CPU utilisation over time, in at most `SERIES_BUCKETS` buckets of equal width, like the task counts in [`super::TaskFlow`].
 //!
 //! Each worker integrates its own CPU use. At the end of each bucket the workers' totals are read
 //! and the differences are kept, so nothing is measured twice and each bucket is exact.
@@ -6,7 +6,7 @@
 use crate::view::SERIES_BUCKETS;
 use switchyard_base::clock::{Duration, Time};
 
-/// Sums since the start of the run, in thousandths of a processor times microseconds.
+/// Meters of processor time: sums since the start of the run, in thousandths of a processor times microseconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct CpuMeters {
     /// Processors in use.
@@ -35,6 +35,7 @@ pub struct Usage {
     buckets: Vec<CpuMeters>,
     /// The meter readings at the start of the open bucket.
     last: CpuMeters,
+    /// The end of the open bucket, which is the one still being filled.
     end: Time,
     width: Duration,
 }

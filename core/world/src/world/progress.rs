@@ -1,5 +1,4 @@
-//! The liveness check: finds what each unfinished task waits for, and whether that violates
-//! [`crate::progress`].
+//! The liveness check: finds what each unfinished task waits for, and whether that violates the liveness property in [`crate::progress`].
 //!
 //! The check is read-only and emits no events, so it does not affect the run. Its cost grows with
 //! the number of unfinished tasks and of workers.
@@ -21,8 +20,7 @@ use switchyard_base::policy::Value;
 use switchyard_consensus::ProtocolParams as _;
 use waits::{LivenessSurvey, Wait};
 
-/// The part of every progress bound that covers the fixed timers: those of the gateway, of worker
-/// reports, and of 16 consecutive message losses.
+/// The part of every progress bound that covers the fixed timers: those of the gateway (which submits the clients' tasks), of worker reports, and of 16 consecutive message losses.
 const FIXED_TIMER_ALLOWANCE: Duration = Duration(10_000_000);
 
 /// The attempt number from which a task counts as livelocked, if none of its work is kept and no
@@ -37,7 +35,9 @@ const BACKLOG_RATIO: u64 = 10;
 struct Group {
     cause: Cause,
     tasks: u64,
+    /// The start of the longest wait.
     since: Time,
+    /// The first task that was added to the group.
     first: TaskId,
 }
 
@@ -63,11 +63,13 @@ impl World {
             unfinished: self.unfinished(),
             cancelled: self.cancelled_count(),
             unavailable_us: self.unavailable_time().0,
+            // The times that a primary resumed serving in the same view.
             renewals: self.stats.counts.leadership_renewals,
             failovers: plane.map_or(0, |plane| plane.failovers.count()),
             failover: plane
                 .and_then(|plane| plane.failovers.durations(self.timeline.now).latency_stat()),
             leader_failed_at: plane.and_then(|plane| plane.failovers.failed_at),
+            // The probe is a client that measures the control plane.
             write_latency: plane.and_then(|plane| plane.probe.as_ref()?.latencies.latency_stat()),
             reads: plane.map_or(0, |plane| plane.read_indices.len() as u64),
         }
@@ -104,6 +106,7 @@ impl World {
         let open_tasks =
             || self.tasks.unfinished().filter(|(_, task)| !is_in_next_hyperperiod(task));
         let (first, oldest) = open_tasks().next().or_else(|| self.tasks.unfinished().next())?;
+        // Facts about the world, collected once to classify the waits of all tasks.
         let mut survey = LivenessSurvey::new(self);
         let bound = self.progress_bound(&survey);
         // Once the simulation is quiescent, the clock stops and every wait lasts forever.
@@ -121,6 +124,7 @@ impl World {
                 Wait::Dispatch(since) if is_overdue(since) => {
                     add_to_group(&mut undispatched, survey.dispatch_cause(since), since, id)
                 }
+                // A step other than dispatching has been due since that time.
                 Wait::Due(cause, since) if is_overdue(since) => {
                     add_to_group(&mut overdue, cause, since, id)
                 }
@@ -155,6 +159,7 @@ impl World {
             cause,
             subject: self.subject_of(cause, first).unwrap_or_default(),
             bound,
+            // Liveness is violated if no active fault explains the delay.
             broken: late.is_some() && fault.is_none(),
             sentence: String::new(),
         };
@@ -165,10 +170,11 @@ impl World {
 
     /// Returns the reason why tasks are unfinished although none is stuck.
     fn busy_cause(&self, survey: &LivenessSurvey, bound: Duration) -> Cause {
-        let tally = self.tally();
+        let task_counts = self.tally();
         let Some((_, oldest)) = self.tasks.unfinished().next() else { return Cause::InProgress };
         let is_long = |since: Time| self.timeline.now.since(since) > bound;
-        let has_backlog = tally.waiting > BACKLOG_RATIO * tally.running.max(1);
+        let has_backlog = task_counts.waiting > BACKLOG_RATIO * task_counts.running.max(1);
+        // The ledger (the replicated state) records how much of a task's work remains.
         let keeps_restarting = |(id, task): (TaskId, &Task)| {
             task.attempt >= LIVELOCK_ATTEMPTS
                 && self
@@ -179,7 +185,8 @@ impl World {
         };
         if is_long(self.stats.last_completion) && self.tasks.unfinished().any(keeps_restarting) {
             Cause::Restarted
-        } else if tally.running == 0 && tally.waiting > 0 && survey.has_false_alarm {
+        } else if task_counts.running == 0 && task_counts.waiting > 0 && survey.has_false_alarm {
+            // The failure detector suspects a healthy worker.
             Cause::FalseAlarm
         } else if self
             .control_plane
@@ -189,10 +196,11 @@ impl World {
         {
             Cause::Congested
         } else if has_backlog
-            && 2 * self.extensions.abandoned_count() > tally.waiting + tally.running
+            && 2 * self.extensions.abandoned_count() > task_counts.waiting + task_counts.running
         {
+            // Most tasks are attempts that their clients have given up.
             Cause::Abandoned
-        } else if has_backlog && tally.running > 0 && is_long(oldest.arrival) {
+        } else if has_backlog && task_counts.running > 0 && is_long(oldest.arrival) {
             Cause::Overload
         } else {
             Cause::InProgress
@@ -202,6 +210,7 @@ impl World {
     /// Returns the name of the worker or service that `cause` refers to, if any.
     fn subject_of(&self, cause: Cause, task: TaskId) -> Option<String> {
         match cause {
+            // A worker is down, and the failure detector misses it or there is no detector.
             Cause::Unnoticed | Cause::Undetected => {
                 Some(self.node_name(self.control_plane.ledger().get(task)?.node?))
             }

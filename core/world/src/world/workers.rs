@@ -5,15 +5,15 @@
 //! | `table` | all workers, by ID and by name |
 //! | `worker` | a machine, and its handling of messages from the control plane |
 //! | `server` | a queue with its processors |
-//! | `replica` | the server of a container, and its share of the processors |
-//! | `run` | starts, slices and ends of tasks |
+//! | `replica` | the task queue of one container of a service, and its share of the processors |
+//! | `run` | starts, time slices and ends of tasks |
 //! | `context_switch` | the time between two tasks |
 //! | `interrupt` | crashes, pauses and changes of speed |
 //! | `io` | tasks that wait for an I/O |
 //! | `processor_sharing` | all tasks at once, each slower |
-//! | `agent` | containers on a worker: pulls, starts, health checks, restarts |
+//! | `agent` | containers on a worker: image pulls, starts, health checks, restarts |
 //! | `colocation` | tasks that are displaced by containers |
-//! | `reports` | results that are repeated until a leader has recorded them |
+//! | `reports` | task results that are resent until the control plane's leader has recorded them |
 //! | `results` | the results stored on a worker's disk |
 
 pub(super) mod table;

@@ -15,6 +15,7 @@ fn scenario(script: &str) -> Result<Scenario, String> {
     Scenario::parse(&text).map_err(|error| error.to_string())
 }
 
+/// Runs the scenario with `script`, and returns the hash of all its events.
 fn fingerprint(script: &str) -> u64 {
     let mut fingerprint = Fingerprint::default();
     World::new(&scenario(script).unwrap()).unwrap().run(Time::NEVER, &mut fingerprint);

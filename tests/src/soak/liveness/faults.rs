@@ -11,10 +11,11 @@ type Steps = Vec<(u64, String)>;
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum PermanentFault {
     Crashed,
-    /// The nodes reach each other, the workers and the gateway, but not the other control nodes.
+    /// The faulty control nodes reach each other, the workers and the clients' gateway, but not the other control nodes.
     Partitioned,
     /// The nodes can send to the other control nodes, but hear none of them.
     Deaf,
+    /// One of the nodes is removed from the membership.
     Removed,
     DiskFull,
 }
@@ -25,6 +26,7 @@ pub(super) struct Faults {
     pub temporary: Vec<Steps>,
     /// The steps that end all temporary faults and begin the lasting one.
     closing: Steps,
+    /// The time by which all temporary faults have ended.
     pub end: u64,
     pub lasting: Option<PermanentFault>,
     /// The names of the control nodes that have the lasting fault.
@@ -41,17 +43,19 @@ enum FaultKind {
     Slow,
     OneWayCut,
     Partition,
+    /// A link delays messages for several election timeouts, and duplicates some.
     HeldMessages,
     LossyLink,
     SlowDisk,
     FullDisk,
     LostWrites,
+    /// A node's election timeout is forced to fire.
     Timeout,
     Snapshot,
     WorkerCrash,
     NewWorkers,
-    Transfer,
-    Members,
+    /*>>LeadershipTransfer*/ Transfer,
+    /*>>MembershipChange*/ Members,
     Corruption,
 }
 
@@ -126,8 +130,7 @@ impl FaultGenerator<'_> {
         self.nodes[self.random.between(0, count - 1) as usize].clone()
     }
 
-    /// Returns the index of the node that the next fault strikes. A distant node is preferred,
-    /// since it recovers most slowly.
+    /// Returns the index of the node that the next fault strikes. A distant node (one with the extra latency `delays.distance`) is preferred, since it recovers most slowly.
     fn victim(&mut self) -> u64 {
         let delays = self.system.delays;
         match self.nodes.iter().position(|node| *node == format!("n{}", delays.distant_node)) {
@@ -239,8 +242,7 @@ impl FaultGenerator<'_> {
         }
     }
 
-    /// Returns the only node whose disk may lose writes. The view service has no second copy, so it
-    /// is never chosen.
+    /// Returns the only node whose disk may lose writes. The view service of primary-backup has no second copy, so it is never chosen.
     fn damaged_node(&self) -> &str {
         if self.system.is_primary_backup() { "n2" } else { &self.nodes[self.nodes.len() - 1] }
     }
@@ -264,10 +266,10 @@ impl FaultGenerator<'_> {
             PermanentFault::Partitioned,
             PermanentFault::DiskFull,
         ];
-        let is_guarded = ["pre_vote", "check_quorum", "leader_stickiness"]
+        let resists_disruption = ["pre_vote", "check_quorum", "leader_stickiness"]
             .iter()
             .all(|key| system.has_param_value(key, "true"));
-        if is_guarded {
+        if resists_disruption {
             kinds.extend([PermanentFault::Deaf, PermanentFault::Removed]);
         } else if system.protocol == "zab" {
             kinds.push(PermanentFault::Deaf);

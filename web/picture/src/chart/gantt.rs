@@ -1,5 +1,4 @@
-//! The Gantt chart of a run: a row of lanes for each node, and a bar for each span. Time that is
-//! already simulated but lies after the playhead is dimmed.
+//! The Gantt chart of a run: a row of lanes for each node, and a bar for each span (a period in which a task runs or does I/O). Time that is already simulated but lies after the playhead is dimmed.
 //!
 //! A node that runs several tasks at once has a lane for each, followed by lanes for tasks that do
 //! I/O. Spans beyond the lane limit are drawn in the last lane. A long run shows a window that
@@ -65,14 +64,14 @@ pub fn visible_spans<'a>(frame: &Frame, spans: &'a [Span]) -> (Window, Vec<&'a S
     (window, spans.iter().filter(|span| window.overlaps(span)).collect())
 }
 
-/// A node's row. `top` is the index of its first lane, counted over all rows, and `lanes` is its
-/// number of lanes. The I/O lanes come last.
+/// A node's row. `first_lane` is the index of its first lane, counted over all rows, and `lanes` is its number of lanes. The I/O lanes come last.
 #[derive(Clone)]
 pub struct Row {
     pub node: NodeId,
     pub name: String,
     pub first_lane: u32,
     pub lanes: u32,
+    /// The number of lanes for running tasks.
     run_lanes: u32,
 }
 
@@ -80,6 +79,7 @@ impl Row {
     /// Returns the index of the lane of `span` within this row.
     fn lane(&self, span: &Span) -> u32 {
         let lane = u32::from(span.lane).min(LANES_MAX - 1);
+        // A span's `stretch` is its phase.
         match span.stretch {
             TaskPhase::Run => lane,
             TaskPhase::Io => self.run_lanes + lane,
@@ -136,6 +136,7 @@ pub fn lane_count(rows: &[Row]) -> u32 {
 }
 
 pub struct Gantt<'a> {
+    /// The mapping from time to horizontal position in the chart's area.
     pub scale: Scale,
     pub rows: &'a [Row],
     pub now: Time,
@@ -305,14 +306,14 @@ mod tests {
         let parts = |node, lane, end: Option<u64>| {
             let task = TaskId(0);
             let class = ClassId(0);
-            let started = Seq(0);
-            let stretch = TaskPhase::Run;
+            let start_event = Seq(0);
+            let phase = TaskPhase::Run;
             let outcome = Outcome::Finished;
             let node = NodeId(node);
             let start = Time(40);
             let end = end.map(Time);
             let span =
-                Span { node, task, stretch, class, attempt: 1, start, end, outcome, lane, started };
+                Span { node, task, stretch: phase, class, attempt: 1, start, end, outcome, lane, started: start_event };
             [(Time::ZERO, now), (now, Time::NEVER)].map(|part| chart.span_area(&span, part))
         };
         assert_eq!(

@@ -29,8 +29,7 @@ impl<'a> Canvas<'a> {
         self.area.width < 600.0
     }
 
-    /// Returns whether the canvas is as short as an embed, so that only the main part and its key
-    /// metric fit.
+    /// Returns whether the canvas is as short as a figure embedded in another page, so that only the picture's main part and its key metric fit.
     pub(super) fn is_short(&self) -> bool {
         self.area.height < 340.0
     }
@@ -57,6 +56,7 @@ impl<'a> Canvas<'a> {
         self.lang.translate(text)
     }
 
+    /// Translates `text` and fills its placeholders with `values`.
     pub(super) fn fill(&self, text: Text, values: &[&str]) -> String {
         self.lang.translate_with(text, values)
     }
@@ -84,7 +84,7 @@ pub enum ClickAction {
 }
 
 impl ClickAction {
-    /// Parses the value of a `data-touch` attribute.
+    /// Parses the value of the `data-touch` attribute that `clickable_group` writes.
     pub fn parse(value: &str) -> Option<Self> {
         let (kind, number) = value.split_once('-')?;
         Some(match kind {

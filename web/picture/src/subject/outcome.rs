@@ -16,6 +16,7 @@ const LOSS_METRICS: [Text; 4] =
 #[derive(Clone, Debug, PartialEq)]
 pub struct FinalMetrics {
     metrics: Vec<Metric>,
+    /// The amounts of finished and unfinished work.
     work: WorkCounts,
     /// Whether the outage was still going on when the run ended. Two such outages cannot be
     /// compared.
@@ -32,16 +33,17 @@ pub struct MetricChange {
 }
 
 impl FinalMetrics {
-    /// Computes the outcome of a run from its final frame.
+    /// Computes the metrics of a run from its final frame (the snapshot that is drawn).
     pub fn from_final_frame(final_frame: &Frame) -> Self {
         let work = WorkCounts::from_view(&final_frame.view);
         let undone = (Text::MetricUndone, format_trimmed(work.undone, 0));
         let reader = MetricReader { frame: final_frame };
-        let outcome = match Picture::of_kind(final_frame.picture_kind) {
+        // Each kind of picture selects its own metrics.
+        let selected_metrics = match Picture::of_kind(final_frame.picture_kind) {
             Some(picture) => (picture.outcome)(&reader),
             None => control_plane_outcome(&reader),
         };
-        let metrics = outcome.into_iter().flatten().chain([undone]).collect();
+        let metrics = selected_metrics.into_iter().flatten().chain([undone]).collect();
         Self { metrics, work, is_outage_open: reader.is_outage_open() }
     }
 
@@ -118,12 +120,14 @@ mod tests {
     use super::*;
     use crate::subject::test_support::player;
 
+    /// Returns the comparison after choosing `label` on the knob (the adjustable setting) of the built-in scenario `key`.
     fn sentences_after_choosing(key: &str, label: &str) -> [String; 2] {
         let mut player = player(key);
         let original = player.frame().session().scenario().clone();
         let knob = (Picture::for_scenario(&original).unwrap().knob)(&original, Lang::En).unwrap();
         let choice = knob.choices.iter().find(|choice| choice.label == label).unwrap();
         player.load_variant(choice.apply_to(&original).unwrap().into(), original.into()).unwrap();
+        // The lookahead simulates the run to its end.
         let frame = player.frame_after_lookahead();
         let [current, earlier] = [&frame.final_frame, &frame.baseline]
             .map(|end| FinalMetrics::from_final_frame(end.as_ref().unwrap()));

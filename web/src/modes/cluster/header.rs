@@ -1,5 +1,4 @@
-//! The header and footer of the cluster view: the tabs, the buttons for opening another cluster or
-//! returning to the run, and the notes on the files.
+//! The header and footer of the view that analyses a dump of a Kubernetes cluster: the tabs, the buttons for opening another cluster or returning to the simulation, and the notes on the files.
 
 use super::choices::{Choice, TABS};
 use super::parts::ViewContext;
@@ -44,6 +43,7 @@ pub fn tabs(cx: &ViewContext) -> Html {
 /// Returns a summary of the cluster's size: its numbers of nodes, pods and pending pods.
 pub fn size_summary(cx: &ViewContext) -> String {
     let overview = cx.overview;
+    // Pending pods are grouped: one stands for the group, and `alike` names the others.
     let pending: usize = overview.pending.iter().map(|group| 1 + group.alike.len()).sum();
     let nodes = cx.format_count(overview.nodes.len(), Text::NodeCountOne, Text::NodeCount);
     let pods = cx.format_count(overview.pods, Text::ClusterOnePod, Text::ClusterPods);

@@ -1,4 +1,4 @@
-//! Hit testing and keyboard navigation in the space-time diagram.
+//! Hit testing and keyboard navigation in the space-time diagram, which has a lane (row) for each participant, a dot for each event and a line for each message. An event is identified by its sequence number, `Seq`.
 
 use super::SpaceTime;
 use super::paint::Canvas;
@@ -51,6 +51,7 @@ impl SpaceTime {
             let dy = canvas.y(&self.rows, dot.row) - y;
             ((dx * dx + dy * dy).sqrt() / DOT_HIT_DISTANCE, dot.seq)
         });
+        // A line's `times` and `rows` are those of its start and its end.
         let lines = self.marks.lines.iter().map(|line| {
             let from = (canvas.x(&window, line.times.0), canvas.y(&self.rows, line.rows.0));
             let to = (canvas.x(&window, line.times.1), canvas.y(&self.rows, line.rows.1));
@@ -68,6 +69,7 @@ impl SpaceTime {
         let scene = cx.props();
         let (first, end) = self.marks.range;
         let session = scene.frame.session();
+        // `view.next` is the first event that has not happened yet.
         let last = session
             .trace()
             .until(scene.frame.view.next.min(end))
@@ -86,6 +88,7 @@ impl SpaceTime {
         let trace = session.trace();
         let current = trace.get(self.target.as_ref()?.seq)?;
         let (first, end) = self.marks.range;
+        // An event's site is the participant at which it happens.
         let row = self.rows.index_of(current.site)?;
         let shown = || trace.since(first).take((end.0 - first.0) as usize);
         let in_row =

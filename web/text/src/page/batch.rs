@@ -1,7 +1,9 @@
-//! Strings for batch jobs: stages, gangs, team queues and speculative copies.
+//! Strings for batch jobs: stages, gangs, team queues and speculative copies. Each has its key, English and Chinese.
 
 texts! {
+    // The rule by which a batch task's node is chosen.
     RuleBatch: "a node that holds its input, else the one with the most free processors", "优先选存有输入的节点，否则选空闲处理器最多的";
+    // Metrics and statuses.
     BatchDone: "jobs done", "已完成作业";
     BatchTurnaround: "job turnaround", "作业周转时间";
     BatchFairShareWait: "wait for fair share", "等待保底份额";
@@ -21,9 +23,11 @@ texts! {
     StageCopies: "{0} with a copy", "副本 {0}";
     QueueShare: "{0} %, guaranteed {1} %", "占用 {0}%，保底 {1}%";
     LivenessViolated: "Liveness violated: no active fault explains this.", "活性被违反：没有未结束的故障可以解释这一点。";
+    // The result of comparing several settings.
     VerdictJobsDone: "Most jobs done: {1}, against {0}.", "完成的作业最多：{1} 个，最少的只有 {0} 个。";
     VerdictStarved: "Shortest wait for a guaranteed share: {0}, against {1}.", "等待保底份额的时间最短：{0}，最长的是 {1}。";
     VerdictJobs: "Shortest mean turnaround of jobs: {0}, against {1}.", "作业平均周转时间最短：{0}，最长的是 {1}。";
+    // Descriptions of events.
     EventJobArrived: "Job “{0}” arrives; tasks in its first stage: {1}", "作业“{0}”到达，第一阶段有 {1} 个任务";
     EventStageBegan: "Job {0} starts stage {1}; tasks: {2}", "作业 {0} 进入阶段 {1}，共 {2} 个任务";
     EventGangAdmitted: "Job {0} is admitted as a gang; tasks: {1}", "作业 {0} 整组准入，共 {1} 个任务";

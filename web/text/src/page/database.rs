@@ -1,4 +1,4 @@
-//! Strings for databases of runs and parameter sweeps.
+//! Strings for databases of runs and parameter sweeps, each with its key, English and Chinese. A sweep compares settings, and a trial is one run of a setting with one seed.
 
 texts! {
     Database: "Database", "数据库";
@@ -37,7 +37,7 @@ texts! {
     DatabaseReserved: "what containers reserve counts as used", "容器预留的部分也计为已用";
     DatabaseNoise: "within the noise", "在随机波动之内";
 
-    // A run that is opened.
+    // A stored run that is opened. Its fingerprint is the hash of its events.
     DatabaseRun: "Run {0} of {1}", "{1} 中的运行 {0}";
     DatabaseFingerprintMatches: "{0}: the fingerprint matches the stored one.", "{0}：指纹与保存时一致。";
     DatabaseFingerprintDiffers: "This version of Switchyard runs the stored scenario differently.", "当前版本的 Switchyard 运行此场景的结果与保存时不同。";

@@ -1,7 +1,7 @@
-//! Strings for the exercises and prediction questions that teachers create.
+//! Strings for the exercises and prediction questions that teachers create, each with its key, English and Chinese.
 
 texts! {
-    // The form.
+    // The form "Make an exercise", whose keys begin with `Make`.
     MakeTitle: "Make an exercise", "制作练习";
     MakeExercise: "Exercise: reach goals", "练习：达成目标";
     MakePrediction: "Prediction: what happens next?", "预测：接下来会怎样？";

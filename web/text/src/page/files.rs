@@ -1,4 +1,4 @@
-//! Strings for opening, editing, saving and exporting files.
+//! Strings for opening, editing, saving and exporting files, each with its key, English and Chinese.
 
 texts! {
     // The editor and files.
@@ -21,7 +21,7 @@ texts! {
     LinkDivergesAt: "Up to {0} it is the run that was shared, {1} events long; after that events differ. The link was made by version {2}.", "到 {0} 为止（共 {1} 个事件）与分享的运行相同，此后事件有所不同。链接由版本 {2} 生成。";
     LinkTooLong: "Nothing was copied: this run makes a link of {0} characters, and {1} are the most.", "未复制：此运行的链接长达 {0} 个字符，上限为 {1}。";
 
-    // The columns of a table.
+    // The columns of an imported table of tasks.
     ColumnsTitle: "Choose columns", "指定各列";
     ColumnsIntro: "Say which heading of the table is which. Only the length is required.", "请指明表格中各列的含义，只有运行时间是必选项。";
     ColumnsHint: "Numbers without a unit are seconds.", "不带单位的数字按秒计。";

@@ -1,4 +1,4 @@
-//! Strings for the panels below the main picture.
+//! Strings for the panels below the main picture, each with its key, English and Chinese.
 
 texts! {
     // Tabs.
@@ -8,6 +8,7 @@ texts! {
     Gantt: "Gantt", "甘特图";
     Metrics: "Metrics", "指标";
     Events: "Events", "事件";
+    // The queues and the Gantt chart, whose bars are called spans.
     Node: "node", "节点";
     Length: "length", "长度";
     NextUp: "next to run", "接下来运行";
@@ -16,6 +17,7 @@ texts! {
     GanttHint: "Bars are tasks running on nodes; bars with a dashed edge do I/O. Arrow keys go from bar to bar, a click or Enter goes to its beginning.", "横条表示在节点上运行的任务，虚线边的横条表示正在进行 I/O。方向键逐条移动，点击或按回车跳到它开始的时刻。";
     GanttBar: "{0} on {1}, {2} to {3}", "{0} 在 {1} 上运行，{2} 至 {3}";
     GanttIo: "{0} does I/O, {1}, {2} to {3}", "{0} 在 {1} 进行 I/O，{2} 至 {3}";
+    // The metrics, by task class and overall.
     Throughput: "throughput", "吞吐量";
     Response: "response", "响应时间";
     Wait: "wait", "等待时间";
@@ -35,6 +37,7 @@ texts! {
     ChartLabel: "{0}: now {1}, most {2}", "{0}：当前 {1}，最高 {2}";
     MeanInSystem: "mean in system", "系统内平均任务数";
     PercentileNote: "p90: 90 % of the tasks took no longer (nearest rank).", "p90：90% 的任务不超过它（最近秩法）。";
+    // The event list and its filters.
     Filter: "Filter", "筛选";
     FilterHint: "task, node or word", "任务、节点或词语";
     KindAll: "every kind", "所有类型";

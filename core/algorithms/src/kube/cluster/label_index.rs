@@ -1,5 +1,4 @@
-//! An inverted index of templates by the values of their labels, and by the values that their
-//! selectors require.
+//! An inverted index of Kubernetes pod templates by the values of their labels, and by the values that their selectors require.
 //!
 //! Most selectors match one workload, so testing each against every template would dominate the
 //! cost of a decision. The index returns candidates that the caller must still match, because it

@@ -1,5 +1,4 @@
-//! Branching on the order of two operations, until a schedule within the deadline (the horizon) is
-//! found or proved impossible.
+//! Job shop scheduling by branching on the order of two operations, until a schedule within the deadline (the horizon) is found or proved impossible.
 //!
 //! The search branches on the pair with the smallest product of the slacks of its two orders. That
 //! product is taken relative to the pair's total processing time and to the number of conflicts on
@@ -22,11 +21,13 @@ pub(super) enum BranchOutcome {
 pub(super) struct BranchingSearch {
     /// The weight of each machine: 1 plus the number of conflicts on it so far.
     weight: Vec<f64>,
+    /// The number of calls of `search` so far.
     search_count: u32,
 }
 
 /// A backtracking point: `first` before `second` is being tried, and the reverse order remains.
 struct ChoicePoint {
+    /// The state of the time windows to restore on backtracking.
     mark: UndoMark,
     first: usize,
     second: usize,
@@ -37,7 +38,7 @@ impl BranchingSearch {
         Self { weight: vec![1.0; shop.by_machine.len()], search_count: 0 }
     }
 
-    /// Searches for a schedule better than `best`, for about `steps` steps at most.
+    /// Searches for a schedule better than `best`, for about `steps` steps at most. `windows` bounds when each operation can run, and `meter` counts steps against the overall budget.
     pub(super) fn search(
         &mut self,
         windows: &mut TimeWindows,
@@ -63,7 +64,8 @@ impl BranchingSearch {
                 continue;
             }
             let Some((first, second)) = self.next_pair(windows, best, meter) else {
-                break BranchOutcome::Found(Schedule { starts: windows.head.clone() });
+                let earliest_starts = windows.head.clone();
+                break BranchOutcome::Found(Schedule { starts: earliest_starts });
             };
             if !meter.is_within_budget() || meter.steps > step_limit {
                 break BranchOutcome::Undecided;
@@ -161,6 +163,7 @@ mod tests {
             let mut best = Schedule { starts: starts.collect() };
             let mut windows = TimeWindows::new(&shop).expect("machines have few operations");
             let mut branch = BranchingSearch::new(&shop);
+            // The budget has enough steps for a few seconds.
             let mut meter = StepMeter::new(Budget::SECONDS);
             loop {
                 match branch.search(&mut windows, &best, &mut meter, u64::MAX / 2) {

@@ -42,6 +42,7 @@ pub(super) struct TabuSearch<'a> {
     /// The move number until which `a` may not be put before `b`, at index `a * shop.len() + b`.
     forbidden_until: Vec<u32>,
     rng: Rng,
+    /// The number of walks (series of moves from one starting schedule) begun so far.
     walks: u32,
 }
 
@@ -63,7 +64,7 @@ impl<'a> TabuSearch<'a> {
         }
     }
 
-    /// Tries to improve `best` for `steps` steps, or until its makespan reaches `bound`.
+    /// Tries to improve `best` for `steps` steps, or until its makespan reaches the lower `bound`. `meter` counts the steps against the overall budget.
     pub(super) fn improve(
         &mut self,
         best: &mut Schedule,
@@ -77,6 +78,7 @@ impl<'a> TabuSearch<'a> {
             && meter.steps < step_limit
         {
             self.walks += 1;
+            // A sequence is the order of the operations on each machine.
             let mut sequence = if self.walks == 1 {
                 Sequence::from_schedule(self.shop, best)
             } else if self.walks.is_multiple_of(RESTART_EVERY) {
@@ -100,7 +102,8 @@ impl<'a> TabuSearch<'a> {
                 let machine = self.shop.machine[operation];
                 let position = sequence.position[operation];
                 sequence.move_operation(machine, position, position + 1);
-                if !sequence.compute_paths() {
+                let is_free_of_cycles = sequence.compute_paths();
+                if !is_free_of_cycles {
                     sequence.move_operation(machine, position, position + 1);
                 }
             }
@@ -177,6 +180,7 @@ impl<'a> TabuSearch<'a> {
     /// Returns the blocks along one randomly chosen critical path.
     fn critical_blocks(&mut self, sequence: &Sequence) -> Vec<Block> {
         let shop = self.shop;
+        // An operation's head is the longest path to its start, and its tail the longest path after its end.
         let is_critical = |start: i64, operation: &usize| {
             sequence.head[*operation] == start
                 && start + sequence.time_with_tail(Some(*operation)) == sequence.makespan

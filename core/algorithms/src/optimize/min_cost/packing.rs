@@ -43,11 +43,12 @@ pub(super) struct PackingProblem {
 }
 
 impl PackingProblem {
-    pub(super) fn new(nodes: &[Node], items: &[Vec<u64>], pairs: &[(usize, usize)]) -> Self {
+    pub(super) fn new(nodes: &[Node], items: &[Vec<u64>], conflicting_pairs: &[(usize, usize)]) -> Self {
         let capacity: Vec<Amounts> = nodes.iter().map(|node| amounts(&node.capacity)).collect();
         let total_capacity = capacity
             .iter()
             .fold([0; RESOURCES_MAX], |total_capacity, capacity| plus(&total_capacity, capacity));
+        // The size of an item or a node is the sum of its shares of each resource's total capacity.
         let shares = ShareScale::new(total_capacity);
         let mut input_index: Vec<usize> = (0..items.len()).collect();
         input_index
@@ -56,7 +57,7 @@ impl PackingProblem {
         let sorted_index = |item: usize| {
             input_index.iter().position(|&other| other == item).expect("every item has its place")
         };
-        for &(a, b) in pairs.iter().filter(|(a, b)| a != b) {
+        for &(a, b) in conflicting_pairs.iter().filter(|(a, b)| a != b) {
             let (a, b) = (sorted_index(a), sorted_index(b));
             conflicts[a] |= 1 << b;
             conflicts[b] |= 1 << a;
@@ -73,9 +74,7 @@ impl PackingProblem {
         Self { capacity, items, input_index, conflicts, dominators, order }
     }
 
-    /// Decides whether all items fit on the nodes in `set`. Returns `Some(Some(_))` with the node
-    /// of each input item if they do, `Some(None)` if they provably do not, and `None` if the
-    /// budget ran out.
+    /// Decides whether all items fit on the nodes in the bit set `set`. Returns `Some(Some(_))` with the node of each input item if they do, `Some(None)` if they provably do not, and `None` if the budget of search steps in `meter` ran out.
     pub(super) fn pack(&self, set: NodeSet, meter: &mut StepMeter) -> Option<Option<Vec<usize>>> {
         let mut nodes: Vec<usize> =
             self.order.iter().copied().filter(|node| set >> node & 1 == 1).collect();
@@ -166,6 +165,7 @@ struct Attempt<'a> {
     contents: Vec<Items>,
     /// States known to be infeasible: the index of the next node, and the remaining items.
     failures: BTreeSet<(usize, Items)>,
+    /// Whether the step budget ran out.
     gave_up: bool,
 }
 

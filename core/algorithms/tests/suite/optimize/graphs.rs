@@ -7,6 +7,7 @@ use switchyard_algorithms::optimize::heft::{Dag, Schedule};
 use switchyard_algorithms::optimize::list::{Rule, map_tasks};
 use switchyard_algorithms::optimize::start_order::{Cycle, start_order};
 
+/// Dependencies as `(from, to, transfer time)`.
 type Edges = Vec<(usize, usize, u64)>;
 
 /// Generates tasks on 1 to 3 processors, with edges from lower to higher indices. Some execution
@@ -25,6 +26,7 @@ fn dag() -> impl Strategy<Value = (Vec<Vec<u64>>, Edges)> {
 /// Returns whether every task has the right duration, starts after its inputs arrive, and overlaps
 /// no other task on its processor.
 fn is_valid(schedule: &Schedule, time: &[Vec<u64>], edges: &Edges) -> bool {
+    // A task's slot is its processor, start and finish.
     let slots = &schedule.slots;
     let durations_match =
         slots.iter().zip(time).all(|(slot, time)| slot.finish - slot.start == time[slot.processor]);
@@ -85,6 +87,7 @@ proptest! {
     ) {
         match start_order(&needs) {
             Ok(found) => {
+                // A wave holds the items that can start together once the earlier waves have started.
                 let wave_of = |item: usize| found.waves.iter().position(|wave| wave.contains(&item)).unwrap();
                 let position_of = |item: usize| found.order.iter().position(|&other| other == item).unwrap();
                 for (item, needs) in needs.iter().enumerate() {

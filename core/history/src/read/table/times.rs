@@ -28,6 +28,7 @@ enum Form {
 /// reject.
 pub(super) fn normalise(cells: &mut [&mut Cell]) -> Result<(), Error> {
     for cell in cells.iter_mut() {
+        // Replace the full-width digits and punctuation of CJK input with ASCII.
         cell.text = cell.text.chars().map(switchyard_text::to_half_width).collect();
     }
     remove_thousands_separators(cells);

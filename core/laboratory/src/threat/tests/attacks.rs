@@ -1,4 +1,4 @@
-//! Tests each attack against its defence.
+//! Tests each simulated attack on a cluster against its defence. A captured node is one that the attacker controls.
 
 use super::super::attacker::AttackOutcome;
 use super::super::envelope::Refusal;
@@ -68,6 +68,7 @@ fn a_forged_heartbeat_fails_on_certificates() {
         Defence::Certificates,
         refused(Refusal::NoCertificate),
     );
+    // In the run's diagram, a span is a running task, and its lane is the worker's index.
     let workers = |threat: ThreatScenario| {
         threat.run(1).spans.iter().map(|span| span.lane).collect::<Vec<_>>()
     };
@@ -171,6 +172,7 @@ fn an_altered_command_fails_on_signatures() {
         "altered-command",
         Guarantee::Authenticity,
         Defence::Encryption,
+        // The attacker lacks the message that it would alter.
         Some(AttackOutcome::MissingInput),
     );
 }
@@ -231,6 +233,7 @@ fn a_vote_for_a_stale_log_loses_a_committed_entry() {
 
 #[test]
 fn a_captured_worker_gives_away_only_its_own_tasks() {
+    // The first sentence of the run's report, in English, lists what the attacker knows.
     let knowledge = &builtin("captured-worker").run(1).facts[0].en;
     assert!(knowledge.contains("a secret input of B"), "{knowledge}");
     assert!(!knowledge.contains("of A"), "{knowledge}");
@@ -238,13 +241,13 @@ fn a_captured_worker_gives_away_only_its_own_tasks() {
 
 #[test]
 fn an_attack_fails_without_the_required_capability() {
-    for (name, power) in [
+    for (name, capability) in [
         ("replayed-submit", Capability::Replay),
         ("eavesdropped-token", Capability::Forge),
         ("altered-command", Capability::Drop),
     ] {
         let mut threat = builtin(name);
-        threat.attacker.links[0].can.retain(|granted| *granted != power);
+        threat.attacker.links[0].can.retain(|granted| *granted != capability);
         assert_eq!(attack_outcomes(&threat), [AttackOutcome::NotCapable], "{name}");
     }
 }
@@ -253,7 +256,8 @@ fn an_attack_fails_without_the_required_capability() {
 fn only_certificate_expiry_causes_a_violation_without_an_attacker() {
     for (name, ..) in BUILTINS {
         let threat = ThreatScenario { attacker: Attacker::default(), ..builtin(name) };
-        assert_eq!(threat.run(1).broken.is_some(), *name == "expired-certificate", "{name}");
+        let violation = threat.run(1).broken;
+        assert_eq!(violation.is_some(), *name == "expired-certificate", "{name}");
     }
 }
 

@@ -1,5 +1,4 @@
-//! Replays a trace under the rules of etcd's Raft. This substitutes for the TLC model checker, and
-//! shares no code with the export.
+//! Replays a trace under the rules of etcd's Raft. This substitutes for the TLC model checker, and shares no code with the exporter that writes the trace.
 
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -25,6 +24,7 @@ struct Message {
     term: usize,
     index: usize,
     log_term: usize,
+    /// The number of log entries that the message carries.
     entries: usize,
     commit: usize,
     reject: bool,
@@ -37,6 +37,7 @@ type Network = Vec<(Message, Vec<usize>)>;
 struct State {
     term: usize,
     vote: Option<String>,
+    /// The term of each entry.
     log: Vec<usize>,
     commit: usize,
 }
@@ -55,7 +56,9 @@ struct Server {
     durable: State,
     role: Role,
     votes: BTreeSet<String>,
+    /// The highest log index that each server has acknowledged to this leader.
     matched: BTreeMap<String, usize>,
+    /// Outgoing messages that wait for the next `Ready` event, which makes the state durable.
     pending: Network,
 }
 

@@ -11,7 +11,7 @@ use switchyard_world::world::World;
 
 /// Returns a scenario with two gangs that each fit alone, on one to four nodes of random size.
 /// `base` must have at least two jobs.
-fn two_gangs(base: &Scenario, seed: u64, gangs: GangAdmission) -> Scenario {
+fn two_gangs(base: &Scenario, seed: u64, admission: GangAdmission) -> Scenario {
     let mut rng = Rng::stream(seed, "gangs");
     let mut scenario = Scenario { seed, ..base.clone() };
     let nodes = 1 + rng.below(4);
@@ -20,14 +20,15 @@ fn two_gangs(base: &Scenario, seed: u64, gangs: GangAdmission) -> Scenario {
     scenario.nodes[0].cpu = cpu as f64;
     scenario.network.latency =
         (rng.below(2) == 0).then_some(Distribution::Exponential { mean: Duration(50_000) });
-    let mut batch = Batch { gangs, ..(**base.batch.as_ref().unwrap()).clone() };
+    let mut batch = Batch { gangs: admission, ..(**base.batch.as_ref().unwrap()).clone() };
     batch.jobs.truncate(2);
     for job in &mut batch.jobs {
-        let size = 1 + rng.below(2);
+        let cpu_per_task = 1 + rng.below(2);
         let stage = &mut job.stages[0];
-        stage.gang = 1 + rng.below(nodes * (cpu / size)) as u32;
+        // `gang` is the number of tasks that must run together.
+        stage.gang = 1 + rng.below(nodes * (cpu / cpu_per_task)) as u32;
         stage.tasks = stage.gang + rng.below(2) as u32;
-        stage.cpu = size as f64;
+        stage.cpu = cpu_per_task as f64;
         job.arrival = Time(rng.below(2) * MICROS_PER_SECOND);
     }
     Scenario { batch: Some(batch.into()), ..scenario }
@@ -41,7 +42,8 @@ fn count_deadlocks(gangs: &[GangAdmission], seeds: u64) -> usize {
         let mut world =
             World::new(&two_gangs(&base, *seed, gangs[*seed as usize % gangs.len()])).unwrap();
         world.run(Time::NEVER, &mut ());
-        world.tally().completed < world.tally().arrived
+        let task_counts = world.tally();
+        task_counts.completed < task_counts.arrived
     };
     (0..seeds).filter(is_blocked).count()
 }
@@ -71,9 +73,9 @@ fn gang_start_times_match_the_standalone_algorithm() {
             arrives: Time(rng.below(9) * MICROS_PER_SECOND),
         });
         gangs.sort_by_key(|gang| gang.arrives);
-        let job = |(index, Gang { members, runs, arrives }): (usize, &Gang)| {
+        let job = |(index, Gang { members, runs: run_time, arrives: arrival }): (usize, &Gang)| {
             format!(
-                "{{name: j{index}, arrival: {arrives}, stages: [{{tasks: {members}, gang: {members}, service: {{fixed: {runs}}}}}]}}"
+                "{{name: j{index}, arrival: {arrival}, stages: [{{tasks: {members}, gang: {members}, service: {{fixed: {run_time}}}}}]}}"
             )
         };
         let jobs = gangs.iter().enumerate().map(job).collect::<Vec<_>>().join(", ");

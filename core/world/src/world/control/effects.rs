@@ -1,8 +1,6 @@
 //! Effects: calls a replica's handlers, and performs what they request.
 //!
-//! Effects are performed in order. Committed entries change the node's ledger. The first time that
-//! any node applies an entry, the world updates its metrics and trace, and the serving leader
-//! performs the command's side effects.
+//! Effects are performed in order. Committed entries change the node's ledger (its copy of the scheduler's replicated state). The first time that any node applies an entry, the world updates its metrics and trace, and the serving leader performs the command's side effects.
 //!
 //! Nothing here calls the protocol while effects are being performed. Commands that result from
 //! applied entries are queued as drafts until all events of this instant have happened, and then
@@ -31,7 +29,7 @@ use switchyard_consensus::{
 };
 use switchyard_trace::trace::{AnySink, Site};
 
-/// A consensus protocol whose state machine is the ledger.
+/// A consensus protocol whose state machine is the ledger. `Process` is the enum over the replicas of all protocols, `IntoAny` converts a protocol's effects to that enum's, and a `Member` is one of its variants.
 pub(in crate::world) trait LedgerProtocol:
     IntoAny<Any = Process, Command = Command, Snapshot = Arc<Ledger>>
 {
@@ -42,7 +40,9 @@ impl<P: IntoAny<Any = Process, Command = Command, Snapshot = Arc<Ledger>>> Ledge
 /// One step of the replica of a control node.
 struct Step<'a, 'b> {
     world: &'a mut World,
+    /// The control node whose replica takes the step.
     control: ReplicaId,
+    /// The trace event that caused the step.
     cause: Option<Seq>,
     sink: &'a mut AnySink<'b>,
 }
@@ -59,6 +59,7 @@ impl Host<Process> for Step<'_, '_> {
             return;
         };
         let mut out = out.take().unwrap_or_default();
+        // A note is the reason for a decision, which only the trace needs.
         out.keep_notes(sink.is_enabled);
         handler(replica, &mut out);
         world.finish_step(control, out, cause, sink);
@@ -66,7 +67,7 @@ impl Host<Process> for Step<'_, '_> {
 }
 
 impl ControlNode {
-    /// Returns the node's protocol instance, if the node is up.
+    /// Returns the node's protocol instance with its reusable outbox, if the node is up.
     #[inline]
     fn hosted<P: Member<Any = Process>>(&mut self) -> Option<&mut Hosted<P>> {
         P::hosted(self.replica.as_mut()?.process.as_mut()?)
@@ -131,6 +132,7 @@ impl World {
         };
         hosted.out = Some(out);
         let replica = &hosted.replica;
+        // The probe is a client that measures the control plane.
         if let Some(probe) = &mut plane.probe {
             probe.on_role(control, replica.status(), self.timeline.now);
         }
@@ -163,6 +165,7 @@ impl World {
         let mut has_deferrable = false;
         for effect in out.effects() {
             match *effect {
+                // Skip a note that adds nothing to the messages around it.
                 Effect::Note(note) if !note.is_news() => {}
                 Effect::Note(note) => {
                     let event = self.timeline.emit_note(
@@ -171,7 +174,8 @@ impl World {
                         cause,
                         &P::any_note(note),
                     );
-                    if note.leads_on() {
+                    let causes_later_effects = note.leads_on();
+                    if causes_later_effects {
                         cause = Some(event);
                     }
                 }
@@ -366,6 +370,7 @@ impl World {
             return;
         };
         let span = max.0.saturating_sub(min.0) + 1;
+        // A common seed is set when protocols are compared. `alarm` returns the timer's purpose.
         let jitter = match self.network.common_seed {
             Some(seed) if timer.alarm() == TimerPurpose::Election => {
                 // Compared protocols must share the same random timeout, but they restart their

@@ -1,4 +1,4 @@
-//! Keeps the gateway and the workers from following outdated redirects in a circle.
+//! Keeps the control plane's clients (the gateway that submits tasks, and the workers) from following outdated redirects to the leader in a circle.
 //!
 //! A client that gets no answer asks the next control node. If that node is cut off with a former
 //! leader, it sends the client back there each time, and the client never reaches the nodes after
@@ -14,6 +14,7 @@ const DEAD_ENDS_MAX: u32 = 4;
 #[derive(Clone, Copy, Debug, Default)]
 pub(in crate::world) struct LeaderSearch {
     was_redirected: bool,
+    /// The number of redirects that ended in a timeout.
     dead_ends: u32,
 }
 

@@ -1,4 +1,4 @@
-//! Endpoints: the containers of a service, as the candidates for the requests of its class.
+//! Endpoints: the containers of a service, as the load balancer's candidates for the requests of the task class that it serves.
 //!
 //! Balancers remember candidates by index and hash them by name. So a container keeps its entry for
 //! as long as it stays on its node, and the first entry of a node has that node's name: `w1`, then
@@ -33,7 +33,7 @@ pub(in crate::world) struct Endpoints {
     entries: Vec<Endpoint>,
     /// The number of nodes for which a first entry has been created.
     node_count: usize,
-    /// Requests that are recorded and have not ended.
+    /// The number of requests that are recorded in the ledger (the control plane's replicated state) and have not ended.
     pub backlog: Gauge,
 }
 
@@ -167,8 +167,7 @@ impl Endpoints {
         ))
     }
 
-    /// Returns the endpoints as candidates for a load balancer. As in Kubernetes, a container on a
-    /// cordoned node keeps serving.
+    /// Returns the endpoints as candidates for a load balancer, and the host (node and container) of each. As in Kubernetes, a container on a cordoned node keeps serving.
     pub fn candidates(
         &self,
         dispatcher: &Dispatcher,
@@ -187,6 +186,7 @@ impl Endpoints {
             let is_down = dispatcher.liveness[node.id.index()].suspected;
             let up =
                 entry.is_ready && !removed && !is_down && !extensions.is_ejected_or_spare(node.id);
+            // The tasks and the work that the dispatcher has routed to this container.
             let (active, backlog) = dispatcher.routed.load(host);
             let capacity = self.capacity_on(&node.capacity);
             (
@@ -208,6 +208,7 @@ impl Endpoints {
     }
 }
 
+// `Elastic` holds the autoscalers with their endpoints, and the `fixed_endpoints` of services without one.
 impl Elastic {
     fn endpoints_mut(&mut self, class: ClassId) -> Option<&mut Endpoints> {
         let scaled = self.scalers.iter_mut().map(|scaler| &mut scaler.endpoints);
@@ -243,6 +244,7 @@ impl Elastic {
         // An input may submit a request that needs more than a replica has. Cap its demand at one
         // whole replica.
         if !endpoints.request_max.fits(&task.attributes.demand) {
+            // `host_server` has the worker's whole capacity.
             let capacities =
                 workers.iter().map(|worker| endpoints.capacity_on(&worker.host_server.capacity));
             task.attributes.demand = capacities.fold(task.attributes.demand, |demand, capacity| {
@@ -252,6 +254,7 @@ impl Elastic {
     }
 }
 
+// `Extensions` holds the state of the world's optional features, including `Elastic`.
 impl Extensions {
     fn all_endpoints(&self) -> impl Iterator<Item = &Endpoints> {
         let fixed = self.elastic().map(|elastic| &elastic.fixed_endpoints);
@@ -298,6 +301,7 @@ impl Extensions {
             let servers = replicas
                 .filter(|replica| replica.service == endpoints.service)
                 .map(|replica| &replica.server);
+            // A task in a context switch is in `running`, but has not started yet.
             let busy: usize = servers
                 .map(|server| server.running.len() - server.switches.len() + server.blocked.len())
                 .sum();

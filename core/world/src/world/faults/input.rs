@@ -32,8 +32,7 @@ impl World {
         let _ = self.try_input(input, cause, sink);
     }
 
-    /// Applies `input`, or returns the reason for refusing it. An input with a selector is refused
-    /// only if it is refused for every selected node.
+    /// Applies `input`, or returns the reason for refusing it. An input with a label selector is refused only if it is refused for every selected node.
     pub(super) fn try_input(
         &mut self,
         input: &Input,
@@ -54,6 +53,7 @@ impl World {
 
     fn apply_input(&mut self, input: &Input, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         self.stats.counts.last_change_at = self.timeline.now;
+        // Resilience inputs concern clients, failure detectors, healing or spares.
         if (self.extensions.has_resilience() || input.resilience_key().is_some())
             && self.on_resilience_input(input, cause, sink)
         {
@@ -64,6 +64,7 @@ impl World {
             Input::Crash(_) | Input::Pause(_) | Input::Partition(_) | Input::Isolate(_)
         );
         let leader = self.control_plane.leader().filter(|_| may_affect_leader);
+        // Outages strike the control plane or the network, and injections strike messages, timers, clocks or disks. Each handler returns whether the input was its kind.
         if self.on_outage_input(input, sink) || self.on_injection(input, sink) {
             if let Some(leader) = leader {
                 self.record_leader_fault(leader);
@@ -108,6 +109,7 @@ impl World {
                             EventKind::NodeAdded { node },
                         );
                         if self.control_plane.is_replicated() {
+                            // The worker announces its first boot.
                             self.send_report(node, MessageBody::Hello { boot: 1 }, cause, sink);
                         }
                     }
@@ -247,6 +249,7 @@ impl World {
         let attributes = self
             .setup
             .task_attributes(submit.declared_attributes(), self.setup.class_attributes(class));
+        // `host_server` runs the tasks outside containers, and has the worker's whole capacity.
         let fits = |worker: &Worker| {
             !worker.removed && worker.host_server.capacity.fits(&attributes.demand)
         };
@@ -281,6 +284,7 @@ impl World {
             return Err(localise!("there are two nodes named {name:?}", "有两个节点都叫“{name}”"));
         }
         let region = self.setup.region(spec.region.as_deref());
+        // The number of policy changes so far selects the queue's random stream.
         let queue_stream = self.active_policies.choices.len();
         let queue = self.active_policies.build_local_queue(
             ServerId::of_worker(node),
@@ -290,7 +294,8 @@ impl World {
         );
         let mut worker =
             Worker { queue_stream, ..Worker::new(name, spec, region, queue, self.timeline.now) };
-        worker.host_server.set_sharing(self.active_policies.discipline.shares(), self.timeline.now);
+        let uses_processor_sharing = self.active_policies.discipline.shares();
+        worker.host_server.set_sharing(uses_processor_sharing, self.timeline.now);
         self.workers.push(worker);
         for image in &spec.images {
             let image = self.services.intern_image(image);
@@ -300,8 +305,7 @@ impl World {
         if let Some(plane) = &mut self.control_plane.replicated {
             plane.outboxes.push(ReportOutbox::default());
         } else {
-            // Joining emits no event, so apply the command directly instead of going through
-            // `propose` and all its side effects.
+            // Joining emits no event, so apply the command directly to the ledger (the control plane's state) instead of going through `propose` and all its side effects.
             self.control_plane.nodes[0].ledger.apply(&Command::Join { node, boot: 1 });
             self.add_node(ReplicaId(0), node);
         }

@@ -61,6 +61,7 @@ impl World {
     /// clients.
     #[inline(never)]
     pub(in crate::world) fn update_outages(&mut self, now: Time) -> Time {
+        // `extensions` holds the state of optional features, such as clients that retry.
         let Some(clients) = self.extensions.clients().filter(|_| self.extensions.has_clients())
         else {
             return Time::NEVER;
@@ -91,6 +92,7 @@ impl World {
         let analysis = StallAnalysis::new(self, clients);
         let requests =
             analysis.may_be_stuck().then(|| unmarked_requests(clients)).into_iter().flatten();
+        // With `RetryTreatment::Stuck`, a request that waits for a retry counts as stuck.
         let mut stuck = requests
             .filter(|(_, request)| analysis.is_stuck(request, RetryTreatment::Stuck))
             .peekable();

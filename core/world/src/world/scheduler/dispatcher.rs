@@ -1,6 +1,6 @@
 //! The state of a dispatcher: its policies, its central queue and its view of the nodes.
 //!
-//! A dispatcher's knowledge of a node comes only from the ledger and from heartbeats.
+//! A dispatcher assigns tasks to nodes. Its knowledge of a node comes only from the ledger (the control plane's replicated state) and from heartbeats.
 
 use crate::world::clients::source::Tasks;
 use crate::world::containers::orchestrate::Orchestrator;
@@ -24,17 +24,21 @@ use switchyard_scenario::{Binding, Policies};
 
 #[derive(Clone)]
 pub(in crate::world) struct Dispatcher {
+    /// Whether tasks wait in the central queue until a node has room. Under early binding, they go to a node's own queue at once.
     pub is_late_binding: bool,
     /// Maximum number of tasks in a queue.
     pub queue_limit: Option<u32>,
     pub central_queue: Box<dyn QueueDiscipline>,
     pub balancer: Balancers,
+    /// The placement policy.
     pub placer: Box<dyn Placer>,
     pub rng: BalancerRngs,
+    /// The predictor of a task's work.
     pub predictor: Box<dyn Predictor>,
     pub nodes: NodeTable,
     /// A lower bound on the capacity of every node.
     pub min_capacity: Resources,
+    /// The tasks that were balanced over their own set of candidates, such as a service's containers.
     pub routed: RoutedTasks,
     /// The liveness of each node, indexed by node ID.
     pub liveness: Vec<NodeLiveness>,
@@ -43,7 +47,7 @@ pub(in crate::world) struct Dispatcher {
     /// The dispatched tasks. They are tracked only under late binding, for disciplines that inspect
     /// them.
     pub dispatched: Vec<PlacedTask>,
-    /// The tasks in `dispatched` that are being recalled.
+    /// The tasks in `dispatched` that are being recalled from their nodes, to preempt them.
     pub recalled: Vec<TaskId>,
     /// Whether tasks were recalled for the head of the central queue and the placement policy has
     /// placed no task since.
@@ -60,6 +64,7 @@ pub(in crate::world) struct Dispatcher {
     /// A demand that fitted on no node in the last search. It is cleared when any node may have
     /// gained capacity.
     pub no_capacity_for: Option<Resources>,
+    /// The state of container placement.
     pub orchestrator: Orchestrator,
 }
 
@@ -176,6 +181,7 @@ impl Dispatcher {
     /// Returns whether the central queue's discipline inspects the dispatched tasks.
     #[inline]
     pub fn tracks_dispatched(&self) -> bool {
+        // A discipline that `watches` orders its queue by the machines and their running tasks.
         self.central_queue.preemptive() || self.central_queue.watches()
     }
 

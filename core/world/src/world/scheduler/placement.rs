@@ -26,6 +26,7 @@ pub(in crate::world) fn policy_request<'a>(
     let task = tasks.get(item.task);
     Request {
         task: item.task,
+        // The task's vertex in the dependency graph, found by its position among the tasks that the scenario lists.
         vertex: setup
             .graph
             .as_ref()
@@ -39,7 +40,7 @@ pub(in crate::world) fn policy_request<'a>(
 }
 
 impl World {
-    /// Dispatches tasks until the placement policy places no more.
+    /// Dispatches tasks from the control node `control` until the placement policy places no more.
     pub(in crate::world) fn place_all(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         loop {
             let waiting =
@@ -70,16 +71,19 @@ impl World {
                 rng: &mut dispatcher.rng.common,
                 distance: &|a, b| setup.region_latency(a, b),
                 kilometres: &|a, b| setup.kilometres(a, b),
+                // The policy records its candidates here, so that the trace can explain the decision.
                 why: if sink.is_enabled {
                     Some(&mut self.timeline.decisions.candidates)
                 } else {
                     None
                 },
             };
+            // A user-defined policy also gets the queue's first item.
             if self.active_policies.policies.place.index() >= switchyard_base::policy::CUSTOM_INDEX
             {
                 dispatcher.placer.set_next_item(&waiting[0]);
             }
+            // A policy that follows kube-scheduler has a scoring profile, from which its decision can be explained.
             let profile = if sink.is_enabled { dispatcher.placer.profile() } else { None };
             let Some(placement) = dispatcher.placer.place(&mut cx, &requests, &dispatcher.nodes)
             else {
@@ -113,6 +117,7 @@ impl ControlPlane {
     /// Returns the inputs for placing `task` now, if it is in the central queue and the placement
     /// policy can explain its decisions.
     pub fn placement_snapshot(&self, task: TaskId) -> Option<PlacementSnapshot> {
+        // The dispatcher that the user sees, which is normally the leader's.
         let dispatcher = self.shown_dispatcher();
         let profile = dispatcher.placer.profile()?;
         let mut demand = None;
@@ -135,7 +140,7 @@ impl Dispatcher {
         let window = self.placer.window();
         self.pass_cluster_to_queue(now);
         let head = self.central_queue.peek(now).copied();
-        // A queue that inspects the nodes offers only the task that should run next.
+        // A queue that inspects (`watches`) the nodes offers only the task that should run next.
         if window == 1 || self.central_queue.watches() || self.central_queue.len() < 2 {
             return head.into_iter().collect();
         }

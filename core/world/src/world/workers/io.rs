@@ -1,14 +1,8 @@
 //! I/O: a running task leaves its processor for a while, and then waits for one again.
 //!
-//! Under early binding, the task returns to its worker's queue. Under late binding, the worker
-//! sends it back at once, as at the end of a time slice, so that another task can use the
-//! processor; the dispatcher puts it into the central queue when the I/O is done. Meanwhile the
-//! task holds no resources on the worker. The duration of an I/O does not depend on what happens to
-//! the worker.
+//! Under early binding (a queue on each worker), the task returns to its worker's queue. Under late binding (one central queue), the worker sends it back at once, as at the end of a time slice, so that another task can use the processor; the dispatcher puts it into the central queue when the I/O is done. Meanwhile the task holds no resources on the worker. The duration of an I/O does not depend on what happens to the worker.
 //!
-//! A burst may name a device, which the whole cluster shares. A device serves requests in FIFO
-//! order, so a burst's end is known when it is requested, and time in the device's queue counts as
-//! I/O. A request is never cancelled.
+//! An I/O burst may name a device, which the whole cluster shares. A device serves requests in FIFO order, so a burst's end is known when it is requested, and time in the device's queue counts as I/O. A request is never cancelled.
 
 use crate::world::clients::source::{Task, Tasks};
 use crate::world::network::message::ReturnReason;
@@ -34,6 +28,7 @@ const FROZEN_RETRY_DELAY: Duration = Duration::from_millis(100);
 pub(in crate::world) struct BlockedTask {
     /// The task's queue item. Its `queued` is the time at which the task left its processor.
     pub item: Item,
+    /// The time at which the I/O ends.
     pub until: Time,
     /// The task's `TaskBlocked` event.
     cause: Option<Seq>,
@@ -87,13 +82,14 @@ fn split(bursts: &[IoBurst], done: Duration) -> (&[IoBurst], &[IoBurst]) {
 }
 
 impl World {
-    /// Takes the running task at `index` off its processor and begins its next I/O.
+    /// Takes the running task at `index` of the server `id` (a queue with its processors) off its processor and begins its next I/O.
     pub(in crate::world) fn block_on_io(
         &mut self,
         id: ServerId,
         index: usize,
         sink: &mut AnySink<'_>,
     ) {
+        // `stats.flow` counts the waiting and running tasks over time.
         let (mut item, start_event) = self.workers.deschedule(
             id,
             index,
@@ -104,6 +100,7 @@ impl World {
         if let Some(task_state) =
             self.tasks.get(item.task).filter(|_| self.active_policies.is_late_binding())
         {
+            // The mark is the queue discipline's private state for the task.
             item.mark = task_state.queue_mark;
         }
         self.workers.discipline_of(id, &self.active_policies).block(&mut item);
@@ -185,6 +182,7 @@ impl World {
         let reason =
             if item.done.is_zero() { EnqueueReason::Arrived } else { EnqueueReason::Unblocked };
         self.enqueue_local(id, Item { queued: now, ..item }, reason);
+        // A multilevel feedback queue boosts all priorities periodically.
         self.workers.schedule_boost(id, &mut self.timeline);
         self.workers.request_scheduling(node);
     }

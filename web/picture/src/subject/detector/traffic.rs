@@ -1,4 +1,4 @@
-//! The detector's latest messages, and among them the steps of one SWIM probe.
+//! The failure detector's latest messages, and among them the steps of one SWIM probe. The trace files them under `Resilience`, except for heartbeats.
 
 use super::model::DetectorModel;
 use crate::frame::Frame;
@@ -8,15 +8,16 @@ use switchyard::ids::{NodeId, Seq};
 use switchyard::trace::{EventKind, MessageKind, ResilienceMessage, Site};
 
 const PING: MessageKind = MessageKind::Resilience(ResilienceMessage::Probe);
-const REQUEST: MessageKind = MessageKind::Resilience(ResilienceMessage::ProbeRequest);
+/*>>PING_REQUEST*/ const REQUEST: MessageKind = MessageKind::Resilience(ResilienceMessage::ProbeRequest);
 const GOSSIP: MessageKind = MessageKind::Resilience(ResilienceMessage::Gossip);
 /// The number of detector periods for which a probe is shown.
 const SHOWN_PERIODS: u64 = 3;
 
-/// A member of the detector: a worker, or `None` for the monitor.
+/// A member of the detector: a worker, or `None` for the control plane, which monitors them.
 pub type Member = Option<NodeId>;
 
 pub struct Message {
+    /// The sequence number of the event that sent the message.
     seq: Seq,
     /// The message whose delivery caused this one.
     cause: Option<Seq>,
@@ -24,6 +25,7 @@ pub struct Message {
     pub from: Member,
     pub to: Member,
     pub sent: Time,
+    /// The scheduled time of arrival.
     pub due: Time,
     pub is_lost: bool,
 }

@@ -61,16 +61,16 @@ fn draw_pipeline(svg: &mut SvgBuilder, model: &JobModel, job: &BatchJobView, are
         let barrier = Area::new(after.x, y - 28.0, barrier_width - 1.0, 56.0);
         for row in 0..4 {
             let edge = grid.cell(row, [1, 4], 0.0).middle().1;
-            let mut fan = |from: f64, to: f64| {
+            let mut draw_link = |from: f64, to: f64| {
                 let bend = (from + to) / 2.0;
                 svg.curve(
                     [(from, edge), (bend, edge), (bend, y), (to, y)],
                     Style::line(Colour::Link, 1.0).opacity(0.7),
                 );
             };
-            fan(stage_area.right() + 2.0, barrier.x);
+            draw_link(stage_area.right() + 2.0, barrier.x);
             if stage_index > 0 {
-                fan(stage_area.x - 2.0, stage_area.x - link_width);
+                draw_link(stage_area.x - 2.0, stage_area.x - link_width);
             }
         }
         let colour = if is_done { TileState::Done } else { TileState::Held }.draw(
@@ -116,6 +116,7 @@ fn draw_tiles(
 ) -> Area {
     let session = model.frame.session();
     let count = stage.tasks as usize;
+    // A straggler is a slow task. `original` is the task itself, as opposed to its speculative copy.
     let stragglers = || {
         model
             .stragglers
@@ -138,7 +139,7 @@ fn draw_tiles(
         (&note, Colour::Bad),
     );
     let mut states = vec![TileState::Held; count];
-    for member in
+    for job_task in
         session.world().job_tasks().filter(|member| member.indices()[STAGE_INDEX] == stage_index)
     {
         let is_running = model
@@ -147,13 +148,13 @@ fn draw_tiles(
             .workers
             .iter()
             .flat_map(|it| &it.running)
-            .any(|task| task.id == member.id());
+            .any(|task| task.id == job_task.id());
         // The simulator discards a task some time after it has ended.
-        let task_state = session.task(member.id()).map_or(TileState::Done, |it| {
+        let task_state = session.task(job_task.id()).map_or(TileState::Done, |it| {
             TileState::from_status(Some(it.status), is_running, true)
         });
-        let state = &mut states[member.indices()[TASK_INDEX]];
-        if !member.is_copy() || task_state == TileState::Done {
+        let state = &mut states[job_task.indices()[TASK_INDEX]];
+        if !job_task.is_copy() || task_state == TileState::Done {
             *state = task_state;
         }
     }

@@ -27,14 +27,14 @@ pub fn draw(svg: &mut SvgBuilder, model: &JobModel, straggler: &Straggler, mut a
         );
         area = area.split_top(19.0, 0.0).1;
     }
-    let sides = [
+    let rows = [
         (Some(straggler.original), Text::JobOriginalOn, Colour::Bad),
         (straggler.copy, Text::JobCopyOn, Colour::Good),
     ];
-    for (row, (runner, text, colour)) in sides.into_iter().enumerate() {
+    for (row, (running_task, text, colour)) in rows.into_iter().enumerate() {
         let (left, bar) = area.cell(row, [1, 2], 4.0).split_left(108.0, 4.0);
         let position = (left.x, left.middle().1 + 4.0);
-        let Some(runner @ RunningTask { node, .. }) = runner else {
+        let Some(running_task @ RunningTask { node, .. }) = running_task else {
             draw_label(
                 svg,
                 position,
@@ -51,10 +51,10 @@ pub fn draw(svg: &mut SvgBuilder, model: &JobModel, straggler: &Straggler, mut a
             left.width,
             &lang.translate_with(text, &[&model.frame.node_name(node)]),
         );
-        keyed_group(svg, &format!("runner-{}", runner.task.id.0), (0.0, 0.0), |svg| {
-            let filled = draw_progress_bar(svg, bar, colour, runner.progress());
-            let text = format!("{} %", format_percent(runner.progress()));
-            let (label_area, colour) = if runner.progress() >= 0.5 {
+        keyed_group(svg, &format!("runner-{}", running_task.task.id.0), (0.0, 0.0), |svg| {
+            let filled = draw_progress_bar(svg, bar, colour, running_task.progress());
+            let text = format!("{} %", format_percent(running_task.progress()));
+            let (label_area, colour) = if running_task.progress() >= 0.5 {
                 (filled, Colour::OnClass)
             } else {
                 (bar.split_left(filled.width, 0.0).1, Colour::Text)

@@ -1,5 +1,4 @@
-//! The requests picture's knob, the one setting that the user can vary: the main parameter of the
-//! scenario's overload protection, or else a choice of protections.
+//! The knob (the one setting that the user can vary) of the picture of client requests: the main parameter of the scenario's overload protection, or else a choice of protections.
 
 use crate::numbers::{format_duration, format_seconds, format_trimmed};
 use crate::subject::{Knob, KnobChoice};
@@ -37,24 +36,25 @@ const JITTERS: [&str; 4] = ["exponential", "full_jitter", "equal_jitter", "decor
 pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let policies = &scenario.policies;
     let retry = policies.retry.as_ref().filter(|policy| policy.key() != "none");
-    let is_chain = scenario.workload.iter().any(|source| source.calls.is_some());
+    let has_call_chain = scenario.workload.iter().any(|source| source.calls.is_some());
     let client = policies.client.unwrap_or_default();
     // A single policy is written without a list, so its path has no index.
     let first_path =
         |family: &str, count: usize| format!("{family}{}", if count > 1 { ".0" } else { "" });
+    // Guards are client-side protections, such as retry budgets and circuit breakers.
     let guards = &policies.guard.0;
-    let rules = &policies.admit.0;
+    let admission_rules = &policies.admit.0;
     let risks_retry_storm = client.timeout.is_some()
-        && !is_chain
+        && !has_call_chain
         && retry.is_some_and(|policy| policy.key() == "fixed");
     (retry.and_then(|policy| jitter_knob(lang, policy)))
         .or_else(|| main_param_knob(lang, &first_path("guard", guards.len()), guards.first()?))
-        .or_else(|| main_param_knob(lang, &first_path("admit", rules.len()), rules.first()?))
+        .or_else(|| main_param_knob(lang, &first_path("admit", admission_rules.len()), admission_rules.first()?))
         .or_else(|| reaction_time_knob(scenario, lang))
         .or_else(|| risks_retry_storm.then(|| protection_knob(scenario, lang)))
         .or_else(|| main_param_knob(lang, "retry", retry?))
         .or_else(|| {
-            (is_chain && policies.client.is_some())
+            (has_call_chain && policies.client.is_some())
                 .then(|| deadline_propagation_knob(scenario, lang))
         })
         .or_else(|| Some(attempts_knob(lang)))
@@ -121,7 +121,7 @@ fn jitter_knob(lang: Lang, policy: &RetryPolicy) -> Option<Knob> {
     })
 }
 
-/// Returns a knob for the delay between an alarm and the first step taken in response.
+/// Returns a knob for the delay between an alarm and the first of the steps taken in response (its `then`).
 fn reaction_time_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let (index, step) = scenario
         .alarms

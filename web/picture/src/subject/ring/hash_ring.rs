@@ -26,6 +26,7 @@ struct RingGeometry {
     radius: f64,
 }
 
+/// Draws the ring. `owners` has each item's node before and after a membership change, and `recent` has the load balancer's latest decisions.
 pub fn draw(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
@@ -34,15 +35,15 @@ pub fn draw(
     area: Area,
 ) {
     let outer = area.width.min(area.height) / 2.0;
-    let band = (outer / 14.0).clamp(7.0, 18.0);
-    let ring = RingGeometry { centre: area.middle(), radius: outer - 1.35 * band - 1.0 };
+    let ring_thickness = (outer / 14.0).clamp(7.0, 18.0);
+    let ring = RingGeometry { centre: area.middle(), radius: outer - 1.35 * ring_thickness - 1.0 };
     let [before, after] = owners.points.each_ref().map(|points| owners_by_step(points));
-    ring.draw_arcs(svg, ring.radius, band, &|step| Some(node_colour(*after.get(step)?)));
+    ring.draw_arcs(svg, ring.radius, ring_thickness, &|step| Some(node_colour(*after.get(step)?)));
     let changed = |step| (before.get(step)? != after.get(step)?).then_some(MOVED_COLOUR);
-    ring.draw_arcs(svg, ring.radius + band, band * 0.7, &changed);
+    ring.draw_arcs(svg, ring.radius + ring_thickness, ring_thickness * 0.7, &changed);
     let mut dots = Dots::default();
-    let pitch = band * if owners.items.len() > 120 { 0.55 } else { 0.8 };
-    let lanes = if owners.items.len() > 120 {
+    let dot_spacing = ring_thickness * if owners.items.len() > 120 { 0.55 } else { 0.8 };
+    let dot_rows = if owners.items.len() > 120 {
         3
     } else {
         1 + usize::from(owners.noun == Text::RingReplicas)
@@ -51,12 +52,12 @@ pub fn draw(
         dots.add_item(
             ring.point_at(
                 item.position,
-                ring.radius - band * 0.6 - pitch * (0.7 + (index % lanes) as f64),
+                ring.radius - ring_thickness * 0.6 - dot_spacing * (0.7 + (index % dot_rows) as f64),
             ),
             item,
         );
     }
-    dots.draw(svg, pitch);
+    dots.draw(svg, dot_spacing);
     for (position, node) in owners
         .current_points()
         .iter()
@@ -66,11 +67,11 @@ pub fn draw(
         svg.circle(
             at.0,
             at.1,
-            band * 0.9,
+            ring_thickness * 0.9,
             Style::fill(node_colour(*node)).with_outline(Colour::Panel, 2.0),
         );
     }
-    let inner_radius = ring.radius - band - pitch * lanes as f64;
+    let inner_radius = ring.radius - ring_thickness - dot_spacing * dot_rows as f64;
     let last_requested =
         recent.shown_pick(canvas.frame).and_then(|pick| owners.item_of(canvas.frame, pick.task));
     let hot = hot_key(canvas, owners);
@@ -79,7 +80,7 @@ pub fn draw(
         (last_requested, Style::line(Colour::Text, 2.0)),
     ] {
         if let Some(at) = item.map(|item| ring.point_at(item.position, ring.radius)) {
-            svg.circle(at.0, at.1, band * 0.8, style);
+            svg.circle(at.0, at.1, ring_thickness * 0.8, style);
         }
     }
     ring.draw_metric(svg, canvas, owners, recent, inner_radius);
@@ -125,6 +126,7 @@ fn owners_by_step(points: &[(f64, NodeId)]) -> Vec<NodeId> {
 }
 
 impl RingGeometry {
+    /// Returns the point at the fraction `turn` of a full circle, clockwise from the top.
     fn point_at(self, turn: f64, radius: f64) -> (f64, f64) {
         (
             self.centre.0 + radius * libm::sin(turn * TAU),

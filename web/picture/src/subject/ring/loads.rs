@@ -1,5 +1,4 @@
-//! Draws a column of tasks for each node, labelled with their keys, and the load limit if the
-//! balancer uses bounded loads.
+//! Draws a column of tasks for each node of a hash ring, labelled with their keys, and the load limit if the balancer uses consistent hashing with bounded loads.
 
 use super::owners::{AssignmentMethod, MOVED_COLOUR, Owners, node_colour};
 use crate::drawing::{draw_centred_label, heading_style, name_style};
@@ -18,6 +17,7 @@ const COLUMNS_MAX: usize = 12;
 /// The maximum number of tasks that are drawn individually in a column.
 const TASKS_MAX: usize = 10;
 
+/// Draws the columns. `owners` maps each key to the node that owns it.
 pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) {
     let note =
         if owners.has_bounded_loads() { canvas.translate(Text::RingLoadsLegend) } else { "" };
@@ -113,6 +113,7 @@ fn draw_stack(
     for (index, task) in worker.running.iter().chain(&worker.queue.tasks).enumerate() {
         let block = Area::new(-width / 2.0, -task_height * (index + 1) as f64, width, task_height)
             .inset(0.0, task_height.min(24.0) / 16.0);
+        // The item is the task's key on the ring, and `to` is its current owner.
         let item = owners.item_of(canvas.frame, task.id);
         let owner = item.filter(|_| owners.has_bounded_loads()).map_or(worker.id, |item| item.to);
         let style = Style::fill(node_colour(owner));

@@ -1,5 +1,4 @@
-//! Draws a row for each node with the items that it owns or has handed over, and arrows from old to
-//! new owners.
+//! Draws a row for each node with the items (keys, shards or copies) that it owns or has handed over in a membership change, and arrows from old to new owners.
 
 use super::dots::{Dots, Grid};
 use super::owners::{MOVED_COLOUR, Owners, node_colour};
@@ -38,6 +37,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) 
         }
         .inset(0.0, 1.5)
     };
+    // An item's `from` and `to` are its owners before and after the change.
     let items_of =
         |node| owners.items.iter().filter(move |item| item.from == node || item.to == node);
     let longest = workers.iter().map(|worker| items_of(worker.id).count()).max().unwrap_or(0);
@@ -63,7 +63,8 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) 
         }
         draw_row_labels(svg, canvas, owners, worker, row(index), [left_width, right_width]);
     }
-    dots.draw(svg, grid.pitch);
+    let dot_spacing = grid.pitch;
+    dots.draw(svg, dot_spacing);
     let y = |node: NodeId| {
         workers.iter().position(|worker| worker.id == node).map(|index| row(index).middle().1)
     };

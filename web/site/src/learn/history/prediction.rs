@@ -1,5 +1,4 @@
-//! Multiple-choice questions answered by a checker: the correct choice is the only one whose claims
-//! hold.
+//! Multiple-choice questions about a history of concurrent operations, answered by a consistency checker: the correct choice is the only one whose claims (such as `linearizable` or `not causal`) hold.
 
 use super::case::{CaseSpec, CheckedCase};
 use crate::learn::element::escape_xml;
@@ -19,7 +18,7 @@ pub const FENCE_LABEL: &str = "prediction";
 pub struct Prediction {
     /// The question's identifier. See [`crate::learn::question::Question::id`].
     pub id: String,
-    /// The name of the history or run that the question is about.
+    /// The name of the history or run that the question is about. Its text may have placeholders.
     pub history: String,
     /// Placeholder values for the picture above the question, or `None` for no picture.
     #[serde(rename = "before")]
@@ -60,6 +59,7 @@ impl Prediction {
         from_text(block).map_err(|error| anyhow!("{error}"))
     }
 
+    /// Loads and checks the history, with its placeholders filled from `values` or, if that is empty, from `self.values`.
     fn case(&self, values: &str) -> Result<CheckedCase> {
         let values = if values.is_empty() { &self.values } else { values };
         CheckedCase::open(CaseSpec { history: &self.history, values, ..CaseSpec::default() })

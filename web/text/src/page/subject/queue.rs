@@ -1,7 +1,8 @@
-//! The picture `queue`.
+//! Strings for the picture of a CPU and its ready queue, each with its key, English and Chinese.
 
 texts! {
     QueueReady: "Ready queue: {0}", "就绪队列：{0}";
+    // The order of the queue.
     QueueByArrival: "first come, first served", "先来先服务";
     QueueByTurn: "each in turn, for one time slice", "按时间片轮转";
     QueueBySharing: "all share the CPU at once", "所有任务同时共享 CPU";
@@ -21,6 +22,7 @@ texts! {
     QueueByPass: "lowest pass first", "行程值最小者优先";
     QueueByNewest: "newest first", "后进先出";
     QueueByScore: "lowest score first", "分值最小者优先";
+    // The sort key that is shown with each waiting task.
     QueueKeyArrived: "arrived at", "到达于";
     QueueKeyJoined: "joined at", "入队于";
     QueueKeyWaited: "waited", "已等待";
@@ -32,6 +34,7 @@ texts! {
     QueueKeyLaxity: "laxity", "松弛度";
     QueueKeyPerWeight: "per weight", "时长/权重";
     QueueKeyVirtualTime: "vruntime", "vruntime";
+    // Labels, metrics and captions.
     QueueFront: "front", "队首";
     QueueEmpty: "empty", "空";
     QueueLevel: "Level {0}", "第 {0} 级";
@@ -89,6 +92,7 @@ texts! {
     QueueNoneRuns: "No task runs. Ready tasks: {0}.", "没有任务在运行。就绪任务 {0} 个。";
     QueueInOrder: "From the front of the queue: {0}.", "从队首起依次是：{0}。";
     QueueInIo: "Blocked on I/O: {0}.", "因 I/O 阻塞：{0}。";
+    // The knob: the one setting that the user can adjust beside the picture.
     QueueKnobSlice: "Time slice", "时间片";
     QueueKnobFirstSlice: "Time slice on level 1", "第 1 级的时间片";
     QueueKnobBoost: "Priority boost every", "优先级提升周期";

@@ -1,5 +1,4 @@
-//! The search for a window: a time interval throughout which a resource demand (a need) fits into
-//! an availability profile.
+//! The search for a window: a time interval throughout which a resource demand (a need) fits into an availability profile. The profile is a machine's free resources as a step function of time, stored in blocks of consecutive steps.
 //!
 //! After a task ends early, every waiting task searches, and most find nothing. So a profile keeps
 //! a bound for each need and block: the length of the longest window that touched the block. A
@@ -131,6 +130,7 @@ impl Search<'_> {
                 longest = Duration::ZERO;
             }
             let block = next.block;
+            // The length of the window that extends from `block` into a later block, if any.
             let mut carried = Duration::ZERO;
             while next.block == block {
                 let Some(skipped) =

@@ -1,9 +1,7 @@
 //! Two-phase commit, following the lesson's pseudocode. A script drives the run, which is recorded
 //! for a diagram.
 //!
-//! The model of `switchyard_explore` has no Prepare, Ack, lock or restart. That suits a search, but
-//! not a reader who compares a figure with the rules. The script chooses only what the rules leave
-//! open:
+//! The model checker's version in `switchyard_explore` has no Prepare, Ack, lock or restart. That suits a search, but not a reader who compares a figure with the rules. The script chooses only what the rules leave open. In it, TM is the coordinator and RM1, RM2 and so on are the participants:
 //!
 //! | Step | What happens |
 //! | --- | --- |
@@ -17,7 +15,7 @@ use anyhow::{Context as _, Result, bail, ensure};
 use std::mem::take;
 use switchyard_diagram::{Mark, Message, Recording, Severity, Span, Text, TimeScale, text};
 
-/// The coordinator's node index, which is also its lane in the diagram.
+/// The coordinator's node index, which is also its lane (its timeline) in the diagram.
 pub const COORDINATOR: usize = 0;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -50,6 +48,7 @@ pub struct Node {
 
 pub struct CommitRun {
     pub nodes: Vec<Node>,
+    /// The diagram's contents: messages, marks (labelled moments) and spans (labelled periods).
     pub recording: Recording,
     /// Whether to inject a bug: the coordinator commits on the first Yes.
     commits_early: bool,
@@ -310,6 +309,7 @@ impl CommitRun {
         taken
     }
 
+    /// Labels the current moment on `lane`. The severity sets the label's colour (its `tone`).
     fn mark(&mut self, lane: usize, text: Text, severity: Severity) {
         self.recording.marks.push(Mark { lane, at: self.now, text, tone: severity });
     }
