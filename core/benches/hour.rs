@@ -1,6 +1,4 @@
-//! Benchmarks a session that holds one simulated hour with more than a million events: its memory
-//! use, and the time to seek to any point. Fails above 200 MB or 100 ms, the limits that the web
-//! page promises.
+//! Benchmarks a session (a simulation that can be rewound) that holds one simulated hour with more than a million events: its memory use, and the time to seek to any point. Fails above 200 MB or 100 ms, the limits that the web page promises.
 //!
 //! There are two runs: the `playground` scenario, whose five control nodes constantly exchange
 //! heartbeats, and 64 workers that do little but run tasks. Memory is the whole program's at the
@@ -45,9 +43,13 @@ workload: [{arrivals: {poisson: {rate: 45}}, service: {exponential: {mean: 1s}}}
 struct Measurements {
     events: u64,
     simulating_ms: f64,
+    /// The mean time of a seek.
     mean_ms: f64,
+    /// The time of the slowest seek.
     longest_ms: f64,
+    /// The time to start an alternative history in the middle of the run.
     branch_ms: f64,
+    /// The memory in use at the end.
     mb: f64,
 }
 
@@ -56,6 +58,7 @@ fn measure(scenario: Scenario, clock: fn() -> f64, memory: fn() -> f64) -> Measu
     let began = clock();
     session.seek(Time(HOUR));
     let simulating_ms = clock() - began;
+    // The sequence number of the next event equals the number of events so far.
     let events = session.view().next.0;
     let mut rng = Rng::stream(1, "moments");
     let mut sum = 0.0;

@@ -95,6 +95,7 @@ impl Cluster {
     }
 
     fn propose(&mut self, leader: ReplicaId, id: RequestId, command: u64) {
+        // A stamp holds a client's session and serial number, to detect retries. This example never retries.
         let request = Request::Propose(Proposal { id, stamp: Stamp::default(), command });
         self.call(leader, |replica, out| replica.on_request(request, out));
     }
@@ -141,7 +142,7 @@ impl Cluster {
             }
             Effect::Restore { state, .. } => node.applied = state,
             Effect::Lead { .. } => self.leader = Some(id),
-            // This host never compacts its logs, and has no clients to answer.
+            // This host never compacts its logs, has no clients to answer, and ignores notes (the reasons for a replica's decisions).
             Effect::TakeSnapshot { .. } | Effect::Respond(_) | Effect::Note(_) => {}
         }
     }

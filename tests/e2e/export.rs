@@ -43,6 +43,7 @@ async fn a_saved_figure_is_the_one_that_is_drawn_natively() -> Result<()> {
         let run = link::encode(session.scenario(), session.inputs(), session.now(), Some(hash));
         page.open(&format!("#{run}")).await?;
         let _: bool = page.evaluate(RECORD_DOWNLOADS, vec![]).await?;
+        // The `w` key opens the export dialog.
         page.type_text("w").await?;
         // The golden figures belong to no page, so turn off the embedded link.
         page.wait_for("the sheet", async || Ok(page.text("export-sheet").await?)).await?;
@@ -68,10 +69,11 @@ async fn a_saved_figure_is_the_one_that_is_drawn_natively() -> Result<()> {
             "{file} {media} {size}"
         );
         let (file, _, _, events) = download(page, "save-ndjson").await?;
-        let count = session.view().next.0 as usize;
+        // The sequence number of the next event equals the number of events so far.
+        let event_count = session.view().next.0 as usize;
         ensure!(
-            file == "switchyard-0-22.500.ndjson" && events.lines().count() == count,
-            "{file}: not {count} events"
+            file == "switchyard-0-22.500.ndjson" && events.lines().count() == event_count,
+            "{file}: not {event_count} events"
         );
         ensure!(page.console_problems().await?.is_empty(), "{:?}", page.console_problems().await?);
         Ok(())

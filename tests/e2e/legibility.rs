@@ -1,5 +1,4 @@
-//! Tests that every scenario's text is legible as rendered by the browser. Overlapping text is
-//! covered by the pictures' unit tests.
+//! Tests that every scenario's text is legible as rendered by the browser. Overlapping text is covered by the unit tests of the code that draws the scenarios' SVG pictures.
 
 use crate::harness::with_page;
 use anyhow::{Result, ensure};
@@ -24,7 +23,7 @@ async fn no_text_is_too_small_or_cut_on_a_laptop_or_a_phone() -> Result<()> {
     with_page("legible", async |page| {
         page.simulate_first_visit().await?;
         page.open("").await?;
-        let mut faults = Vec::new();
+        let mut illegible_texts = Vec::new();
         for (width, height) in [(1366, 650), (390, 664)] {
             page.set_viewport(width, height).await?;
             for (key, _) in builtin::SCENARIOS {
@@ -34,10 +33,10 @@ async fn no_text_is_too_small_or_cut_on_a_laptop_or_a_phone() -> Result<()> {
                     addEventListener('hashchange', () => setTimeout(() => requestAnimationFrame(() => done()), 200), { once: true })";
                 page.client.execute_async(show, vec![link::encode(&scenario, &[], at, None).into()]).await?;
                 let found: Vec<String> = page.evaluate(FIND_ILLEGIBLE_TEXT, Vec::new()).await?;
-                faults.extend(found.iter().map(|fault| format!("{key} at {width} px: {fault}")));
+                illegible_texts.extend(found.iter().map(|text| format!("{key} at {width} px: {text}")));
             }
         }
-        ensure!(faults.is_empty(), "{}", faults.join("\n"));
+        ensure!(illegible_texts.is_empty(), "{}", illegible_texts.join("\n"));
         Ok(())
     })
     .await

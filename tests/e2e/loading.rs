@@ -67,10 +67,12 @@ async fn loading_screen_shows_headline_poster_and_progress_and_replays_a_click()
         wait_for_text(page, ".waiting .lead p", scenario_headline(Lang::En, "playground").context("it has one")?)
             .await?;
         // Progress counts decompressed bytes, and the compression ratio varies within the module.
-        let is_partly = "return /(3|4)[0-9] %/.test(document.querySelector('.waiting .loading').textContent) || null";
-        page.wait_for("about 40 %", async || page.evaluate::<Option<bool>>(is_partly, Vec::new()).await).await?;
-        let still = "return document.querySelector('.poster[src$=\"en/play-playground.svg\"]')?.naturalWidth";
-        page.wait_for("the still", async || page.evaluate::<Option<u32>>(still, Vec::new()).await).await?;
+        let is_partly_loaded = "return /(3|4)[0-9] %/.test(document.querySelector('.waiting .loading').textContent) || null";
+        page.wait_for("about 40 %", async || page.evaluate::<Option<bool>>(is_partly_loaded, Vec::new()).await).await?;
+        // The poster is a static picture of the scenario, shown while the module loads.
+        let poster_width_script = "return document.querySelector('.poster[src$=\"en/play-playground.svg\"]')?.naturalWidth";
+        page.wait_for("the still", async || page.evaluate::<Option<u32>>(poster_width_script, Vec::new()).await).await?;
+        // The button beside the headline crashes a control node.
         page.client.find(Locator::Css(".waiting .lead-do")).await?.click().await?;
         wait_for_text(page, ".waiting .loading", "follows when it runs").await?;
         resume_download(page).await?;
@@ -115,6 +117,7 @@ async fn loading_screen_is_translated_for_scenarios_and_links_and_replays_a_key(
 async fn the_figures_of_a_lesson_share_one_download() -> Result<()> {
     with_page("loading_figures", async |page| {
         load_with_stalled_download(page, "learn/en/queues.html").await?;
+        // A figure is a simulation embedded in the lesson's page.
         let start = "window.figures = [...document.querySelectorAll('switchyard-figure')].slice(0, 2);
             figures.forEach((figure) => figure.start())";
         page.evaluate::<()>(start, Vec::new()).await?;

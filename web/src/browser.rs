@@ -1,8 +1,8 @@
-//! Browser APIs: re-exports from [`switchyard_browser`], and helpers that only the playground
-//! needs. None of them panics when the browser refuses a call.
+//! Browser APIs: re-exports from [`switchyard_browser`], and helpers that only the playground (the simulator's main page) needs. None of them panics when the browser refuses a call.
 
 pub mod save;
 
+// `read` reads the files that the user opens, and `store` writes to local storage.
 pub use switchyard_browser::{
     ResizeWatcher, copy_to_clipboard, document, focus_first, load_stored, prefers_dark,
     prefers_reduced_motion, read, remove_stored, root_element, store, try_store, window,
@@ -167,7 +167,7 @@ pub fn is_wide() -> bool {
     width.unwrap_or(WIDE_WINDOW_PX) >= WIDE_WINDOW_PX
 }
 
-/// Returns whether the inspector and the panels share a drawer. The limits match `drawer.css`.
+/// Returns whether the inspector (the details of the selected item) and the panels share a drawer. The limits match `drawer.css`.
 pub fn uses_drawer_layout() -> bool {
     window_width() >= 1024.0 && window_height() < 800.0
 }

@@ -18,15 +18,15 @@
 //! | [`browser`], [`page_url`], [`panic_report`], [`background`] | document and storage; the address bar; the report of a panic; the background worker |
 //! | [`state`] | the UI state, each mode's state, commands, the availability of actions, links and saved runs |
 //! | [`widgets`] | components that several parts share |
-//! | [`boards`] | dashboards of resilience, autoscaling and batch jobs, for stage and panels |
+//! | [`boards`] | dashboards of resilience, autoscaling and batch jobs, for the stage (the animated picture of the run) and the panels |
 //! | [`stage`] | gateway, control plane and workers, and the painter of messages |
 //! | [`panels`], [`inspector`] | the tabs under the stage; the details of what is selected |
 //! | [`dialogs`] | modal dialogs |
 //! | [`shell`] | top bar, headline, playback controls, tooltips, keyboard, files |
-//! | [`modes`] | race, comparison, protocols, jobs, cluster, exercise, script editor, builder, presentation |
+//! | [`modes`] | race of policies on the same tasks, comparison, consensus protocols, job table, Kubernetes cluster, exercise, script editor, scenario builder, presentation |
 //! | [`app`] | the root component: what each command changes |
 
-// Import the build of the library without `solve` and `lab` under the full library's name.
+// Import the build of the library without `solve` (the exercise solvers) and `lab` (the protocol experiments) under the full library's name.
 extern crate switchyard_playground as switchyard;
 
 pub mod browser;
@@ -51,6 +51,7 @@ pub async fn start() {
         return;
     }
     yew::set_custom_panic_hook(Box::new(panic_report::show));
+    // The interpreter runs a scenario's policy scripts.
     page_url::preload_interpreter().await;
     let mount_point =
         browser::document().and_then(|document| document.get_element_by_id("playground"));

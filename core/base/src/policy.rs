@@ -19,6 +19,7 @@ pub use keyed::KeyedValues;
 pub use param::{LIST_MAX, Param, ParamKind, Value, Values};
 #[doc(hidden)]
 pub use protocols::Protocols;
+// A stack is a list of policies that are consulted in order.
 pub use stack::{STACK_MAX, Stack};
 
 use crate::custom_keys::{self, CustomEntry};
@@ -41,8 +42,7 @@ pub trait Family: 'static {
     #[doc(hidden)]
     const SCRIPTED: Option<&'static ScriptSupport<Self::Object>> = None;
 
-    /// Keys of parameters that were added after a release. They are serialized only if they differ
-    /// from the default, so that the files, links and codes of earlier runs stay the same.
+    /// Keys of parameters that were added after a release. They are serialized only if they differ from the default, so that the scenario files, shared links and exercise completion codes of earlier runs stay the same.
     #[doc(hidden)]
     const LATER_PARAMS: &'static [&'static str] = &[];
 
@@ -324,6 +324,7 @@ impl<F: Family> Serialize for Policy<F> {
     }
 }
 
+/// Parameters with their values, which serialize as a map.
 struct ParamsOut<'a>(Vec<(&'a Param, &'a Value)>);
 
 impl Serialize for ParamsOut<'_> {

@@ -226,6 +226,7 @@ struct Builder<'a> {
     dialect: Dialect,
     /// Anchored values, each with the parser's anchor ID.
     anchors: Vec<Anchored<'a>>,
+    /// Number of values read so far, counting every expansion of an alias.
     values: u32,
     /// Maximum number of values.
     max: u32,
@@ -535,7 +536,7 @@ fn size(node: &Node) -> (u32, u32) {
     }
 }
 
-fn mark(span: &Span) -> SourcePosition {
+/*>>start_position*/ fn mark(span: &Span) -> SourcePosition {
     SourcePosition { line: span.start.line() as u32, column: span.start.col() as u32 + 1 }
 }
 

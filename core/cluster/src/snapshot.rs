@@ -20,6 +20,7 @@ pub struct Snapshot {
     /// All pods. Invariant: bound pods come first, each at the index given by its [`PodId`].
     pub(super) pods: Vec<Pod>,
     pub(super) workloads: Vec<Workload>,
+    /// The pod disruption budgets.
     pub(super) budgets: Vec<Budget>,
     pub(super) quotas: Vec<Quota>,
     pub(super) admission: Admission,
@@ -27,6 +28,7 @@ pub struct Snapshot {
     pub(super) protected_nodes: Vec<NodeId>,
     /// The latest timestamp in the input files, in seconds since the Unix epoch.
     pub(super) now: i64,
+    /// Messages about missing or ignored input. A `Sentence` is a message template (`Phrase`) with its values filled in.
     pub(super) notes: Vec<Sentence>,
 }
 

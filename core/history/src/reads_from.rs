@@ -87,7 +87,8 @@ fn is_initial(history: &History, key: &Value, value: &Value) -> bool {
 fn writers(history: &History) -> Result<BTreeMap<(&Value, &Value), usize>, Error> {
     let mut writers = BTreeMap::new();
     for (index, operation) in history.operations.iter().enumerate() {
-        let error = |message| Err(operation.place.error(message));
+        let source_position = &operation.place;
+let error = |message| Err(source_position.error(message));
         match &operation.action {
             _ if operation.outcome == Outcome::Failed => {}
             Action::Write(value) => {

@@ -1,6 +1,4 @@
-//! Imports Graphviz DOT graphs. Each vertex becomes a task, named after its label. A task waits for
-//! its predecessors, or for its successors if the edges mean "depends on" (`arrows.rs` lists the
-//! convention of each tool).
+//! Imports Graphviz DOT graphs. Each vertex becomes a task, named after its label. A task waits for its predecessors, or for its successors if the edges mean "depends on" (`edge_meaning.rs` lists the convention of each tool).
 //!
 //! The whole DOT language is supported: edge chains, subgraphs at either end of an edge, defaults,
 //! ports, quoted and HTML names, and comments. The attributes used are `work` (or `runtime`,
@@ -76,7 +74,7 @@ pub(super) fn read_file(
             "这个图中没有顶点"
         )));
     }
-    let mut ignored = ImportNotes::default();
+    let mut import_notes = ImportNotes::default();
     let (arrows, note) = match arrows {
         Some(arrows) => (arrows, None),
         None => edge_meaning::detect(&graph)?,
@@ -92,14 +90,15 @@ pub(super) fn read_file(
     if let Some(first) = loops.first() {
         let count = loops.len();
         let first = truncate_for_message(&names[*first]);
-        ignored.add(message!(
+        import_notes.add(message!(
             "self-loops are left out: {count}, the first at {first:?}",
             "已略去 {count} 个指向自身的箭头，第一个在“{first}”"
         ));
     }
+    // The workload gets one source of tasks for each value of `class`.
     let mut sources: Vec<Source> = Vec::new();
     for (vertex, name) in graph.vertices.iter().zip(&names) {
-        let (class, task) = task(vertex, name, &names, &mut ignored)?;
+        let (class, task) = task(vertex, name, &names, &mut import_notes)?;
         let index = sources.iter().position(|source| source.class == class).unwrap_or_else(|| {
             sources.push(Source::from_tasks(class, Vec::new()));
             sources.len() - 1
@@ -141,7 +140,7 @@ pub(super) fn read_file(
         },
         ..Scenario::default()
     };
-    Ok(Imported::new(scenario, note.into_iter().chain(ignored.into_notes())))
+    Ok(Imported::new(scenario, note.into_iter().chain(import_notes.into_notes())))
 }
 
 /// Reverses the direction of every edge.
@@ -161,19 +160,19 @@ fn task(
     vertex: &Vertex,
     name: &str,
     names: &[String],
-    ignored: &mut ImportNotes,
+    import_notes: &mut ImportNotes,
 ) -> Result<(String, TaskSpec), ReadError> {
     let attribute = |key: &str| vertex.attributes.get(key);
     let work = WORK_ATTRIBUTES.iter().find_map(|key| attribute(key));
     let work = match work {
         None => Duration::SECOND,
-        Some((value, mark)) => value
+        Some((value, position)) => value
             .parse::<Duration>()
-            .map_err(|error| ReadError::at(*mark, Message::verbatim(error.to_string())))?,
+            .map_err(|error| ReadError::at(*position, Message::verbatim(error.to_string())))?,
     };
     let amount = |key: &str| {
         attribute(key)
-            .map(|(value, mark)| number(value, *mark))
+            .map(|(value, position)| number(value, *position))
             .transpose()
             .map_err(|error: ReadError| error.with_parent_key(key))
     };
@@ -181,7 +180,7 @@ fn task(
         let used = WORK_ATTRIBUTES.contains(&key.as_str())
             || ["cpu", "memory", "output", "class"].contains(&key.as_str());
         if !used && !STYLE_ATTRIBUTES.contains(&key.as_str()) {
-            ignored.add(message!(
+            import_notes.add(message!(
                 "not used: the attribute {} of a vertex",
                 "未使用：顶点的属性 {}",
                 truncate_for_message(key)
@@ -194,18 +193,19 @@ fn task(
         cpu: amount("cpu")?,
         memory: amount("memory")?,
         output: amount("output")?.unwrap_or(0.0),
+        // The tasks that this one depends on.
         after: vertex.predecessors.iter().map(|other| names[*other].clone()).collect(),
         ..TaskSpec::default()
     };
     Ok((attribute("class").map_or_else(|| "tasks".to_owned(), |(class, _)| class.clone()), task))
 }
 
-fn number(text: &str, mark: SourcePosition) -> Result<f64, ReadError> {
+fn number(text: &str, position: SourcePosition) -> Result<f64, ReadError> {
     let parsed =
         text.trim().parse::<f64>().ok().filter(|number| number.is_finite() && *number >= 0.0);
     parsed.ok_or_else(|| {
         ReadError::at(
-            mark,
+            position,
             message!(
                 "{:?} where a number from 0 up was expected",
                 "这里是“{}”，应为不小于 0 的数",

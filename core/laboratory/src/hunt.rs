@@ -1,5 +1,4 @@
-//! The hunt, a random search for counterexamples. This module maps each seed to a run of a schedule
-//! or of a scheduler scenario.
+//! The hunt, a random search for counterexamples. This module maps each seed to a run of a schedule (untimed replicas and a list of steps, drawn as a random walk) or of a scheduler scenario (a timed simulation).
 //!
 //! The first seeds keep the user's settings, since a counterexample with those is the most useful.
 //! If the target is a safety violation, later seeds vary the protocol's parameters. A protocol with
@@ -30,16 +29,18 @@ const UNVARIED_SCHEDULE_SEEDS: u64 = 3_000;
 /// runs.
 const UNVARIED_SCENARIO_SEEDS: u64 = 128;
 /// The number of random walks that replace one run of a scenario.
-const WALKS_PER_WORLD: usize = 8;
+/*>>WALKS_PER_SCENARIO_RUN*/ const WALKS_PER_WORLD: usize = 8;
 /// The injected bug that harms only liveness.
 const LIVENESS_MISTAKE: &str = "stale_ignored";
-/// The built-in with the script and the condition that expose `LIVENESS_MISTAKE`.
+/// The built-in scenario with the scripted faults and the condition that expose `LIVENESS_MISTAKE`.
 const LIVENESS_BUILTIN: &str = "live-stuck-candidate";
 
 /// The system that is searched.
 #[derive(Clone, Copy)]
 pub(super) enum SearchTarget<'a> {
+    /// A schedule, with the experiment file that contains it.
     Schedule(&'a Experiment, &'a Schedule),
+    /// A scheduler scenario.
     World(&'a RunConfig),
 }
 
@@ -227,8 +228,7 @@ impl<'a> CounterexampleSearch<'a> {
         self.walk(original, self.vary_learners(original, control, rng), seed)
     }
 
-    /// Returns `original` with `control` and, one time in 8, a learner if that is allowed. Returns
-    /// it unchanged if that would make too many replicas.
+    /// Returns `original` with the consensus protocol `control` and, one time in 8, a learner if that is allowed. Returns it unchanged if that would make too many replicas.
     fn vary_learners(
         &self,
         original: &Schedule,
@@ -248,6 +248,7 @@ impl<'a> CounterexampleSearch<'a> {
         if fits { varied } else { original.clone() }
     }
 
+    /// Runs one random walk of `varied`, and returns the shrunk counterexample if it finds one.
     fn walk(&self, original: &Schedule, varied: Schedule, seed: u64) -> Option<Counterexample> {
         let shrunk = varied.find_counterexample(original, &self.condition, seed)?;
         let template = match self.target {
@@ -264,7 +265,9 @@ impl<'a> CounterexampleSearch<'a> {
             steps,
             text,
             link,
+            // The playground page shows only scheduler scenarios.
             on_playground: false,
+            // The sentences that narrate the steps.
             storyboard: shrunk.storyboard,
         })
     }

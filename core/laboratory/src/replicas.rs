@@ -10,8 +10,8 @@ mod step;
 mod lease_clock;
 mod election_rules;
 mod node;
-mod probe;
-mod facts;
+mod probe; // tries a stale read in states with two leaders
+mod facts; // exposes the state to predicates
 mod record;
 mod etcd;
 
@@ -38,8 +38,7 @@ use switchyard_trace::predicate::{EventCategories, EventCategory};
 
 /// The maximum number of messages in flight. Further messages are lost.
 const IN_FLIGHT_MAX: usize = 250;
-/// The maximum number of deliveries in one `talk` step, or of replies in one `exchange` step, since
-/// some protocols never stop sending.
+/// The maximum number of deliveries in one `talk` step (which delivers all messages among some replicas), or of replies in one `exchange` step (which delivers a message and its replies), since some protocols never stop sending.
 const DELIVERIES_PER_STEP_MAX: usize = 200;
 
 #[derive(Clone, Debug)]
@@ -61,13 +60,14 @@ impl Hash for Envelope {
 #[derive(Clone, Debug)]
 pub(super) struct Replicas {
     params: AnyParams,
+    /// The key of the deliberately injected bug, if any.
     mistake: Option<&'static str>,
     membership: Membership,
     nodes: Vec<Arc<Node>>,
     /// The messages in flight, sorted by sender, receiver and order of sending.
     network: Vec<Envelope>,
     sent_count: usize,
-    /// The model of time, if the schedule bounds the drift of clocks.
+    /// The model of time, if the drift of clocks is bounded.
     lease_clock: Option<LeaseClock>,
     checker: LogChecker,
     /// The last entry that any replica but a follower has committed.
@@ -105,9 +105,9 @@ impl Replicas {
         drift_ppm: Option<u32>,
         recorded: bool,
     ) -> Self {
-        let plan = control.build();
-        let params = plan.params().expect("a checked schedule has a protocol");
-        let voters = plan.nodes();
+        let config = control.build();
+        let params = config.params().expect("a checked schedule has a protocol");
+        let voters = config.nodes();
         let (voters, all) = (ReplicaSet::first_n(voters), ReplicaSet::first_n(voters + learners));
         let mut replicas = Self {
             params,
@@ -221,6 +221,7 @@ impl Replicas {
             Step::Timer(id, index) => self.fire_nth(*id, TimerPurpose::Other, *index)?,
             Step::Write(id) => {
                 node(id).filter(|node| node.replica.status().role == Role::Leader)?;
+                // The stamp (client session and serial number) only serves to detect retries, and there are none.
                 let proposal =
                     Proposal { id: RequestId(0), stamp: Stamp::default(), command: number? };
                 Arc::make_mut(&mut self.nodes[id.index()]).pending_writes.push(proposal.command);
@@ -335,14 +336,14 @@ impl Replicas {
         }
     }
 
-    fn fire_nth(&mut self, id: ReplicaId, alarm: TimerPurpose, index: u8) -> Option<()> {
-        let timer = self.nodes.get(id.index())?.timers(alarm).nth(index.into())?;
+    fn fire_nth(&mut self, id: ReplicaId, purpose: TimerPurpose, index: u8) -> Option<()> {
+        let timer = self.nodes.get(id.index())?.timers(purpose).nth(index.into())?;
         self.wait_for(id, timer);
         self.fire(id, timer);
         Some(())
     }
 
-    /// Ends the leases that are over when `timer` is due.
+    /// Ends the leases that are over when `timer` is due. Without a lease clock, that depends on the timer's purpose, which `alarm` returns.
     fn wait_for(&mut self, id: ReplicaId, timer: AnyTimer) {
         if let Some(clock) = &mut self.lease_clock {
             for (holder, lease) in clock.advance_until_due((id, timer)) {

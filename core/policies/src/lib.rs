@@ -1,20 +1,20 @@
-//! The policy families. Each has a trait, a table, and one module per policy.
+//! The policy families: sets of interchangeable algorithms for one decision, such as queueing or load balancing. Each has a trait, a table of its policies, and one module per policy.
 //!
 //! The crate must not depend on traces, scenarios or the simulated world. Programs use it through
 //! the crate `switchyard`; on its own it promises no compatibility.
 
 pub mod retry;
-pub mod guard;
+pub mod guard; // client-side retry budgets, circuit breakers and the like
 pub mod admit;
-pub mod detect;
+pub mod detect; // failure detectors
 pub mod heal;
 pub mod standby;
 pub mod queue;
 pub mod balance;
 pub mod place;
-pub mod predict;
+pub mod predict; // estimates of a task's work
 pub mod scale;
-pub mod partition;
+pub mod partition; // assignment of shards to nodes
 pub mod batch;
 pub mod script;
 pub mod internals;

@@ -1,4 +1,4 @@
-//! The steps of a scenario, in its script and in its alarms.
+//! The steps of a scenario: timed inputs such as a crash or a policy change. They occur in its script, and in the `then` list that an alarm runs when it fires.
 
 use super::{Input, Policies, Scenario, Step};
 use std::borrow::Borrow;

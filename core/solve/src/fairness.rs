@@ -1,4 +1,4 @@
-//! Fair-share allocation, in exact fractions.
+//! Solvers of fair-share allocation exercises, in exact fractions. A case is one exercise's JSON input, and a `Problem` is an error in it.
 
 mod drf;
 mod stride;

@@ -1,5 +1,4 @@
-//! The input of an exercise: a JSON value together with its path, so that every error can name its
-//! location.
+//! The input of a textbook exercise to solve: a JSON value together with its path, so that every error (a `Problem`) can name its location.
 
 use super::unused_fields::FieldReads;
 use super::{Problem, natural_order};
@@ -14,6 +13,7 @@ const EXACT_INTEGER_LIMIT: f64 = 9e15;
 pub(super) struct JsonInput<'a> {
     value: &'a Value,
     path: String,
+    /// The record of which fields were looked up, so that the others can be reported as unused.
     field_reads: &'a FieldReads,
 }
 
@@ -41,7 +41,7 @@ impl<'a> JsonInput<'a> {
         self.value
     }
 
-    /// Returns the `id` or `name` field of a case, which its answer repeats.
+    /// Returns the `id` or `name` field of a case (one instance of the exercise), which its answer repeats.
     pub(super) fn label(&self) -> Option<(&'static str, Value)> {
         let case = self.value.as_object()?;
         ["id", "name"].into_iter().find_map(|key| Some((key, case.get(key)?.clone())))
@@ -94,7 +94,7 @@ impl<'a> JsonInput<'a> {
         Ok(self.object()?.iter().map(field).collect())
     }
 
-    /// Returns the fields of an object whose keys are ids, in the order in which they win ties.
+    /// Returns the fields of an object whose keys are ids, in natural order, which is the order in which they win ties.
     pub(super) fn fields_by_id(&self) -> Result<Vec<(String, Self)>, Problem> {
         let mut fields = self.fields()?;
         fields.order_by(|(left, _), (right, _)| natural_order::compare(left, right));

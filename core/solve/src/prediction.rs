@@ -1,5 +1,4 @@
-//! Exercises on prediction and estimation: averages, linear regression, bandits and percentiles.
-//! They reuse the policies' arithmetic where a policy computes the same thing.
+//! Solvers of exercises on prediction and estimation: averages, linear regression, bandits and percentiles. They reuse the arithmetic of the simulator's scheduling policies where one computes the same thing.
 
 use super::Problem;
 use super::answer::Answer;
@@ -8,7 +7,7 @@ use super::json_input::JsonInput;
 use switchyard_base::order::Sort as _;
 use switchyard_policies::internals::{ArmStatistics, LinearModel, next_average};
 
-/// The maximum length of a list in one case.
+/// The maximum length of a list in one case (one exercise's JSON input).
 const NUMBERS_MAX: usize = 100_000;
 
 /// Computes `predictions` from `alpha`, `initial` and `observations`. The first prediction precedes

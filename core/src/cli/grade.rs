@@ -4,7 +4,7 @@
 //! | module | purpose |
 //! | --- | --- |
 //! | `submissions`, `html` | find the students in the arguments and extract their answers |
-//! | `scripts`, `codes`, `programs` | a grader for each kind of exercise |
+//! | `scripts`, `codes`, `programs` | a grader for each kind of answer: policy scripts, completion codes (which record a student's inputs for replay), and node programs |
 //! | `report` | the results as a table, CSV, JSON and Gradescope's format |
 //! | `junit` | the results as JUnit XML |
 
@@ -162,9 +162,11 @@ fn report(options: &Options, sources: &[String]) -> Result<Report> {
             notes: notes.messages(Lang::En),
         }
     };
+    // In a puzzle, the student configures an experiment with a few choices.
     if let Some(key) = puzzle::keys().find(|key| *key == options.exercise) {
         return Ok(report(key, None, &codes::PuzzleGrader(key)));
     }
+    // A challenge is one of the Gossip Glomers, for which the student writes a node.
     #[cfg(unix)]
     if let Some(challenge) = switchyard::lab::workbench::CHALLENGES
         .iter()
@@ -178,12 +180,12 @@ fn report(options: &Options, sources: &[String]) -> Result<Report> {
     }
     let assignment = verify::read_assignment(&options.exercise)?;
     Ok(match assignment.coding() {
-        Some(coding) => {
+        Some(code_exercise) => {
             let tests = &assignment.file().tests;
             report(
                 assignment.name(),
                 Some(seed),
-                &scripts::ScriptGrader::new(coding, tests, seed, &page_url)?,
+                &scripts::ScriptGrader::new(code_exercise, tests, seed, &page_url)?,
             )
         }
         None => report(assignment.name(), None, &codes::CodeGrader::new(&assignment, &page_url)?),

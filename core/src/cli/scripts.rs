@@ -8,15 +8,17 @@ use switchyard::scenario::Scenario;
 use switchyard::script::{PrintedLine, Role, Script, compile_sliders};
 use switchyard::world::World;
 
-/// The number of steps between checks of whether the script output has reached its limit.
+/// The number of simulation steps between checks of whether the script output has reached its limit.
 const STEPS_PER_CHECK: u64 = 20_000;
 
 /// A script file that replaces a policy.
 #[derive(Clone)]
 pub struct ScriptFile {
+    /// The kind of decision that the script makes, such as queueing or balancing.
     role: Role,
     script: Script,
     pub name: String,
+    /// The scenario key that the script replaces, such as `policies.queue`.
     pub policy_path: String,
     /// The policy as JSON, to be assigned to `policy_path`.
     pub policy_json: String,
@@ -26,6 +28,7 @@ impl ScriptFile {
     /// Compiles the text of a file.
     pub fn new(role: Role, name: &str, source: &str) -> Result<Self> {
         let script = Script::new(source);
+        // Only compile errors matter here, not the sliders (the script's adjustable parameters).
         compile_sliders(role, &script).with_context(|| input::display_name(name))?;
         let policy = serde_json::json!({ "script": script }).to_string();
         Ok(Self {
@@ -39,8 +42,8 @@ impl ScriptFile {
 
     /// Reads the value of `--script`.
     pub fn parse(text: &str) -> Result<Self, String> {
-        let (family, name) = text.split_once('=').unwrap_or_default();
-        let role = Role::from_key(family.trim())
+        let (role_key, name) = text.split_once('=').unwrap_or_default();
+        let role = Role::from_key(role_key.trim())
             .ok_or("expected queue, balance, place, retry or autoscaler, then = and a file")?;
         input::read_text_any_encoding(name)
             .and_then(|source| Self::new(role, name, &source))
@@ -77,7 +80,7 @@ impl ScriptFile {
     }
 }
 
-/// Replaces the names of script files in a setting by their scripts. The setting keeps its name.
+/// Replaces the names of script files in a setting (a named list of scenario overrides, `sets`) by their scripts. The setting keeps its name.
 pub fn inline_script_files(
     setting: &mut Setting,
     mut read: impl FnMut(&str) -> Result<String>,
@@ -101,18 +104,18 @@ pub fn unused_script_notes<'a>(
         active_scripts.all(|script| script.source() != file.script.source())
     };
     let note = |file: &ScriptFile| {
-        let family = file.role.key();
+        let role_key = file.role.key();
         let name = &file.name;
         output::escape_controls(&format!(
-            "--script {family}={name} has no effect, because {} is replaced in every run; to compare it, \
-             name the file among the values of {family}",
+            "--script {role_key}={name} has no effect, because {} is replaced in every run; to compare it, \
+             name the file among the values of {role_key}",
             file.policy_path
         ))
     };
     files.iter().filter(is_replaced).map(note).collect()
 }
 
-/// Writes what the scripts of a run have printed to standard error.
+/// Writes what the scripts of a run have printed to standard error. `lane` names the variant if several are compared.
 pub fn show_output(world: &World, lane: Option<&str>) {
     let lane = lane.map(|name| format!("{name}, ")).unwrap_or_default();
     for PrintedLine { role, text, at, .. } in world.script_output() {
@@ -129,8 +132,7 @@ pub fn show_output(world: &World, lane: Option<&str>) {
     }
 }
 
-/// Prints the script output of each compared variant (lane) under its first seed. A race does not
-/// retain its simulations, so each lane that may print is run an extra time.
+/// Prints the script output of each compared variant (lane) under its first seed. A comparison does not retain its simulations, so each lane that may print is run an extra time.
 pub fn show_output_of_lanes(lanes: &[LaneConfig]) -> Result<()> {
     for lane in lanes.iter().filter(|lane| may_print(&lane.config.scenario)) {
         let mut world = World::from_config(&lane.config)?;

@@ -122,6 +122,7 @@ fn every_output_includes_its_provenance() {
     let scenario = SMALL_SCENARIO.replace("name: A", "name: 'A,\"'");
     let flags = ["-", "--set", "policies.queue=sjf", "--seed", "3", "--format"];
     let run: &[&str] = &["run"];
+    // A race compares several settings (its lanes) on the same tasks.
     let race: &[&str] = &["race", "--policy", "balance=random,round_robin"];
     let output =
         |command: &[&str], format| run_ok(&[command, &flags, &[format]].concat(), &scenario);
@@ -285,7 +286,7 @@ fn a_shared_link_runs() {
         "the run comes to the fingerprint that was shared"
     );
     let other = link::encode(&scenario, &[], Time(1_000_000), Some(1));
-    // A link whose fingerprint does not match still runs, with the usual exit code.
+    // A link whose fingerprint (the hash of the run's events) does not match still runs, with the usual exit code.
     let run_link = |link: &str| {
         let output = run_cli(&["run", link], b"");
         assert!(output.status.success(), "{}", text(&output.stderr));
@@ -297,7 +298,7 @@ fn a_shared_link_runs() {
         note,
         "note: this version runs the shared scenario differently: equal for 0 events\n"
     );
-    // The note names the two checkpoint hashes between which the runs diverge.
+    // The note names the two of the link's `marks` (intermediate hashes) between which the runs diverge.
     let mut shared = Link { fingerprint: Some(1), ..RunLink::from_session(&session).link };
     assert!(shared.marks.len() > 3, "{:?}", shared.marks);
     let [equal_count, diverged_by] = [shared.marks[1].seq.0 + 1, shared.marks[2].seq.0];
@@ -475,6 +476,7 @@ fn imports_become_scenarios_that_run() {
     }
 }
 
+/// A funnel shows how the kube-scheduler's filters narrow down the nodes.
 #[test]
 fn funnels_format_explains_placements() {
     let printed = run_ok(&["run", "kube-funnel", "--format", "funnels"], "");
@@ -763,6 +765,7 @@ fn invalid_race_is_rejected_with_its_location() {
     }
 }
 
+/// A completion code proves that an exercise was solved.
 #[test]
 fn solving_link_earns_a_valid_completion_code() {
     let exercise = switchyard::exercise::exercise("partition").unwrap();
@@ -807,6 +810,7 @@ fn the_code_of_a_teachers_exercise_is_verified_against_its_link() {
     );
 }
 
+/// A puzzle is an exercise in which the student configures an experiment with a few choices.
 #[test]
 fn puzzle_code_is_verified() {
     assert_eq!(

@@ -1,9 +1,6 @@
 //! The trace: the event types, and the sinks that consume a stream of them.
 //!
-//! The world emits every event exactly once, in order, to a [`Sink`]. A sink may keep events
-//! ([`Trace`]), hash them ([`Fingerprint`]), or ignore them (`()`, which also lets the compiler
-//! leave out the work of making them). Every decision carries its reason as data: the rule, and the
-//! [`Candidate`]s that were compared.
+//! The world (the simulation) emits every event exactly once, in order, to a [`Sink`]. A sink may keep events ([`Trace`]), hash them ([`Fingerprint`]), or ignore them (`()`, which also lets the compiler leave out the work of making them). Every decision carries its reason as data: the rule, and the [`DecisionCandidate`]s that were compared.
 //!
 //! Many events mention the ledger, which is the control plane's authoritative record of tasks and
 //! containers.
@@ -18,18 +15,15 @@ mod job;
 mod record;
 mod sink;
 
-pub use container::{Displaced, DisplacementReason, Exit, ExitReason, StopReason};
-pub use disk::{ChecksumPolicy, Checksums, DiskEvent, RepairMessage};
+pub use container::{DisplacementReason, ExitReason, StopReason};
+pub use disk::{ChecksumPolicy, DiskEvent, RepairMessage};
 pub use fingerprint::Fingerprint;
 pub use job::JobEvent;
 pub use record::Trace;
-pub use resilience::{Incident, Part, ReconfiguredPart, ResilienceEvent, ResilienceMessage};
-pub use scaling::{Adjustment, Retirement, RetirementReason, ScaleBasis, ScaleLimit, ScalingEvent};
+pub use resilience::{ReconfiguredPart, ResilienceEvent, ResilienceMessage};
+pub use scaling::{RetirementReason, ScaleBasis, ScaleLimit, ScalingEvent};
 pub use sink::{AnySink, Discard, Sink};
-pub use switchyard_base::candidate::{
-    CANDIDATES, Candidate, CandidateId, CandidateVerdict, DecisionCandidate,
-    RECORDED_CANDIDATES_MAX, Verdict,
-};
+pub use switchyard_base::candidate::{CandidateId, CandidateVerdict, DecisionCandidate, RECORDED_CANDIDATES_MAX};
 pub use switchyard_consensus::{Invariant, Violation};
 
 use serde::Serialize;
@@ -40,6 +34,12 @@ use switchyard_consensus::{AnyNote, MessageName, MessagePurpose};
 
 // Aliases kept for compatibility with earlier releases.
 pub use self::{CandidateId as Who, DecisionReason as Why};
+pub use container::{Displaced, Exit}; // `DisplacementReason`, `ExitReason`
+pub use disk::Checksums; // `ChecksumPolicy`
+pub use resilience::{Incident, Part}; // `ResilienceEvent`, `ReconfiguredPart`
+pub use scaling::{Adjustment, Retirement}; // `ScalingEvent`, `RetirementReason`
+// `RECORDED_CANDIDATES_MAX`, `DecisionCandidate`, `CandidateVerdict`
+pub use switchyard_base::candidate::{CANDIDATES, Candidate, Verdict};
 
 /// A participant in the simulated system, at which events occur.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
@@ -340,6 +340,7 @@ pub enum PolicyFamily {
     Queue,
     Balance,
     Place,
+    // Predicts the work of tasks.
     Predict,
 }
 
@@ -495,6 +496,7 @@ pub enum DropReason {
     ReceiverDown,
     /// The link is cut.
     Cut,
+    // An input is an action of the user or of the scenario's script.
     /// An input removed the message.
     Taken,
     /// The link or the receiver's inbox is full.

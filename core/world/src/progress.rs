@@ -47,6 +47,7 @@ pub struct Progress {
     pub failover: Option<Stat>,
     /// The time at which the last leader failed, while it has no successor.
     pub leader_failed_at: Option<Time>,
+    // A scenario's `compare` section adds a client that sends test writes.
     /// The seconds from sending a write to its acknowledgement, in a scenario with `compare`.
     pub write_latency: Option<Stat>,
     /// The number of reads that were requested from control nodes, including those that got no
@@ -107,6 +108,7 @@ macro_rules! causes {
     };
 }
 
+// Each row is a variant of `Cause` and its description, in which `{0}` is the worker or service concerned.
 causes! {
     NoCommit: "the control plane records nothing, although a majority is up",
     Unnoticed: "{0} is down, and the failure detector does not notice",

@@ -1,4 +1,4 @@
-//! The `Cluster` adapter for TiKV's Raft library.
+//! The `Cluster` adapter for TiKV's Raft library. The trait lets one benchmark drive several Raft implementations.
 
 use crate::{Cluster, command};
 use raft::eraftpb::{ConfState, Entry, EntryType, Message};
@@ -8,8 +8,11 @@ use raft::{Config, RawNode, StateRole};
 /// A cluster of TiKV's Raft, with append batching enabled.
 pub struct TikvCluster {
     replicas: Vec<RawNode<MemStorage>>,
+    /// The messages of the delivery round in progress.
     now: Vec<Message>,
+    /// The messages to deliver in the next round.
     next: Vec<Message>,
+    /// The number of commands that each replica has committed.
     commands: Vec<u64>,
     leader: usize,
 }
@@ -48,12 +51,13 @@ impl TikvCluster {
             self.next.extend(ready.take_messages());
             let mut committed = ready.take_committed_entries();
             {
+                // `wl` takes the store's write lock.
                 let mut store = node.raft.raft_log.store.wl();
                 if !ready.entries().is_empty() {
                     store.append(ready.entries()).expect("entries follow one another");
                 }
-                if let Some(state) = ready.hs() {
-                    store.set_hardstate(state.clone());
+                if let Some(hard_state) = ready.hs() {
+                    store.set_hardstate(hard_state.clone());
                 }
             }
             self.next.extend(ready.take_persisted_messages());

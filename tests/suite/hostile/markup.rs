@@ -82,7 +82,7 @@ const FORBIDDEN_APIS: [&str; 13] = [
     "eval(",
 ];
 
-fn sources(folder: &Path, found: &mut Vec<PathBuf>) {
+/*>>collect_source_files*/ fn sources(folder: &Path, found: &mut Vec<PathBuf>) {
     for entry in fs::read_dir(folder).expect("a folder of sources") {
         let path = entry.expect("a listed file").path();
         if path.is_dir() {

@@ -1,4 +1,4 @@
-//! Tests the reader and the writer against SQLite itself, and the reader against damaged files.
+//! Tests this crate's reader and writer of SQLite files against SQLite itself, and the reader against damaged files.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![allow(clippy::unwrap_used)]
@@ -66,12 +66,13 @@ fn write_database(samples: &[(i64, String)]) -> Vec<u8> {
     let mut writer = Writer::default();
     writer.add_table("plain", PLAIN, &[&[1]], &rows(samples));
     writer.add_table_without_rowid("keyed", KEYED, 2, rows(samples));
+    // The pair is the file's `application_id` and `user_version`.
     writer.finish((7, 3)).unwrap()
 }
 
-fn read_with_reader(file: &[u8], log: &[u8], table: &str) -> Result<Vec<String>, CorruptFile> {
+fn read_with_reader(file: &[u8], wal: &[u8], table: &str) -> Result<Vec<String>, CorruptFile> {
     let mut rows = Vec::new();
-    Reader::new(file, log)?.for_each_row(table, &mut |_, row| {
+    Reader::new(file, wal)?.for_each_row(table, &mut |_, row| {
         rows.push(format!("{row:?}"));
         Ok(())
     })?;
@@ -190,14 +191,14 @@ fn wal_is_read_up_to_its_last_complete_commit() {
     add();
     add();
     let file = scratch.bytes("db");
-    let mut log = scratch.bytes("db-wal");
-    let count = |file: &[u8], log: &[u8]| read_with_reader(file, log, "plain").unwrap().len();
+    let mut wal = scratch.bytes("db-wal");
+    let count = |file: &[u8], wal: &[u8]| read_with_reader(file, wal, "plain").unwrap().len();
     assert_eq!(
-        [count(&file, &[]), count(&file, &log), count(&file, &log[..log.len() - 1])],
+        [count(&file, &[]), count(&file, &wal), count(&file, &wal[..wal.len() - 1])],
         [0, 2, 1]
     );
-    *log.last_mut().unwrap() ^= 1;
-    assert_eq!(count(&file, &log), 1);
+    *wal.last_mut().unwrap() ^= 1;
+    assert_eq!(count(&file, &wal), 1);
     // After a checkpoint the log restarts, and stale frames remain after the new ones.
     db.execute_batch("PRAGMA wal_checkpoint(RESTART); DELETE FROM plain WHERE rowid = 2").unwrap();
     assert_eq!(count(&scratch.bytes("db"), &scratch.bytes("db-wal")), 1);

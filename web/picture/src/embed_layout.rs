@@ -1,4 +1,4 @@
-//! The parts that an embedded figure shows, and the height that they need.
+//! The parts that an embedded figure (a simulation inside another page) shows, and the height that they need.
 
 use crate::panel::Tab;
 use crate::still::FigureKind;

@@ -1,4 +1,4 @@
-//! Builds the site around the playground.
+//! Builds the site around the playground (the interactive simulator): its mdBook books, landing page, scenario gallery and stills (static fallback images of scenarios).
 
 mod figure;
 mod raster;
@@ -58,6 +58,7 @@ fn check_and_preview_lessons(keys: &[String], out: &Path) -> Result<()> {
 }
 
 fn main() -> ExitCode {
+    // Register the interpreter for scenarios whose policies are scripts.
     switchyard::script::install();
     // Clap exits the process for `--help`, `--version` and invalid arguments.
     let Cli { command } = Cli::parse();

@@ -1,5 +1,4 @@
-//! The dialog for a database written by `switchyard run --store` or `switchyard sweep`. It lists
-//! the runs, and the sweeps with their charts.
+//! The dialog for a database written by `switchyard run --store` or `switchyard sweep`. It lists the simulation runs, and the parameter sweeps with their charts.
 //!
 //! [`switchyard_database`] reads the file. Its contents are neither uploaded nor stored.
 
@@ -14,7 +13,7 @@ use yew::{Html, html};
 /// Maximum number of characters shown of a title, a name or a value.
 const CHARS_MAX: usize = 160;
 
-/// Renders the database dialog.
+/// Renders the database dialog from `scene`, the page's shared render state.
 pub fn database_dialog(scene: &Scene) -> Html {
     html! { <dialog::DatabaseDialog ..scene.clone() /> }
 }

@@ -15,7 +15,7 @@ use yew::{Callback, Component, Context, Event, Html, NodeRef, TargetCast, html};
 /// The scenario editor component.
 pub struct ScenarioEditor {
     text: String,
-    /// The YAML of the current run, including manual inputs.
+    /// The YAML of the current run, including manual inputs (the user's actions during the run, such as crashes).
     original: String,
     /// The YAML of the scenario without manual inputs, which identifies the scenario that a draft
     /// belongs to.
@@ -41,6 +41,7 @@ pub enum Msg {
 
 impl Component for ScenarioEditor {
     type Message = Msg;
+    /// The page's shared render state, whose `frame` is the current snapshot of the run.
     type Properties = Scene;
 
     fn create(cx: &Context<Self>) -> Self {
@@ -102,6 +103,7 @@ impl Component for ScenarioEditor {
     fn view(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let parsed = library::parse(&self.text);
+        // Notes warn of settings that have no effect or are probably mistakes.
         let notes = parsed.as_ref().map(RunConfig::notes).unwrap_or_default();
         let error = parsed.err();
         let bad_line =

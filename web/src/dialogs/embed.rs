@@ -79,7 +79,7 @@ pub struct DownloadSizes {
 pub enum Msg {
     /// Selects the kind of snippet.
     Form(SnippetForm),
-    /// Sets whether the stage is shown.
+    /// Sets whether the stage (the animated picture of the run) is shown.
     Stage(bool),
     /// Selects the panel below the stage, if any.
     Panel(Option<Tab>),
@@ -127,10 +127,12 @@ pub struct EmbedDialog {
     link_at_now: String,
     /// The run as an encoded link that opens at time zero.
     link_at_start: String,
-    /// The scenario's key, if it is a built-in scenario without manual inputs.
+    /// The scenario's key, if it is a built-in scenario without manual inputs (the user's actions during the run).
     builtin_key: Option<&'static str>,
+    /// The simulated time at which the dialog was opened.
     at: Time,
     title: String,
+    /// Whether the player opens at `at` instead of time zero.
     starts_now: bool,
     form: SnippetForm,
     layout: EmbedLayout,
@@ -148,6 +150,7 @@ pub struct EmbedDialog {
     pending_count: usize,
     worker: Option<BackgroundWorker>,
     sizes: Option<DownloadSizes>,
+    /// Whether copying the snippet succeeded, or `None` if that was not the latest action.
     copied: Option<bool>,
     /// Whether the template of the offline file is being fetched.
     is_fetching_template: bool,
@@ -157,6 +160,7 @@ pub struct EmbedDialog {
 
 impl Component for EmbedDialog {
     type Message = Msg;
+    /// The page's shared render state, whose `frame` is the current snapshot of the run.
     type Properties = Scene;
 
     fn create(cx: &Context<Self>) -> Self {
@@ -176,6 +180,7 @@ impl Component for EmbedDialog {
             starts_now: true,
             form: SnippetForm::Element,
             layout: EmbedLayout {
+                // This picture is the scenario's topic-specific view, which the stage can show instead of the whole cluster.
                 starts_with_picture: scene.ui.shows_picture(&scene.frame),
                 ..EmbedLayout::WHOLE_CLUSTER
             },

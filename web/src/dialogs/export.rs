@@ -1,5 +1,4 @@
-//! The export dialog. It saves figures and data for the simulated time at which it was opened, and
-//! an interval of the run as a [`clip`].
+//! The export dialog. It saves figures and data for the simulated time at which it was opened, and an interval of the run as an animated [`clip`].
 //!
 //! The background worker generates the files, and a figure is previewed before it is saved. A run
 //! yields the same file as with `switchyard-site figure`, byte for byte.
@@ -51,6 +50,7 @@ pub enum Msg {
 /// The purpose of a pending request to the worker.
 enum ExportPurpose {
     Preview,
+    /// Data to download in this format, under this file name.
     File(DataExport, String),
 }
 
@@ -74,6 +74,7 @@ pub struct ExportDialog {
 
 impl Component for ExportDialog {
     type Message = Msg;
+    /// The page's shared render state, whose `frame` is the current snapshot of the run.
     type Properties = Scene;
 
     fn create(cx: &Context<Self>) -> Self {
@@ -83,6 +84,7 @@ impl Component for ExportDialog {
         let mut export = Self {
             run,
             timestamp: format_time(session.now()).replace(':', "-"),
+            // Start with what is on screen: the picture for the scenario's topic, or the stage (the diagram of the whole cluster).
             kind: if cx.props().ui.shows_picture(&cx.props().frame) {
                 FigureKind::Subject
             } else {
@@ -173,6 +175,7 @@ impl Component for ExportDialog {
                             <button class="plain main" data-testid="save-svg" disabled={lacks_preview} onclick={link.callback(|_| Msg::SaveFigure(false))}>{ scene.translate(Text::SaveSvg) }</button>
                             <button class="plain boxed" data-testid="save-png" disabled={lacks_preview} onclick={link.callback(|_| Msg::SaveFigure(true))}>{ scene.translate(Text::SavePng) }</button>
                         </div>
+                        // A storyboard shows all key events of the run at once, so it has no clip.
                         if self.kind != FigureKind::Storyboard {
                             <ClipExport scene={scene.clone()} request={self.build_request(cx, self.kind.key())} />
                         }

@@ -1,12 +1,12 @@
 //! The race view, which runs the same tasks under several sets of policies (lanes). It shows the
 //! lanes stacked on one time axis, or a sweep of all lanes over increasing load.
 //!
-//! The view replaces the stage and the panels. The normal playback controls move all lanes.
+//! The view replaces the stage (the animated picture of a single run) and the panels. The normal playback controls move all lanes.
 
 mod bars;
 mod curves;
 mod metrics;
-mod frontier;
+mod frontier; // the Pareto frontier of cost against p99
 mod lane;
 mod sweep;
 
@@ -26,7 +26,7 @@ use switchyard_picture::text::Text;
 use switchyard_picture::ticks;
 use yew::{Callback, Html, KeyboardEvent, classes, html};
 
-/// Renders the race view.
+/// Renders the race view from `scene`, the page's shared render state.
 pub fn race(scene: &Scene, race: &Race) -> Html {
     let body = match race.tab {
         RaceTab::Lanes => lanes(scene, race),
@@ -76,8 +76,7 @@ fn tab_button(scene: &Scene, active_tab: RaceTab, tab: RaceTab) -> Html {
     }
 }
 
-/// The axes shared by all lanes' charts: the visible time window, the rows, and the maximum queue
-/// length.
+/// The axes shared by all lanes' Gantt charts: the visible time window, the workers' rows, and the maximum queue length.
 struct SharedAxes {
     window: Window,
     now: Time,
@@ -90,6 +89,7 @@ impl SharedAxes {
     fn new(frame: &Frame, lanes: &[LaneSnapshot]) -> Self {
         let simulated_until =
             lanes.iter().map(|lane| lane.session().simulated_until()).max().unwrap_or_default();
+        // A span is one bar of a Gantt chart.
         let max_spans = lanes.iter().map(|lane| lane.session().spans().len()).max().unwrap_or(0);
         let now = lanes.first().map_or(Time::ZERO, |lane| lane.view.now);
         let window = Window::around(
@@ -111,6 +111,7 @@ impl SharedAxes {
 fn lanes(scene: &Scene, race: &Race) -> Html {
     let lanes: Rc<[LaneSnapshot]> = scene.frame.race_lanes.clone().unwrap_or_else(|| Rc::new([]));
     let axes = SharedAxes::new(&scene.frame, &lanes);
+    // A lane has a shortfall if it is stuck or leaves far more work undone than another.
     let shortfalls =
         shortfalls(&lanes.iter().map(|lane| WorkCounts::from_view(&lane.view)).collect::<Vec<_>>());
     let table = metrics::metric_rows(scene, &lanes, &shortfalls);
@@ -138,6 +139,7 @@ fn lanes(scene: &Scene, race: &Race) -> Html {
                             }
                             if let Some(halted) = lane::halt_notice(scene, index, lane_state) { { halted } }
                             else if let Some(work) = shortfalls[index] { { lane::shortfall_note(scene, index, lane_state, work) } }
+                            // Notes warn of settings that have no effect or are probably mistakes.
                             { notes::list(scene.ui.lang, &lane_state.notes, &format!("notes-{index}")) }
                         }
                     </li>

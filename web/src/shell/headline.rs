@@ -1,8 +1,6 @@
-//! The headline above the stage: a sentence describing the current state, and a button for a
-//! suggested next action.
+//! The headline above the stage (the animated picture of the run): a sentence describing the current state, and a button for a suggested next action.
 //!
-//! Both are derived from the current frame alone, so they also work for shared links, lessons and
-//! the user's own runs.
+//! Both are derived from the current frame (a snapshot of the run) alone, so they also work for shared links, lessons and the user's own runs.
 
 use crate::boards::resilience;
 use crate::state::action::input_command;
@@ -26,8 +24,9 @@ struct Headline {
     suggested_action: Option<(String, Option<Command>)>,
 }
 
-/// Renders the headline and its button.
+/// Renders the headline and its button from `scene`, the page's shared render state.
 pub fn headline(scene: &Scene) -> Html {
+    // `control` lists the control nodes, and `broken` is the first safety violation.
     if scene.frame.view.metrics.resilience.is_some()
         && scene.frame.view.control.is_empty()
         && scene.frame.view.broken.is_none()
@@ -45,7 +44,8 @@ impl Headline {
         let awaits_leader = [Text::HeadlineLeaderCrashed, Text::HeadlineNoLeader]
             .iter()
             .any(|text| headline.message == scene.translate(*text));
-        if scene.frame.playing || scene.frame.at_end() || !(awaits_leader || view.next == Seq(0)) {
+        let is_before_first_event = view.next == Seq(0);
+if scene.frame.playing || scene.frame.at_end() || !(awaits_leader || is_before_first_event) {
             return headline;
         }
         // Playback is paused at the start or before a leader is elected, so offer to play.
@@ -61,14 +61,14 @@ impl Headline {
         if let Some(violation) = &view.broken {
             return Self::for_violation(scene, violation);
         }
+        // A run that has no task classes and breaks a protocol rule on purpose asks "What if ...?".
         if let Some(question) =
             broken_rule_question(view, scene.ui.lang).filter(|_| view.classes.is_empty())
         {
             return Self { message: question.to_owned(), suggested_action: None };
         }
         if scene.ui.shows_picture(&scene.frame) {
-            // The picture explains itself and has its own parameter control, so no action is
-            // offered.
+            // The scenario's topic-specific picture explains itself and has its own parameter control, so no action is offered.
             Self { message: scenario_headline_text(scene), suggested_action: None }
         } else if view.control.len() > 1 {
             Self::for_control_nodes(scene)
@@ -77,6 +77,7 @@ impl Headline {
         } else {
             Self {
                 message: scenario_headline_text(scene),
+                // A race compares several policies on the same tasks.
                 suggested_action: race_suggestion(scene),
             }
         }
@@ -106,7 +107,7 @@ impl Headline {
         let down: Vec<_> = members.iter().filter(|node| node.health == Health::Crashed).collect();
         let up = members.len() - down.len();
         let majority = members.len() / 2 + 1;
-        let is_leased = || {
+        let protocol_uses_leases = || {
             protocol_profile(&frame.view)
                 .is_some_and(|profile| profile.promises.contains(&Invariant::OneLease))
         };
@@ -139,7 +140,7 @@ impl Headline {
                     suggested_action: restart(first),
                 }
             }
-            (None, Some(first)) if up < majority && !is_leased() => {
+            (None, Some(first)) if up < majority && !protocol_uses_leases() => {
                 let counts = [up, members.len(), majority].map(|count| count.to_string());
                 let message = lang
                     .translate_with(Text::HeadlineNoQuorum, &counts.each_ref().map(String::as_str));
@@ -156,7 +157,7 @@ impl Headline {
                 } else {
                     restart(first)
                 };
-                // A partitioned leader steps down, so the crashed node may have been a follower.
+                // A partitioned leader steps down, so if any links are cut, the crashed node may have been a follower.
                 let text = if frame.view.cuts.is_empty() {
                     Text::HeadlineLeaderCrashed
                 } else {

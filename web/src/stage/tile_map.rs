@@ -1,4 +1,4 @@
-//! The map of workers, for clusters too large for cards: a tile for each, grouped by region.
+//! The map of workers, for clusters too large to show a detailed card per worker: a tile for each, grouped by region.
 //!
 //! Up to `TILES_MAX` workers, a tile shows processor load and queue length; above that, only a heat
 //! map colour. On a new frame, only the tiles that changed are repainted on the canvas. The map is
@@ -91,9 +91,11 @@ pub struct TileMap {
     colours: Option<(Theme, Lang, Colours)>,
     /// The style in which each tile was last painted.
     painted: Vec<TileStyle>,
-    /// Whether the last paint outlined any tiles as differing from the compared branch.
+    /// Whether the last paint outlined any tiles as differing from the compared branch (an alternative history of the run, shown beside it).
     has_outlines: bool,
+    /// The rectangles that are waiting to be drawn together.
     batch: DrawBatch,
+    /// The worker whose tile is hovered or has the keyboard focus.
     target: Option<NodeId>,
     /// The active touches.
     fingers: Vec<Finger>,
@@ -108,6 +110,7 @@ struct Finger {
 
 impl Component for TileMap {
     type Message = Msg;
+    /// The page's shared render state. `frame` is a snapshot of the run, and `frame.side` says whether that is the current or the compared branch.
     type Properties = Scene;
 
     fn create(_cx: &Context<Self>) -> Self {
@@ -266,6 +269,7 @@ impl Component for TileMap {
 }
 
 impl TileMap {
+    /// Updates `available_size` from the container, and returns whether it changed.
     fn measure(&mut self) -> bool {
         let Some(container) = self.container.cast::<Element>() else { return false };
         let bounds = container.get_bounding_client_rect();

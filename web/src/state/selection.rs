@@ -1,9 +1,6 @@
 //! The selection, which all views share.
 //!
-//! Each element lists its subjects in a `data-about` attribute, with one token per subject as
-//! returned by [`data_about_token`]. The selection is applied as CSS rules that match these tokens.
-//! Views therefore highlight it without re-rendering, and a new view only needs to set the
-//! attribute.
+//! Each element lists its subjects (the tasks, nodes and other items that it is about) in a `data-about` attribute, with one token per subject as returned by [`data_about_token`]. The selection is applied as CSS rules that match these tokens. Views therefore highlight it without re-rendering, and a new view only needs to set the attribute.
 
 use switchyard::ids::{ContainerId, NodeId, ReplicaId, Seq, ServiceId, TaskId};
 use switchyard::trace::{Event, Site};
@@ -14,9 +11,9 @@ use switchyard_picture::wording::container::service_of;
 /// The selected item and the selected event.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Selection {
-    /// The item shown in the inspector.
+    /// The item shown in the inspector (the details panel).
     pub selected: SelectedItem,
-    /// The event that was picked.
+    /// The sequence number of the trace event that was picked.
     pub event: Option<Seq>,
 }
 
@@ -140,7 +137,7 @@ pub enum SelectedItem {
     System,
     /// The gateway, through which tasks enter the system.
     Gateway,
-    /// The control plane's task ledger and dispatcher.
+    /// The control plane's ledger (its record of all tasks) and dispatcher.
     Control,
     /// One node of a replicated control plane.
     Replica(ReplicaId),

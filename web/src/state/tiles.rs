@@ -1,5 +1,4 @@
-//! The positions of the map's tiles: written by the map when it is laid out, read by the painter
-//! with every frame.
+//! The positions of the tiles in the worker map, which has one tile per worker: written by the map when it is laid out, read with every frame by the painter that draws messages in flight.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -12,7 +11,7 @@ use yew::Callback;
 /// as the page.
 #[derive(Clone, Default)]
 pub struct Tiles {
-    /// The layouts of the main stage and of the compared branch's stage, in that order.
+    /// The layouts for each stage (the animated picture of a run): first the current run's, then that of the alternative branch that it is compared with.
     layouts: [Rc<RefCell<TileLayout>>; 2],
     on_change: Callback<()>,
 }

@@ -5,8 +5,8 @@
 
 mod graphs;
 mod packing;
-mod programs;
-mod shops;
+mod programs; // knapsacks, assignments and linear programs
+mod shops; // job-shop scheduling
 
 use proptest::test_runner::{Config, RngSeed};
 

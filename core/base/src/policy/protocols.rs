@@ -3,15 +3,17 @@
 
 use super::{Family, Policy};
 
-/// The family of consensus protocols. Each function implements the corresponding method of
-/// [`Policy`].
+/// The family (the table of interchangeable policies) of consensus protocols. Each function implements the corresponding method of [`Policy`].
 #[allow(missing_docs)]
 pub trait Protocols: Family + Sized {
+    /// The way in which a protocol numbers its leadership periods.
     type Numbering;
+    /// The features that a protocol supports.
     type Abilities;
 
     fn numbering(policy: &Policy<Self>) -> Self::Numbering;
     fn abilities(policy: &Policy<Self>) -> Option<Self::Abilities>;
+    /// Returns the key of the protocol rule that is deliberately violated, if any.
     fn mistake(policy: &Policy<Self>) -> Option<&'static str>;
     fn with_settings_of(policy: Policy<Self>, other: &Policy<Self>) -> Policy<Self>;
 }

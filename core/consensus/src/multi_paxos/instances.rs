@@ -51,7 +51,7 @@ impl<C> Run<C> {
     }
 }
 
-/// An acceptor's durable state.
+/// An acceptor's durable state, for commands `C` and state machine snapshots `S`.
 #[derive(Clone, Debug)]
 pub struct Storage<C, S> {
     /// The highest ballot that the acceptor has promised.
@@ -190,6 +190,7 @@ impl<C: Value, S: Value> Storage<C, S> {
 }
 
 impl<C, S> Storage<C, S> {
+    /// Returns the last index that the checkpoint covers, or zero without a checkpoint.
     #[inline]
     pub(super) fn base_index(&self) -> Index {
         self.checkpoint.as_ref().map_or(Index::ZERO, |checkpoint| checkpoint.index)

@@ -10,6 +10,7 @@ use crate::request_handling::{CommitWaiters, Serve};
 use crate::{Ballot, Edit, Entries, Entry, Index, Outbox, Payload, Role, Suffix, Value};
 use switchyard_base::ids::ReplicaId;
 
+/// The operations through which client requests are served.
 impl<C: Value, S: Value> Serve for Paxos<C, S> {
     fn replicate(&mut self, entries: Entries<C>, out: &mut Outbox<Self>) {
         self.last_assigned = self.last_assigned.plus(entries.len());
@@ -69,6 +70,7 @@ impl<C: Value, S: Value> Paxos<C, S> {
         handler: impl FnOnce(&mut Decree<Entries<C>>, &mut Vec<Step<Entries<C>>>),
     ) {
         let mut steps = Vec::new();
+        // `mistake` and `adopts_any` are deliberately injected bugs. The latter adopts the first value that a promise reports.
         let new_decree = || Decree::new(self.group, self.params.mistake, Acceptor::default());
         let decree = self.decrees.entry(index).or_insert_with(new_decree);
         decree.adopts_any = self.adopts_any;
@@ -80,6 +82,7 @@ impl<C: Value, S: Value> Paxos<C, S> {
         for step in steps {
             match step {
                 Step::Persist(acceptor) => {
+                    // Skip building this write if the outbox keeps only messages and responses.
                     if out.keeps_all_effects() && self.stored_index < self.chosen.last_index() {
                         out.persist(Write::Chosen(Edit::Replace(
                             self.chosen.suffix_after(self.stored_index),
@@ -100,6 +103,7 @@ impl<C: Value, S: Value> Paxos<C, S> {
         }
     }
 
+    /// Handles a message of single-decree Paxos (the Synod protocol) for the decree at `index`.
     pub(super) fn on_synod(
         &mut self,
         from: ReplicaId,
@@ -138,8 +142,7 @@ impl<C: Value, S: Value> Paxos<C, S> {
         }
         out.record_reason(Why::Learned { index: values.last_index(), from });
         let lock = self.lock_ballot();
-        // The host of a leader must see every entry applied, and a snapshot would skip some, so
-        // step down first.
+        // The application that hosts a leader must see every entry applied, and a snapshot would skip some, so step down first.
         if self.role == Role::Leader && values.previous > self.chosen.last_index() {
             self.follow(out);
         }

@@ -53,8 +53,10 @@ impl<C: Value, S: Value> Vr<C, S> {
         self.mode = Mode::ViewChange;
         self.commit_waiters.cancel_all(out);
         if view > self.numbers.view {
+            // `numbers` is the durable state: the view numbers and the start count.
             self.numbers.view = view;
             self.responses = Responses::default();
+            // A mistake is a deliberately injected bug. This one keeps the view number off the disk.
             if self.params.mistake != Some(Mistake::DisklessView) {
                 out.persist((self.numbers, None));
             }
@@ -63,6 +65,7 @@ impl<C: Value, S: Value> Vr<C, S> {
 
     pub(super) fn change_view(&mut self, view: u64, out: &mut Outbox<Self>) {
         self.advance_view(view, out);
+        // The role of primary rotates, so it may be this replica's turn.
         out.record_reason(if self.is_primary() {
             Why::TakesTurn { view }
         } else {

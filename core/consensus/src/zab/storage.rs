@@ -1,9 +1,9 @@
-//! Persistent state, and the writes that change it.
+//! The persistent state of Zab (ZooKeeper's atomic broadcast), and the writes that change it.
 
 use super::Zxid;
 use crate::{Edit, Journal, Term, Value};
 
-/// A replica's durable state.
+/// A replica's durable state, for commands `C` and state machine snapshots `S`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 #[cfg_attr(
@@ -38,7 +38,7 @@ impl<C, S> Default for Storage<C, S> {
 pub enum Write<C, S> {
     /// The promise of an epoch.
     Promise(Term),
-    /// The current epoch, the last zxid and the history, in one step.
+    /// The current epoch, the last zxid and an edit of the history, in one step.
     History(Term, Zxid, Edit<C, S>),
 }
 

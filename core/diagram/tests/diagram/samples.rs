@@ -1,4 +1,4 @@
-//! Recordings of every kind that is drawn.
+//! Sample recordings (operation histories, message logs and traces) of every kind that is drawn.
 
 use switchyard_diagram::{
     FailureEstimate, JudgedRecording, Mark, Message, Recording, Severity, Span, TimeScale,
@@ -63,6 +63,7 @@ impl Lcg {
     }
 }
 
+/// Parses a recording and judges it: checks it against the named consistency model.
 pub fn read_and_judge(text: &str, consistency: &str) -> JudgedRecording {
     JudgedRecording::new(read(text).expect("a sample"), Consistency::from_name(consistency))
         .expect("a sample")
@@ -99,6 +100,7 @@ pub fn register_history(clients: usize, operations: usize, stale: Option<usize>)
 /// Returns a recording of elections among `nodes` nodes, one every three steps, with some lost
 /// messages.
 pub fn election_recording(nodes: usize, steps: i64) -> JudgedRecording {
+    // Each node has a lane in the diagram. A mark is an instant on a lane, and a span an interval.
     let lanes = (1..=nodes).map(|node| format!("n{node}")).collect();
     let mut recording = Recording { scale: TimeScale::Steps, lanes, ..Recording::default() };
     let mut rng = Lcg(3);
@@ -144,10 +146,12 @@ pub fn election_recording(nodes: usize, steps: i64) -> JudgedRecording {
         tone: Severity::Bad,
     });
     let text = text!("Two nodes lead in one term.", "同一任期出现了两个领导者。");
+    // The promise is the name of the violated property.
     recording.broken = Some(ViolatedProperty { promise: "election_safety", at: steps, text });
     JudgedRecording::new(recording, None).expect("no history")
 }
 
+/// Returns a failure probability for each of `hits`, the number of a run's 40 random continuations that failed.
 pub fn failure_estimates(hits: &[u32]) -> Vec<FailureEstimate> {
     let estimate = |(index, &hits): (usize, &u32)| {
         let causes =

@@ -12,6 +12,7 @@ pub struct Bounds {
     pub bottom: f64,
 }
 
+/// Draws `judged`, a recorded run with its consistency verdict, as the kind of picture `view`.
 pub fn draw_at_width(judged: &JudgedRecording, view: View, width: u32) -> Drawing {
     judged.draw(&Options { view, width, ..Options::default() })
 }
@@ -30,6 +31,7 @@ pub fn find_part<'d>(document: &'d Document, name: &str) -> Option<Node<'d, 'd>>
     document.descendants().find(|node| node.attribute("data-part") == Some(name))
 }
 
+/// Returns the element of keyboard focus stop `id`.
 pub fn find_focus_stop<'d>(document: &'d Document, id: usize) -> Node<'d, 'd> {
     document
         .descendants()

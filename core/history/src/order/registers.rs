@@ -1,8 +1,6 @@
 //! Search for a serial order of register transactions that respects real time.
 //!
-//! The general search notices that two writes are in the wrong order only when a read fails, which
-//! can be much later. This search looks ahead at the reads that are still waiting for each
-//! *version* (a key with a value):
+//! The general search, which works for any data type, notices that two writes are in the wrong order only when a read fails, which can be much later. This search looks ahead at the reads that are still waiting for each *version* (a key with a value):
 //!
 //! 1. A version with waiting readers is not overwritten, unless it can be written again.
 //! 2. A version is not written for the last time while another write of its key has to come before
@@ -29,9 +27,10 @@ pub(super) fn find_serial_order(
     mut work: WorkBudget,
 ) -> Option<Vec<usize>> {
     let mut search = Search::new(history, indices)?;
-    // Each move is an item, with the length of the path that it continues.
+    // Each move is an item (an operation to order), with the length of the path that it continues.
     let mut visited = VisitedSet::default();
     let mut moves = Vec::new();
+    // A lane is a chain of completed items that every valid order respects, so only its head can come next. `front` is the head with the earliest response.
     while let Some(front) =
         search.items.lane_heads.iter().copied().min().filter(|front| *front != NO_ITEM)
     {
@@ -72,8 +71,7 @@ struct Register {
     /// The register's versions along the current path, starting with the initial one. Invariant:
     /// not empty.
     versions: Vec<usize>,
-    /// The items not yet in the order that write this register. The first has the earliest
-    /// deadline.
+    /// The items not yet in the order that write this register. The first has the earliest deadline, the time after which any newly called operation must follow it.
     writers: BTreeSet<usize>,
 }
 
@@ -86,6 +84,7 @@ struct Search {
     /// The items without a response that are not yet in the order and that write a version that is
     /// read.
     optional: BTreeSet<usize>,
+    /// The items ordered so far.
     path: Vec<usize>,
     hash: PositionHash,
 }
@@ -107,7 +106,7 @@ impl Search {
         let (transactions, versions, registers, optional, path) = Default::default();
         let mut search = Self { items, transactions, versions, registers, optional, path, hash: 0 };
         let mut keys = BTreeMap::new();
-        let mut numbers = BTreeMap::new();
+        let mut version_indices = BTreeMap::new();
         for item in 0..search.items.all.len() {
             let operation = &history.operations[search.items.all[item].operation];
             let mut reads = BTreeSet::new();
@@ -116,7 +115,7 @@ impl Search {
                 let key = *keys.entry(access.key()).or_insert(search.registers.len());
                 if key == search.registers.len() {
                     let initial = search.intern_version(
-                        &mut numbers,
+                        &mut version_indices,
                         key,
                         history.initial_value(access.key()),
                     );
@@ -127,11 +126,11 @@ impl Search {
                 match access {
                     Access::Append(..) => return None,
                     Access::Write(_, value) => {
-                        writes.insert(key, search.intern_version(&mut numbers, key, value));
+                        writes.insert(key, search.intern_version(&mut version_indices, key, value));
                     }
                     Access::Read(..) if operation.answer().is_none() => {}
                     Access::Read(_, value) => {
-                        match (search.intern_version(&mut numbers, key, value), writes.get(&key)) {
+                        match (search.intern_version(&mut version_indices, key, value), writes.get(&key)) {
                             (read, None) => drop(reads.insert(read)),
                             (read, Some(written)) if read == *written => {}
                             _ => return None,
@@ -154,11 +153,11 @@ impl Search {
     /// because reads cannot distinguish them.
     fn intern_version<'h>(
         &mut self,
-        numbers: &mut BTreeMap<(usize, &'h Value), usize>,
+        version_indices: &mut BTreeMap<(usize, &'h Value), usize>,
         key: usize,
         value: &'h Value,
     ) -> usize {
-        *numbers.entry((key, if value.is_empty() { &Value::Nil } else { value })).or_insert_with(
+        *version_indices.entry((key, if value.is_empty() { &Value::Nil } else { value })).or_insert_with(
             || {
                 self.versions.push(Version { key, readers: 0, writers: 0, last_read: i64::MIN });
                 self.versions.len() - 1

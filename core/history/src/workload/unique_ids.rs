@@ -1,4 +1,4 @@
-//! `unique-ids`: no 2 answers have equal ids. Ids are any JSON, compared by structure.
+//! The checker of Maelstrom's `unique-ids` workload: no 2 answers have equal ids. Ids are any JSON, compared by structure.
 
 use super::Edn;
 use super::calls::{Call, canonical_value, format_json};
@@ -14,6 +14,7 @@ pub(super) fn check(calls: &[Call]) -> CheckResult {
         ids.entry(canonical_value(&call.completion.value)).or_default().push(call);
     }
     let mut duplicated: Vec<_> = ids.values().filter(|calls| calls.len() > 1).collect();
+    // Order by the history index at which the second call completed.
     duplicated.sort_by_key(|calls| calls[1].end_index);
     let id = |calls: &Vec<&Call>| Edn::from(calls[0].completion.value.clone());
     let counts =
@@ -38,6 +39,7 @@ pub(super) fn check(calls: &[Call]) -> CheckResult {
     }
 }
 
+/// Describes the violation that `first` and `second` received the same id.
 fn finding(first: &Call, second: &Call) -> Finding {
     let id = &first.completion.value;
     let entries = [first.end_index, second.end_index];

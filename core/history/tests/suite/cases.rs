@@ -4,6 +4,7 @@
 use serde_json::{Value, json};
 use switchyard_history::cases::{kinds, solve};
 
+/// Returns the published cases, as one JSON document for each kind of exercise.
 fn documents() -> Vec<Value> {
     let documents =
         serde_json::Deserializer::from_str(include_str!("../../../../tests/oracles/history.json"))

@@ -9,6 +9,7 @@ use switchyard_history::{
     Access, Action, History, Holds, Model, Operation, Outcome, Value, Verdict, WorkBudget,
 };
 
+/// Whether the first operation of a history must be ordered before the second.
 type Before = fn(&History, usize, usize) -> bool;
 
 fn precedes_in_client(history: &History, first: usize, second: usize) -> bool {
@@ -217,6 +218,7 @@ fn small_work_budget_gives_the_same_verdict_or_unknown() {
         let [limited, full] = [WorkBudget(rng.below(400) as u64), WorkBudget::DEFAULT]
             .map(|work| linearizable(&history, work).unwrap());
         assert!(limited.holds == full.holds || limited.holds == Holds::Unknown, "{history:?}");
+        // The misfit is the operation that no valid order can include.
         if let Some(mismatch) = &limited.misfit {
             assert!(!by_definition(
                 &history,
@@ -225,6 +227,7 @@ fn small_work_budget_gives_the_same_verdict_or_unknown() {
             ));
         }
         unknown += usize::from(limited.holds == Holds::Unknown);
+        // A caveat is an assumption behind the verdict, or the reason why it is unknown.
         early_violations += usize::from(limited.holds == Holds::No && limited.caveat.is_some());
     }
     assert!(unknown > 100, "{unknown} {early_violations}");

@@ -62,8 +62,7 @@ fn returns_latest(history: &History, read: usize, writes: &[usize]) -> bool {
     reads(&history.operations[read]).into_iter().all(|(key, source)| last(key) == source)
 }
 
-/// Evaluates CC, CCv and CM by definitions 4 to 6 of Bouajjani et al., *On Verifying Causal
-/// Consistency*, using the smallest causal order.
+/// Evaluates causal consistency (CC), causal convergence (CCv) and causal memory (CM) by definitions 4 to 6 of Bouajjani et al., *On Verifying Causal Consistency*, using the smallest causal order.
 fn causal_by_definition(history: &History, orders: &[Vec<usize>]) -> [bool; 3] {
     let operations = &history.operations;
     let indices = 0..history.operations.len();
@@ -100,7 +99,7 @@ fn causal_by_definition(history: &History, orders: &[Vec<usize>]) -> [bool; 3] {
 }
 
 #[test]
-fn bad_patterns_agree_with_the_causal_definitions() {
+fn causal_checker_agrees_with_the_definitions() {
     let mut rng = Rng(1);
     let mut counts = VerdictCounts::default();
     let orders = permutations(&[0, 1, 2, 3, 4, 5]);
@@ -130,7 +129,7 @@ fn bad_patterns_agree_with_the_causal_definitions() {
 /// Tries every set of writes for every read.
 fn session_by_definition(history: &History, order: &[usize], guarantees: &[Guarantee]) -> bool {
     let operations = &history.operations;
-    let forced = |index: usize, write_guarantee, read_guarantee| {
+    let required_writes = |index: usize, write_guarantee, read_guarantee| {
         let earlier =
             (0..index).filter(|&other| operations[other].client == operations[index].client);
         let written = earlier
@@ -141,14 +140,14 @@ fn session_by_definition(history: &History, order: &[usize], guarantees: &[Guara
         written.chain(observed.filter(|_| guarantees.contains(&read_guarantee))).collect::<Vec<_>>()
     };
     let implied_writes =
-        |write| forced(write, Guarantee::MonotonicWrites, Guarantee::WritesFollowReads);
-    let has_set = |read| {
+        |write| required_writes(write, Guarantee::MonotonicWrites, Guarantee::WritesFollowReads);
+    let has_valid_write_set = |read| {
         (0..1 << order.len()).any(|bits| {
             let set: Vec<_> = (0..order.len())
                 .filter(|index| bits >> index & 1 == 1)
                 .map(|index| order[index])
                 .collect();
-            let required = forced(read, Guarantee::ReadYourWrites, Guarantee::MonotonicReads);
+            let required = required_writes(read, Guarantee::ReadYourWrites, Guarantee::MonotonicReads);
             returns_latest(history, read, &set)
                 && set
                     .iter()
@@ -159,7 +158,7 @@ fn session_by_definition(history: &History, order: &[usize], guarantees: &[Guara
     };
     (0..order.len()).all(|index| {
         implied_writes(order[index]).iter().all(|earlier| order[..index].contains(earlier))
-    }) && (0..operations.len()).filter(|&read| !is_write(&operations[read])).all(has_set)
+    }) && (0..operations.len()).filter(|&read| !is_write(&operations[read])).all(has_valid_write_set)
 }
 
 #[test]
@@ -222,6 +221,7 @@ fn a_lag_counts_the_newer_writes_that_were_answered() {
     for _ in 0..500 {
         let mut history = random_history(&mut rng, 10, 3);
         assign_times(&mut rng, &mut history);
+        // A lag says how stale one read is, in missed versions and in time behind.
         for lag in staleness::lags(&history, WorkBudget::DEFAULT).unwrap().unwrap() {
             let read = &history.operations[lag.read];
             let old = reads(read)[0].1.map(|source| &history.operations[source]);
@@ -231,11 +231,11 @@ fn a_lag_counts_the_newer_writes_that_were_answered() {
                     && write.precedes(read)
                     && old.is_none_or(|old| old.precedes(write))
             });
-            let behind: Vec<_> =
+            let missed_write_ages: Vec<_> =
                 missed.map(|write| read.called - write.answered.unwrap()).collect();
-            assert_eq!(lag.versions, behind.len());
-            assert_eq!(lag.behind, behind.iter().copied().max().unwrap_or(0));
-            counts.record(behind.is_empty());
+            assert_eq!(lag.versions, missed_write_ages.len());
+            assert_eq!(lag.behind, missed_write_ages.iter().copied().max().unwrap_or(0));
+            counts.record(missed_write_ages.is_empty());
         }
     }
     assert!(counts.has_at_least_of_each(100), "{counts:?}");

@@ -1,4 +1,4 @@
-//! `extends`: a service that inherits from another one, of this file or another.
+//! Docker Compose's `extends`: a service that inherits from another one, of this file or another.
 
 use super::files::{Files, is_same_file, join_path};
 use super::merge::{merge, value_count};
@@ -45,6 +45,7 @@ pub(super) fn resolve(
                     .with_parent_key(&pair.key)
                     .with_parent_key("services")
             })?;
+        // A YAML node's mark is its source position, for error messages.
         node.mark = pair.node.mark;
         values_left = values_left.checked_sub(value_count(&node)).ok_or_else(|| {
             ReadError::at(

@@ -1,4 +1,4 @@
-//! Converts an admitted pod to a service, with notes on the settings that a service cannot express.
+//! Converts a pod that has been through Kubernetes admission to a service (the simulator's set of identical containers). Settings that a service cannot express become notes for the user in `Context::ignored`.
 
 use super::admission::{AdmittedPod, PodStage};
 use super::placement::{PREFERRED_AFFINITY, REQUIRED_AFFINITY};
@@ -123,7 +123,7 @@ const LIST_KEYS: [(&str, Phrase, &[&str]); 4] = [
     ),
 ];
 
-/// Converts a Pod or pod template to a service. `node` is the map that contains `spec`.
+/// Converts a Pod or pod template to a service. `node` is the YAML map that contains `spec`.
 pub fn convert_pod(
     name: String,
     node: &Node,
@@ -135,7 +135,8 @@ pub fn convert_pod(
 pub fn read_spec(node: &Node, cx: &mut Context) -> Result<PodSpec, ReadError> {
     let mut spec =
         PodSpec::read(node, cx.namespace.clone(), &mut |error| cx.note_unreadable(error))?;
-    spec.amounts.resize(node).or_else(|error| cx.note_unreadable(error))?;
+    // Apply any in-place resize in the pod's status to its resource amounts.
+spec.amounts.resize(node).or_else(|error| cx.note_unreadable(error))?;
     let has_claim = |volume: &Node| {
         ["persistentVolumeClaim", "ephemeral"].iter().any(|key| field(volume, key).is_some())
     };
@@ -216,6 +217,7 @@ fn service(
     let containers = list_at(node, &["containers"]).len();
     if containers == 0 {
         return Err(ReadError::at(
+            // A YAML node's mark is its source position.
             node.mark,
             phrase!("a pod has at least one container", "一个 Pod 至少有一个容器"),
         )
@@ -248,6 +250,7 @@ fn service(
             first: Some(Duration::ZERO),
             ..Restart::default()
         },
+        // The pod tolerates an unreachable node for this long.
         eviction_delay: spec.unreachable_seconds.map_or(EvictionDelay::Never, after),
         ..ServiceSpec::default()
     })

@@ -65,8 +65,7 @@ pub fn starts_as_manifest(text: &str) -> bool {
     }
 }
 
-/// Returns whether `text` looks like a manifest, kustomization or Helm file rather than a scenario.
-/// `keys` are the top-level keys of its first document.
+/// Returns whether `text` looks like a manifest, kustomization or Helm file rather than a scenario (the simulator's own format). `keys` are the top-level keys of its first document.
 pub fn is_kubernetes(text: &str, keys: &[String]) -> bool {
     let has = |key: &str| keys.iter().any(|candidate| candidate == key);
     let mentions =
@@ -94,7 +93,8 @@ pub fn unrendered_source_error(node: &Node) -> Option<ReadError> {
     } else {
         return None;
     };
-    Some(ReadError::at(node.mark, hint))
+    let position = node.mark;
+Some(ReadError::at(position, hint))
 }
 
 /// Returns an explanation if `object` is a Kustomization that must be rendered first.
@@ -106,7 +106,7 @@ pub fn kustomization_hint(object: &Object) -> Option<Phrase> {
 /// Replaces a YAML syntax `error` with a more helpful one if `text` is a template.
 pub fn explain_syntax_error(text: &str, error: ScenarioError) -> ScenarioError {
     match find_template_action(text) {
-        Some((mark, true)) => error_at(mark, TEMPLATE_HINT),
+        Some((position, true)) => error_at(position, TEMPLATE_HINT),
         _ => explain_value_error(text, error),
     }
 }
@@ -120,8 +120,8 @@ pub fn explain_value_error(text: &str, error: ScenarioError) -> ScenarioError {
         .and_then(|line| text.lines().nth(line))
         .unwrap_or_default();
     match find_template_action(line) {
-        Some((mark, is_helm)) => error_at(
-            SourcePosition { line: error.line, ..mark },
+        Some((position, is_helm)) => error_at(
+            SourcePosition { line: error.line, ..position },
             if is_helm { TEMPLATE_HINT } else { UNFILLED_HINT },
         ),
         None => error,
@@ -134,11 +134,11 @@ fn error_at(SourcePosition { line, column }: SourcePosition, message: Phrase) ->
 
 /// Rejects a service whose name or image has an unrendered placeholder. Such a template can still
 /// be valid YAML.
-pub fn check_rendered(service: &ServiceSpec, mark: SourcePosition) -> Result<(), ReadError> {
+pub fn check_rendered(service: &ServiceSpec, position: SourcePosition) -> Result<(), ReadError> {
     match find_template_action(&service.name).or_else(|| find_template_action(&service.image.name))
     {
         Some((_, is_helm)) => {
-            Err(ReadError::at(mark, if is_helm { TEMPLATE_HINT } else { UNFILLED_HINT }))
+            Err(ReadError::at(position, if is_helm { TEMPLATE_HINT } else { UNFILLED_HINT }))
         }
         None => Ok(()),
     }
@@ -152,7 +152,7 @@ fn find_template_action(text: &str) -> Option<(SourcePosition, bool)> {
         text.lines().enumerate().filter(|(_, line)| !line.trim_start().starts_with('#'))
     {
         for (start, _) in line.match_indices("{{") {
-            let mark = SourcePosition {
+            let position = SourcePosition {
                 line: number as u32 + 1,
                 column: line[..start].chars().count() as u32 + 1,
             };
@@ -164,9 +164,9 @@ fn find_template_action(text: &str) -> Option<(SourcePosition, bool)> {
                 word => HELM_KEYWORDS.contains(&word),
             };
             if is_helm {
-                return Some((mark, true));
+                return Some((position, true));
             }
-            first_non_helm.get_or_insert((mark, false));
+            first_non_helm.get_or_insert((position, false));
         }
     }
     first_non_helm

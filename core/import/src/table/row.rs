@@ -48,7 +48,7 @@ const TOTALS: [&str; 16] = [
 pub(super) struct Row<'r> {
     pub record: &'r StringRecord,
     pub columns: &'r Columns,
-    pub survey: &'r TableConventions,
+    /*>>conventions*/ pub survey: &'r TableConventions,
 }
 
 impl<'r> Row<'r> {
@@ -73,7 +73,7 @@ impl<'r> Row<'r> {
         self.cell_text(column).map(|name| name.replace("\r\n", " ").replace(['\n', '\t'], " "))
     }
 
-    /// Returns whether the row is a log entry for a job, whether or not the job ran.
+    /// Returns whether the row is an entry in a cluster's job log, whether or not the job ran.
     pub fn is_log_entry(&self) -> bool {
         let has_id = || {
             self.cell_text("id")
@@ -211,6 +211,7 @@ impl<'r> Row<'r> {
             && self.cell_text("arrival").is_some_and(|cell| cell.contains(':'))
     }
 
+    /// Parses the duration in `column`.
     fn time(&self, column: &str) -> Result<Option<Duration>, ScenarioError> {
         self.parse_duration(
             column,
@@ -233,6 +234,7 @@ impl<'r> Row<'r> {
             Epoch::SpreadsheetDays => ((seconds * SECONDS_PER_DAY + 0.5) as u64)
                 .saturating_mul(MICROS_PER_SECOND)
                 .min(LONGEST_MICROS),
+            // The table runs from an evening to the next morning, so a time before noon is on the second day.
             Epoch::Overnight
                 if seconds < SECONDS_PER_DAY / 2.0
                     && calendar::parse_clock(cell, SECONDS_PER_HOUR).is_some() =>
@@ -311,6 +313,7 @@ impl<'r> Row<'r> {
         )
     }
 
+    /// Parses the size in `column`, in megabytes.
     fn amount(&self, column: &str) -> Result<Option<f64>, ScenarioError> {
         self.number_in_range(column, 0.0..=AMOUNT_MAX, EXPECTED_AMOUNT)
     }
@@ -320,6 +323,7 @@ impl<'r> Row<'r> {
         self.numeric_cell(column).or_else(|| self.survey.slurm.as_ref()?.resource(self.record, key))
     }
 
+    /// Parses a number of processors or nodes from the cell that [`Self::resource`] returns.
     fn count(&self, column: &str, key: &str) -> Result<Option<f64>, ScenarioError> {
         let Some(cell) = self.resource(column, key) else { return Ok(None) };
         // Slurm counts whole processors, so `1.024` is 1024 as formatted by a spreadsheet.

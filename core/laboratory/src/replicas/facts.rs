@@ -1,4 +1,4 @@
-//! Exposes the roles, terms, logs and commit indexes of `Replicas` to predicates.
+//! Exposes the roles, terms, logs and commit indexes of `Replicas`, an untimed model of a consensus protocol, to predicates (conditions that a user writes about a run).
 
 use super::Replicas;
 use crate::condition::Condition;
@@ -6,6 +6,7 @@ use switchyard_consensus::{Protocol as _, Role, Status};
 use switchyard_trace::predicate::{Facts, NodeGauge, NodeGroup, NodeState, TaskState, ValidNames};
 
 impl Replicas {
+    /// Returns the names that a predicate may use. The replicas count as control nodes, and `figures`, the validator of metric names, rejects all.
     pub fn names(&self) -> ValidNames<'static> {
         let control = self.replica_set().iter().map(super::step::replica_name).collect();
         let check_metric = Box::new(|_: &str| {
@@ -60,6 +61,7 @@ impl Facts for Replicas {
         Some(is_in_state(self.status(name)?, state))
     }
 
+    /// Returns a numeric property of replica `name`: its term, last log index or commit index.
     fn gauge(&self, gauge: NodeGauge, name: &str) -> Option<f64> {
         let status = self.status(name)?;
         match gauge {

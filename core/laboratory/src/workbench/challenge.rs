@@ -101,6 +101,7 @@ fn isolation_test(model: &str, nodes: usize) -> TestSettings {
     let mut test = high_rate_test(Workload::TxnRwRegister, nodes);
     test.checks.consistency_models =
         vec![Options::consistency_model(model).expect("the table names known models")];
+    // Replication shows in that each node reads a value that another has written.
     test.needs_replication = nodes > 1;
     test
 }
@@ -120,6 +121,7 @@ fn efficiency_tests(
     vec![TestSettings { thresholds, ..test.clone() }, with_partitions(test)]
 }
 
+/// Adds network partitions as the nemesis (the fault injector).
 fn with_partitions(test: TestSettings) -> TestSettings {
     TestSettings { nemeses: vec![Nemesis::Partition], ..test }
 }

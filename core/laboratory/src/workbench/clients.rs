@@ -1,5 +1,4 @@
-//! The workbench's clients. Each operation becomes a request, and its reply or timeout becomes an
-//! entry in the history.
+//! The clients of the workbench, which tests nodes that speak Maelstrom's protocol. Each operation becomes a request, and its reply or timeout becomes an entry in the history.
 //!
 //! As in Jepsen, a worker issues one operation at a time and never retries. After an unknown
 //! outcome it continues as a new logical process, since the old operation may still take effect.
@@ -83,6 +82,7 @@ impl KeyGroup {
     }
 }
 
+/// The client side of the host, which drives one test run.
 impl Host<'_> {
     /// Lets a worker do what it has queued, until it has to wait for an answer.
     pub fn run_queued_operations(&mut self, worker: usize) {
@@ -158,7 +158,8 @@ impl Host<'_> {
             Operation::Poll => {
                 ("poll", json!([["poll"]]), json!({"offsets": self.workers[worker].next_offsets}))
             }
-            Operation::Assign { keys, unpolled } => {
+            // `unpolled` also assigns the keys with entries that nobody has polled.
+Operation::Assign { keys, unpolled } => {
                 return self
                     .assign_keys(worker, self.kafka_offsets.keys_to_assign(&keys, unpolled));
             }
@@ -210,12 +211,14 @@ impl Host<'_> {
         body["type"] = request.into();
         body["msg_id"] = msg_id.into();
         self.send_body(Address::Client(client), Address::Node(node), &body);
+        // With the last rank, the timeout follows other events at the same time.
         self.schedule(self.now + client_timeout, LAST_RANK, Event::Timeout(client, msg_id));
     }
 
     /// Handles a node's reply to `client`. A reply that is no longer awaited is dropped.
     pub fn on_answer(&mut self, client: usize, body: Value, line: &str) -> Result<(), Abort> {
         if !body["in_reply_to"].is_u64() {
+            // A symptom is a pattern in the messages that suggests a bug in the node.
             self.run.record_symptom(Symptom::NoReplyId, |_| {
                 format!(
                     "An answer was dropped, because its in_reply_to is not the msg_id of a request: {}",

@@ -1,5 +1,4 @@
-//! The simulated network: parses the nodes' output lines as messages, and delays, drops or delivers
-//! them.
+//! The simulated network of a Maelstrom-style test, which a `Host` drives: parses the nodes' output lines as messages, and delays, drops or delivers them. The run's journal records every message, and its symptoms are patterns that suggest a bug in a node.
 //!
 //! A message is delivered as it was printed, with an `id` added, so its numbers and the order of
 //! its fields are preserved. Messages that are sent while their link is cut are lost.
@@ -176,6 +175,7 @@ impl Host<'_> {
         let mut is_duplicated = false;
         if let (Address::Node(src), Address::Node(to)) = (src, to) {
             for fault in self.active_faults.iter().filter(|_| src != to) {
+                // The nemesis is the fault injector.
                 let mut is_hit = || rng.next_f64() < self.test.nemesis_probability;
                 match &self.script.faults[*fault].effect {
                     FaultEffect::Cut(links) if links.contains(&(src, to)) => {
@@ -200,6 +200,7 @@ impl Host<'_> {
         if delivery != Delivery::Pending {
             return;
         }
+        // An event's lane is the index of its node. All other receivers share one more lane.
         let lane = if let Address::Node(node) = to { node } else { self.hosted_nodes.len() };
         let copy = is_duplicated.then(|| Event::Duplicate(id, line.clone()));
         let mut arrival = self.now;
@@ -218,9 +219,7 @@ impl Host<'_> {
         }
     }
 
-    /// Returns a message's random stream, which depends on its link, its time and the number of
-    /// earlier messages on that link at that time. The draws therefore do not change when a
-    /// shrinker removes other operations.
+    /// Returns a message's random stream, which depends on its link, its time and the number of earlier messages on that link at that time. The draws therefore do not change when other operations are removed to minimise a failing test.
     fn rng_for(&mut self, src: Address, to: Address) -> Rng {
         // Each endpoint fits into a byte: nodes count up from 0, services down from 0xff, and all
         // clients share 0x80.
@@ -277,6 +276,7 @@ impl Host<'_> {
                 format!("{name} does not answer the request {kind} of {src}: it has {supported}.")
             });
         };
+        // The missed value is the up-to-date one, if the reply was stale.
         if let Some(newest) =
             self.services.take_missed_value().filter(|_| matches!(self.phase, Phase::Final(_)))
         {

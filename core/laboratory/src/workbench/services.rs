@@ -27,9 +27,11 @@ pub(super) struct Services {
     linearizable: Map,
     sequential: Sequential,
     replicated: Replicated,
+    /// The number of timestamps that `lin-tso` has issued.
     timestamps: u64,
 }
 
+/// The state of `seq-kv`, the sequentially consistent store.
 #[derive(Default)]
 struct Sequential {
     newest: Map,
@@ -44,6 +46,7 @@ struct Sequential {
     missed_value: Option<Value>,
 }
 
+/// The state of `lww-kv`, the replicated store in which the last write wins.
 #[derive(Default)]
 struct Replicated {
     merged: Map,
@@ -172,7 +175,7 @@ fn creates_if_missing(request: &Value) -> bool {
 fn apply<'r>(
     request: &'r Value,
     current: Option<&Value>,
-    creates: bool,
+    creates_missing_key: bool,
 ) -> Option<(Value, Option<&'r Value>)> {
     let error =
         |code: u8, text: String| (json!({"type": "error", "code": code, "text": text}), None);
@@ -184,7 +187,7 @@ fn apply<'r>(
         ("cas", Some(value)) => {
             error(PRECONDITION_FAILED, format!("current value {value} is not {}", request["from"]))
         }
-        ("cas", None) if creates => swapped(),
+        ("cas", None) if creates_missing_key => swapped(),
         ("read" | "cas", None) => error(KEY_DOES_NOT_EXIST, "key does not exist".to_owned()),
         _ => return None,
     })

@@ -1,8 +1,6 @@
-//! Shrinking a failed run: delta debugging over its faults and its calls.
+//! Shrinking a failed run: delta debugging over its script, which lists its faults and its client calls.
 //!
-//! A trial starts every node anew, and so costs far more than a step of the laboratory's own
-//! systems. The first candidates are therefore guesses: only the calls that the checker cites, or
-//! those up to the last of them.
+//! A trial starts every node of the program under test anew, and so costs far more than a step of a built-in simulated protocol. The first candidates are therefore guesses: only the calls that the checker cites as evidence of the failure, or those up to the last of them.
 
 use super::{FailureReason, Run, Script, Verdict};
 use crate::shrink::shrink as delta_debug;
@@ -33,17 +31,18 @@ struct Shrinker<'t> {
     run: Run,
     verdict: Verdict,
     reason: FailureReason,
+    /// The standard by which a run counts as invalid.
     rules: Rules,
-    trial: ScriptRunner<'t>,
+    /*>>run_script*/ trial: ScriptRunner<'t>,
     trials: usize,
     messages: usize,
 }
 
 impl Shrinker<'_> {
     fn guess_calls(&mut self) {
-        let cited = &self.reason.entries;
+        let cited_history_entries = &self.reason.entries;
         let is_cited = |(call, outcome): &(usize, Option<usize>)| {
-            cited.contains(call) || outcome.is_some_and(|outcome| cited.contains(&outcome))
+            cited_history_entries.contains(call) || outcome.is_some_and(|outcome| cited_history_entries.contains(&outcome))
         };
         let cited: Vec<_> = operation_entry_indices(&self.run.history)
             .into_iter()

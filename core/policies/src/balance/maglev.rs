@@ -21,6 +21,7 @@ use switchyard_base::ids::NodeId;
 use switchyard_base::order::Sort as _;
 use switchyard_base::policy::{Entry, Param, ParamKind, ScoreUnit};
 
+/// This policy's row in the table of load balancers.
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "maglev",
     name: "Maglev",
@@ -43,6 +44,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
 #[derive(Clone)]
 struct Maglev {
     slots: u64,
+    /// The nodes for which `table` was built.
     members: MemberSnapshot,
     table: Arc<[NodeId]>,
 }

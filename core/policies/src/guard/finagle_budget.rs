@@ -11,6 +11,7 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::failure::Failure;
 use switchyard_base::policy::{Entry, Param, ScoreUnit};
 
+/// This policy's row in the table of guards. A client consults the guard's `Gate` before it sends an attempt.
 pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     key: "finagle_budget",
     name: "Retry budget (Finagle)",
@@ -88,6 +89,7 @@ impl Gate for Budget {
         }
     }
 
+    /// Returns the retries that are left and the retries that were earned, for display.
     fn gauge_reading(&self, call: &Call) -> [f64; 2] {
         let expired = self.slices.iter().take_while(|(start, _)| *start + self.ttl <= call.now);
         let Counts { requests, retries } =
@@ -103,6 +105,7 @@ mod tests {
 
     #[test]
     fn five_requests_pay_for_a_retry_and_the_reserve_returns() {
+// One call per second: `o` is a successful request and `r` a failing retry. `-` marks a refused call.
         assert_eq!(permit_pattern("finagle_budget: {reserve: 0}", "oooororr"), "oooo-or-");
         assert_eq!(permit_pattern("finagle_budget: {reserve: 0.5, ttl: 4s}", "rrrrrrr"), "rr--rr-");
     }

@@ -10,6 +10,7 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::NodeId;
 use switchyard_base::policy::{Entry, Param, ScoreUnit};
 
+/// This policy's row in the table of self-healing policies.
 pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     key: "replace",
     name: "Replace the node",
@@ -33,7 +34,9 @@ pub(super) const ENTRY: Entry<dyn Healer> = Entry {
 #[derive(Clone)]
 struct Replace {
     after: Duration,
+    /// The number of replacement machines left.
     machines: u32,
+    /// The workers that are down, each with the time at which it is due to be replaced.
     planned: VecDeque<(Time, NodeId)>,
 }
 
@@ -47,6 +50,7 @@ impl Healer for Replace {
                 cx.remedies.push(if self.machines > 0 {
                     Remedy::Replace { node }
                 } else {
+                    // Record that nothing is done, because the stock has run out.
                     Remedy::Withheld { node }
                 });
                 self.machines = self.machines.saturating_sub(1);
@@ -55,6 +59,7 @@ impl Healer for Replace {
         }
     }
 
+    /// Returns the time at which the policy next wants `Signal::Due`.
     fn next(&self) -> Option<Time> {
         self.planned.front().map(|&(due, _)| due)
     }

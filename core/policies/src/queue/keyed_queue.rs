@@ -1,4 +1,4 @@
-//! Disciplines that are defined by one sort key, which does not change while a task waits.
+//! Queue disciplines that are defined by one sort key, which does not change while a task waits.
 
 use super::task_heap::TaskHeap;
 use super::{EnqueueReason, Item, QueueDiscipline};
@@ -19,8 +19,7 @@ pub(super) const NEXT_BURST: Param = Param {
 pub(super) struct KeyedQueue {
     key: fn(&Item) -> i64,
     preemptive: bool,
-    /// Whether `Item::mark` holds the work that a task will have done at the end of its CPU burst,
-    /// or 0 in its last burst.
+    /// Whether `Item::mark`, the discipline's private state for a queued task, holds the work that the task will have done at the end of its CPU burst, or 0 in its last burst.
     marks_bursts: bool,
     waiting: TaskHeap,
 }

@@ -12,7 +12,7 @@ use switchyard_scenario::{AlarmMetric, AlarmRule};
 
 /// The period that Prometheus searches backwards for the latest sample of a series.
 const LOOKBACK: Duration = Duration::from_secs(300);
-/// The number of times that a rule is evaluated during its alarm's window.
+/// The number of times that a rule is evaluated during its alarm's window, `AlarmRule::over`.
 const EVALUATIONS_PER_WINDOW: u64 = 60;
 /// The ratio of a burn-rate alert's long window to its short window.
 const BURN_WINDOW_RATIO: u64 = 12;

@@ -1,5 +1,4 @@
-//! The section of the text summary on the control plane: its metrics, an injected protocol mistake,
-//! any safety violation, and the measurements of the probe (a client that sends test writes).
+//! The section of the text summary on the control plane: its metrics, a mistake (a deliberately injected protocol bug), any safety violation, and the measurements of the probe (a client that sends test writes).
 
 use super::summary::format_seconds;
 use std::fmt::{Result, Write as _};
@@ -19,6 +18,7 @@ pub(super) fn write_mistake(out: &mut String, scenario: &Scenario) -> Result {
     })
 }
 
+/// Writes the section from `view`, a snapshot of the run, and from `progress`, its liveness and availability metrics.
 pub(super) fn write_control(
     out: &mut String,
     scenario: &Scenario,
@@ -83,11 +83,11 @@ pub(super) fn write_control(
             out,
             "{writes} acknowledged, {lost} lost; total outage {total}, longest outage {longest}"
         )?;
-        if let Some(compare) = scenario.compare.as_ref().filter(|_| probe.total_outage > 0.0) {
+        if let Some(probe_settings) = scenario.compare.as_ref().filter(|_| probe.total_outage > 0.0) {
             writeln!(
                 out,
                 "a write that takes over {} (compare.timeout) counts as an outage",
-                compare.timeout
+                probe_settings.timeout
             )?;
         }
         if let Some(latency) = &progress.write_latency {
@@ -161,9 +161,10 @@ pub fn exceeds_lease_drift(scenario: &Scenario) -> bool {
     else {
         return false;
     };
-    let names = scenario.condition_names();
+    let node_names = scenario.condition_names();
+    // The `swarm` module expands the scenario's fault rates into scripted steps.
     let random_faults =
-        switchyard_world::swarm::random_fault_steps(scenario, &names.control, &names.workers);
+        switchyard_world::swarm::random_fault_steps(scenario, &node_names.control, &node_names.workers);
     // The extra 0.5 ppm absorbs floating-point error in a rate that is exactly at the limit.
     let exceeds_allowance = |rate: f64| (rate - 1.0).abs() * 1e6 > f64::from(allowed_ppm) + 0.5;
     scenario

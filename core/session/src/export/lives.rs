@@ -20,7 +20,7 @@ pub struct TaskLifecycle {
     pub task: TaskId,
     /// The task's name.
     pub name: String,
-    /// The task's class.
+    /// The task's class, which is the kind of workload that it belongs to.
     pub class: ClassId,
     /// The task's priority.
     pub priority: i32,
@@ -45,6 +45,7 @@ pub struct TaskLifecycle {
     /// The node and number of each running attempt. A task can run on two nodes if one of them was
     /// declared dead.
     running: Vec<(NodeId, u32)>,
+    /// The accumulator from which `ran` is read.
     busy: BusyTime,
 }
 
@@ -72,6 +73,7 @@ pub struct Attempt {
 /// A collector of task lifecycles, which holds each until the caller takes it.
 #[derive(Default)]
 pub struct LifecycleTracker {
+    /// The lifecycles of unfinished tasks.
     open: BTreeMap<TaskId, Box<TaskLifecycle>>,
     ended: Vec<TaskLifecycle>,
     /// The task ID below which names have already been looked up.
@@ -82,7 +84,7 @@ pub struct LifecycleTracker {
 pub use self::LifecycleTracker as Lives;
 
 impl LifecycleTracker {
-    /// Updates the lifecycles with `event`.
+    /// Updates the lifecycles with `event`. If it is a decision, `candidates` are the options that were compared.
     pub fn on_event(&mut self, event: &Event, candidates: &[DecisionCandidate]) {
         match event.kind {
             EventKind::TaskArrived { task, class, work, priority } => {
@@ -221,6 +223,7 @@ impl Attempt {
     /// Returns the key of the policy that made the assignment, or the name of a built-in rule such
     /// as `kube`.
     pub fn rule_key(&self) -> &'static str {
+        // A family is the table of all policies of one kind.
         fn key<F: Family>(index: u8) -> &'static str {
             F::TABLE.get(usize::from(index)).map_or(F::NAME, |entry| entry.key)
         }
@@ -229,7 +232,9 @@ impl Attempt {
             Rule::Balance(index) => key::<Balance>(index),
             Rule::Place(index) => key::<Place>(index),
             Rule::Slice => "slice",
+            // The worker followed a command of the control plane.
             Rule::Order => "order",
+            // An earlier leader decided.
             Rule::Inherited => "inherited",
             Rule::Kube => "kube",
             Rule::Batch => "batch",

@@ -42,6 +42,7 @@ pub struct Table {
 
 struct Row {
     name: Option<String>,
+    /// The task class, which is the kind of workload that the task belongs to.
     class: ClassId,
     priority: i32,
     arrival: Time,
@@ -50,6 +51,7 @@ struct Row {
     node: Option<NodeId>,
     attempts: u32,
     first_run: Option<Time>,
+    /// The time that the task has spent running or doing I/O.
     busy: BusyTime,
     /// The completion time, and whether it was after the deadline.
     completed: Option<(Time, bool)>,

@@ -1,5 +1,4 @@
-//! Load sweeps. A sweep runs the same lanes (competing settings) at rising load, and finds where
-//! the best lane changes.
+//! Load sweeps. A sweep repeats a race, which compares lanes (competing settings) on the same tasks, at rising load, and finds where the best lane changes.
 //!
 //! The arrivals of all lanes are scaled by the same factor, so that the first lane's nodes have the
 //! load ρ ([`super::load`]). Every load uses the same random draws. A run with a fixed end time
@@ -119,10 +118,12 @@ pub struct Sweep {
     lanes: Vec<LaneConfig>,
     /// The first lane's load before scaling.
     base_load: f64,
+    /// The loads ρ to run, in ascending order.
     rhos: Vec<f64>,
     curves: Curves,
     /// The index of the current run. Runs are ordered by load, then seed, then lane.
     run: usize,
+    /// The simulation of the current run, or `None` once the sweep is finished.
     world: Option<World>,
 }
 
@@ -147,7 +148,7 @@ pub fn parse_loads(text: &str) -> Result<Vec<f64>, String> {
     let number = |text: &str| text.trim().parse::<f64>().map_err(|_| syntax_error());
     let Some((low, high)) = text.split_once("..") else {
         let rhos = text.split(',').map(number).collect::<Result<Vec<_>, _>>()?;
-        return check_loads(rhos).map_err(|refused| refused.problem.message);
+        return check_loads(rhos).map_err(|error| error.problem.message);
     };
     let (high, count) = match high.split_once('/') {
         Some((high, count)) => (high, count.trim().parse::<usize>().map_err(|_| syntax_error())?),
@@ -175,7 +176,7 @@ pub fn loads_between(low: f64, high: f64, count: usize) -> Result<Vec<f64>, Stri
     // Four decimals are precise enough for a load, and stay readable.
     let rounded = |rho: f64| (rho * 1e4 + 0.5) as u64 as f64 / 1e4;
     check_loads((0..count).map(load_at).map(rounded).collect())
-        .map_err(|refused| refused.problem.message)
+        .map_err(|error| error.problem.message)
 }
 
 fn check_loads(rhos: Vec<f64>) -> Result<Vec<f64>, RaceError> {
@@ -312,10 +313,10 @@ impl Sweep {
                 lanes: vec![LaneAtLoad::default(); self.lanes.len()],
             });
         }
-        let cell = &mut self.curves.points[load].lanes[lane];
-        cell.completed += completed as f64 / f64::from(self.curves.seeds);
-        cell.work.push(work);
-        for (runs, value) in cell.runs.iter_mut().zip(values) {
+        let lane_results = &mut self.curves.points[load].lanes[lane];
+        lane_results.completed += completed as f64 / f64::from(self.curves.seeds);
+        lane_results.work.push(work);
+        for (runs, value) in lane_results.runs.iter_mut().zip(values) {
             runs.push(value);
         }
         self.run += 1;
@@ -347,7 +348,7 @@ fn create_world(
     let scaled = scale_arrivals(&lane.config.scenario, rho / base_load).map_err(at_rho)?;
     let mut config = lane.config.clone();
     config.scenario.seed = scaled.seed.wrapping_add(seed as u64);
-    // A scaled source may equal another one as it was, which `with_scenario` takes for a move.
+    // `RunConfig::with_scenario` would assume that the workload's sources were reordered if a scaled one equalled an unscaled one, so edit each in place.
     for (index, scaled_source) in scaled.workload.into_iter().enumerate() {
         config.edit_source(index, |source, _| *source = scaled_source);
     }
@@ -355,29 +356,29 @@ fn create_world(
 }
 
 fn outcome(world: &World, lane: &LaneConfig) -> Result<Outcome, RaceError> {
+    // Fail if a policy script stopped the run early.
     world.check_scripts().map_err(|problem| RaceError::for_lane(lane, problem))?;
     let metrics = world.metrics();
-    let tally = world.tally();
+    let task_counts = world.tally();
     let if_completed = |value: f64| (metrics.all.tasks > 0).then_some(value);
     let turnaround = metrics.all.turnaround;
-    let work = WorkCounts::at_end(&metrics, &tally, lane.config.scenario.until);
-    Ok((tally.completed, [if_completed(turnaround.mean), if_completed(turnaround.p99)], work))
+    let work = WorkCounts::at_end(&metrics, &task_counts, lane.config.scenario.until);
+    Ok((task_counts.completed, [if_completed(turnaround.mean), if_completed(turnaround.p99)], work))
 }
 
 impl LoadPoint {
     /// Returns each lane's work if the lane leaves too much undone at this load: see
     /// [`shortfalls`].
     pub fn shortfalls(&self) -> Vec<Option<WorkCounts>> {
-        shortfalls(&self.lanes.iter().map(|cell| WorkCounts::mean(&cell.work)).collect::<Vec<_>>())
+        shortfalls(&self.lanes.iter().map(|lane_results| WorkCounts::mean(&lane_results.work)).collect::<Vec<_>>())
     }
 
-    /// Returns the lanes that may win, with `None` for those that have a shortfall or
-    /// [`UnusableSeeds`].
+    /// Returns the lanes that may win, with `None` for those that have a shortfall or [`UnusableSeeds`], under which they have no finite value.
     fn eligible_lanes(&self) -> Vec<Option<&LaneAtLoad>> {
         let means: Vec<_> = self
             .lanes
             .iter()
-            .map(|cell| cell.runs[TurnaroundStatistic::Mean as usize].clone())
+            .map(|lane_results| lane_results.runs[TurnaroundStatistic::Mean as usize].clone())
             .collect();
         let lanes = self
             .lanes
@@ -385,8 +386,8 @@ impl LoadPoint {
             .zip(self.shortfalls())
             .zip(UnusableSeeds::by_setting("turnaround_mean", &means));
         lanes
-            .map(|((cell, shortfall), gaps)| {
-                (shortfall.is_none() && gaps.is_empty()).then_some(cell)
+            .map(|((lane_results, shortfall), unusable_seeds)| {
+                (shortfall.is_none() && unusable_seeds.is_empty()).then_some(lane_results)
             })
             .collect()
     }
@@ -427,7 +428,7 @@ impl Curves {
             let values: Vec<_> = point
                 .eligible_lanes()
                 .into_iter()
-                .map(|cell| Some(cell?.estimate(measure)?.mean))
+                .map(|lane_results| Some(lane_results?.estimate(measure)?.mean))
                 .collect();
             let min = values.iter().flatten().copied().fold(f64::INFINITY, f64::min);
             (0..values.len()).filter(|lane| values[*lane] == Some(min)).collect::<Vec<_>>()
@@ -581,12 +582,12 @@ mod tests {
 
     #[test]
     fn insignificant_lead_gives_no_clear_winner() {
-        let cell = |runs: [f64; 3]| LaneAtLoad {
+        let lane_results = |runs: [f64; 3]| LaneAtLoad {
             completed: 1.0,
             runs: [runs.map(Some).to_vec(), Vec::new()],
             work: Vec::new(),
         };
-        let point = |rho, other| LoadPoint { rho, lanes: vec![cell([1.0, 5.0, 9.0]), cell(other)] };
+        let point = |rho, other| LoadPoint { rho, lanes: vec![lane_results([1.0, 5.0, 9.0]), lane_results(other)] };
         // The second lane is 0.1 slower with every seed at the first load, but only on average at
         // the second.
         let points = vec![point(0.1, [1.1, 5.1, 9.1]), point(0.2, [2.1, 4.1, 9.1])];
@@ -598,13 +599,13 @@ mod tests {
 
     #[test]
     fn a_lane_that_completes_nothing_under_one_seed_does_not_win() {
-        let cell = |means: [Option<f64>; 2]| LaneAtLoad {
+        let lane_results = |means: [Option<f64>; 2]| LaneAtLoad {
             runs: [means.to_vec(), Vec::new()],
             ..LaneAtLoad::default()
         };
         let points = vec![LoadPoint {
             rho: 0.5,
-            lanes: vec![cell([Some(1.0), None]), cell([Some(2.0), Some(9.0)])],
+            lanes: vec![lane_results([Some(1.0), None]), lane_results([Some(2.0), Some(9.0)])],
         }];
         let curves = Curves { lanes: vec![String::new(); 2], seeds: 2, points };
         assert_eq!(curves.winners(TurnaroundStatistic::Mean), [Some(1)]);

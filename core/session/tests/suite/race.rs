@@ -22,6 +22,7 @@ use switchyard_session::race::{
 use switchyard_trace::trace::Fingerprint;
 use switchyard_world::world::World;
 
+/// Returns every combination of `axes`, each a key with its alternatives, such as `queue=fcfs,sjf`.
 fn settings(axes: &[&str]) -> Vec<Setting> {
     combine_axes(&axes.iter().map(|text| parse_axis(text).unwrap()).collect::<Vec<_>>()).unwrap()
 }
@@ -32,9 +33,9 @@ fn queue_policy(key: &str) -> QueuePolicy {
 
 fn race(scenario: &Scenario, settings: &[Setting], seeds: u32) -> Table {
     let mut race =
-        Race::new(scenario, settings, seeds).unwrap_or_else(|refused| panic!("{refused}"));
+        Race::new(scenario, settings, seeds).unwrap_or_else(|error| panic!("{error}"));
     let mut progress = 0.0;
-    while !race.advance(97).unwrap_or_else(|refused| panic!("{refused}\n{}", scenario.to_yaml())) {
+    while !race.advance(97).unwrap_or_else(|error| panic!("{error}\n{}", scenario.to_yaml())) {
         assert!((progress..=1.0).contains(&race.progress()), "{progress} then {}", race.progress());
         progress = race.progress();
     }
@@ -42,7 +43,7 @@ fn race(scenario: &Scenario, settings: &[Setting], seeds: u32) -> Table {
     race.table()
 }
 
-/// Returns the mean of a lane's metric `key` over all seeds.
+/// Returns the mean of a lane's metric `key` over all seeds. A lane's `figures` are its estimates of `RACE_METRICS`.
 fn metric_mean(table: &Table, lane: usize, key: &str) -> f64 {
     let index = RACE_METRICS.iter().position(|metric| metric.key == key).unwrap();
     table.lanes[lane].figures[index].unwrap().mean
@@ -120,9 +121,9 @@ fn every_lane_is_as_if_it_ran_alone() {
                 let (world, fingerprint) = run_alone(&scenario, setting);
                 assert_eq!(lane.fingerprint, fingerprint.value(), "{key}: {}", setting.name);
                 let metrics = world.metrics();
-                let tally = world.tally();
+                let task_counts = world.tally();
                 for (metric, estimate) in RACE_METRICS.iter().zip(&lane.figures) {
-                    let value = metric.measure(&world, &metrics, &tally);
+                    let value = metric.measure(&world, &metrics, &task_counts);
                     assert_eq!(
                         estimate.map(|estimate| estimate.mean),
                         value,
@@ -145,6 +146,7 @@ fn identical_lanes_never_diverge_and_none_is_best() {
     assert_eq!(&first.figures, &second.figures);
     assert_eq!(first.fingerprint, second.fingerprint);
     assert!(!first.best.iter().chain(&second.best).any(|best| *best));
+    // `paired` compares each task with the first lane's, and `parted` is the first divergence from that lane.
     let paired = second.paired.unwrap();
     assert_eq!(paired.difference.interval, Some([0.0, 0.0]));
     assert_eq!(paired.faster, 0);
@@ -163,10 +165,12 @@ fn paired_comparison_shows_the_convoy_effect() {
     // P1 ends 6 s later, P2 and P3 end 24 s sooner.
     assert_eq!(paired.difference.mean, -14.0);
     assert_eq!(paired.faster, 2);
-    assert_eq!(paired.alike, 0);
+    let equally_fast = paired.alike;
+assert_eq!(equally_fast, 0);
     assert_eq!(paired.slower, 1);
     let divergence = table.lanes[1].parted.clone().unwrap();
     assert_eq!(divergence.difference.at, Time::ZERO);
+    // `here` is this lane's action, and `first` the first lane's.
     assert_eq!(divergence.here.as_str(), "starts P2 on cpu");
     assert_eq!(divergence.first.as_str(), "starts P1 on cpu");
     let best = |key: &str| {
@@ -180,8 +184,7 @@ fn paired_comparison_shows_the_convoy_effect() {
     assert_eq!(best("utilisation"), Some(false));
 }
 
-/// An input that replaces a policy is replayed in every lane, unless that policy is the one under
-/// comparison.
+/// An input (a scripted or manual action) that replaces a policy is replayed in every lane, unless that policy is the one under comparison.
 #[test]
 fn policy_change_input_does_not_override_the_raced_policy() {
     let base = builtin::scenario("shortest-remaining-time").unwrap();
@@ -226,7 +229,7 @@ fn lanes_with_other_tasks_are_refused() {
         let settings = [parse_setting("as-is").unwrap(), parse_setting(text).unwrap()];
         Race::new(&scenario, &settings, 1)
             .err()
-            .map(|refused| refused.to_string())
+            .map(|error| error.to_string())
             .unwrap_or_default()
     };
     for path in ["workload.0.limit=5", "seed=7", "until=5s"] {
@@ -289,7 +292,8 @@ workload: [{arrivals: {poisson: {rate: 1}}, service: {hyperexponential: {p: 0.95
     assert_eq!(curves.winners(TurnaroundStatistic::Mean), [0, 1, 1, 1, 1].map(Some), "{curves:?}");
     let crossings = curves.crossings(TurnaroundStatistic::Mean);
     assert_eq!(crossings.len(), 1);
-    assert!(crossings[0].clear, "{crossings:?}");
+    let is_significant = crossings[0].clear;
+assert!(is_significant, "{crossings:?}");
     assert!((0.1..=0.3).contains(&crossings[0].rho), "{crossings:?}");
     // All lanes and loads use common random numbers, so sweeping the load 0.5 alone gives the same
     // point.
@@ -320,7 +324,7 @@ fn a_sweep_needs_a_load_to_change() {
 }
 
 /// Generates a scenario with one worker and a random list of tasks.
-fn worker_harness() -> impl Strategy<Value = String> {
+/*>>single_worker_scenario*/ fn worker_harness() -> impl Strategy<Value = String> {
     let task = (0..30_000_u32, 0..9_000_u32);
     proptest::collection::vec(task, 1..25).prop_map(|tasks| {
         let mut text = "version: 1\nnodes: [{}]\nworkload:\n  - tasks:\n".to_owned();

@@ -1,4 +1,4 @@
-//! Exercises about autoscalers, and about the data that moves when nodes come and go.
+//! Solvers of exercises about Kubernetes autoscalers, and about the keys that move between nodes when nodes come and go. A case is one exercise's JSON input.
 
 use super::{
     Answer, COUNT_MAX, JsonInput, Problem, SolveResult, list_answer, number_answer, record_answer,
@@ -103,8 +103,7 @@ pub(crate) fn vpa(case: &JsonInput) -> SolveResult {
     record_answer([("target", target), ("lowerBound", lower), ("upperBound", upper)])
 }
 
-/// Computes the `nodes` that each of `pools` would add for `pods`, and the `pick` of the
-/// `expander`.
+/// Computes the `nodes` that each of `pools` would add for `pods`, and the `pick` of the `expander` (the cluster autoscaler's rule for choosing a pool).
 pub(crate) fn nodes_up(case: &JsonInput) -> SolveResult {
     use Expander::{LeastNodes, LeastWaste, MostPods, Price, Priority};
     let size = |input: &JsonInput| -> Result<Size, Problem> {
@@ -164,8 +163,7 @@ pub(crate) fn nodes_down(case: &JsonInput) -> SolveResult {
     };
     let last_add =
         case.read_or("lastAddS", |field| Ok(Some(Time::ZERO + field.as_seconds()?)), None)?;
-    // A node that is missing from a poll loses its unneeded time. `tracked` and `removed_names` are
-    // sorted by name.
+    // A node that is missing from a poll loses the time for which it has been a candidate for removal (unneeded). `tracked` and `removed_names` are sorted by name.
     let mut clock = Time::ZERO;
     let mut tracked = Vec::<(String, UnneededSince)>::new();
     let mut removed_names = Vec::new();

@@ -37,7 +37,7 @@ pub struct GradedWork {
     /// The content that is compared to detect copied submissions. Empty if equal content would not
     /// indicate copying.
     pub duplicate_key: String,
-    /// The student ID embedded in the completion code, or an empty string.
+    /// The student ID embedded in the completion code (the token that the site issues for a solved exercise), or an empty string.
     pub code_student_id: String,
 }
 
@@ -81,12 +81,12 @@ impl GradedSubmission {
 
 pub struct Report {
     pub exercise: String,
-    /// The first seed, if scripts or programs were run.
+    /// The first random seed, if submitted scripts or programs were run.
     pub seed: Option<u32>,
     /// The names of the tests.
     pub test_names: Vec<String>,
     pub submissions: Vec<GradedSubmission>,
-    /// Notes for the user about guesses made while reading sheets, rows and student IDs.
+    /// Notes for the user about guesses made while reading spreadsheets, rows and student IDs.
     pub notes: Vec<String>,
 }
 

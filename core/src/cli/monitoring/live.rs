@@ -26,7 +26,9 @@ const REQUEST_BYTES_MAX: u64 = 16_384;
 pub struct MetricsServer {
     latest: Arc<Mutex<String>>,
     clock: Stopwatch,
+    /// Simulated seconds per real second.
     speed: f64,
+    /// The time to keep serving after the run ends, so that the final values can be scraped.
     linger: Duration,
     sample_count: u64,
 }

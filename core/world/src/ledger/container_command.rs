@@ -1,4 +1,4 @@
-//! Container commands: log entries that change the ledger's containers or its shard map.
+//! Container commands: log entries that change the containers or the shard map in the ledger (the control plane's replicated state).
 
 use crate::view::ContainerStatus;
 use switchyard_base::ids::{ContainerId, NodeId, ServiceId};
@@ -18,7 +18,7 @@ pub enum ContainerCommand {
         /// The version of the service that the container runs.
         version: u16,
     },
-    /// Places a pending container on a node, under a new attempt number.
+    /// Places a pending container on a node, under a new attempt number (a fencing token).
     Place {
         /// The container to place.
         container: ContainerId,
@@ -199,5 +199,6 @@ impl ContainerCommand {
 pub struct ContainerReport {
     pub status: ContainerStatus,
     pub restarts: u32,
+    /// The number of earlier reports about the container under the same attempt number.
     pub serial: u32,
 }

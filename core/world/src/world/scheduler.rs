@@ -1,4 +1,4 @@
-//! The scheduler: decides which task runs where, from the ledger and from reports.
+//! The scheduler: decides which task runs where, from the ledger (the control plane's replicated record of tasks and nodes) and from workers' reports.
 //!
 //! | module | holds |
 //! | --- | --- |

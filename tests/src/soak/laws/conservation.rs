@@ -5,6 +5,7 @@ use super::setup::Setup;
 use super::{Law, Verdict, check_at_most, check_close};
 use switchyard::ids::TaskId;
 
+/// The named checks of a finished run. Each returns a `Verdict`: whether the law applied to the run, or else an error that describes the violation.
 pub const LAWS: [Law<RunRecord>; 10] = [
     ("the capacity of nodes", node_capacity),
     ("the limits of containers", container_limits),
@@ -71,22 +72,24 @@ fn start_up(RunRecord { setup, events, .. }: &RunRecord) -> Verdict {
 }
 
 fn requests(RunRecord { events, view, world, .. }: &RunRecord) -> Verdict {
+    // `broken` means that the unfinished work violates liveness.
     if let Some(lost) = world.progress().unfinished.filter(|unfinished| unfinished.broken) {
         return Err(lost.sentence);
     }
-    let tally = view.tally;
+    let task_counts = view.tally;
     let open = events.tasks.iter().filter(|task| task.end.is_none()).count();
     check_close(
         "open tasks",
-        (tally.submitting + tally.waiting + tally.running) as f64,
+        (task_counts.submitting + task_counts.waiting + task_counts.running) as f64,
         open as f64,
     )?;
     check_close(
         "ended tasks",
-        (tally.completed + tally.rejected) as f64,
+        (task_counts.completed + task_counts.rejected) as f64,
         (events.tasks.len() - open) as f64,
     )?;
     let Some(clients) = view.metrics.clients() else { return Ok(false) };
+let individual_clients = &clients.each;
     let begun = events.requests_started as f64;
     let answered = events.requests_answered as f64;
     let failed = events.requests_failed as f64;
@@ -99,7 +102,7 @@ fn requests(RunRecord { events, view, world, .. }: &RunRecord) -> Verdict {
     )?;
     check_close(
         "open requests",
-        clients.each.iter().map(|client| f64::from(client.open)).sum(),
+        individual_clients.iter().map(|client| f64::from(client.open)).sum(),
         begun - answered - failed,
     )?;
     check_at_most("the answered share", answered / begun, clients.success)
@@ -188,10 +191,10 @@ fn parts_of_turnaround(record @ RunRecord { setup, events, view, .. }: &RunRecor
         .iter()
         .filter(|task| task.node.is_some())
         .map(|task| task.work / setup.speed + io(task.work));
-    let all = &view.metrics.all;
+    let completed_stats = &view.metrics.all;
     check_close(
         "turnaround less waiting",
-        (all.turnaround.mean - all.wait.mean) * all.tasks as f64,
+        (completed_stats.turnaround.mean - completed_stats.wait.mean) * completed_stats.tasks as f64,
         busy.sum(),
     )
 }

@@ -1,12 +1,11 @@
-//! Writes a call of each function and method, with the types and bounds of its signature.
+//! Writes Rust source that calls each public function and method in rustdoc's JSON, with the types and bounds of its signature. The source stops compiling if the API breaks.
 
 use super::ApiUse;
 use super::docs::{Item, json_array};
 use super::generics::Generics;
 use super::types::{TypeWriter, angle_brackets, has_placeholder};
 
-/// Uses the methods and constants of a trait or an `impl` block. `prefix` is their path, and
-/// `owner` replaces `Self`.
+/// Generates code that uses the methods and constants of a trait or an `impl` block. `prefix` is their path, and `owner` replaces `Self`.
 pub fn member_uses(
     types: &TypeWriter,
     block: Item,
@@ -46,6 +45,7 @@ pub fn caller_source(
     for (index, input) in json_array(&signature["inputs"]).iter().enumerate() {
         // An input is a pair of a name and a type.
         let input = types.type_source(function, &input[1]);
+        // A type with a `_` placeholder is allowed only in a function's body.
         if has_placeholder(&input) && !input.contains("(impl ") {
             arguments.push(format!("any::<{input}>()"));
         } else {

@@ -29,6 +29,7 @@ pub fn term_css_class(term: u64) -> String {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct VoteMarker {
     pub voter_index: usize,
+    /// The state of the vote: `granted`, `refused` or `pending`.
     pub kind: &'static str,
 }
 
@@ -46,14 +47,19 @@ pub struct ControlNodeModel {
     pub term_label: String,
     /// The protocol's name for the node's role.
     pub role_label: &'static str,
+    /// Whether the node holds a lease.
     pub leased: bool,
+    /// Whether the node believes that it leads although a later leader has been elected.
     pub stale: bool,
+    /// Whether the node has an election timer or a lease to count down.
     pub has_timer: bool,
     pub health: Health,
-    pub ballots: Vec<VoteMarker>,
+    /// The other nodes' votes, while this node campaigns.
+    /*>>vote_markers*/ pub ballots: Vec<VoteMarker>,
 }
 
 impl ControlNodeModel {
+    /// Builds the model of `node`. `vocabulary` holds the protocol's own words for terms and roles.
     pub fn new(node: &ControlView, nodes: &[ControlView], vocabulary: Vocabulary) -> Self {
         let replica = &node.replica;
         let ring_index = |id: ReplicaId| nodes.iter().position(|other| other.id == id);
@@ -161,6 +167,7 @@ pub fn centre_label(frame: &Frame, lang: Lang) -> Option<[String; 3]> {
     let committed = nodes.iter().map(|node| node.replica.commit_index.0).max().unwrap_or(0);
     let status = match (leader, candidate) {
         (Some(leader), _) => lang.translate_with(Text::RingLeads, &[&leader.name]),
+        // Only a protocol with its own terminology has `details`. Its votes are not counted here.
         (None, Some(candidate)) if candidate.details.is_some() => {
             lang.translate_with(Text::RingTakingOver, &[&candidate.name])
         }
@@ -185,9 +192,10 @@ pub fn centre_label(frame: &Frame, lang: Lang) -> Option<[String; 3]> {
 /// Returns the count shown on the control plane (recorded tasks or ready containers), and its
 /// label.
 pub fn control_plane_counter(view: &View) -> (String, Text) {
-    let tally = &view.container_tally;
-    if view.classes.is_empty() && !view.services.is_empty() {
-        (format!("{}/{}", tally.ready + tally.completed, tally.desired), Text::ContainersReady)
+    let container_counts = &view.container_tally;
+    let task_classes = &view.classes;
+if task_classes.is_empty() && !view.services.is_empty() {
+        (format!("{}/{}", container_counts.ready + container_counts.completed, container_counts.desired), Text::ContainersReady)
     } else {
         ((view.tally.arrived - view.tally.submitting).to_string(), Text::RecordedShort)
     }

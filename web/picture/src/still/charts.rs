@@ -10,7 +10,7 @@ use switchyard_diagram::svg::{Area, SvgBuilder};
 const MARGIN: f64 = 20.0;
 const ROW_HEIGHT: f64 = 182.0;
 
-/// Draws the charts; returns their height.
+/// Draws the charts for `frame`, a snapshot of the run; returns their height.
 pub fn draw(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 {
     let charts = charts_for(frame);
     let columns = if width < 640.0 { 1 } else { 2 };

@@ -8,8 +8,7 @@ use switchyard::trace::{
     DiskEvent, EventKind, JobEvent, ResilienceEvent, RetirementReason, ScalingEvent,
 };
 
-/// Returns the kind and label of an event's mark, or `None` if it gets no mark. `{0}` in the label
-/// is the node's name.
+/// Returns the kind and label of an event's mark, or `None` if it gets no mark. `{0}` in the label is the node's name. The kind `Crash` also covers safety violations, and `Down` stands for any other fault.
 pub fn for_event(kind: &EventKind) -> Option<(MarkKind, Text)> {
     Some(match kind {
         EventKind::NodeCrashed { .. } | EventKind::ReplicaCrashed { .. } => {
@@ -21,6 +20,7 @@ pub fn for_event(kind: &EventKind) -> Option<(MarkKind, Text)> {
             (Down, Text::MarkCorrupted)
         }
         EventKind::Disk(DiskEvent::ChecksumFailed { .. }) => (Down, Text::MarkChecksum),
+        // The disk starts to report writes as durable that are not.
         EventKind::DiskLies { writes: 1.. } => (Down, Text::MarkDiskLies),
         EventKind::TookOffice { .. } => (Elected, Text::MarkLeads),
         EventKind::NodeDown { .. } => (Down, Text::MarkDetected),
@@ -36,12 +36,14 @@ pub fn for_event(kind: &EventKind) -> Option<(MarkKind, Text)> {
         EventKind::ContainerGivenUp { .. } | EventKind::ServiceFailed { .. } => {
             (Down, Text::MarkServiceFails)
         }
+        // All containers of the service are ready at the desired version.
         EventKind::ServiceSettled { .. } => (Recovered, Text::MarkServiceReady),
         EventKind::NodeDrained { .. } => (Recovered, Text::MarkDrained),
         EventKind::NodeAdded { .. } | EventKind::NodeUncordoned { .. } => (Change, Text::MarkJoins),
         EventKind::NodeRemoved { .. } => (Change, Text::MarkLeaves),
         EventKind::NodeDraining { .. } => (Change, Text::MarkDrains),
         EventKind::PolicyChanged { .. } => (Change, Text::MarkSetting),
+        // `ServicesSwitched` stops or restarts all services.
         EventKind::ServiceScaled { .. } | EventKind::ServicesSwitched { .. } => {
             (Change, Text::MarkScaling)
         }
@@ -50,7 +52,7 @@ pub fn for_event(kind: &EventKind) -> Option<(MarkKind, Text)> {
     })
 }
 
-fn for_incident(incident: &ResilienceEvent) -> Option<(MarkKind, Text)> {
+/*>>for_resilience_event*/ fn for_incident(incident: &ResilienceEvent) -> Option<(MarkKind, Text)> {
     Some(match incident {
         ResilienceEvent::CircuitChanged { state: Circuit::Open, .. } => {
             (Down, Text::MarkBreakerOpens)
@@ -63,17 +65,18 @@ fn for_incident(incident: &ResilienceEvent) -> Option<(MarkKind, Text)> {
         }
         ResilienceEvent::AlarmResolved { .. } => (Recovered, Text::MarkAlarmEnds),
         ResilienceEvent::TookOver { .. } => (Recovered, Text::MarkFailover),
+        // The self-healing policy did nothing, because its budget is spent.
         ResilienceEvent::Healed { remedy: Remedy::Withheld { .. }, .. } => return None,
         ResilienceEvent::Healed { .. } => (Change, Text::MarkHealing),
         ResilienceEvent::Reconfigured { .. } => (Change, Text::MarkSetting),
-        ResilienceEvent::Elastic(adjustment) => return for_adjustment(adjustment),
+        ResilienceEvent::Elastic(scaling_event) => return for_adjustment(scaling_event),
         ResilienceEvent::Batch(job_event) => return for_job_event(job_event),
         _ => return None,
     })
 }
 
-fn for_adjustment(adjustment: &ScalingEvent) -> Option<(MarkKind, Text)> {
-    Some(match adjustment {
+/*>>for_scaling_event*/ fn for_adjustment(scaling_event: &ScalingEvent) -> Option<(MarkKind, Text)> {
+    Some(match scaling_event {
         ScalingEvent::ShardsLost { .. } => (Down, Text::MarkShardsLost),
         ScalingEvent::NodeRetiring { reason: RetirementReason::SpotNotice, .. } => {
             (Down, Text::MarkSpotNotice)

@@ -11,7 +11,7 @@ use switchyard::heal::{Heal, Remedy};
 use switchyard::policy::Family;
 use switchyard::trace::{ReconfiguredPart, ResilienceEvent, ResilienceMessage, Site};
 
-/// Describes an `incident` that occurred at `site`.
+/// Describes an `incident` that occurred at `site` (a client, gateway or node). Names come from `frame`, a snapshot of the run.
 pub fn describe_incident(
     frame: &Frame,
     lang: Lang,
@@ -37,6 +37,7 @@ pub fn describe_incident(
         ResilienceEvent::RequestStarted { request, .. } => {
             fill(Text::EventRequest, &[&request, &location])
         }
+        // A guard, which is a client-side policy such as a concurrency limit, holds the request back.
         ResilienceEvent::RequestHeld { request, .. } => fill(Text::EventRequestHeld, &[&request]),
         ResilienceEvent::RequestRetried { request, attempt, hedged } => {
             fill(if hedged { Text::EventHedged } else { Text::EventRetried }, &[&request, &attempt])
@@ -79,6 +80,7 @@ pub fn describe_incident(
         ResilienceEvent::AlarmResolved { alarm } => {
             fill(Text::EventAlarmOver, &[&alarm_name(alarm)])
         }
+        // One common cause takes down several redundant units.
         ResilienceEvent::CommonFailure { units } => fill(Text::EventCommonFailure, &[&units]),
         ResilienceEvent::TookOver { lost, .. } => fill(
             if lost.is_zero() { Text::EventTookOver } else { Text::EventTookOverLost },
@@ -96,12 +98,13 @@ pub fn describe_incident(
         ResilienceEvent::Batch(job_event) => {
             job::describe_job_event(frame, lang, &location, job_event)
         }
-        ResilienceEvent::Elastic(adjustment) => {
-            scaling::sentence(frame, lang, &location, adjustment)
+        ResilienceEvent::Elastic(scaling_event) => {
+            scaling::sentence(frame, lang, &location, scaling_event)
         }
     }
 }
 
+/// Describes the action that a self-healing policy took.
 fn remedy_sentence(frame: &Frame, lang: Lang, remedy: Remedy) -> String {
     let describe = |text, node, detail: &dyn ToString| {
         fill_text(lang, text, &[&frame.node_name(node), detail])
@@ -115,14 +118,17 @@ fn remedy_sentence(frame: &Frame, lang: Lang, remedy: Remedy) -> String {
         Remedy::Eject { node, length: span } => {
             describe(Text::EventHealEject, node, &format_duration(span))
         }
+        // `Return` ends an ejection.
         Remedy::Return { node } | Remedy::Uncordon { node } => {
             describe(Text::EventHealReturn, node, &"")
         }
         Remedy::Drain { node } => describe(Text::EventHealDrain, node, &""),
+        // The policy left the node alone, because its budget is spent.
         Remedy::Withheld { node } => describe(Text::EventHealWithheld, node, &""),
         Remedy::Quarantine { task, times } => {
             fill_text(lang, Text::EventHealQuarantine, &[&frame.task_name(task), &times])
         }
+        // A new balancer places this share of the tasks, as a canary.
         Remedy::Trial { percent } => fill_text(lang, Text::EventHealTrial, &[&percent]),
         Remedy::Promote { canary, baseline } => lang.translate_with(
             Text::EventHealPromote,
@@ -140,6 +146,7 @@ pub fn policy_name_and_source(lang: Lang, incident: ResilienceEvent) -> Option<[
     fn name_and_source<F: Family>(lang: Lang, index: u8) -> Option<[&'static str; 2]> {
         F::entry_at(index.into()).map(|entry| [policy_name::<F>(lang, entry), entry.source])
     }
+    // `guard`, `admit` and `heal` index the tables (families) of guard, admission and healing policies.
     match incident {
         ResilienceEvent::RequestHeld { guard, .. }
         | ResilienceEvent::RequestFailed { guard: Some(guard), .. } => {
@@ -189,6 +196,7 @@ pub(super) fn message_text(message: ResilienceMessage) -> Text {
     }
 }
 
+/// Returns the label of the resilience setting that was changed during the run.
 fn part_text(part: ReconfiguredPart) -> Text {
     match part {
         ReconfiguredPart::Client => Text::OneClient,

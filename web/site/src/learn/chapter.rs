@@ -1,4 +1,4 @@
-//! Expands the figures, questions, exercises and markers in a chapter's Markdown.
+//! Expands the figures, questions, exercises and markers in a lesson chapter's Markdown. A marker, `{{...}}`, inserts a number measured in a simulation run.
 
 use super::element::{Element, replace_blocks, replace_elements};
 use super::exercise::ExerciseSpec;
@@ -17,8 +17,7 @@ pub const FIGURE_TAG: &str = "switchyard-figure";
 /// controls from those of other figures.
 type FigureRenderer = fn(&Element<'_>, &str, &RunCache, Lang) -> Result<String>;
 
-/// The figure tags and their renderers. [`FIGURE_TAG`] comes first, because the others may emit
-/// that tag.
+/// The figure tags and their renderers: an embedded simulation, a chart of results against formulas (`curve`), and a history of operations. [`FIGURE_TAG`] comes first, because the others may emit that tag.
 pub const FIGURE_RENDERERS: &[(&str, FigureRenderer)] = &[
     (FIGURE_TAG, figure::html),
     (curve::TAG_NAME, |element, _, runs, lang| curve::html(element, runs, lang)),
@@ -40,6 +39,7 @@ pub fn expand_chapter(key: &str, markdown: &str, runs: &RunCache, lang: Lang) ->
     let text = replace_blocks(&markdown, "question", |block| {
         Question::parse(&marker::expand_all(block, runs, lang)?)?.html(key, runs, lang)
     })?;
+    // A prediction asks the reader what will happen in a run.
     let text = replace_blocks(&text, prediction::FENCE_LABEL, |block| {
         Prediction::parse(&marker::expand_all(block, runs, lang)?)?.html(key, lang)
     })?;
@@ -50,6 +50,7 @@ pub fn expand_chapter(key: &str, markdown: &str, runs: &RunCache, lang: Lang) ->
     // Exercises come last, because their output contains a figure tag.
     let text = replace_blocks(&text, "exercise", |block| {
         let spec = ExerciseSpec::parse(block)?;
+        // In a puzzle, the student configures an experiment with a few choices.
         if puzzle::is_puzzle(&spec.exercise) {
             puzzle::html(&spec.exercise, lang)
         } else {

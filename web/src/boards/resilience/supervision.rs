@@ -1,4 +1,4 @@
-//! Dashboard sections for failure detection, self-healing, alarms and availability.
+//! Dashboard sections for failure detection, self-healing, alarms and availability. Each renders from a `Scene`, the page's shared render state.
 
 use super::{metric_tiles, table, time_axis_end};
 use crate::state::Scene;
@@ -33,8 +33,7 @@ pub(super) fn detection_section(scene: &Scene, metrics: &DetectorMetrics) -> Htm
     html! { <div class="duo">{ metric_tiles(scene, key_metrics) }{ suspicion_chart(scene, &metrics.trend) }</div> }
 }
 
-/// Renders a strip chart of the failure detector's suspicion level for each worker, highlighted
-/// where the worker was considered failed.
+/// Renders a strip chart of the failure detector's suspicion level for each worker, highlighted where the worker was considered failed. `trend` has one line per worker, in time buckets of length `width`.
 pub(super) fn suspicion_chart(scene: &Scene, trend: &Trend) -> Html {
     let end_time = time_axis_end(scene);
     let scale = Scale::new(Area::new(0.0, 0.0, 1_000.0, 100.0), (Time::ZERO, end_time));
@@ -87,6 +86,7 @@ pub(super) fn healing_counts(scene: &Scene, metrics: &HealingMetrics) -> Html {
 
 pub(super) fn alarms(scene: &Scene, alarms: &[AlarmView]) -> Html {
     let render_alarm = |alarm: &AlarmView| {
+        // An alarm is pending while its condition holds but it does not fire yet.
         let state = [Text::AlarmQuiet, Text::AlarmPending, Text::AlarmFiring]
             [usize::from(alarm.holds) + usize::from(alarm.firing)];
         let value = alarm.value.map_or("–".to_owned(), |value| format_trimmed(value, 2));
@@ -99,6 +99,7 @@ pub(super) fn availability_section(scene: &Scene, metrics: &AvailabilityMetrics)
     let share = |share: f64| {
         format!("{} %", format_trimmed(share * 100.0, if share < 0.9999 { 3 } else { 5 }))
     };
+    // `formula` is the analytically predicted availability.
     let key_metrics = [
         ("measured", Text::AvailabilityMeasured, share(metrics.measured)),
         ("formula", Text::AvailabilityFormula, share(metrics.formula)),
@@ -114,8 +115,8 @@ pub(super) fn availability_section(scene: &Scene, metrics: &AvailabilityMetrics)
     html! { <div class="duo">{ metric_tiles(scene, key_metrics) }{ spare_options_table(scene, metrics) }</div> }
 }
 
-/// Renders a table of the availability (in nines), downtime and price for each number of spares.
-pub(super) fn spare_options_table(scene: &Scene, metrics: &AvailabilityMetrics) -> Html {
+/// Renders a table of the availability (in nines), downtime and price for each number of spares (standby nodes).
+/*>>availability_by_spare_count_table*/ pub(super) fn spare_options_table(scene: &Scene, metrics: &AvailabilityMetrics) -> Html {
     let row = |option: &SpareOption| {
         vec![
             option.spares.to_string(),

@@ -1,5 +1,4 @@
-//! The table that compares a script with built-in policies (its rivals). Their runs are computed in
-//! slices of a few milliseconds, so that the page stays responsive.
+//! The table that compares the user's policy script with built-in policies (its rivals). Their runs are computed in slices of a few milliseconds, so that the page stays responsive.
 
 use crate::browser;
 use crate::state::{Command, Scene};
@@ -20,7 +19,9 @@ const SLICE_MS: f64 = 12.0;
 
 #[derive(PartialEq, Properties)]
 pub struct Props {
+    /// The page's shared render state, whose `frame` is the current snapshot of the run.
     pub scene: Scene,
+    /// The kind of decision that the script makes, such as queueing or balancing.
     pub role: Role,
 }
 
@@ -46,6 +47,7 @@ impl Component for Comparison {
     }
 
     fn changed(&mut self, cx: &Context<Self>, old: &Props) -> bool {
+        // The revision changes whenever the run's history is altered other than by appending.
         let run =
             |props: &Props| (props.role, props.scene.frame.run_id, props.scene.frame.revision);
         let is_new = run(cx.props()) != run(old);
@@ -63,6 +65,7 @@ impl Component for Comparison {
             <section class="desk-result rivals" data-testid="rivals" aria-label={scene.translate(Text::BenchmarkTitle)}>
                 <header>
                     <p role="status" data-testid="rivals-verdict">{ verdict.as_deref().unwrap_or(scene.translate(Text::BenchmarkWorking)) }</p>
+                    // A race plays the policies side by side.
                     <button class="plain boxed" data-testid="rivals-race" onclick={scene.command_callback(Command::Race(true))}>{ icon("race") }{ scene.translate(Text::BenchmarkRace) }</button>
                 </header>
                 { self.rivals.as_ref().map(|rivals| table(scene, rivals)) }
@@ -94,6 +97,7 @@ impl Comparison {
     }
 }
 
+/// Returns the Gantt bars of a policy's run, which are empty until it is done.
 fn bars(row: &Row) -> &[Bar] {
     if let Some(Outcome::Done { bars, .. }) = &row.outcome { bars } else { &[] }
 }
@@ -108,12 +112,12 @@ fn table(scene: &Scene, rivals: &PolicyComparison) -> Html {
             None => (row.policy == ComparedPolicy::Optimum)
                 .then(|| scene.translate(Text::BenchmarkOptimumNote).to_owned()),
         };
-        let cell = |(column, measure): (usize, &ComparisonMetric)| {
+        let cell = |(column, metric): (usize, &ComparisonMetric)| {
             let is_best = rivals.is_best(row, column);
             let placeholder = if row.outcome.is_some() { "–" } else { "…" };
             html! {
                 <td class={classes!("rival-value", is_best.then_some("good"))} data-testid={format!("rival-{index}-{column}")}>
-                    { row.value(column).map_or_else(|| placeholder.to_owned(), |value| format_value(measure, value)) }
+                    { row.value(column).map_or_else(|| placeholder.to_owned(), |value| format_value(metric, value)) }
                     if is_best { <span class="unseen">{ scene.translate(Text::BestOfLanes) }</span> }
                 </td>
             }
@@ -131,7 +135,7 @@ fn table(scene: &Scene, rivals: &PolicyComparison) -> Html {
             <thead><tr>
                 <th scope="col">{ scene.translate(Text::BenchmarkWholeRun) }</th>
                 if end.is_some() { <th scope="col" class="rival-order">{ scene.translate(Text::BenchmarkOrder) }</th> }
-                { for comparison_metrics(rivals.role).iter().map(|measure| html! { <th scope="col" class="rival-value">{ scene.translate(measure.label) }</th> }) }
+                { for comparison_metrics(rivals.role).iter().map(|metric| html! { <th scope="col" class="rival-value">{ scene.translate(metric.label) }</th> }) }
             </tr></thead>
             <tbody>{ for rivals.rows.iter().enumerate().map(line) }</tbody>
         </table>

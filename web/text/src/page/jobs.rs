@@ -1,4 +1,4 @@
-//! Strings for the table of jobs.
+//! Strings for the table of jobs, in which a user enters a textbook CPU scheduling problem. Each row is `Key: "English", "Chinese";`.
 
 texts! {
     // The table of jobs.
@@ -75,7 +75,7 @@ texts! {
     JobsSwitch: "A context switch takes", "切换开销";
     JobsIoRules: "A job whose I/O ends queues after one that arrives at that moment. Time in a device's queue counts as I/O.", "I/O 结束的作业排在同一时刻到达的作业之后。等待设备的时间计入 I/O。";
     JobsWaitingIoFormula: "turnaround − CPU − I/O", "周转 − 运行 − I/O";
-    // Practice.
+    // Practice, in which the student draws the schedule by hand.
     PracticeTitle: "Draw the schedule", "画出调度过程";
     PracticeBegin: "Practise", "练习画图";
     PracticeTable: "Table {0}", "第 {0} 题";

@@ -1,5 +1,4 @@
-//! Per-node arrays of flags and free resources that decisions scan, and accessors for the rest of
-//! the state.
+//! The per-node arrays of flags and free resources that a Kubernetes scheduling decision scans, and accessors for the rest of the cluster's state.
 
 use super::{BoundPod, Cluster, NodeId, PodId, PreparedTemplate, TemplateId};
 use crate::kube::demand::{CPU, MEMORY, ResourceId};
@@ -84,6 +83,7 @@ impl Cluster {
         self.nodes[node.index()].as_deref().expect("only nodes that are there are looked at")
     }
 
+    /// Returns a pod template with the values that are precomputed from it.
     pub(in crate::kube) fn template(&self, template: TemplateId) -> &PreparedTemplate {
         &self.templates[template.0 as usize]
     }
@@ -209,6 +209,7 @@ impl Cluster {
         self.images.get(image).map(Vec::as_slice)
     }
 
+    /// Returns whether any node has a `PreferNoSchedule` taint.
     pub(in crate::kube) fn has_soft_taints(&self) -> bool {
         self.soft_tainted_count > 0
     }

@@ -1,11 +1,11 @@
-//! The `deploy` section: replicas, resources, placement and updates.
+//! Tests of importing the `deploy` section of a Docker Compose file: replicas, resources, placement and updates.
 
 use super::{ImportedProject, import_compose};
 use switchyard_scenario::{Amounts, Portion, ServiceKind};
 
 #[test]
 fn limits_reserve_nothing() {
-    let opened = import_compose(
+    let project = import_compose(
         "services:
   web: {image: nginx, deploy: {replicas: 3, resources: {limits: {cpus: '4', memory: 12G}}}}
   old: {image: nginx, cpus: 3, mem_limit: 2g, mem_reservation: 512m}
@@ -14,12 +14,12 @@ fn limits_reserve_nothing() {
 ",
     );
     let requests =
-        |name: &str| [opened.service(name).requests.cpu, opened.service(name).requests.memory];
+        |name: &str| [project.service(name).requests.cpu, project.service(name).requests.memory];
     assert_eq!(requests("web"), [Some(0.0), Some(0.0)]);
     assert_eq!(requests("old"), [Some(0.0), Some(512.0)]);
     assert_eq!(requests("both"), [Some(0.25), Some(64.0)]);
-    assert_eq!(opened.service("none").limits, Amounts::default());
-    let view = opened.run_to_end(&[("script", "[{at: 30s, crash: w1}]"), ("until", "300s")]);
+    assert_eq!(project.service("none").limits, Amounts::default());
+    let view = project.run_to_end(&[("script", "[{at: 30s, crash: w1}]"), ("until", "300s")]);
     assert_eq!(
         view.services.iter().map(|service| service.ready).collect::<Vec<_>>(),
         [3, 1, 1, 1],
@@ -28,8 +28,8 @@ fn limits_reserve_nothing() {
 }
 
 /// Runs the scenario, and returns the node names of each service's containers, in service order.
-fn container_nodes(opened: &ImportedProject, overrides: &[(&str, &str)]) -> Vec<Vec<String>> {
-    let view = opened.run_to_end(overrides);
+fn container_nodes(project: &ImportedProject, overrides: &[(&str, &str)]) -> Vec<Vec<String>> {
+    let view = project.run_to_end(overrides);
     let nodes_of = |service| {
         let nodes = view
             .containers
@@ -47,7 +47,7 @@ fn container_nodes(opened: &ImportedProject, overrides: &[(&str, &str)]) -> Vec<
 
 #[test]
 fn generated_machines_satisfy_constraints() {
-    let opened = import_compose(
+    let project = import_compose(
         "services:
   a: {image: x, deploy: {placement: {constraints: ['node.role == worker', 'node.labels.zone==a']}}}
   b: {image: x, deploy: {placement: {constraints: [node.role==manager]}}}
@@ -56,39 +56,39 @@ fn generated_machines_satisfy_constraints() {
   e: {image: x, deploy: {placement: {constraints: {disktype: ssd}}}}
 ",
     );
-    opened.expect_note("machines are made up with what the file asks for");
-    opened.expect_final_containers(&[("a", 1), ("b", 1), ("c", 1), ("d", 1), ("e", 1)]);
-    let nodes = container_nodes(&opened, &[]);
+    project.expect_note("machines are made up with what the file asks for");
+    project.expect_final_containers(&[("a", 1), ("b", 1), ("c", 1), ("d", 1), ("e", 1)]);
+    let nodes = container_nodes(&project, &[]);
     assert_eq!(nodes[2], ["storage-1"]);
     assert_ne!(nodes[0], nodes[1], "no machine is a worker and a manager");
 }
 
 #[test]
 fn a_global_service_has_one_container_on_each_machine() {
-    let opened = import_compose(
+    let project = import_compose(
         "services: {agent: {image: agent, deploy: {mode: global}}, web: {image: web}}",
     );
-    assert_eq!(opened.service("agent").kind, ServiceKind::Daemon);
-    assert_eq!(container_nodes(&opened, &[])[0], ["w1", "w2", "w3"]);
-    assert_eq!(container_nodes(&opened, &[("nodes.0.count", "5")])[0].len(), 5);
+    assert_eq!(project.service("agent").kind, ServiceKind::Daemon);
+    assert_eq!(container_nodes(&project, &[])[0], ["w1", "w2", "w3"]);
+    assert_eq!(container_nodes(&project, &[("nodes.0.count", "5")])[0].len(), 5);
 }
 
 #[test]
 fn swarm_jobs_run_to_completion() {
-    let opened = import_compose(
+    let project = import_compose(
         "services:
   once: {image: x, deploy: {mode: replicated-job, replicas: 4, max_concurrent: 2}}
   each: {image: x, deploy: {mode: global-job}}
 ",
     );
-    assert_eq!(opened.service("once").kind, ServiceKind::Job);
-    assert_eq!(opened.service("once").parallelism, Some(2));
-    opened.expect_final_containers(&[("once", 4), ("each", 3)]);
+    assert_eq!(project.service("once").kind, ServiceKind::Job);
+    assert_eq!(project.service("once").parallelism, Some(2));
+    project.expect_final_containers(&[("once", 4), ("each", 3)]);
 }
 
 #[test]
 fn containers_are_replaced_one_by_one_and_stopped_first() {
-    let opened = import_compose(
+    let project = import_compose(
         "services:
   a: {image: x, scale: 8}
   b: {image: x, deploy: {replicas: 8, update_config: {delay: 5s}}}
@@ -97,7 +97,7 @@ fn containers_are_replaced_one_by_one_and_stopped_first() {
 ",
     );
     let update =
-        |name: &str| (opened.service(name).update.surge, opened.service(name).update.unavailable);
+        |name: &str| (project.service(name).update.surge, project.service(name).update.unavailable);
     assert_eq!(update("a"), (Portion::Count(0), Portion::Count(1)));
     assert_eq!(update("b"), (Portion::Count(0), Portion::Count(1)));
     assert_eq!(update("c"), (Portion::Count(2), Portion::Count(0)));
@@ -123,11 +123,11 @@ fn max_replicas_per_node_is_enforced() {
 
 #[test]
 fn containers_spread_over_the_label_that_they_prefer() {
-    let opened = import_compose(
+    let project = import_compose(
         "services:
   web: {image: x, deploy: {replicas: 6, placement: {preferences: [{spread: node.labels.datacenter}]}}}
 ",
     );
-    assert_eq!(opened.service("web").spread[0].topology, "datacenter");
-    opened.expect_final_containers(&[("web", 6)]);
+    assert_eq!(project.service("web").spread[0].topology, "datacenter");
+    project.expect_final_containers(&[("web", 6)]);
 }

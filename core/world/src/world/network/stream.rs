@@ -1,4 +1,4 @@
-//! Reliable streams: the delivery of messages from one site to another.
+//! Reliable streams: the delivery of messages from one site (a client, the gateway, a control node or a worker) to another.
 //!
 //! A lost message is retransmitted after [`RETRANSMIT_DELAY`], and later messages wait for it, as
 //! on a connection. Lost heartbeats are not retransmitted. Without latency and loss, a message is
@@ -27,7 +27,7 @@ pub const RETRANSMIT_DELAY: Duration = Duration::from_millis(200);
 /// Maximum number of consecutive random losses of one message.
 const LOSSES_MAX: u8 = 16;
 
-/// Maximum number of messages in flight on a working link to or from the gateway.
+/// Maximum number of messages in flight on a working link to or from the gateway. The request window is its maximum number of pending commands.
 const GATEWAY_LINK_MESSAGES_MAX: usize = 4 * REQUEST_WINDOW;
 
 /// The delay, losses and duplication drawn for one message.
@@ -92,6 +92,7 @@ impl World {
         // message would overtake a retransmitted one. The extra microsecond prevents that.
         self.network.link(link_index).due = arrives + Duration(u64::from(!retry_delay.is_zero()));
         let due = arrival_of(soonest, arrives, drops_before_delivery);
+        // Housekeeping messages count among the `periodic_timers`, which do not keep a run going. A dead link drops every message.
         let is_housekeeping = body.is_heartbeat() || is_dead;
         let cause = self.timeline.emit_sent(envelope, due, sink);
         let slot = self.network.vacant_slot(link_index).fill(InFlight {
@@ -180,9 +181,7 @@ impl World {
         }
     }
 
-    /// Leaves out retransmissions over links that deliver nothing and that no later step of the
-    /// script changes. The run has fewer steps and events, and the same outcome, as long as no
-    /// alarm and no caller heals the network.
+    /// Leaves out retransmissions over links that deliver nothing and that no later step of the scenario's script changes. The run has fewer steps and events, and the same outcome, as long as no alarm (an alerting rule with actions) and no caller heals the network.
     #[doc(hidden)]
     pub fn skip_futile_retransmissions(&mut self) {
         let link_changes = self
@@ -390,6 +389,7 @@ impl Network {
             return;
         }
         timeline.periodic_timers += usize::from(flight.is_housekeeping);
+        // A lane is a part of the event queue for timers with similar delays.
         timeline.event_queue.push_to_lane(
             Lane::Retransmission,
             timeline.now + RETRANSMIT_DELAY,
@@ -407,6 +407,7 @@ impl Network {
     ) -> bool {
         let Some((slot, flight)) = self.find_in_flight(sent_seq) else { return false };
         if let Input::Drop(_) = input {
+            // `Taken` means removed by the user.
             flight.drop_reason = Some(DropReason::Taken);
             return true;
         }

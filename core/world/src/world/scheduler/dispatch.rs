@@ -1,4 +1,4 @@
-//! Dispatching: the steps from the record of a task to its assignment.
+//! Dispatching: the steps from the record of a task in the ledger (the control plane's replicated state) to its assignment.
 //!
 //! Under early binding, the dispatcher assigns a task to a node as soon as the task is recorded.
 //! Under late binding, it keeps recorded tasks in one central queue and dispatches the next one
@@ -14,7 +14,7 @@ use switchyard_policies::queue::{EnqueueReason, Item};
 use switchyard_trace::trace::{AnySink, EventKind, RejectReason, RequeueReason, Site};
 
 impl World {
-    /// Handles a task whose submission was just recorded.
+    /// Handles a task whose submission was just recorded. `control` is the control node that dispatches, and `cause` the trace event that led here.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn dispatch_submitted(
         &mut self,
@@ -23,6 +23,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
+        // Only runs with extensions (resilience or elasticity features) mark tasks as dropped.
         if self.extensions.is_active() && self.reject_if_dropped(control, task, sink) {
             return;
         }
@@ -45,6 +46,7 @@ impl World {
         if !dispatcher.is_late_binding {
             return self.bind_early(control, task, cause, sink);
         }
+        // Tasks of batch jobs have their own queues.
         if self.batch.contains(task) {
             return self.queue_batch_task(control, task, cause, sink);
         }
@@ -112,9 +114,11 @@ impl World {
         if reason == EnqueueReason::Arrived
             && let Some(task) = self.tasks.get_mut(task)
         {
+            // Reset the state that the queue discipline keeps for the task.
             task.queue_mark = 0;
             task.unspent_slice = Duration::ZERO;
         }
+        // Estimate the task's work, if this is its first dispatch.
         self.control_plane.dispatcher(control).predict(task, &mut self.tasks);
         let Some(mut item) = self.control_plane.nodes[control.index()].queue_item(
             task,
@@ -142,8 +146,7 @@ impl World {
         }
     }
 
-    /// Runs the container orchestrator if it is due. Then dispatches as many tasks as possible
-    /// under late binding, or retries the parked tasks under early binding.
+    /// Runs the container orchestrator if it is due. Then dispatches as many tasks as possible under late binding, or retries the parked tasks (those for which no node was eligible) under early binding.
     pub(in crate::world) fn dispatch(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         if let Some(resilience) = self.extensions.resilience() {
             resilience.exclude_ejected_workers(self.control_plane.dispatcher_mut(control));
@@ -159,6 +162,7 @@ impl World {
         if !self.active_policies.is_late_binding() {
             return;
         }
+        // The placement policy may defer the choice of a node to the load balancer.
         if self.control_plane.dispatcher(control).placer.defers() {
             self.balance_all(control, sink)
         } else {
@@ -202,6 +206,7 @@ impl World {
             if !dispatcher.mark_eligible(&demand) {
                 return self.preempt_for_head(control, sink);
             }
+            // Some disciplines choose the node for their first task themselves.
             dispatcher.restrict_to_queue_choice();
             let Some(item) = dispatcher.central_queue.dequeue(now) else { return };
             self.assign(control, &item, None, None, sink);

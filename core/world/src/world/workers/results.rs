@@ -14,7 +14,7 @@ use switchyard_scenario::ChecksumPolicy;
 use switchyard_text::localise;
 use switchyard_trace::trace::{AnySink, DiskEvent, Site};
 
-/// The result of one attempt.
+/// The result of one attempt to run a task.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::world) struct StoredResult {
     pub task: TaskId,
@@ -39,7 +39,7 @@ impl World {
         }
     }
 
-    /// Reports the results on the disk of a worker that is starting.
+    /// Reports the results on the disk of a worker that is starting. `cause` is the trace event that led here.
     #[inline(never)]
     pub(in crate::world) fn report_stored_results(
         &mut self,
@@ -74,6 +74,7 @@ impl World {
 }
 
 impl ControlPlane {
+    /// Returns the results on the disk of worker `node`. The simulation keeps them in the worker's outbox of unacknowledged reports.
     pub fn stored_results(&self, node: NodeId) -> &[StoredResult] {
         self.replicated.as_ref().map_or(&[], |plane| &plane.outboxes[node.index()].results)
     }

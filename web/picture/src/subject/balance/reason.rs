@@ -25,6 +25,7 @@ pub struct PickExplanation {
 type ComparisonTexts = (Text, Option<Text>, fn(Lang, i64) -> String);
 
 impl PickExplanation {
+    /// Explains `pick`, the assignment of one task to a worker. `frame` is the snapshot of the run.
     pub fn new(frame: &Frame, lang: Lang, pick: &Pick) -> Self {
         let key = pick.balancer.and_then(Balance::entry_at).map_or("", |entry| entry.key);
         let candidates = pick.candidates(frame);
@@ -86,11 +87,11 @@ pub fn balancer_name(lang: Lang, key: &str) -> &'static str {
 /// Returns the names of the balancers among which the multi-armed bandit chooses. Empty for any
 /// other balancer.
 pub fn bandit_arm_names(frame: &Frame, lang: Lang) -> Vec<&'static str> {
-    let view = &frame.view.balance_policy;
+    let active_balancer = &frame.view.balance_policy;
     let params =
-        Balance::TABLE.iter().filter(|entry| entry.key == view.key).flat_map(|entry| entry.params);
+        Balance::TABLE.iter().filter(|entry| entry.key == active_balancer.key).flat_map(|entry| entry.params);
     let chosen =
-        params.zip(&view.params).filter_map(|(param, (_, value))| match (&param.kind, value) {
+        params.zip(&active_balancer.params).filter_map(|(param, (_, value))| match (&param.kind, value) {
             (ParamKind::Choice { options, .. }, Value::Choice(index)) => {
                 BalancePolicy::new(options.get(*index)?)
             }

@@ -18,6 +18,7 @@ use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle, 
 type Point = (f64, f64);
 
 struct Circle<'a> {
+    /// The inputs for drawing, including `frame`, the snapshot of the run. `Canvas::fill` fills in a translated text's placeholders.
     canvas: &'a Canvas<'a>,
     model: &'a DetectorModel<'a>,
     /// The radius of a member's disc.
@@ -40,7 +41,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: 
     // Offset the members so that none starts directly above the central monitor, where the ellipse
     // is flattest.
     let first = if has_hub { 0.5 } else { 1.0 };
-    let seat = |(index, worker): (usize, &&'_ WorkerView)| {
+    let position_of = |(index, worker): (usize, &&'_ WorkerView)| {
         let angle = TAU * (index as f64 + first) / count;
         (worker.id, (x + radius_x * libm::sin(angle), y - radius_y * libm::cos(angle)))
     };
@@ -48,7 +49,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: 
         .drawn_workers
         .iter()
         .enumerate()
-        .map(seat)
+        .map(position_of)
         .map(|(id, at)| (canvas.frame.worker(id), at));
     let members =
         [(None, (x, if has_hub { y } else { y - radius_y }))].into_iter().chain(workers).collect();
@@ -100,13 +101,13 @@ fn draw_cross(svg: &mut SvgBuilder, (x, y): Point) {
 impl Circle<'_> {
     /// Returns the line from the edge of one member's disc to the edge of another's.
     fn segment(&self, ends: [Member; 2]) -> [Point; 2] {
-        let seat = |member| {
+        let position_of = |member| {
             self.members
                 .iter()
                 .find(|(worker, _)| worker.map(|it| it.id) == member)
                 .map_or((0.0, 0.0), |(_, position)| *position)
         };
-        let [from, to] = ends.map(seat);
+        let [from, to] = ends.map(position_of);
         let share =
             ((self.radius + 7.0) / libm::hypot(to.0 - from.0, to.1 - from.1).max(1.0)).min(0.45);
         [lerp(from, to, share), lerp(to, from, share)]
@@ -256,6 +257,7 @@ impl Circle<'_> {
             );
         }
         let id = member.map(|worker| worker.id);
+        // The label shows what this member believes about the worker that the picture focuses on. SWIM's `Confirm` means confirmed dead.
         let opinion = world.membership_opinion(id, focus.id).filter(|_| id != Some(focus.id))?;
         let (short_label, state_style) =
             match (opinion.counter(), StateStyle::from_status(opinion.status(), self.model.method))

@@ -16,10 +16,12 @@ pub fn choose(logs: &Logs, max_columns: usize) -> Vec<Column> {
             .map(|index| (index, index))
             .collect();
     }
+    // Anchors are the indexes that deserve their own column, most important first. The range of a safety violation leads.
     let mut anchors = Vec::new();
     anchors.extend(
         logs.violation_range.into_iter().flat_map(|(first, last)| [first, first - 1, last]),
     );
+    // Each row is one replica's log.
     for row in &logs.rows {
         anchors.extend(
             row.node
@@ -28,6 +30,7 @@ pub fn choose(logs: &Logs, max_columns: usize) -> Vec<Column> {
                 .map(|index| index.0)
                 .or(row.repaired.map(|(index, _)| index)),
         );
+        // The first entry that the disk falsely reports as durable.
         anchors.extend((row.durable < row.reported_durable).then_some(row.durable + 1));
     }
     // Always show the last few indexes. Up-to-date logs end there, so the columns do not change

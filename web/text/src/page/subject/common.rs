@@ -1,11 +1,13 @@
-//! Strings shared by the topic-specific pictures. Each picture also has a file of its own.
+//! Strings shared by the topic-specific pictures, which the stage (the page's main view) can show instead of the whole cluster. Each picture also has a file of its own.
 
+// Each row is `Key: "English", "Chinese";`.
 texts! {
     ShowCluster: "Whole cluster", "整个集群";
     Picture: "Picture", "示意图";
     SwitchStage: "Switch between picture and whole cluster", "在示意图和整个集群之间切换";
     NoPicture: "This scenario is about the whole cluster.", "这个场景讲的就是整个集群。";
     AlwaysCluster: "Begin with the whole cluster", "默认显示整个集群";
+    // A knob is a picture's control that varies one setting and reruns the scenario.
     KnobChanged: "{0}, with this setting changed: {1}, {2}.", "{0}，改动了一项设定：{1}，{2}。";
     KnobDiffers: "{0}: {1} instead of {2}.", "{0}：{1}，原来是 {2}。";
     KnobSame: "{0}: {1}, as before.", "{0}：{1}，和原来一样。";

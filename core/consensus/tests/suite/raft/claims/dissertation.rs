@@ -276,6 +276,7 @@ fn pipelining_survives_reordering() {
 fn batching_commands_that_come_together_travel_together() {
     let mut cluster = Cluster::new(3, Params::without_extensions());
     cluster.elect(id(0));
+    // A stamp is a command's client session and serial number.
     let commands = (1..=9).map(|command| (Cluster::stamp(1, command), command)).collect();
     cluster.request(id(0), Request::ProposeBatch(RequestId(77), commands));
     assert_eq!(cluster.network.len(), 2);

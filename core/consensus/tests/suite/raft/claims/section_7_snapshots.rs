@@ -202,10 +202,10 @@ fn trailing_entries_spare_a_snapshot() {
             cluster_with_commits(25, Params { trailing_entries, ..snapshot_params(10) });
         cluster.restart(id(2));
         cluster.fire_timer(id(0), Timer::Heartbeat);
-        let flows = |cluster: &Cluster| cluster.view(id(0)).peers[1].flow;
+        let replication_mode = |cluster: &Cluster| cluster.view(id(0)).peers[1].flow;
         cluster.deliver_only(|envelope| {
             !matches!(envelope.message, Message::InstallSnapshotReply { .. })
         });
-        assert_eq!(matches!(flows(&cluster), Flow::Snapshot { .. }), sent);
+        assert_eq!(matches!(replication_mode(&cluster), Flow::Snapshot { .. }), sent);
     }
 }
