@@ -19,6 +19,7 @@ async fn acting_in_the_past_leaves_two_futures_that_can_be_compared() -> Result<
         page.open_and_pause().await?;
         // Run past the time of the crash and come back, so that the crash is injected in the past.
         page.click_timeline(0.03).await?;
+        // The page's share link holds the run, the time shown (`at`), and a hash of the events so far (`fingerprint`).
         let start = page.current_link().await?.at;
         page.press_with_shift(Key::Right).await?;
         let later = page
@@ -78,17 +79,17 @@ async fn acting_in_the_past_leaves_two_futures_that_can_be_compared() -> Result<
 
         // Both cluster views are drawn with their connecting lines and show the same time, also
         // after seeking.
-        let stages: [RenderedCluster; 2] = page.evaluate(MEASURE_CLUSTERS, vec![]).await?;
+        let cluster_views: [RenderedCluster; 2] = page.evaluate(MEASURE_CLUSTERS, vec![]).await?;
         let now = link.at.0.to_string();
         ensure!(
-            stages.iter().all(|stage| stage.now == now && stage.nodes == 5 && stage.workers == 8),
-            "{stages:?}"
+            cluster_views.iter().all(|view| view.now == now && view.nodes == 5 && view.workers == 8),
+            "{cluster_views:?}"
         );
         ensure!(
-            stages.iter().all(|stage| stage.rail_path_len > 40 && stage.width > 400.0),
-            "{stages:?}"
+            cluster_views.iter().all(|view| view.rail_path_len > 40 && view.width > 400.0),
+            "{cluster_views:?}"
         );
-        ensure!(stages[0].down == ["w1", "w7"] && stages[1].down == ["w7"], "{stages:?}");
+        ensure!(cluster_views[0].down == ["w1", "w7"] && cluster_views[1].down == ["w7"], "{cluster_views:?}");
         page.press_with_shift(Key::Left).await?;
         page.wait_for("both stages to go back", async || {
             let [left, right]: [RenderedCluster; 2] =
@@ -101,8 +102,8 @@ async fn acting_in_the_past_leaves_two_futures_that_can_be_compared() -> Result<
         .await?;
         page.press_with_shift(Key::Right).await?;
         page.wait_for("both stages to come again", async || {
-            let stages: [RenderedCluster; 2] = page.evaluate(MEASURE_CLUSTERS, vec![]).await?;
-            Ok(stages.iter().all(|stage| stage.now == now).then_some(()))
+            let cluster_views: [RenderedCluster; 2] = page.evaluate(MEASURE_CLUSTERS, vec![]).await?;
+            Ok(cluster_views.iter().all(|view| view.now == now).then_some(()))
         })
         .await?;
 
@@ -272,8 +273,10 @@ async fn attribute<T: serde::de::DeserializeOwned>(page: &Page, id: &str, name: 
 #[derive(Debug, Deserialize)]
 struct RenderedCluster {
     now: String,
+    /// The number of control nodes.
     nodes: usize,
     workers: usize,
+    /// The names of the crashed workers.
     down: Vec<String>,
     /// Length of the SVG path data of the connecting lines.
     #[serde(rename = "rails")]

@@ -1,4 +1,4 @@
-//! Tests of the race view, which runs several settings (lanes) on one clock, and of its background
+//! Tests of the race view, which runs several policy settings side by side, each in a lane, on one clock, and of its background
 //! load sweep.
 
 use anyhow::{Context, Result, ensure};
@@ -153,6 +153,7 @@ async fn a_sweep_in_the_background_gives_the_same_curves_as_natively() -> Result
         let native = sweep.curves();
         let shown: Vec<Vec<String>> = page.evaluate(READ_RESULT_ROWS, Vec::new()).await?;
         ensure!(shown.len() == 4, "{shown:?}");
+        // `rho` is the load level (ρ).
         for (row, point) in shown.iter().zip(&native.points) {
             ensure!(row[0] == point.rho.to_string(), "{row:?} is not at {}", point.rho);
             let columns = [
@@ -161,8 +162,8 @@ async fn a_sweep_in_the_background_gives_the_same_curves_as_natively() -> Result
                 (TurnaroundStatistic::P99, 0),
                 (TurnaroundStatistic::P99, 1),
             ];
-            for (cell, (measure, lane)) in row[1..].iter().zip(columns) {
-                let expected = point.lanes[lane].estimate(measure).context("tasks were done")?.mean;
+            for (cell, (statistic, lane)) in row[1..].iter().zip(columns) {
+                let expected = point.lanes[lane].estimate(statistic).context("tasks were done")?.mean;
                 let seconds = read_seconds(cell).with_context(|| format!("{cell:?} is a time"))?;
                 ensure!(
                     (seconds / expected - 1.0).abs() < 0.006,

@@ -52,6 +52,7 @@ async fn shortest_job_first_is_typed_lowers_the_mean_wait_and_opens_from_its_lin
         page.type_text("}").await?;
         page.expect_text("script-fault", &["Line 2", "wrok"]).await?;
         page.expect_text("rival-0-0", &["10.3 s"]).await?;
+        // axe-core is an accessibility checker that runs in the page.
         if let Some(axe) = axe_source()? {
             check_accessibility(page, &axe, "the script editor").await?;
         }

@@ -1,6 +1,7 @@
-//! Starts the playground.
+//! Starts the playground, the simulator's web page.
 
 fn main() {
-    switchyard_interpreter::install(switchyard_interpreter::source_beside_worker);
+    // The interpreter of policy scripts is a separate file, next to the web worker's.
+switchyard_interpreter::install(switchyard_interpreter::source_beside_worker);
     wasm_bindgen_futures::spawn_local(switchyard_web::start());
 }

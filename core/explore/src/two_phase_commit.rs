@@ -165,7 +165,7 @@ impl Model for TwoPhaseCommit {
     }
 }
 
-/// The coordinator is the paper's transaction manager, `TM`, in lane 0.
+/// Each participant has a lane (a column of the sequence diagram). The coordinator is the paper's transaction manager, `TM`, in lane 0.
 impl Describe for TwoPhaseCommit {
     fn lanes(&self) -> Vec<String> {
         std::iter::once("TM".to_owned())
@@ -173,6 +173,7 @@ impl Describe for TwoPhaseCommit {
             .collect()
     }
 
+    /// Describes `step`: its text, the messages received and sent, and the participant's new state.
     fn tell(&self, _: &State, step: &Step) -> StepDescription {
         let lane = match *step {
             Step::Count(_) | Step::Decide(_) => 0,

@@ -7,7 +7,7 @@
 //! scenario; this module has no scheduler of its own.
 //!
 //! A `SchedulingProblem` cannot hold I/O bursts, context switches or feedback queues; `JobSet` in
-//! `set.rs` adds those. Multiple processors are supported only by full scenarios.
+//! `job_set.rs` adds those. Multiple processors are supported only by full scenarios.
 
 pub mod table;
 mod method;
@@ -24,7 +24,7 @@ pub use {
 use switchyard_base::clock::{Duration, Time};
 use switchyard_scenario::{Problem, Scenario, TaskSpec};
 
-/// The maximum number of jobs in a plan.
+/// The maximum number of jobs in a [`SchedulingProblem`].
 pub const JOBS_MAX: usize = 200;
 
 /// The maximum number of simulation steps for one schedule, which the web page recomputes on every
@@ -137,7 +137,7 @@ pub use self::JobTimes as Times;
 pub struct Schedule {
     /// The bars in time order. Adjacent bars of the same job are merged.
     pub bars: Vec<GanttBar>,
-    /// The results of each job, in the order of the plan.
+    /// The results of each job, in the order of [`SchedulingProblem::jobs`].
     pub times: Vec<JobTimes>,
 }
 
@@ -208,12 +208,12 @@ impl SchedulingProblem {
         JobSet { jobs: self.jobs.clone(), io: Vec::new(), settings: self.rules.into() }
     }
 
-    /// Returns the scenario that runs the plan.
+    /// Returns the scenario that runs the jobs.
     pub fn scenario(&self) -> Scenario {
         self.job_set().config(SchedulingMethod::Basic(self.discipline)).scenario
     }
 
-    /// Recovers the plan from which `scenario` was built, if there is one. A scenario records only
+    /// Recovers the problem from which `scenario` was built, if there is one. A scenario records only
     /// the rules that its discipline uses, so the others come from `rules`.
     pub fn from_scenario(scenario: &Scenario, rules: SchedulingRules) -> Option<Self> {
         let (set, SchedulingMethod::Basic(discipline)) =
@@ -222,7 +222,7 @@ impl SchedulingProblem {
             return None;
         };
         Some(Self { jobs: set.jobs, discipline, rules: set.settings.rules })
-            .filter(|plan| plan.scenario() == *scenario)
+            .filter(|problem| problem.scenario() == *scenario)
     }
 
     /// The older name of [`Self::from_scenario`].

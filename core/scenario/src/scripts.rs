@@ -1,4 +1,4 @@
-//! User-written policy scripts in a scenario: listing them and installing them.
+//! User-written policy scripts in a scenario: listing them and installing them. A script's `Role` is the kind of policy that it implements.
 
 use super::steps::StepPath;
 use super::{Binding, Input, Policies, Scenario};
@@ -51,6 +51,7 @@ impl Policies {
 
 /// The setting without which a script of some role is never called.
 struct Prerequisite {
+    /// The setting's path in a scenario file, and its value.
     as_override: (&'static str, &'static str),
     apply: fn(&mut Policies),
 }
@@ -97,9 +98,8 @@ impl Scenario {
     pub fn with_script(&self, role: Role, script: Script) -> Self {
         let mut scenario = self.clone();
         scenario.policies.set_script(role, script);
-        scenario
-            .script
-            .retain(|step| step.input.replaced_role().is_none_or(|(replaced, _)| replaced != role));
+        // `scenario.script` is the list of timed inputs, not a policy script.
+scenario.script.retain(|step| step.input.replaced_role().is_none_or(|(replaced, _)| replaced != role));
         scenario.expect.clear();
         if role == Role::Retry {
             scenario.workload.iter_mut().for_each(|source| source.retry = None);
@@ -144,7 +144,7 @@ impl Scenario {
         self.scripts_under(&self.policies, self.steps()).map(|(.., script)| script)
     }
 
-    /// Returns the scripts in `policies`, in the sources and in `steps`, each with the path that
+    /// Returns the scripts in `policies`, in the workload's sources and in `steps`, each with the path that
     /// activates it and its role.
     pub(super) fn scripts_under<'a>(
         &'a self,

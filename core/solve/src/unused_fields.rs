@@ -1,7 +1,7 @@
 //! Warnings about input fields that an exercise's solver never reads, or interprets differently
 //! than the author may expect.
 //!
-//! Every lookup is recorded, so no kind needs a list of its fields. An object in which nothing is
+//! Every lookup is recorded, so no kind of exercise needs a list of its fields. An object in which nothing is
 //! looked up, such as an id, is taken as a whole and not examined.
 
 use super::answer::Answer;
@@ -13,7 +13,7 @@ use switchyard_base::hint::truncate_for_message;
 use switchyard_scenario::Note;
 use switchyard_text::{Phrase, message};
 
-/// The maximum number of top-level notes, and of nested notes, for one case.
+/// The maximum number of top-level notes (warnings), and of nested notes, for one case (one problem to solve).
 const NOTES_MAX: usize = 20;
 
 /// Fields that describe a case, or a part of one, to its reader.
@@ -34,7 +34,9 @@ const ANNOTATIONS: [&str; 11] = [
 /// The lookups in one document. Its values do not move, so their addresses identify them.
 #[derive(Debug, Default)]
 pub(super) struct FieldReads {
+    /// The objects in which a key was looked up.
     objects: RefCell<BTreeSet<*const Value>>,
+    /// The values that the lookups found.
     fields: RefCell<BTreeSet<*const Value>>,
     warnings: RefCell<BTreeMap<*const Value, Phrase>>,
 }

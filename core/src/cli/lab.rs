@@ -1,5 +1,5 @@
 //! The commands for experiments on distributed protocols (the "laboratory"): `hunt`, `explore`,
-//! `futures`, `draw`, and `run` when its input is an experiment.
+//! `futures` (searches of the possible runs), `draw`, and `run` when its input is an experiment.
 
 mod draw;
 mod explore;
@@ -37,12 +37,12 @@ struct Source {
 
 impl Source {
     fn open(&self) -> Result<LabInput> {
-        let subject = open_lab_input(&self.subject, &self.overrides.pairs())?;
+        let lab_input = open_lab_input(&self.subject, &self.overrides.pairs())?;
         // A trace can be drawn, but not searched.
-        import::UnsupportedFormat::reject_if_detected(subject.about().text.as_bytes())
+        import::UnsupportedFormat::reject_if_detected(lab_input.about().text.as_bytes())
             .with_context(|| input::display_name(&self.subject))?;
-        subject.notes().iter().for_each(output::print_note);
-        Ok(subject)
+        lab_input.notes().iter().for_each(output::print_note);
+        Ok(lab_input)
     }
 }
 
@@ -170,14 +170,13 @@ fn save_if_requested(file: Option<&Path>, text: &str) -> Result<()> {
     file.map_or(Ok(()), |_| output::write(file, text))
 }
 
-/// Returns the `requested` condition, or by default the first condition of `subject`. The default
-/// varies with the subject, so it is printed in a note.
-fn condition_or_default(requested: Option<&str>, subject: &LabInput) -> String {
+/// Returns the `requested` condition to search for, or by default the first that `lab_input` suggests. The default varies with the input, so it is printed for the user.
+fn condition_or_default(requested: Option<&str>, lab_input: &LabInput) -> String {
     if let Some(requested) = requested {
         return requested.to_owned();
     }
     let conditions: Vec<_> =
-        subject.about().conditions.into_iter().map(|condition| condition.en).collect();
+        lab_input.about().conditions.into_iter().map(|condition| condition.en).collect();
     let Some((first, others)) = conditions.split_first() else { return String::new() };
     let other = others
         .iter()

@@ -7,6 +7,7 @@ use switchyard::rng::Rng;
 use switchyard::scenario::{Input, Scenario};
 use switchyard::swarm;
 
+/// Generates the scenario for `seed`. `trial` selects the consensus protocol under test.
 pub(super) fn scenario(trial: Trial, seed: u64) -> Scenario {
     let mut rng = Rng::stream(seed, "soak");
     let mut one_of = |choices: &[&'static str]| choices[rng.below(choices.len() as u64) as usize];
@@ -75,9 +76,9 @@ fn limit_crashes(mut scenario: Scenario) -> Scenario {
     let Some(abilities) = abilities.filter(|abilities| abilities.volatile_log) else {
         return scenario;
     };
-    let controls = scenario.condition_names().control;
-    let spared = &controls[(controls.len() - 1) / 2..];
-    scenario.script = swarm::random_fault_steps(&scenario, &controls, &scenario.node_names());
+    let control_node_names = scenario.condition_names().control;
+    let spared = &control_node_names[(control_node_names.len() - 1) / 2..];
+    scenario.script = swarm::random_fault_steps(&scenario, &control_node_names, &scenario.node_names());
     scenario.faults = None;
     scenario.script.retain(|step| step.input.check_supported(abilities).is_ok());
     for step in &mut scenario.script {

@@ -22,8 +22,8 @@ pub struct Sheet {
 /// workbook, and fails if it is recognised as another program's format.
 #[wasm_bindgen(js_name = readSheet)]
 pub fn read_sheet(bytes: &[u8], prefers_history: bool) -> Result<Option<Sheet>, JsError> {
-    let map = ColumnMap::default();
-    let content = if prefers_history { TableContent::History } else { TableContent::Tasks(&map) };
+    let column_map = ColumnMap::default();
+    let content = if prefers_history { TableContent::History } else { TableContent::Tasks(&column_map) };
     let table = read_table(bytes, content).map_err(|error| JsError::new(&format!("{error:#}")))?;
     ForeignFile::refuse(table.as_ref().map_or(bytes, |table| table.text.as_bytes()))?;
     Ok(table.map(|table| Sheet {
@@ -33,8 +33,7 @@ pub fn read_sheet(bytes: &[u8], prefers_history: bool) -> Result<Option<Sheet>, 
     }))
 }
 
-/// Returns the notes on how a homework's table of jobs is read. The ES module, which makes the
-/// homework, has them only in English.
+/// Returns the importer's remarks on how it reads a homework's table of jobs. The JavaScript module that generates the homework has them only in English.
 #[wasm_bindgen(js_name = tableNotes)]
 pub fn table_notes(text: &str) -> Vec<String> {
     PastedTable::read(text, TimeUnit::Seconds).notes

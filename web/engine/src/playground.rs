@@ -1,4 +1,4 @@
-//! The playground's background worker.
+//! The background worker of the playground, the simulator's web page.
 
 mod cluster;
 
@@ -70,6 +70,7 @@ fn run_job(job: WorkerJob) -> Result<WorkerMessage, Message> {
             with_bilingual_error(|| sweep(&config, &settings, rhos.clone(), seeds))
                 .map(WorkerMessage::Done)
         }
+        // One run of a search for the smallest count (of nodes, for example) that meets a goal.
         WorkerJob::Trial(scenario, additions, plan, trial, language) => {
             let config = RunConfig::new(*scenario, additions);
             Ok(WorkerMessage::Tried(trial, with_language(language, || plan.run(config, trial))))
@@ -87,7 +88,7 @@ fn run_job(job: WorkerJob) -> Result<WorkerMessage, Message> {
     }
 }
 
-/// Runs a load sweep, and posts its progress periodically.
+/// Runs each of the policy `settings` at each load level (ρ) in `rhos`, and posts the progress periodically.
 fn sweep(
     config: &RunConfig,
     settings: &[Setting],

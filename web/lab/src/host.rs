@@ -45,6 +45,7 @@ pub fn answer_command(event: &MessageEvent, caption: Option<&Caption>) -> Option
     Some(())
 }
 
+/// Returns the figure's state as JSON: whether the checked property holds, and the headline.
 fn state(caption: Option<&Caption>) -> String {
     json!({ "holds": caption.and_then(|caption| caption.holds), "headline": caption.map(|caption| &caption.headline) })
         .to_string()

@@ -1,6 +1,6 @@
-//! The messages between the playground and its background worker.
+//! The messages between the playground (the simulator's web page) and its background worker.
 //!
-//! [`WorkerJob`] and [`WorkerMessage`] are sent as JSON, for which the core already has a parser. A
+//! [`WorkerJob`] and [`WorkerMessage`] are sent as JSON, for which the core library already has a parser. A
 //! [`WorkerRequest`] is sent as the first item of an array, followed by its files. Answers to
 //! requests and exported files also come back in an array, because they may exceed the size limit
 //! of the core's parser.
@@ -29,14 +29,14 @@ pub enum WorkerJob {
         scenario: Box<Scenario>,
         /// The scenario's keys that were added after version 0.1.0.
         additions: Additions,
-        /// The settings to compare, one for each lane of the race.
+        /// The policy settings to compare, one for each curve.
         settings: Vec<Setting>,
         /// The load levels (ρ) to run.
         rhos: Vec<f64>,
         /// The number of seeds to run for each setting and load.
         seeds: u32,
     },
-    /// One trial of a search for the smallest count that meets a goal, with the scenario and its
+    /// One trial of a search for the smallest count (of nodes, for example) that meets a goal, with the scenario and its
     /// `Additions`. An error is in the given language.
     Trial(Box<Scenario>, Additions, MinimumSearchPlan, MinimumSearchTrial, Language),
     /// An export of a figure or of a run's data, returned as a [`WorkerMessage::Written`].

@@ -18,6 +18,7 @@ use yew::Context;
 const JUMP_SEARCH_LIMIT_MS: f64 = 2_500.0;
 
 impl App {
+    /// Switches to `branch`, and restarts the race (the side-by-side comparison of policies) if one is open.
     pub(super) fn switch_branch(&mut self, branch: BranchId) {
         self.player.switch_branch(branch);
         self.restart_race();
@@ -85,7 +86,7 @@ impl App {
         self.seek_to_event(seq);
         self.ui_mut().explained_event = Some(seq);
         // Switch to the inspector, which lists the causes, if it shares a drawer with the panels,
-        // or if the event is the safety violation and the stage pane is selected.
+        // or if the event is the safety violation and the stage (the animated picture of the run) is selected.
         if browser::uses_drawer_layout()
             || self.frame.view.broken_at == Some(seq) && self.ui.pane == Pane::Stage
         {
@@ -93,7 +94,7 @@ impl App {
         }
     }
 
-    /// Undoes or redoes the last action, and names it in a note.
+    /// Undoes or redoes the last action, and names it in a toast.
     pub(super) fn undo_or_redo(&mut self, cx: &Context<Self>, is_redo: bool) {
         let run = self.frame.run_id;
         let Some(action) = self.player.undo_or_redo(is_redo) else { return };
@@ -154,7 +155,8 @@ impl App {
     /// triggered it.
     pub(super) fn show_breakpoint_hit(&mut self, cx: &Context<Self>) {
         let Some((condition, seq)) = self.player.take_stop_hit() else { return };
-        self.player.add_stop_cue(&condition, seq);
+        // A cue is a point at which a presentation pauses.
+self.player.add_stop_cue(&condition, seq);
         self.refresh_frame();
         if self.ui.presentation.is_some() {
             // The presentation's caption already reports the breakpoint.
@@ -162,7 +164,7 @@ impl App {
         }
         let event = self.frame.session().trace().get(seq).cloned();
         let lang = self.ui.lang;
-        let note = match event {
+        let message = match event {
             Some(event) => {
                 let description = wording::sentence(&self.frame, lang, &event);
                 lang.translate_with(
@@ -173,6 +175,6 @@ impl App {
             None => lang.translate_with(Text::BreakpointHit, &[&condition]),
         };
         self.select_event(seq);
-        self.show_toast(cx, note);
+        self.show_toast(cx, message);
     }
 }

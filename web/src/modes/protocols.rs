@@ -1,9 +1,9 @@
 //! Consensus protocols side by side: a ring of replicas for each, above a table that compares their
 //! terminology and costs.
 //!
-//! The view replaces the stage if the scenario has `compare.with`. The `protocols` module of
+//! The view replaces the stage (the animated picture of the run) if the scenario has `compare.with`. The `protocols` module of
 //! `switchyard_picture` computes the content, for both the page and still figures. `chooser`
-//! selects the protocols and deliberate mistakes, and `notice` warns that a protocol rule is
+//! selects the protocols and deliberate bugs, `lane` renders one protocol's column, and `notice` warns that a protocol rule is
 //! deliberately broken.
 
 mod chooser;
@@ -96,6 +96,7 @@ fn primary_action(scene: &Scene) -> (String, Option<Command>) {
         .protocol_frames
         .iter()
         .zip(protocols::lane_names(&frame.protocol_frames, scene.ui.lang));
+    // `view.broken` is the safety violation that the protocol has shown, if any.
     if let Some((lane, name)) =
         lanes.find(|(lane, _)| lane.view.broken.is_some() && scene.ui.embed.is_none())
     {

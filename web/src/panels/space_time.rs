@@ -73,7 +73,9 @@ pub struct SpaceTime {
     available_height: f64,
     colours: Option<(Theme, Lang, Colours)>,
     rows: ParticipantRows,
+    /// The events and messages in the visible time window.
     marks: DiagramContents,
+    /// The intervals in which a participant was in some state, drawn behind the events.
     intervals: Vec<Interval>,
     classes: TaskClasses,
     /// Zoom level, as an index into [`WINDOW_LENGTHS_US`].
@@ -180,7 +182,7 @@ impl Component for SpaceTime {
                 { self.header(cx) }
                 <div class="spacetime-body" id="spacetime" ref={self.body.clone()}>
                     <div class="spacetime-names" aria-hidden="true" ~style={format!("padding-top:{AXIS_HEIGHT}px")}>
-                        { for self.rows.participants.iter().map(|owner| lane_label(scene, *owner, lane_height)) }
+                        { for self.rows.participants.iter().map(|participant| lane_label(scene, *participant, lane_height)) }
                     </div>
                     <div class="spacetime-plot" tabindex="0" role="application" data-testid="spacetime" data-aim={target_seq.map(|seq| seq.0.to_string())}
                         aria-label={scene.fill(Text::SpaceTimeLabel, &[&self.rows.participants.len().to_string()])} aria-describedby="spacetime-said"
@@ -283,7 +285,7 @@ impl SpaceTime {
                 .rows
                 .participants
                 .iter()
-                .position(|owner| subject_of(*owner) == Some(scene.ui.selected)),
+                .position(|participant| subject_of(*participant) == Some(scene.ui.selected)),
             selected_event: scene.ui.selected_event,
             cone: self.target.as_ref().and_then(|target| target.cone.as_ref()),
             chain: &cause_chain,
@@ -373,8 +375,8 @@ impl SpaceTime {
 }
 
 /// Returns the selection that corresponds to a lane, or `None` for the clients' lane.
-fn subject_of(owner: Participant) -> Option<SelectedItem> {
-    Some(match owner {
+fn subject_of(participant: Participant) -> Option<SelectedItem> {
+    Some(match participant {
         Participant::Clients => return None,
         Participant::Gateway => SelectedItem::Gateway,
         Participant::Control(id) => SelectedItem::Replica(id),
@@ -383,11 +385,11 @@ fn subject_of(owner: Participant) -> Option<SelectedItem> {
 }
 
 /// Renders a lane's clickable label. The label is not focusable, since keyboard users can use the
-/// owner's card on the stage.
-fn lane_label(scene: &Scene, owner: Participant, lane_height: f64) -> Html {
+/// participant's card in the picture of the cluster.
+fn lane_label(scene: &Scene, participant: Participant, lane_height: f64) -> Html {
     let frame = &scene.frame;
     let is_unreplicated = frame.view.control.is_empty();
-    let (subject, name) = match owner {
+    let (subject, name) = match participant {
         Participant::Clients => {
             (SelectedItem::System, scene.translate(Text::LaneClients).to_owned())
         }

@@ -16,7 +16,7 @@ const CUSTOM: &str = "own";
 /// Option value in the scenario selector for the editable job table.
 const JOBS: &str = "jobs";
 
-/// Renders the page header.
+/// Renders the page header from `scene`, the page's current state. Its first link skips to the stage (the animated picture of the run).
 pub fn top_bar(scene: &Scene) -> Html {
     let lang = scene.ui.lang;
     html! {
@@ -44,9 +44,9 @@ pub fn top_bar(scene: &Scene) -> Html {
 }
 
 fn scenario_selector(scene: &Scene) -> Html {
-    let shows_cluster = scene.ui.mode.cluster().is_some();
+    let shows_kubernetes_cluster = scene.ui.mode.cluster().is_some();
     let is_editing_jobs = scene.ui.mode.jobs().is_some();
-    let chosen = scene.ui.builtin_index.filter(|_| !shows_cluster);
+    let chosen = scene.ui.builtin_index.filter(|_| !shows_kubernetes_cluster);
     let onchange = filter_callback(&scene.emit, |event: Event| {
         let key = browser::selected_value(&event)?;
         if key == JOBS {

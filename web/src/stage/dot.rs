@@ -14,6 +14,7 @@ pub(super) struct Dot {
     circle: Element,
     /// The plus or minus inside a reply's circle, created on first use.
     sign: Option<Element>,
+    /// Whether the reply grants its request, or `None` if the message has no sign.
     granted: Option<bool>,
     /// The current style, or `None` while the dot is unused.
     style: Option<MessageStyle>,

@@ -1,4 +1,4 @@
-//! Imperative painting of the elements that move on every animation frame.
+//! Imperative painting of the elements of the stage (the picture of the cluster) that move on every animation frame.
 //!
 //! Messages, task progress, the clock and the playheads are written directly to the DOM, and only
 //! when they change. Yew owns all other attributes and never touches these. Over a tile map of many
@@ -71,6 +71,7 @@ fn map_endpoints(
 
 /// The painter of the animated elements of one stage.
 pub struct Painter {
+    /// The side on which this stage is, since two are shown when runs are compared.
     side: StageSide,
     bars: Vec<ProgressBar>,
     dots: Vec<Dot>,
@@ -78,7 +79,8 @@ pub struct Painter {
     layout: StageLayout,
     /// Cached message paths, keyed by sender and receiver.
     tracks: BTreeMap<(Site, Site), Track>,
-    swarm: Option<MessageCanvas>,
+    /// The canvas for messages, if the workers are drawn as a tile map.
+    /*>>message_canvas*/ swarm: Option<MessageCanvas>,
     reduced_motion: bool,
 }
 
@@ -101,9 +103,9 @@ impl Painter {
     pub fn collect_elements(&mut self, document: &Document) {
         let previous_bars = std::mem::take(&mut self.bars);
         self.arcs.clear();
-        let Some(scene_view) = self.element(document, "yard") else { return };
-        self.collect_arcs(&scene_view);
-        let Ok(matches) = scene_view.query_selector_all("[data-run]") else { return };
+        let Some(stage_element) = self.element(document, "yard") else { return };
+        self.collect_arcs(&stage_element);
+        let Ok(matches) = stage_element.query_selector_all("[data-run]") else { return };
         for index in 0..matches.length() {
             let Some(bar) = matches.get(index).and_then(|node| node.dyn_into::<HtmlElement>().ok())
             else {
@@ -133,8 +135,8 @@ impl Painter {
         document.get_element_by_id(&self.side.element_id(name))
     }
 
-    fn collect_arcs(&mut self, scene_view: &Element) {
-        let Ok(matches) = scene_view.query_selector_all("[data-timer]") else { return };
+    fn collect_arcs(&mut self, stage_element: &Element) {
+        let Ok(matches) = stage_element.query_selector_all("[data-timer]") else { return };
         for index in 0..matches.length() {
             let Some(circle) = matches.get(index).and_then(|node| node.dyn_into::<Element>().ok())
             else {
@@ -155,14 +157,14 @@ impl Painter {
         self.tracks.clear();
         self.swarm = None;
         self.layout = StageLayout::default();
-        let Some(scene_view) = self.element(document, "yard") else { return };
-        let Some((gateway, hub)) = rect(&scene_view, "gateway").zip(rect(&scene_view, "hub"))
+        let Some(stage_element) = self.element(document, "yard") else { return };
+        let Some((gateway, control_plane)) = rect(&stage_element, "gateway").zip(rect(&stage_element, "hub"))
         else {
             return;
         };
         let is_gateway_shown = gateway.width > 0.0;
         // `collect` would add a sort and the bulk builder of `BTreeMap` to the wasm binary.
-        let mut rects: BTreeMap<_, _> = sites(&scene_view).into_iter().collect_ordered();
+        let mut rects: BTreeMap<_, _> = sites(&stage_element).into_iter().collect_ordered();
         let mut clients = rects
             .iter()
             .filter(|(site, _)| matches!(site, Site::Client(_)))
@@ -174,8 +176,8 @@ impl Painter {
         }
         self.layout = StageLayout {
             rects,
-            control_plane: hub,
-            worker_grid: rect(&scene_view, "grid").unwrap_or_default(),
+            control_plane,
+            worker_grid: rect(&stage_element, "grid").unwrap_or_default(),
             clients_in_column,
         };
         if let Some(path) = self.element(document, "rails") {
@@ -187,14 +189,14 @@ impl Painter {
             let has_worker_cards =
                 self.layout.rects.keys().any(|site| matches!(site, Site::Worker(_)));
             let edge = (!has_worker_cards && self.layout.worker_grid.width > 0.0)
-                .then(|| geometry::straight_track(hub, self.layout.worker_grid).svg_path());
+                .then(|| geometry::straight_track(control_plane, self.layout.worker_grid).svg_path());
             set_attribute(&path, "d", &edge.unwrap_or_default());
         }
-        self.swarm = scene_view
+        self.swarm = stage_element
             .query_selector(".map-frame")
             .ok()
             .flatten()
-            .and_then(|map| MessageCanvas::new(&scene_view, relative_rect(&scene_view, &map)));
+            .and_then(|map| MessageCanvas::new(&stage_element, relative_rect(&stage_element, &map)));
         self.dots.iter_mut().for_each(Dot::clear_position);
     }
 
@@ -255,14 +257,14 @@ impl Painter {
         }
         let now = world.now();
         let mut used = 0;
-        let mut swarm = self.swarm.take();
+        let mut message_canvas = self.swarm.take();
         for message in world.messages() {
             let fraction = self.progress(&message, now);
-            if let Some(swarm) = &mut swarm {
+            if let Some(message_canvas) = &mut message_canvas {
                 if let Some(ends) =
-                    map_endpoints(&self.layout, self.side, &message, swarm.viewport, tiles)
+                    map_endpoints(&self.layout, self.side, &message, message_canvas.viewport, tiles)
                 {
-                    swarm.add(MessageStyle::from_message(&message, world), ends, fraction);
+                    message_canvas.add(MessageStyle::from_message(&message, world), ends, fraction);
                     continue;
                 }
                 // Messages between control nodes stay SVG dots: they are few, and replies carry a
@@ -272,7 +274,7 @@ impl Painter {
                 if let Some(point) =
                     self.position(&message, fraction).filter(|_| !is_between_replicas)
                 {
-                    swarm.add(MessageStyle::from_message(&message, world), [point; 2], 0.0);
+                    message_canvas.add(MessageStyle::from_message(&message, world), [point; 2], 0.0);
                     continue;
                 }
             }
@@ -289,9 +291,9 @@ impl Painter {
             dot.move_to(point);
             used += 1;
         }
-        self.swarm = swarm;
-        if let Some(swarm) = &mut self.swarm {
-            swarm.draw();
+        self.swarm = message_canvas;
+        if let Some(message_canvas) = &mut self.swarm {
+            message_canvas.draw();
         }
         for dot in &mut self.dots[used..] {
             dot.hide(document, &layer);
@@ -345,8 +347,8 @@ fn move_marker(marker: Option<Element>, fraction: f64) {
 }
 
 /// Returns the bounds of every client, worker and control node on the stage.
-fn sites(scene_view: &Element) -> Vec<(Site, Rect)> {
-    let Ok(matches) = scene_view.query_selector_all("[data-site]") else { return Vec::new() };
+fn sites(stage_element: &Element) -> Vec<(Site, Rect)> {
+    let Ok(matches) = stage_element.query_selector_all("[data-site]") else { return Vec::new() };
     let elements =
         (0..matches.length()).filter_map(|index| matches.get(index)?.dyn_into::<Element>().ok());
     elements
@@ -359,21 +361,21 @@ fn sites(scene_view: &Element) -> Vec<(Site, Rect)> {
                 "control" => Site::Control(ReplicaId(number.parse().ok()?)),
                 _ => return None,
             };
-            Some((site, relative_rect(scene_view, &element)))
+            Some((site, relative_rect(stage_element, &element)))
         })
         .collect()
 }
 
-fn rect(scene_view: &Element, site: &str) -> Option<Rect> {
-    let element = scene_view.query_selector(&format!("[data-site='{site}']")).ok()??;
-    Some(relative_rect(scene_view, &element))
+fn rect(stage_element: &Element, site: &str) -> Option<Rect> {
+    let element = stage_element.query_selector(&format!("[data-site='{site}']")).ok()??;
+    Some(relative_rect(stage_element, &element))
 }
 
-fn relative_rect(scene_view: &Element, element: &Element) -> Rect {
-    let outer = scene_view.get_bounding_client_rect();
+fn relative_rect(stage_element: &Element, element: &Element) -> Rect {
+    let outer = stage_element.get_bounding_client_rect();
     let inner = element.get_bounding_client_rect();
-    let scroll_x = f64::from(scene_view.scroll_left());
-    let scroll_y = f64::from(scene_view.scroll_top());
+    let scroll_x = f64::from(stage_element.scroll_left());
+    let scroll_y = f64::from(stage_element.scroll_top());
     Rect {
         x: inner.x() - outer.x() + scroll_x,
         y: inner.y() - outer.y() + scroll_y,

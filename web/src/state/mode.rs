@@ -13,7 +13,7 @@ use switchyard_picture::frame::ComparedBranch;
 /// The view that fills the page, with its state.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub enum Mode {
-    /// The stage with inspector and panels, or protocols side by side if the run compares them.
+    /// The stage (the animated picture of the run) with inspector and panels, or protocols side by side if the run compares them.
     #[default]
     Run,
     /// The editor of a script beside the stage.
@@ -36,7 +36,7 @@ pub enum Mode {
 pub enum Overlay<'a> {
     /// A race, which runs the same tasks under several policies.
     Race(&'a Race),
-    /// Two branches side by side.
+    /// Two branches (alternative timelines) of the run side by side.
     Compare(&'a ComparedBranch),
 }
 
@@ -74,7 +74,7 @@ impl Mode {
         }
     }
 
-    /// Returns the open builder for modification. A suspended builder's search keeps running.
+    /// Returns the open builder for modification. A suspended builder's search for the smallest sufficient capacity keeps running.
     pub fn builder_mut(&mut self) -> Option<&mut BuilderState> {
         match self {
             Self::Builder(builder) => Some(builder),
@@ -111,6 +111,7 @@ mod tests {
 
     #[test]
     fn the_editor_returns_after_several_clusters() {
+        // An untried script has been typed but not applied.
         let editing = Mode::Script(EditorState::untried(Role::Queue, "fn key("));
         let mut mode = editing.clone();
         mode.open_cluster(example_cluster());

@@ -27,7 +27,7 @@ use switchyard_text::Message;
 /// The part of the page shown on a phone, which fits only one at a time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Pane {
-    /// The stage.
+    /// The stage: the animated picture of the run.
     #[default]
     Stage,
     /// The inspector; a drawer on a tablet.
@@ -87,7 +87,7 @@ pub enum Dialog {
     Help,
     /// The scenario as text.
     Editor,
-    /// The branches.
+    /// The run's branches (alternative timelines).
     Branches,
     /// The breakpoints and jump targets.
     Breakpoints,
@@ -190,7 +190,7 @@ impl Ui {
     }
 
     /// Returns whether the panels and inspector are shown: on request, or when a selected event or
-    /// open panel needs them. The script editor and the builder replace them.
+    /// open panel needs them. The script editor and the scenario builder replace them.
     pub fn shows_details(&self) -> bool {
         let is_requested =
             self.layout.shows_details || self.selected_event.is_some() || self.pane == Pane::Panel;

@@ -11,7 +11,7 @@ use yew::{Callback, Html, html};
 pub fn headline_bar(
     scene: &Scene,
     message: String,
-    offer: Option<(String, Option<Command>)>,
+    suggested_action: Option<(String, Option<Command>)>,
 ) -> Html {
     // The introductory scenario (index 0) is about the page itself and has no lesson.
     let has_links = scene.ui.base_builtin_index().is_some_and(|index| index > 0);
@@ -19,7 +19,7 @@ pub fn headline_bar(
     html! {
         <div class="lead">
             { sentence(scene, message) }
-            if let Some(offer) = offer { { button(scene, offer) } }
+            if let Some(action) = suggested_action { { button(scene, action) } }
             { parameter_knob(scene) }
             if has_links { { related_links(scene) } }
         </div>
@@ -33,6 +33,7 @@ fn sentence(scene: &Scene, message: String) -> Html {
     let frame = &scene.frame;
     let is_known = outcomes.iter().all(Option::is_some)
         || frame.is_looking_ahead && frame.session().inputs().is_empty();
+    // `view.broken` is the run's safety violation, if any.
     let is_compared = is_known && frame.view.broken.is_none();
     let Some((knob, chosen)) = knob.filter(|(knob, chosen)| is_compared && *chosen != knob.chosen)
     else {
@@ -66,7 +67,7 @@ pub fn button(scene: &Scene, (label, command): (String, Option<Command>)) -> Htm
     html! { <button class="lead-do" data-testid="lead-do" data-minor={is_minor} aria-disabled={disabled.to_string()} {onclick}>{ label }</button> }
 }
 
-/// Returns the label and command for starting a policy race, which is offered when there is no node
+/// Returns the label and command for starting a race (a side-by-side comparison of policies), which is offered when there is no node
 /// to crash.
 pub(crate) fn race_suggestion(scene: &Scene) -> Option<(String, Option<Command>)> {
     let command =

@@ -6,7 +6,7 @@
 //! or the maximum of its shares of the capacity: Panigrahy, Talwar, Uyeda and Wieder, *Heuristics
 //! for Vector Bin Packing* (2011). Their dot product rule prefers the bin whose free capacity is
 //! best aligned with the item. For one resource, next fit provably needs at most 2 OPT − 1 bins,
-//! first fit ⌊1.7 OPT⌋, and first fit decreasing 11/9 OPT + 6/9. Only the exact search reconsiders
+//! first fit ⌊1.7 OPT⌋, and first fit decreasing 11/9 OPT + 6/9. None of these heuristics reconsiders
 //! an item once it is placed.
 
 use switchyard_base::order::Sort as _;
@@ -46,6 +46,7 @@ pub enum Order {
 /// more than 64 bits, they are rounded down to multiples of 2⁻⁶⁴.
 #[derive(Clone, Debug)]
 pub struct ShareScale {
+    /// The integer that represents a whole capacity.
     unit: u128,
 }
 

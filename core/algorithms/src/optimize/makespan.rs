@@ -11,7 +11,7 @@ use super::{BestSolution, Budget, SearchResult, StepMeter};
 use switchyard_base::order::Sort as _;
 
 /// Minimises the makespan. The solution lists the machine of each job. There must be at least one
-/// machine, and the sum of `lengths` must fit in 62 bits.
+/// machine, and the sum of `lengths` must fit in 62 bits. `budget` limits the search steps; `Budget::SECONDS` lasts a few seconds.
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_algorithms::optimize; }
@@ -20,7 +20,7 @@ use switchyard_base::order::Sort as _;
 /// assert_eq!(found.optimum().unwrap().value, 9);
 /// ```
 pub fn search(machines: usize, lengths: &[u64], budget: Budget) -> SearchResult<Vec<usize>> {
-    let mut meter = StepMeter::new(budget);
+    let mut step_meter = StepMeter::new(budget);
     let mut longest_first: Vec<usize> = (0..lengths.len()).collect();
     longest_first.order_by_key(|&job| std::cmp::Reverse(lengths[job]));
     let mut best = longest_first_schedule(machines, lengths, &longest_first);
@@ -31,13 +31,13 @@ pub fn search(machines: usize, lengths: &[u64], budget: Budget) -> SearchResult<
     // `bound` is the proven lower bound. `low` also moves past values on which the search gave up.
     let mut bound = mean.max(length(0)).max(pair_bound);
     let mut low = bound;
-    rebalance(machines, lengths, &mut best, bound, &mut meter);
+    rebalance(machines, lengths, &mut best, bound, &mut step_meter);
     while low < makespan(machines, lengths, &best) {
         let high = makespan(machines, lengths, &best);
         let middle = low + (high - low) / 2;
-        let mut sub_meter = StepMeter::new(Budget(meter.budget.saturating_sub(meter.steps) / 2));
+        let mut sub_meter = StepMeter::new(Budget(step_meter.budget.saturating_sub(step_meter.steps) / 2));
         let found = try_pack_into_bins(middle, lengths, machines, &mut sub_meter);
-        meter.spend(sub_meter.steps);
+        step_meter.spend(sub_meter.steps);
         match found {
             Some(Some(machine_of)) => best = machine_of,
             Some(None) => {
@@ -53,7 +53,7 @@ pub fn search(machines: usize, lengths: &[u64], budget: Budget) -> SearchResult<
         best: Some(best),
         bound: bound as i64,
         proved: bound == value,
-        steps: meter.steps,
+        steps: step_meter.steps,
     }
 }
 
@@ -64,11 +64,11 @@ fn rebalance(
     lengths: &[u64],
     machine_of: &mut [usize],
     bound: u64,
-    meter: &mut StepMeter,
+    step_meter: &mut StepMeter,
 ) {
     let mut load = loads(machines, lengths, machine_of);
     // One knapsack per machine takes about a tenth of the budget at most.
-    let knapsack_budget = Budget(meter.budget / (10 * machines as u64));
+    let knapsack_budget = Budget(step_meter.budget / (10 * machines as u64));
     'improve: while let Some((longest, busiest)) =
         load.iter().copied().zip(0..).max().filter(|(longest, _)| *longest > bound)
     {
@@ -82,7 +82,7 @@ fn rebalance(
             let total = load[busiest] + load[other];
             let found = knapsack(total / 2, &pooled_lengths, &pooled_lengths, knapsack_budget);
             // Setting up the knapsack is estimated at 100 steps.
-            if !meter.spend(found.steps + 100) {
+            if !step_meter.spend(found.steps + 100) {
                 return;
             }
             let Some(half) = found.best.filter(|half| total - (half.value as u64) < longest) else {

@@ -14,7 +14,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use switchyard_base::order::Sort as _;
 
-/// Maximum number of items for the exact search. Larger inputs get the best heuristic packing.
+/// Maximum number of items for bin completion. Larger inputs get the best heuristic packing.
 pub const ITEMS_MAX: usize = 128;
 
 /// Maximum number of fillings tried for one bin. If it is exceeded, the search can no longer prove
@@ -55,12 +55,12 @@ pub fn search(
             }
         }
     }
-    let mut meter = StepMeter::new(budget);
+    let mut step_meter = StepMeter::new(budget);
     let mut bound = bin_count_lower_bound(capacity, items);
     if bound < bin_count(&best) && items.len() <= ITEMS_MAX {
         let mut completion = Completion::new(capacity, items);
         while bound < bin_count(&best) {
-            match completion.complete(bound, &mut meter) {
+            match completion.complete(bound, &mut step_meter) {
                 Some(Some(packing)) => best = packing,
                 Some(None) => bound += 1,
                 None => break,
@@ -73,7 +73,7 @@ pub fn search(
         best: Some(BestSolution { value, answer: best }),
         bound,
         proved: value == bound,
-        steps: meter.steps,
+        steps: step_meter.steps,
     })
 }
 
@@ -111,6 +111,7 @@ pub use self::bin_count_lower_bound as bound;
 /// A bit set of indices into `Completion::items`.
 type Set = u128;
 
+/// The state of the bin completion search.
 struct Completion {
     capacity: Vec<u64>,
     /// The demand of each item, largest first.
@@ -122,8 +123,11 @@ struct Completion {
     /// The items that need at least as much of every resource as each item. Among identical items,
     /// the earlier ones dominate the later ones.
     dominators: Vec<Set>,
+    /// The contents of the bins filled so far.
     bins: Vec<Set>,
+    /// The states known to be infeasible, as (bins left, remaining items).
     failures: BTreeSet<(usize, Set)>,
+    /// Whether no part of the search was cut short, so that a failure proves infeasibility.
     is_exhaustive: bool,
 }
 
@@ -158,7 +162,7 @@ impl Completion {
     /// Decides whether the items fit in `bins` bins. Returns `Some(Some(_))` with the bin of each
     /// input item if they do, `Some(None)` if they provably do not, and `None` if the search gave
     /// up.
-    fn complete(&mut self, bins: usize, meter: &mut StepMeter) -> Option<Option<Vec<usize>>> {
+    fn complete(&mut self, bins: usize, step_meter: &mut StepMeter) -> Option<Option<Vec<usize>>> {
         let total = |resource: usize| {
             self.items.iter().map(|item| u128::from(item[resource])).sum::<u128>()
         };
@@ -174,7 +178,7 @@ impl Completion {
         };
         self.bins.clear();
         let all_items = (0..self.items.len()).map(|item| 1 << item).sum();
-        if !self.fill(all_items, bins, &allowed_waste, meter) {
+        if !self.fill(all_items, bins, &allowed_waste, step_meter) {
             return self.is_exhaustive.then_some(None);
         }
         let mut packing = vec![0; self.items.len()];
@@ -191,13 +195,13 @@ impl Completion {
         remaining: Set,
         bins_left: usize,
         allowed_waste: &[u64],
-        meter: &mut StepMeter,
+        step_meter: &mut StepMeter,
     ) -> bool {
         if remaining == 0 {
             return true;
         }
         // Opening a bin is estimated at 20 steps per remaining item.
-        if !meter.spend(20 * u64::from(remaining.count_ones())) {
+        if !step_meter.spend(20 * u64::from(remaining.count_ones())) {
             self.is_exhaustive = false;
             return false;
         }
@@ -212,7 +216,7 @@ impl Completion {
             fillings: Vec::new(),
         };
         let available = bin.subtract_item(&self.capacity, largest);
-        bin.extend(1 << largest, largest + 1, available, meter);
+        bin.extend(1 << largest, largest + 1, available, step_meter);
         let mut fillings = bin.fillings;
         self.is_exhaustive &= fillings.len() <= FILLINGS_MAX;
         fillings.order_by_key(|&(share, set)| (Reverse(share), Reverse(set.reverse_bits())));
@@ -226,11 +230,11 @@ impl Completion {
                 })
                 .collect();
             self.bins.push(set);
-            if self.fill(remaining & !set, bins_left - 1, &allowed_waste, meter) {
+            if self.fill(remaining & !set, bins_left - 1, &allowed_waste, step_meter) {
                 return true;
             }
             self.bins.pop();
-            if !meter.is_within_budget() {
+            if !step_meter.is_within_budget() {
                 self.is_exhaustive = false;
                 return false;
             }
@@ -254,9 +258,9 @@ struct OpenBin<'a> {
 
 impl OpenBin<'_> {
     /// Enumerates the fillings that add items from index `from` on to `contents`.
-    fn extend(&mut self, contents: Set, from: usize, available: Vec<u64>, meter: &mut StepMeter) {
+    fn extend(&mut self, contents: Set, from: usize, available: Vec<u64>, step_meter: &mut StepMeter) {
         // One call is estimated at 20 steps.
-        if self.fillings.len() > FILLINGS_MAX || !meter.spend(20) {
+        if self.fillings.len() > FILLINGS_MAX || !step_meter.spend(20) {
             return;
         }
         let candidates = self.remaining & u128::MAX.checked_shl(from as u32).unwrap_or(0);
@@ -283,13 +287,13 @@ impl OpenBin<'_> {
             return;
         }
         let with_next = self.subtract_item(&available, next);
-        self.extend(contents | 1 << next, next + 1, with_next, meter);
+        self.extend(contents | 1 << next, next + 1, with_next, step_meter);
         // Skip identical items too, since choosing one of them instead would be symmetric.
         let is_identical = |&item: &usize| self.search.items[item] == self.search.items[next];
         let after = (next + 1..self.search.items.len())
             .find(|item| !is_identical(item))
             .unwrap_or(self.search.items.len());
-        self.extend(contents, after, available, meter);
+        self.extend(contents, after, available, step_meter);
     }
 
     fn fits(&self, item: usize, available: &[u64]) -> bool {

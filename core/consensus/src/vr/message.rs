@@ -3,7 +3,7 @@
 use crate::profile::impl_peer_message;
 use crate::{Entries, Index, ProtocolTimer, Suffix, TimerPurpose};
 
-/// A log or a suffix of one, with its commit number.
+/// A log or a suffix of one, with its commit number. `C` is the command type and `S` the snapshot type.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct State<C, S> {
@@ -41,6 +41,7 @@ pub enum Message<C, S> {
 }
 
 impl_peer_message! {
+    // Among the purposes, `Beat` is a heartbeat and `Ask` a request for a new leader or for recovery.
     // pattern => name, purpose, whether a reply grants the request;
     Message::Prepare { .. } => Prepare, Replicate, None;
     Message::PrepareOk { .. } => PrepareOk, Acknowledge, Some(true);
@@ -67,6 +68,7 @@ pub enum Timer {
 }
 
 impl ProtocolTimer for Timer {
+    /// Returns the timer's purpose, in terms that all protocols share.
     fn alarm(&self) -> TimerPurpose {
         match self {
             Self::Start => TimerPurpose::Other,

@@ -9,6 +9,7 @@ use crate::window;
 use std::collections::BTreeSet;
 use switchyard_text::translate;
 
+/// Explains each shape in `scene`, the shown part of a history that was checked for consistency.
 pub(super) fn shapes(judged: &JudgedHistory, scene: &Scene, layout: &RowLayout) -> Vec<String> {
     let language = judged.labels.language;
     let kinds: BTreeSet<_> = scene.bars.iter().map(|bar| bars::kind(judged, scene, bar)).collect();
@@ -28,6 +29,7 @@ pub(super) fn shapes(judged: &JudgedHistory, scene: &Scene, layout: &RowLayout) 
             "红色粗框：违反一致性模型。"
         ),
     };
+    // Points mark the instants at which operations take effect.
     let points = if layout.has_numbers {
         translate!(language, "Number: place in the order.", "数字：在顺序中的位置。")
     } else {

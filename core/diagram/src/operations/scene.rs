@@ -16,7 +16,9 @@ pub(super) const ROW_FONT: Font = Font::bold(13.0);
 pub(super) struct Scene<'h> {
     /// The key that is shown; `None` if all keys are.
     pub key: Option<&'h Value>,
+    /// The time range that is shown.
     pub window: (i64, i64),
+    /// The time range of all operations on the shown keys.
     pub full_range: (i64, i64),
     /// The client index of each row, from top to bottom.
     pub rows: Vec<usize>,
@@ -32,7 +34,7 @@ pub(super) struct Scene<'h> {
 pub(super) struct Bar {
     pub operation: usize,
     pub row: usize,
-    /// The operation's position in the verdict's order, counted from 1, and the time at which it
+    /// The operation's position in the order that the consistency checker found, counted from 1, and the time at which it
     /// takes effect.
     pub order_position: Option<(usize, Option<i64>)>,
     /// The bar's rectangle. Its y coordinate and height are set later, when the rows are laid out.
@@ -56,6 +58,7 @@ impl<'h> Scene<'h> {
             page_size: super::page_size(width),
             requested_max: BARS_MAX,
         };
+        // Culprits are the operations that violate the consistency model.
         let focus =
             if index.culprits.iter().any(is_shown) { judged.focus_times() } else { Vec::new() };
         let window = budget.choose_window(&starts, full_range, &focus, options.window);
@@ -98,6 +101,7 @@ impl<'h> Scene<'h> {
             order_position: order_positions[operation],
             area: Area::default(),
         };
+        // The misfit is the operation that the checker could not add to any valid order.
         let mismatch =
             judged.verdict.misfit.as_ref().map(|mismatch| mismatch.operation).filter(is_shown);
         let violation_time = mismatch

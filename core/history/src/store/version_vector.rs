@@ -34,7 +34,7 @@ impl Clock {
 pub enum SupersedeRule {
     /// A version is superseded if the new write's clock covers its clock.
     Plain,
-    /// A version is superseded if the context that the new writer had read covers its dot.
+    /// A version is superseded if the context (the clock that the new writer had read) covers its dot (its node and write number).
     Dotted,
 }
 
@@ -57,6 +57,7 @@ pub struct Version {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Siblings {
     rule: SupersedeRule,
+    /// The number of writes that each node has coordinated.
     writes: Clock,
     /// The current versions. Invariant: none supersedes another.
     versions: Vec<Version>,

@@ -110,13 +110,13 @@ impl<'c> Run<'c> {
 
     fn judge(&self, options: &Options, result: &mut CheckResult) -> Result<(), Error> {
         let history = &self.history;
-        let work = options.work;
+        let search_budget = options.work;
         let verdict = match self.level {
-            READ_UNCOMMITTED => transactions::read_uncommitted(history, work),
-            READ_COMMITTED => transactions::check(history, None, Isolation::ReadCommitted, work),
-            SNAPSHOT => transactions::check(history, None, Isolation::Snapshot, work),
-            SERIALIZABLE => transactions::check(history, None, Isolation::Serializable, work),
-            _ => transactions::strictly_serializable_by_reads(history, work),
+            READ_UNCOMMITTED => transactions::read_uncommitted(history, search_budget),
+            READ_COMMITTED => transactions::check(history, None, Isolation::ReadCommitted, search_budget),
+            SNAPSHOT => transactions::check(history, None, Isolation::Snapshot, search_budget),
+            SERIALIZABLE => transactions::check(history, None, Isolation::Serializable, search_budget),
+            _ => transactions::strictly_serializable_by_reads(history, search_budget),
         }?;
         let mut anomalies = Vec::new();
         let mut weakest = usize::MAX;
@@ -136,7 +136,7 @@ impl<'c> Run<'c> {
             result.add_finding(&finding.name.clone(), || finding);
         }
         if self.has_registers && self.level == STRICT_SERIALIZABLE && anomalies.is_empty() {
-            let real_time_verdict = transactions::strictly_serializable(history, work)?;
+            let real_time_verdict = transactions::strictly_serializable(history, search_budget)?;
             for (finding, _) in real_time_verdict.findings.iter().map(|found| self.finding(found)) {
                 result.add_finding(&finding.name.clone(), || finding.with_rules(Rules::Strict));
             }
@@ -192,6 +192,7 @@ impl<'c> Run<'c> {
     fn finding(&self, found: &verdict::Finding) -> (Finding, usize) {
         let sentence = self.sentence(found);
         let verdict::Finding::Anomaly { anomaly, edges } = found else {
+            // A read "out of thin air" returns a value that nobody wrote.
             let read = if let verdict::Finding::ThinAir { read } = found {
                 Some(self.calls[*read].end_index)
             } else {

@@ -3,7 +3,7 @@
 //!
 //! `${NAME:-default}`, `${NAME:+other}` and `${NAME:?message}` treat an empty value as unset; the
 //! forms without a colon do not. All may contain nested variables, and `$$` is a literal dollar
-//! sign. An unset variable is empty. An unset required variable is empty too, with a note, because
+//! sign. An unset variable is empty. An unset required variable is empty too, with a note to the user, because
 //! files are often imported without their `.env`.
 
 use super::dotenv;
@@ -45,11 +45,11 @@ impl Variables {
 
     /// Loads the variables of a `.env` file. Variables that were already set keep their values.
     /// Within the file, the last assignment wins.
-    pub fn load_dotenv(&mut self, path: &str, text: &str, ignored: &mut ImportNotes) {
+    pub fn load_dotenv(&mut self, path: &str, text: &str, notes: &mut ImportNotes) {
         let mut updated = self.clone();
         let (lines, invalid_line) = dotenv::parse_env_file(text);
         if let Some(number) = invalid_line {
-            ignored.add(message!(
+            notes.add(message!(
                 "line {number} of {} is not NAME=value",
                 "{} 的第 {number} 行不是 NAME=value",
                 truncate_for_message(path)
@@ -73,14 +73,14 @@ impl Variables {
     }
 
     /// Adds notes about the variables that were referenced but unset.
-    pub fn note_unset(&self, ignored: &mut ImportNotes) {
+    pub fn note_unset(&self, notes: &mut ImportNotes) {
         for (name, message) in self.required.iter().take(NAMES_MAX) {
             let message = if message.is_empty() {
                 String::new()
             } else {
                 format!(" ({:?})", truncate_for_message(message))
             };
-            ignored.add(message!(
+            notes.add(message!(
                 "{} must have a value{message}, and none is known here: it is empty",
                 "{} 必须有值{message}，但这里不知道：设为空",
                 truncate_for_message(name)
@@ -90,7 +90,7 @@ impl Variables {
             self.unset.iter().take(NAMES_MAX).map(|name| truncate_for_message(name)).collect();
         let ellipsis = if self.unset.len() > NAMES_MAX { ", ..." } else { "" };
         if !names.is_empty() {
-            ignored.add(message!(
+            notes.add(message!(
                 "variables that are not set, and so empty: {}{ellipsis}",
                 "未设置、因而为空的变量：{}{ellipsis}",
                 names.join(", ")
@@ -265,10 +265,10 @@ mod tests {
     fn unset_variables_are_reported_by_name() {
         let mut variables = variables();
         variables.expand("$X ${Y} ${Z:-z} ${W:+w} ${V:?say V} ${EMPTY} ${EMPTY:?}", DEPTH_MAX);
-        let mut ignored = ImportNotes::default();
-        variables.note_unset(&mut ignored);
+        let mut notes = ImportNotes::default();
+        variables.note_unset(&mut notes);
         assert_eq!(
-            ignored.into_notes().iter().map(|note| note.english()).collect::<Vec<_>>(),
+            notes.into_notes().iter().map(|note| note.english()).collect::<Vec<_>>(),
             [
                 "EMPTY must have a value, and none is known here: it is empty",
                 "V must have a value (\"say V\"), and none is known here: it is empty",

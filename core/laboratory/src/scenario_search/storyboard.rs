@@ -22,13 +22,13 @@ pub(super) fn add_replica_states(
     let mut world = World::from_config(config).map_err(|problem| problem.to_string())?;
     let mut before = Vec::new();
     let with_states = |(at, line): (Time, Text)| {
-        let Some(control) = scenario.control.as_ref().filter(|_| scenario.is_replicated()) else {
+        let Some(protocol) = scenario.control.as_ref().filter(|_| scenario.is_replicated()) else {
             return line;
         };
         world.run(at, &mut ());
         let state = |node: &ControlView| {
-            let log = format_log(control, &node.replica);
-            describe_replica(control, &node.name, &node.replica, node.details.as_ref(), &log)
+            let log = format_log(protocol, &node.replica);
+            describe_replica(protocol, &node.name, &node.replica, node.details.as_ref(), &log)
         };
         let is_up = |node: &&ControlView| world.node(&node.name, NodeState::Up) == Some(true);
         let states: Vec<_> = world.view().control.iter().filter(is_up).map(state).collect();
@@ -43,11 +43,11 @@ pub(super) fn add_replica_states(
 
 /// Formats the terms of the last entries, preceded by the index of the last omitted entry. `?`
 /// marks a gap in the log.
-fn format_log(control: &ControlPolicy, replica: &ReplicaView) -> String {
+fn format_log(protocol: &ControlPolicy, replica: &ReplicaView) -> String {
     let shown = &replica.log_terms[replica.log_terms.len().saturating_sub(ENTRIES_SHOWN)..];
     let hidden = replica.last_index.0.saturating_sub(shown.len() as u64);
     let label = |term: &Term| {
-        if term.0 == 0 { "?".to_owned() } else { control.term_numbering().label(*term) }
+        if term.0 == 0 { "?".to_owned() } else { protocol.term_numbering().label(*term) }
     };
     (hidden > 0)
         .then(|| format!("≤{hidden}"))

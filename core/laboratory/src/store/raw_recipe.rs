@@ -12,6 +12,7 @@ use serde::{Deserialize, Serialize};
 use switchyard_base::clock::Duration;
 use switchyard_scenario::is_default;
 
+/// The value of `permits` that encodes `mistake: release_any`.
 const RELEASE_ANY: u32 = u32::MAX;
 
 impl Recipe {
@@ -27,7 +28,7 @@ impl Recipe {
     }
 }
 
-/// The serialised form of a [`Recipe`].
+/// The serialised form of a [`Recipe`], which documents the fields that they share.
 #[derive(Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields, rename = "Recipe")]
 pub(super) struct RawRecipe {
@@ -38,12 +39,15 @@ pub(super) struct RawRecipe {
     rounds: u32,
     #[serde(skip_serializing_if = "equals_millis::<600>")]
     ttl: Duration,
-    #[serde(skip_serializing_if = "equals_millis::<100>")]
+    /// The time for which a client holds the lock, the leadership or the permit.
+#[serde(skip_serializing_if = "equals_millis::<100>")]
     hold: Duration,
     #[serde(skip_serializing_if = "equals_number::<2>")]
     permits: u32,
+/// Whether the protected resource refuses stale fencing tokens.
     #[serde(skip_serializing_if = "is_true")]
     fencing: bool,
+/// Whether a leader or permit holder stops once its lease may have expired.
     #[serde(skip_serializing_if = "is_true")]
     step_down: bool,
     #[serde(skip_serializing_if = "is_default")]
@@ -55,6 +59,7 @@ pub(super) struct RawRecipe {
 enum Mistake {
     #[default]
     None,
+    /// A client releases the lock without checking that it is still the holder.
     ReleaseAny,
 }
 

@@ -1,4 +1,4 @@
-//! Tests of the store, and their shared helpers.
+//! Tests of the simulated replicated key-value store, and their shared helpers.
 
 mod builtins;
 mod files;
@@ -35,11 +35,12 @@ fn parse_store(text: &str) -> Store {
     store
 }
 
+/// Searches `seeds` for a run in which `condition` occurs.
 fn hunt(store: &Store, condition: &str, seeds: Range<u64>) -> Option<Counterexample> {
     store.hunt(condition, seeds, &mut |_| true).unwrap()
 }
 
-/// Checks the history against the consistency model that the recording claims.
+/// Checks the history against the consistency model that the recording claims, its `question`.
 fn verdict(recording: &Recording) -> Holds {
     judge(recording.history.as_ref().unwrap(), &recording.question.unwrap()).unwrap().holds
 }
@@ -72,6 +73,7 @@ fn marks_containing(recording: &Recording, part: &str) -> Vec<String> {
     found.map(|mark| format!("{} {}", recording.lanes[mark.lane], mark.text.en)).collect()
 }
 
+/// Returns whether a sentence of the recording's summary (`facts`) contains `part`.
 fn summary_contains(recording: &Recording, part: &str) -> bool {
     recording.facts.iter().any(|fact| fact.en.contains(part))
 }

@@ -6,6 +6,7 @@
 
 use super::term::Term;
 
+/// A log whose entries and hashes are `Term`s: symbolic expressions rather than bytes.
 pub(super) struct AuditLog {
     /// The entries on the node's disk, each with its hash if the log is a hash chain.
     stored: Vec<(Term, Option<Term>)>,

@@ -1,5 +1,4 @@
-//! Hints that accompany a verdict: likely bugs in the node, and caveats about an overloaded
-//! machine.
+//! Hints that accompany the verdict on a test of a user's node program: likely bugs in the program, and caveats about an overloaded machine.
 
 use super::run::Symptom;
 use super::{FailureReason, Run, count_with_noun};
@@ -35,6 +34,7 @@ impl Run {
         let mut hints: Vec<_> = symptoms.map(|(_, sentence)| sentence.clone()).collect();
         if has_failed {
             hints.extend(self.describe_lost_append());
+            // Final operations are those that run after the network has been healed.
             let late = self
                 .history
                 .iter()

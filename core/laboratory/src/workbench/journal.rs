@@ -19,6 +19,7 @@ const BYTES_MAX: usize = 256_000_000;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Address {
     Node(usize),
+    /// A built-in service, such as a key-value store, by its index in `SERVICES`.
     Service(usize),
     Client(usize),
 }
@@ -69,6 +70,7 @@ pub(super) struct SentMessage {
     /// Whether neither `src` nor `dest` is a client.
     pub is_between_servers: bool,
     pub delivery: Delivery,
+    /// The message's JSON text, or `None` if it was not kept.
     pub line: Option<Arc<str>>,
 }
 
@@ -91,6 +93,7 @@ pub(super) struct Journal {
     pub messages: Vec<SentMessage>,
     /// The ID of each message that arrived twice, with the time of its second arrival.
     pub duplicates: Vec<(usize, Time)>,
+    /// The total length of all message texts so far.
     bytes: usize,
 }
 

@@ -1,4 +1,4 @@
-//! Extracts names and completion codes from pasted text: rows without a header, a list, a chat, or
+//! Extracts students' names and completion codes (proofs of a solved exercise) from pasted text: rows without a header, a list, a chat, or
 //! whole emails.
 //!
 //! A code belongs to the student named on the rest of its line, or on the line above if the code is
@@ -43,7 +43,7 @@ pub fn parse_pasted_codes(text: &str) -> Vec<PastedCode> {
     // Stop one past the limit, so that the caller can detect too many entries.
     while let Some(line) = lines.get(next).filter(|_| found.len() <= super::ENTRIES_MAX) {
         next += 1;
-        let number = next;
+        let line_number = next;
         let (mut codes, rest) = split_off_codes(line);
         let sender = sender(line);
         let is_row =
@@ -55,7 +55,7 @@ pub fn parse_pasted_codes(text: &str) -> Vec<PastedCode> {
                 && (sender.is_some() || !(in_mail || found.is_empty() && is_heading(line, &name)))
             {
                 name_above.clone_from(&name);
-                found.push(PastedCode { line: number, name, code: String::new() });
+                found.push(PastedCode { line: line_number, name, code: String::new() });
             }
             continue;
         }
@@ -79,7 +79,7 @@ pub fn parse_pasted_codes(text: &str) -> Vec<PastedCode> {
         }
         found.pop_if(|last| is_named_above && last.code.is_empty() && last.name == name);
         found.extend(codes.into_iter().map(|code| PastedCode {
-            line: number,
+            line: line_number,
             name: name.clone(),
             code,
         }));

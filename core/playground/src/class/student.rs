@@ -42,7 +42,7 @@ pub struct RosterRow {
     pub student: Student,
     /// The source of the row.
     pub origin: IdentitySource,
-    /// The student ids in the codes that were handed in.
+    /// The student ids in the completion codes (proofs of a solved exercise) that were handed in.
     pub code_ids: Vec<String>,
     /// The number of files with an answer, where the origin is a path.
     pub answer_count: usize,
@@ -97,10 +97,9 @@ impl Student {
 }
 
 impl RosterRow {
-    /// Replaces the written id by `id`, and empties the parts that identify nobody. Returns the
-    /// text of the row's [`ParsedId::Rounded`], if it has one.
+    /// Replaces the written id by `id`, and empties the parts that identify nobody, with warnings for the teacher in `notes`. Returns the text of an id that a spreadsheet has rounded ([`ParsedId::Rounded`]), if the row has one.
     pub(super) fn normalise_identity(&mut self, id: ParsedId, notes: &mut Notes) -> Option<String> {
-        let is_typed =
+        let is_from_table_or_list =
             matches!(self.origin, IdentitySource::TableWithIds | IdentitySource::NameList);
         let mut discard = |part: &mut String| {
             if !part.is_empty() {
@@ -110,13 +109,13 @@ impl RosterRow {
         if id::is_placeholder(&self.student.mail) {
             discard(&mut self.student.mail);
         }
-        if is_typed && id::is_placeholder_name(&self.student.name) {
+        if is_from_table_or_list && id::is_placeholder_name(&self.student.name) {
             discard(&mut self.student.name);
         }
         match id {
             ParsedId::Missing => {
                 discard(&mut self.student.id);
-                if is_typed { self.find_rounded_id_in_name(notes) } else { None }
+                if is_from_table_or_list { self.find_rounded_id_in_name(notes) } else { None }
             }
             ParsedId::Rounded(key) => {
                 notes.add(NoteKind::RoundedId, &std::mem::take(&mut self.student.id));

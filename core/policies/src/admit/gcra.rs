@@ -57,6 +57,7 @@ impl Admitter for Gcra {
         reject_if(!self.arrive(arrival.now).is_zero(), Failure::RateLimited)
     }
 
+    /// Returns the tokens left in the equivalent bucket, and its capacity.
     fn gauge_reading(&self, arrival: &Arrival) -> Option<[f64; 2]> {
         let bucket = self.interval + self.tolerance;
         let left = bucket.saturating_sub(self.theoretical_arrival.since(arrival.now));
@@ -71,6 +72,7 @@ mod tests {
     #[test]
     fn gcra_matches_a_token_bucket() {
         let arrivals: Vec<_> = (0..300).map(|step| (step * step / 4, 0, 0)).collect();
+        // The pattern has `+` for each admitted arrival and `-` for each rejected one.
         let decided = admission_pattern("gcra: {interval: 100ms, tolerance: 200ms}", &arrivals);
         assert!(decided.starts_with("+++-"));
         assert_eq!(decided, admission_pattern("token_bucket: {rate: 10, burst: 3}", &arrivals));

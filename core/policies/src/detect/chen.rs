@@ -34,6 +34,7 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
 struct Chen {
     /// The heartbeat period plus the margin, in microseconds.
     timeout: f64,
+    /// The delays of the most recent heartbeats, in microseconds.
     delays: Window,
     last_sent: Option<Time>,
 }

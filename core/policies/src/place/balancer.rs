@@ -1,6 +1,6 @@
 //! The default placement rule, which leaves the choice to the load balancer.
 //!
-//! Late binding works as in a batch system's default: the head of the queue is dispatched as soon
+//! Late binding (keeping tasks in a central queue) works as in a batch system's default: the head of the queue is dispatched as soon
 //! as some node has capacity for it, and the balancer chooses the node. The balancer sees one task
 //! and not the rest of the queue. The simulation calls the balancer directly, so this rule never
 //! places anything itself.
@@ -22,6 +22,7 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
 struct Balancer;
 
 impl Placer for Balancer {
+    /// Returns `true`, which leaves every placement to the load balancer.
     fn defers(&self) -> bool {
         true
     }

@@ -28,6 +28,7 @@ type Solve = fn(&[Request], &[NodeState]) -> Option<Plan>;
 /// A rule that plans for a window of waiting tasks.
 #[derive(Clone, Debug)]
 pub(super) struct BatchPlacer {
+    /// The maximum number of waiting tasks that one plan considers.
     window: usize,
     solve: Solve,
     batch: Batch,
@@ -64,7 +65,9 @@ impl Placer for BatchPlacer {
 struct Batch {
     planned_at: Option<Time>,
     remaining: VecDeque<(TaskId, NodeId)>,
+    /// The plan's objective value.
     value: i64,
+    /// An objective value that no plan can beat.
     bound: i64,
     is_optimal: bool,
 }

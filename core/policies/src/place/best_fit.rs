@@ -25,6 +25,7 @@ struct BestFit {
 }
 
 impl Placer for BestFit {
+    /// Returns the number of waiting tasks that are considered.
     fn window(&self) -> usize {
         self.order.window()
     }

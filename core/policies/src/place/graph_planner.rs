@@ -61,6 +61,7 @@ impl Placer for GraphPlanner {
 #[derive(Clone, Debug, Default)]
 struct Plan {
     tasks: Option<Arc<Tasks>>,
+    /// The nodes that were up at planning time.
     nodes: Vec<NodeId>,
     schedule: Option<Arc<Order>>,
     /// Whether each vertex has been dispatched.
@@ -97,6 +98,7 @@ impl Plan {
         };
         let edge = |from: usize| {
             let after = graph_info.graph.successors(from).iter();
+            // `fetch` is the time to transfer a task's output.
             after.map(move |to| (from, *to as usize, graph_info.fetch[from].0))
         };
         let count = graph_info.graph.len();
@@ -237,7 +239,8 @@ pub(super) fn placed_nodes(policy: &str) -> Vec<NodeId> {
                 rng: &mut rng,
                 distance: &|_, _| Duration::ZERO,
                 kilometres: &|_, _| None,
-                why: None,
+                // The reasons for decisions are not recorded.
+why: None,
             };
             let Some(placement) = placer.place(&mut cx, &ready, &nodes) else { break };
             assigned[ready.remove(placement.task).task.index()] = placement.node;

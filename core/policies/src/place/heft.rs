@@ -26,7 +26,7 @@ mod tests {
     use crate::place::graph_planner::placed_nodes;
     use switchyard_base::ids::NodeId;
 
-    /// The ranks are 4.8, 6.25 and 0.75. The fast node runs task 1 until 3 s and then task 0 until
+    /// In the three-task graph of `placed_nodes`, the ranks are 4.8, 6.25 and 0.75. The fast node runs task 1 until 3 s and then task 0 until
     /// 6.2 s, which is sooner than the slow node would finish it. Task 2 therefore ends sooner on
     /// the slow node, at 5 s.
     #[test]

@@ -72,6 +72,7 @@ impl QueueDiscipline for Lifo {
         }
     }
 
+    /// Returns the task's sort key; the smallest runs first.
     fn key(&self, now: Time, item: &Item) -> i64 {
         let waited = now.since(item.queued).0 as i64;
         if self.is_reversed() { waited } else { -waited }
@@ -88,7 +89,8 @@ mod tests {
 
     #[test]
     fn the_newest_runs_first_while_the_queue_is_long() {
-        assert_eq!(gantt("lifo", "0,4 1,1 2,1 3,1"), "P1 0-4 P4 4-5 P3 5-6 P2 6-7");
+        // `gantt` takes each job as `arrival,work`.
+assert_eq!(gantt("lifo", "0,4 1,1 2,1 3,1"), "P1 0-4 P4 4-5 P3 5-6 P2 6-7");
         assert_eq!(
             gantt(r#"{"lifo": {"above": 2}}"#, "0,4 1,1 2,1 3,1"),
             "P1 0-4 P4 4-5 P2 5-6 P3 6-7"

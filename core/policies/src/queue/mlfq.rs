@@ -17,7 +17,7 @@
 //!   of the highest level, the lowest level first, with a fresh slice and allotment; running tasks
 //!   and those in I/O get both too.
 //!
-//! Exams have two variants. With `preempted_to_back`, the rule of the Chinese 408 exam, a preempted
+//! Exams have two variants. With `preempted_to_back`, the rule of China's graduate entrance exam in computer science ("408"), a preempted
 //! task goes to the end of its level and later gets a fresh slice. A level in `fcfs_levels` or
 //! `sjf_levels` has no quantum: a task leaves it only when it is done or boosted, and is
 //! interrupted only by higher levels. An SJF level runs the least remaining work first.
@@ -188,6 +188,7 @@ impl Mlfq {
         else {
             return Some(item);
         };
+        // A task's `mark` stores its encoded position, and `unspent` is the rest of its slice.
         let mark = LevelPosition { level, slices_spent: 0, turn: 0 }.to_mark();
         tasks.push_by_arrival(
             item.remaining.0 as i64,
@@ -295,10 +296,12 @@ impl QueueDiscipline for Mlfq {
         (self.disciplines[level] == LevelDiscipline::RoundRobin).then_some(slice)
     }
 
+    /// Returns `true`: a task is requeued at the end of its slice even if no other task waits.
     fn requeues_alone(&self) -> bool {
         true
     }
 
+    /// Returns `false`: a task whose slice ends queues ahead of one that arrives at the same time.
     fn arrival_first(&self) -> bool {
         false
     }
@@ -351,6 +354,7 @@ mod tests {
 
     #[test]
     fn long_task_is_demoted_and_a_short_arrival_runs_at_once() {
+        // `gantt` takes each job as `arrival,work`.
         let policy = r#"{"mlfq": {"quantum": "10us"}}"#;
         assert_eq!(gantt(policy, "0,180 100,20"), "P1 0-100 P2 100-120 P1 120-200");
     }

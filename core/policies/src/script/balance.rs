@@ -14,6 +14,7 @@ pub(crate) const SCRIPTED: ScriptSupport<dyn Balancer> = ScriptSupport {
     entry: scripted_entry(
         "Gives each task to the node that `pick(task, nodes)` of a script returns.",
     ),
+    // Only compile errors matter here, not the script's sliders (adjustable parameters).
     check: |script| super::compile_sliders(Role::Balance, script).map(drop),
     build: |script| {
         Box::new(ScriptedBalancer { runner: Runner::new(Role::Balance, script), next_item: None })
@@ -23,6 +24,7 @@ pub(crate) const SCRIPTED: ScriptSupport<dyn Balancer> = ScriptSupport {
 #[derive(Clone)]
 struct ScriptedBalancer {
     runner: Runner,
+    /// The queue's record of the task that the next `pick` places.
     next_item: Option<Item>,
 }
 

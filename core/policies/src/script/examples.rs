@@ -7,7 +7,7 @@ use super::Role::{self, Autoscaler, Balance, Place, Queue, Retry};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Example {
-    /// The example's key, which is unique within its role.
+    /// The example's key, which is unique within its role (the kind of policy that it implements).
     pub key: &'static str,
     /// The name of the policy.
     pub title: &'static str,

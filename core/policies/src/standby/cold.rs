@@ -23,6 +23,7 @@ pub(super) const ENTRY: Entry<Spare> = Entry {
             takeover: values.duration("takeover"),
             backup: values.duration("backup"),
             cost: values.real("cost"),
+            // The failure rate while idle, relative to a working node.
             wear: 0.0,
             ..Spare::default()
         })

@@ -18,7 +18,7 @@ const TASKS_MAX: f64 = 1_000_000.0;
 pub(super) fn check(
     scenario: &Scenario,
     batch: &Batch,
-    largest: &LargestNodes,
+    largest_nodes: &LargestNodes,
     regions: &Regions,
 ) -> CheckResult {
     if scenario.policies.binding != Binding::Late {
@@ -40,7 +40,7 @@ pub(super) fn check(
         ));
     }
     check_rules(batch)
-        .and_then(|()| check_jobs(scenario, batch, largest, regions))
+        .and_then(|()| check_jobs(scenario, batch, largest_nodes, regions))
         .map_err(|problem| problem.within("batch"))
 }
 
@@ -68,7 +68,8 @@ fn check_rules(batch: &Batch) -> CheckResult {
         };
         check().map_err(|problem| problem.within(index).within("queues"))?;
     }
-    check_range("late.every", batch.late.every.as_secs_f64(), 0.1, 1e6)?;
+    // `late` configures LATE (Longest Approximate Time to End) speculative execution.
+check_range("late.every", batch.late.every.as_secs_f64(), 0.1, 1e6)?;
     check_range("late.slow", batch.late.slow, 0.0, 1.0)?;
     check_range("late.copies", batch.late.copies, 0.0, 1.0)?;
     check_range("locality_wait", batch.locality_wait.as_secs_f64(), 0.0, 1e6)?;
@@ -80,7 +81,7 @@ fn check_rules(batch: &Batch) -> CheckResult {
 fn check_jobs(
     scenario: &Scenario,
     batch: &Batch,
-    largest: &LargestNodes,
+    largest_nodes: &LargestNodes,
     regions: &Regions,
 ) -> CheckResult {
     check_range("jobs", batch.jobs.len() as f64, 1.0, JOBS_MAX)?;
@@ -92,7 +93,7 @@ fn check_jobs(
             let attributes = job.attributes_of(stage);
             check_range("tasks", stage.tasks.into(), 1.0, TASKS_MAX - tasks)
                 .and_then(|()| check_attributes(&attributes, regions))
-                .and_then(|()| largest.check(&attributes))
+                .and_then(|()| largest_nodes.check(&attributes))
                 .and_then(|()| check_stage(scenario, stage))
                 .map_err(|problem| add_path(problem.within(stage_index).within("stages")))?;
             tasks += f64::from(stage.tasks);

@@ -1,5 +1,4 @@
-//! Tests that built-in scenarios and exercises keep the keys added after 0.1.0. In unit tests,
-//! each table has one more entry, which uses those keys.
+//! Tests that built-in scenarios and exercises keep the YAML keys added after version 0.1.0, which a `RunConfig` holds but a `Scenario` cannot. In unit tests, each table of built-ins has one more entry, which uses those keys.
 
 use super::{config, key_of, key_of_config, scenario};
 use crate::exercise::{self, Assignment, ReplayMatch};
@@ -8,7 +7,7 @@ use switchyard_scenario::{RunConfig, Step, from_text};
 
 const KEY: &str = "added-keys";
 pub(super) const SCENARIO: (&str, &str) = (KEY, include_str!("../../tests/added-keys.yaml"));
-/// An exercise about the database, which only the second call reaches.
+/// An exercise about the scenario's database, which the web tier reaches only with its second call.
 pub(crate) const EXERCISE: (&str, &str) =
     (KEY, "{scenario: added-keys, may: [slow], inputs_max: 1, reach: [queue of database >= 3]}");
 
@@ -56,6 +55,7 @@ fn a_builtin_exercise_keeps_added_keys() {
 #[test]
 fn a_completion_code_is_replayed_with_added_keys() {
     let inputs: Vec<Step> = from_text("[{at: 2s, slow: {node: database, factor: 0.01}}]").unwrap();
+    // A completion code encodes a student's solution, so that it can be verified.
     let code = Assignment::builtin(KEY).unwrap().completion_code(&inputs).unwrap();
     assert_eq!(exercise::verify(&code).unwrap().replayed, ReplayMatch::Same);
 }

@@ -6,6 +6,7 @@ use switchyard_world::view::{
     AutoscalerView, BillLine, CpuRecommendation, PoolMetrics, ShardMetrics, View,
 };
 
+/// Writes the section if the run has metrics on elasticity (scaling and shard movement).
 pub(super) fn write_elastic(out: &mut String, view: &View) -> Result {
     let Some(elastic) = &view.metrics.elastic else { return Ok(()) };
     for AutoscalerView { name, replicas, peak, changes, reversals, cpu } in &elastic.autoscalers {
@@ -26,15 +27,15 @@ pub(super) fn write_elastic(out: &mut String, view: &View) -> Result {
             "pools: nodes {nodes}, peak {peak}; added {added}, removed {removed}, replaced {replaced}, reclaimed {reclaimed}"
         )?;
     }
-    if let Some(data @ ShardMetrics { moved, pending, aborted, under_replicated, lost, .. }) =
+    if let Some(shards @ ShardMetrics { moved, pending, aborted, under_replicated, lost, .. }) =
         elastic.data
     {
-        let percent = data.moved_share * 100.0;
+        let percent = shards.moved_share * 100.0;
         writeln!(
             out,
             "data moved: {moved:.1} ({percent:.2} % of all); shard replicas to move {pending}, aborted {aborted}"
         )?;
-        let ShardMetrics { failed_reads, misdirected, .. } = data;
+        let ShardMetrics { failed_reads, misdirected, .. } = shards;
         writeln!(
             out,
             "  shards under-replicated {under_replicated}, lost {lost}; reads failed {failed_reads}, misdirected {misdirected}"

@@ -19,7 +19,7 @@ pub struct Bars {
     open: BTreeMap<(NodeId, TaskId), usize>,
     /// The class of each task, indexed by task ID.
     classes: Vec<ClassId>,
-    names: Vec<String>,
+    /*>>task_names*/ names: Vec<String>,
 }
 
 struct Bar {

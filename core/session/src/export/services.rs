@@ -24,16 +24,16 @@ pub(super) fn write_services(out: &mut String, view: &View) -> std::fmt::Result 
     if view.services.len() > LINES_MAX {
         writeln!(out, "and {} more", view.services.len() - LINES_MAX)?;
     }
-    let tally = &view.container_tally;
-    write!(out, "\n{} of {} containers ready", tally.ready, tally.desired)?;
+    let container_counts = &view.container_tally;
+    write!(out, "\n{} of {} containers ready", container_counts.ready, container_counts.desired)?;
     for (count, label) in [
-        (tally.completed, "completed"),
-        (tally.failed, "failed"),
-        (tally.pending, "pending"),
-        (tally.restarts, if tally.restarts == 1 { "restart" } else { "restarts" }),
-        (tally.displaced, "moved off lost nodes"),
-        (tally.evicted, "evicted"),
-        (tally.blocked, "blocking a drain"),
+        (container_counts.completed, "completed"),
+        (container_counts.failed, "failed"),
+        (container_counts.pending, "pending"),
+        (container_counts.restarts, if container_counts.restarts == 1 { "restart" } else { "restarts" }),
+        (container_counts.displaced, "moved off lost nodes"),
+        (container_counts.evicted, "evicted"),
+        (container_counts.blocked, "blocking a drain"),
     ] {
         if count > 0 {
             write!(out, ", {count} {label}")?;
@@ -45,6 +45,7 @@ pub(super) fn write_services(out: &mut String, view: &View) -> std::fmt::Result 
     {
         writeln!(out, "{} is pending; nodes ruled out: {}", container.name, reasons(container))?;
     }
+    // These containers block a drain, because a disruption budget protects them from eviction.
     for blocked in view.protected.iter().take(LINES_MAX) {
         let container = view
             .containers
@@ -61,6 +62,7 @@ pub(super) fn write_services(out: &mut String, view: &View) -> std::fmt::Result 
     Ok(())
 }
 
+/// Writes the row of `service`. Its wave is its startup rank in dependency order.
 fn write_service(out: &mut String, service: &ServiceView) -> std::fmt::Result {
     let done = match service.kind {
         ServiceKind::Service | ServiceKind::Daemon => service.ready,
@@ -79,6 +81,7 @@ fn write_service(out: &mut String, service: &ServiceView) -> std::fmt::Result {
 
 /// Describes how many nodes were ruled out for `container`, by reason.
 fn reasons(container: &ContainerView) -> String {
+    // `Proved` and `Unproved` tell whether a search showed its placement to be optimal.
     let describe = |verdict: CandidateVerdict| match verdict {
         CandidateVerdict::Chosen
         | CandidateVerdict::Passed

@@ -104,14 +104,14 @@ impl Table {
             let estimates: Vec<_> = table.lanes.iter().map(|row| row.figures[index]).collect();
             let by_seed =
                 |lane: usize| outcomes.iter().map(|outcome| outcome.metrics[lane][index]).collect();
-            let gaps = UnusableSeeds::by_setting(
+            let unusable_seeds = UnusableSeeds::by_setting(
                 metric.key,
                 &(0..lanes.len()).map(by_seed).collect::<Vec<_>>(),
             );
-            let may_win = gaps
+            let may_win = unusable_seeds
                 .iter()
                 .zip(&shortfalls)
-                .map(|(gaps, shortfall)| gaps.is_empty() && !metric.disqualifies(*shortfall));
+                .map(|(unusable, shortfall)| unusable.is_empty() && !metric.disqualifies(*shortfall));
             for (row, is_best) in table.lanes.iter_mut().zip(metric.best_among(&estimates, may_win))
             {
                 row.best.push(is_best);
@@ -161,7 +161,8 @@ fn describe(named: &NamedDifference) -> FirstDifference {
     };
     FirstDifference {
         difference: *difference,
-        here: describe_action(difference.there, lane_names),
+        // In a `Difference`, `here` is the first lane and `there` the lane compared with it.
+here: describe_action(difference.there, lane_names),
         first: describe_action(difference.here, first_lane_names),
     }
 }

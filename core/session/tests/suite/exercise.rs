@@ -1,5 +1,5 @@
 //! Tests that every exercise is solvable but not by doing nothing, and that only solutions have
-//! valid completion codes.
+//! valid completion codes (the proofs that students hand in).
 
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -50,6 +50,7 @@ fn nothing_but_a_solution_has_a_code() {
     let (exercise, inputs) = exercise_and_solution("partition");
     assert!(matches!(code(&exercise, &inputs[..1]), Err(CodeError::Unsolved(_))), "never mended");
     let submit = r#"[{"at": "1s", "submit": {"class": "tasks", "work": "1s"}}]"#;
+    // A foul breaks the exercise's rules: a forbidden kind of input, too many, or an invalid one.
     let refusal = |text: &str| code(&exercise, &from_text::<Vec<Step>>(text).unwrap()).unwrap_err();
     assert_eq!(refusal(submit), CodeError::Foul(RuleViolation::MayNot("submit".to_owned())));
     let many = format!("[{}]", [r#"{"at": "1s", "pause": "n1"}"#; 3].join(","));
@@ -89,6 +90,7 @@ fn exercise_is_found_from_its_scenario() {
     );
 }
 
+/// An exercise whose goal is a second leader: `control.offices` counts the leaders elected.
 const CUSTOM_EXERCISE: &str = "task: Crash the leader.\nscenario: first-election\nset: [until=5s]\nmay: [crash]\ninputs_max: 1\nend: [{when: control.offices = 2, say: Two leaders}]\n";
 
 #[test]

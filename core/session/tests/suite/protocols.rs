@@ -1,5 +1,5 @@
 //! Tests of every consensus protocol in the simulator: their common guarantees, the invariants that
-//! injected mistakes violate, and their differences.
+//! injected mistakes (deliberate protocol bugs) violate, and their differences.
 
 use switchyard_base::clock::Time;
 use switchyard_base::policy::Family as _;
@@ -38,6 +38,7 @@ fn run(scenario: &Scenario) -> (View, Vec<EventKind>) {
     (world.view(), events.0)
 }
 
+/// Runs `script` with a probe: a client that writes periodically to measure the protocol.
 fn run_with_probe(control: &str, script: &str) -> (View, Vec<EventKind>) {
     run(&Scenario::parse(&scenario_yaml(control, "compare: {}", script)).unwrap())
 }
@@ -47,6 +48,7 @@ fn probe_metrics(control: &str, script: &str) -> ProbeMetrics {
 }
 
 fn final_view_per_protocol(key: &str) -> Vec<View> {
+    // A lane is the scenario under one of the protocols that it compares.
     let scenario = builtin::scenario(key).unwrap();
     lanes(&scenario, &settings_from_protocols(&scenario))
         .unwrap()
@@ -66,27 +68,27 @@ fn meets_expectations(scenario: &Scenario) -> bool {
 #[test]
 fn each_mistake_example_fails_only_with_its_mistake() {
     for key in protocol_keys() {
-        for rule in profile(key).unwrap().mistakes {
-            let scenario = Scenario::parse(rule.example).unwrap();
+        for mistake in profile(key).unwrap().mistakes {
+            let scenario = Scenario::parse(mistake.example).unwrap();
             let view = run(&scenario).0;
             assert_eq!(
                 view.protocol.map(|protocol| (protocol.key, protocol.mistake)),
-                Some((key, Some(rule.key)))
+                Some((key, Some(mistake.key)))
             );
             let corrected = scenario.with(&[(&format!("control.{key}.mistake"), "none")]).unwrap();
             match view.broken {
                 Some(violation) => assert!(
-                    rule.breaks.contains(&violation.invariant),
+                    mistake.breaks.contains(&violation.invariant),
                     "{}: {violation:?}",
-                    rule.key
+                    mistake.key
                 ),
                 None => assert!(
                     meets_expectations(&scenario) && !meets_expectations(&corrected),
                     "{}",
-                    rule.key
+                    mistake.key
                 ),
             }
-            assert_eq!(run(&corrected).0.broken, None, "{}", rule.key);
+            assert_eq!(run(&corrected).0.broken, None, "{}", mistake.key);
         }
     }
 }
@@ -143,6 +145,7 @@ fn only_multi_paxos_commits_b_without_a() {
     let committed = |view: &View| {
         let node = &view.control[2];
         let entries = node.log.iter().filter(|entry| entry.index <= node.replica.commit_index);
+        // Each scripted write is named by a letter.
         entries.filter_map(|entry| entry.letter).collect::<String>()
     };
     assert_eq!(
@@ -232,7 +235,8 @@ fn restarted_zab_follower_joins_the_current_epoch() {
         reasons.filter(|key| *key != "Delivered").collect::<Vec<_>>(),
         ["Looks", "Joins", "TookHistory"]
     );
-    assert_eq!(view.control_tally.offices, 1);
+    let leaders_elected = view.control_tally.offices;
+assert_eq!(leaders_elected, 1);
 }
 
 #[test]
@@ -283,7 +287,7 @@ fn writes_that_are_answered_before_they_are_replicated_count_as_lost() {
     );
 }
 
-/// A node that is a majority by itself commits before its disk write finishes. No other site has
+/// A node that is a majority by itself commits before its disk write finishes. No other node has
 /// seen the commit by then.
 #[test]
 fn a_lone_commit_that_never_reached_the_disk_breaks_nothing() {

@@ -91,6 +91,7 @@ pub(crate) fn reclaim(case: &JsonInput) -> SolveResult {
     };
     let reclaim = read_preemption_rule("reclaimWithinCohort", 3)?;
     let within = read_preemption_rule("withinClusterQueue", 2)?;
+    // As in Kueue, a cohort is a set of queues that lend each other their unused quota.
     let victims = Cohort { quotas: &quotas, running: &running, reclaim, within }.admit(&newcomer);
     let outcome = victims
         .as_ref()
@@ -104,7 +105,7 @@ pub(crate) fn reclaim(case: &JsonInput) -> SolveResult {
 }
 
 /// Applies LATE speculative execution to `running`, with `nowS`, `copies`, `copiesMax`, `slowRate`,
-/// `askerSlow`, `minimumAgeS` and `copied`. The outputs are each task's remaining time `leftS`
+/// `askerSlow` (whether the node that asks for work is slow), `minimumAgeS` and `copied`. The outputs are each task's remaining time `leftS`
 /// (null without progress) and the task to `copy`.
 pub(crate) fn late_speculation(case: &JsonInput) -> SolveResult {
     let now = case.read("nowS", JsonInput::as_non_negative)?;

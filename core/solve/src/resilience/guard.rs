@@ -1,4 +1,4 @@
-//! Retry budgets, resilience4j's breaker, and adaptive concurrency.
+//! Solvers for exercises on guards, which decide whether a client may send a call: retry budgets, resilience4j's circuit breaker, and adaptive concurrency. A `Gate` is a running guard.
 
 use super::{
     Answer, JsonInput, SolveResult, list_answer, number_answer, read_mapped_policy, record_answer,
@@ -29,6 +29,7 @@ pub(crate) fn retry_budget(case: &JsonInput) -> SolveResult {
 }
 
 fn finagle(case: &JsonInput) -> SolveResult {
+    // Each pair maps a field of the case to a parameter of the policy.
     let mut gate = read_mapped_policy::<Guard>(
         "finagle_budget",
         Some(case),
@@ -96,12 +97,12 @@ fn envoy(case: &JsonInput) -> SolveResult {
 }
 
 pub(crate) fn breaker(case: &JsonInput) -> SolveResult {
-    let names = "window:window windowSize:size minimumCalls:minimum failureRate:failure_percent slowRate:slow_percent \
+    let field_mapping = "window:window windowSize:size minimumCalls:minimum failureRate:failure_percent slowRate:slow_percent \
         slowMs:slow waitOpenMs:wait permittedHalfOpen:trials";
     let mut gate = read_mapped_policy::<Guard>(
         "circuit_breaker",
         case.optional_field("config")?.as_ref(),
-        names,
+        field_mapping,
     )?
     .build();
     let mut clock = Time::ZERO;
@@ -146,9 +147,10 @@ pub(crate) fn breaker(case: &JsonInput) -> SolveResult {
 }
 
 pub(crate) fn concurrency_limit(case: &JsonInput) -> SolveResult {
-    let names = "!limit:initial min:min max:max timeoutMs:slow backoffRatio:backoff !minRttMs:min_rtt bufferPercent:buffer_percent";
+    // A leading `!` marks a required field.
+    let field_mapping = "!limit:initial min:min max:max timeoutMs:slow backoffRatio:backoff !minRttMs:min_rtt bufferPercent:buffer_percent";
     let limits = if case.field("rule", "a text")?.as_option_index(&["aimd", "gradient"])? == 0 {
-        let mut gate = read_mapped_policy::<Guard>("aimd", Some(case), names)?.build();
+        let mut gate = read_mapped_policy::<Guard>("aimd", Some(case), field_mapping)?.build();
         case.map_list("samples", |sample| {
             let now = Time::ZERO + sample.read("rttMs", JsonInput::as_millis)?;
             let ok = !sample.read_or("dropped", JsonInput::as_flag, false)?;
@@ -162,7 +164,7 @@ pub(crate) fn concurrency_limit(case: &JsonInput) -> SolveResult {
         })
     } else {
         let mut gate =
-            Gradient::new(read_mapped_policy::<Guard>("gradient", Some(case), names)?.values());
+            Gradient::new(read_mapped_policy::<Guard>("gradient", Some(case), field_mapping)?.values());
         case.map_list("samples", |sample| Ok(gate.update_limit(sample.as_non_negative()? * 1e3)))
     };
     record_answer([("limits", list_answer(limits?, number_answer))])

@@ -51,6 +51,7 @@ fn mean_turnaround(policy: &str, params: &Value, jobs: &Value) -> f64 {
 /// Returns the intervals in which the worker is busy.
 fn busy_periods(answer: &Value) -> Vec<(f64, f64)> {
     let mut periods: Vec<(f64, f64)> = Vec::new();
+    // Each entry is `[start, end, job]`.
     for entry in answer["trace"].as_array().expect("a trace") {
         let start = entry[0].as_f64().expect("a time");
         let end = entry[1].as_f64().expect("a time");

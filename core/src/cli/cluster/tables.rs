@@ -6,6 +6,7 @@ use switchyard::cluster::{
 };
 
 pub fn overview(overview: &Overview) -> String {
+    // A group is one pending pod and the others that are `alike`.
     let pending: usize = overview.pending.iter().map(|group| 1 + group.alike.len()).sum();
     let counts = [overview.nodes.len(), overview.pods, pending].map(|count| count.to_string());
     let usage = overview.usage.iter().map(|usage| {
@@ -40,12 +41,14 @@ pub fn all_explanations(explanations: &[Explanation]) -> String {
     }
 }
 
+/// Formats why a pod is pending, with a row for each scheduler filter.
 pub fn explanation(explanation: &Explanation) -> String {
     let rows = explanation.rows.iter().enumerate().map(|(filter_index, row)| {
         let node_groups = explanation
             .zones
             .iter()
             .flat_map(|zone| zone.bars.iter().map(move |group| (zone, group)));
+        // A group has `passed` that many filters; `found` is the property that fails the next one.
         let ruled_out =
             node_groups.filter(|(_, group)| group.passed == filter_index).map(|(zone, group)| {
                 let nodes = match &group.nodes[..] {
@@ -99,6 +102,7 @@ pub fn what_if(result: &WhatIf) -> String {
         + &moves_table(result.moves.iter())
 }
 
+/// Formats how many more replicas of a pod fit. Stranded resources are free but of no use to it.
 pub fn fits(fits: &CapacityReport) -> String {
     format!(
         "{}\n{}\n",
@@ -117,6 +121,7 @@ pub fn fits(fits: &CapacityReport) -> String {
         + &groups_table(&["node", "room for"], &fits.nodes)
 }
 
+/// Formats which nodes can be freed by moving their pods, and which must be kept.
 pub fn repack(repack: &Repack) -> String {
     let kept_node_rows = repack.kept.iter().map(|kept_node| {
         vec![
@@ -140,7 +145,7 @@ pub fn repack(repack: &Repack) -> String {
 
 fn moves_table<'a>(moves: impl Iterator<Item = &'a Move>) -> String {
     let row = |pod_move: &Move| {
-        let (from, down) = pod_move
+        let (from, down_at) = pod_move
             .from
             .clone()
             .map_or(("-".into(), "-".into()), |from| (from, format_duration(pod_move.down)));
@@ -148,7 +153,7 @@ fn moves_table<'a>(moves: impl Iterator<Item = &'a Move>) -> String {
             pod_move.pod.clone(),
             from,
             pod_move.to.clone(),
-            down,
+            down_at,
             format_duration(pod_move.ready),
             join_sentences(pod_move.note.as_slice()),
         ]

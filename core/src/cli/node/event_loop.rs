@@ -17,9 +17,9 @@ use std::time::Duration;
 use std::{env, iter, thread};
 use switchyard::clock::Time;
 
-/// The maximum length of an input line. A longer line is skipped with a note.
+/// The maximum length of an input line. A longer line is skipped with a warning.
 const LINE_BYTES_MAX: usize = 16_000_000;
-/// The maximum number of lines that share one sync, and that are read ahead.
+/// The maximum number of lines that share one disk sync, and that are read ahead.
 const BATCH_MAX: usize = 64;
 /// The upper bound of virtual time, chosen so that adding a timeout cannot overflow.
 const VIRTUAL_TIME_MAX: Time = Time(u64::MAX / 2);
@@ -67,8 +67,8 @@ fn run_in_virtual_time(mut server: Server, mut now: Time) -> Result<()> {
         let json = parse(&line?);
         let time = json.as_ref().ok().and_then(|json| json["now"].as_u64());
         now = time.map_or(now, Time).min(VIRTUAL_TIME_MAX);
-        let is_alarm = time.is_some() && json.as_ref().is_ok_and(|json| json["body"].is_null());
-        if !is_alarm {
+        let is_wake_up = time.is_some() && json.as_ref().is_ok_and(|json| json["body"].is_null());
+        if !is_wake_up {
             server.handle(now, number, json)?;
         }
         print(&server.flush(now)?)?;

@@ -1,7 +1,7 @@
 //! The result of a sweep: means with Student's 95 % confidence intervals, and differences paired by
 //! seed.
 //!
-//! Settings share their seeds, and so their tasks (common random numbers). The confidence interval
+//! Settings (the scenario variants that a sweep compares) share their seeds, and so their tasks (common random numbers). The confidence interval
 //! of a difference is computed from the per-seed differences, which vary far less than the metrics
 //! themselves (Law, Simulation Modeling and Analysis, 10.2 and 11.2).
 
@@ -22,6 +22,7 @@ const SEEDS_MIN: usize = 20;
 
 #[derive(Serialize)]
 pub struct SweepResult<'a> {
+    /// The sweep's settings, seeds and metrics (`figures`).
     pub design: &'a SweepDesign,
     /// The number of seeds used. It is lower than planned if the confidence intervals became narrow
     /// enough earlier.
@@ -102,7 +103,7 @@ pub struct Row<'a> {
 }
 
 /// The rule for stopping a sweep early. It is evaluated at fixed seed counts, each about 10 % above
-/// the last, so that the stopping point does not depend on threads, parts or interruptions.
+/// the last, so that the stopping point does not depend on threads, interruptions or how the sweep is split up.
 pub struct StoppingRule<'a> {
     design: &'a SweepDesign,
     seeds: usize,
@@ -174,13 +175,13 @@ pub fn from_trials_with<'a>(
     let work: Vec<_> =
         (0..design.settings.len()).map(|setting| trials.mean_work(setting, seeds)).collect();
     let shortfalls = shortfalls(&work);
-    let met: Vec<_> = (0..design.settings.len())
+    let passing_seed_counts: Vec<_> = (0..design.settings.len())
         .map(|setting| trials.passing_seed_count(setting, seeds))
         .collect();
-    let are_binding = expectations == ExpectationRule::Required || met.contains(&seeds);
-    let failing: Vec<_> = met.iter().map(|count| are_binding && *count < seeds).collect();
+    let are_binding = expectations == ExpectationRule::Required || passing_seed_counts.contains(&seeds);
+    let failing: Vec<_> = passing_seed_counts.iter().map(|count| are_binding && *count < seeds).collect();
     Some(SweepResult {
-        passing_seed_counts: if failing.contains(&true) { met } else { Vec::new() },
+        passing_seed_counts: if failing.contains(&true) { passing_seed_counts } else { Vec::new() },
         design,
         seeds,
         comparisons: (0..design.figures.len())
@@ -295,7 +296,7 @@ impl SweepResult<'_> {
         }
     }
 
-    /// Returns the name of each setting that leaves too much work undone, with the undone fraction.
+    /// Returns the name of each setting that leaves too much work undone, with the unfinished fraction.
     pub fn shortfalls(&self) -> impl Iterator<Item = (&str, f64)> {
         let settings = self.design.settings.iter().zip(&self.shortfalls);
         settings.filter_map(|(setting, work)| {

@@ -1,4 +1,4 @@
-//! The trials of a sweep, in memory and in the database.
+//! The trials of a sweep, in memory and in the database. A sweep's design lists the settings (variants of a scenario), the seeds to run them with, and the metrics (`figures`).
 
 use crate::cli::store::rows::{self, RowOwner};
 use anyhow::{Context as _, Result, ensure};
@@ -9,12 +9,13 @@ use switchyard::race::WorkCounts;
 /// The result of running one setting with one seed.
 #[derive(Clone)]
 pub struct Trial {
+    /// The hash of all events of the run.
     pub fingerprint: u64,
     /// A description of the unmet expectations, if any.
     pub unmet_expectations: Option<String>,
     /// The value of each metric, in the design's order.
     pub values: Vec<Option<f64>>,
-    /// The totals of offered and undone work, or `None` if the trial was stored by a version
+    /// The totals of offered and unfinished (`undone`) work, or `None` if the trial was stored by a version
     /// without the `trial_work` table.
     pub work: Option<WorkCounts>,
 }

@@ -226,6 +226,7 @@ pub struct HealingMetrics {
     pub ejections: u64,
     pub quarantines: u64,
     pub drains: u64,
+    // Canary trials of a new balancer end in a promotion or a rollback.
     pub promotions: u64,
     pub rollbacks: u64,
     /// Remedies that a budget held back.

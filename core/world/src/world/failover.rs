@@ -19,6 +19,7 @@ pub(super) struct Failovers {
     leader: Option<(ReplicaId, Term)>,
     /// The time at which `leader` failed, or `None` while it works.
     pub failed_at: Option<Time>,
+    /// The durations of finished failovers, kept in the latency statistics type of task classes.
     completed: ClassStats,
 }
 
@@ -68,7 +69,8 @@ impl ControlPlane {
         // A primary enters a new view whenever its backup changes, which does not make it its own
         // successor.
         let (latest_leader, _) = latest;
-        if plane.params.waits_for_all()
+        let is_primary_backup = plane.params.waits_for_all();
+if is_primary_backup
             && plane.failovers.leader.is_some_and(|(leader, _)| leader == latest_leader)
         {
             plane.failovers.leader = Some(latest);

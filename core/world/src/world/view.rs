@@ -1,4 +1,4 @@
-//! Read-only views of the world for the web page, reports and predicates about a run.
+//! Read-only views of the world (the simulation's state) for the web page, reports and predicates about a run.
 //!
 //! | module | holds |
 //! | --- | --- |
@@ -9,7 +9,7 @@
 //! | `reservations` | the resources that tenants hold, and reservations |
 //! | `facts` | single metrics by name |
 //! | `animation` | messages in flight |
-//! | `queue_state` | keys, slices and waits of single tasks |
+//! | `queue_state` | sort keys, time slices and waits of single tasks |
 
 pub(super) mod summary;
 pub(super) mod control;

@@ -9,6 +9,7 @@ use switchyard::view::View;
 use switchyard::world::World;
 
 pub struct RunRecord {
+    /// The description from which the run's scenario was built.
     pub setup: Setup,
     pub world: World,
     pub view: View,
@@ -26,11 +27,13 @@ pub struct Events {
     pub requests_started: u64,
     pub requests_answered: u64,
     pub requests_failed: u64,
+    /// The per-task table that the simulator exports.
     pub table: Table,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Task {
+    /// Whether the task belongs to the first task class, `main`.
     pub is_main: bool,
     pub arrival: f64,
     pub work: f64,

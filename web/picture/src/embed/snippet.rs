@@ -1,4 +1,4 @@
-//! The HTML snippet that embeds a figure in another page.
+//! The HTML snippet that embeds a figure (an interactive view of a simulation run) in another page.
 //!
 //! The snippet is one block of HTML without empty lines, and uses only what editors and Markdown
 //! converters preserve. Attributes are quoted and empty elements are closed, because MDX reads them
@@ -127,7 +127,7 @@ impl Snippet<'_> {
             ("loading", "lazy"),
             ("frameborder", "0"),
         ];
-        // Students need the clipboard to copy a completion code or a script.
+        // Students need the clipboard to copy their script, or the code that proves an exercise solved.
         let allowed = self.options.exercise.as_ref().map(|_| ("allow", "clipboard-write"));
         tag("iframe", &attributes.into_iter().chain(allowed).collect::<Vec<_>>()) + "</iframe>"
     }

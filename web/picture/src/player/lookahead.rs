@@ -23,6 +23,7 @@ pub(super) struct Lookahead {
     inputs: Vec<Step>,
     player: Option<Box<Player>>,
     steps: u64,
+    /// The run's last frame and its highlights, once the end has been reached.
     pub final_frame: Option<(Frame, Highlights)>,
 }
 
@@ -105,6 +106,7 @@ impl Player {
     /// # Errors
     /// Returns an error if `config` is invalid, like [`Player::load`].
     pub fn load_variant(&mut self, config: RunConfig, origin: RunConfig) -> Result<(), String> {
+        // `Deed::Edited` is the undoable action of changing the scenario.
         let follows_variant = self.variant_run_id == Some(self.run_id)
             && self.session.borrow().next_undo_action() == Some(&Deed::Edited);
         let computed = [self.baseline.take(), self.lookahead.take()];

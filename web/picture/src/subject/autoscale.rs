@@ -30,7 +30,8 @@ pub const PICTURE: Picture = Picture {
     main_height: super::DEFAULT_MAIN_HEIGHT,
     caption: captions::caption,
     describe: captions::describe,
-    knob: knob::for_scenario,
+    // The one scenario setting that the user can adjust from the picture.
+knob: knob::for_scenario,
     outcome,
 };
 
@@ -84,11 +85,12 @@ fn draw_main_part(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 
 fn draw_history(svg: &mut SvgBuilder, canvas: &Canvas, model: &AutoscaleModel, area: Area) {
     match model.elastic {
-        Some(elastic) => chart::draw(svg, canvas, model, elastic, area),
+        Some(scaling_metrics) => chart::draw(svg, canvas, model, scaling_metrics, area),
         None => lifetimes::draw(svg, model, area),
     }
 }
 
+/// Returns the metrics by which two finished runs are compared, the most relevant first.
 fn outcome(metrics: &MetricReader) -> Vec<Option<Metric>> {
     let view = &metrics.frame.view;
     let bill = view.metrics.elastic.as_ref().map(|elastic| elastic.bill.total);

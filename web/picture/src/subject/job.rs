@@ -25,24 +25,25 @@ pub const PICTURE: Picture = Picture {
     main_height: super::DEFAULT_MAIN_HEIGHT,
     caption: captions::caption,
     describe: captions::describe,
-    knob: knob::knob,
+    // The one scenario setting that the user can adjust from the picture.
+knob: knob::knob,
     outcome,
 };
 
 fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let model = JobModel::new(canvas.frame, canvas.lang);
     let area = canvas.area;
-    let share = match model.structure {
+    let structure_share = match model.structure {
         JobStructure::Graph(_) => 0.52,
         JobStructure::Stages(_) if canvas.is_narrow() => 0.2,
         _ => 0.3,
     };
-    let (parts, lanes) = match (canvas.area.height < 380.0, canvas.is_narrow()) {
-        (true, false) => area.split_left(area.width * if share > 0.5 { 0.46 } else { 0.34 }, GAP),
-        (_, narrow) => area.split_top(share * area.height, if narrow { 6.0 } else { GAP }),
+    let (structure_area, chart_area) = match (canvas.area.height < 380.0, canvas.is_narrow()) {
+        (true, false) => area.split_left(area.width * if structure_share > 0.5 { 0.46 } else { 0.34 }, GAP),
+        (_, narrow) => area.split_top(structure_share * area.height, if narrow { 6.0 } else { GAP }),
     };
-    draw_structure(svg, &model, parts);
-    chart::draw(svg, canvas, &model, lanes);
+    draw_structure(svg, &model, structure_area);
+    chart::draw(svg, canvas, &model, chart_area);
     area.height
 }
 
@@ -60,6 +61,7 @@ fn draw_structure(svg: &mut SvgBuilder, model: &JobModel, area: Area) {
     }
 }
 
+/// Returns the metrics by which two finished runs are compared, the most relevant first.
 fn outcome(metrics: &MetricReader) -> Vec<Option<Metric>> {
     vec![metrics.makespan(), metrics.by_key("batch_wasted"), metrics.by_key("wait_mean")]
 }

@@ -26,7 +26,8 @@ pub const PICTURE: Picture = Picture {
     main_height: super::SINGLE_ROW_MAIN_HEIGHT,
     caption: captions::caption,
     describe: captions::describe,
-    knob: knob::knob,
+    // The one scenario setting that the user can adjust from the picture.
+knob: knob::knob,
     outcome,
 };
 
@@ -49,11 +50,13 @@ fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     above.height
 }
 
+/// Returns the metrics by which two finished runs are compared, the most relevant first.
 fn outcome(metrics: &MetricReader) -> Vec<Option<Metric>> {
     let view = &metrics.frame.view;
-    let has_priorities = view.queue_policy.key == "priority";
+    let has_deadlines = view.metrics.all.due > 0;
+let has_priorities = view.queue_policy.key == "priority";
     vec![
-        metrics.labelled(Text::MetricMissed, "missed").filter(|_| view.metrics.all.due > 0),
+        metrics.labelled(Text::MetricMissed, "missed").filter(|_| has_deadlines),
         // Priorities can starve a task, which the longest wait shows best.
         metrics.longest_wait().filter(|_| has_priorities),
         metrics.by_key("wait_mean"),

@@ -43,8 +43,8 @@ pub const PICTURE: Picture = Picture {
 
 /// Returns the owners of the shards or keys, or `None` if nothing has an owner.
 fn owners_of(frame: &Frame) -> Option<Rc<Owners>> {
-    let has_data = frame.session().scenario().data.is_some();
-    if has_data { shards::owners(frame).map(Rc::new) } else { keys::owners(frame) }
+    let has_shards = frame.session().scenario().data.is_some();
+    if has_shards { shards::owners(frame).map(Rc::new) } else { keys::owners(frame) }
 }
 
 /// Returns the share of keys or shard replicas that the last membership change moved, or `None` if
@@ -120,8 +120,9 @@ fn draw_owners(
 /// A function that draws the content of a card.
 type DrawCard = fn(&mut SvgBuilder, &Canvas, &Owners, Area);
 
+/// Returns the knob: the one scenario setting that the user can adjust from the picture.
 fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
-    let Some(data) = &scenario.data else {
+    let Some(sharding) = &scenario.data else {
         let factor = balancer_param_knob(
             scenario,
             lang.translate(Text::RingKnobFactor),
@@ -140,13 +141,13 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         };
         return Some(Knob::numeric(
             lang.translate(Text::RingKnobReplicas),
-            data.replicas.into(),
+            sharding.replicas.into(),
             &[1.0, 2.0, 3.0],
             choice,
         ));
     }
     let partitioners = owners::PARTITIONERS;
-    let (current, _) = owners::key_and_label(data.partitioner);
+    let (current, _) = owners::key_and_label(sharding.partitioner);
     let name = |key: &str| {
         partitioners
             .iter()
@@ -162,6 +163,7 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     ))
 }
 
+/// Returns the metrics by which two finished runs are compared, the most relevant first.
 fn outcome(metrics: &MetricReader) -> Vec<Option<Metric>> {
     let shards = metrics.frame.view.metrics.elastic.as_ref().and_then(|elastic| elastic.data);
     let keys_moved =

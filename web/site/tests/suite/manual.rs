@@ -1,4 +1,4 @@
-//! Checks the manual's pages against the schema. Its commands are run in
+//! Checks the manual's pages (`BOOK`) against the JSON Schema of scenarios. Its commands are run in
 //! `core/tests/suite/manual.rs`, and its links are checked in `pages.rs`.
 
 use serde_json::Value;
@@ -69,12 +69,12 @@ fn every_field_of_the_schema_has_its_entry_in_both_languages() {
 #[test]
 fn the_scenarios_of_the_examples_run_and_meet_their_expectations() {
     let runs = BOOK.new_run_cache();
-    let names = runs.local_names().unwrap();
-    assert!(!names.is_empty());
-    for name in names {
+    let example_names = runs.local_names().unwrap();
+    assert!(!example_names.is_empty());
+    for name in example_names {
         assert!(switchyard::builtin::scenario(&name).is_none(), "{name} is also built in");
-        for claim in runs.evaluate_claims(&name).unwrap() {
-            assert!(claim.is_met(), "{name}: {claim}");
+        for expectation in runs.evaluate_claims(&name).unwrap() {
+            assert!(expectation.is_met(), "{name}: {expectation}");
         }
     }
 }

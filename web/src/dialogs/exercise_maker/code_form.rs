@@ -1,4 +1,4 @@
-//! The form fields of a code exercise: the policy role, the starter code, the seeds and the tests.
+//! The form fields of an exercise in which students write a policy script: the script's role (the kind of policy), the starter code, the seeds and the tests. Each test is a bound on a metric.
 
 use super::ExerciseMaker;
 use super::code::{CodeExercise, MetricBound, SEEDS_MAX, reference_policies};
@@ -93,15 +93,15 @@ fn test_row(
     let scene = cx.props();
     let role = code.role;
     let metric_options = indexed_options(
-        comparison_metrics(role).iter().map(|measure| scene.translate(measure.label)),
+        comparison_metrics(role).iter().map(|metric| scene.translate(metric.label)),
     );
-    let rivals = reference_policies(role)
+    let reference_names = reference_policies(role)
         .iter()
         .map(|key| ComparedPolicy::Builtin(key).name(role, scene.ui.lang));
-    let rivals =
-        indexed_options([scene.translate(Text::MakeNoReference)].into_iter().chain(rivals));
-    let measure = edit_callback(cx, edit_bound(index, |bound, chosen| bound.metric_index = chosen));
-    let rival = edit_callback(
+    let reference_options =
+        indexed_options([scene.translate(Text::MakeNoReference)].into_iter().chain(reference_names));
+    let on_metric_change = edit_callback(cx, edit_bound(index, |bound, chosen| bound.metric_index = chosen));
+    let on_reference_change = edit_callback(
         cx,
         edit_bound(index, |bound, chosen: usize| {
             bound.reference_policy_index = chosen.checked_sub(1)
@@ -131,8 +131,8 @@ fn test_row(
     // when one is added or removed.
     html! {
         <li key={format!("{}/{index}/{}", role.key(), code.bounds.len())} data-testid="make-line">
-            { labelled_select(scene, Text::MakeMetric, "make-metric", &metric_options, &bound.metric_index.to_string(), measure) }
-            { labelled_select(scene, Text::MakeReference, "make-reference", &rivals, &bound.reference_policy_index.map_or(0, |rival_index| rival_index + 1).to_string(), rival) }
+            { labelled_select(scene, Text::MakeMetric, "make-metric", &metric_options, &bound.metric_index.to_string(), on_metric_change) }
+            { labelled_select(scene, Text::MakeReference, "make-reference", &reference_options, &bound.reference_policy_index.map_or(0, |reference_index| reference_index + 1).to_string(), on_reference_change) }
             <label><span>{ scene.translate(if bound.reference_policy_index.is_some() { Text::MakeFactor } else { Text::MakeBound }) }</span>
                 <input type="number" min="0" step="any" data-testid="make-max" value={bound.max.to_string()} onchange={max} /></label>
             <button class="plain square" title={name.clone()} aria-label={name} onclick={remove}>{ icon("close") }</button>

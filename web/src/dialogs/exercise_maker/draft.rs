@@ -1,7 +1,7 @@
 //! The exercise maker's form data, and its conversion to an exercise.
 //!
 //! The exercise contains its whole scenario, never the key of a built-in one. A built-in scenario
-//! may change in a later version, and students' completion codes must remain valid after that.
+//! may change in a later version, and students' completion codes (proofs of a solution) must remain valid after that.
 
 use super::bilingual::fill_bilingual;
 use super::code::CodeExercise;
@@ -82,8 +82,9 @@ impl CapturedRun {
 #[serde(default)]
 pub struct ExerciseDraft {
     pub run: CapturedRun,
+    /// Whether the student predicts what happens next, instead of acting on the run.
     pub is_prediction: bool,
-    /// The settings of a code exercise. Never set together with `is_prediction`.
+    /// The settings of an exercise in which the student writes a policy script. Never set together with `is_prediction`.
     pub code: Option<CodeExercise>,
     /// Whether the scenario's scripted inputs are left out of the exercise.
     pub drops_script: bool,
@@ -94,8 +95,10 @@ pub struct ExerciseDraft {
     pub allowed_inputs: Vec<String>,
     pub inputs_max: usize,
     pub goals: Vec<GoalRow>,
+    /// The possible answers of a prediction.
     pub choices: Vec<GoalRow>,
     pub title: String,
+    /// The instructions for the student.
     pub task: String,
     /// The hints, one per line.
     pub hints: String,
@@ -150,7 +153,8 @@ impl ExerciseDraft {
         if self.is_prediction && file.choices.len() < 2 {
             return Err(lang.translate(Text::MakeNeedsChoices).to_owned());
         }
-        if !self.is_prediction && (file.goals().next().is_none() || file.may.is_empty()) {
+        let allows_no_input = file.may.is_empty();
+if !self.is_prediction && (file.goals().next().is_none() || allows_no_input) {
             return Err(lang.translate(Text::MakeNeedsGoal).to_owned());
         }
         let assignment = with_language(lang, || Assignment::new(file))?;
@@ -177,6 +181,7 @@ impl ExerciseDraft {
         lang: Lang,
     ) -> Result<(Assignment, Solvability), String> {
         let missing_test_error = || lang.translate(Text::MakeNeedsTest).to_owned();
+        // Each bound is a test: a limit on a metric that the student's script must meet.
         let scenario = self
             .run
             .parse_scenario()
@@ -289,6 +294,7 @@ mod tests {
     }
 
     fn failover_draft(session: &Session) -> ExerciseDraft {
+        // `control.offices` counts the leaders elected so far.
         let goals =
             vec![goal_row("no leader and control.offices >= 1"), goal_row("exactly 1 leader")];
         ExerciseDraft {

@@ -1,4 +1,4 @@
-//! Shared components of the cluster view: sentences, choosers, long lists, the table of moves.
+//! Shared components of the Kubernetes cluster view: sentences, choosers, long lists, the table of pod moves.
 
 use super::chinese;
 use super::choices::{Choice, Choices, ROWS_MAX};
@@ -12,8 +12,10 @@ use yew::{Callback, Event, Html, html};
 /// The data from which every part of the cluster view is rendered, and the callback for the user's
 /// selections.
 pub struct ViewContext<'a> {
+    /// The state of the whole page.
     pub scene: &'a Scene,
     pub overview: &'a Overview,
+    /// The user's current selections, including the number of rows to show.
     pub choices: &'a Choices,
     pub choose: &'a Callback<Choice>,
 }
@@ -135,6 +137,7 @@ impl ViewContext<'_> {
                 .map(|seconds| css_percent(seconds as f64, end as f64));
             format!("left:{left};width:{width}")
         };
+        // A pod goes `down` on its old node, is `bound` to a new one, and becomes `ready`; all are times.
         let row = |pod_move: &&Move| {
             html! {
                 <tr>

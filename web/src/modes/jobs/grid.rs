@@ -27,14 +27,14 @@ fn cell_id(row_index: usize, column: Column) -> String {
 
 /// Renders the editable table, with an empty row at its end for the next job.
 pub(super) fn grid(scene: &Scene, jobs: &JobTable) -> Html {
-    let faults = table::parse_jobs_with_io(&jobs.rows).0.faults;
+    let cell_errors = table::parse_jobs_with_io(&jobs.rows).0.faults;
     let rows = jobs.rows.len() + usize::from(jobs.rows.len() < JOBS_MAX);
     let empty = Row::default();
     let cell = |row_index: usize, column: Column, text: &str| {
-        let error = faults
+        let error = cell_errors
             .iter()
             .find(|(row, other, _)| (*row, *other) == (row_index, column))
-            .map(|(.., fault)| *fault);
+            .map(|(.., error)| *error);
         let error_message = error.map(|error| cell_error_message(scene.ui.lang, error));
         let name = scene.fill(
             Text::JobsCell,
@@ -69,7 +69,7 @@ pub(super) fn grid(scene: &Scene, jobs: &JobTable) -> Html {
             </tr>
         }
     };
-    let first_error = faults.first().map(|(row_index, column, error)| {
+    let first_error = cell_errors.first().map(|(row_index, column, error)| {
         let cell_name = scene.fill(
             Text::JobsCell,
             &[scene.translate(column_label(*column)), &(row_index + 1).to_string()],

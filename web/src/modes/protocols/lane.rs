@@ -1,4 +1,4 @@
-//! One protocol's lane in the comparison: its ring of replicas, its failover phases, and the tail
+//! One protocol's lane (column) in the comparison of consensus protocols: its ring of replicas, its failover phases, and the tail
 //! of its log.
 
 use crate::stage::ring::control_ring;
@@ -42,7 +42,7 @@ pub(super) fn card(scene: &Scene, index: usize, lane: &Frame, name: String) -> H
     }
 }
 
-/// Returns the command that opens `lane` alone at its current time. The comparison's probe requests
+/// Returns the command that opens `lane` alone at its current time. The comparison's probe requests (periodic writes that measure a protocol)
 /// are kept, so the run is identical.
 pub(super) fn open_lane(lane: &Frame, name: &str) -> Command {
     let mut config = lane.session().to_config();
@@ -79,6 +79,7 @@ fn failover(scene: &Scene, lane: &Frame) -> Html {
 /// Renders the last entries of a node's log as a table cell.
 pub(super) fn log(lane: &Frame, lang: Lang, node: Option<&ControlView>) -> Html {
     let Some(node) = node else { return html! { <td></td> } };
+    // The protocol's own words and notation, such as ballot or view for a term.
     let vocabulary = Vocabulary::from_view(&lane.view, lang);
     let entry = |entry: &EntryView| {
         let uncommitted_class = (entry.index > node.replica.commit_index).then_some("open");

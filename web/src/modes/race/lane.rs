@@ -1,5 +1,4 @@
-//! One lane of a race: its policy selectors, its chart, and the point at which it diverges from the
-//! first lane.
+//! One lane of a race, which runs a scenario under several policies side by side: the lane's policy selectors, its chart, and the point at which it diverges from the first lane.
 
 use super::{SharedAxes, bars};
 use crate::browser;
@@ -34,7 +33,8 @@ pub(super) fn header(
     let emit: Callback<Input> =
         scene.emit.reform(move |input| Command::Lanes(LaneRequest::Set(index, Box::new(input))));
     let prefix = format!("lane-{index}-");
-    let binding = filter_callback(&scene.emit, move |event: Event| {
+    // Early binding assigns a task to a worker on arrival; late binding waits until one has room.
+    let on_binding_change = filter_callback(&scene.emit, move |event: Event| {
         let late = browser::selected_value(&event)? == "late";
         Some(Command::Lanes(LaneRequest::Bind(
             index,
@@ -51,8 +51,8 @@ pub(super) fn header(
     let remove = scene.fill(Text::RemoveLane, &[&lane_letter(index).to_string()]);
     // A selector only lists the user's script while it is selected, so offer a button that restores
     // it.
-    let role = scripted_role(scene.frame.session().scenario());
-    let lacks_script = role
+    let scripted_policy_role = scripted_role(scene.frame.session().scenario());
+    let lacks_script = scripted_policy_role
         .is_some_and(|role| choices.iter().all(|choice| choice.policies.script(role).is_none()));
     let scheduling = html! {
         <>
@@ -60,7 +60,7 @@ pub(super) fn header(
             { chooser(PolicyFamily::Balance, PolicyView::from_policy(&policies.balance)) }
             <label class="field">
                 <span>{ scene.translate(Text::BindingChoice) }</span>
-                <select data-testid={format!("{prefix}binding")} onchange={binding}>
+                <select data-testid={format!("{prefix}binding")} onchange={on_binding_change}>
                     <option value="early" selected={!late}>{ scene.translate(Text::BindingEarlyShort) }</option>
                     <option value="late" selected={late}>{ scene.translate(Text::BindingLateShort) }</option>
                 </select>
@@ -74,7 +74,7 @@ pub(super) fn header(
     html! {
         <div class="racer-head" role="group" aria-label={name}>
             <span class={letter_class(index)} aria-hidden="true">{ lane_letter(index) }</span>
-            if resilience.is_some() || role == Some(Role::Autoscaler) || choices.iter().any(|choice| !choice.overrides.is_empty()) {
+            if resilience.is_some() || scripted_policy_role == Some(Role::Autoscaler) || choices.iter().any(|choice| !choice.overrides.is_empty()) {
                 <strong class="racer-name" data-testid={format!("{prefix}name")}>{ differing_policies(scene, index, choices) }</strong>
                 <details class="params"><summary>{ scene.translate(Text::ChangePolicies) }</summary>
                     { resilience.map(|view| ResilienceForm { lang, prefix: &prefix, emit: emit.clone() }.render_controls(policies, view.availability.is_some())) }
@@ -101,8 +101,8 @@ pub(super) fn letter_class(index: usize) -> String {
 
 /// Renders the lane's schedule and queue length. Clicking seeks to the time under the pointer.
 pub(super) fn chart(scene: &Scene, index: usize, lane: &LaneSnapshot, axes: &SharedAxes) -> Html {
-    let tally = &lane.view.tally;
-    let counts = [tally.completed, tally.running, tally.waiting + tally.submitting]
+    let task_counts = &lane.view.tally;
+    let counts = [task_counts.completed, task_counts.running, task_counts.waiting + task_counts.submitting]
         .map(|count| count.to_string());
     let label = scene.fill(
         Text::LaneChart,
@@ -147,8 +147,8 @@ pub(super) fn shortfall_note(
     } else {
         Text::LaneUndoneTasks
     };
-    let [undone, offered] = [work.undone, work.offered].map(|count| format_decimal(count, 0));
-    html! { <p class="racer-undone bad" data-testid={format!("undone-{index}")}>{ scene.fill(text, &[&undone, &offered]) }</p> }
+    let [unfinished, offered] = [work.undone, work.offered].map(|count| format_decimal(count, 0));
+    html! { <p class="racer-undone bad" data-testid={format!("undone-{index}")}>{ scene.fill(text, &[&unfinished, &offered]) }</p> }
 }
 
 /// Renders the script error that halted the lane, if any.

@@ -1,4 +1,4 @@
-//! The built-in scenarios in the group "Load balancing".
+//! The headlines and Chinese (`_zh`) texts of the built-in scenarios in the group "Load balancing".
 
 use super::Entry;
 

@@ -1,4 +1,4 @@
-//! The operations of `kafka`, parsed.
+//! The parsed operations of the `kafka` workload, which tests append-only logs.
 
 use crate::workload::calls::{Call, array_items};
 use crate::workload::report::CheckResult;
@@ -17,8 +17,9 @@ pub(super) enum Step<'c> {
     /// A poll, with the records returned for each key. Invariant: every key has at least one
     /// record.
     Poll(Vec<(&'c str, Vec<Record<'c>>)>),
-    /// The committed offsets that the node listed, if it was asked.
+    /// An assignment of keys to a consumer, with the committed offsets that the node listed, if it was asked.
     Assign(Vec<(&'c str, Option<i64>)>),
+    /// A crash of the client.
     Crash,
 }
 
@@ -44,7 +45,8 @@ pub(super) fn parse<'c>(
 }
 
 fn step<'c>(call: &Call<'c>, value: &'c Json) -> Option<Step<'c>> {
-    Some(match (call.invoke.f, value) {
+    let function_name = call.invoke.f;
+Some(match (function_name, value) {
         ("send", _) => {
             let [_, key, message] = array_items(&call.invoke.value[0]) else { return None };
             let is_acknowledged =

@@ -1,4 +1,4 @@
-//! The nodes and classes that exist at each time of a script, and the checks of references to them.
+//! The nodes and task classes that exist at each time of a scenario's script (its timed inputs), and the checks of references to them.
 
 use crate::check::common::check_range;
 use crate::check::{CheckResult, LISTED_NAMES_MAX, Problem, SCENARIO_NODES_MAX};
@@ -39,7 +39,7 @@ pub(super) struct KnownNames<'a> {
 }
 
 impl<'a> KnownNames<'a> {
-    /// Parses `text` as a selector, unless it is a worker's name. A bare word that selects neither
+    /// Parses `text` as a node selector (a label, group or region), unless it is a worker's name. A bare word that selects neither
     /// a worker nor a pool is treated as a mistyped name and gives `None`.
     pub fn selector<'b>(&self, text: &'b str) -> Option<Selector<'b>> {
         let mut workers = self.names.iter().zip(&self.specs);
@@ -379,19 +379,19 @@ impl<'a> KnownNames<'a> {
 }
 
 /// Returns the prefixes of node names that are only determined at run time. Each pool has one. `w`
-/// is included if healing replaces nodes, or if the script adds unnamed nodes whose numbers depend
+/// (for unnamed workers) is included if a self-healing rule replaces nodes, or if the script adds unnamed nodes whose numbers depend
 /// on how far the pools have grown.
 pub(super) fn dynamic_prefixes(scenario: &Scenario) -> Vec<String> {
     let mut prefixes: Vec<_> =
         scenario.pools().iter().map(|pool| format!("{}-", pool.name)).collect();
     let is_unnamed =
         |step: &Step| matches!(&step.input, Input::AddNode(NodeSpec { name: None, .. }));
-    let replaces = |rules: &Stack<Heal>| {
+    let may_replace_nodes = |rules: &Stack<Heal>| {
         rules.0.iter().any(|rule| rule.key() == "replace" || rule.is_custom())
     };
     let is_replacing =
-        |step: &Step| matches!(&step.input, Input::SetHeal(rules) if replaces(rules));
-    let heals = replaces(&scenario.policies.heal) || scenario.script.iter().any(is_replacing);
+        |step: &Step| matches!(&step.input, Input::SetHeal(rules) if may_replace_nodes(rules));
+    let heals = may_replace_nodes(&scenario.policies.heal) || scenario.script.iter().any(is_replacing);
     if heals || !prefixes.is_empty() && scenario.script.iter().any(is_unnamed) {
         prefixes.push("w".to_owned());
     }

@@ -7,6 +7,7 @@ use switchyard_trace::trace::{Event, EventKind, Site};
 
 #[derive(Clone, Copy)]
 pub struct Outage {
+    /// The zero-based position of the outage, in order of starting.
     pub number: u32,
     /// The affected node, or `None` for the control plane as a whole.
     pub site: Option<Site>,
@@ -21,6 +22,7 @@ pub struct Outages {
     pub unwritten_changes: Vec<Outage>,
     ongoing: BTreeMap<Option<Site>, Outage>,
     leaders: BTreeSet<ReplicaId>,
+    /// The number of outages that have started.
     count: u32,
 }
 
@@ -48,6 +50,7 @@ impl Outages {
                 self.leaders.remove(&replica);
                 (event.site, Some("crashed"))
             }
+            // A replica is "in office" while it serves as the leader.
             (EventKind::TookOffice { .. }, Site::Control(replica)) => {
                 self.leaders.insert(replica);
                 return self.check_leader(event.at);

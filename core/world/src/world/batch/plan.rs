@@ -26,6 +26,7 @@ pub(super) struct BatchPlan {
 }
 
 pub(super) struct StagePlan {
+    /// The task class under which the stage's tasks are reported.
     pub class: ClassId,
     pub attributes: TaskAttributes,
     pub gang_size: usize,
@@ -34,6 +35,7 @@ pub(super) struct StagePlan {
     checkpoint_period: Option<Duration>,
     /// The nodes that hold the input blocks, with `replicas` consecutive entries per task.
     blocks: Vec<NodeId>,
+    /// The number of nodes that hold each input block.
     replicas: usize,
 }
 

@@ -1,7 +1,7 @@
 //! Speculative execution of stragglers with the LATE (Longest Approximate Time to End) algorithm
 //! ([`switchyard_policies::batch::speculate`]).
 //!
-//! A stage is checked once all its tasks are assigned. Its progress rates come from its running and
+//! A job's stage is checked once all its tasks are assigned. Its progress rates come from its running and
 //! completed tasks. As in Hadoop's own speculator, a task is copied only if a new task of median
 //! rate would end before it. A node's progress is its number of finished tasks per processor.
 //! Members of gangs are not copied, and no task is copied twice.
@@ -33,18 +33,20 @@ impl World {
         if batch.jobs.iter().any(|job| job.ended.is_none()) {
             self.timeline.set_timer_at(self.timeline.now + config.every, Timer::Speculate);
         }
-        let Some(control) = self.control_plane.serving_control() else { return };
+        let Some(leader) = self.control_plane.serving_control() else { return };
         let progress = |worker: &Worker| {
             worker.finished_count as f64 / f64::from(worker.host_server.capacity.cpu)
         };
         let in_service = || self.workers.iter().filter(|worker| !worker.removed);
+        // `config.slow` is the quantile below which a node or a task counts as slow.
         let slow_threshold = quantile(in_service().map(progress).collect(), config.slow);
         let slow: Vec<_> =
             self.workers.iter().map(|worker| progress(worker) < slow_threshold).collect();
         let processors: f64 =
             in_service().map(|worker| f64::from(worker.host_server.capacity.cpu) / 1_000.0).sum();
         batch.slow_nodes = slow;
-        let batch_ledger = batch.batch_ledger_mut(control);
+        // The leader's record of the jobs' assignments and waiting copies.
+        let batch_ledger = batch.batch_ledger_mut(leader);
         let mut copies = batch_ledger.copies.len()
             + batch_ledger
                 .jobs
@@ -54,10 +56,10 @@ impl World {
                 .count();
         // The set of slow nodes has been updated, so waiting copies may now be placeable.
         let has_waiting_copies = !batch_ledger.copies.is_empty();
-        self.control_plane.dispatcher_mut(control).needs_decision |= has_waiting_copies;
+        self.control_plane.dispatcher_mut(leader).needs_decision |= has_waiting_copies;
         let max_copies = ((processors * config.copies) as usize).max(1);
         let mut scheduler =
-            batch.scheduler(control, self.control_plane.dispatcher(control), self.timeline.now);
+            batch.scheduler(leader, self.control_plane.dispatcher(leader), self.timeline.now);
         let mut chosen = Vec::new();
         for job in 0..batch.jobs.len() {
             let found = scheduler.slow_tasks(
@@ -73,7 +75,7 @@ impl World {
         for (BatchTask { task, job, index, .. }, progress) in chosen {
             self.batch.expect_jobs_mut().counts.copies += 1;
             let launched = JobEvent::CopyLaunched { task, progress: (progress * 100.0) as u8 };
-            let cause = self.timeline.emit_job_event(sink, Site::Control(control), None, launched);
+            let cause = self.timeline.emit_job_event(sink, Site::Control(leader), None, launched);
             self.submit_batch_task(job, index, true, cause, sink);
         }
     }
@@ -104,6 +106,7 @@ impl BatchScheduler<'_> {
         }
         let mut originals = Vec::new();
         let mut running = Vec::new();
+        // Skip the tasks that are being recalled from their workers.
         for assignment in job_ledger
             .placed_originals(progress.stage)
             .filter(|assignment| assignment.recall.is_none() && assignment.since < now)

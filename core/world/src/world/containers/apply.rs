@@ -1,4 +1,4 @@
-//! Effects of committed container commands. The world updates its metrics and emits an event once
+//! Effects of container commands that are committed to the ledger (the control plane's state). The world updates its metrics and emits an event once
 //! per command, and the serving leader acts on it by sending orders to workers and running its
 //! orchestrator.
 
@@ -64,6 +64,7 @@ impl World {
             ContainerCommand::Update { service, version, .. } => {
                 EventKind::ServiceUpdated { service, version }
             }
+            // The service's rollout has finished.
             ContainerCommand::Settle { service, version } => {
                 EventKind::ServiceSettled { service, version }
             }
@@ -72,7 +73,9 @@ impl World {
                 EventKind::NodeUncordoned { node }
             }
             ContainerCommand::Drained { node } => EventKind::NodeDrained { node },
+            // All services are switched on or off.
             ContainerCommand::Power { up, .. } => EventKind::ServicesSwitched { up },
+            // A daemon's replica count is matched to the eligible nodes.
             ContainerCommand::Fit { service, replicas } => {
                 EventKind::ServiceScaled { service, replicas }
             }
@@ -211,7 +214,8 @@ impl World {
             restarts,
             serial,
         });
-        if freshness == ReportOrder::News {
+        let is_newer_than_ledger = freshness == ReportOrder::News;
+if is_newer_than_ledger {
             return self.propose(control, command, ProposalContext::caused_by(cause), sink);
         }
         if freshness == ReportOrder::Stale

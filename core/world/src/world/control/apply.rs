@@ -1,5 +1,5 @@
 //! Log replication and application: commands enter the log of a leader in batches, and every
-//! replica applies what is committed to its ledger.
+//! replica applies what is committed to its ledger (the scheduler's replicated state).
 //!
 //! The reason for proposing a command is not part of the log. It is stored separately by index and
 //! term, so that the event for the applied command has its reason and cause, whichever node is the
@@ -29,6 +29,7 @@ impl Replica {
     /// Returns the request that proposes all drafts not yet passed to the protocol, and the cause
     /// of the first one.
     fn proposals(&self) -> (Request<Command, Arc<Ledger>>, Option<Seq>) {
+        // The stamp is the client's session and sequence number, by which repeats are detected.
         let proposal = |(id, draft): (_, &Draft)| Proposal {
             id,
             stamp: draft.reason.context.stamp,
@@ -66,9 +67,9 @@ impl World {
                     self.control_plane.skip_entry(index)
                 }
                 Payload::Command { ref command, stamp } => {
-                    let is_report =
+                    let is_worker_report =
                         matches!(command, Command::Finish { .. } | Command::Return { .. });
-                    let outcome = if is_report && node.ledger.is_recorded(command) {
+                    let outcome = if is_worker_report && node.ledger.is_recorded(command) {
                         Outcome::Ignored
                     } else {
                         node.ledger.apply_client_command(stamp, index, command)
@@ -114,6 +115,7 @@ impl World {
         if let Some(reason) = self.control_plane.record_first_apply(index, term) {
             let mut outcome = outcome;
             if let Some(plane) = &mut self.control_plane.replicated {
+                // The probe is a client that writes periodically to measure the protocol's costs.
                 if let Some(probe) = &mut plane.probe {
                     probe.costs.commands += 1;
                 }
@@ -215,7 +217,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let recorded = self
+        let applied_before_read = self
             .control_plane
             .replicated
             .as_ref()
@@ -230,8 +232,8 @@ impl World {
                     .as_ref()
                     .map_or(index, |replica| replica.applied);
                 let index = applied.max(index).0;
-                self.stats.counts.stale_reads += u64::from(index < recorded);
-                EventKind::ReadAnswered { index, recorded }
+                self.stats.counts.stale_reads += u64::from(index < applied_before_read);
+                EventKind::ReadAnswered { index, recorded: applied_before_read }
             }
             Response::NotLeader { leader, .. } => EventKind::ReadRefused { leader },
             _ => EventKind::ReadRefused { leader: None },

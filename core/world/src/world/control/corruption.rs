@@ -24,6 +24,7 @@ use switchyard_trace::trace::{AnySink, DiskEvent, EventKind, Site};
 /// The maximum number of corrupted entries on one disk.
 const MAX_CORRUPTED_ENTRIES: usize = 64;
 
+/// Raft's durable state. A snapshot is a `Ledger`, the scheduler's replicated state.
 pub(super) type RaftStorage = raft::Storage<Command, Arc<Ledger>>;
 
 /// The index and term of an entry, which identify it in every log.
@@ -72,8 +73,10 @@ impl Disk {
     /// Replaces every corrupted entry with the garbage that reading it yields: a write that no
     /// client sent. The original is lost.
     fn garble(&mut self, now: Time) {
+        // `letter` is the write's one-character name.
         let command = Command::Write { sent: now, letter: Some('?') };
         for (index, term) in self.corrupted_entries.clone() {
+            // The stamp (client session and serial number) is left at its default.
             let entry =
                 Entry { term, payload: Payload::Command { stamp: Stamp::default(), command } };
             self.rewrite(&|storage| overwrite_entry(storage, index, &entry));

@@ -1,5 +1,5 @@
 //! Resilience inputs, and deferred actions that the run triggers itself. A new resilience policy
-//! takes effect at once, without being recorded in the ledger.
+//! takes effect at once, without being recorded in the ledger (the control plane's state).
 
 use super::Resilience;
 use crate::world::timeline::Timeline;
@@ -17,6 +17,7 @@ use switchyard_trace::trace::{AnySink, ReconfiguredPart, ResilienceEvent, Site};
 #[derive(Clone)]
 pub(super) enum DeferredAction {
     Input(Box<Input>),
+    /// A corrective action that a self-healing rule chose.
     Remedy(Remedy),
 }
 
@@ -29,6 +30,7 @@ impl DeferredAction {
 
 impl World {
     #[inline(never)]
+    /// Performs the deferred action that was stored under `number`.
     pub(in crate::world) fn on_action(&mut self, number: u32, sink: &mut AnySink<'_>) {
         match self.extensions.expect_resilience_mut().actions.remove(&number) {
             Some((DeferredAction::Input(input), cause)) => self.on_input(&input, cause, sink),
@@ -53,7 +55,7 @@ impl World {
         self.extensions.expect_resilience_mut().errors = Errors { nodes, ..*errors };
     }
 
-    /// Validates an input that has an [`Input::resilience_key`].
+    /// Validates an input that configures or tests resilience (see [`Input::resilience_key`]).
     #[inline(never)]
     pub(in crate::world) fn check_resilience_input(&self, input: &Input) -> Result<(), String> {
         let context = ResilienceContext {
@@ -105,6 +107,7 @@ impl World {
                     &mut self.timeline,
                 );
             }
+            // The worker shows signs of failure for `length`, and then crashes.
             Input::Warn(TimedCondition { node, length }) => {
                 let Ok(node) = self.workers.node_by_name(node) else { return true };
                 let cause = self.timeline.emit_incident(
@@ -124,7 +127,7 @@ impl World {
             Input::Cancel(class) => {
                 let class = self.setup.class_by_name(class);
                 // Cancel the newest first. Otherwise cancelling an older request would let one that
-                // waits at a guard be sent.
+                // waits at a guard (such as a concurrency limit) be sent.
                 let open = self
                     .extensions
                     .expect_clients_mut()
@@ -175,6 +178,7 @@ impl World {
         );
         match input {
             Input::SetErrors(errors) => self.set_errors(errors),
+            // Units are the workers of a redundant group, which serve or stand by as spares.
             Input::SetStandby(policy) => {
                 self.extensions
                     .expect_resilience_mut()

@@ -1,4 +1,4 @@
-//! The internal state of guards, admission rules and failure detectors. Visualisations query it on
+//! The internal state of guards (client-side protections such as circuit breakers), admission rules and failure detectors. Visualisations query it on
 //! demand; it is not part of a view.
 
 use super::Resilience;
@@ -20,6 +20,7 @@ pub struct ClientGroupView<'a> {
     world: &'a World,
     state: &'a Resilience,
     group: &'a ClientGroup,
+    /// The index of the task source in the scenario's workload.
     source: usize,
 }
 
@@ -90,7 +91,8 @@ impl<'a> ClientGroupView<'a> {
             now: world.timeline.now,
             queue: world.backlog_of(self.class(), self.nodes()),
             priority,
-            draw: 1.0,
+            // A fixed value in place of the random number with which a rule sheds load.
+draw: 1.0,
         };
         let (_, rule) = self.state.admission_rules.get(self.tier_depth())?.get(index)?;
         rule.gauge_reading(&arrival)
@@ -117,6 +119,7 @@ impl World {
     /// Returns the admitted attempts that wait for a worker, oldest first, as
     /// `(task, class, attempt number)`.
     pub fn waiting_attempts(&self) -> impl Iterator<Item = (TaskId, ClassId, u32)> {
+        // The ledger is the control plane's record of unfinished tasks.
         let is_waiting = |task| {
             self.control_plane.ledger().get(task).is_some()
                 && self.tasks.get(task).is_some_and(|task| task.running_count == 0)

@@ -1,4 +1,4 @@
-//! Failure detection and node membership in a dispatcher, from the ledger and from heartbeats.
+//! Failure detection and node membership in a dispatcher (a leader's in-memory scheduling state), from heartbeats and from the ledger (the control plane's committed state).
 //!
 //! A node that is silent for too long is declared dead: that is recorded, and its work is requeued.
 //! When it is heard from again, that is recorded too, and its stale attempts are recalled.
@@ -17,7 +17,7 @@ use switchyard_policies::balance::NodeState;
 use switchyard_trace::trace::{AnySink, DisplacementReason, RequeueReason, Site};
 
 impl Dispatcher {
-    /// Adds a node to the table.
+    /// Adds a worker to the dispatcher's table of nodes.
     pub fn join(&mut self, node: NodeId, worker: &Worker, record: &NodeRecord, now: Time) {
         // Nodes may join out of ID order, so fill the gap with placeholders that are marked as
         // removed.
@@ -186,7 +186,7 @@ impl World {
             .as_ref()
             .is_some_and(|replica| replica.paused)
         {
-            // A frozen node suspects no worker: the heartbeats may be in its inbox.
+            // A paused control node suspects no worker: the heartbeats may be in its inbox.
             let member = &mut self.control_plane.dispatcher_mut(control).liveness[node.index()];
             member.last_heard = self.timeline.now;
             member.monitor = None;

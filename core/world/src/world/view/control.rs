@@ -30,6 +30,7 @@ impl ControlPlane {
         views.collect()
     }
 
+    /// Returns the control plane's totals. `offices` counts the leaders that began to serve.
     pub fn tally(&self, counts: &Counts, now: Time) -> ControlCounts {
         let terms = (0..self.nodes.len() as u8).map(|index| self.term_of(ReplicaId(index)).0);
         ControlCounts {
@@ -89,7 +90,8 @@ impl ControlPlane {
             unread: replica.inbox.len() as u32,
             unsynced: replica.pending_write_count(),
             disk_full: replica.disk.full,
-            disk_lies: replica.disk.unsynced_max(),
+            // The writes that the disk may falsely report as durable, then those that it now does.
+disk_lies: replica.disk.unsynced_max(),
             disk_owes: replica.disk.unsynced_count(),
             disk_forgot: replica.disk.lost_writes,
             disk_corrupted: replica
@@ -101,7 +103,8 @@ impl ControlPlane {
             disk_misread: replica.disk.misread,
             disk_truncated: replica.disk.truncated,
             repairing: replica.repairing.is_some(),
-            sessions: node.ledger.session_count() as u32,
+            // The ledger is this node's copy of the scheduler's replicated state.
+sessions: node.ledger.session_count() as u32,
             open: node.ledger.open_tasks().count() as u32,
         })
     }
@@ -149,6 +152,7 @@ pub(in crate::world) fn lease_view(replica: &Replica) -> Option<TimerView> {
 /// Returns the last [`VIEW_LOG_TERMS_MAX`] entries of a log.
 fn last_entry_views(process: &Process) -> Vec<EntryView> {
     let status = process.status();
+    // `status.base` is the last index that the log has discarded.
     let first = status.base.0.max(status.last.0.saturating_sub(VIEW_LOG_TERMS_MAX as u64));
     let shown = (first + 1..=status.last.0).map(Index);
     shown.filter_map(|index| Some(entry_view(index, process.entry(index)?))).collect()
@@ -194,6 +198,7 @@ fn entry_view(index: Index, entry: &switchyard_consensus::Entry<Command>) -> Ent
             Command::RemoveNode { node } => {
                 EntryView { node: Some(node), ..view_of(EntryKind::RemoveNode) }
             }
+            // A scripted write is named by a letter.
             Command::Write { letter: ch, .. } => {
                 EntryView { letter: ch, ..view_of(EntryKind::Write) }
             }
@@ -209,7 +214,8 @@ fn entry_view(index: Index, entry: &switchyard_consensus::Entry<Command>) -> Ent
                     ContainerCommand::Report { .. } => EntryKind::ReportContainer,
                     ContainerCommand::Displace { .. } => EntryKind::DisplaceContainer,
                     ContainerCommand::Stop { .. } => EntryKind::StopContainer,
-                    ContainerCommand::Scale { .. } | ContainerCommand::Fit { .. } => {
+                    // `Fit` matches a daemon's replica count to the eligible nodes.
+ContainerCommand::Scale { .. } | ContainerCommand::Fit { .. } => {
                         EntryKind::ScaleService
                     }
                     ContainerCommand::Update { .. } => EntryKind::UpdateService,

@@ -20,6 +20,7 @@ const READY: usize = 1;
 const NODES: usize = 2;
 const BILL: usize = 3;
 
+/// Draws the charts from `elastic`, the run's autoscaling and cost metrics.
 pub fn draw(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
@@ -48,6 +49,7 @@ pub fn draw(
     } else {
         node_lines(model, elastic)
     };
+    // The baseline is the run from before the user changed a setting.
     let baseline = canvas.baseline_series(model.axis_end(), |earlier| {
         let line = if model.scaler.is_some() { READY } else { NODES };
         earlier

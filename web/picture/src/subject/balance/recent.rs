@@ -13,15 +13,18 @@ const LOOK_BACK: usize = 4_000;
 
 /// A decision that assigned a task to a worker.
 pub struct Pick {
+    /// The sequence number of the assignment event.
     pub seq: Seq,
     pub at: Time,
     pub task: TaskId,
+    /// The task's class.
     pub class: ClassId,
     pub node: NodeId,
     /// The index of the balancer in `Balance::TABLE`, or `None` if another kind of rule decided.
     pub balancer: Option<usize>,
     /// The worker that had the task before.
     pub previous_node: Option<NodeId>,
+    /// Whether the request attempt that the task serves has since failed.
     pub has_failed: bool,
 }
 
@@ -30,6 +33,7 @@ impl Pick {
     /// comes first.
     pub fn candidates(&self, frame: &Frame) -> Vec<(NodeId, i64)> {
         let trace = frame.trace();
+        // `Passed` means eligible but not chosen.
         let eligible = trace.candidates(self.seq).filter(|candidate| {
             matches!(candidate.verdict, CandidateVerdict::Chosen | CandidateVerdict::Passed)
         });
@@ -63,6 +67,7 @@ impl RecentPicks {
         let mut failed = Vec::new();
         let mut arrivals = 0;
         let mut first_arrival = frame.view.now;
+        // `view.next` is the sequence number of the first event that has not happened yet.
         for event in trace.until(frame.view.next).rev().take(LOOK_BACK) {
             if recent.last_event.is_none()
                 && (timeline_mark_kind(&event.kind).is_some()

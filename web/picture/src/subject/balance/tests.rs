@@ -41,6 +41,7 @@ fn queue_lengths_match_the_trace() {
     let mut max_count = 0;
     for_each_frame(&mut player("fast-and-slow-round-robin"), 6, |frame| {
         let mut waiting = [0; 6];
+        // `view.next` is the sequence number of the first event that has not happened yet.
         for event in frame.trace().until(frame.view.next) {
             match event.kind {
                 EventKind::TaskAssigned { node, .. } => waiting[node.index()] += 1,
@@ -49,7 +50,7 @@ fn queue_lengths_match_the_trace() {
             }
         }
         let drawn = RenderedPicture::render(frame, Lang::En, DESKTOP_SIZE);
-        assert!(drawn.items_with_prefix("worker-").is_sorted_by_key(|(_, at)| at.0));
+        assert!(drawn.items_with_prefix("worker-").is_sorted_by_key(|(_, position)| position.0));
         for (node, count) in waiting.into_iter().enumerate() {
             let shown =
                 drawn.texts_of(&format!("worker-{node}")).iter().find_map(|text| text.parse().ok());
@@ -133,6 +134,7 @@ fn every_kind_of_knob_changes_the_result() {
         "by-distance",
     ] {
         let scenario = builtin::scenario(key).unwrap().with(&[("until", "20s")]).unwrap();
+        // The knob is the one scenario setting that the user can adjust from the picture.
         let knob = (PICTURE.knob)(&scenario, Lang::En).unwrap();
         let [original, last] = [knob.chosen, knob.choices.len() - 1].map(|index| {
             let mut player = Player::new(knob.choices[index].apply_to(&scenario).unwrap()).unwrap();

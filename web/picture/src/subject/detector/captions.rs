@@ -1,4 +1,4 @@
-//! The captions and the descriptions of detectors and of redundant services.
+//! The captions and the descriptions of failure detectors and of redundant services.
 
 use super::lanes::StateStyle;
 use super::model::{DetectionMethod, DetectorModel, is_down};
@@ -18,6 +18,7 @@ use switchyard::trace::{Event, EventKind, ResilienceEvent};
 use switchyard::view::{AvailabilityMetrics, DetectorMetrics};
 use switchyard::world::UnitState;
 
+/// Returns the caption for the stage (the animated picture of the run).
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let metrics = &frame.view.metrics;
     let caption =
@@ -34,7 +35,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
         };
     let unfinished =
         frame.view.over.then(|| recent_events::world_of(frame).progress().unfinished).flatten();
-    match unfinished.filter(|it| it.stuck > 0) {
+    match unfinished.filter(|work| work.stuck > 0) {
         Some(stuck) => StageCaption { detail: unfinished_sentence(lang, &stuck), ..caption },
         None => caption,
     }
@@ -62,7 +63,7 @@ fn final_caption(
         .view
         .workers
         .iter()
-        .filter(|it| is_down(it) && !it.suspected && model.focused_fault().is_some())
+        .filter(|worker| is_down(worker) && !worker.suspected && model.focused_fault().is_some())
         .count();
     let detail = match missed {
         0 => lang.translate_with(Text::DetectorCost, &[&format_trimmed(metrics.messages, 1)]),
@@ -71,15 +72,15 @@ fn final_caption(
     StageCaption { text: summary, detail }
 }
 
-/// Returns the opinions of the monitor and the other live workers about the focused worker.
+/// Returns the opinions of the monitor and the other live workers about the worker on which the picture focuses.
 fn opinions(frame: &Frame, model: &DetectorModel) -> Vec<MemberView> {
     let world = recent_events::world_of(frame);
     let others = frame
         .view
         .workers
         .iter()
-        .filter(|it| it.id != model.focused_worker.id && !is_down(it))
-        .map(|it| Some(it.id));
+        .filter(|worker| worker.id != model.focused_worker.id && !is_down(worker))
+        .map(|worker| Some(worker.id));
     [None]
         .into_iter()
         .chain(others)
@@ -92,8 +93,9 @@ fn opinions(frame: &Frame, model: &DetectorModel) -> Vec<MemberView> {
 fn opinion_summary(frame: &Frame, lang: Lang, model: &DetectorModel) -> String {
     let name = truncate_name(&model.focused_worker.name);
     let opinions = opinions(frame, model);
-    let count = |status| opinions.iter().filter(|it| it.status() == status).count().to_string();
+    let count = |status| opinions.iter().filter(|opinion| opinion.status() == status).count().to_string();
     let total = opinions.len().to_string();
+    // `Confirm` is SWIM's status for a member that is confirmed dead.
     let dead = count(Status::Confirm);
     let world = recent_events::world_of(frame);
     let now = frame.view.now;
@@ -144,8 +146,9 @@ fn detector_caption(
     let fault = model.focused_fault().filter(|fault| fault.to.is_none());
     let recent_from = model.periods_before(now, 2);
     let is_recent = |at: Time| at >= recent_from && fault.is_none_or(|fault| at > fault.from);
+    // A verdict is an interval in which the detector considers a worker dead.
     if let Some(false_alarm) =
-        model.verdicts.last().filter(|it| it.failed_at.is_none() && is_recent(it.from))
+        model.verdicts.last().filter(|verdict| verdict.failed_at.is_none() && is_recent(verdict.from))
     {
         let values = [
             truncate_name(&frame.node_name(false_alarm.node)),
@@ -158,8 +161,8 @@ fn detector_caption(
     }
     let verdict = model
         .focused_verdict()
-        .filter(|it| it.to.is_none())
-        .and_then(|it| Some(it.from.since(it.failed_at?)));
+        .filter(|verdict| verdict.to.is_none())
+        .and_then(|verdict| Some(verdict.from.since(verdict.failed_at?)));
     match (fault, verdict) {
         (Some(_), Some(after)) => StageCaption {
             text: lang.translate_with(Text::DetectorCaptionDead, &[&name, &format_duration(after)]),
@@ -178,6 +181,7 @@ fn detector_caption(
 
 fn service_caption(frame: &Frame, lang: Lang, metrics: &AvailabilityMetrics) -> StageCaption {
     let [measured, formula] =
+        // `formula` is the analytically predicted availability.
         [metrics.measured, metrics.formula].map(|share| format_decimal(share * 100.0, 3));
     if frame.view.over {
         let summary = lang.translate_with(
@@ -192,6 +196,7 @@ fn service_caption(frame: &Frame, lang: Lang, metrics: &AvailabilityMetrics) -> 
             ),
         };
     }
+    // Units are the workers of the redundant service, serving or spare.
     let units = units::all_units(frame);
     let [serving, needed] = units::serving_counts(frame, &units);
     let matching = |state| units.iter().filter(move |unit| unit.state == state);
@@ -218,8 +223,8 @@ fn service_caption(frame: &Frame, lang: Lang, metrics: &AvailabilityMetrics) -> 
         ),
     };
     let is_notable = |event: &&Event| match &event.kind {
-        EventKind::Resilience(it) => {
-            matches!(**it, ResilienceEvent::TookOver { .. } | ResilienceEvent::OutageEnded { .. })
+        EventKind::Resilience(resilience_event) => {
+            matches!(**resilience_event, ResilienceEvent::TookOver { .. } | ResilienceEvent::OutageEnded { .. })
         }
         kind => matches!(kind, EventKind::NodeCrashed { .. } | EventKind::NodeRestarted { .. }),
     };
@@ -259,8 +264,8 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
             lang.translate_with(method_text, &[&format_duration(model.period)]),
             opinion_summary(frame, lang, &model),
         ]);
-        sentences.extend(model.drawn_workers.iter().map(|it| {
-            describe_state(&it.name, StateStyle::of_verdict(is_down(it), it.suspected).label)
+        sentences.extend(model.drawn_workers.iter().map(|worker| {
+            describe_state(&worker.name, StateStyle::of_verdict(is_down(worker), worker.suspected).label)
         }));
     }
     sentences

@@ -50,6 +50,7 @@ fn parameter_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         "mlfq" if value("boost") != Some(&Value::Duration(Duration::ZERO)) => {
             (Text::QueueKnobBoost, "boost", &[0.0, 1.0, 2.0, 5.0, 10.0, 30.0])
         }
+        // With `stay`, an I/O resets a task's time slice, so the task stays on its level.
         "mlfq" if scenario.workload.iter().any(|source| source.io.is_some()) => {
             let current = if value("stay") == Some(&Value::Flag(true)) { "true" } else { "false" };
             let label_for = |key: &str| {

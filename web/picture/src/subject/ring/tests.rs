@@ -47,10 +47,12 @@ fn tasks_go_to_the_owner_that_is_drawn() {
         let mut seen = 0;
         for_each_frame(&mut player(key), 4, |frame| {
             let owners = super::owners_of(frame).unwrap();
+            // A pick is a decision of the balancer; an item is a key, and `item.to` its current owner.
             for pick in RecentPicks::from_frame(frame).picks.iter().take(20) {
                 let Some(item) = owners.item_of(frame, pick.task) else { continue };
                 let has_overflowed = owners.has_bounded_loads() && pick.candidates(frame).len() > 1;
                 assert_eq!(pick.node != item.to, has_overflowed, "{key} at {}", pick.at);
+                // Each point of the ring is `(position, node)`.
                 let points = owners.current_points();
                 let next = points.iter().find(|point| point.0 >= item.position).or(points.first());
                 assert!(next.is_none_or(|point| point.1 == item.to), "{key}");
@@ -89,6 +91,7 @@ fn shard_transfers_match_the_trace() {
         let mut planned = 0;
         let mut begun = 0;
         let mut arrived = 0;
+        // `view.next` is the sequence number of the first event that has not happened yet.
         for event in frame.trace().until(frame.view.next) {
             let EventKind::Resilience(incident) = &event.kind else { continue };
             match **incident {
@@ -119,6 +122,7 @@ fn shard_transfers_match_the_trace() {
 fn every_kind_of_knob_changes_the_result() {
     for key in ["few-keys", "hot-key", "shard-join", "shard-crash"] {
         let scenario = builtin::scenario(key).unwrap().with(&[("until", "45s")]).unwrap();
+        // The knob is the one scenario setting that the user can adjust from the picture.
         let knob = (PICTURE.knob)(&scenario, Lang::En).unwrap();
         let [baseline, first] = [knob.chosen, 0].map(|index| {
             let mut player = Player::new(knob.choices[index].apply_to(&scenario).unwrap()).unwrap();

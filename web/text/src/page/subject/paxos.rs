@@ -1,4 +1,4 @@
-//! The picture `paxos`.
+//! Strings for the picture of Paxos, as `Key: "English", "Chinese";`.
 
 texts! {
     PaxosProposer: "Proposer", "提议者";
@@ -53,6 +53,7 @@ texts! {
     PaxosSoFar: "Ballots so far: {0}. A value is chosen when {1} of {2} acceptors accept it in the same ballot.", "至今已有 {0} 个提案。{2} 个接受者中有 {1} 个在同一提案中接受某个值，它才算选定。";
     PaxosLivelock: "{0} ballots were outbid. Paxos never chooses two values, but it may never choose one.", "已有 {0} 个提案被抢占。Paxos 不会选定两个值，但可能一个也选不出。";
     PaxosSettled: "{0} of {1} nodes know it. Every higher ballot has to propose {2} too.", "{1} 个节点中有 {0} 个已得知。此后更大的提案都只能提议 {2}。";
+    // The knob: the one setting that the user can adjust from the picture.
     PaxosKnobWait: "Random wait before a new ballot", "发起新提案前的随机等待";
     PaxosKnobNone: "none", "无";
     PaxosKnobUpTo: "up to {0}", "至多 {0}";

@@ -131,7 +131,8 @@ impl World {
         let gives_up = *restart == RestartPolicy::Never
             || policy.retries.is_some_and(|retries| restarts >= retries);
         match exit {
-            ExitReason::Told => {
+            // The container was ordered to stop.
+ExitReason::Told => {
                 return self.finish_container(
                     node,
                     container,
@@ -188,6 +189,7 @@ impl HostedContainer {
             service, replica, version, attempt, restarts, total_failures, ..
         } = *self;
         let service_setup = &setup.services[service.index()];
+        // `times` limits the number of injected failures.
         let failure_model = services
             .get(service, version)
             .failure_model
