@@ -30,6 +30,7 @@ impl Sink for Starts {
 fn main() -> Result<(), Box<dyn Error>> {
     let mut world = World::from_config(&RunConfig::parse(SCENARIO)?)?;
     let mut starts = Starts::default();
+    // A second sink, which hashes all events.
     let mut fingerprint = Fingerprint::default();
     // A pair of sinks passes each event to both.
     world.run(Time::NEVER, &mut (&mut starts, &mut fingerprint));

@@ -43,6 +43,7 @@ static COUNTING: CountingAllocator = CountingAllocator;
 
 /// A reader that generates its lines on demand.
 struct GeneratedFile<F> {
+    /// A function from a line's index to its text.
     line: F,
     next: usize,
     lines: usize,
@@ -78,7 +79,8 @@ fn peak_bytes_per_task(name: &str, lines: usize, line: impl Fn(usize) -> String)
     let format = incoming.log_format(None, name).expect("it is a log");
     let scenario = import::open_log(format, name, incoming).expect("the log is whole").scenario;
     let mut world = World::new(&scenario).expect("the log makes a scenario");
-    world.run(Time::NEVER, &mut Fingerprint::default());
+    let mut event_hasher = Fingerprint::default();
+    world.run(Time::NEVER, &mut event_hasher);
     assert_eq!(world.tally().completed as usize, lines - 1);
     (PEAK_BYTES.load(Relaxed) - before) / lines
 }

@@ -1,4 +1,4 @@
-//! `switchyard serve` on the store that `switchyard test` has written.
+//! `switchyard serve` on the store (the folder of recorded test runs) that `switchyard test` has written. Each run opens in the laboratory, the page that shows histories.
 
 #![cfg(unix)]
 
@@ -25,7 +25,7 @@ async fn a_store_is_a_table_whose_runs_open_in_the_laboratory() -> Result<()> {
     if store.exists() {
         fs::remove_dir_all(&store)?;
     }
-    for (node, code) in [("echo.py", 0), ("echo_wrong.py", 1)] {
+    for (node_program, exit_code) in [("echo.py", 0), ("echo_wrong.py", 1)] {
         let mut test = Command::new(&program);
         test.args(
             "test -w echo --node-count 1 --time-limit 2 --hang-timeout 120 --store-dir".split(' '),
@@ -34,9 +34,9 @@ async fn a_store_is_a_table_whose_runs_open_in_the_laboratory() -> Result<()> {
         test.arg("--bin")
             .arg(&python)
             .args(["--", "-B"])
-            .arg(root.join("static/manual/nodes/python").join(node));
+            .arg(root.join("static/manual/nodes/python").join(node_program));
         let output = test.output()?;
-        ensure!(output.status.code() == Some(code), "{node}: {output:?}");
+        ensure!(output.status.code() == Some(exit_code), "{node_program}: {output:?}");
     }
     let port = free_port()?;
     let mut serve = Command::new(&program);

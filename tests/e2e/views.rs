@@ -39,17 +39,17 @@ async fn expect_selection(page: &Page, container: &str, token: &str, selected: b
     let description =
         format!("{token} to be {} in {container}", if selected { "selected" } else { "as others" });
     let poll = async || {
-        let marks: SelectionCounts =
+        let counts: SelectionCounts =
             page.evaluate(COUNT_SELECTED_SCRIPT, vec![json!(token), json!(container)]).await?;
-        Ok((marks.all > 0 && marks.marked == if selected { marks.all } else { 0 }).then_some(()))
+        Ok((counts.all > 0 && counts.marked == if selected { counts.all } else { 0 }).then_some(()))
     };
     let waited = page.wait_for(&description, poll).await;
     match waited {
         Ok(()) => Ok(()),
         Err(error) => {
-            let marks: SelectionCounts =
+            let counts: SelectionCounts =
                 page.evaluate(COUNT_SELECTED_SCRIPT, vec![json!(token), json!(container)]).await?;
-            Err(error.context(format!("{marks:?}")))
+            Err(error.context(format!("{counts:?}")))
         }
     }
 }
@@ -66,8 +66,7 @@ async fn selection_in_one_view_applies_to_all() -> Result<()> {
         page.open(&fragment_at("playground", 12_000_000)?).await?;
         page.set_playing(false).await?;
 
-        // A waiting task selected in the cluster view is also selected in its queue, the events and
-        // the log.
+        // A waiting task selected in the cluster view (`.stage`) is also selected in its queue, the events and the log.
         let tokens = page.attribute(".stage [data-testid=slot]", "data-about").await?.context("a task waits")?;
         let task = task_token(&tokens)?;
         expect_selection(page, ".stage", &task, false).await?;
@@ -217,7 +216,7 @@ async fn a_lost_vote_leads_back_to_the_script() -> Result<()> {
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn lanes_are_painted_and_reached_by_keyboard() -> Result<()> {
+async fn space_time_diagram_is_painted_and_reached_by_keyboard() -> Result<()> {
     with_page("lanes_are_painted_and_reached_by_keyboard", async |page| {
         page.open(&fragment_at("playground", 12_000_000)?).await?;
         page.set_playing(false).await?;
@@ -235,7 +234,7 @@ async fn lanes_are_painted_and_reached_by_keyboard() -> Result<()> {
         let cursor = async || page.attribute("[data-testid=spacetime]", "data-aim").await;
         let start = page.wait_for("something to point at", async || cursor().await).await?;
         let mut seen = vec![start];
-        // Move along the lane, to whichever adjacent lane exists, and back in time.
+        // Move along a node's lane, to whichever adjacent lane exists, and back in time.
         for keys in [&[Key::Left][..], &[Key::Left], &[Key::Up, Key::Down], &[Key::Left]] {
             let last = seen.last().cloned();
             let next = page.wait_for("another event", async || {
@@ -391,7 +390,7 @@ async fn the_default_scenario_goes_to_five_thousand_workers() -> Result<()> {
         })
         .await?;
         page.set_playing(false).await?;
-        // The cost curve is measured only once its section is expanded.
+        // The curve of messages by cluster size is measured only once its section is expanded.
         page.evaluate::<Option<bool>>(
             "document.querySelector('[data-testid=cost]').click()",
             vec![],

@@ -15,6 +15,7 @@ pub enum Failure {
     ConcurrencyLimit,
     /// The network path to the gateway is cut, or every worker is down.
     Unreachable,
+    // A worker is ejected when it is temporarily taken out of load balancing.
     /// Workers are up, but each of them is ejected or a spare.
     Ejected,
     /// No answer came in time. The work may have been done.

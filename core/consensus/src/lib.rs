@@ -32,7 +32,8 @@
 //!     voters.iter().map(|id| Raft::start(startup(id), &mut Outbox::default())).collect();
 //! let mut applied: [Vec<u64>; 3] = Default::default();
 //!
-//! let proposal = Proposal { id: RequestId(1), stamp: Stamp::default(), command: 42 };
+//! let no_client_session = Stamp::default();
+//! let proposal = Proposal { id: RequestId(1), stamp: no_client_session, command: 42 };
 //! let mut out = Outbox::default();
 //! for request in [Request::Campaign, Request::Propose(proposal)] {
 //!     replicas[0].on_request(request, &mut out);
@@ -69,7 +70,7 @@
 //!    with what was durable is both the first start and the restart. A first start only writes and
 //!    sets timers. Every start gets the same id and the same initial membership.
 //! 4. A replica whose storage is lost or damaged must not start again under its old id, because it
-//!    has forgotten its promises. A protocol with [`Abilities::volatile_log`] loses its log when a
+//!    has forgotten its promises. A protocol with [`Capabilities::volatile_log`] loses its log when a
 //!    majority is down at once, so Viewstamped Replication needs the parameter `disk` to be
 //!    durable.
 //!
@@ -90,7 +91,7 @@
 //!
 //! 1. Messages may be lost, doubled, delayed and reordered. They are not forged or altered, and
 //!    they come from replicas of the same cluster.
-//! 2. Zab and primary-backup have [`Abilities::ordered_links`]. For them, the host delivers the
+//! 2. Zab and primary-backup have [`Capabilities::ordered_links`]. For them, the host delivers the
 //!    messages from one replica to another in order and at most once, and retransmits lost ones. A
 //!    partition or a crash may still lose messages, as a broken connection does.
 //!
@@ -130,7 +131,7 @@
 //!    ever appended.
 //!
 //! A protocol is a module with its replica type, `Params`, `Timer`, `Message`, `Why` (the reasons
-//! for its decisions), `ENTRY` and `PROFILE`, registered in this file by a `mod` line and a line in
+//! for its decisions), `ENTRY` (its name and parameters) and `PROFILE` (its terminology and invariants), registered in this file by a `mod` line and a line in
 //! `protocols!`. It may build on `log`, `ballot`, `common_params` (parameters), `group`
 //! (majorities), `journal` (checkpoints, applying) and `request_handling` (requests).
 //!
@@ -168,6 +169,7 @@ mod request_handling;
 #[cfg(feature = "serde")]
 mod serialize;
 
+// These lists include older names that are kept for compatibility, such as `ROSETTA` for `COMPARISON_ROWS`, `Plan` for `ControlPlaneConfig` and `Alarm` for `TimerPurpose`.
 pub use any::MessageName;
 pub use ballot::Ballot;
 pub use common_params::{Common, CommonParams};
@@ -324,7 +326,7 @@ pub trait Protocol: Clone + Debug + 'static {
 
     /// Enables a deliberate protocol bug that [`Self::Params`] cannot express, because a released
     /// struct cannot gain fields. The host calls this after each start with the value of the
-    /// parameter [`MISTAKE_PARAM_KEY`]; the keys of other mistakes are ignored.
+    /// parameter [`MISTAKE_PARAM_KEY`]; the keys of other bugs are ignored.
     fn break_rule(&mut self, _mistake: &str) {}
 
     /// Handles a message from another replica.

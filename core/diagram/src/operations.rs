@@ -39,6 +39,7 @@ pub(crate) struct JudgedHistory<'h> {
     pub labels: OperationLabels<'h>,
     pub consistency: Consistency,
     pub verdict: &'h Verdict,
+    /// Data derived from the verdict, including the `culprits` (the operations that violate the model) and the `witnesses` (the others that the caption mentions).
     pub index: &'h HistoryIndex,
 }
 
@@ -78,8 +79,7 @@ impl<'h> JudgedHistory<'h> {
         mentioned().map(|operation| operation.called).chain([last]).collect()
     }
 
-    /// Returns a mark for each operation that the caption mentions, at its response time on the
-    /// lane named after its client.
+    /// Returns a mark (a labelled instant in the sequence diagram) for each operation that the caption mentions, at its response time on the lane named after its client.
     pub fn cited_marks(&self, lanes: &[String]) -> Vec<Mark> {
         let labels = OperationLabels { shows_keys: self.index.keys.len() > 1, ..self.labels };
         let mark = |&operation: &usize| {
@@ -203,6 +203,7 @@ pub(crate) fn draw(recording: &Recording, judged: &JudgedHistory, options: &Opti
     }
 }
 
+/// Draws the operations' bars, and returns a keyboard focus stop for each.
 fn draw_bars(
     canvas: &mut Canvas,
     judged: &JudgedHistory,
@@ -313,6 +314,7 @@ fn draw_violation_line(
     );
 }
 
+/// Draws the labels that stand above their bars.
 fn draw_callouts(canvas: &mut Canvas, judged: &JudgedHistory, scene: &Scene, layout: &RowLayout) {
     for bar in layout.callouts.iter().map(|&bar| &scene.bars[bar]) {
         let label = bars::FONT

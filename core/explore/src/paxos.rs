@@ -153,6 +153,7 @@ impl Model for Paxos {
         ]
     }
 
+    /// Returns whether the property at this index of [`Self::properties`] holds in `state`.
     fn holds(&self, property: usize, state: &State) -> bool {
         match property {
             0 => state.clients.are_linearizable(),

@@ -52,8 +52,11 @@ pub fn check(
     Ok(Verdict::from_findings(found))
 }
 
+/// The reason why a check ends early.
 enum Stop {
+    /// A violation was found.
     Found(Finding),
+    /// The work budget ran out.
     Exhausted,
 }
 
@@ -64,9 +67,11 @@ impl From<BudgetExhausted> for Stop {
 }
 
 struct Checker<'t> {
+    /// The history, with every read traced to the write whose value it returns.
     traced: &'t TracedHistory,
     /// The causal order. Each edge is labelled with the index of its source operation.
     causal_order: Graph,
+    /// The session (one client's sequence of operations) of each operation.
     session_of: Vec<usize>,
     /// The writes of each key, by session.
     writes: Vec<BTreeMap<usize, Vec<usize>>>,
@@ -97,6 +102,7 @@ impl<'t> Checker<'t> {
     }
 
     fn check(&self, variant: CausalVariant, work: &mut WorkBudget) -> Result<(), Stop> {
+        // A read of a value that was never written violates every variant.
         if let Some(finding) = &self.traced.thin_air_read {
             return Err(Stop::Found(finding.clone()));
         }
@@ -122,14 +128,14 @@ impl<'t> Checker<'t> {
     ) -> Result<(), Stop> {
         work.spend(16 * causal.len())?;
         let mut session_order = self.causal_order.clone();
-        let mut widened = None;
+        let mut widened_clocks = None;
         while self.order_competing_writes(
             session.iter().copied(),
-            widened.as_ref().unwrap_or(causal),
+            widened_clocks.as_ref().unwrap_or(causal),
             &mut session_order,
             work,
         )? {
-            widened = Some(self.clocks(&session_order, work)?);
+            widened_clocks = Some(self.clocks(&session_order, work)?);
         }
         Ok(())
     }
@@ -191,6 +197,7 @@ impl<'t> Checker<'t> {
     }
 }
 
+/// Reports a cycle of `graph` as a [`Finding::Circle`].
 fn check_acyclic(graph: &Graph, work: &mut WorkBudget) -> Result<(), Stop> {
     graph
         .find_cycle(work)?

@@ -54,14 +54,14 @@ pub fn linearizable(history: &History, mut work: WorkBudget) -> Result<Verdict, 
         keys.values().map(|indices| (&indices[..], None::<KeySearch>)).collect();
     let mut order = Vec::with_capacity(history.operations.len());
     let mut work_per_operation = FIRST_ROUND_WORK;
-    let answered = |dead_end: &DeadEnd| history.operations[dead_end.operation].answered;
+    let response_time = |dead_end: &DeadEnd| history.operations[dead_end.operation].answered;
     while !undecided.is_empty() {
         let mut earliest: Option<DeadEnd> = None;
         for (indices, search) in std::mem::take(&mut undecided) {
             let mut search = search.unwrap_or_else(|| {
                 KeySearch::new(
                     history,
-                    called_no_later_than(history, indices, earliest.as_ref().and_then(answered)),
+                    called_no_later_than(history, indices, earliest.as_ref().and_then(response_time)),
                 )
             });
             match search.take_turn(&mut work, work_per_operation) {
@@ -69,12 +69,13 @@ pub fn linearizable(history: &History, mut work: WorkBudget) -> Result<Verdict, 
                     order.extend(linearization_points(history, &found))
                 }
                 Some(SearchOutcome::Stuck(dead_end)) => {
-                    earliest = earliest.into_iter().chain([dead_end]).min_by_key(answered)
+                    earliest = earliest.into_iter().chain([dead_end]).min_by_key(response_time)
                 }
                 None => undecided.push((indices, Some(search))),
             }
         }
         if let Some(earliest) = earliest {
+            // The verdict's `misfit` is the operation that no valid order can include.
             let mismatch = Some(mismatch::explain(history, &earliest, OrderConstraints::RealTime));
             return Ok(Verdict {
                 order: linearization_points(history, &earliest.prefix),
@@ -139,9 +140,8 @@ fn relevant_operations(history: &History) -> Result<Vec<usize>, Error> {
         if !history.model.supports(&operation.action) {
             let model = history.model.name();
             let name = operation.name;
-            return Err(operation
-                .place
-                .error(format!("the model {model} cannot take this {name}")));
+            let source_position = operation.place;
+            return Err(source_position.error(format!("the model {model} cannot take this {name}")));
         }
         match operation.outcome {
             Outcome::Failed => {}

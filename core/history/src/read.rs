@@ -1,5 +1,4 @@
-//! Parsers for history files. The format is detected from the content, and the model is inferred
-//! from the operations.
+//! Parsers for history files. The format is detected from the content, and the model (the type of object, such as a register or a queue) is inferred from the operations.
 //!
 //! | begins with | is |
 //! | --- | --- |
@@ -64,7 +63,7 @@ impl ParsedHistory {
 /// Returns an error with line and column if `text` is not a history or has no operations. A file
 /// with only events of Jepsen's nemesis is accepted as an empty history.
 pub fn read(text: &str) -> Result<History, Error> {
-    read_with_skipped_lines(text).map(|reading| reading.history)
+    read_with_skipped_lines(text).map(|parsed| parsed.history)
 }
 
 /// Parses a history, and also reports which lines were skipped.
@@ -90,6 +89,7 @@ pub fn read_with_skipped_lines(text: &str) -> Result<ParsedHistory, Error> {
         left_out = skipped_lines(text, &history);
         history
     };
+    // Turn each `drain` of a queue into single dequeues.
     drain::expand(&mut history)?;
     history.model = infer_model(&history.operations);
     history.initial = infer_initial(&history);

@@ -56,9 +56,8 @@ pub fn check(
     if let Some(write) =
         (0..rank.len()).find(|&write| traced.written_keys[write].is_some() && rank[write].is_none())
     {
-        return Err(history.operations[write]
-            .place
-            .error("the store's order lacks a write: expected all of them"));
+        let source_position = history.operations[write].place;
+        return Err(source_position.error("the store's order lacks a write: expected all of them"));
     }
     let mut positions = vec![(0, 0); rank.len()];
     for (session_index, session) in traced.sessions.iter().enumerate() {
@@ -69,6 +68,7 @@ pub fn check(
     }
     let checker = Checker { traced: &traced, guarantees, rank, positions };
     Ok(Verdict::from_findings(
+        // A thin-air read returns a value that was never written.
         match traced.thin_air_read.clone().or_else(|| checker.find_reordered()) {
             Some(finding) => Ok(Some(finding)),
             None => checker.find_missed(&mut work),
@@ -77,6 +77,7 @@ pub fn check(
 }
 
 struct Checker<'a> {
+    /// The history, with every read traced to the write whose value it returns.
     traced: &'a TracedHistory,
     guarantees: &'a [Guarantee],
     /// The position of each write in the store's order.
@@ -113,6 +114,7 @@ impl Checker<'_> {
         written.into_iter().chain(reads.iter().filter_map(|(_, write)| *write))
     }
 
+    /// Finds two writes that the store orders against the guarantees.
     fn find_reordered(&self) -> Option<Finding> {
         for session in &self.traced.sessions {
             let mut last: Option<usize> = None;
@@ -130,6 +132,7 @@ impl Checker<'_> {
         None
     }
 
+    /// Finds a read that misses a write which it has to observe.
     fn find_missed(&self, work: &mut WorkBudget) -> Result<Option<Finding>, BudgetExhausted> {
         for session in &self.traced.sessions {
             // The writes forced by the session's past only accumulate, while those added for one

@@ -31,7 +31,7 @@ use super::defaults;
 use super::quantity::parse_memory;
 use super::tree::{
     field, map_entries, note_unused_keys, read_each, read_label_map, read_optional, read_required,
-    read_string as word, unexpected_value_error,
+    read_string, unexpected_value_error,
 };
 use super::{FileLoader, Imported};
 use files::Files;
@@ -132,7 +132,7 @@ fn read_all(name: &str, text: &str, files: &mut Files) -> Result<Imported, Scena
     defaults::generated_nodes_note(&nodes).into_iter().for_each(|note| files.ignored.add(note));
     let count = nodes.iter().map(|node| node.count).sum();
     services.iter_mut().for_each(|service| deploy::cap_replicas_per_node(service, count));
-    let title = read_optional(&root, "name", word)?.unwrap_or_else(|| name.to_owned());
+    let title = read_optional(&root, "name", read_string)?.unwrap_or_else(|| name.to_owned());
     let count = switchyard_text::count_with_noun(services.len(), "service");
     let summary = format!(
         "{count} of a Compose file. It says nothing of machines, sizes of images and times to start: {}.",
@@ -158,7 +158,7 @@ pub(super) fn is_compose(keys: &[String], text: &str) -> bool {
     }
 }
 
-fn services(node: &Node, files: &mut Files) -> Result<Vec<Service>, ReadError> {
+/*>>read_services*/ fn services(node: &Node, files: &mut Files) -> Result<Vec<Service>, ReadError> {
     // An `x-` entry with nothing to run is a fragment that other services reuse.
     let is_service = |pair: &&Pair| {
         !pair.key.starts_with("x-")
@@ -228,7 +228,8 @@ fn add_health_checks(
                     "the healthcheck of {name} is disabled, so it never becomes healthy",
                     "{name} 的健康检查已禁用，所以它永远不会变为健康"
                 );
-                return Err(ReadError::at(error_node.mark, message)
+                let source_position = error_node.mark;
+                return Err(ReadError::at(source_position, message)
                     .with_parent_key(&name)
                     .with_parent_key("depends_on")
                     .with_parent_key(&pair.key));
@@ -248,7 +249,7 @@ fn add_health_checks(
     Ok(())
 }
 
-fn service(pair: &Pair, names: &BTreeSet<&str>, files: &mut Files) -> Result<Service, ReadError> {
+/*>>read_service*/ fn service(pair: &Pair, names: &BTreeSet<&str>, files: &mut Files) -> Result<Service, ReadError> {
     let name = pair.key.as_ref();
     let node = &pair.node;
     let mut spec = ServiceSpec {
@@ -266,16 +267,16 @@ fn service(pair: &Pair, names: &BTreeSet<&str>, files: &mut Files) -> Result<Ser
     read_optional(node, "restart", |policy| restart::read_restart(policy, &mut spec.restart))?;
     let dependencies = depends::read_dependencies(pair, names, files)?;
     spec.depends_on = dependencies.conditions;
-    let ignored = &mut files.ignored;
+    let notes = &mut files.ignored;
     spec.health =
-        read_optional(node, "healthcheck", |check| health::read_health_check(check, ignored))?
+        read_optional(node, "healthcheck", |check| health::read_health_check(check, notes))?
             .flatten();
     spec.labels = read_optional(node, "labels", read_label_map)?.unwrap_or_default();
     spec.limits.cpu = read_optional(node, "cpus", deploy::parse_cpus)?;
     spec.limits.memory = read_optional(node, "mem_limit", parse_memory)?;
     spec.requests.memory = read_optional(node, "mem_reservation", parse_memory)?;
     spec.replicas = read_optional(node, "scale", deploy::replica_count)?.unwrap_or(1);
-    read_optional(node, "deploy", |part| deploy::read_deploy(part, &mut spec, ignored))?;
+    read_optional(node, "deploy", |part| deploy::read_deploy(part, &mut spec, notes))?;
     if field(node, "gpus").is_some() {
         deploy::require_node_label(
             &mut spec,
@@ -283,16 +284,16 @@ fn service(pair: &Pair, names: &BTreeSet<&str>, files: &mut Files) -> Result<Ser
         );
     }
     deploy::clamp_requests(&mut spec);
-    note_unused_keys(node, &USED_KEYS, phrase!("a service", "服务"), ignored)?;
+    note_unused_keys(node, &USED_KEYS, phrase!("a service", "服务"), notes)?;
     let profiles =
-        read_optional(node, "profiles", |list| read_each(list, word))?.unwrap_or_default();
+        read_optional(node, "profiles", |list| read_each(list, read_string))?.unwrap_or_default();
     Ok(Service { spec, profiles, optional: dependencies.optional })
 }
 
-fn image(name: &str, node: &Node, files: &mut Files) -> Result<Image, ReadError> {
+/*>>read_image*/ fn image(name: &str, node: &Node, files: &mut Files) -> Result<Image, ReadError> {
     let named = |name: String| Image { name, size: defaults::IMAGE_MB };
     if let Some(provider) = field(node, "provider") {
-        let kind = read_optional(provider, "type", word)
+        let kind = read_optional(provider, "type", read_string)
             .map_err(|error| error.with_parent_key("provider"))?
             .unwrap_or_default();
         files.ignored.add(message!(
@@ -303,7 +304,7 @@ fn image(name: &str, node: &Node, files: &mut Files) -> Result<Image, ReadError>
     }
     // The image name may have no letters or digits left if its variables are unset.
     if let Some(image) =
-        read_optional(node, "image", word)?.filter(|image| image.contains(char::is_alphanumeric))
+        read_optional(node, "image", read_string)?.filter(|image| image.contains(char::is_alphanumeric))
     {
         return Ok(named(image));
     }

@@ -1,8 +1,6 @@
 //! Failure detectors: how the control plane comes to believe that a worker is down.
 //!
-//! A [`Monitor`] judges one worker by its heartbeats; a new leader starts with fresh ones. In a
-//! [`Membership`] protocol the workers watch each other, and the control plane is member
-//! [`OBSERVER`], whose table decides. Consensus protocols keep their own timers.
+//! A [`Monitor`] judges one worker by its heartbeats; a new leader starts with fresh ones. In a [`Membership`] protocol the workers watch each other, and the control plane is member [`OBSERVER`], whose membership table decides. Consensus protocols keep their own timers.
 
 mod fixed_timeout;
 pub(crate) mod phi_accrual;
@@ -39,7 +37,7 @@ pub use self::DetectionMethod as Method;
 
 /// A failure detector for one node, based on its heartbeats.
 ///
-/// The scenario needs an `until`. [`Policy::custom`] makes a value for `policies.detector`:
+/// The scenario needs an end time (`until`). [`Policy::custom`] makes a value for its `policies.detector`:
 ///
 /// ```
 /// # mod switchyard { pub use {switchyard_base::*, switchyard_policies::*}; }
@@ -113,7 +111,7 @@ pub enum PeerMessageKind {
     PingRequest,
     /// Answers a ping.
     Ack,
-    /// Carries a table.
+    /// Carries the sender's membership table.
     Gossip,
 }
 
@@ -269,7 +267,7 @@ impl StatusLog {
 dyn_clone::clone_trait_object!(Monitor);
 dyn_clone::clone_trait_object!(Membership);
 
-/// The family of failure detectors.
+/// The policy family (set of interchangeable policies) of failure detectors.
 pub struct Detection;
 
 /// A failure detector with its parameters.

@@ -162,6 +162,7 @@ impl Input {
             | Self::Uncordon(node)
             | Self::CorruptResults(node)
             | Self::Slow(Slow { node, .. })
+            // A timed pause, and signs of failure that end in a crash.
             | Self::Stall(TimedCondition { node, .. })
             | Self::Warn(TimedCondition { node, .. }) => node,
             Self::Cut(DirectedLink { from, to }) | Self::Impair(Impair { from, to, .. }) => {

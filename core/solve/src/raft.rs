@@ -28,9 +28,7 @@ type Message = <Server as Protocol>::Message;
 /// The largest term or index.
 const NUMBER_MAX: i64 = 1_000_000_000_000;
 
-/// Sets a server up from `self`, `voters`, `learners`, `options` and the state `given`, and applies
-/// the events in `when`. The answer has the final state, the reply and other messages sent for the
-/// last event, and the answered reads.
+/// Solves a test vector: sets a server up from `self`, `voters`, `learners`, `options` and the state `given`, and applies the events in `when`. The answer has the final state, the reply and other messages sent for the last event, and the answered reads.
 pub(super) fn solve_vector(case: &JsonInput) -> Result<Answer, Problem> {
     let mut harness = RaftHarness::new(case)?;
     for event in case.list("when")? {
@@ -42,7 +40,7 @@ pub(super) fn solve_vector(case: &JsonInput) -> Result<Answer, Problem> {
 /// A Raft server with its timers and a record of its outputs.
 struct RaftHarness {
     server: Server,
-    boot: StartupConfig<Server>,
+    /*>>startup_config*/ boot: StartupConfig<Server>,
     out: Outbox<Server>,
     timers: BTreeSet<Timer>,
     /// The messages sent for the last event.
@@ -82,9 +80,10 @@ impl RaftHarness {
             return Err(initial
                 .problem_at("commit", format!("the log ends at {last}: expected at most that")));
         }
-        let setting = PresetState { role: read_role(&initial)?, commit_index: commit };
+        let preset = PresetState { role: read_role(&initial)?, commit_index: commit };
+        // Notes explain a server's decisions in a trace, which an exercise does not have.
         let mut out = Outbox::without_notes();
-        let server = Raft::from_preset(boot.clone(), setting, &mut out);
+        let server = Raft::from_preset(boot.clone(), preset, &mut out);
         let mut harness = Self {
             server,
             boot,
@@ -169,7 +168,8 @@ fn read_term(input: &JsonInput) -> Result<Term, Problem> {
 /// Reads a list of terms as log entries with empty commands.
 fn read_entries(input: &JsonInput) -> Result<Entries<()>, Problem> {
     let entry = |input| {
-        let payload = Payload::Command { stamp: Stamp::default(), command: () };
+        let no_client_session = Stamp::default();
+        let payload = Payload::Command { stamp: no_client_session, command: () };
         Ok(Entry { term: read_term(&input)?, payload })
     };
     Ok(input
@@ -291,7 +291,8 @@ pub(super) fn solve_pair(case: &JsonInput) -> Result<Answer, Problem> {
     // The new leader's first appends were dropped, so trigger a resend.
     servers[0].on_timer(Timer::Heartbeat, &mut out);
     deliver_until_idle(&mut servers[..2], &mut out, |_| true);
-    let proposal = Proposal { id: RequestId(0), stamp: Stamp::default(), command: () };
+    let no_client_session = Stamp::default();
+    let proposal = Proposal { id: RequestId(0), stamp: no_client_session, command: () };
     servers[0].on_request(Request::Propose(proposal), &mut out);
     deliver_until_idle(&mut servers[..2], &mut out, |_| true);
     Ok(Answer::Record(vec![

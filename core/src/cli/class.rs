@@ -1,5 +1,4 @@
-//! `switchyard class`: verifies all completion codes (students' proofs of having solved an
-//! exercise) in a text. An invalid code is reported as a row of the table, not as an error.
+//! `switchyard class`: verifies all completion codes (proofs of having solved an exercise) that a class of students has submitted. An invalid code is reported as a row of the table, not as an error.
 
 use super::homework::LanguageFlag;
 use super::{input, output, verify};
@@ -29,7 +28,7 @@ pub struct Options {
     #[arg(short, long, value_name = "FILE")]
     output: Option<PathBuf>,
     #[command(flatten)]
-    mark: output::ByteOrderMark,
+    byte_order_mark: output::ByteOrderMark,
 }
 
 #[derive(Clone, Copy, ValueEnum)]
@@ -66,8 +65,8 @@ pub fn class(options: &Options) -> Result<ExitCode> {
         Format::Text => {
             format!("{}\n{}\n", output::align_columns(&class.rows(), "  ", 40), class.summary())
         }
-        Format::Csv => options.mark.prepend_to(class.csv()),
-        Format::Gradebook => options.mark.prepend_to(class.gradebook()),
+        Format::Csv => options.byte_order_mark.prepend_to(class.csv()),
+        Format::Gradebook => options.byte_order_mark.prepend_to(class.gradebook()),
         Format::Json => output::to_escaped_json(&class.entries())? + "\n",
     };
     output::warn_if_extension_differs(options.output.as_deref(), &options.format);

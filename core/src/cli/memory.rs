@@ -22,14 +22,14 @@ const MB: u64 = 1_000_000;
 const GB: u64 = 1_000 * MB;
 pub const DEFAULT_LIMIT: ByteSize = ByteSize(2 * GB);
 
-/// The allowance in bytes for each task listed in the input: enough for its copies when 6 settings
-/// are run side by side.
+/// The allowance in bytes for each task listed in the input: enough for its copies when 6 variants of a scenario are run side by side.
 const LISTED_TASK_BYTES: u64 = 8_000;
 /// The number of bytes that a thread accumulates before it updates `ALLOCATED`, to avoid
 /// contention.
 const BATCH_BYTES: i64 = 1 << 16;
 
 static LIMIT: AtomicU64 = AtomicU64::new(DEFAULT_LIMIT.0);
+/// The bytes that are allowed on top of `LIMIT`.
 static ALLOWANCE: AtomicU64 = AtomicU64::new(0);
 /// The number of simulations that may run concurrently.
 static THREADS: AtomicU64 = AtomicU64::new(1);

@@ -18,6 +18,7 @@ fn folder_with_inputs(name: &str) -> TestFolder {
         "{version: 1, scenario: jobs.csv, vary: {queue: [fcfs, rr]}, seeds: 2}",
     );
     fs::create_dir_all(folder.0.join("in[1]")).unwrap();
+    // A student's submission: the completion code that proves a solution of the puzzle `clocks`.
     folder.write("in[1]/ada.txt", &puzzle::code("clocks", &[1, 2, 1]).unwrap());
     folder.write("in[1]/bo.txt", "I gave up");
     folder.write("in[1]/.hidden.txt", "");

@@ -5,6 +5,7 @@
 
 use super::store_cli::{ChildGuard, TestFolder, wait_until};
 
+/// A scenario without an end, in which one task arrives each second.
 const LOAD: &str = "version: 1\nnodes: [{}]\nworkload: [{arrivals: {deterministic: {every: 1s}}, service: {fixed: 1ms}}]\n";
 
 /// Runs a command whose standard output and standard error are closed pipes, and returns its exit

@@ -1,6 +1,4 @@
-//! Random classes with duplicate, rounded, reformatted and missing ids, in every layout that
-//! `class` and `grade` read. No student may disappear, get another student's point or id, or get 0
-//! for solved work.
+//! Random classes of students with duplicate, rounded, reformatted and missing ids, in every layout that the commands `class` and `grade` read. No student may disappear, get another student's point or id, or get 0 for solved work.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
@@ -79,7 +77,9 @@ struct Student {
     /// The number that the course system has for the student.
     user_number: String,
     true_id: String,
+    /// The id as it appears in the file, possibly damaged.
     written_id: String,
+    /// The completion code (the proof of a solved exercise) of each attempt, or an empty string.
     attempts: Vec<String>,
     has_solved: bool,
     /// Whether the student's score is certain in every layout, so that it must not be left empty.

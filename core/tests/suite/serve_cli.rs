@@ -1,4 +1,4 @@
-//! Tests of `switchyard serve` over HTTP.
+//! Tests of `switchyard serve` over HTTP. It serves the static site, and optionally a file or a store (a folder of recorded test runs).
 
 #![cfg(all(unix, feature = "cli"))]
 
@@ -213,6 +213,7 @@ fn a_store_lists_its_finished_runs_with_their_verdicts_from_the_newest() {
     );
     symlink("g-set/3", folder.join("store/latest")).unwrap();
     let served = ServerProcess::start(&folder, &["store"]);
+    // Each run's verdict under Maelstrom's rules, and under the strict ones.
     let verdicts =
         [(Holds::Yes, Holds::Yes), (Holds::Yes, Holds::No), (Holds::Unknown, Holds::Unknown)];
     for (run, (valid, strict)) in runs.iter().zip(verdicts) {

@@ -13,6 +13,7 @@ mod tail_latency;
 mod histogram;
 mod trend;
 
+// `Flow`, `Tails` and `Meters` are the older names of `TaskFlow`, `TailLatencies` and `CpuMeters`.
 pub use flow::{Flow, TaskFlow};
 pub(crate) use gauge::Gauge;
 pub(crate) use stopwatch::Stopwatch;
@@ -29,7 +30,7 @@ use switchyard_base::order::sort;
 // An older name, kept for compatibility.
 pub use self::TrendBuilder as Gatherer;
 
-/// The number of samples per class that are kept individually before they are moved into
+/// The number of samples per task class that are kept individually before they are moved into
 /// histograms.
 pub const MAX_EXACT_SAMPLES: usize = 1_024;
 
@@ -271,7 +272,7 @@ impl ClassStats {
         } else {
             0.0
         };
-        let DeadlineStats { count, late, .. } = self.deadlines;
+        let DeadlineStats { count: tasks_with_deadline, late, .. } = self.deadlines;
         TaskSummary {
             tasks: self.tasks,
             response,
@@ -279,7 +280,7 @@ impl ClassStats {
             turnaround,
             slowdown,
             fairness,
-            due: count,
+            due: tasks_with_deadline,
             late,
             max_lateness: with_overdue.lateness_max.unwrap_or(0) as f64 / 1e6,
             mean_tardiness: with_overdue.tardiness as f64 / with_overdue.count.max(1) as f64 / 1e6,

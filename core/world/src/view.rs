@@ -15,6 +15,7 @@ mod probe;
 mod resilience;
 mod scaling;
 
+// These lists include older names that are kept for compatibility, such as `DiskFigures` for `DiskMetrics` and `ScalingTurn` for `AutoscalerIteration`.
 pub use batch::{BatchJobView, BatchQueueView, BatchStageView, BatchStatus, BatchView};
 pub use container::{
     ContainerCounts, ContainerStatus, ContainerTally, ContainerView, DependencyView,
@@ -28,6 +29,7 @@ pub use elastic::{
     AutoscalerView, Bill, BillLine, CpuRecommendation, DataFigures, ElasticView, PoolFigures,
     PoolMetrics, RequestAdvice, ShardMetrics,
 };
+// A funnel shows how the Kubernetes scheduler's filters and scores narrowed the nodes down to one.
 pub use funnel::{FunnelNode, FunnelStage, FunnelView};
 pub use gang::GangView;
 pub use job_task::JobTask;
@@ -60,6 +62,7 @@ pub struct View {
     pub until: Time,
     /// Whether the run is over, with nothing left to happen.
     pub over: bool,
+    // Early means on arrival, and late once a node has room.
     /// The point at which a task is bound to a node: early or late.
     pub binding: Binding,
     /// The active queue discipline.
@@ -78,6 +81,7 @@ pub struct View {
     pub control: Vec<ControlView>,
     /// The counters of the replicated control plane.
     pub control_tally: ControlCounts,
+    // The gateway passes the clients' tasks to the control plane.
     /// The control node that the gateway believes to be the leader; `None` with the control plane
     /// `none`.
     pub gateway_leader: Option<ReplicaId>,
@@ -297,6 +301,7 @@ pub struct TaskDetail {
     pub task: TaskView,
     /// The task's routing key, if it has one.
     pub key: Option<String>,
+    // The ledger is the control plane's replicated record of tasks and nodes.
     /// The status of the task in the ledger.
     pub status: TaskStatus,
     /// The node to which the task was last assigned.
@@ -405,6 +410,7 @@ pub struct TaskCounts {
     /// The number of times that a task was taken away from its node and requeued, for example
     /// because the node was lost.
     pub requeued: u64,
+    // An order tells a worker to run a task, and a report tells the leader of the result.
     /// Orders and reports refused because their attempt number was not the current one.
     pub fenced: u64,
     /// The number of times that a task was assigned to a different node than the previous task with
@@ -453,6 +459,7 @@ pub struct Metrics {
     pub cost_used: f64,
     /// The time series of the run.
     pub series: Series,
+    // The probe client sends writes to measure the control plane.
     /// The measurements of the probe client, in a scenario with `compare`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub probe: Option<ProbeMetrics>,

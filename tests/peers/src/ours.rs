@@ -1,10 +1,10 @@
-//! The `Cluster` adapter for Switchyard's consensus protocols.
+//! The `Cluster` adapter for Switchyard's consensus protocols, with which they are benchmarked against other libraries.
 
 use crate::{Cluster, DrivableProtocol, command};
 use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::{
-    Boot, Effect, Membership, Outbox, Proposal, Protocol, ReplicaSet, Request, RequestId, Role,
-    Stamp,
+    Effect, Membership, Outbox, Proposal, Protocol, ReplicaSet, Request, RequestId, Role,
+    Stamp, StartupConfig,
 };
 
 /// A cluster of one of our protocols.
@@ -28,7 +28,7 @@ struct Effects<P: Protocol> {
 impl<P: Protocol> Effects<P> {
     fn new() -> Self {
         // Record only messages, because the compared libraries run without a disk or timers too.
-        Self { outbox: Outbox::of_messages(), senders: Vec::new() }
+        Self { outbox: Outbox::messages_only(), senders: Vec::new() }
     }
 
     fn record(&mut self, replica: usize, handler: impl FnOnce(&mut Outbox<P>)) {
@@ -52,15 +52,15 @@ impl<P: DrivableProtocol> SwitchyardCluster<P> {
 impl<P: DrivableProtocol> Cluster for SwitchyardCluster<P> {
     fn new(replicas: usize, _: u64) -> Self {
         let nodes = replicas + P::AUXILIARY_NODES;
-        let membership = Membership::of(ReplicaSet::first(nodes));
+        let membership = Membership::from_voters(ReplicaSet::first_n(nodes));
         let start = |id| {
-            let boot = Boot {
+            let startup = StartupConfig {
                 id: ReplicaId(id),
                 params: P::params(replicas),
                 membership,
                 storage: P::Storage::default(),
             };
-            P::start(boot, &mut Outbox::of_messages())
+            P::start(startup, &mut Outbox::messages_only())
         };
         let replicas = (0..nodes as u8).map(start).collect();
         let mut cluster = Self { replicas, now: Effects::new(), next: Effects::new(), leader: 0 };
@@ -70,11 +70,11 @@ impl<P: DrivableProtocol> Cluster for SwitchyardCluster<P> {
 
     fn propose(&mut self, numbers: std::ops::Range<u64>) {
         let id = RequestId(numbers.start);
-        let stamp = Stamp::default();
+        let no_client_session = Stamp::default();
         let request = match numbers.end - numbers.start {
-            1 => Request::Propose(Proposal { id, stamp, command: command(numbers.start) }),
+            1 => Request::Propose(Proposal { id, stamp: no_client_session, command: command(numbers.start) }),
             _ => {
-                Request::ProposeBatch(id, numbers.map(|number| (stamp, command(number))).collect())
+                Request::ProposeBatch(id, numbers.map(|number| (no_client_session, command(number))).collect())
             }
         };
         self.next.record(self.leader, |out| self.replicas[self.leader].on_request(request, out));

@@ -31,13 +31,13 @@ pub fn scenario(seed: u64) -> Scenario {
 }
 
 fn run(seed: u64) -> Result<Vec<&'static str>, String> {
-    let setup = Setup::new(seed);
-    let record = setup.run();
-    let conserved = conservation::LAWS.iter().map(|(name, law)| (*name, law(&record)));
+    let random_setup = Setup::new(seed);
+    let recorded_run = random_setup.run();
+    let conserved = conservation::LAWS.iter().map(|(name, law)| (*name, law(&recorded_run)));
     let mut applied = Vec::new();
     let mut violations = Vec::new();
     let tiers = tiers::Tiers::new(seed);
-    let equivalent = equivalence::LAWS.iter().map(|(name, law)| (*name, law(&setup)));
+    let equivalent = equivalence::LAWS.iter().map(|(name, law)| (*name, law(&random_setup)));
     for (name, verdict) in conserved
         .chain(equivalent)
         .chain(tiers::LAWS.iter().map(|(name, law)| (*name, law(&tiers))))

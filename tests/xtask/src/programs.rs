@@ -31,9 +31,9 @@ pub enum Profile {
 /// A program in wasm.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Program {
-    /// The playground.
+    /// The playground, the page that runs scenarios.
     Page,
-    /// The laboratory's page.
+    /// The laboratory, the page that checks histories and runs experiments.
     Lab,
     /// The web workers of the playground and the laboratory.
     Engine,
@@ -41,7 +41,7 @@ pub enum Program {
     Interpreter,
     /// The encoders of zip and GIF.
     Codecs,
-    /// The decoder of the packed programs.
+    /// The decompressor of the other wasm programs.
     Unpacker,
     /// The ES module.
     Module,

@@ -1,10 +1,10 @@
-//! The single-file export of a figure, and its download sizes.
+//! The single-file export of a figure (an interactive simulation that other pages embed), and its download sizes.
 //!
 //! `embed/offline.tpl` is an HTML template with the styles, scripts and compressed program of
 //! `embed/`, and placeholders for a run, which `web/picture/src/embed/offline.rs` fills in. Its
 //! Content Security Policy allows scripts and styles only by hash, so that inserted content cannot
 //! execute, and forbids all connections. `embed/sizes.json` holds the download sizes that the
-//! playground displays.
+//! playground (the simulator's main page) displays.
 
 use std::{fs, path::Path};
 
@@ -45,7 +45,7 @@ pub fn write(root: &Path, dist: &Path, profile: Profile) -> Result<()> {
         |name| attribute(loader, name).map(resolve).context("the loader names the program");
     let start = loader_path("src")?;
     let script = loader_path("data-script")?;
-    let engine = page
+    let worker_stem = page
         .split('"')
         .find_map(|value| value.strip_suffix("_loader.js"))
         .context("the page has a worker")?;
@@ -54,7 +54,9 @@ pub fn write(root: &Path, dist: &Path, profile: Profile) -> Result<()> {
     let level = if profile == Profile::Release { Compression::best() } else { Compression::fast() };
     let gzip_file = |file: &str| sizes::gzipped(&fs::read(dist.join(file))?, level);
     let program = gzip_file(&loader_path("data-wasm")?)?;
-    let interpreter = gzip_file(&(resolve(engine) + INTERPRETER_SUFFIX))?;
+    // The interpreter of scripted policies is a wasm program of its own.
+    let interpreter = gzip_file(&(resolve(worker_stem) + INTERPRETER_SUFFIX))?;
+    // The unpacker is the wasm program that decodes LZMA.
     let mut parts = match write_unpacker(root, dist, profile)? {
         Some(decoder) => {
             let lzma_program = fs::read(dist.join(loader_path("data-wasm")? + LZMA_SUFFIX))?;

@@ -1,5 +1,4 @@
-//! The seed search: threads (web workers) try ranges of seeds in parallel until a condition comes
-//! true.
+//! The seed search, or hunt: threads (web workers) run a scenario with ranges of random seeds in parallel until a condition comes true.
 
 mod ranges;
 
@@ -21,7 +20,7 @@ use yew::{
 /// The number of seeds to try if the user enters none.
 const SEEDS_DEFAULT: u64 = 100_000;
 const SEEDS_MAX: u64 = 1_000_000_000;
-/// The maximum number of threads, limited because each holds a copy of the engine in memory.
+/// The maximum number of threads, limited because each holds a copy of the simulator in memory.
 const THREADS_MAX: usize = 8;
 
 /// The properties of [`Hunt`].
@@ -54,8 +53,8 @@ pub enum Message {
 /// The seed search's form, with the state of its latest search.
 #[derive(Default)]
 pub struct Hunt {
-    seeds: NodeRef,
-    threads: NodeRef,
+    /*>>seeds_input*/ seeds: NodeRef,
+    /*>>threads_input*/ threads: NodeRef,
     state: State,
 }
 
@@ -241,6 +240,7 @@ fn progress(ranges: &SeedRanges, language: Language) -> Html {
     }
 }
 
+/// Renders the run that was found: its seed, its size and its storyboard (a step-by-step description).
 fn counterexample_result(props: &Props, counterexample: &Counterexample, seconds: f64) -> Html {
     let Counterexample { seed, steps_before, steps, .. } = counterexample;
     let language = props.language;

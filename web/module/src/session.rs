@@ -21,6 +21,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[wasm_bindgen]
 pub struct Session {
     inner: session::Session,
+    /// A message about where the run diverges from the one recorded in its link, if it does.
     departure: Option<String>,
 }
 
@@ -360,6 +361,7 @@ impl Session {
         let trace = self.inner.trace();
         let events = Array::new();
         for event in trace.since(Seq(since)).take_while(|event| event.seq.0 < until) {
+            // The options that a policy weighed, if the event is a decision. Each event has the form of a line of the NDJSON export.
             let candidates: Vec<_> = trace.candidates(event.seq).copied().collect();
             events.push(&to_js(&Line { event, candidates: &candidates })?);
         }

@@ -52,8 +52,7 @@ pub enum FigureKind {
     Charts,
     /// The cluster diagram at each key event of the run.
     Storyboard,
-    /// The picture for the scenario's topic, or the cluster diagram if the topic is the whole
-    /// cluster.
+    /// The picture specific to the scenario's topic, such as a hash ring, or the cluster diagram if the topic is the whole cluster.
     Subject,
 }
 
@@ -177,6 +176,7 @@ pub fn draw(player: &mut Player, at: Time, request: &FigureOptions) -> String {
     );
     let alt_text = transcript::transcript(player, &frame, request, &events, sentence.clone());
     player.seek(at);
+    // A scenario that compares consensus protocols has one of the `protocol_frames` for each.
     let mut bottom = match request.kind {
         FigureKind::Stage if !frame.protocol_frames.is_empty() => {
             protocols::draw(&mut svg, &frame, lang, width)
@@ -257,6 +257,7 @@ pub fn title(frame: &Frame, lang: Lang) -> String {
 /// Describes the protocol rules that the scenario breaks on purpose. Every figure lists them, with
 /// or without a caption.
 fn broken_rules(frame: &Frame, lang: Lang) -> Vec<String> {
+    // Each compared protocol runs in a lane of its own.
     let lanes = if frame.protocol_frames.is_empty() {
         std::slice::from_ref(frame)
     } else {
@@ -279,7 +280,7 @@ fn summary_sentence(frame: &Frame, lang: Lang) -> String {
         return headline(&frame.protocol_frames, lang).unwrap_or_else(names);
     }
     let narration = wording::narrate(frame, lang);
-    // Without a workload, task counts mean nothing.
+    // Without a workload there are no task classes and task counts mean nothing, so use the label from the centre of the ring of control nodes.
     match centre_label(frame, lang) {
         Some([term, status, committed])
             if !narration.reports_event && frame.view.classes.is_empty() =>

@@ -1,5 +1,4 @@
-//! Handling of requests about the table of jobs. The page runs the table's jobs, unless it is
-//! empty.
+//! Handling of requests about the table of jobs, in which the user enters a CPU scheduling problem. The page runs the table's jobs, unless it is empty.
 
 use super::App;
 use crate::browser;
@@ -17,6 +16,7 @@ impl App {
                 let current_jobs =
                     JobTable::from_config(self.player.session().borrow().config(), "", None);
                 self.apply_jobs(current_jobs.unwrap_or_else(JobTable::example));
+                // The stage is the page's main area.
                 browser::focus_soon("stage".to_owned());
             }
             JobsRequest::Close => {
@@ -31,12 +31,12 @@ impl App {
                 spawn_local(async move {
                     let is_copied =
                         if let Some(is_copied) = is_copied { is_copied.await } else { false };
-                    let note = lang.translate(if is_copied {
+                    let status_message = lang.translate(if is_copied {
                         Text::EmbedDialogCopied
                     } else {
                         Text::EmbedDialogNotCopied
                     });
-                    emit.emit(Command::ShowNote(note));
+                    emit.emit(Command::ShowNote(status_message));
                 });
             }
             JobsRequest::Paste(row, text) => self.paste_table(row, text),
@@ -64,6 +64,7 @@ impl App {
             self.player.set_playing(false);
             self.player.seek(switchyard::clock::Time::NEVER);
         }
+        // Close the race, the side-by-side comparison of policies.
         self.set_race_open(false);
         self.on_run_replaced();
         let ui = self.ui_mut();

@@ -1,5 +1,4 @@
-//! The inspector of a control node: persistent and volatile state, its most recent decisions, and
-//! actions.
+//! The inspector (details panel) of a control node: persistent and volatile state, its most recent decisions, and actions.
 
 use super::decision_card;
 use super::parts::{action_buttons, heading, node_actions, property_row};
@@ -18,7 +17,7 @@ const SEARCHED_EVENTS_MAX: u64 = 4_000;
 /// Maximum number of decisions shown.
 const DECISIONS_MAX: usize = 3;
 
-/// Renders the inspector for the control node `id`.
+/// Renders the inspector for the control node `id`. `scene` holds the displayed state of the run and of the UI.
 pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
     let Some(node) = scene.frame.replica(id) else { return html! {} };
     let health = match node.health {
@@ -29,8 +28,9 @@ pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
         Health::Slow => Some(Text::Slow),
         Health::Up => None,
     };
+    // The consensus protocol's own words for roles and terms.
     let vocabulary = scene.vocabulary();
-    let abilities = scene
+    let protocol_features = scene
         .frame
         .session()
         .scenario()
@@ -54,18 +54,19 @@ pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
     let role_actions: &[&'static str] = match node.health {
         Health::Crashed | Health::Paused => &[],
         _ if node.replica.role == Role::Leader => &["snapshot"],
-        _ if abilities.transfer => &["time-out", "transfer", "snapshot"],
+        _ if protocol_features.transfer => &["time-out", "transfer", "snapshot"],
         _ => &["time-out", "snapshot"],
     };
     let disk = if node.disk_full { "free-disk" } else { "fill-disk" };
+    // A lying disk reports up to `disk_lies` writes as durable although they are not.
     let lying_disk = if node.disk_lies > 0 { "honest-disk" } else { "lie-disk" };
     let speed = if node.delay.is_zero() { "slow" } else { "full-speed" };
     let clock = if node.clock_rate == 1.0 { "fast-clock" } else { "right-clock" };
     let secondary_actions = html! {
         <>
             if node.health != Health::Crashed { { action_buttons(scene, &[role_actions, &[speed, "impair", disk, lying_disk, clock]].concat()) } }
-            if abilities.corruption { { action_buttons(scene, &["corrupt-disk"]) } }
-            if abilities.membership { { members(scene, node) } }
+            if protocol_features.corruption { { action_buttons(scene, &["corrupt-disk"]) } }
+            if protocol_features.membership { { members(scene, node) } }
             if node.health == Health::Up || node.health == Health::Slow {
                 <section>
                     <h3>{ scene.translate(Text::Reads) }</h3>
@@ -75,7 +76,7 @@ pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
         </>
     };
     let has_secondary_actions =
-        node.health != Health::Crashed || abilities.corruption || abilities.membership;
+        node.health != Health::Crashed || protocol_features.corruption || protocol_features.membership;
     html! {
         <>
             { heading(&node.name, &summary) }
@@ -158,6 +159,7 @@ fn on_disk(scene: &Scene, node: &ControlView) -> Html {
         |id| scene.frame.replica_name(id),
     );
     let count = (replica.last_index.0 + 1).saturating_sub(replica.first_index.0).to_string();
+    let unsynced_writes = node.disk_owes;
     let corrupted: Vec<_> = node.disk_corrupted.iter().map(ToString::to_string).collect();
     let last = replica.log_terms.last().map_or_else(String::new, |term| {
         scene.fill(Text::LastEntry, &[&term.to_string(), &replica.last_index.to_string()])
@@ -171,7 +173,7 @@ fn on_disk(scene: &Scene, node: &ControlView) -> Html {
                 { property_row("log", format!("{}{last}", scene.fill(Text::Entries, &[&count]))) }
                 if !corrupted.is_empty() { { property_row(scene.translate(Text::CorruptedEntries), corrupted.join(", ")) } }
                 if node.disk_lies > 0 {
-                    { property_row(scene.translate(Text::DiskLies), scene.fill(Text::DiskUnsyncedWrites, &[&node.disk_owes.to_string()])) }
+                    { property_row(scene.translate(Text::DiskLies), scene.fill(Text::DiskUnsyncedWrites, &[&unsynced_writes.to_string()])) }
                 }
                 if let Some((index, term)) = replica.snapshot {
                     { property_row("snapshot", scene.fill(Text::UpToIndex, &[&index.to_string(), &term.to_string()])) }
@@ -223,7 +225,7 @@ fn in_memory(scene: &Scene, node: &ControlView) -> Html {
     }
 }
 
-/// Returns the most recent decisions of the node `id`, newest first.
+/// Returns the event numbers of the most recent decisions of the node `id`, newest first.
 fn decisions(scene: &Scene, id: ReplicaId) -> Vec<Seq> {
     let session = scene.frame.session();
     let next = scene.frame.view.next;
@@ -231,6 +233,7 @@ fn decisions(scene: &Scene, id: ReplicaId) -> Vec<Seq> {
         .trace()
         .since(Seq(next.0.saturating_sub(SEARCHED_EVENTS_MAX)))
         .take_while(|event| event.seq < next);
+    // `TookOffice` means that a leader began to serve, and `OrderRefused` that a worker refused a deposed leader's command.
     let node_decisions = recent.filter(|event| {
         event.site == Site::Control(id)
             && matches!(

@@ -1,4 +1,4 @@
-//! The inspectors of the whole system, the gateway and the control plane.
+//! The inspectors (details panels) of the whole system, the gateway (where clients submit tasks) and the control plane.
 
 use super::parts::{action_buttons, heading};
 use super::policies::policy_section;
@@ -48,6 +48,7 @@ pub(super) fn system(scene: &Scene) -> Html {
             { messages(scene) }
             if has_tasks { { policy_section(scene) }{ resilience::section(scene) } }
             { actions(scene) }
+            // The default scenario has a slider for its number of workers.
             if let Some(workers) = scene.ui.scaled_workers { <Scale scene={scene.clone()} {workers} /> }
             { fingerprint(scene) }
         </>
@@ -58,7 +59,8 @@ pub(super) fn system(scene: &Scene) -> Html {
 /// containers has neither tasks nor scheduling policies for them.
 fn can_have_tasks(scene: &Scene) -> bool {
     let view = &scene.frame.view;
-    !view.classes.is_empty() || !view.workers.is_empty() && view.services.is_empty()
+    let has_task_classes = !view.classes.is_empty();
+    has_task_classes || !view.workers.is_empty() && view.services.is_empty()
 }
 
 /// Renders the run's fingerprint, a hash that distinguishes runs. The value is only shown while
@@ -144,10 +146,11 @@ fn invariants(scene: &Scene) -> Html {
         return html! {};
     }
     let view = &scene.frame.view;
-    let violated = view.broken.map(|violation| violation.invariant);
+    let first_violation = view.broken;
+    let violated = first_violation.map(|violation| violation.invariant);
     let lang = scene.ui.lang;
     let violation_text =
-        view.broken.map(|violation| describe_violation(&scene.frame, lang, &violation));
+        first_violation.map(|violation| describe_violation(&scene.frame, lang, &violation));
     let protocol_invariants = protocol_profile(view).map_or(&[][..], |profile| profile.promises);
     // Single-decree Paxos has no leader and no log.
     let is_about_leaders = |invariant: &Invariant| {
@@ -185,8 +188,8 @@ fn invariants(scene: &Scene) -> Html {
             if let Some(violation_text) = violation_text {
                 <p class="breach" data-testid="breach">
                     { violation_text }{ lang.translate(Text::FullStop) }{ for violated_assumptions.iter().map(|assumption| format!(" {assumption}")) }
-                    if let Some(at) = view.broken_at {
-                        { " " }<button class="link" onclick={scene.command_callback(Command::ExplainEvent(at))}>{ scene.translate(Text::ViolationShowEvent) }</button>
+                    if let Some(violation_event) = view.broken_at {
+                        { " " }<button class="link" onclick={scene.command_callback(Command::ExplainEvent(violation_event))}>{ scene.translate(Text::ViolationShowEvent) }</button>
                     }
                 </p>
             }
@@ -284,6 +287,7 @@ fn task_counts_section(scene: &Scene) -> Html {
         ("cancelled", Text::Cancelled, cancelled),
         ("rejected", Text::Rejected, tally.rejected.saturating_sub(cancelled)),
         ("requeued", Text::Requeued, tally.requeued),
+        // Messages that were refused because they belong to an outdated attempt.
         ("fenced", Text::Fenced, tally.fenced),
         ("moved", Text::KeysRemapped, tally.moved),
     ];

@@ -24,7 +24,7 @@ use yew::{Callback, Html, Properties, classes, component, html, use_mut_ref};
 
 /// Maximum number of tasks in a graph that is drawn with edges.
 const TASKS_MAX: usize = 150;
-/// Maximum number of layout slots (boxes and edge lanes) in a graph that is drawn with edges.
+/// Maximum number of layout slots (boxes, and gaps for edges that cross a layer) in a graph that is drawn with edges.
 const SLOTS_MAX: usize = 900;
 
 /// Renders the task graph panel.
@@ -49,11 +49,12 @@ pub(super) enum State {
 
 impl State {
     fn from_progress(progress: &VertexProgress) -> Self {
+        let has_no_pending_dependency = progress.free;
         match progress.status {
             Some(TaskStatus::Completed) => Self::Done,
             Some(TaskStatus::Rejected) => Self::Rejected,
             _ if progress.running => Self::Running,
-            Some(_) if progress.free => Self::Ready,
+            Some(_) if has_no_pending_dependency => Self::Ready,
             _ => Self::Blocked,
         }
     }
@@ -139,16 +140,16 @@ pub fn Graph(scene: &Scene) -> Html {
         *cache = Some((run, narrow, Rc::new(GraphModel::new(session.graph(), narrow))));
     }
     let Some((.., model)) = &*cache else { return html! {} };
-    let mark = |progress: &VertexProgress| VertexStatus {
+    let status_of = |progress: &VertexProgress| VertexStatus {
         state: State::from_progress(progress),
         task: progress.task,
         node: progress.node,
     };
-    let marks: Rc<[VertexStatus]> = session.graph_progress().iter().map(mark).collect();
+    let marks: Rc<[VertexStatus]> = session.graph_progress().iter().map(status_of).collect();
     let nodes: Rc<[String]> =
         scene.frame.view.workers.iter().map(|worker| worker.name.clone()).collect();
     let chosen = match scene.ui.selected {
-        SelectedItem::Task(id) => marks.iter().position(|mark| mark.task == Some(id)),
+        SelectedItem::Task(id) => marks.iter().position(|status| status.task == Some(id)),
         _ => None,
     };
     html! {
@@ -161,19 +162,19 @@ pub fn Graph(scene: &Scene) -> Html {
 }
 
 /// Renders the task and level counts, the count for each state and the length of the critical path.
-fn summary(scene: &Scene, model: &GraphModel, marks: &[VertexStatus]) -> Html {
+fn summary(scene: &Scene, model: &GraphModel, statuses: &[VertexStatus]) -> Html {
     let counter = |number: String, text: Text| html! { <span><b>{ number }</b>{ " " }{ scene.translate(text) }</span> };
     let state = |state: State| {
         let (class, sign, text) = state.appearance();
-        let count = marks.iter().filter(|mark| mark.state == state).count();
+        let count = statuses.iter().filter(|status| status.state == state).count();
         html! {
             <span><i class={classes!("graph-look", class)} aria-hidden="true">{ sign }</i><b>{ count }</b>{ " " }{ scene.translate(text) }</span>
         }
     };
-    let has_rejected = marks.iter().any(|mark| mark.state == State::Rejected);
+    let has_rejected = statuses.iter().any(|status| status.state == State::Rejected);
     html! {
         <>
-            { counter(marks.len().to_string(), Text::GraphTasks) }
+            { counter(statuses.len().to_string(), Text::GraphTasks) }
             { counter(model.levels.to_string(), Text::GraphLevels) }
             { for [State::Blocked, State::Ready, State::Running, State::Done].map(state) }
             if has_rejected { { state(State::Rejected) } }
@@ -186,6 +187,7 @@ fn summary(scene: &Scene, model: &GraphModel, marks: &[VertexStatus]) -> Html {
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct Props {
     pub model: Rc<GraphModel>,
+    /// The status of each task, by vertex index.
     pub marks: Rc<[VertexStatus]>,
     /// Names of nodes, by their ids.
     pub nodes: Rc<[String]>,
@@ -198,7 +200,7 @@ pub(super) struct Props {
 impl Props {
     /// Selects the task at vertex `index`, if it has arrived.
     fn on_select(&self, index: usize) {
-        if let Some(task) = self.marks.get(index).and_then(|mark| mark.task) {
+        if let Some(task) = self.marks.get(index).and_then(|status| status.task) {
             self.emit.emit(Command::Select(SelectedItem::Task(task)));
         }
     }
@@ -206,17 +208,17 @@ impl Props {
     /// Returns the screen reader label of the task at vertex `index`.
     fn label(&self, index: usize) -> String {
         let name = &self.model.vertices[index].name;
-        let mark = &self.marks[index];
-        let (_, _, state_label) = mark.state.appearance();
+        let status = &self.marks[index];
+        let (_, _, state_label) = status.state.appearance();
         let state = self.lang.translate(state_label);
-        match self.node_name(mark) {
+        match self.node_name(status) {
             Some(node) => self.lang.translate_with(Text::GraphLabelOn, &[name, state, node]),
             None => self.lang.translate_with(Text::GraphLabel, &[name, state]),
         }
     }
 
-    fn node_name(&self, mark: &VertexStatus) -> Option<&str> {
-        let node = mark.node.filter(|_| mark.state != State::Blocked)?;
+    fn node_name(&self, status: &VertexStatus) -> Option<&str> {
+        let node = status.node.filter(|_| status.state != State::Blocked)?;
         self.nodes.get(node.index()).map(String::as_str)
     }
 }
@@ -259,25 +261,25 @@ mod tests {
 
     #[test]
     fn state_is_derived_from_task_progress() {
-        let free = VertexProgress {
+        let ready = VertexProgress {
             free: true,
             status: Some(TaskStatus::Waiting),
             ..VertexProgress::default()
         };
-        assert_eq!(State::from_progress(&free), State::Ready);
+        assert_eq!(State::from_progress(&ready), State::Ready);
         assert_eq!(
-            State::from_progress(&VertexProgress { status: None, ..free }),
+            State::from_progress(&VertexProgress { status: None, ..ready }),
             State::Blocked,
             "it has not arrived"
         );
-        assert_eq!(State::from_progress(&VertexProgress { free: false, ..free }), State::Blocked);
-        assert_eq!(State::from_progress(&VertexProgress { running: true, ..free }), State::Running);
+        assert_eq!(State::from_progress(&VertexProgress { free: false, ..ready }), State::Blocked);
+        assert_eq!(State::from_progress(&VertexProgress { running: true, ..ready }), State::Running);
         assert_eq!(
-            State::from_progress(&VertexProgress { status: Some(TaskStatus::Completed), ..free }),
+            State::from_progress(&VertexProgress { status: Some(TaskStatus::Completed), ..ready }),
             State::Done
         );
         assert_eq!(
-            State::from_progress(&VertexProgress { status: Some(TaskStatus::Rejected), ..free }),
+            State::from_progress(&VertexProgress { status: Some(TaskStatus::Rejected), ..ready }),
             State::Rejected
         );
     }

@@ -16,7 +16,7 @@ use switchyard_picture::player::Player;
 use switchyard_picture::share::{OpenedLink, ViewRequest, encode, open_link};
 use switchyard_picture::text::{Lang, Text};
 
-/// Returns the URL fragment that reproduces the run with its branches, current time, race and view.
+/// Returns the URL fragment that reproduces the run with its branches (alternative timelines), current time, view and race (variants of the scenario that run side by side, one per lane).
 pub fn fragment_of(player: &Player, ui: &Ui) -> String {
     encode(link_of(&player.session().borrow(), ui), player)
 }
@@ -27,6 +27,7 @@ pub fn link_of(session: &Session, ui: &Ui) -> RunLink {
     let link = &mut run_link.link;
     if let Some(race) = &ui.race {
         link.lanes = race.lane_choices.iter().map(|choice| choice.policies.clone()).collect();
+        // `lane_sets` holds each lane's overrides other than its policies.
         if race.lane_choices.iter().any(|choice| !choice.overrides.is_empty()) {
             link.lane_sets =
                 race.lane_choices.iter().map(|choice| choice.overrides.clone()).collect();
@@ -34,14 +35,16 @@ pub fn link_of(session: &Session, ui: &Ui) -> RunLink {
     }
     let view_params = [
         ("tab", Some(ui.tab.key().to_owned()).filter(|_| ui.tab != Tab::default())),
-        (
-            "stage",
+        // Whether the main area shows the picture of the scenario's topic or the whole cluster.
+        ("stage",
             ui.prefers_picture
                 .map(|picture| if picture { "subject" } else { "cluster" }.to_owned()),
         ),
+        // The selected item, as the page's `data-about` attributes name it.
         ("on", data_about_token(ui.selected)),
         ("event", ui.selected_event.map(|event| event.0.to_string())),
         ("present", ui.presentation.map(|present| present.link_token().to_owned())),
+        // The knob is a setting that the scenario offers the user to vary.
         ("knob", ui.knob.as_ref().and_then(KnobState::link_token)),
         ("build", ui.mode.builder().map(BuilderState::link_token)),
         ("jobs", ui.mode.jobs().map(|jobs| jobs.settings.to_link_value())),
@@ -259,6 +262,7 @@ mod tests {
         player.seek(Time(20_000_000));
         let mut link = link::decode(&fragment_of(&player, &Ui::default())).unwrap();
         link.fingerprint = Some(1);
+        // The marks are intermediate hashes of the events, which locate a divergence.
         link.marks[3].hash ^= 1;
         let loaded = open_fragment(&link.encode()).unwrap();
         let detail = loaded.banner(Lang::En).unwrap().detail;

@@ -1,5 +1,4 @@
-//! Chinese names and summaries of the policies, keyed like the core's policy tables, which hold the
-//! English.
+//! Chinese names and summaries of the policies. The simulator has a table for each family of policies (queues, balancers and so on), which holds the English under the same keys.
 
 mod consensus;
 mod resilience;
@@ -543,7 +542,7 @@ const PARAMS: &[Translation] = &[
     ("estimate.factor", "倍数", "用户估计要乘的倍数：大于 1 时，为提前运行的任务留出更多余地。"),
 ];
 
-/// Returns the policy's name in `lang`.
+/// Returns the policy's name in `lang`. English text is pseudo-localised if that test mode is on.
 pub fn policy_name<F: Family>(lang: Lang, entry: &Entry<F::Object>) -> &'static str {
     chinese::<F>(lang, entry.key)
         .map_or_else(|| pseudo_locale::apply(entry.name), |(_, name, _)| *name)

@@ -1,4 +1,4 @@
-//! Decision history: recent decisions and an undo log of the cluster changes since. Explanations
+//! The Kubernetes scheduler's history: recent decisions and an undo log of the cluster changes since. Explanations
 //! are computed from these on demand, so a decision that is never explained only stores a few
 //! numbers.
 
@@ -29,6 +29,7 @@ pub(super) enum Change {
 pub(super) struct PastDecision {
     /// Number of cluster changes before the decision.
     changes: u64,
+    /// The template of the pod that was scheduled.
     pub(super) template: TemplateId,
     pub(super) decision: Decision,
     /// Index of the node at which the scan started.

@@ -92,8 +92,7 @@ impl Shop {
     }
 }
 
-/// Minimises the makespan. The solution lists the start time of every operation, by job. Machine
-/// indices must be below `machines`, and the sum of all times must fit in 60 bits.
+/// Minimises the makespan within a `budget` of search steps. The solution lists the start time of every operation, by job. Machine indices must be below `machines`, and the sum of all times must fit in 60 bits.
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_algorithms::optimize; }

@@ -82,13 +82,13 @@ pub struct Illconditioned;
 /// # mod switchyard { pub use switchyard_algorithms::optimize; }
 /// use switchyard::optimize::linear::{Answer, Program, Relation, Row, Sense, solve};
 /// let row = |coefficients: [f64; 2], limit| Row { coefficients: coefficients.into(), relation: Relation::AtMost, limit };
-/// let wyndor = Program {
+/// let program = Program {
 ///     sense: Sense::Maximise,
 ///     objective: vec![3.0, 5.0],
 ///     rows: vec![row([1.0, 0.0], 4.0), row([0.0, 2.0], 12.0), row([3.0, 2.0], 18.0)],
 ///     bounds: vec![(0.0, f64::INFINITY); 2],
 /// };
-/// assert_eq!(solve(&wyndor), Ok(Answer::Optimal { value: 36.0, x: vec![2.0, 6.0] }));
+/// assert_eq!(solve(&program), Ok(Answer::Optimal { value: 36.0, x: vec![2.0, 6.0] }));
 /// ```
 ///
 /// # Errors

@@ -1,4 +1,4 @@
-//! Property tests of the scheduler on random clusters. The score index decides like a full scan,
+//! Property tests of the Kubernetes scheduler on random clusters. The score index decides like a full scan,
 //! past decisions keep their explanations, the filters agree with a naive implementation, and
 //! preemption evicts no pod that could stay.
 //!
@@ -69,6 +69,7 @@ proptest! {
         let sampling = if percent > 100 { Sampling::All } else { Sampling::Percentage(percent) };
         let mut generator = ActionGenerator::new(seed, PodFeatures::All);
         let mut scheduler = scheduler(Search::Index, Tie::First, sampling);
+        // A funnel explains a decision with each node's filter result and scores. `funnel(0)` is the latest.
         let mut funnels = Vec::new();
         for _ in 0..120 {
             let Some(decision) = generator.next_action().apply(&mut scheduler) else { continue };

@@ -1,4 +1,4 @@
-//! A workload and its pods: how many there are, and which it creates next.
+//! A Kubernetes workload and its pods: how many there are, and which it creates next.
 
 use super::owner::{ModelPod, Owner};
 use super::pod::{Spec, controller_for_kind};
@@ -13,8 +13,9 @@ use switchyard_import::kubernetes::object::ObjectKey;
 /// A builder that collects a workload's pods while they are read.
 pub struct WorkloadBuilder {
     key: ObjectKey,
+    /// The settings of the object that owns the pods, such as a Deployment.
     pub owner: Owner,
-    /// The newest pod, with its creation time.
+    /// The creation time of the newest pod, and that pod as the model from which new ones are copied.
     newest: Option<(Option<i64>, ModelPod)>,
     /// The startup time, in seconds, of the last ready pod that was the newest pod when it was
     /// added.

@@ -56,6 +56,7 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
             self.send_state(view.backups.difference(self.synced), out);
             return self.count_synced(out);
         }
+        // `resend_up_to` is where the log ended at the previous resend. Later entries may still be in flight.
         let is_idle = self.resend_up_to == last;
         for backup in view.backups.iter() {
             if self.acks.get(backup) < self.resend_up_to
@@ -119,6 +120,7 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         }
     }
 
+    /// Starts serving once every backup has confirmed that it has the primary's state.
     fn count_synced(&mut self, out: &mut Outbox<Self>) {
         if self.durable.view.backups.difference(self.synced).is_empty() {
             self.durable.synced_view = self.durable.view.number;
@@ -162,7 +164,9 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         self.count_acks(out);
     }
 
+    /// Commits the entries that every backup has acknowledged.
     pub(super) fn count_acks(&mut self, out: &mut Outbox<Self>) {
+        // With the injected bug `AnswerFirst`, the primary commits without waiting for any backup.
         let awaited = self
             .durable
             .view

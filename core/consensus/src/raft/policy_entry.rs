@@ -28,7 +28,7 @@ pub const ENTRY: Entry<ControlPlaneConfig> = Entry {
     build: |values| Box::new(plan(values)),
 };
 
-/// The definitions of the parameters that [`plan`] reads.
+/// The parameters of [`ENTRY`].
 const PARAMS: &[Param] = &[
     NODES_PARAM,
     TIMEOUT_MIN_PARAM,
@@ -83,12 +83,15 @@ const PARAMS: &[Param] = &[
         "How long a transfer may take before the leader goes on; 300 ms: an election timeout.",
         DEFAULT_TRANSFER_TIMEOUT_MS,
     ),
+    // The duration of a disk sync, and the maximum number of client sessions.
     SYNC_PARAM,
     SESSIONS_PARAM,
+    // Selects a deliberate bug, to show what it breaks.
     Mistake::PARAM,
 ];
 
-fn plan(values: &Values) -> ControlPlaneConfig {
+/*>>build_config*/ fn plan(values: &Values) -> ControlPlaneConfig {
+    // The rules of Raft that are in force. A deliberate bug switches one off.
     let rules = Rules::from_values(values.by_key(PARAMS));
     let values = values.by_key(PARAMS);
     let number = |key| values.integer(key) as u64;
@@ -164,6 +167,7 @@ impl ProtocolParams for Params {
         Ok(())
     }
 
+    /// Returns the shortest and the longest election timeout.
     fn patience(&self) -> [Duration; 2] {
         [self.election_timeout_min, self.election_timeout_max]
     }
@@ -188,11 +192,11 @@ mod tests {
 
     #[test]
     fn table_defaults_match_params_default() {
-        let plan = *ControlPolicy::new("raft").expect("it is in the table").build();
+        let config = *ControlPolicy::new("raft").expect("it is in the table").build();
         let params = Params::default();
         let params = AnyParams::Raft(params);
         assert_eq!(
-            plan,
+            config,
             ControlPlaneConfig::Replicas {
                 nodes: 3,
                 sync: Duration::ZERO,
@@ -200,7 +204,7 @@ mod tests {
                 params
             }
         );
-        assert_eq!(plan.check(), Ok(()));
+        assert_eq!(config.check(), Ok(()));
     }
 
     /// "If leadership transfer does not complete after about an election timeout, the prior leader

@@ -15,6 +15,7 @@ impl<C: Value, S: Value> Raft<C, S> {
             .filter_map(|index| log.term_at(Index(index)))
             .collect();
         let is_campaigning = matches!(self.role, Role::PreCandidate | Role::Candidate);
+        // During joint consensus, `outgoing` holds the voters of the old configuration.
         let voters = self.membership.voters.union(self.membership.outgoing);
         let is_leader = self.role == Role::Leader;
         let snapshot = self.storage.snapshot.as_ref();
@@ -54,6 +55,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     }
 
     fn peer_view(&self, peer: &Peer) -> PeerView {
+        // The flow-control state of the replication to this peer.
         let flow = match peer.progress {
             Progress::Probe { .. } => Flow::Probe,
             Progress::Replicate => Flow::Replicate,
@@ -62,6 +64,7 @@ impl<C: Value, S: Value> Raft<C, S> {
                 bytes: self.storage.snapshot.as_ref().map_or(0, |snapshot| snapshot.bytes),
             },
         };
+        // A peer is `active` if it has answered since the last quorum check.
         let Peer { id, next_index, match_index, active, .. } = *peer;
         PeerView { id, next_index, match_index, flow, active }
     }

@@ -11,12 +11,13 @@ use switchyard_text::{translate, truncate_with_ellipsis};
 const FAULTS_MAX: usize = 20;
 const FONT: Font = Font::bold(11.5);
 
-/// A fault's time span, and the row of the client that has the same name as the span's lane.
+/// A fault's time span, and the row of the client that has the same name as the span's lane (the node on which it was recorded).
 pub(super) struct Fault<'r> {
     span: &'r Span,
     pub row: usize,
 }
 
+/// Returns the faults in the time window of `scene`, the laid-out diagram of the checked history `judged`.
 pub(super) fn visible_faults<'r>(
     recording: &'r Recording,
     judged: &JudgedHistory,
@@ -24,7 +25,9 @@ pub(super) fn visible_faults<'r>(
 ) -> Vec<Fault<'r>> {
     let rows: Vec<_> = scene.rows.iter().map(|&client| judged.labels.row_heading(client)).collect();
     let is_shown = |span: &&Span| {
-        span.tone == Severity::Fault && span.from < scene.window.1 && span.to > scene.window.0
+        let severity = span.tone;
+        let (window_start, window_end) = scene.window;
+        severity == Severity::Fault && span.from < window_end && span.to > window_start
     };
     let fault = |span: &'r Span| {
         let lane = recording.lanes.get(span.lane)?;
@@ -34,6 +37,7 @@ pub(super) fn visible_faults<'r>(
 }
 
 impl Fault<'_> {
+    /// Returns the fault as a stop of keyboard navigation, with a sentence that describes it.
     pub fn focus_stop(&self, judged: &JudgedHistory, scene: &Scene, id: usize) -> Stop {
         let labels = judged.labels;
         let span = self.span;

@@ -1,4 +1,4 @@
-//! The vertical layout: which labels fit, and the heights of the rows.
+//! The vertical layout of a history's diagram, which has a row for each client and a bar for each operation: which labels fit, and the heights of the rows.
 
 use super::JudgedHistory;
 use super::bars::{self, LINE_HEIGHT};
@@ -13,7 +13,9 @@ const FEW_BARS: usize = 12;
 const FEW_ROWS: usize = 12;
 
 pub(super) struct RowLayout {
+    /// The points at which the operations take effect.
     pub points: Vec<Point>,
+    /// Whether each point shows its number in the order of the operations.
     pub has_numbers: bool,
     /// The text lines on each bar.
     pub labels: Vec<Vec<String>>,
@@ -43,6 +45,7 @@ impl RowLayout {
         let has_labels = (numbers_fit && labels_fit) || labels.len() <= FEW_BARS;
         let mut callouts = Vec::new();
         for (bar_index, (bar, lines)) in scene.bars.iter().zip(&mut labels).enumerate() {
+            // The caption mentions the culprits (the operations that violate the consistency model) and the operations that show it.
             let is_mentioned = judged.index.is_mentioned(bar.operation);
             let is_culprit = judged.index.culprits.contains(&bar.operation);
             // The fill of a bar distinguishes a write from a read, but any other verb has to be

@@ -34,13 +34,15 @@ pub(super) struct DeadEnd {
     pub(super) prefix: Vec<usize>,
     /// The earliest-completed operation that is not in `prefix`.
     pub(super) operation: usize,
+    /// States that the key of `operation` can have at this point.
     pub(super) states: Vec<Value>,
 }
 
 pub(super) struct Search<'h> {
+    /// The sequential specification, which applies an operation's `rule` (its effect) to a state.
     automaton: Automaton<'h>,
     constraints: OrderConstraints,
-    /// The items to order. Their lane heads and states reflect the current position.
+    /// The operations to order. The completed ones form lanes: chains that every valid order respects, so only a lane's head can come next. The lane heads and the keys' states reflect the current position.
     items: SearchItems,
     /// A bitset of the placed items that have no response.
     used: Vec<u64>,
@@ -70,6 +72,7 @@ struct Move {
 struct DeepestPosition {
     /// The greatest progress so far, or `None` before the first position is visited.
     progress: Option<usize>,
+    /// The first completed item that is not placed.
     front: usize,
     path: Vec<usize>,
     /// Invariant: the first `shared` items of `path` equal those of the search's current path.
@@ -159,6 +162,7 @@ impl<'h> Search<'h> {
             if front == NO_ITEM || self.is_over_budget(work) {
                 return front;
             }
+            // An operation that is called after this time must be ordered after the front.
             let deadline = self.items.all[front].deadline;
             let depth = self.path.len();
             self.automaton.uncharged_work += 4 + self.items.lane_heads.len();

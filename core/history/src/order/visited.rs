@@ -1,4 +1,4 @@
-//! The cache of positions that the search has visited (Lowe 2017).
+//! The cache of positions that the search for a linearization has visited (Lowe 2017).
 //!
 //! A position is the set of completed operations ordered so far, with the resulting states. It is
 //! stored as a 128-bit hash regardless of the history's length; among a hundred million positions,

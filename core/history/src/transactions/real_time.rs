@@ -66,7 +66,7 @@ fn judge(history: &History, versions: &Versions, work: WorkBudget) -> Verdict {
 }
 
 /// Finds a cycle with as few anti-dependencies as the work budget allows.
-fn cycle(
+/*>>find_cycle*/ fn cycle(
     history: &History,
     committed: &[bool],
     edges: &[Edge],
@@ -78,6 +78,7 @@ fn cycle(
         chosen.for_each(|(edge_index, edge)| graph.add_edge(edge.from, edge.to, edge_index));
         graph
     };
+    // Information flows along write-write and write-read dependencies. `Rw` is an anti-dependency.
     let flow_graph = with_edges(real_time(history, committed), &[Ww, Wr]);
     let full_graph = with_edges(flow_graph.clone(), &[Rw]);
     let components = full_graph.components();
@@ -120,7 +121,7 @@ fn anti_dependencies(edges: &[Edge], mut edge_indices: Vec<usize>) -> Vec<usize>
 
 /// Builds the real-time graph, whose nodes are the transactions followed by their calls. A
 /// transaction without a response precedes nothing.
-fn real_time(history: &History, committed: &[bool]) -> Graph {
+/*>>real_time_graph*/ fn real_time(history: &History, committed: &[bool]) -> Graph {
     let operations = &history.operations;
     let count = history.operations.len();
     let mut graph = Graph::new(2 * count);
@@ -168,6 +169,7 @@ fn shorten_cycle(operations: &[Operation], cycle: &[&Edge]) -> Vec<Edge> {
     shortened
 }
 
+/// Classifies a cycle by Adya's anomalies: only write-write edges (G0), write-read edges too (G1c), one anti-dependency (G-single), or several (G2).
 fn anomaly(edges: &[Edge]) -> Anomaly {
     let count = |kind| edges.iter().filter(|edge| edge.dependency == kind).count();
     match (count(Rw), count(Wr)) {

@@ -1,11 +1,10 @@
-//! The result of checking a workload. Both verdicts are derived from the findings, so a failure
-//! always has a reason.
+//! The result of checking a Maelstrom workload. Both verdicts (under Maelstrom's rules and under stricter ones) are derived from the findings, so a failure always has a reason.
 
 use super::Edn;
 use crate::Holds;
 use serde_json::Value as Json;
 
-/// Maximum number of examples of one kind of finding in a result map.
+/// Maximum number of examples of one kind of finding in the result map (`results.edn`).
 pub(super) const EXAMPLES_MAX: usize = 8;
 
 /// The verdicts on a history, and their reasons.

@@ -20,6 +20,7 @@ enum Role {
 #[derive(Clone, Debug, PartialEq)]
 pub struct NamedContainer {
     pub name: String,
+    /// The container's image, requests and limits.
     pub amounts: Container,
     role: Role,
 }
@@ -181,7 +182,7 @@ fn read_container(node: &Node, role: Role) -> Result<NamedContainer, ReadError> 
     })
 }
 
-fn resources(node: &Node) -> Result<Container, ReadError> {
+/*>>read_resources*/ fn resources(node: &Node) -> Result<Container, ReadError> {
     Ok(Container {
         image: String::new(),
         requests: read_quantities(node, "requests")?,

@@ -47,9 +47,9 @@ fn assert_placement(text: &str, expected: &str) {
 /// Asserts that the final placement is `expected`, and that an import note contains `note`.
 #[track_caller]
 fn assert_placement_and_note(text: &str, expected: &str, note: &str) {
-    let Imported { scenario, ignored } = import_manifest(text);
+    let Imported { scenario, ignored: notes } = import_manifest(text);
     assert_eq!(final_placement(&scenario), expected, "\n{text}");
-    assert!(ignored.iter().any(|line| line.contains(note)), "{note}: {ignored:#?}");
+    assert!(notes.iter().any(|line| line.contains(note)), "{note}: {notes:#?}");
 }
 
 #[track_caller]
@@ -335,7 +335,8 @@ fn a_suspended_job_has_no_pods_and_gets_a_note() {
 fn a_surge_may_be_more_than_all_pods() {
     let text = "kind: Deployment\nmetadata: {name: a}\nspec:\n  strategy: {rollingUpdate: {maxSurge: 300%}}\n  template: {spec: {containers: [{image: x}]}}\n";
     assert_placement_and_note(text, "a: w1\n", "a maxSurge of 300% is taken as 100%");
-    assert_eq!(import_manifest(text).scenario.services[0].update.bounds(4), (4, 1));
+    let max_surge_and_unavailable = import_manifest(text).scenario.services[0].update.bounds(4);
+    assert_eq!(max_surge_and_unavailable, (4, 1));
 }
 
 #[test]
@@ -420,13 +421,13 @@ fn an_autoscaler_without_behavior_gets_a_note_on_upstreams_rule() {
 fn generated_machines_have_the_requested_gpus() {
     let gpu = deployment("cuda", 6, "")
         .replace("image: x", "image: x, resources: {limits: {nvidia.com/gpu: 2}}");
-    let Imported { scenario, ignored } = import_manifest(&gpu);
+    let Imported { scenario, ignored: notes } = import_manifest(&gpu);
     assert_eq!(
         find_service(&scenario, "cuda").requests.extended,
         [("nvidia.com/gpu".to_owned(), 2)].into()
     );
     assert!(scenario.nodes[0].extended["nvidia.com/gpu"] >= 4, "{:?}", scenario.nodes);
-    assert!(ignored.iter().any(|line| line.contains("nvidia.com/gpu")), "{ignored:?}");
+    assert!(notes.iter().any(|line| line.contains("nvidia.com/gpu")), "{notes:?}");
 }
 
 /// Pods get the defaults of the scheduler, the kubelet and the controllers.
@@ -459,7 +460,8 @@ fn defaults_are_those_of_kubernetes() {
         spread,
         [(3, "kubernetes.io/hostname", soft), (5, "topology.kubernetes.io/zone", soft)]
     );
-    assert_eq!(web.restart.first, Some(Duration::ZERO));
+    let first_restart_delay = web.restart.first;
+    assert_eq!(first_restart_delay, Some(Duration::ZERO));
     assert_eq!(web.restart.backoff, Duration::from_secs(10));
     assert_eq!(scenario.policies.detect.as_ref().unwrap().timeout, Duration::from_secs(50));
     assert_eq!(scenario.nodes[0].containers, Some(110));
@@ -571,7 +573,7 @@ fn owners_and_what_they_own_are_one_service() {
         pod_item("backup-1-x", "", "Job backup-1", "a", "Succeeded"),
         pod_item("tool", "", "", "a", "Running"),
     ];
-    let Imported { scenario, ignored } = import_manifest(&list(&items));
+    let Imported { scenario, ignored: notes } = import_manifest(&list(&items));
     let placed: Vec<_> = scenario
         .services
         .iter()
@@ -581,10 +583,10 @@ fn owners_and_what_they_own_are_one_service() {
     assert_eq!(placed, expected.map(|(name, replicas, nodes)| (name, replicas, nodes.to_owned())));
     assert_eq!(find_service(&scenario, "web").requests.cpu, Some(1.0), "as the pods have it");
     assert!(
-        ignored
+        notes
             .iter()
             .any(|line| line.contains("pods and jobs that have finished hold no room: 2")),
-        "{ignored:?}"
+        "{notes:?}"
     );
 }
 

@@ -158,6 +158,7 @@ fn columns_of_schedulers_are_read_too() {
     assert_eq!(first.cpu, Some(2.0));
     assert_eq!(first.memory, Some(4_096.0));
     assert_eq!(first.deadline, Some(Duration::from_secs(90)));
+    // `after` lists the tasks that a task depends on.
     assert_eq!(first.after.len(), 0);
     assert_eq!(tasks[1].arrival, Time(1_500_000));
     assert_eq!(tasks[1].work, Duration::from_secs(7_200));

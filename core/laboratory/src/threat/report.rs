@@ -15,7 +15,7 @@ pub(super) fn compare_defences(threat: &ThreatScenario, seed: u64) -> Recording 
     let sim = Sim::run(threat, seed);
     let mut facts = vec![sim.knowledge_text()];
     facts.extend(sim.attack_summary_lines());
-    // The most severe violation is the verdict, so only the others are listed.
+    // The most severe violation is reported as the recording's `broken` property, so only the others are listed.
     facts.extend(sim.checker.violations.values().skip(1).map(|violation| violation.text.clone()));
     let mut cost = sim.handshake_cost;
     let mut without_effect = Vec::new();
@@ -60,6 +60,7 @@ impl Sim<'_> {
         text!("The attacker knows: {en}.", "攻击者掌握了：{zh}。")
     }
 
+    /// Names the secret that the symbolic cryptographic `term` stands for, if any. A `lane` is the index of a participant.
     fn secret_label(&self, term: &Term) -> Option<Text> {
         let (Text { en, zh }, owner) = match *term {
             Term::PrivateKey(Key::Identity { lane, .. }) => {

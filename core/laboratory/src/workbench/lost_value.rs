@@ -35,6 +35,7 @@ impl Run {
         let node = node_index(name)?;
         // The history counts nanoseconds, and `Time` microseconds.
         let since = Time(call.time / 1_000);
+        // The journal is the run's record of sent messages.
         let messages = &self.journal.messages;
         let text = value.to_string();
         let later = || {

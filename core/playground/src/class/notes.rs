@@ -1,9 +1,9 @@
-//! The guesses that were made while a class was read, as sentences for the teacher.
+//! The guesses that were made while reading the submissions of a class of students, as sentences for the teacher.
 
 use crate::markup::Lang;
 use switchyard_base::hint::truncate_chars;
 
-/// The largest number of subjects that one note lists.
+/// The largest number of subjects (rows, sheets or values) that one note lists.
 const SUBJECTS_MAX: usize = 20;
 /// The length at which a subject is cut, in characters.
 const SUBJECT_LENGTH_MAX: usize = 120;
@@ -12,19 +12,33 @@ const SUBJECT_LENGTH_MAX: usize = 120;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[doc(hidden)]
 pub enum NoteKind {
+    /// A worksheet was read as a list of students.
     ReadSheet,
+    /// A worksheet without answers or students was skipped.
     SkippedSheet,
+    /// A row that looks like a total was skipped.
     SummaryRow,
+    /// A submitted file is a table of several students, and was not read.
     ClassTableAsSubmission,
+    /// A folder was read as one student.
     FolderAsStudent,
+    /// An ID is a Moodle participant number, not a user ID.
     MoodleParticipant,
+    /// A spreadsheet has rounded an ID, so it counts as missing.
     RoundedId,
+    /// An ID, name or mail address is a placeholder, so it counts as missing.
     Placeholder,
+    /// An ID was read without its formatting.
     FormattedId,
+    /// Several students have the same ID or mail address.
     SharedIdentifier,
+    /// Rows with the same name were read as one student.
     MergedByName,
+    /// Files were read as one student's because of their paths.
     MergedByPath,
+    /// Rows may be one student or several.
     PossibleDuplicate,
+    /// A student's proof of a solved exercise carries an ID that may be a classmate's.
     UnclearOwner,
 }
 

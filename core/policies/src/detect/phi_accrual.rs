@@ -48,7 +48,7 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
 /// The names of the formulas for φ in scenario files.
 pub const FORMULAS: &[&str] = &["akka", "exact_normal", "cassandra"];
 const AKKA: usize = 0;
-const EXACT: usize = 1;
+/*>>EXACT_NORMAL*/ const EXACT: usize = 1;
 const CASSANDRA: usize = 2;
 
 /// Computes φ with the formula at index `formula` of [`FORMULAS`]. Akka's formula overflows to
@@ -75,8 +75,10 @@ pub struct PhiAccrual {
     threshold: f64,
     /// Number of standard deviations above the mean at which φ reaches the threshold.
     critical_deviations: f64,
+    /// The acceptable silence beyond the mean interval, in microseconds.
     pause: f64,
     min_deviation: f64,
+    /// The latest intervals between heartbeats.
     gaps: Window,
     last_heartbeat: Option<Time>,
 }

@@ -46,14 +46,16 @@ impl Budget {
     }
 }
 
+// A gate decides whether a client may send a call.
 impl Gate for Budget {
     fn permit(&mut self, call: &Call) -> Permit {
-        Permit::refuse_if(
-            call.retry && call.retrying >= self.retry_limit(call.in_flight),
+        let retries_in_flight = call.retrying;
+        Permit::refuse_if(call.retry && retries_in_flight >= self.retry_limit(call.in_flight),
             Failure::BudgetSpent,
         )
     }
 
+    /// Returns the retries that are still allowed and their limit, for display.
     fn gauge_reading(&self, call: &Call) -> [f64; 2] {
         let allowed = self.retry_limit(call.in_flight);
         [allowed.saturating_sub(call.retrying), allowed].map(f64::from)

@@ -1,6 +1,4 @@
-//! Shared code of the heuristics for independent tasks on heterogeneous machines. The whole window
-//! is mapped as if no more tasks will arrive, and the tasks that can start now are dispatched. Each
-//! decision computes a new mapping.
+//! Shared code of the heuristics for independent tasks on heterogeneous machines. The whole window (the first waiting tasks) is mapped to machines as if no more tasks will arrive, and the tasks that can start now are dispatched. Each decision computes a new mapping.
 
 use super::{Context, NodeState, Placement, Placer, Request};
 use switchyard_algorithms::optimize::list::{Rule, map_tasks};
@@ -15,7 +13,7 @@ pub(super) const PARAMS: &[Param] = &[Param {
     kind: ParamKind::Integer { min: 1, max: 1_000, default: 32 },
 }];
 
-/// A rule that maps a window of waiting tasks.
+/// A placement policy that maps a window of waiting tasks with a heuristic `rule`, such as min-min.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Mapper {
     rule: Rule,
@@ -140,6 +138,7 @@ pub(super) fn placed_nodes(
             rng: &mut rng,
             distance: &|_, _| Duration::ZERO,
             kilometres: &|_, _| None,
+            // No explanation of the decision is recorded.
             why: None,
         };
         match placer.place(&mut cx, &waiting, &nodes) {

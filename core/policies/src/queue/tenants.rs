@@ -184,23 +184,25 @@ impl QueueDiscipline for TenantQueues {
         self.tenants.iter().flat_map(|tenant| &tenant.queue).any(predicate)
     }
 
-    /// Returns the share of the task's tenant in thousandths, as of the last `watch`.
+    /// Returns the share of the task's tenant in thousandths, as of the last [`Self::watch`].
     fn key(&self, _now: Time, item: &Item) -> i64 {
         self.share(item).thousandths()
     }
 
+    /// Returns true, because the order depends on the machines and their running tasks.
     fn watches(&self) -> bool {
         true
     }
 
+    /// Recomputes each tenant's resources from the tasks placed in `cluster`, and chooses the next tenant.
     fn watch(&mut self, _now: Time, cluster: &Cluster) {
         self.tenants.iter_mut().for_each(|tenant| tenant.held = [0; 3]);
-        for held in cluster.held {
-            let amounts = held.item.demand.amounts();
-            let tenant = self.tenant(&held.item);
+        for placed in cluster.held {
+            let amounts = placed.item.demand.amounts();
+            let tenant = self.tenant(&placed.item);
             tenant.held = add_amounts(&tenant.held, &amounts);
             if tenant.weight == 0 {
-                tenant.weight = held.item.weight;
+                tenant.weight = placed.item.weight;
             }
         }
         let up = cluster.machines.iter().filter(|machine| machine.up);
@@ -215,6 +217,7 @@ impl QueueDiscipline for TenantQueues {
         }
     }
 
+    /// Marks this as one worker's local queue, which reclaims nothing.
     fn set_local(&mut self) {
         self.reclaims = false;
     }

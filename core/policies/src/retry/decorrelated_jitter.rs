@@ -15,8 +15,10 @@ pub(super) const ENTRY: Entry<Schedule> = Entry {
     measure: ScoreUnit::Duration,
     params: &[ATTEMPTS, BASE_DELAY, DELAY_CAP],
     build: |values| {
-        Schedule::backoff(values.by_key(ENTRY.params), |&Schedule { base, cap, .. }, turn| {
-            cap.min(base + turn.draw * (3.0 * turn.previous.unwrap_or(base) - base))
+        Schedule::backoff(values.by_key(ENTRY.params), |&Schedule { base, cap, .. }, retry| {
+        let random_fraction = retry.draw;
+        let previous_delay = retry.previous.unwrap_or(base);
+        cap.min(base + random_fraction * (3.0 * previous_delay - base))
         })
     },
 };

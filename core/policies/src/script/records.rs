@@ -2,7 +2,7 @@
 //! [`RecordKind::fields`].
 //!
 //! Times are seconds. Every quantity is a real number, counts too, because Rhai truncates the
-//! quotient of integers. Only IDs and `task.turn` are integers.
+//! quotient of integers. Only IDs and `task.turn` (a task's sequence number in its queue) are integers.
 
 use super::Script;
 use crate::balance::{NodeState, Request};
@@ -11,7 +11,7 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::TenantId;
 use switchyard_base::interpreter::{NO_DEADLINE_SECONDS, RecordKind, ScriptValue};
 
-/// Converts microseconds to a script value in seconds, capped at [`NEVER`].
+/// Converts microseconds to a script value in seconds, capped at [`NO_DEADLINE_SECONDS`].
 pub fn seconds(micros: u64) -> ScriptValue {
     ScriptValue::Real((micros as f64 / 1e6).min(NO_DEADLINE_SECONDS))
 }
@@ -36,6 +36,7 @@ fn keyed_task(script: &Script, item: &Item, turn: i64, key: ScriptValue) -> Scri
         ScriptValue::Real(item.priority.into()),
         seconds(item.deadline.0),
         ScriptValue::Real(item.weight.into()),
+        // `left` holds the true remaining work, and the task's class with it.
         ScriptValue::Text(script.class_name(item.left.class().index()).to_owned()),
         from_thousandths(item.demand.cpu),
         from_thousandths(item.demand.memory),
@@ -74,7 +75,9 @@ pub(super) fn request_record(
         tenant: TenantId(0),
         demand: request.demand,
         attempt: 0,
+        // The queue discipline's private state for the task.
         mark: 0,
+        // The unused part of the task's time slice.
         unspent: Duration::ZERO,
     };
     let item = queued_item.filter(|item| item.task == request.task).unwrap_or(&fallback);

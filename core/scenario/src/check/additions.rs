@@ -48,6 +48,7 @@ pub(crate) fn check(additions: &Additions, scenario: &Scenario) -> CheckResult {
     Ok(())
 }
 
+/// Checks the service that is named to serve the task class of the workload source at `index`.
 fn check_served_by(additions: &Additions, scenario: &Scenario, index: usize) -> CheckResult {
     let Some(name) = &additions.source(index).served_by else { return Ok(()) };
     let Source { class, .. } = &scenario.workload[index];
@@ -80,6 +81,7 @@ fn check_served_by(additions: &Additions, scenario: &Scenario, index: usize) -> 
     Err(Problem::new("served_by", message))
 }
 
+/// Checks a task's I/O bursts. Each begins `after` an amount of the task's work. `binding` says whether tasks get a node on arrival (early) or when one has room (late).
 fn check_bursts(bursts: &[IoBurst], task: &TaskSpec, binding: Binding) -> CheckResult {
     if task.io.is_some() {
         return Err(Problem::new(

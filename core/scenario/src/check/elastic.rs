@@ -1,4 +1,4 @@
-//! Checks of autoscalers, node pools and data.
+//! Checks of a scenario's autoscalers, node pools and sharded data.
 
 use super::common::{check_name, check_positive, check_range};
 use super::{CheckResult, Problem, SCENARIO_CONTAINERS_MAX, SCENARIO_NODES_MAX};
@@ -14,8 +14,7 @@ pub const DATA_NODES_MAX: usize = 256;
 
 /// The older name of [`DATA_NODES_MAX`].
 pub use self::DATA_NODES_MAX as DATA_NODES;
-/// Maximum number of pools, autoscalers, scaling policies per direction, schedule entries, or
-/// classes in `read_by`.
+/// Maximum number of pools, autoscalers, scaling policies per direction, schedule entries, or task classes that read the sharded data.
 const LIST_MAX: usize = 100;
 /// Maximum number of autoscaler evaluations in a window, period or season. The autoscaler stores
 /// all of them.
@@ -140,11 +139,11 @@ fn check_scaling_behavior(
 ) -> CheckResult {
     check_window("window", behavior.window.unwrap_or_default(), every)?;
     check_each("policies", behavior.policies.len(), &|index| {
-        let PacePolicy { by, per } = behavior.policies[index];
-        if let Portion::Percent(percent) = by {
+        let PacePolicy { by: max_change, per: period } = behavior.policies[index];
+        if let Portion::Percent(percent) = max_change {
             check_range("by", percent.into(), 0.0, percent_max.into())?;
         }
-        check_positive("per", per).and(check_window("per", per, every))
+        check_positive("per", period).and(check_window("per", period, every))
     })
 }
 
@@ -152,8 +151,7 @@ fn check_window(path: &str, length: Duration, every: Duration) -> CheckResult {
     check_range(path, length.as_secs_f64(), 0.0, every.as_secs_f64() * SAMPLES_MAX)
 }
 
-/// Checks that `class` exists and that its tasks can be routed to specific nodes, which needs early
-/// binding.
+/// Checks that the task class `class` exists and that its tasks can be routed to specific nodes, which needs early binding (assignment on arrival).
 pub(super) fn check_routable_class(scenario: &Scenario, class: &str) -> CheckResult {
     if !scenario.classes().contains(&class) {
         Err(Problem::new("", message!("there is no class {class:?}", "没有类别“{class}”")))
@@ -197,7 +195,8 @@ fn check_pool(pool: &Pool, earlier: &[Pool], workers: usize) -> CheckResult {
 fn check_nodes(nodes: &NodeScaling) -> CheckResult {
     check_range("every", nodes.every.as_secs_f64(), 0.1, 1e6)?;
     check_range("threshold", nodes.threshold, 0.0, 1.0)?;
-    check_range("at_once", nodes.at_once, 0.0, 1.0)
+    let share_drained_at_once = nodes.at_once;
+    check_range("at_once", share_drained_at_once, 0.0, 1.0)
 }
 
 fn check_data(scenario: &Scenario, data: &Data, workers: usize) -> CheckResult {
@@ -220,7 +219,8 @@ fn check_data(scenario: &Scenario, data: &Data, workers: usize) -> CheckResult {
             message!("no node has the label {label:?}", "没有节点带有标签“{label}”"),
         ));
     }
-    check_range("points", data.points.into(), 1.0, 4_096.0)?;
+    let ring_points_per_node = data.points;
+    check_range("points", ring_points_per_node.into(), 1.0, 4_096.0)?;
     check_range("size", data.size, 0.001, 1e12)?;
     check_range("rate", data.rate, 0.001, scenario.network.bandwidth.unwrap_or(1e12))?;
     check_each("read_by", data.read_by.len(), &|index| {

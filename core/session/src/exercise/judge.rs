@@ -1,5 +1,4 @@
-//! The grader for code exercises. Runs a script with each seed and compares the metrics with the
-//! tests' bounds.
+//! The grader for code exercises, in which a student writes a policy as a script. Runs the script with each seed and compares the metrics with the tests' bounds.
 //!
 //! A script fails every test when it stops a run, takes too many steps, or leaves tasks undone. The
 //! last rule is needed because times are measured over completed tasks: a script that ran only the
@@ -66,7 +65,7 @@ impl TestVerdict {
 /// A grader that holds an exercise's tests and their bounds for a set of seeds.
 #[derive(Clone, Debug)]
 pub struct Judge {
-    coding: CodeExerciseRules,
+    /*>>rules*/ coding: CodeExerciseRules,
     trials: Vec<Trial>,
 }
 
@@ -83,6 +82,7 @@ struct Trial {
 /// A simulation with the measurements that are taken from its events.
 struct Run {
     world: World,
+    /// The gaps between a task's preemption and its next start.
     turn_waits: TurnWaits,
 }
 
@@ -103,11 +103,11 @@ struct Measurement {
 impl Judge {
     /// Creates a judge by running the reference policies with `seeds`, or with the exercise's seeds
     /// if `seeds` is empty.
-    pub fn new(coding: &CodeExerciseRules, seeds: &[u64]) -> Self {
-        let seeds = if seeds.is_empty() { coding.seeds() } else { seeds.to_vec() };
+    pub fn new(rules: &CodeExerciseRules, seeds: &[u64]) -> Self {
+        let seeds = if seeds.is_empty() { rules.seeds() } else { seeds.to_vec() };
         Self {
-            coding: coding.clone(),
-            trials: seeds.into_iter().map(|seed| Trial::new(coding, seed)).collect(),
+            coding: rules.clone(),
+            trials: seeds.into_iter().map(|seed| Trial::new(rules, seed)).collect(),
         }
     }
 
@@ -124,9 +124,9 @@ impl Judge {
 
     /// Returns the result of each test for `script`.
     pub fn judge(&self, script: &Script) -> Vec<TestVerdict> {
-        let mut judging = GradingState::new(script.clone());
+        let mut grading = GradingState::new(script.clone());
         loop {
-            if let Some(judged) = self.advance(&mut judging, STEPS_MAX) {
+            if let Some(judged) = self.advance(&mut grading, STEPS_MAX) {
                 return judged;
             }
         }
@@ -134,11 +134,11 @@ impl Judge {
 
     /// Continues grading for at most `steps` steps. Returns the results after the last seed or the
     /// first invalid run, and `None` until then.
-    pub fn advance(&self, judging: &mut GradingState, steps: u64) -> Option<Vec<TestVerdict>> {
-        let Some(trial) = self.trials.get(judging.trial_index) else {
-            return Some(judging.worst.clone());
+    pub fn advance(&self, grading: &mut GradingState, steps: u64) -> Option<Vec<TestVerdict>> {
+        let Some(trial) = self.trials.get(grading.trial_index) else {
+            return Some(grading.worst.clone());
         };
-        let values = match trial.advance(&self.coding, judging, steps).transpose()? {
+        let values = match trial.advance(&self.coding, grading, steps).transpose()? {
             Ok(values) => values,
             Err(fault) => {
                 let failed = |test_index| TestVerdict {
@@ -150,13 +150,13 @@ impl Judge {
         };
         for (test_index, value) in values.into_iter().enumerate() {
             let judged = trial.judge_value(test_index, value);
-            match judging.worst.get_mut(test_index) {
+            match grading.worst.get_mut(test_index) {
                 Some(worst) if judged.slack() < worst.slack() => *worst = judged,
                 Some(_) => {}
-                None => judging.worst.push(judged),
+                None => grading.worst.push(judged),
             }
         }
-        judging.trial_index += 1;
+        grading.trial_index += 1;
         None
     }
 }
@@ -183,8 +183,9 @@ impl GradingState {
 }
 
 impl Trial {
-    fn new(coding: &CodeExerciseRules, seed: u64) -> Self {
-        let variant = coding.variant(seed);
+    fn new(rules: &CodeExerciseRules, seed: u64) -> Self {
+        // The configurations for this seed: the scenario's own policy (the baseline), and each test's reference policy, whose result scales the test's bounds.
+        let variant = rules.variant(seed);
         let mut runs = Vec::<(&RunConfig, Option<Measurement>)>::new();
         for config in [&variant.baseline].into_iter().chain(variant.references.iter().flatten()) {
             if runs.iter().all(|(run_config, _)| *run_config != config) {
@@ -195,7 +196,7 @@ impl Trial {
                 runs.push((
                     config,
                     world
-                        .and_then(|world| measure(coding, &mut Run::new(world), STEPS_MAX).ok()?),
+                        .and_then(|world| measure(rules, &mut Run::new(world), STEPS_MAX).ok()?),
                 ));
             }
         }
@@ -203,7 +204,7 @@ impl Trial {
             let (_, measurement) = runs.iter().find(|(run_config, _)| *run_config == config)?;
             measurement.as_ref()
         };
-        let bounds = coding.tests.iter().zip(&variant.references).enumerate().map(
+        let bounds = rules.tests.iter().zip(&variant.references).enumerate().map(
             |(test_index, (test, reference))| {
                 let scale = reference
                     .as_ref()
@@ -225,20 +226,20 @@ impl Trial {
     /// ended.
     fn advance(
         &self,
-        coding: &CodeExerciseRules,
-        judging: &mut GradingState,
+        rules: &CodeExerciseRules,
+        grading: &mut GradingState,
         steps: u64,
     ) -> Result<Option<Vec<Option<f64>>>, ScriptError> {
         let start_run = || {
-            script::compile_sliders(coding.role(), &judging.script)?;
-            let config = coding.config(&judging.script, self.seed);
+            script::compile_sliders(rules.role(), &grading.script)?;
+            let config = rules.config(&grading.script, self.seed);
             with_bilingual_error(|| World::from_config(&config))
                 .map(Run::new)
                 .map_err(|problem| script_error(0, problem))
         };
-        let mut run = judging.run.take().map_or_else(start_run, Ok)?;
-        let Some(Measurement { done, values }) = measure(coding, &mut run, steps)? else {
-            judging.run = Some(run);
+        let mut run = grading.run.take().map_or_else(start_run, Ok)?;
+        let Some(Measurement { done, values }) = measure(rules, &mut run, steps)? else {
+            grading.run = Some(run);
             return Ok(None);
         };
         let needed = libm::ceil(self.baseline_completed * COMPLETED_PERCENT_MIN / 100.0);
@@ -266,14 +267,14 @@ impl Trial {
 /// Advances `run` by at most `steps` steps and returns its results, or `None` if it has not ended
 /// yet.
 fn measure(
-    coding: &CodeExerciseRules,
+    rules: &CodeExerciseRules,
     run: &mut Run,
     steps: u64,
 ) -> Result<Option<Measurement>, ScriptError> {
     let Run { world, turn_waits } = run;
     let steps = steps.min(STEPS_MAX - world.steps());
     // A run without a sink creates no events, which is faster.
-    let has_ended = if coding.tests.iter().any(|test| test.metric == turn_waits::METRIC) {
+    let has_ended = if rules.tests.iter().any(|test| test.metric == turn_waits::METRIC) {
         world.run_with_step_limit(Time::NEVER, steps, turn_waits)
     } else {
         world.run_with_step_limit(Time::NEVER, steps, &mut ())
@@ -304,6 +305,6 @@ fn measure(
         }
         _ => expect::measured_value(&view, world, metric),
     };
-    let values = coding.tests.iter().map(|test| value(&test.metric)).collect();
+    let values = rules.tests.iter().map(|test| value(&test.metric)).collect();
     Ok(Some(Measurement { done, values }))
 }

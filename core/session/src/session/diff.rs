@@ -1,4 +1,4 @@
-//! The differences between two branches at one moment: nodes, tasks, metrics.
+//! The differences between two branches (alternative timelines) of a run at one moment: nodes, tasks, metrics.
 
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -7,7 +7,7 @@ use switchyard_base::order::CollectOrdered as _;
 use switchyard_base::order::Sort as _;
 use switchyard_world::view::{ControlView, View, WorkerView};
 
-/// The differences between two views.
+/// The differences between two views (snapshots of a simulation's state).
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct ViewDiff {
     /// Workers that differ in health, in being suspected or cordoned, or in their tasks, or that
@@ -52,6 +52,7 @@ type MetricGetter = fn(&View) -> f64;
 /// The compared metrics, in the order in which they are reported.
 const METRICS: [(&str, MetricGetter); 15] = [
     ("control.term", |view| view.control_tally.term as f64),
+    // The number of times that a node became leader.
     ("control.offices", |view| view.control_tally.offices as f64),
     ("control.entries", |view| view.control_tally.entries as f64),
     ("tally.arrived", |view| view.tally.arrived as f64),
@@ -65,6 +66,7 @@ const METRICS: [(&str, MetricGetter); 15] = [
     ("all.turnaround.p99", |view| view.metrics.all.turnaround.p99),
     ("throughput", |view| view.metrics.throughput),
     ("utilisation", |view| view.metrics.utilisation),
+    // The number of missed deadlines.
     ("missed", |view| view.metrics.missed as f64),
 ];
 

@@ -51,7 +51,7 @@ fn gantt(trace: &Trace) -> Vec<(u32, u64, u64)> {
 
 /// Returns a scenario with the jobs of Silberschatz's SRTF example, whose arrivals and lengths are
 /// (0, 8) (1, 4) (2, 9) (3, 5).
-fn silberschatz(queue: &str, binding: &str) -> String {
+/*>>textbook_scenario*/ fn silberschatz(queue: &str, binding: &str) -> String {
     format!(
         "version: 1
 nodes: [{{cpu: 1}}]
@@ -88,6 +88,7 @@ fn one_worker_schedules_like_the_textbook_under_both_bindings() {
         ),
     ];
     for (queue, bars) in cases {
+        // Early binding assigns a task to a node on arrival, and late binding once a node has room.
         for binding in ["early", "late"] {
             let (_, trace) = run_traced(&silberschatz(queue, binding));
             // Under round robin, the first job's slice ends at 4 s, and it queues behind those that
@@ -328,7 +329,8 @@ fn every_discipline_takes_over_from_every_other() {
         assert_eq!(world.tally().completed, 2_500, "{binding}");
         let worker = &world.view().workers[0];
         assert_eq!(worker.used, [0.0; 3]);
-        assert_eq!(worker.part, 1.0);
+        let speed_fraction_per_task = worker.part;
+        assert_eq!(speed_fraction_per_task, 1.0);
     }
 }
 
@@ -446,7 +448,8 @@ workload: [{{tasks: [{{work: 4s}}, {{work: 4s}}]}}]
         assert_eq!(done, [first, second], "{cpu} processors for the container");
         let worker = &world.view().workers[0];
         assert_eq!(worker.used, [0.0; 3]);
-        assert_eq!(worker.part, 1.0);
+        let speed_fraction_per_task = worker.part;
+        assert_eq!(speed_fraction_per_task, 1.0);
     }
 }
 

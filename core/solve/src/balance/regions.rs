@@ -13,6 +13,7 @@ const OVERPROVISIONING: u64 = 140;
 /// The fixed-point value that represents 100 %.
 const HUNDRED_PERCENT: u64 = 100_000_000;
 
+/// The maximum number of priority levels.
 const LEVELS_MAX: usize = 1_000;
 
 /// Computes each priority level's `traffic_percent` from the levels' `healthy_percent`.

@@ -51,6 +51,7 @@ fn seconds(input: &JsonInput) -> Result<Duration, Problem> {
 }
 
 fn read_policy(config: &JsonInput) -> Result<Policy<Guard>, Problem> {
+    // Guards are the policies that hold back a client's calls. The last argument maps a field of `config` to a parameter of the policy.
     let mut policy = super::read_mapped_policy::<Guard>(
         "consecutive_breaker",
         Some(config),

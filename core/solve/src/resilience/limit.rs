@@ -1,4 +1,4 @@
-//! Exercises on rate limiters and active queue management.
+//! Exercises on rate limiters and active queue management. Each solver reads one `case`, the exercise's input in JSON.
 
 use super::{
     Answer, JsonInput, Problem, SolveResult, list_answer, millis_answer_from_micros, number_answer,
@@ -14,6 +14,7 @@ fn read_ordered_times(case: &JsonInput, key: &str) -> Result<Vec<Time>, Problem>
 }
 
 pub(crate) fn token_bucket(case: &JsonInput) -> SolveResult {
+    // Each pair maps a field of the case to a parameter of the admission policy, and `!` marks a required field.
     let mut bucket = TokenBucket::new(
         read_mapped_policy::<Admit>("token_bucket", Some(case), "!ratePerSec:rate !burst:burst")?
             .values(),
@@ -52,6 +53,7 @@ pub(crate) fn leaky_bucket(case: &JsonInput) -> SolveResult {
     record_answer([("leavesMs", list_answer(read_ordered_times(case, "arrivals")?, departure))])
 }
 
+/// Solves an exercise on the generic cell rate algorithm.
 pub(crate) fn gcra(case: &JsonInput) -> SolveResult {
     let mut gcra = Gcra::new(
         read_mapped_policy::<Admit>(
@@ -72,6 +74,7 @@ pub(crate) fn gcra(case: &JsonInput) -> SolveResult {
     ])
 }
 
+/// Solves an exercise on random early detection, with the random numbers given in `draws`.
 pub(crate) fn red(case: &JsonInput) -> SolveResult {
     let mut red = Red::new(
         read_mapped_policy::<Admit>(

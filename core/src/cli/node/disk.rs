@@ -33,9 +33,11 @@ pub struct Disk {
 
 #[derive(Serialize, Deserialize)]
 struct Image {
+    /// The version of the format. The field's name identifies the type of file.
     switchyard_node_log: u32,
     protocol: String,
     members: Members,
+    /// The number of times that the node has started.
     start_count: u32,
     storage: Storage,
 }

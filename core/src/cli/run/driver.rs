@@ -19,8 +19,10 @@ const PROGRESS_STEPS: u64 = 1_000;
 
 pub struct RunDriver {
     pub world: World,
+    /// The hash of all events so far.
     pub fingerprint: Fingerprint,
     pub progress_bar: ProgressBar,
+    /// The run recorded in the share link that was opened, with which this one is compared.
     pub shared_run: Option<SharedRun>,
     /// The `--stop-when` condition, which ends the run early.
     pub stop_condition: Option<Predicate>,
@@ -29,7 +31,9 @@ pub struct RunDriver {
     /// Whether only the output depends on the rest of the run, so that the run may stop when the
     /// output pipe closes.
     pub stops_on_closed_pipe: bool,
+    /// The writer that saves the run to a database.
     pub store_writer: Option<StoreWriter>,
+    /// The periodic sampler of metrics, for OpenMetrics and Prometheus.
     pub monitor: Monitor,
 }
 

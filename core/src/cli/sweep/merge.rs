@@ -1,5 +1,4 @@
-//! `switchyard merge`: combines the sweeps of several databases into one. A trial that occurs in
-//! several is counted once.
+//! `switchyard merge`: combines the parameter sweeps of several databases into one. A trial (one run with one setting and seed) that occurs in several is counted once.
 
 use super::result;
 use super::trials::{self, Trials};
@@ -28,9 +27,9 @@ pub fn merge(options: &Options) -> Result<ExitCode> {
         merge_file(&mut db, part)?;
     }
     for (number, design, _) in trials::read_sweeps(&db)? {
-        if let Some(conclusion) = result::from_trials(&design, &Trials::read(&db, number, &design)?)
+        if let Some(sweep_result) = result::from_trials(&design, &Trials::read(&db, number, &design)?)
         {
-            conclusion.save(&mut db, number)?;
+            sweep_result.save(&mut db, number)?;
         }
     }
     output::print_escaped(&super::stored::format_sweeps(&db)?)?;
@@ -49,7 +48,7 @@ pub(super) fn merge_file(db: &mut Connection, file: &Path) -> Result<()> {
         }
         for (number, mut design, scenario) in trials::read_sweeps(&part)? {
             let incoming = Trials::read(&part, number, &design)?;
-            // If the two designs differ in their number of seeds, keep the larger one.
+            // If the two designs (the sweep's settings and seeds) differ in their number of seeds, keep the larger one.
             let existing = trials::find_sweep(db, &design, &scenario)?;
             design = existing
                 .map(|(_, existing)| existing)
@@ -68,8 +67,8 @@ pub(super) fn merge_file(db: &mut Connection, file: &Path) -> Result<()> {
                     None => new_trials.push((index, trial)),
                     Some(existing_trial) if existing_trial.agrees_with(&trial) => {}
                     Some(_) => {
-                        let (replication, _) = merged.replication_and_setting(index);
-                        let seed = design.seed(replication);
+                        let (seed_index, _) = merged.replication_and_setting(index);
+                        let seed = design.seed(seed_index);
                         bail!(
                             "a trial with seed {seed} has a different result here: expected parts of the same build"
                         );

@@ -1,4 +1,4 @@
-//! Lists and formats the sweeps stored in a database, for `switchyard show` and `switchyard merge`.
+//! Lists and formats the parameter sweeps stored in a database, for `switchyard show` and `switchyard merge`.
 
 use super::trials::{self, Trials};
 use super::{report, result};
@@ -10,11 +10,15 @@ use switchyard::export::database::SweepDesign;
 
 #[derive(Serialize)]
 pub struct StoredSweep {
+    /// The sweep's number in the database.
     sweep: i64,
     title: String,
+    /// The version of the program that ran the sweep.
     version: String,
     state: &'static str,
+    /// The number of trials (simulation runs) completed.
     trials: usize,
+    /// The maximum number of trials.
     planned: usize,
 }
 
@@ -64,9 +68,9 @@ pub(super) fn note_other_versions(
     design: &SweepDesign,
     scenario: &str,
 ) -> Result<()> {
-    for (number, mut other, text) in trials::read_sweeps(db)? {
+    for (number, mut other, other_scenario) in trials::read_sweeps(db)? {
         let version = std::mem::replace(&mut other.version, design.version.clone());
-        if version != design.version && other.results_hash(&text) == design.results_hash(scenario) {
+        if version != design.version && other.results_hash(&other_scenario) == design.results_hash(scenario) {
             output::print_note(output::escape_controls(&format!(
                 "sweep {number} is the same plan under version {version}. Its trials are kept apart from those of {}",
                 design.version

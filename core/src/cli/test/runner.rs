@@ -38,7 +38,7 @@ pub struct ProcessRun {
 }
 
 impl ProgramRunner {
-    /// Runs `script`, in virtual time if that is allowed and works. Before falling back to real
+    /// Runs `script` (the client operations, faults and seed), in virtual time if that is allowed and works. Before falling back to real
     /// time, calls `on_fallback` with the reason. If `check_determinism` is set, a second,
     /// concurrent run checks that the seed reproduces the run. The nodes' logs are written to the
     /// folder `logs`.

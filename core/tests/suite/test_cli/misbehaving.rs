@@ -5,7 +5,7 @@ use super::{FIXTURES_DIR, Folder, assert_output};
 use std::fs;
 use std::process::Command;
 
-const LOG: &str = "the end of its log:\n    last words";
+/*>>EXPECTED_LOG_TAIL*/ const LOG: &str = "the end of its log:\n    last words";
 const MESSAGE: &str = r#"{"src":"n0","dest":"n0","body":{}}"#;
 
 /// Returns a test command whose node runs the shell `script` on its first request.

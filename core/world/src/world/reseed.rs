@@ -10,7 +10,9 @@ impl World {
     pub fn reseed(&mut self, seed: u64) {
         let network = [&mut self.network.rng, &mut self.network.impairment_rng];
         let sources = self.sources.rngs_mut();
+        // Packets are the messages between control nodes.
         let packets = self.control_plane.replicated.iter_mut().map(|plane| &mut plane.packets.rng);
+        // A dispatcher's load balancer has a common stream, and further ones by task class.
         let controls = self.control_plane.nodes.iter_mut().flat_map(|node| {
             node.replica
                 .iter_mut()

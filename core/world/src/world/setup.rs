@@ -1,5 +1,4 @@
-//! The immutable configuration of a run: names, sources, distances. Shared by all clones of a
-//! world.
+//! The immutable configuration of a run: names, workload sources, distances. Shared by all clones of a world (a simulation's state).
 
 use super::scripts::pass_names_to_script;
 use crate::world::clients::keys::{KeyNames, TaskKey};
@@ -21,6 +20,7 @@ use switchyard_scenario::{
 use switchyard_text::localise;
 
 pub(in crate::world) struct Setup {
+    /// The time at which the run ends.
     pub until: Time,
     /// End of the warm-up. Anything that begins earlier is excluded from statistics.
     pub warm_up_end: Time,
@@ -29,12 +29,13 @@ pub(in crate::world) struct Setup {
     pub script_steps: usize,
     /// The policies at the start.
     pub policies: Policies,
+    /// The names of the task classes.
     pub classes: Vec<String>,
     /// Tenant names. The first is for tasks that name no tenant.
     pub tenants: Vec<String>,
     tenant_ids: BTreeMap<String, TenantId>,
     pub regions: Vec<String>,
-    /// The task keys that the scenario names. Keys added during the run are only in `World::keys`.
+    /// The task keys (which hashing balancers route by) that the scenario names. Keys added during the run are only in `World::keys`.
     pub keys: Arc<KeyNames>,
     /// The region of the control plane.
     pub control_region: RegionId,
@@ -82,6 +83,7 @@ pub(in crate::world) struct SourceSetup {
 pub(in crate::world) struct TaskGenerator {
     pub arrivals: ArrivalSampler,
     pub keys: Option<KeySampler>,
+    /// The maximum number of tasks to generate.
     pub limit: u64,
     pub start: Time,
     pub end: Time,
@@ -106,6 +108,7 @@ pub(in crate::world) struct TaskAttributes {
     pub priority: i32,
     pub demand: Resources,
     pub deadline: Option<Duration>,
+    /// The declared estimate of the task's work.
     pub estimate: Option<Duration>,
     pub weight: u32,
     pub period: Option<Duration>,
@@ -364,10 +367,10 @@ impl Setup {
             }
             (None, _) => None,
         };
-        let mut plans = BTreeMap::new();
+        let mut io_plans = BTreeMap::new();
         for (index, extra) in added.tasks.iter().enumerate() {
             if !extra.io_bursts.is_empty() {
-                plans.insert(index, IoPlan::Bursts(self.bursts.len()));
+                io_plans.insert(index, IoPlan::Bursts(self.bursts.len()));
                 self.bursts.push(extra.io_bursts.clone());
             }
         }
@@ -389,7 +392,7 @@ impl Setup {
             attributes: self.task_attributes(
                 task.declared_attributes(),
                 TaskAttributes {
-                    io: plans.get(&index).copied().unwrap_or(attributes.io),
+                    io: io_plans.get(&index).copied().unwrap_or(attributes.io),
                     ..attributes
                 },
             ),

@@ -10,7 +10,7 @@ use switchyard_trace::trace::AnySink;
 /// An entry of the event queue. Each variant describes what happens when it fires.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Timer {
-    /// A source's next task arrives.
+    /// The next task of the workload source with this index arrives.
     Arrival(u16),
     /// A timer of a control node's protocol is due.
     Replica {
@@ -27,15 +27,15 @@ pub(super) enum Timer {
     Repair(ReplicaId),
     /// The proposals that a leader refused are submitted to it again.
     RetryProposals(ReplicaId),
-    /// The operator checks the progress of a membership change.
+    /// The simulated operator checks the progress of a membership change.
     MembershipOperator,
-    /// A request of the gateway times out without an answer.
+    /// A request from the clients' gateway to the control plane times out. The fields are the kind of its command and its ID within that kind.
     GatewayTimeout(u8, u32),
     /// A worker checks for reports that no leader has acknowledged, and sends them again.
     ResendReports(NodeId),
     /// A worker may return the requests that it has refused.
     ReturnRefused(NodeId),
-    /// An input of the script happens.
+    /// The step of the scenario's script with this index happens.
     ScriptStep(u32),
     /// A message arrives, or is lost.
     Deliver(u32),
@@ -82,7 +82,7 @@ pub(super) enum Timer {
     /// The probe client, which measures the control plane, sends a write.
     Probe,
     // Timers of the `resilience` module. A nested enum would make every timer larger.
-    /// The think time of a closed-loop client ends.
+    /// The think time of a closed-loop client ends. The fields are the index of its workload source and its number there.
     ThinkEnd(u16, u32),
     /// A client makes its next attempt at a request.
     Attempt(RequestId),
@@ -100,7 +100,7 @@ pub(super) enum Timer {
     CallNextTier(TaskId),
     /// The deadline of a running task passes.
     Expire(NodeId, TaskId),
-    /// Half a period of the detector is over.
+    /// Half a period of the failure detector is over.
     DetectorHalfPeriod,
     /// A message of the membership protocol arrives.
     Datagram(u32),
@@ -110,7 +110,9 @@ pub(super) enum Timer {
     Alarm(u16),
     /// A unit of a redundant service may fail.
     UnitFailure(NodeId),
+    /// The repair of a unit of a redundant service ends.
     Repaired(NodeId),
+    /// A standby unit finishes taking over.
     Takeover(NodeId),
     /// A failure domain fails or is repaired.
     FailureDomain(u16),
@@ -119,20 +121,26 @@ pub(super) enum Timer {
     // Timers of the `elastic` module.
     /// The horizontal autoscaler with this index evaluates its metrics.
     ScaleService(u16),
+    /// The node autoscaler runs.
     ScaleNodes,
     /// A node that was ordered has started.
     Provisioned,
+    /// A spot node gets notice that it will be reclaimed.
     SpotNotice(NodeId),
+    /// A spot node is reclaimed.
     SpotEnd(NodeId),
+    /// The placement of shards is due to be rebalanced.
     Rebalance,
     /// A node has received the whole of a shard.
     ShardCopied(NodeId),
+    /// The time series of replicas, nodes, cost and shard moves get their next sample.
     SampleTrend,
     // Timers of the `batch` module.
     /// The next stage of the job with this index begins.
     BeginStage(u16),
     /// The batch scheduler runs again.
     Reschedule,
+    /// Stragglers are checked for speculative execution.
     Speculate,
 }
 

@@ -35,8 +35,7 @@ pub async fn reply(
         .map_err(|error| error.to_string())
 }
 
-/// Reads the attached files. Stops once their total size exceeds `DUMP_LIMIT`, which the core then
-/// reports as an error.
+/// Reads the attached files. Stops once their total size exceeds `DUMP_LIMIT`, which [`Snapshot::read`] then reports as an error.
 async fn read_attachments(attached: Vec<web_sys::File>) -> Result<Vec<File>, QueryFailure> {
     let mut files = Vec::new();
     let mut size = 0;
@@ -82,18 +81,17 @@ fn answer(
             })?)
         }
         ClusterQuestion::Repack => ClusterAnswer::Repack(snapshot.repack()),
-        ClusterQuestion::Link(names) => {
-            ClusterAnswer::Link(cluster::to_link(&cluster::export_for_sharing(files, *names)?))
+        ClusterQuestion::Link(name_handling) => {
+            ClusterAnswer::Link(cluster::to_link(&cluster::export_for_sharing(files, *name_handling)?))
         }
-        ClusterQuestion::List(names) => {
-            ClusterAnswer::List(cluster::export_for_sharing(files, *names)?)
+        ClusterQuestion::List(name_handling) => {
+            ClusterAnswer::List(cluster::export_for_sharing(files, *name_handling)?)
         }
     })
 }
 
-/// Runs `query`, and converts its refusal for the page. Only an error in a file needs a second
-/// attempt in Chinese, because the page translates a `Sentence` itself.
-fn attempt<T>(query: impl Fn() -> Result<T, ClusterError>) -> Result<T, QueryFailure> {
+/// Runs `query`, and converts its error for the page. After an error in a file, the query runs again to get the message in Chinese too. The page translates an error in the question itself.
+/*>>run_query*/ fn attempt<T>(query: impl Fn() -> Result<T, ClusterError>) -> Result<T, QueryFailure> {
     let outcome = with_bilingual_error(|| match query() {
         Ok(value) => Ok(Ok(value)),
         Err(ClusterError::Question(sentence)) => Ok(Err(sentence)),

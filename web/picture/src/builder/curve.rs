@@ -1,5 +1,4 @@
-//! Plots the result of a capacity search: the goal's latency statistic against the varied value,
-//! with confidence intervals.
+//! Plots the result of a search for the fewest replicas or workers that meet a latency goal: the goal's statistic against the varied value, with confidence intervals.
 
 use super::goal::LatencyGoal;
 use super::system::CapacityVariable;
@@ -76,6 +75,7 @@ pub fn draw_capacity_curve(
     for (value, trials) in &findings.trials {
         let x = scale.x(f64::from(*value));
         let estimate = trials.estimate().filter(|estimate| estimate.mean <= y_max);
+        // `met` counts the trials (one per seed) that met the goal.
         let colour =
             if trials.met as usize == trials.values.len() { Colour::Good } else { Colour::Bad };
         let Some(estimate) = estimate else {

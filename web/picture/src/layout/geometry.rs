@@ -206,7 +206,7 @@ mod tests {
     }
 
     #[test]
-    fn opposite_chords_do_not_overlap() {
+    fn opposite_peer_tracks_do_not_overlap() {
         let other = Rect { x: 400.0, ..CONTROL };
         let forward = peer_track(CONTROL, other);
         let back = peer_track(other, CONTROL);

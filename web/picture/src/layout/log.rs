@@ -16,12 +16,15 @@ pub enum LogCell {
     },
     /// An empty index before a later entry.
     Hole,
+    /// An index that the replica's snapshot covers.
     Snapshot {
         term: u64,
     },
+    /// An index with nothing to show.
     Empty,
 }
 
+/// Returns the cell at `index` of a control node's log. `vocabulary` formats terms as the node's consensus protocol does.
 pub fn log_cell_at(node: &ControlView, vocabulary: Vocabulary, index: u64) -> LogCell {
     let replica = &node.replica;
     let visible_count = replica.log_terms.len() as u64;
@@ -34,6 +37,7 @@ pub fn log_cell_at(node: &ControlView, vocabulary: Vocabulary, index: u64) -> Lo
         }
         let symbol =
             node.log.iter().find(|entry| entry.index.0 == index).and_then(|entry| entry.letter);
+        // Paxos can choose (decide) an entry beyond the commit index.
         let is_chosen =
             node.details.as_ref().is_some_and(|details| details.chosen.contains(&Index(index)));
         let text = symbol.map_or_else(|| vocabulary.term_label(term), String::from);

@@ -5,7 +5,7 @@ use crate::frame::Frame;
 use crate::text::{Lang, Text};
 use switchyard::trace::{RetirementReason, ScaleBasis, ScaleLimit, ScalingEvent};
 
-/// Describes an `adjustment` that occurred at the site named `site_name`.
+/// Describes an `adjustment` that occurred at the node or other part of the cluster named `site_name`. `frame` is the displayed state of the run.
 pub(super) fn sentence(
     frame: &Frame,
     lang: Lang,
@@ -13,7 +13,7 @@ pub(super) fn sentence(
     adjustment: ScalingEvent,
 ) -> String {
     let fill = |text, values: &[&dyn ToString]| fill_text(lang, text, values);
-    let name = |node| frame.node_name(node);
+    let node_name = |node| frame.node_name(node);
     let pool_name = |pool: u8| {
         frame
             .session()
@@ -62,9 +62,9 @@ pub(super) fn sentence(
                 RetirementReason::Replaced => Text::EventNodeReplaced,
                 RetirementReason::SpotNotice => Text::EventSpotNotice,
             };
-            fill(text, &[&name(node)])
+            fill(text, &[&node_name(node)])
         }
-        ScalingEvent::NodeKept { node } => fill(Text::EventNodeKept, &[&name(node)]),
+        ScalingEvent::NodeKept { node } => fill(Text::EventNodeKept, &[&node_name(node)]),
         ScalingEvent::RebalancePlanned { nodes, copies } => {
             let nodes = lang.translate_count(nodes.into(), Text::NodeCountOne, Text::NodeCount);
             let replicas = lang.translate_count(
@@ -75,19 +75,19 @@ pub(super) fn sentence(
             fill(Text::EventRebalance, &[&nodes, &replicas])
         }
         ScalingEvent::ShardCopying { shard, from, to } => {
-            fill(Text::EventShardCopying, &[&shard, &name(from), &name(to)])
+            fill(Text::EventShardCopying, &[&shard, &node_name(from), &node_name(to)])
         }
         ScalingEvent::ShardCopyAborted { shard, from, to } => {
-            fill(Text::EventShardAborted, &[&shard, &name(from), &name(to)])
+            fill(Text::EventShardAborted, &[&shard, &node_name(from), &node_name(to)])
         }
         ScalingEvent::ShardMoved { shard, from: Some(from), to } => {
-            fill(Text::EventShardMoved, &[&shard, &name(from), &name(to)])
+            fill(Text::EventShardMoved, &[&shard, &node_name(from), &node_name(to)])
         }
         ScalingEvent::ShardMoved { shard, from: None, to } => {
-            fill(Text::EventShardRestored, &[&shard, &name(to)])
+            fill(Text::EventShardRestored, &[&shard, &node_name(to)])
         }
         ScalingEvent::ShardsLost { node, shards } => {
-            fill(Text::EventShardsLost, &[&name(node), &shards])
+            fill(Text::EventShardsLost, &[&node_name(node), &shards])
         }
         ScalingEvent::ReadMisdirected { task, shard } => {
             fill(Text::EventMisdirected, &[&frame.task_name(task), &shard, &site_name])

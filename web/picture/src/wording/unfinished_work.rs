@@ -1,4 +1,4 @@
-//! The sentence that explains unfinished work. The English version comes from the core.
+//! The sentence that explains unfinished work. The English version comes from the simulator's library.
 
 use crate::numbers::format_time;
 use crate::text::{Lang, fill_template};
@@ -11,10 +11,9 @@ pub fn unfinished_sentence(lang: Lang, unfinished: &UnfinishedWork) -> String {
     if lang == Lang::En {
         return unfinished.describe(&since);
     }
-    let reason = fill_template(
-        chinese(unfinished.cause).unwrap_or(unfinished.cause.words()),
-        &[&unfinished.subject],
-    );
+    let english_template = unfinished.cause.words();
+    let worker_or_service = &unfinished.subject;
+    let reason = fill_template(chinese(unfinished.cause).unwrap_or(english_template), &[worker_or_service]);
     match stuck {
         0 if tasks == 0 => "所有任务都已完成，下一批周期作业在运行结束时刚刚释放。".to_owned(),
         0 => format!("还有 {tasks} 个任务没有完成，最早的在 {since} 到达：{reason}。"),
@@ -27,7 +26,8 @@ pub fn unfinished_sentence(lang: Lang, unfinished: &UnfinishedWork) -> String {
     }
 }
 
-fn chinese(cause: Cause) -> Option<&'static str> {
+/// Returns the Chinese translation of [`Cause::words`], the clause that says why tasks are unfinished.
+/*>>chinese_template*/ fn chinese(cause: Cause) -> Option<&'static str> {
     Some(match cause {
         Cause::NoCommit => "多数节点都在运行，控制平面却提交不了任何条目",
         Cause::Unnoticed => "{0} 已宕机，故障检测器却没有发现",

@@ -1,5 +1,5 @@
 //! Expands `{{...}}` markers, which insert computed numbers into prose and assert claims about
-//! them. `FIGURE_TAG` below is the name of a metric.
+//! them. `FIGURE` below is the name of a metric.
 //!
 //! | Marker | Becomes |
 //! | --- | --- |

@@ -1,5 +1,4 @@
-//! Checks every policy's reference page in both languages. The tests iterate over the family
-//! tables, so a new policy is covered automatically.
+//! Checks every policy's page in the reference book, in both languages. The tests iterate over the table of each policy family (queues, balancers and so on), so a new policy is covered automatically.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -151,8 +150,8 @@ fn assert_figure_is_complete(page_name: &str, page: &str) {
         link.open().is_ok_and(|(_, divergence)| divergence.is_none()),
         "{page_name}: the figure is another run"
     );
-    let (still, _) = element.split_once("</switchyard-figure>").expect("an element has an end");
-    let svgs: Vec<_> = still
+    let (static_fallback, _) = element.split_once("</switchyard-figure>").expect("an element has an end");
+    let svgs: Vec<_> = static_fallback
         .split("<svg xmlns")
         .skip(1)
         .map(|svg| svg.split_once("</svg>").expect("a whole picture").0)
@@ -166,7 +165,7 @@ fn assert_figure_is_complete(page_name: &str, page: &str) {
         assert!(shapes > 3, "{page_name}: a still with {shapes} marks is empty");
         assert_tags_are_balanced(page_name, svg);
     }
-    let (_, transcript) = still.split_once("<details class=\"transcript\">").expect("a transcript");
+    let (_, transcript) = static_fallback.split_once("<details class=\"transcript\">").expect("a transcript");
     assert!(transcript.matches("<li>").count() > 0, "{page_name}: nothing has happened");
     assert!(
         page.contains("<p class=\"open\"><a href=\"[[root]]play/#"),
@@ -188,18 +187,19 @@ fn assert_tags_are_balanced(page_name: &str, svg: &str) {
 }
 
 #[test]
-fn demo_scenario_meets_its_claims_and_distinguishes_its_policy() {
+fn demo_scenario_meets_its_expectations_and_distinguishes_its_policy() {
     for policy in all_policies(Lang::En) {
         let (key, scenario) = demo_scenario(&policy);
-        let claims =
+        let expectations =
             evaluate_expectations(&scenario, &[]).unwrap_or_else(|| panic!("{key} does not run"));
-        assert!(!claims.is_empty(), "{key} claims nothing");
-        for claim in claims {
-            assert!(claim.is_met(), "{key}: {claim}");
+        assert!(!expectations.is_empty(), "{key} claims nothing");
+        for expectation in expectations {
+            assert!(expectation.is_met(), "{key}: {expectation}");
         }
+        // The neighbours are the adjacent policies in the family's table.
         let is_distinctive = policy.neighbours.iter().any(|other| {
-            let claims = evaluate_expectations(&scenario, &[(policy.path, other)]);
-            claims.is_none_or(|claims| !claims.iter().all(ExpectationResult::is_met))
+            let expectations = evaluate_expectations(&scenario, &[(policy.path, other)]);
+            expectations.is_none_or(|expectations| !expectations.iter().all(ExpectationResult::is_met))
         });
         assert!(
             is_distinctive,
@@ -243,6 +243,7 @@ fn commands_on_policy_pages_are_valid() {
             .split_once('=')
             .expect("a path");
         assert!(scenario.with(&[set]).is_ok(), "{}: {set:?}", policy.page_stem());
+        // A race runs the scenario once for each value of an axis (a varied setting), each in its own lane.
         let Some(race) = command(&format!("switchyard race {key} --policy ")) else { continue };
         let settings =
             race::combine_axes(&[race::parse_axis(race).expect("an axis")]).expect("a few lanes");

@@ -1,4 +1,4 @@
-//! Chinese translations of the answers about a cluster.
+//! Chinese translations of the answers about a Kubernetes cluster. Each [`Phrase`] is the key of a sentence template, whose original is [`Phrase::english`].
 
 use switchyard::cluster::{Detail, Phrase, Sentence, fill_template};
 
@@ -33,6 +33,7 @@ pub fn translate(sentence: &Sentence) -> String {
 
 fn template(phrase: Phrase) -> &'static str {
     match phrase {
+        // Errors in the files or in the question.
         Phrase::NoNodes => "文件里没有节点：请一并提供 kubectl get nodes -o yaml 的输出",
         Phrase::TooLarge => "文件总大小超过 {0} MB",
         Phrase::TooManyNodes => "节点数超过 {0}",
@@ -45,11 +46,13 @@ fn template(phrase: Phrase) -> &'static str {
         Phrase::NoPodInManifest => "{0} 没有描述任何 Pod：应为 Pod、Deployment、StatefulSet 或 Job",
         Phrase::DaemonHasNoReplicas => "{0} 在每个节点上各运行一个 Pod，没有副本数可调",
         Phrase::TooManyReplicas => "一次最多新增 {0} 个 Pod",
+        // Caveats about objects that the files lack or that are not evaluated.
         Phrase::AbsentPods => "有 {0} 个副本在文件里没有对应的 Pod，不计入占用。",
         Phrase::StrayPods => "有 {0} 个 Pod 所在的节点不在文件里，已略去。",
         Phrase::UnknownClaims => "有 {0} 个 PVC 的存储卷不在文件里，相关 Pod 按不限可用区处理。",
         Phrase::ScopedQuotas => "有 {0} 个带作用域的配额未参与计算。",
         Phrase::NoBudgets => "文件里没有干扰预算（PDB），所有驱逐都按允许处理。",
+        // A pod's status, and the reasons why it is pending.
         Phrase::PendingFor => "已等待至少 {0}。",
         Phrase::Replicas => "{0} 需要 {2} 个副本，已调度 {1} 个。",
         Phrase::Bound => "它已经在 {0} 上，没有在等待。",
@@ -84,9 +87,11 @@ fn template(phrase: Phrase) -> &'static str {
         Phrase::Skewed => {
             "有 {0} 个节点放得下它，但再放一个副本就会违反按{1}的分布约束（maxSkew {2}）。"
         }
+        // No pod nearby satisfies its pod affinity.
         Phrase::NoCompanion => "有 {0} 个节点放得下它，但同一{1}里没有亲和性要求的 Pod。",
         Phrase::AvoidsOthers => "有 {0} 个节点放得下它，但同一{1}里已有它的反亲和性要避开的 Pod。",
         Phrase::AvoidedByOthers => "有 {0} 个节点放得下它，但同一{1}里其他 Pod 的反亲和性排斥它。",
+        // The labels of the table that has a row for each filter of the scheduler.
         Phrase::RowCordon => "未封锁",
         Phrase::RowTaints => "污点可容忍",
         Phrase::RowLabels => "标签匹配",
@@ -98,6 +103,7 @@ fn template(phrase: Phrase) -> &'static str {
         Phrase::RowAffinity => "满足 Pod 间亲和性",
         Phrase::AsksFor => "需要 {0}",
         Phrase::AtMostApart => "最多相差 {0}",
+        // Remedies for a pending pod, and their side effects.
         Phrase::RequestLess => "把请求从 {1} 降到 {0}",
         Phrase::TouchesNothing => "不影响其他 Pod",
         Phrase::Uncordon => "解除 {0} 的封锁",
@@ -122,12 +128,14 @@ fn template(phrase: Phrase) -> &'static str {
         Phrase::NodeNeeds => "算上守护进程需要 {0}",
         Phrase::RaiseQuota => "把配额 {1} 的 {0} 提高到 {2}",
         Phrase::OneMorePod => "可再创建一个这样的 Pod",
+        // The outcome of a simulated change, such as a drain. A budget is a PodDisruptionBudget.
         Phrase::PodsMove => "{0} 个 Pod 迁移。",
         Phrase::PodsStart => "{0} 个新 Pod 启动。",
         Phrase::PodsBlocked => "{0} 个 Pod 无法驱逐。",
         Phrase::PodsPending => "{0} 个 Pod 一直等待。",
         Phrase::PodsLost => "{0} 个 Pod 不会重建。",
         Phrase::NothingMoves => "没有 Pod 需要迁移。",
+        // All pods are ready after the given time.
         Phrase::WellAfter => "{0} 后全部就绪。",
         Phrase::UpgradeStops => "升级卡在 {0}，{2} 个节点只完成 {1} 个。",
         Phrase::BudgetBlocks => "干扰预算 {0} 要求 {1} 个 Pod 就绪，目前只有 {2} 个。",
@@ -142,12 +150,14 @@ fn template(phrase: Phrase) -> &'static str {
         Phrase::LosesLocalData => "本地数据不会带走",
         Phrase::DownFor => "{0} 有 {1} 没有就绪的 Pod。",
         Phrase::DownForGood => "{0} 最终没有就绪的 Pod。",
+        // The number of further pods that fit, and the resources that stay unusable (stranded).
         Phrase::Fit => "还能放 {0} 个，分布在 {1} 个节点上。",
         Phrase::FitNone => "一个也放不下了。",
         Phrase::FitAtLeast => "至少还能放 {0} 个，再多就不数了。",
         Phrase::FitByQuota => "配额内还能放 {0} 个；节点本身放得下 {1} 个。",
         Phrase::Stranded => "{1} 个节点因 {2} 不足而闲置 {0}",
         Phrase::StrandedByPods => "{1} 个节点因 Pod 数已满而闲置 {0}",
+        // The nodes that moving pods would free, and the reasons why a node must stay.
         Phrase::Frees => {
             "迁移 {4} 次，可从 {1} 个节点中腾出 {0} 个，共 {2}、{3}。逐个迁移需要 {5}。"
         }
@@ -162,6 +172,7 @@ fn template(phrase: Phrase) -> &'static str {
     }
 }
 
+/// Returns the template of a detail, which extends or replaces a sentence. `{0}` is that sentence.
 fn detail_template(detail: Detail) -> &'static str {
     match detail {
         Detail::ClusterSays => "集群的说法是“{1}”。从这些文件看不出原因。",
@@ -169,6 +180,7 @@ fn detail_template(detail: Detail) -> &'static str {
         Detail::AttachLimits => {
             "未读取存储卷挂载数上限（CSINode）和存储容量（CSIStorageCapacity）。"
         }
+        // The reasons why a pod cannot be created.
         Detail::NoSuchClass => "它无法创建：{1} {2} 不存在。",
         Detail::BelowMinimum => "它无法创建：LimitRange {1} 要求 {2} 至少请求 {3}。",
         Detail::AboveMaximum => "它无法创建：LimitRange {1} 要求 {2} 声明不超过 {3} 的上限。",
@@ -178,11 +190,13 @@ fn detail_template(detail: Detail) -> &'static str {
         Detail::AboveLimit => "它无法创建：{1} 请求 {2}，而上限只有 {3}。",
         Detail::Unstated => "{0}容器 {1} 没有声明。",
         Detail::AwaitsOrdinal => "它的 StatefulSet 按序创建（OrderedReady），要等 {1} 就绪。",
+        // Problems with a PersistentVolumeClaim.
         Detail::ClaimMissing => "PVC {1} 不存在。",
         Detail::ClaimDeleted => "PVC {1} 正在删除。",
         Detail::VolumeNotBound => "{0}它指定的存储卷 {1} 不存在，或没有与它绑定。",
         Detail::ClassMissing => "{0}它的 StorageClass {1} 不存在。",
         Detail::ClaimTies => "PVC {1} 把它限制在 {2} 个节点上。",
+        // The node that comes nearest to taking the pod, and the obstacles on a node.
         Detail::Nearest => "{0}没有找到只改一处就能解决的办法，最接近的是 {1}。",
         Detail::Cordoned => "{0}{1} 已封锁。",
         Detail::Tainted => "{0}{1} 带有污点 {2}。",
@@ -199,10 +213,12 @@ fn detail_template(detail: Detail) -> &'static str {
         Detail::Uneven => "{0}放到 {1} 会违反按 {2} 的分布约束。",
         Detail::Unaccompanied => "{0}{1} 附近没有符合 {2} 的 Pod。",
         Detail::Collides => "{0}在 {1} 上，它与 {2} 冲突。",
+        // Preemption: room is promised to a nominated pod, or the scheduler will preempt by itself.
         Detail::AwaitsVictims => "它已被提名到 {1}，正在等那里的 {2} 停止。",
         Detail::Promised => "{0}已为被提名的 {1} 预留了资源。",
         Detail::ByItself => "等待即可：调度器会自行抢占 {1}",
         Detail::MayNotPreempt => "{0}，须换用 preemptionPolicy 不是 Never 的优先级类",
+        // The rolling update that a remedy causes.
         Detail::WithUnavailable => "{0}，并以 maxUnavailable {1} 滚动更新",
         Detail::DeletePending => "{0}，并删除等待中的 Pod",
         Detail::DeleteAll => "{0}，并删除它的所有 Pod",
@@ -211,14 +227,17 @@ fn detail_template(detail: Detail) -> &'static str {
         Detail::OnlyRolls => "会替换全部 {1} 个副本",
         Detail::Rolls => "{0}；会替换全部 {1} 个副本",
         Detail::RolloutPreempts => "{0}，共抢占 {1} 个 Pod",
+        // The split of a lowered request among the containers and the pod's overhead.
         Detail::Shares => "{0}；各容器分别请求 {1}",
         Detail::BesidesOverhead => "{0}；另有 {1} 的开销",
+        // A disruption budget allows no eviction: it sets no limit, or its workload has no replica count.
         Detail::NoRule => {
             "干扰预算 {1} 既没有 minAvailable 也没有 maxUnavailable，因此不允许任何驱逐。"
         }
         Detail::NoScale => {
             "干扰预算 {1} 不允许任何驱逐：它按副本数计算，而 {2} 没有副本数。这里只能用整数的 minAvailable。"
         }
+        // The end of a simulated change: its time, the outages, and pods that return to a drained node.
         Detail::Settled => "最后一步在 {1} 后结束。",
         Detail::Outages => "{0}有 {1} 个工作负载会中断服务。",
         Detail::Returns => "{0}排空的节点并没有空：{1} 又回来了。",

@@ -1,5 +1,4 @@
-//! The chart of a race lane: a Gantt chart of the running tasks, above a chart of the number
-//! waiting.
+//! The chart of one lane of a race (one of several runs that are compared side by side): a Gantt chart of the running tasks, above a chart of the number waiting.
 
 use super::SharedAxes;
 use crate::widgets::drawing::drawing;
@@ -25,14 +24,17 @@ pub(super) fn running_spans(lane: &LaneSnapshot, window: Window) -> Vec<Span> {
     lane.session()
         .spans()
         .iter()
-        .filter(|span| span.stretch == TaskPhase::Run && window.overlaps(span))
+        .filter(|span| {
+        let phase = span.stretch;
+        phase == TaskPhase::Run && window.overlaps(span)
+        })
         .copied()
         .collect()
 }
 
 pub(super) fn chart(lane: &LaneSnapshot, axes: &SharedAxes) -> Html {
-    let height = f64::from(
-        (lane_count(&axes.rows) * ROW_HEIGHT)
+    let bar_row_count = lane_count(&axes.rows);
+    let height = f64::from((bar_row_count * ROW_HEIGHT)
             .min(TOTAL_HEIGHT_MAX[axes.lanes.saturating_sub(2).min(4)]),
     );
     let SharedAxes { window, now, queue_max, .. } = *axes;

@@ -1,4 +1,4 @@
-//! Commands for actions on the run's history: undo, redo, compare and jump.
+//! Commands for actions on the run's history, which branches when the user acts in the past: undo, redo, compare and jump.
 
 use super::ActionContext;
 use crate::state::command::Command;
@@ -7,14 +7,16 @@ use switchyard::session::BranchId;
 use switchyard_picture::text::Text;
 
 pub(super) fn undo(context: &ActionContext) -> Result<Command, String> {
-    match context.frame.undo_redo[0] {
+    let [action_to_undo, _] = &context.frame.undo_redo;
+    match action_to_undo {
         Some(_) => Ok(Command::Undo),
         None => Err(context.lang.translate(Text::NothingToUndo).to_owned()),
     }
 }
 
 pub(super) fn redo(context: &ActionContext) -> Result<Command, String> {
-    match context.frame.undo_redo[1] {
+    let [_, action_to_redo] = &context.frame.undo_redo;
+    match action_to_redo {
         Some(_) => Ok(Command::Redo),
         None => Err(context.lang.translate(Text::NothingToRedo).to_owned()),
     }
@@ -36,6 +38,7 @@ pub(super) fn compare(context: &ActionContext) -> Result<Command, String> {
     }
 }
 
+/// Seeks to the next or previous event of the category `jump_target`.
 pub(super) fn jump(context: &ActionContext, direction: Direction) -> Result<Command, String> {
     Ok(Command::Jump(context.jump_target, direction))
 }

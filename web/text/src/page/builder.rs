@@ -1,4 +1,4 @@
-//! Strings for the scenario builder.
+//! Strings for the scenario builder, in which the user assembles a system from tiers of servers. Each row is `Key: English, Chinese;`.
 
 texts! {
     // Templates.
@@ -117,7 +117,7 @@ texts! {
     BuildToTheEnd: "to the end", "直到结束";
     BuildFaultHint: "Drag its bar on the timeline to move it, and its end to stretch it. Keys: arrows, with Shift to stretch.", "在时间轴上拖动色条可移动，拖动末端可伸缩。键盘：方向键移动，按住 Shift 伸缩。";
 
-    // The goal and the search.
+    // The latency goal, and the search for the fewest replicas or workers that meet it.
     BuildGoal: "Goal", "目标";
     BuildMean: "mean", "平均值";
     BuildAtMost: "at most", "不超过";

@@ -1,7 +1,7 @@
-//! Sentence templates for events and for the decisions of control nodes.
+//! Sentence templates for events and for the decisions of control nodes. Each row is `Key: English, Chinese;`.
 
 texts! {
-    // Events, as sentences.
+    // Events, as sentences. The ledger is the control plane's replicated record of tasks.
     EventArrived: "{0} arrives: {1} of work", "{0} 到达：工作量 {1}";
     EventSubmitted: "{0} is recorded in the ledger", "{0} 记入账本";
     EventAssigned: "{0} is assigned to {1}, attempt {2}", "{0} 分配给 {1}，第 {2} 次尝试";
@@ -48,6 +48,7 @@ texts! {
     RejectDependency: "a dependency was rejected", "它所等待的任务被拒绝";
     DropLost: "the network lost it", "网络丢包";
     DropDown: "the receiver is down", "接收方宕机";
+    // Kinds of messages. An order tells a worker to run a task, and a recall takes the task back.
     MsgSubmit: "submission", "提交";
     MsgReply: "reply", "应答";
     MsgOrder: "order", "指令";
@@ -55,6 +56,7 @@ texts! {
     MsgReport: "report", "报告";
     MsgReturned: "returned task", "退回的任务";
     MsgHeartbeat: "heartbeat", "心跳";
+    // The places at which events happen.
     SiteClient: "client {0}", "客户端 {0}";
     SiteControl: "the control plane", "控制平面";
     SiteGateway: "the gateway", "网关";

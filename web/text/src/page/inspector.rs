@@ -1,4 +1,4 @@
-//! Strings for the inspector and for the explanations of decisions.
+//! Strings for the inspector (the panel with details of the selected item) and for the explanations of decisions. Each row is `Key: English, Chinese;`.
 
 texts! {
     // The inspector.
@@ -75,6 +75,7 @@ texts! {
     CausalChainAllMessages: "Every message that led here", "导致它的每一条消息";
     CausalChainDeliberateBug: "The cause is a rule that is broken on purpose. {0}", "起因是一条被故意违反的规则。{0}";
     CausalChainMoreSteps: "{0} more steps", "另有 {0} 步";
+    // The words that link an event to the previous one in its chain of causes.
     CausalLinkCause: "because", "因为";
     CausalLinkBefore: "before that", "在此之前";
     CausalLinkResourcesFreed: "resources were freed", "腾出了位置";
@@ -113,11 +114,13 @@ texts! {
     RuledOutDown: "declared dead", "已被判定为宕机";
     RuledOutNoCapacity: "no room now", "目前资源不足";
     RuledOutTooSmall: "too small for it", "容量不够";
+    // The result of a policy that searches for an optimal placement plan.
     SearchBound: "best possible", "可能的最优值";
     OfPlan: "{0} of the plan", "整个方案的{0}";
     SearchProved: "proved optimal", "已证明：没有更好的方案";
     SearchUnproved: "not proved", "未证明";
     SearchGap: "not proved: the plan may be {0} from the best", "未证明：方案与最优最多相差 {0}";
+    // The names of the scores by which policies rank candidates, such as stride scheduling's pass.
     ScoreTime: "time", "时刻";
     ScoreDuration: "length", "时长";
     ScoreLaxity: "laxity", "松弛度";

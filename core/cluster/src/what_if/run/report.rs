@@ -1,5 +1,4 @@
-//! The report of a run: ready pods over time, outages of workloads, and why pods stay blocked or
-//! pending.
+//! The report of a simulated change to a Kubernetes cluster: ready pods over time, outages of workloads, and why pods stay blocked or pending.
 
 use super::Run;
 use crate::detail::Detail;
@@ -25,6 +24,7 @@ pub struct Caveats {
 
 /// The number of ready pods over time, excluding daemon pods.
 pub struct Availability {
+    /// Pairs of a time in seconds and the number of pods that are ready from then on.
     curve: Vec<(u64, usize)>,
     workloads: Vec<WorkloadAvailability>,
     /// The workload whose replicas the change sets.
@@ -119,6 +119,7 @@ impl Run<'_> {
             .or_else(|| quota::first_refusal(&self.quotas, pod))
     }
 
+    /// Returns the pods that are blocked, pending or lost, grouped by cause.
     fn setbacks(&self) -> Vec<Setback> {
         let pod = |index: &usize| &self.pods[*index].pod;
         let mut problems: Vec<_> = self

@@ -1,4 +1,4 @@
-//! Checks that placements on dumps match Kubernetes, using the published test vectors in
+//! Checks that placements on cluster dumps (`kubectl get` output) match Kubernetes, using the published test vectors in
 //! `oracles/kube.json` converted to objects, and the default scoring formulas on a cluster of
 //! realistic size.
 
@@ -10,7 +10,7 @@ use switchyard_cluster::{Change, Phrase};
 
 const PREFERRED: &str = "preferredDuringSchedulingIgnoredDuringExecution";
 
-fn vectors(plugin: &str) -> Vec<Value> {
+/*>>test_vectors*/ fn vectors(plugin: &str) -> Vec<Value> {
     let documents =
         serde_json::Deserializer::from_str(include_str!("../../../../../tests/oracles/kube.json"))
             .into_iter::<Value>();
@@ -24,6 +24,7 @@ fn entries(map: &Value) -> impl Iterator<Item = (&String, &Value)> {
     map.as_object().into_iter().flatten()
 }
 
+/// Builds a node with 4 cores and 8 GiB for each name and its labels.
 fn labelled_nodes(nodes: &Value) -> impl Iterator<Item = Value> {
     entries(nodes)
         .map(|(name, labels)| node(name, 4, 8).with_field(&["metadata", "labels"], labels.clone()))
@@ -149,6 +150,7 @@ fn spreads_agree_with_the_vectors() {
     }
     for case in vectors("PodTopologySpread filter") {
         let explanation = cluster(&items(&case, "DoNotSchedule")).explain_pod("new").unwrap();
+        // The explanation has a row for each filter. A bar is a group of nodes, with the number of filters that they pass.
         for bar in &explanation.zones[0].bars {
             assert_eq!(
                 bar.passed == explanation.rows.len(),
@@ -162,14 +164,14 @@ fn spreads_agree_with_the_vectors() {
 
 #[test]
 fn preemption_agrees_with_the_vectors() {
-    let ranked = |name: &str, node_name: &str, entry: &Value| {
+    let pod_with_priority = |name: &str, node_name: &str, entry: &Value| {
         let start = format!("2026-01-01T00:00:{:02}Z", entry["start_time"].as_u64().unwrap_or(0));
         let pod = pod(name, node_name, entry["cpu"].as_u64().unwrap(), 0)
             .spec("priority", entry["priority"].clone());
         pod.with_field(&["status", "startTime"], json!(start))
     };
     for case in vectors("DefaultPreemption select candidate") {
-        let mut items = vec![ranked("new", "", &case["pod"])];
+        let mut items = vec![pod_with_priority("new", "", &case["pod"])];
         for (name, pods) in entries(&case["nodes"]) {
             let cpu = format!("{}m", case["node_capacity_cpu"]);
             items.push(
@@ -178,7 +180,7 @@ fn preemption_agrees_with_the_vectors() {
             items.extend(
                 array_items(pods)
                     .iter()
-                    .map(|entry| ranked(entry["name"].as_str().unwrap(), name, entry)),
+                    .map(|entry| pod_with_priority(entry["name"].as_str().unwrap(), name, entry)),
             );
         }
         let explanation = cluster(&items).explain_pod("new").unwrap();

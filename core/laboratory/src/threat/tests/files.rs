@@ -12,7 +12,8 @@ fn every_builtin_is_short_deterministic_and_round_trips() {
         assert_eq!(threat.check(), Ok(()));
         assert_eq!(parse_threat(&serde_json::to_string(&threat).expect("it is written")), threat);
         let recording = threat.run(1);
-        assert!(recording.broken.is_some(), "{name}");
+        let violated_property = &recording.broken;
+        assert!(violated_property.is_some(), "{name}");
         assert!(recording.messages.len() <= 30, "{name}");
         assert_eq!(recording, threat.run(1));
     }
@@ -65,7 +66,8 @@ fn validation_error_includes_the_field_path() {
             parse_threat(text).check().map_err(|problem| problem.to_string()),
             Err(expected.to_owned())
         );
-        assert!(parse_threat(text).run(1).lanes.is_empty());
+        let participants = parse_threat(text).run(1).lanes;
+        assert!(participants.is_empty());
     }
 }
 

@@ -146,6 +146,7 @@ impl Batch {
     }
 }
 
+/// Implements `From` for `Cell`, from rows of `source type: conversion;`.
 macro_rules! cells {
     ($($kind:ty: |$value:ident| $cell:expr;)+) => {
         $(impl<'a> From<$kind> for Cell<'a> {

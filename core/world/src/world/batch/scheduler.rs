@@ -1,4 +1,4 @@
-//! The batch scheduler: picks the next tasks of jobs, and their nodes.
+//! The batch scheduler: picks the next tasks of jobs, and their nodes. A job runs as a sequence of stages, each with its own tasks.
 //!
 //! Queues are served in the order of their hierarchy, and a queue's jobs by priority and arrival. A
 //! job requests one task, or its gang's minimum number of tasks at once. A task goes to a node that
@@ -32,6 +32,7 @@ const LOCALITY_WINDOW: usize = 4_096;
 /// A short-lived view of the leader's state, from which one scheduling step is decided.
 pub(super) struct BatchScheduler<'a> {
     pub batch: &'a Batch,
+    /// The leader's record of each job's waiting and assigned tasks, and of the speculative copies.
     pub ledger: &'a BatchLedger,
     dispatcher: &'a Dispatcher,
     pub now: Time,
@@ -64,6 +65,7 @@ pub(super) enum Step {
     Place(usize, Vec<(TaskId, NodeId)>),
     /// Holds capacity on a node for one more member of a gang.
     Hold(TaskRequest, NodeId),
+    /// Preempts tasks to free the capacity that a job claims.
     Reclaim(PreemptionClaim),
 }
 

@@ -1,4 +1,4 @@
-//! The state of the control plane, and the lookup of its leader, ledger and dispatchers.
+//! The state of the control plane, and the lookup of its leader, its ledger (the replicated state machine) and its dispatchers (each node's scheduler).
 
 use crate::ledger::Ledger;
 use crate::world::control::host::ReplicatedPlane;
@@ -14,7 +14,7 @@ use switchyard_consensus::{
 /// The control nodes, and the state that they share.
 #[derive(Clone)]
 pub(in crate::world) struct ControlPlane {
-    /// The nodes of the control plane, indexed by ID; exactly one with the control plane `none`.
+    /// The nodes of the control plane, indexed by ID; exactly one without replication (the scenario setting `control: none`).
     pub nodes: Vec<ControlNode>,
     /// The additional state of a replicated control plane; `None` with the control plane `none`.
     pub replicated: Option<Box<ReplicatedPlane>>,
@@ -41,8 +41,7 @@ impl ControlPlane {
         &mut self.nodes[control.index()].dispatcher
     }
 
-    /// Returns the dispatcher that views show: that of the serving leader with the highest term, or
-    /// else that of the first node.
+    /// Returns the dispatcher that views (snapshots for display) show: that of the serving leader with the highest term, or else that of the first node.
     pub fn shown_dispatcher(&self) -> &Dispatcher {
         let term = |node: &ControlNode| node.replica.as_ref().map(|replica| replica.serving_term);
         let serving = self.nodes.iter().filter(|node| node.serving).max_by_key(|node| term(node));
@@ -128,7 +127,10 @@ impl ControlPlane {
         let due = |replica: &Replica| {
             let mut timers = replica.timers.iter().flatten();
             timers
-                .find(|armed| armed.timer.alarm() == TimerPurpose::Election)
+                .find(|armed| {
+                let purpose = armed.timer.alarm();
+                purpose == TimerPurpose::Election
+                })
                 .map(|armed| armed.due)
         };
         let nodes = self.nodes.iter().zip(0..);
@@ -137,7 +139,7 @@ impl ControlPlane {
             .collect()
     }
 
-    /// Makes a worker that was ejected or a spare available to the dispatchers again.
+    /// Makes a worker that was ejected from load balancing, or was a standby spare, available to the dispatchers again.
     pub fn readmit_worker(&mut self, node: NodeId, counts: &mut Counts, now: Time) {
         counts.last_change_at = now;
         for control in &mut self.nodes {

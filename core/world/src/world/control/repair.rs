@@ -45,7 +45,9 @@ pub(in crate::world) struct RepairPacket {
 
 #[derive(Clone)]
 enum Answer {
+    /// An intact copy of the entry.
     Copy(Entry<Command>),
+    /// A snapshot of the ledger (the control plane's replicated state) that covers the entry.
     Snapshot(raft::Snapshot<Arc<Ledger>>),
     /// The leader of this term has no such entry.
     Absent(Term),
@@ -80,7 +82,8 @@ impl Replica {
             return storage.snapshot.clone().map(Answer::Snapshot);
         }
         let status = self.process.as_ref()?.status();
-        (status.role == Role::Leader && index > status.base).then_some(Answer::Absent(status.term))
+        let last_compacted = status.base;
+        (status.role == Role::Leader && index > last_compacted).then_some(Answer::Absent(status.term))
     }
 }
 
@@ -118,7 +121,8 @@ impl World {
         let Some(&entry_id) = replica.disk.corrupted_entries.first() else {
             return self.start_replica(control, cause, sink);
         };
-        let [min_election_timeout, _] = plane.params.patience();
+        let election_timeout_range = plane.params.patience();
+        let [min_election_timeout, _] = election_timeout_range;
         let timer = self.timeline.event_queue.set_timer(
             self.timeline.now + min_election_timeout,
             EventRank::Timer,

@@ -26,16 +26,18 @@ const DRAIN_TIMEOUT: Duration = Duration::from_secs(600);
 const MAX_TRIAL_RUNS: usize = 30;
 
 impl World {
+    /// Retires the unneeded pool nodes, or else orders a cheaper replacement. `control` is the control node that decides.
     pub(super) fn shrink_pools(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let NodeScaling {
             threshold,
-            unneeded,
+            unneeded: unneeded_time,
             delay_after_add,
             consolidate,
             at_once: max_leaving_share,
             ..
         } = self.extensions.expect_elastic().spec.nodes;
-        let rule = ScaleDownRule { threshold, unneeded, delay_after_add };
+        let rule = ScaleDownRule { threshold, unneeded: unneeded_time, delay_after_add };
+        // The state of autoscalers, node pools and shards.
         let elastic = self.extensions.expect_elastic();
         let last_add = elastic.pools.last_add;
         let mut leaving: Vec<_> = elastic
@@ -58,6 +60,7 @@ impl World {
                 consolidate && !self.workers.has_tasks_outside_containers(member.node);
             let utilisation =
                 if is_consolidated { f64::MIN } else { self.workers.requested_share(member.node) };
+            // The ledger is the control plane's replicated record of nodes and containers.
             let may_leave = elastic.may_leave(
                 &[member],
                 leaving.len(),
@@ -187,9 +190,9 @@ impl World {
 
     fn cordon(&mut self, node: NodeId, drain: bool, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         if self.services.has_request_numbers_left() {
-            let order = self.services.next_request_number();
+            let request_number = self.services.next_request_number();
             self.propose_for_input(
-                Command::Container(ContainerCommand::Cordon { node, drain, order }),
+                Command::Container(ContainerCommand::Cordon { node, drain, order: request_number }),
                 cause,
                 sink,
             );

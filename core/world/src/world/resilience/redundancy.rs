@@ -3,7 +3,7 @@
 //!
 //! Each unit has a Poisson clock that ticks at the failure rate of a working unit. A tick becomes a
 //! failure with a probability that depends on the unit's current role (thinning), so all kinds of
-//! standby see the same ticks. A worker that an input crashed or froze counts as down, and gets no
+//! standby see the same ticks. A worker that an input (a scripted or manual action) crashed or froze counts as down, and gets no
 //! repair crew.
 
 use crate::view::AvailabilityMetrics;
@@ -45,7 +45,9 @@ pub enum UnitState {
 #[derive(Clone)]
 pub(super) struct RedundantUnits {
     pub spec: Redundancy,
+    /// The kind of standby: whether spares also serve, their takeover time, and their `wear` (an idle spare's failure rate relative to a working unit's).
     pub spare: Spare,
+    /// The units, indexed by node.
     pub all: Vec<Unit>,
     pub domains: Vec<FailureDomain>,
     /// Failed units that wait for a repair crew.
@@ -138,6 +140,7 @@ impl World {
     /// Returns the state of a unit, and the name of its zone or else of its region.
     #[doc(hidden)]
     pub fn redundant_unit_state(&self, node: NodeId) -> Option<(UnitState, Option<&str>)> {
+        // The extensions hold the state of the simulation's optional features.
         let units = self.extensions.resilience()?.units.as_ref()?;
         let unit = units.all.get(node.index())?;
         let worker = self.workers.get(node)?;
@@ -352,6 +355,7 @@ impl World {
             return cause;
         }
         units.metrics.failovers += 1;
+        // The recovery point (RPO) is the longest span of writes that a spare lacked.
         units.metrics.rpo = units.metrics.rpo.max(lost.as_secs_f64());
         self.timeline.emit_incident(
             sink,

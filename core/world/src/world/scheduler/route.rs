@@ -1,9 +1,6 @@
-//! Routes: the candidates for a task that not every node may run, with early binding.
+//! Routes: the candidates for a task that not every node may run, with early binding (a task is assigned to a node on arrival).
 //!
-//! The candidates are the replicas of the task's service, or else nodes. They are limited to those
-//! in the task's tier (its source's `nodes`) that hold its shard and are large enough. The balancer
-//! receives either kind as a table of nodes. It keeps separate state for each set of candidates,
-//! since a single round-robin position would starve some.
+//! The candidates are the replicas of the task's service, or else nodes. They are limited to those in the task's tier (the `nodes` of its workload source) that hold its shard and are large enough. The balancer receives either kind as a table of nodes. It keeps separate state for each set of candidates, since a single round-robin position would starve some.
 
 use crate::world::World;
 use crate::world::clients::source::Tasks;
@@ -30,6 +27,7 @@ pub(in crate::world) type Host = (NodeId, Option<ContainerId>);
 struct CandidateSet {
     service: Option<ServiceId>,
     tier: Vec<NodeId>,
+    /// The nodes that are large enough for the task and hold its shard.
     suitable: Vec<NodeId>,
 }
 
@@ -116,8 +114,7 @@ impl Balancers {
     }
 }
 
-/// The balancer's random streams. A class with candidates of its own has its own, so that tiers do
-/// not disturb each other.
+/// The balancer's random streams. A task class with candidates of its own has its own, so that tiers do not disturb each other.
 #[derive(Clone)]
 pub(in crate::world) struct BalancerRngs {
     /// The shared stream, which the first class also uses.
@@ -206,6 +203,7 @@ impl World {
         item: &Item,
     ) -> Option<Box<Route>> {
         let fits_all = self.control_plane.dispatcher(control).min_capacity.fits(&item.demand);
+        // The extensions (the optional resilience and autoscaling state) hold the tiers, endpoints and shards.
         if fits_all && !self.extensions.is_active() {
             None
         } else {
@@ -220,10 +218,11 @@ impl World {
         item: &Item,
         fits_all: bool,
     ) -> Option<Box<Route>> {
-        let spare = self.routes.reusable.take();
+        let previous_route = self.routes.reusable.take();
         let dispatcher = self.control_plane.dispatcher(control);
         let endpoints = self.extensions.task_endpoints(item.task, &self.tasks);
         let tier = self.extensions.source_workers(item.task);
+        // The nodes that hold the task's shard, according to this control node's ledger (its replicated state).
         let holders = self.extensions.readable_replicas(
             item.task,
             &self.control_plane.nodes[control.index()].ledger,
@@ -244,14 +243,14 @@ impl World {
             Some(endpoints) => Route::new(
                 endpoints.candidates(self.control_plane.dispatcher(control), &self.extensions),
             ),
-            None => self.control_plane.dispatcher(control).node_route(tier, spare),
+            None => self.control_plane.dispatcher(control).node_route(tier, previous_route),
         };
         let rule = dispatcher.eligibility(&item.demand);
         let mut suitable = Vec::new();
         let mut is_narrowed = false;
         let mut fits_without_queue_limit = false;
-        let Route { candidates, hosts, tier: filled, .. } = &mut *route;
-        for index in tier_indices(filled, candidates.len()) {
+        let Route { candidates, hosts, tier: filled_tier, .. } = &mut *route;
+        for index in tier_indices(filled_tier, candidates.len()) {
             let candidate = &mut candidates[index];
             let (node, _) = &hosts[index];
             if !tier.is_empty() && tier.binary_search(node).is_err() {
@@ -294,15 +293,15 @@ impl Dispatcher {
             .filter(|route| !tier.is_empty() && route.candidates.len() == nodes.len())
             .unwrap_or_else(fresh);
         if !tier.is_empty() {
-            let Route { candidates, tier: filled, .. } = &mut *route;
-            for index in tier_indices(filled, candidates.len()) {
+            let Route { candidates, tier: filled_tier, .. } = &mut *route;
+            for index in tier_indices(filled_tier, candidates.len()) {
                 let absent = &mut candidates[index];
                 absent.removed = true;
                 absent.up = false;
                 absent.eligible = false;
             }
-            tier.clone_into(filled);
-            tier_indices(filled, nodes.len())
+            tier.clone_into(filled_tier);
+            tier_indices(filled_tier, nodes.len())
                 .for_each(|index| candidates[index].clone_from(&nodes[index]));
         }
         for ((node, _), (count, work)) in &routed.loads {

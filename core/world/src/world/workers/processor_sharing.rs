@@ -43,7 +43,7 @@ pub(in crate::world) struct SharingState {
 /// task at once.
 type RunKey = (TaskId, u32);
 
-fn key(running: &RunningTask) -> RunKey {
+/*>>run_key*/ fn key(running: &RunningTask) -> RunKey {
     (running.item.task, running.item.attempt)
 }
 
@@ -248,7 +248,7 @@ impl Server {
 }
 
 impl World {
-    /// Preempts all running tasks of a server.
+    /// Preempts all running tasks of a server, with `rule` as the recorded reason.
     pub(in crate::world) fn preempt_all(
         &mut self,
         id: ServerId,

@@ -1,8 +1,8 @@
-//! A case: one history or run, with the facts that the checkers find in it, and its pictures.
+//! A case in a lesson: one history or run, with the facts that the consistency checkers find in it, and its pictures.
 //!
 //! A case is read from `learn/histories/NAME.csv` or `NAME.yaml`, in which `$1`, `$2`, … are
 //! placeholders for values. If there is no such file, the name refers to a built-in experiment of
-//! the laboratory. The supported claims are `yes` and `no` for the verdict, the key of a
+//! the laboratory (the page that checks histories). The claims that a lesson can make about a case are `yes` and `no` for the verdict, the key of a
 //! consistency model, `answered`, `last returns VALUE`, `says WORDS` for text in the checker's
 //! English explanation, and those of [`clocks`] and [`commit`].
 
@@ -34,6 +34,7 @@ pub(super) struct CaseSpec<'a> {
 }
 
 pub(super) struct CheckedCase {
+    /// The recorded run with the checker's verdict.
     judged: JudgedRecording,
     view: View,
     facts: ClaimResults,
@@ -74,16 +75,16 @@ impl CheckedCase {
     }
 
     fn from_lab_input(text: &str, source: CaseSpec<'_>) -> Result<Self> {
-        let subject = LabInput::open(text).map_err(Error::msg)?;
-        let recording = subject
+        let input = LabInput::open(text).map_err(Error::msg)?;
+        let recording = input
             .recording()
             .map_err(Error::msg)?
             .context("it is a scenario of the scheduler")?;
         let judged = check_recording(recording, source.consistency)?;
-        let Recording { history, broken: violation, question, .. } = &judged.recording;
+        let Recording { history, broken: violation, question: requested_check, .. } = &judged.recording;
         // For such a run (a security threat, for example), the checker's explanation has no verdict
         // and its headline only counts messages.
-        let has_no_violation = history.is_none() && violation.is_none() && question.is_some();
+        let has_no_violation = history.is_none() && violation.is_none() && requested_check.is_some();
         let headline = has_no_violation.then(|| Text {
             en: judged.caption(Lang::En).summary,
             zh: judged.caption(Lang::Zh).summary,
@@ -112,7 +113,7 @@ impl CheckedCase {
             facts,
             headline,
             consistency: source.consistency.to_owned(),
-            link: subject.about().link,
+            link: input.about().link,
         })
     }
 
@@ -182,6 +183,7 @@ impl CheckedCase {
         self.judged.draw(&Options { view: self.view, width, language: lang, ..Options::default() })
     }
 
+    /// Returns the static pictures for wide screens and for phones.
     pub fn stills_html(&self, lang: Lang) -> String {
         responsive_stills([WIDE_WIDTH, PHONE_WIDTH].map(|width| self.draw(width, lang).svg))
     }
@@ -203,6 +205,7 @@ impl CheckedCase {
     }
 
     pub fn transcript_html(&self, lang: Lang) -> String {
+        // Each stop of keyboard navigation has a sentence that describes its part of the picture.
         let Drawing { stops, legend, .. } = self.draw(WIDE_WIDTH, lang);
         // In a clock figure, the legend would wrongly describe the compared events as successes.
         let legend = if self.link.is_some() { legend } else { String::new() };

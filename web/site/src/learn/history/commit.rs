@@ -4,7 +4,7 @@
 //! [`protocol`] produces the run, which is checked against Gray and Lamport's model. The survivors
 //! share their states, and any reachable model state consistent with those may be the true one. If
 //! the coordinator has committed in some of them and aborted in others, the survivors are blocked.
-//! The supported claims are `blocked`, `can commit`, `can abort`, `atomic`, `locks held`, a count
+//! The coordinator is called TM and the participants RM1, RM2 and so on. The claims that a lesson can make about the run are `blocked`, `can commit`, `can abort`, `atomic`, `locks held`, a count
 //! such as `8 messages`, a participant's state such as `RM1 committed`, and `safe`, which covers
 //! all runs of the model.
 
@@ -45,6 +45,7 @@ fn reachable(model: &TwoPhaseCommit) -> BTreeMap<State, Disks> {
         if decision == Decision::Commit { DiskRecord::Commit } else { DiskRecord::Abort }
     };
     let mut seen = BTreeMap::new();
+    // The model has one lane for each node.
     let mut pending = vec![(model.start(), vec![None; model.lanes().len()])];
     while let Some((state, disks)) = pending.pop() {
         if seen.insert(state, disks.clone()).is_some() {
@@ -53,9 +54,10 @@ fn reachable(model: &TwoPhaseCommit) -> BTreeMap<State, Disks> {
         let mut steps = Vec::new();
         model.steps(&state, &mut steps);
         for step in &steps {
-            let lane = model.tell(&state, step).lane;
+            let description = model.tell(&state, step);
+            let acting_node = description.lane;
             let mut disks = disks.clone();
-            disks[lane] = match *step {
+            disks[acting_node] = match *step {
                 Step::Prepare(_) => Some(DiskRecord::Prepared),
                 Step::Refuse(_) => Some(DiskRecord::Abort),
                 Step::Decide(decision) | Step::Learn(_, decision) => Some(record(decision)),
@@ -73,11 +75,12 @@ fn is_atomic(disks: &Disks) -> bool {
         .all(|outcome| disks[COORDINATOR + 1..].contains(&Some(*outcome)))
 }
 
+/// Runs the [`CommitSpec`] in `text`. Returns the recording, whether each claim holds, and the figure's headline.
 pub(super) fn run(text: &str) -> Result<(Recording, ClaimResults, Text)> {
-    let CommitSpec { participants, steps, commits_early: hasty, explore } =
+    let CommitSpec { participants, steps, commits_early, explore } =
         from_text(text).map_err(|error| anyhow!("{error}"))?;
-    let model = TwoPhaseCommit { managers: participants, hasty, ..TwoPhaseCommit::default() };
-    let CommitRun { nodes, recording, .. } = CommitRun::run(model.lanes(), hasty, &steps)?;
+    let model = TwoPhaseCommit { managers: participants, hasty: commits_early, ..TwoPhaseCommit::default() };
+    let CommitRun { nodes, recording, .. } = CommitRun::run(model.lanes(), commits_early, &steps)?;
     let reachable_states = reachable(&model);
     let disks: Disks = nodes.iter().map(|node| node.disk).collect();
     ensure!(
@@ -235,10 +238,10 @@ mod tests {
 
     #[test]
     fn a_commit_on_the_first_yes_breaks_atomicity() {
-        for hasty in [false, true] {
+        for commits_early in [false, true] {
             let (_, facts, _) =
-                run_script(2, hasty, "fail RM2, deliver, deliver RM1, decide, deliver").unwrap();
-            assert_eq!([facts["atomic"], facts["safe"]], [!hasty; 2]);
+                run_script(2, commits_early, "fail RM2, deliver, deliver RM1, decide, deliver").unwrap();
+            assert_eq!([facts["atomic"], facts["safe"]], [!commits_early; 2]);
         }
     }
 
