@@ -1,4 +1,4 @@
-//! Defines a queue discipline with a parameter, and races it against a built-in one.
+//! Defines a queue discipline with a parameter, and races it against a built-in one: both run the same tasks.
 
 use std::error::Error;
 use switchyard::clock::{Duration, Time};
@@ -15,6 +15,7 @@ workload:
   - tasks: [{work: 24s}, {work: 6s}, {work: 3s}]
 ";
 
+/// The discipline's one parameter, with its key, minimum, default and description.
 const PARAMS: &[Param] = &[Param::millis("limit", 0, 5_000, "Maximum work of a short task.")];
 
 static EXPRESS: Entry<dyn QueueDiscipline> = Entry::new("express", PARAMS, |values| {
@@ -68,6 +69,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     let config = RunConfig::parse(SCENARIO)?;
     let with_queue = |queue| Policies { queue, ..config.scenario.policies.clone() };
     let ten_seconds = Value::Duration(Duration::from_secs(10));
+    // Each lane of the race is a label and the policies to run.
     let lanes = [
         ("fcfs", with_queue(QueuePolicy::new("fcfs").ok_or("unknown policy")?)),
         ("express 5s", with_queue(QueuePolicy::custom(&EXPRESS))),

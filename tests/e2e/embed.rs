@@ -1,5 +1,4 @@
-//! Tests of figures embedded in a page of another origin: the custom element, the iframe, and the
-//! fallback when neither can run.
+//! Tests of figures (interactive simulations) embedded in a page of another origin: the custom element, the iframe, and the fallback when neither can run.
 
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
@@ -110,10 +109,10 @@ async fn iframe_takes_options_from_its_url_and_reports_its_height() -> Result<()
         frame.enter_frame().await?;
         let shown = page.wait_for("the chart", async || page.text("outside").await).await?;
         ensure!(shown == "在 Switchyard 中打开", "{shown}");
-        let [stage, gantt, dark]: [bool; 3] = page
+        let [has_cluster_diagram, gantt, dark]: [bool; 3] = page
             .evaluate("return [!!document.querySelector('.stage'), !!document.querySelector('.gantt, .empty'), document.documentElement.dataset.theme === 'dark']", vec![])
             .await?;
-        ensure!(!stage && gantt && dark);
+        ensure!(!has_cluster_diagram && gantt && dark);
         page.client.clone().enter_parent_frame().await?;
         Ok(())
     })
@@ -164,7 +163,7 @@ async fn an_old_browser_gets_a_sentence_and_the_still_picture() -> Result<()> {
 }
 
 #[tokio::test]
-async fn an_exercise_that_is_solved_in_a_figure_gives_a_code_that_replays() -> Result<()> {
+async fn an_exercise_solved_in_a_figure_gives_a_valid_completion_code() -> Result<()> {
     with_page("an_exercise_that_is_solved_gives_a_code", async |page| {
         let host = ThirdPartySite::serve("exercise", "", &figure_element_html(page, "exercise=\"partition\" student=\"s 1\""))?;
         page.client.goto(&host.server.address()).await?;

@@ -42,7 +42,7 @@ const INVALID_SCENARIOS: &[(&str, [&str; 3])] = &[
 #[ignore = "with --all"]
 async fn a_setting_without_effect_is_named_in_the_editor_and_above_the_run() -> Result<()> {
     with_page("a_setting_without_effect_is_named", async |page| {
-        const NOTE: [&str; 2] = ["policies.place", "backfilling chooses the node"];
+        /*>>NO_EFFECT_WARNING*/ const NOTE: [&str; 2] = ["policies.place", "backfilling chooses the node"];
         page.open("").await?;
         page.click("edit").await?;
         let policies = "policies: {binding: late, queue: easy, place: best_fit}";
@@ -125,7 +125,7 @@ async fn invalid_file_is_rejected_with_its_position_and_leaves_the_run_unchanged
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn both_pages_read_a_workbook_and_name_a_foreign_file() -> Result<()> {
+async fn main_and_lab_pages_read_a_workbook_and_name_an_unsupported_format() -> Result<()> {
     const WORKBOOK: &[u8] = include_bytes!("../../core/tests/tables.xlsx");
     const TRACE: &[u8] = include_bytes!("../../core/import/tests/foreign/zipkin.json");
     with_page("both_pages_read_a_workbook", async |page| {

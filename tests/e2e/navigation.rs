@@ -174,6 +174,7 @@ async fn a_file_goes_to_the_program_that_reads_it() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn every_page_has_the_same_header_also_on_a_phone() -> Result<()> {
+    // axe-core is an accessibility checker.
     let axe = axe_source()?;
     with_page("header", async |page| {
         page.set_viewport(320, 700).await?;

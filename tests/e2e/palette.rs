@@ -15,11 +15,13 @@ use crate::{
 struct Entry {
     kind: String,
     label: String,
+    /// The reason why the entry is unavailable, if it is.
     reason: Option<String>,
+    /// Whether the entry is highlighted.
     marked: bool,
 }
 
-const ENTRIES: &str = r#"
+/*>>READ_ENTRIES*/ const ENTRIES: &str = r#"
 const field = document.querySelector("[data-testid=palette-words]");
 return [...document.querySelectorAll("[data-testid=entry]")].map((entry) => {
   const label = entry.querySelector(".entry-label");

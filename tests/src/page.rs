@@ -163,8 +163,7 @@ impl Page {
         .await
     }
 
-    /// Loads the playground with the URL `fragment`, which may be empty, and waits until it has
-    /// started.
+    /// Loads the playground (the simulator's page) with the URL `fragment`, which may be empty, and waits until it has started.
     pub async fn open(&self, fragment: &str) -> Result<()> {
         self.load(&format!("play/{fragment}")).await?;
         self.wait_for("the program", async || {
@@ -255,6 +254,7 @@ impl Page {
             })
             .await?;
         }
+        // Some of a node's action buttons (verbs) are in a collapsed section.
         let is_folded = "return !!document.querySelector(`.node-verbs details:not([open]) [data-testid='${arguments[0]}']`)";
         let click = async || {
             if self.evaluate::<bool>(is_folded, vec![json!(id)]).await? {

@@ -8,6 +8,7 @@ use switchyard::world::World;
 use switchyard_support::scope::quick_or_full;
 use switchyard_tests::soak::{Trial, laws, liveness, progress, resilience};
 
+/// A trial of Raft without a mistake, which is a deliberately injected bug.
 const RAFT: Trial = Trial { protocol: "raft", mistake: None };
 
 #[test]
@@ -21,6 +22,7 @@ fn every_seed_keeps_the_invariants_and_finishes_its_tasks() {
             trial.protocol,
             report.failures.len()
         );
+        // The goals are the situations that the runs must cover between them.
         assert!(
             report.missed_goals().is_empty(),
             "{}: the runs were too easy for {:?}",
@@ -97,6 +99,7 @@ fn random_feature_combinations_end_every_task_after_the_last_fault() {
 
 #[test]
 fn random_feature_combinations_have_consistent_metrics() {
+    // The laws are relations that must hold among a run's metrics.
     let report = laws::run_all(0..300, || {});
     assert!(report.failures.is_empty(), "{} seeds: {:#?}", report.failures.len(), report.failures);
     assert!(report.missed_goals().is_empty(), "no seed had {:?}", report.missed_goals());
@@ -113,9 +116,7 @@ fn regression_seeds_have_consistent_metrics() {
     }
 }
 
-/// Regression seeds, in order: a container that overtakes an order to a worker; a failure detector
-/// under a lease that is lapsed most of the time; a placement rule that gives a preempted task its
-/// capacity back; SWIM members that have declared each other down.
+/// Regression seeds, in order: a container that overtakes a command to a worker; a failure detector under a lease that is lapsed most of the time; a placement rule that gives a preempted task its capacity back; SWIM members that have declared each other down.
 #[test]
 fn regression_seeds_finish() {
     for seed in [7_238, 692, 15_904, 15_159] {

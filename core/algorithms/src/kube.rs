@@ -16,9 +16,9 @@
 //! let large = scheduler.add_node(Node { name: "large".into(), allocatable: capacity(4_000), ..Node::default() })?;
 //! let requests = [("cpu".to_owned(), 500), ("memory".to_owned(), 1 << 30)].into();
 //! let web = PodTemplate { containers: vec![Container { requests, ..Container::default() }], ..PodTemplate::default() };
-//! let web = scheduler.template(web)?;
+//! let web = scheduler.add_template(web)?;
 //! assert_eq!(scheduler.schedule(web).node, Some(large));
-//! # Ok::<(), switchyard::kube::Invalid>(())
+//! # Ok::<(), switchyard::kube::ValidationError>(())
 //! ```
 //!
 //! # Main types

@@ -1,4 +1,4 @@
-//! Optional details that extend or reword a [`Sentence`].
+//! Optional details that extend or reword a [`Sentence`], which is one finding about a Kubernetes cluster: a phrase (a message template) with its values.
 //!
 //! Phrases are a closed set, which scripts and translations match on. A detail extends a phrase or
 //! makes it more precise. Each detail is stored in `Sentence::values` after the phrase's values:
@@ -44,7 +44,7 @@ details! {
     AboveLimit: "It is not created: {1} asks for {2}, and its limit is {3}.";
     Unstated: "{0} The container {1} does not.";
     AwaitsOrdinal: "It is not created before {1} is ready, as its StatefulSet is OrderedReady.";
-    // Claims.
+    // Persistent volume claims.
     ClaimMissing: "Its claim {1} does not exist.";
     ClaimDeleted: "Its claim {1} is being deleted.";
     VolumeNotBound: "{0} It names the volume {1}, which is missing or not bound to it.";

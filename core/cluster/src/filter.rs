@@ -22,9 +22,11 @@ pub(super) enum FilterGate<'a> {
     Labels,
     Volume,
     Ports,
+    /// The node's limit on its number of pods.
     Pods,
     Cpu,
     Memory,
+    /// A resource other than CPU and memory, by name.
     Other(&'a str),
     Spread,
     Affinity,
@@ -218,6 +220,7 @@ pub(super) fn unschedulable_sentence(cluster: &Cluster, groups: &[RejectionGroup
         Reason::Skew { key, max_skew, .. } => {
             skew_sentence(cluster, groups, &furthest, (key, *max_skew))
         }
+        // Unmet pod affinity, then the pod's own anti-affinity, then that of other pods.
         Reason::NotMet { key, .. } => Phrase::NoCompanion.with(&[&count, &topology_noun(key)]),
         Reason::Refused { key, .. } => Phrase::AvoidsOthers.with(&[&count, &topology_noun(key)]),
         Reason::RefusedByOthers { key, .. } => {

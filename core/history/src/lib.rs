@@ -5,7 +5,7 @@
 //! budget runs out.
 //!
 //! ```
-//! use switchyard_history::{Holds, Question, judge, read};
+//! use switchyard_history::{ConsistencyCheck, Holds, judge, read};
 //!
 //! let history = read("
 //! client,operation,key,value,called,answered
@@ -13,8 +13,9 @@
 //! A,write,x,2,20,30
 //! B,read,x,1,40,50
 //! ").unwrap();
-//! let verdict = judge(&history, &Question::about(&history)).unwrap();
+//! let verdict = judge(&history, &ConsistencyCheck::default_for(&history)).unwrap();
 //! assert_eq!(verdict.holds, Holds::No);
+//! // The misfit is the operation that fits no valid order: here, the stale read.
 //! assert_eq!(verdict.misfit.unwrap().operation, 2);
 //! ```
 //!

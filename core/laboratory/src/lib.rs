@@ -3,12 +3,14 @@
 //!
 //! ```
 //! # mod switchyard { pub use switchyard_laboratory as lab; }
-//! use switchyard::lab::Subject;
+//! use switchyard::lab::LabInput;
 //!
-//! let subject = Subject::open("{version: 1, schedule: {control: {paxos: {mistake: own_value}}}}").unwrap();
-//! let found = subject.hunt("a property is violated", 0..1_000, &mut |_| true).unwrap().unwrap();
-//! let again = Subject::open(&found.link).unwrap().recording().unwrap().unwrap();
-//! assert!(again.broken.is_some());
+//! // Paxos with a deliberate bug: a proposer always proposes its own value.
+//! let input = LabInput::open("{version: 1, schedule: {control: {paxos: {mistake: own_value}}}}").unwrap();
+//! let found = input.hunt("a property is violated", 0..1_000, &mut |_| true).unwrap().unwrap();
+//! let replay = LabInput::open(&found.link).unwrap().recording().unwrap().unwrap();
+//! let violated_property = replay.broken;
+//! assert!(violated_property.is_some());
 //! ```
 //!
 //! The modules, in dependency order:
@@ -23,7 +25,7 @@
 //! | `replicas`, `random_walk`, `timed_walk`, `schedule` | a protocol's replicas driven by explicit steps; random steps; the searches through them |
 //! | `model` | two-phase commit and Paxos as textbook models |
 //! | `event_queue` | the event queue and the timers of the next three |
-//! | [`store`] | a timed simulation of a replicated store with clients, locks and coordination recipes |
+//! | [`store`] | a timed simulation of a replicated store with clients, locks and other coordination patterns |
 //! | [`threat`] | a scheduler under a Dolev-Yao attacker, with optional defences |
 //! | `workbench` | external programs as nodes, under the workloads and rules of Maelstrom |
 //! | `experiment`, `builtin` | the laboratory's files and links, and those that come with the program |

@@ -70,6 +70,7 @@ impl super::Scenario {
         scenario.expect.clear();
         for abilities in protocols.iter().filter_map(ControlPolicy::abilities) {
             scenario.script.retain(|step| step.input.check_supported(abilities).is_ok());
+            // `logs` are the initial logs that the scenario gives to replicas.
             scenario.logs.retain(|_, _| abilities.logs);
             if let Some(faults) = scenario.faults.as_mut().filter(|_| !abilities.corruption) {
                 faults.random.corrupt_disk = 0.0;

@@ -1,5 +1,4 @@
-//! The context of the current script call, which Rhai's callbacks and the built-in functions read
-//! and modify.
+//! The context of the current call of a user's script, which the callbacks of the Rhai interpreter and the built-in functions read and modify.
 
 use crate::access::Accesses;
 use crate::store::Store;
@@ -27,6 +26,7 @@ pub struct Context {
     pub unread_argument: Option<ImmutableString>,
     /// The declarations collected so far. `Some` only while top-level code runs.
     pub top_level: Option<TopLevel>,
+    /// The state that the script keeps between calls, with a log of this call's reads and edits.
     pub store: Store,
     /// The printed lines. One more than `PRINTED_LINES_MAX` is kept, so that the caller can detect
     /// truncation.
@@ -43,8 +43,7 @@ impl Context {
         }
     }
 
-    /// Refunds operations that Rhai counts for a call on a `StateProxy` but not for the same use of
-    /// a plain list or map.
+    /// Refunds operations that Rhai counts for a call on a `StateProxy` (a stand-in for a list or map in `store`) but not for the same use of a plain list or map.
     pub fn refund_operations(&mut self, operations: u64) {
         self.operations_spent = self.operations_spent.saturating_sub(operations);
     }
@@ -60,6 +59,7 @@ impl Context {
 pub struct ProgramTables {
     /// The top-level constants. Rhai hides them from functions.
     pub constants: Vec<(String, Dynamic)>,
+    /// The places in the script that touch single entries of a state variable.
     pub accesses: Accesses,
 }
 
@@ -68,7 +68,9 @@ pub struct ProgramTables {
 pub struct TopLevel {
     /// The constant whose value is being computed.
     pub current_constant: Option<String>,
+    /// The parameter values that the caller supplies, by name.
     pub params: Vec<(String, f64)>,
+    /// The adjustable parameters that the script has declared with `param(...)`.
     pub sliders: Vec<Slider>,
 }
 

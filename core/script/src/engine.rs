@@ -1,5 +1,4 @@
-//! Configures the Rhai engine with resource limits, and disables features that could bypass them or
-//! differ between hosts.
+//! Configures the Rhai engine with resource limits, and disables features that could bypass them or differ between platforms.
 
 use crate::data::{CALL_DEPTH_MAX, ENTRIES_MAX};
 use crate::faults::{NESTED_TOO_DEEPLY, to_rhai_error};
@@ -44,6 +43,7 @@ pub fn new() -> Engine {
         |_, debugger| debugger,
         |mut cx, event, node, _, position| {
             if matches!(event, DebuggerEvent::Start | DebuggerEvent::Step) && !position.is_none() {
+                // `accesses` lists the places where the script touches single entries of a state variable, which is one that persists between calls.
                 let has_accesses = context::with_current(|context| {
                     context.position = position;
                     context.tables.as_ref().is_some_and(|tables| !tables.accesses.is_empty())
@@ -76,7 +76,7 @@ pub fn new() -> Engine {
     engine
 }
 
-/// Notifies a state variable's `StateProxy` of how `node`, which is about to run, will access it.
+/// Notifies a state variable's `StateProxy`, the stand-in that avoids loading its whole value, of how `node`, which is about to run, will access it.
 fn announce_access(node: ASTNode, scope: &mut Scope) {
     if let Some((name, position)) = access::accessed_variable(node)
         && let Some(access) = context::with_current(|context| {
@@ -108,6 +108,7 @@ fn use_variable(
     local: Option<&Dynamic>,
 ) -> Result<Option<Dynamic>, Box<EvalAltResult>> {
     context::with_current(|context| {
+        // Track whether the script ever reads its function's last argument.
         context.unread_argument.take_if(|unread| *unread == name);
         let tables = context.tables.as_ref().filter(|_| local.is_none());
         let constant = tables.and_then(|tables| {

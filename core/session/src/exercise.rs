@@ -175,11 +175,12 @@ impl Grade {
     }
 }
 
-/// An [`Exercise`] with the rules that the released type has no field for.
+/// An [`Exercise`] with the rules that cannot be added to that public struct without breaking compatibility.
 struct Rules {
     exercise: Exercise,
     /// The scenario keys added after 0.1.0.
     additions: Additions,
+    /// The seeds from which a student's ID selects one.
     student_seeds: Vec<u64>,
 }
 

@@ -1,5 +1,4 @@
-//! Shareable links that encode a run: the scenario, the user's inputs in each branch, and the time
-//! being viewed.
+//! Shareable links that encode a run: the scenario, the user's inputs in each branch (alternative timeline), and the time being viewed.
 //!
 //! A link such as `v2.640.eNqd...` consists of the format version, the payload's length and the
 //! payload, which is zlib-compressed JSON in base64url. The zlib checksum detects an altered link,
@@ -39,8 +38,7 @@ const VIEW_ENTRIES_MAX: usize = 16;
 /// The maximum length of a key or value in a link's view state, in bytes.
 const VIEW_BYTES_MAX: usize = 64;
 
-/// The maximum number of overrides in one lane of a race. Each causes the scenario to be parsed
-/// again.
+/// The maximum number of overrides in one lane (competing configuration) of a race, which is a side-by-side comparison. Each causes the scenario to be parsed again.
 const OVERRIDES_MAX: usize = 32;
 
 /// The contents of a link as of version 0.1.0. [`RunLink`] adds the later scenario keys.
@@ -264,6 +262,7 @@ impl std::error::Error for LinkError {}
 #[derive(Default, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 struct LinkPayload {
+    /// The version of the program that made the link.
     engine: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     builtin: Option<String>,
@@ -271,8 +270,7 @@ struct LinkPayload {
     scenario: Option<Scenario>,
     #[serde(skip_serializing_if = "Additions::is_empty")]
     additions: Additions,
-    /// The path of additions that have lost their source. Encoding cannot fail, so it writes this
-    /// key, which no reader accepts.
+    /// The path of additions whose workload source was moved or removed without them. Encoding cannot fail, so it writes this key, which no reader accepts.
     #[serde(skip_deserializing, skip_serializing_if = "Option::is_none")]
     source_moved_without_its_keys: Option<String>,
     /// The user's inputs in format 1, whose links had a single branch. Unused in the current
@@ -309,6 +307,7 @@ struct PackedBranch {
     name: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     parent: Option<usize>,
+    /// The time at which the branch forks from its parent.
     #[serde(skip_serializing_if = "is_start")]
     from: Time,
     /// The time up to which the branch has been simulated.

@@ -163,6 +163,7 @@ impl ServerNumbers {
 /// A replica with its disk, and the effects of its last step.
 struct Server<P: Protocol> {
     replica: P,
+    /// The configuration from which the replica restarts, including its disk contents.
     boot: StartupConfig<P>,
     effects: Vec<Effect<P>>,
 }
@@ -178,6 +179,7 @@ impl<P: Protocol<Command = String>> Server<P> {
     }
 
     fn start(boot: StartupConfig<P>) -> Self {
+        // Notes, which explain a replica's decisions, are not needed here.
         let mut out = Outbox::without_notes();
         let mut server =
             Self { replica: P::start(boot.clone(), &mut out), boot, effects: Vec::new() };
@@ -216,6 +218,7 @@ impl<P: Protocol<Command = String>> Server<P> {
         self.step(|replica, out| replica.on_request(request, out));
     }
 
+    /// Proposes `command`. `stamp` is its client session and serial number, by which retries are recognised.
     fn propose(&mut self, command: &str, stamp: Stamp) {
         self.submit(Request::Propose(Proposal {
             id: RequestId(0),

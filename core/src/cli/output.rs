@@ -24,6 +24,7 @@ static IS_PIPE_CLOSED: AtomicBool = AtomicBool::new(false);
 /// content until `flush` is called, so call `flush` only after the last write.
 pub fn open(file: Option<&Path>) -> Result<Box<dyn Write>> {
     let Some(file) = file else { return Ok(Box::new(BufWriter::new(Pipe(io::stdout().lock())))) };
+    // Exits if the command also uses this file in another role, or if it is a database.
     guard::protect(file, guard::FileRole::Output);
     let error_prefix = format!("{} cannot be written", file.display());
     let out: Box<dyn Write> = match ReplacementFile::new(file).context(error_prefix.clone())? {

@@ -1,5 +1,4 @@
-//! Tests `grade` and `class` on the exports of learning management systems: folders, archives,
-//! workbooks and HTML pages.
+//! Tests the commands `grade` and `class` (a summary of all students' results) on the exports of learning management systems: folders, archives, workbooks and HTML pages.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
@@ -104,21 +103,22 @@ pub fn run_in_folder(folder: &Path, args: &str) -> [String; 2] {
 /// Runs `switchyard grade`. Returns the given `columns` of each CSV row, joined by `|`, and the
 /// standard error.
 pub fn run_grade(folder: &Path, args: &str, columns: &[&str]) -> (Vec<String>, String) {
-    let [csv, notes] = run_in_folder(folder, &format!("grade {args} --seed 1000 --format csv"));
+    let [csv, stderr] = run_in_folder(folder, &format!("grade {args} --seed 1000 --format csv"));
     let mut reader = csv::Reader::from_reader(csv.as_bytes());
     let header = reader.headers().unwrap().clone();
     let indices: Vec<_> = columns
         .iter()
-        .map(|column| header.iter().position(|heading| heading == *column).expect(&notes))
+        .map(|column| header.iter().position(|heading| heading == *column).expect(&stderr))
         .collect();
     let rows = reader.records().map(Result::unwrap);
     (
         rows.map(|row| indices.iter().map(|index| &row[*index]).collect::<Vec<_>>().join("|"))
             .collect(),
-        notes,
+        stderr,
     )
 }
 
+/// Returns the code with which `student` proves having solved the exercise `queues`.
 pub fn completion_code_for(student: &str) -> String {
     let inputs: Vec<Step> =
         from_text(include_str!("../../../tests/solutions/queues.yaml")).unwrap();
@@ -163,13 +163,13 @@ fn a_download_of_moodle_has_the_same_grades_as_a_folder_and_as_a_zip() {
     let unpacked = folder_with_files("moodle", &files);
     let packed = folder_with_files("moodle-zip", &[("all.zip", &zip_archive(&files))]);
     for (folder, argument) in [(unpacked, "."), (packed, "all.zip")] {
-        let (rows, notes) = run_grade(
+        let (rows, stderr) = run_grade(
             &folder,
             &format!("write-shortest {argument}"),
             &["student", "moodle_participant", "score", "state", "identical"],
         );
         assert_eq!(rows, expected, "{argument}");
-        assert!(notes.contains("not read: 1 of 7"), "{notes}");
+        assert!(stderr.contains("not read: 1 of 7"), "{stderr}");
     }
 }
 
@@ -222,13 +222,13 @@ fn a_workbook_is_read_by_both_commands_and_a_code_counts_for_its_owner() {
     ];
     let workbook = workbook(&[("A", rows)]);
     let folder = folder_with_files("workbook", &[("class.xlsx", &workbook)]);
-    let [gradebook, notes] = run_in_folder(&folder, "class class.xlsx --format gradebook --bom");
+    let [gradebook, stderr] = run_in_folder(&folder, "class class.xlsx --format gradebook --bom");
     assert_eq!(
         gradebook,
         "\u{feff}Student,queues,Solved,ID\n甲,1,1,2027001\n乙,0,0,2027002\n丙,,,2027003\n",
-        "{notes}"
+        "{stderr}"
     );
-    assert!(notes.contains("not read: 1 of 3"), "{notes}");
+    assert!(stderr.contains("not read: 1 of 3"), "{stderr}");
     let (rows, _) = run_grade(&folder, "queues class.xlsx", &["id", "score", "code_given_to"]);
     assert_eq!(rows, ["2027001|1|2027001", "2027002|0|2027001", "2027003||"]);
 }
@@ -278,6 +278,7 @@ fn one_archive_that_is_too_large_leaves_the_other_students_their_grades() {
     assert_eq!(rows, ["graded|", "not read|the archive has more than 500 MB", "graded|"]);
 }
 
+/// A guard test only catches solutions that overshoot, so the starter script may pass it.
 #[test]
 fn guard_test_earns_no_point_by_itself() {
     let start = Assignment::builtin("write-turns").unwrap().coding().unwrap().starter_script();
@@ -350,14 +351,14 @@ fn a_participant_number_of_moodle_is_not_an_id() {
         &[("all.zip", &zip), ("worksheet.csv", worksheet.as_bytes())],
     );
     for file in ["all.zip", "worksheet.csv"] {
-        let [gradebook, notes] =
+        let [gradebook, stderr] =
             run_in_folder(&folder, &format!("class {file} --format gradebook"));
         assert_eq!(gradebook, "Student,queues,Solved,Moodle participant\nA,1,1,1\nB,0,0,2\n");
-        assert!(notes.contains("not a user id"), "{notes}");
-        let (rows, notes) =
+        assert!(stderr.contains("not a user id"), "{stderr}");
+        let (rows, stderr) =
             run_grade(&folder, &format!("queues {file}"), &["id", "moodle_participant", "score"]);
         assert_eq!(rows, ["|1|1", "|2|0"]);
-        assert!(notes.contains("not a user id"), "{notes}");
+        assert!(stderr.contains("not a user id"), "{stderr}");
     }
 }
 
@@ -379,13 +380,13 @@ fn only_sheets_with_answers_or_a_header_for_students_are_read() {
         ("Friday", vec![vec!["Week 3"], vec!["ID", "Name"], vec!["4", "D"]]),
     ];
     let folder = folder_with_files("sheets", &[("class.xlsx", &workbook(&sheets))]);
-    let [gradebook, notes] = run_in_folder(&folder, "class class.xlsx --format gradebook");
+    let [gradebook, stderr] = run_in_folder(&folder, "class class.xlsx --format gradebook");
     assert_eq!(gradebook, "Student,queues,Solved,ID\nA,1,1,1\nB,0,0,2\nC,1,1,3\nD,0,0,4\n");
-    assert!(notes.contains("skipped: Scale, Weights\n"), "{notes}");
-    assert!(notes.contains("students: Monday, Late, Friday\n"), "{notes}");
-    let (rows, notes_of_grade) = run_grade(&folder, "queues class.xlsx", &["student", "score"]);
+    assert!(stderr.contains("skipped: Scale, Weights\n"), "{stderr}");
+    assert!(stderr.contains("students: Monday, Late, Friday\n"), "{stderr}");
+    let (rows, grade_stderr) = run_grade(&folder, "queues class.xlsx", &["student", "score"]);
     assert_eq!(rows, ["A|1", "B|0", "C|1", "D|0"]);
-    assert_eq!(notes_of_grade, notes);
+    assert_eq!(grade_stderr, stderr);
 }
 
 #[test]
@@ -397,9 +398,9 @@ fn a_table_of_a_class_is_not_one_students_submission() {
         "nested-table",
         &[("c.txt", form.as_bytes()), ("monday.csv", table.as_bytes())],
     );
-    let [gradebook, notes] = run_in_folder(&folder, "class . --format gradebook");
+    let [gradebook, stderr] = run_in_folder(&folder, "class . --format gradebook");
     assert_eq!(gradebook, "Student,queues,Solved\nc,1,1\nmonday,,\n");
-    assert!(notes.contains("tables of several students"), "{notes}");
+    assert!(stderr.contains("tables of several students"), "{stderr}");
     assert_eq!(run_grade(&folder, "queues .", &["student", "score"]).0, ["c|1", "monday|"]);
 }
 
@@ -413,10 +414,10 @@ fn a_folder_with_one_answer_is_a_class_if_other_files_are_of_its_type() {
         ("c/notes.txt", b"Thanks"),
         ("c/essay.pdf", b"%PDF-1.7"),
     ];
-    let (rows, notes) =
+    let (rows, stderr) =
         run_grade(&folder_with_files("one-answer", &files), "queues all c", &["student", "score"]);
     assert_eq!(rows, ["a|1", "b|0", "c|1"]);
-    assert!(notes.contains("read as one student: c\n"), "{notes}");
+    assert!(stderr.contains("read as one student: c\n"), "{stderr}");
 }
 
 #[test]

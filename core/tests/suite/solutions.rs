@@ -39,10 +39,11 @@ fn assignment(key: &str) -> Assignment {
 fn goals_met(exercise: &Exercise, inputs: &[Step]) -> Vec<bool> {
     let grade =
         exercise.grade(inputs).unwrap_or_else(|violation| panic!("{inputs:?}: {violation}"));
+    // The goals are conditions to reach in order, conditions that must never hold, and conditions on the end of the run.
     let reached = (0..exercise.reach.len()).map(|index| index < grade.reached.len());
-    let held = (0..exercise.never.len())
+    let avoided = (0..exercise.never.len())
         .map(|index| grade.broken.is_none_or(|(violated_index, _)| violated_index != index));
-    reached.chain(held).chain(grade.end).collect()
+    reached.chain(avoided).chain(grade.end).collect()
 }
 
 #[test]
@@ -99,16 +100,16 @@ fn correct_scripts_always_pass_incorrect_ones_never_and_starter_code_earns_nothi
         let Solutions { right: mut correct, wrong: mut incorrect, .. } =
             table.remove(*key).unwrap();
         let tests = &assignment.file().tests;
-        let coding = assignment.coding().unwrap();
+        let rules = assignment.coding().unwrap();
         correct.insert(0, read(&format!("tests/solutions/{key}.rhai")));
-        incorrect.insert(0, coding.starter_script().source().to_owned());
+        incorrect.insert(0, rules.starter_script().source().to_owned());
         assert!(correct.len() >= 3, "{key}");
         assert!(incorrect.len() >= 5, "{key}");
         let mut is_missed = vec![false; tests.len()];
         let before = problems.len();
-        let unseen = (0..rounds).map(|round| coding.seeds_from(100_000_000 + round * 1_000));
-        for (round, seeds) in [coding.seeds()].into_iter().chain(unseen).enumerate() {
-            let judges: Vec<_> = seeds.iter().map(|seed| Judge::new(coding, &[*seed])).collect();
+        let hidden_seeds = (0..rounds).map(|round| rules.seeds_from(100_000_000 + round * 1_000));
+        for (round, seeds) in [rules.seeds()].into_iter().chain(hidden_seeds).enumerate() {
+            let judges: Vec<_> = seeds.iter().map(|seed| Judge::new(rules, &[*seed])).collect();
             let grade_script = |source: &str| {
                 let script = Script::new(source);
                 judges.iter().map(move |judge| judge.judge(&script))
@@ -119,7 +120,7 @@ fn correct_scripts_always_pass_incorrect_ones_never_and_starter_code_earns_nothi
             }
             for (index, source) in incorrect.iter().enumerate() {
                 let mut passes = vec![true; tests.len()];
-                // The starter code must fail every test that is not a guard test.
+                // The starter code must fail every test except the guards, which only catch solutions that overshoot.
                 let is_settled = |passes: &[bool]| match index {
                     0 => passes.iter().zip(tests).all(|(passes, test)| !passes || test.guard),
                     _ => passes.contains(&false),

@@ -141,6 +141,7 @@ fn a_killed_run_is_read_with_its_log_as_far_as_sqlite_reads_it() {
     assert_eq!(found, folder.query_rows("runs.db", "SELECT reached_us, fingerprint FROM runs"));
 }
 
+/// A sweep runs a scenario under several settings. A claim is an expectation about a run's metrics.
 #[test]
 fn a_sweep_of_version_1_is_read_with_its_winner() {
     let folder = TestFolder::new("swept");

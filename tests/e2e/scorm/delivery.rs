@@ -1,7 +1,7 @@
 //! A score reaches a course system that behaves like Moodle, for the right student and attempt,
 //! whatever the network does.
 //!
-//! Packing takes seconds, so several cases share a package. Each has a student of its own.
+//! Building a SCORM package takes seconds, so several cases share one. Each has a student of its own.
 
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
@@ -12,7 +12,9 @@ use super::{
     EDITOR, LESSON_PRELUDE, answer_predictions, editor_source, solve_queues_exercise, type_source,
 };
 
+/// A stand-in for the completion code that a solved exercise produces.
 const CODE: &str = "SY1.queues.example";
+/// The field of SCORM's data model (CMI) that receives the completion code.
 const RESPONSE: &str = "interactions.0.student_response";
 const LESSON: [(&str, &str); 1] = [("scorm-lesson", "queues")];
 
@@ -218,7 +220,7 @@ async fn review_and_preview(moodle: &Moodle<'_>) -> Result<()> {
     moodle.expect_status("Your work earned 100").await
 }
 
-async fn released_record(moodle: &Moodle<'_>) -> Result<()> {
+/*>>record_from_earlier_release*/ async fn released_record(moodle: &Moodle<'_>) -> Result<()> {
     let record = json!({ "version": 1, "guesses": {}, "solved": true, "code": CODE });
     moodle
         .evaluate(&format!("moodle.attempts['student-g'] = {{ 'cmi.suspend_data': '{record}' }}"))
@@ -238,7 +240,7 @@ async fn long_code(moodle: &Moodle<'_>) -> Result<()> {
     moodle.expect_status("Your solution is too long").await
 }
 
-/// Launches the lesson and earns the half of the score that its predictions give.
+/// Launches the lesson and earns half of the score by answering its questions, which ask for predictions.
 async fn start_halfway(moodle: &Moodle<'_>, student: &str) -> Result<()> {
     moodle.launch(student).await?;
     answer_predictions(moodle.page).await?;

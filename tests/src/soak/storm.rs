@@ -7,8 +7,10 @@ use switchyard::lab::storm::{FaultStorm, LOG_SAFETY_FAULTS};
 use switchyard::rng::Rng;
 use switchyard::scenario::Scenario;
 
+/// The number of random faults and writes that are generated for one run.
 const TURNS: usize = 40;
 
+/// Generates a scenario for the consensus protocol of `trial`, with random parameters and a storm (a dense script) of faults.
 pub(super) fn scenario(trial: Trial, seed: u64) -> Scenario {
     let mut rng = Rng::stream(seed, "storm");
     let mut one_of = |choices: &[&'static str]| choices[rng.below(choices.len() as u64) as usize];
@@ -26,9 +28,9 @@ pub(super) fn scenario(trial: Trial, seed: u64) -> Scenario {
         "{{version: 1, seed: {seed}, until: 1s, nodes: [], control: {control}, network: {{latency: {{fixed: 5ms}}}}}}"
     );
     let scenario = Scenario::parse(&text).expect("the scenario reads");
-    let storm = FaultStorm::new(
-        rng,
-        scenario.condition_names().control,
+    let control_node_names = scenario.condition_names().control;
+let storm = FaultStorm::new(
+        rng, control_node_names,
         Time::ZERO,
         Duration::from_millis(5),
     );

@@ -22,10 +22,12 @@ const DEFERRED: &str = " ... ignored, with --all";
 /// The results of a run so far.
 pub struct Report {
     start: Instant,
+    /// The numbers of passed, failed and skipped tests.
     counts: Summary,
     /// Number of tests that run only with `--all`. Invariant: the runner counts them as skipped, so
     /// `deferred <= counts.skipped` after its closing line.
     deferred: usize,
+    /// The duration and name of each timed test.
     times: Vec<(Duration, String)>,
     /// The skipped checks, each as `NAME: PROGRAM is missing`.
     skipped: BTreeSet<String>,

@@ -46,9 +46,9 @@ pub fn sample_scenario(role: Role) -> (Scenario, Time) {
     (scenario.expect("a test opens every sample"), Time(seconds * 1_000_000))
 }
 
-/// Returns the role of the policy whose decisions this kind of picture shows.
-pub fn role_for_picture(subject: PictureKind) -> Option<Role> {
-    Some(match subject {
+/// Returns the role of the policy whose decisions this kind of picture (a topic-specific drawing of a run) shows.
+pub fn role_for_picture(kind: PictureKind) -> Option<Role> {
+    Some(match kind {
         PictureKind::Queue => Role::Queue,
         PictureKind::Balance => Role::Balance,
         PictureKind::Packing => Role::Place,
@@ -90,8 +90,7 @@ pub fn role_texts(role: Role) -> [Text; 2] {
     }
 }
 
-/// Compiles `source`, keeping the slider values of the `old` script for parameters whose
-/// declaration is unchanged.
+/// Compiles `source`, keeping the slider values of the `old` script for parameters whose declaration is unchanged. Each `param(...)` that a script declares gets a slider.
 ///
 /// # Errors
 /// Returns an error if `source` does not compile.

@@ -264,6 +264,7 @@ fn entries(scene: &Scene, query: &str, pages: &Array) -> Vec<Entry> {
         );
     }
     let view = &scene.frame.view;
+    // Selecting an item moves the focus to `subject`, the element that names the selection.
     let select = Command::Select;
     for node in &view.control {
         add_target(
@@ -283,7 +284,8 @@ fn entries(scene: &Scene, query: &str, pages: &Array) -> Vec<Entry> {
             "subject",
         );
     }
-    if !view.classes.is_empty() {
+    let has_task_classes = !view.classes.is_empty();
+if has_task_classes {
         add_target(
             Text::PaletteKindNode,
             scene.translate(Text::Gateway).to_owned(),
@@ -313,8 +315,9 @@ fn entries(scene: &Scene, query: &str, pages: &Array) -> Vec<Entry> {
     if !query.is_empty() {
         let on_nodes =
             view.workers.iter().flat_map(|worker| worker.running.iter().chain(&worker.queue.tasks));
-        let matching = on_nodes
-            .chain(&view.central.tasks)
+        let central_queue = &view.central;
+let matching = on_nodes
+            .chain(&central_queue.tasks)
             .filter(|task| rank(query, &task.name, "").is_some_and(|rank| rank + 1 < RANK_COUNT));
         for task in matching.take(TASKS_MAX) {
             add_target(

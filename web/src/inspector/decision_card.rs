@@ -32,8 +32,8 @@ pub fn card(scene: &Scene, seq: Seq) -> Html {
                 session.trace().candidates(seq).copied().collect(),
             )
         }
-        (EventKind::Consensus { note }, None) => (
-            RuleText { name: "", source: raft::citation(note), score_kind: None },
+        (EventKind::Consensus { note: raft_reason }, None) => (
+            RuleText { name: "", source: raft::citation(raft_reason), score_kind: None },
             String::new(),
             Vec::new(),
         ),
@@ -69,6 +69,7 @@ pub fn card(scene: &Scene, seq: Seq) -> Html {
     let candidate_count = decision_reason(&event.kind).map_or(0, |reason| reason.among);
     let is_future = seq >= frame.view.next;
     let is_selected = scene.ui.selected_event == Some(seq);
+    // A funnel shows how the kube-scheduler's filters and scores narrowed down the nodes.
     let has_funnel = session.has_funnel(seq);
     html! {
         <article class={classes!("why", is_future.then_some("future"), is_selected.then_some("picked"))} data-testid="why" key={seq.0}>
@@ -98,6 +99,7 @@ fn candidate_table(
         return html! {};
     }
     let lang = scene.ui.lang;
+    // The `Bound` row is not a real candidate, but an optimiser's bound on the best possible score.
     let shown = candidates
         .iter()
         .take(CANDIDATES_MAX)
@@ -108,6 +110,7 @@ fn candidate_table(
         let name = candidate_name(&scene.frame, lang, candidate.who);
         let (class, sign, verdict_label) = match candidate.verdict {
             CandidateVerdict::Chosen => ("won", "✓", lang.translate(Text::Chosen).to_owned()),
+            // Eligible, but passed over for another candidate.
             CandidateVerdict::Passed => ("", "", String::new()),
             CandidateVerdict::Proved => {
                 ("bound", "✓", lang.translate(Text::SearchProved).to_owned())
@@ -148,8 +151,7 @@ fn candidate_table(
     }
 }
 
-/// Returns the caption that names the scores. If a search produced a plan, the scores refer to the
-/// whole plan.
+/// Returns the caption that names the scores. If an optimiser searched for a plan for several tasks, the scores refer to the whole plan.
 fn caption(lang: Lang, score_kind: ScoreKind, candidates: &[DecisionCandidate]) -> String {
     let score_name = lang.translate(score_kind.name());
     if candidates.iter().any(|candidate| candidate.who == CandidateId::Bound) {

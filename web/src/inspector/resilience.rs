@@ -1,5 +1,4 @@
-//! Controls for the clients' timeouts and for the six families of resilience policies, generated
-//! from the core's policy tables.
+//! Controls for the clients' timeouts and for the six families of resilience policies (standby, retries, client-side guards, admission, failure detection and healing), generated from the simulator's policy tables.
 
 use super::policies::{PolicyTable, editor_button_if_applicable, param_control, with_param};
 use crate::boards::resilience;
@@ -14,8 +13,7 @@ use switchyard::view::PolicyView;
 use switchyard_picture::text::{Lang, Text, param_help, param_name};
 use yew::{Callback, Event, Html, html};
 
-/// Renders the inspector's resilience section, which is collapsed if the run uses no resilience
-/// features.
+/// Renders the resilience section of the inspector (the details panel), which is collapsed if the run uses no resilience features.
 pub fn section(scene: &Scene) -> Html {
     let view = scene.frame.view.metrics.resilience.as_ref();
     let session = scene.frame.session();
@@ -24,13 +22,13 @@ pub fn section(scene: &Scene) -> Html {
         prefix: "",
         emit: scene.emit.reform(Command::ApplyInput),
     };
-    let errors = view.map(|view| view.errors.clone()).unwrap_or_default();
+    let error_injection = view.map(|view| view.errors.clone()).unwrap_or_default();
     let rate = form.field(
         Text::ErrorRate,
         &ERROR_RATE_PARAM,
-        Value::Real(errors.rate),
+        Value::Real(error_injection.rate),
         Rc::new(move |value| match value {
-            Value::Real(rate) => Some(Input::SetErrors(Errors { rate, ..errors.clone() })),
+            Value::Real(rate) => Some(Input::SetErrors(Errors { rate, ..error_injection.clone() })),
             _ => None,
         }),
     );
@@ -90,6 +88,7 @@ impl ResilienceForm<'_> {
                 .ok()?;
             Some(policy)
         });
+        // Some families allow a stack: several policies that are consulted in order.
         html! {
             <>
                 if has_spares { { self.family(Text::StandbyFamily, policies.standby.as_slice(), 1, |mut chosen| chosen.pop().map(Input::SetStandby)) } }
@@ -142,7 +141,7 @@ impl ResilienceForm<'_> {
 
     /// Renders a selector for each active policy of a family, and an empty one if there are fewer
     /// than `max`.
-    fn family<F: Family>(
+    /*>>family_selectors*/ fn family<F: Family>(
         &self,
         label: Text,
         policies: &[Policy<F>],
@@ -191,7 +190,7 @@ impl ResilienceForm<'_> {
 
     /// Renders one policy selector with its parameters. `none_label` is the label of the "no
     /// policy" option, if that option is offered.
-    fn slot(
+    /*>>policy_selector*/ fn slot(
         &self,
         (label, id): (Text, String),
         table: &PolicyTable,

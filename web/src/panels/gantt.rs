@@ -22,7 +22,7 @@ use yew::{Callback, Component, Context, Html, KeyboardEvent, MouseEvent, TargetC
 
 /// The height of the time axis.
 const AXIS_HEIGHT: f64 = 20.0;
-/// Target height of all lanes together, in pixels.
+/// Target height of all lanes together, in pixels. A node's row has one lane for each of its simultaneous bars.
 const CHART_HEIGHT: u32 = 176;
 /// Minimum height of one lane, in pixels.
 const LANE_HEIGHT_MIN: u32 = 9;
@@ -32,7 +32,7 @@ const LANE_HEIGHT_MAX: u32 = 30;
 /// DOM ID of the element that acts as the chart's tab stop.
 const TAB_STOP_ID: &str = "gantt-stop";
 
-/// Renders the Gantt chart panel.
+/// Renders the Gantt chart panel from `scene`, the current state of the run and the UI.
 pub fn panel(scene: &Scene) -> Html {
     html! { <Gantt key="gantt" ..scene.clone() /> }
 }
@@ -213,7 +213,7 @@ fn chart<'a>(frame: &Frame, rows: &'a [Row], window: Window, area: Area) -> gant
 }
 
 /// Returns a bar's `data-about` attribute, which names its task and start event.
-fn subjects(span: &Span) -> String {
+/*>>data_about_value*/ fn subjects(span: &Span) -> String {
     format!("task-{} event-{}", span.task.0, span.started.0)
 }
 
@@ -235,7 +235,8 @@ fn label(scene: &Scene, span: &Span) -> String {
     let end = span.end.unwrap_or(scene.frame.view.now.max(span.start));
     let task = scene.frame.task_name(span.task);
     let node = scene.frame.node_name(span.node);
-    let text = match span.stretch {
+    let phase = span.stretch;
+let text = match phase {
         TaskPhase::Run => Text::GanttBar,
         TaskPhase::Io => Text::GanttIo,
     };

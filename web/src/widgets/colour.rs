@@ -8,11 +8,14 @@ use web_sys::CssStyleDeclaration;
 #[allow(missing_docs)]
 pub struct Colours {
     pub text: String,
+    /// The colour of secondary text.
     pub soft: String,
     pub line: String,
     pub panel: String,
     pub accent: String,
+    /// The colour of failures.
     pub bad: String,
+    /// The colour of successes.
     pub good: String,
     /// The palette for task classes.
     pub classes: Vec<String>,

@@ -43,7 +43,9 @@ struct Lines<'a> {
     /// The rest of the current line, which starts at `mark`. At the end of the text it is empty,
     /// and the column is 0.
     unread: &'a str,
+    /// The line and column of the cursor.
     mark: SourcePosition,
+    /// The number of values parsed so far.
     values: u32,
     /// The entries of all open maps, so that each map is allocated once, in its final size.
     pairs: Vec<Pair<'a>>,

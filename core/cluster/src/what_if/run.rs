@@ -31,7 +31,9 @@ const UNSAMPLED_NODES_MAX: usize = 1_000;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Event {
+    /// The deletion of the pod with this index completes.
     Gone(usize),
+    /// The pod with this index becomes ready.
     Ready(usize),
     /// A pod's toleration of its unreachable node runs out.
     TolerationExpired(usize),
@@ -44,6 +46,7 @@ struct TrackedPod {
     pod: Pod,
     /// The node of the pod that this one replaces, and the time at which that pod stopped serving.
     from: Option<(NodeId, u64)>,
+    /// A remark for the report of the pod's move, such as which pod preempted it.
     note: Option<Sentence>,
     /// The time at which the pod's deletion completes.
     gone_at: u64,
@@ -61,6 +64,7 @@ pub struct Run<'a> {
     pods: Vec<TrackedPod>,
     /// The index in `pods` for each of the scheduler's pod IDs.
     pod_indices: Vec<usize>,
+    /// The pod disruption budgets.
     budgets: Vec<Budget>,
     quotas: Vec<Quota>,
     /// The lowest priority of any pod in the snapshot. A pod with this priority cannot preempt.
@@ -68,16 +72,18 @@ pub struct Run<'a> {
     now: u64,
     events: BinaryHeap<Reverse<(u64, Event)>>,
     evictions: Evictions,
-    /// Pods that wait for admission, for their claims, or for their turn in a StatefulSet.
+    /// Pods that wait for admission, for their volume claims, or for their turn in a StatefulSet.
     uncreated: Vec<usize>,
     /// The ordinals without a ready pod in each `OrderedReady` workload, mapped to the index of
     /// their latest pod.
     unready: Vec<BTreeMap<u32, usize>>,
     /// The nodes that are being drained.
     draining: Vec<NodeId>,
+    /// Findings that qualify an otherwise successful result.
     caveats: Caveats,
     queue: Queue,
     moves: Vec<Move>,
+    /// The problems that the change causes for pods, each with the pod's index and an explanation.
     setbacks: Vec<(SetbackKind, usize, Sentence)>,
     availability: Availability,
 }
@@ -358,13 +364,13 @@ impl<'a> Run<'a> {
             .bind(pod.template, node, self.snapshot.now + start_time as i64)
             .expect("the node has room for it");
         pod.bound_id = Some(id);
-        let sharers = match pod.workload {
+        let claim_sharer_count = match pod.workload {
             scaled if scaled.is_some() && scaled == self.availability.scaled_workload => usize::MAX,
             workload => workload.map_or(1, |workload_index| {
                 self.snapshot.workloads[workload_index].claim_sharer_count()
             }),
         };
-        self.caveats.unchecked.extend(pod.unchecked_items(sharers).map(str::to_owned));
+        self.caveats.unchecked.extend(pod.unchecked_items(claim_sharer_count).map(str::to_owned));
         let has_returned = self.draining.contains(&node) && pod.controller != Controller::Daemon;
         self.caveats.returned_pods.extend(has_returned.then(|| pod.name.clone()));
         self.pod_indices.resize(self.pod_indices.len().max(id.0 as usize + 1), 0);

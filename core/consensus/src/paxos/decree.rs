@@ -1,5 +1,4 @@
-//! Single-decree Paxos: proposer, acceptor and learner of one value ("Paxos Made Simple", sections
-//! 2.2 to 2.5).
+//! Single-decree Paxos (the Synod protocol): proposer, acceptor and learner of one value ("Paxos Made Simple", sections 2.2 to 2.5).
 
 use super::{Mistake, Synod, Why};
 use crate::group::ReplicaGroup;
@@ -24,6 +23,7 @@ pub struct Acceptor<V> {
 pub enum Step<V> {
     Persist(Acceptor<V>),
     Send(ReplicaSet, Synod<V>),
+    /// Record the reason for a decision in the trace.
     Note(Why),
     /// Retry after a random delay, because the attempt was outbid. Without the delay, two proposers
     /// could outbid each other for ever.
@@ -47,6 +47,7 @@ struct Attempt<V> {
 #[derive(Clone, Debug, Hash)]
 pub struct Decree<V> {
     group: ReplicaGroup,
+    /// The rule of the protocol that is broken on purpose, if any.
     mistake: Option<Mistake>,
     /// Whether the deliberate bug `any_value` is enabled, which keeps the first value that a
     /// promise reports.

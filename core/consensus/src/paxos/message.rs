@@ -22,7 +22,7 @@ pub enum Synod<V> {
     Nack { ballot: Ballot, promised: Ballot },
 }
 
-/// A message between Paxos replicas.
+/// A message between Paxos replicas. The replica that acts as leader is called the lock holder.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 #[allow(missing_docs)]
@@ -63,6 +63,7 @@ pub enum Timer {
 }
 
 impl ProtocolTimer for Timer {
+    /// Returns the timer's protocol-independent purpose.
     fn alarm(&self) -> TimerPurpose {
         match self {
             Self::Failure => TimerPurpose::Election,

@@ -35,6 +35,7 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
     /// first server becomes the first primary.
     pub(super) fn start_server(&mut self, out: &mut Outbox<Self>) {
         self.durable.start_count += 1;
+        // `None`: the log is unchanged.
         out.persist((self.durable, None));
         let wait = Duration(
             self.params.ping_interval().0 * u64::from(self.group.id.0)
@@ -45,6 +46,7 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
 
     pub(super) fn ping(&mut self, out: &mut Outbox<Self>) {
         self.lease.sent_ping += 1;
+        // `Hold` fires when a lease granted for this ping lapses.
         out.set_timer(
             Timer::Hold(self.lease.sent_ping),
             self.params.serving_duration(),

@@ -14,8 +14,7 @@ use switchyard_scenario::{
 };
 use switchyard_text::{message, phrase};
 
-/// Copies the labels and constraints of `pod` to `service`. `pod` is the result of admitting
-/// `spec`.
+/// Copies the labels and constraints of `pod` to `service`. `pod` is `spec` after Kubernetes admission.
 pub fn apply(service: &mut ServiceSpec, spec: &PodSpec, pod: &PodTemplate, cx: &mut Context) {
     service.labels.clone_from(&pod.labels);
     service.node_selector.clone_from(&pod.node_selector);
@@ -77,6 +76,7 @@ pub fn add_self_anti_affinity(service: &mut ServiceSpec) {
 /// Models host ports: a pod gets a label for each port, and has anti-affinity to that label if it
 /// needs the port exclusively.
 fn add_host_ports(service: &mut ServiceSpec, spec: &PodSpec, cx: &mut Context) {
+    // A scenario limits each list to `ENTRIES_MAX` entries.
     let entries = service.labels.len().max(service.affinity.anti.required.len()) + spec.ports.len();
     // The number of generated machines depends on each service's anti-affinity to itself, so use
     // that form if there are no nodes.
@@ -90,12 +90,13 @@ fn add_host_ports(service: &mut ServiceSpec, spec: &PodSpec, cx: &mut Context) {
         }
         return add_self_anti_affinity(service);
     }
-    for (port, shares) in &spec.ports {
+    // A pod that binds a port on all addresses requests the port's whole capacity.
+    for (port, requested) in &spec.ports {
         service.labels.insert(port.clone(), String::new());
         let labels =
             vec![Expression { key: port.clone(), operator: Operator::Exists, values: Vec::new() }];
         service.affinity.anti.required.extend(
-            (*shares == HOST_PORT_CAPACITY).then(|| PodTerm { labels, ..PodTerm::default() }),
+            (*requested == HOST_PORT_CAPACITY).then(|| PodTerm { labels, ..PodTerm::default() }),
         );
     }
 }

@@ -33,6 +33,7 @@ pub struct Quota {
     pub name: String,
     /// The quota resource name, such as `pods` or `requests.cpu`.
     pub resource: String,
+    /// The limit, from the quota's `spec.hard`.
     pub hard: i64,
     pub used: i64,
     /// The selector that the scopes of a [`QuotaCharge`] must match.

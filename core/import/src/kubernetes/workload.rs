@@ -15,7 +15,7 @@ use switchyard_scenario::{
 };
 use switchyard_text::{message, phrase};
 
-/// Converts a workload object to services. Returns `None` for kinds that create no pods.
+/// Converts a workload object to services. Returns `None` for kinds that create no pods. Settings that cannot be simulated are reported in `cx.ignored`.
 pub fn convert_workload(
     object: &Object,
     cx: &mut Context,
@@ -58,6 +58,7 @@ fn bare_pod(object: &Object, cx: &mut Context) -> Result<ConvertedService, ReadE
     converted.service.eviction_delay = EvictionDelay::Never;
     converted.is_scheduling_blocked =
         converted.spec.node_name.is_none() && is_scheduling_blocked(object.node);
+    // An unsubmitted Pod is only in a manifest, and does not exist in the cluster yet.
     if !converted.spec.is_unsubmitted() {
         converted.existing_pods.push((converted.next_pod.clone(), 1));
     }
@@ -129,8 +130,8 @@ fn strategy(node: &Node, cx: &mut Context) -> Result<UpdateStrategy, ReadError> 
     }
     let update = found.unwrap_or(default);
     if update.surge.is_zero() && update.unavailable.is_zero() {
-        Err(ReadError::at(
-            node.mark,
+        let source_position = node.mark;
+Err(ReadError::at(source_position,
             phrase!(
                 "maxSurge and maxUnavailable are both 0: then no pod could ever be replaced",
                 "maxSurge 和 maxUnavailable 都是 0：这样就无法替换任何 Pod"

@@ -1,5 +1,4 @@
-//! The links and packets of a store simulation. A cut link loses the messages sent during the cut,
-//! except on ordered connections, which hold them back.
+//! The links and packets of a simulated replicated key-value store. A cut link loses the messages sent during the cut, except on ordered connections, which hold them back.
 
 use super::call::ReadTarget;
 use super::host::Message;
@@ -40,13 +39,16 @@ pub(super) enum Packet {
         versions: Vec<Version>,
         home: Option<usize>,
     },
+    /// The acknowledgement of a `Put`.
     Stored {
         op: usize,
     },
+    /// Hinted versions that a substitute passes on to their home replica.
     Handoff {
         key: String,
         versions: Vec<Version>,
     },
+    /// The acknowledgement of a `Handoff`.
     HandedOff {
         key: String,
         versions: Vec<Version>,
@@ -60,6 +62,7 @@ pub(super) enum Packet {
     ClientRequest {
         request_id: u64,
         command: Command,
+        /// The state that a node must reach before it answers a read.
         read_target: ReadTarget,
     },
     Reply {
@@ -72,10 +75,12 @@ pub(super) enum Packet {
         leader: Option<usize>,
         is_background: bool,
     },
+    /// A notification that a client's watch has fired.
     Notify,
     /// A write to the resource that a lock protects.
     ResourceWrite {
         op: usize,
+        /// The writer's fencing token.
         token: u64,
     },
     ResourceReply {
@@ -157,6 +162,7 @@ impl Sim<'_> {
     ) {
         let label = packet.label();
         let is_background = packet.is_background();
+        // The journal records the run for its diagram, in which a mark is a labelled event on one participant's lane.
         let marks_before = self.journal.marks.len();
         match packet {
             Packet::Query { op, key } => self.on_query((from, to), op, &key),

@@ -1,7 +1,7 @@
 //! Clients that read and write: the choice of their next operation, and the session state that
 //! their guarantees need.
 //!
-//! A recipe is a coordination pattern, such as a lock, that each client runs for several rounds.
+//! A recipe is a coordination pattern, such as a lock, that each client runs for several rounds. Each client and node has a lane, its line in the run's diagram. The journal records the history of operations.
 
 use super::call::ReadTarget;
 use super::journal::JournalDetail;
@@ -51,8 +51,7 @@ impl Sim<'_> {
             }
     }
 
-    /// Returns the end of a random think time, rounded up to a whole millisecond so that a shrunk
-    /// script has readable times.
+    /// Returns the end of a random think time, rounded up to a whole millisecond so that a minimised counterexample has readable times.
     pub fn sample_think_time_end(&self, client: usize) -> Time {
         let end =
             self.now + self.think_sampler.sample(&mut self.rng_for(DrawPurpose::Think, client));
@@ -124,11 +123,12 @@ impl Sim<'_> {
         let Some((index, level)) = state.open_operation else { return };
         let mut read_values = Vec::new();
         for (key, item) in op.reads().iter().zip(&reply.items) {
-            let overlay = state
+            let own_write = state
                 .last_writes
                 .get(key)
                 .filter(|_| matches!(level, ConsistencyLevel::Causal | ConsistencyLevel::Session));
-            let value = match overlay.filter(|(_, revision)| *revision >= item.order_key) {
+            // The `order_key` of a key that was read is the revision of its last write.
+            let value = match own_write.filter(|(_, revision)| *revision >= item.order_key) {
                 Some((value, _)) => *value,
                 None => {
                     state.read_revision = state.read_revision.max(item.order_key);
@@ -220,7 +220,7 @@ impl Sim<'_> {
     /// leader may answer.
     fn read_target(&self, client: usize, level: ConsistencyLevel) -> Option<ReadTarget> {
         let state = &self.clients[client];
-        let (revision, closed) = match level {
+        let (revision, min_proposal_micros) = match level {
             ConsistencyLevel::Linearizable => return None,
             ConsistencyLevel::Sequential => (state.seen_revision, 0),
             ConsistencyLevel::Causal
@@ -234,7 +234,7 @@ impl Sim<'_> {
             | ConsistencyLevel::WritesFollowReads
             | ConsistencyLevel::Eventual => (0, 0),
         };
-        Some(ReadTarget::Replica { revision, min_proposal_time: Time(closed) })
+        Some(ReadTarget::Replica { revision, min_proposal_time: Time(min_proposal_micros) })
     }
 
     fn random_replica(&self, client: usize) -> usize {

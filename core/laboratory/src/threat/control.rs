@@ -38,6 +38,7 @@ impl Sim<'_> {
         let params = Params { check_quorum: true, ..Params::without_extensions() };
         let membership = Membership::from_voters(ReplicaSet::first_n(lanes.len()));
         for lane in lanes.clone() {
+            // Notes, which explain a replica's decisions, are not needed here.
             let mut out = Outbox::without_notes();
             let boot = StartupConfig {
                 id: self.replica_id(lane),
@@ -108,8 +109,10 @@ impl Sim<'_> {
             MessageBody::Done(task) => self.propose(lane, LogEntry::Done(*task)),
             MessageBody::Assign(task, command) => self.on_assign(lane, *task, command),
             MessageBody::Stop(task) if self.is_running(lane, *task) => self.stop_task(lane),
+            // The check ends the run if a leader lacks an entry that this node knows to be committed.
             MessageBody::Raft(message) if self.check_commits_kept(lane, message) => {
                 let from = self.replica_id(from);
+                // Background messages are heartbeats and their replies, which are not drawn.
                 let reply_origin =
                     if origin == Origin::Background { origin } else { Origin::Honest };
                 self.call_handler(lane, reply_origin, |raft, out| {
@@ -159,6 +162,7 @@ impl Sim<'_> {
     fn propose(&mut self, lane: usize, command: LogEntry) {
         let proposal = Proposal {
             id: RequestId(self.events.next_sequence_number()),
+            // No client session or serial number, which would identify retries.
             stamp: Stamp::default(),
             command,
         };
@@ -257,7 +261,8 @@ impl Sim<'_> {
         let threat = self.threat;
         let node = self.node_mut(lane);
         let outcome = node.scheduler.authorize(threat, command).map(|()| {
-            node.audit_log.append(MessageBody::Command(command.clone()).into_content_with([]));
+            let no_attachments = [];
+node.audit_log.append(MessageBody::Command(command.clone()).into_content_with(no_attachments));
             node.scheduler.execute(threat, command)
         });
         match outcome {

@@ -39,7 +39,7 @@ pub fn generate_table(seed: u32, has_io: bool, method: SchedulingMethod) -> Vec<
             (method.has_priorities(), priority as u64),
             (method == SchedulingMethod::Basic(Discipline::Edf), deadline),
         ]
-        .map(|(is_read, number)| if is_read { number.to_string() } else { String::new() });
+        .map(|(is_needed, number)| if is_needed { number.to_string() } else { String::new() });
         let row = [format!("P{}", job + 1), arrival.to_string(), bursts, priority, deadline];
         work += burst;
         arrival = (arrival + 1 + rng.below(3)).min(work - 1);

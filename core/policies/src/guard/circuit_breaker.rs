@@ -21,6 +21,7 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     measure: ScoreUnit::Count,
     params: &[
         Param::choice("window", &["count", "time"], "Whether the window holds calls or seconds."),
+        // The numbers are the minimum, the maximum (except for `millis`) and the default.
         Param::integer("size", 1, 100_000, 100, "Window size, in calls or seconds."),
         Param::integer(
             "minimum",
@@ -164,6 +165,7 @@ impl Gate for Breaker {
         }
     }
 
+    /// Frees the trial of a call that was withdrawn, which says nothing about the server's health.
     fn on_withdrawn(&mut self, sent: Time) {
         self.trials_sent = self.trials_sent.saturating_sub((sent >= self.state_since).into());
     }
@@ -172,6 +174,7 @@ impl Gate for Breaker {
         Some(self.state)
     }
 
+    /// Returns `[current, maximum]` for display: failures among calls, time spent open, or trials sent.
     fn gauge_reading(&self, call: &Call) -> [f64; 2] {
         match self.state {
             Circuit::Closed => [self.totals.failed, self.totals.calls].map(f64::from),
@@ -188,6 +191,7 @@ mod tests {
 
     #[test]
     fn old_failures_leave_the_window_and_a_failed_trial_opens_it_again() {
+        // One call per second: `o` succeeds, `f` fails, and `-` in the result is refused.
         assert_eq!(
             permit_pattern("circuit_breaker: {size: 4, wait: 2s, trials: 1}", "foooffoofoooo"),
             "foooff--f--oo"

@@ -84,6 +84,7 @@ mod tests {
             rng: &mut rng,
             distance: &|_, _| Duration::ZERO,
             kilometres: &|_, _| None,
+            // The compared candidates are not recorded.
             why: None,
         };
         let placement = Knapsack { window: 9 }.place(&mut cx, &waiting, &[node_with_cpus(0, 10)]);

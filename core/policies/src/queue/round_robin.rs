@@ -118,6 +118,7 @@ mod tests {
     #[test]
     fn each_task_has_its_quantum_in_turn() {
         let policy = r#"{"round_robin": {"quantum": "4us"}}"#;
+        // Each job is written as `arrival,work`.
         assert_eq!(gantt(policy, "0,24 0,3 0,3"), "P1 0-4 P2 4-7 P3 7-10 P1 10-30");
     }
 

@@ -14,6 +14,7 @@ pub(super) const ENTRY: Entry<Schedule> = Entry {
     source: "Dean, Barroso: The Tail at Scale (2013)",
     measure: ScoreUnit::Duration,
     params: &[
+        // The numbers are the minimum, the maximum (except for `millis`) and the default.
         Param::integer(
             "attempts",
             1,

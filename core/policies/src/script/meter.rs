@@ -1,9 +1,6 @@
-//! The meter of one step of the simulation: how many operations its scripts took, what they
-//! printed, and their first error.
+//! The meter of one step of the simulation: how many operations its user-written policy scripts took, what they printed, and their first error.
 //!
-//! The policy traits are released and cannot return this information. The meter is therefore
-//! thread-local, and is empty between steps. Building a read-only view of the simulation is metered
-//! like a step, but its error and printed lines are dropped.
+//! The policy traits are a stable public API and cannot return this information. The meter is therefore thread-local, and is empty between steps. Building a read-only view of the simulation is metered like a step, but its error and printed lines are dropped.
 
 use super::{PrintedLine, Role, ScriptError, ScriptFailure};
 use std::cell::RefCell;
@@ -13,6 +10,7 @@ use switchyard_base::interpreter::PRINTED_LINES_MAX;
 struct Meter {
     operations_allowed: u64,
     operations_spent: u64,
+    /// The first error, with its script's role (the kind of decision that the script makes).
     failed: Option<(Role, ScriptError)>,
     /// The printed lines, or `None` while building a view. It holds at most
     /// `PRINTED_LINES_MAX + 1`, so that the run can detect truncation.

@@ -1,4 +1,4 @@
-//! Active-active: all units serve, and the service is up while enough of them are.
+//! Active-active: all redundant units (workers) serve, and the service is up while enough of them are.
 //!
 //! Trivedi, chapter 8, calls this k out of n. There is no failover.
 //! A write counts when all units that are up have it, so none is lost.
@@ -25,7 +25,8 @@ mod tests {
     fn spares_serve() {
         let spare = build_policy::<Standby>("active_active");
         assert_eq!(spare.data_loss(Time(4_000_000_000)).as_secs_f64(), 0.0);
-        assert_eq!(spare.wear, 1.0);
+        let relative_failure_rate = spare.wear;
+assert_eq!(relative_failure_rate, 1.0);
         assert!(spare.serves);
     }
 }

@@ -52,6 +52,7 @@ fn write_text(out: &mut String, scenario: &Scenario, curves: &Curves) -> std::fm
         }
         for (point, winner) in curves.points.iter().zip(curves.significant_winners(measure)) {
             write!(out, "\n{:>LOAD_WIDTH$}  ", point.rho)?;
+            // A lane has a shortfall if it leaves too much work undone.
             for (lane_index, (lane, shortfall)) in
                 point.lanes.iter().zip(point.shortfalls()).enumerate()
             {

@@ -1,5 +1,4 @@
-//! The metrics by which sweeps and the lanes (settings) of a race are compared. The command line,
-//! the web page and the tests share this table.
+//! The metrics by which parameter sweeps and races are compared. A race runs one workload under several settings, called lanes. The command line, the web page and the tests share this table.
 
 use super::estimate::Estimate;
 use super::work::WorkCounts;
@@ -25,9 +24,9 @@ pub use self::RaceMetric as Figure;
 
 /// The source of a metric's value.
 enum Source {
+    /// A function of the run's metrics and task counts.
     View(fn(&Metrics, &TaskCounts) -> Option<f64>),
-    /// A lookup through `Facts`, for values that [`Metrics`] does not hold. The key is an alias of
-    /// a metric in a scenario's `expect` section.
+    /// A lookup by key through `Facts`, the query interface of a run, for values that [`Metrics`] does not hold. The key is an alias of a metric in a scenario's `expect` section.
     Facts,
 }
 
@@ -82,8 +81,7 @@ impl RaceMetric {
         self.display_key()
     }
 
-    /// Returns whether only some scenarios have this metric: those with a probe, clients, a failure
-    /// detector, redundancy, autoscalers or data, batch jobs, disks or a replicated control plane.
+    /// Returns whether only some scenarios have this metric: those with a probe (a client that measures the control plane), clients, a failure detector, redundancy, autoscalers or sharded data (both `elastic`), batch jobs, disks or a replicated control plane.
     pub fn is_optional(&self) -> bool {
         [
             "probe_",
@@ -104,7 +102,7 @@ impl RaceMetric {
     /// finished work only, undone work costs and wastes nothing, a hanging request has not failed,
     /// and a task counts as completed even if its client has given up.
     pub fn favours_undone_work(&self) -> bool {
-        let families =
+        let task_metrics =
             ["makespan", "turnaround_", "wait_", "response_", "slowdown_", "fairness", "cost"];
         let clients = ["clients_outage", "clients_failed", "clients_wasted", "clients_p99"];
         let others = [
@@ -115,11 +113,10 @@ impl RaceMetric {
             "batch_wasted",
             "batch_locality",
         ];
-        families.iter().chain(&clients).chain(&others).any(|prefix| self.key.starts_with(prefix))
+        task_metrics.iter().chain(&clients).chain(&others).any(|prefix| self.key.starts_with(prefix))
     }
 
-    /// Returns whether a lane with `shortfall`, as computed by [`super::shortfalls`], is
-    /// disqualified from winning this metric.
+    /// Returns whether a lane with `shortfall` (work left undone), as computed by [`super::shortfalls`], is disqualified from winning this metric.
     pub fn disqualifies(&self, shortfall: Option<WorkCounts>) -> bool {
         shortfall.is_some() && self.favours_undone_work()
     }

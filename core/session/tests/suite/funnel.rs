@@ -96,6 +96,7 @@ fn containers_that_avoid_each_other_are_one_to_a_node_and_the_rest_wait() {
     let Outcome::Rejected(reasons) = &pending.nodes[0].outcome else {
         panic!("{:?}", pending.nodes[0])
     };
+    // `Refused` here and `TooClose` below both mean anti-affinity.
     assert!(
         matches!(&reasons[0].reason, Reason::Refused { domain, .. } if domain == "a"),
         "{reasons:?}"
@@ -140,6 +141,7 @@ services:
         reason(0),
         Reason::Insufficient { resource: "cpu".into(), asked: 1_000, free: 0, allocatable: 1_000 }
     );
+    // The zone has 2 pods, this pod (`own`) adds 1, and the emptiest zone (`least`) has 1.
     assert!(
         matches!(reason(1), Reason::Skew { count: 2, own: 1, least: 1, max_skew: 1, .. }),
         "{:?}",

@@ -1,5 +1,4 @@
-//! Tests that any scenario survives a round trip through YAML, that scenarios and branch trees
-//! survive one through a link, and that damaged links give clear errors.
+//! Tests that any scenario survives a round trip through YAML, that scenarios and branch trees (a run's alternative timelines) survive one through a shareable link, and that damaged links give clear errors.
 
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -234,7 +233,7 @@ fn control_plane_input() -> impl Strategy<Value = Input> {
         (text(), real()).prop_map(|(node, rate)| Input::Drift { node, rate }),
         (text(), duration()).prop_map(|(node, sync)| Input::SlowDisk { node, sync }),
         (text(), any::<u32>()).prop_map(|(node, writes)| Input::LyingDisk { node, writes }),
-        (text(), any::<u32>()).prop_map(|(node, back)| Input::CorruptDisk { node, back }),
+        (text(), any::<u32>()).prop_map(|(node, offset_from_last_entry)| Input::CorruptDisk { node, back: offset_from_last_entry }),
         text().prop_map(Input::CorruptResults),
         text().prop_map(Input::FillDisk),
         text().prop_map(Input::FreeDisk),
@@ -353,7 +352,8 @@ fn scenario() -> impl Strategy<Value = Scenario> {
                 script,
                 faults,
                 expect,
-                lanes: notes.clone(),
+                // Lanes are the configurations that run side by side; any texts will do.
+lanes: notes.clone(),
                 notes,
                 services,
                 ..Scenario::default()

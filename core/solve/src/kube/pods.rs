@@ -1,4 +1,4 @@
-//! Pod affinity and topology spread.
+//! Solves Kubernetes scheduling cases, given as JSON, about pod affinity and topology spread.
 
 use super::{SchedulerHarness, read, term_excluding_nodes, to_problem};
 use crate::Problem;

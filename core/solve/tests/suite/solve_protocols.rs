@@ -68,6 +68,7 @@ fn assert_cases_pass(ids: &str) {
     }
 }
 
+/// Defines a test for each row `test_name: "IDs of its cases";`.
 macro_rules! rules {
     ($($name:ident: $ids:literal;)+) => {
         $(#[test]

@@ -1,4 +1,4 @@
-//! Tests that `switchyard test` identifies learners' common mistakes and does not let them pass.
+//! Tests that `switchyard test` identifies common mistakes in students' Maelstrom node programs and does not let them pass.
 
 use super::{EXAMPLES_DIR, FIXTURES_DIR, Folder, assert_output};
 use std::process::Command;
@@ -42,6 +42,7 @@ fn a_wrong_node_fails_each_challenge() {
         3,
         &["FAIL", "n0 never learned"],
     );
+    // Each Gossip Glomers challenge, with an example program that must fail it.
     let faulty_nodes = [
         ("1", "echo_wrong"),
         ("2", "unique_ids_wrong"),

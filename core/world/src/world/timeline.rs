@@ -15,10 +15,12 @@ pub(super) struct Timeline {
     pub now: Time,
     /// The sequence number of the next event.
     pub next_seq: Seq,
+    /// The number of simulation steps so far.
     pub steps: u64,
     pub event_queue: EventQueue<Timer>,
     /// The number of recurring timers in `event_queue`: heartbeats and their timeouts.
     pub periodic_timers: usize,
+    /// The candidates of the scheduling decision in progress, and the recent placement decisions.
     pub decisions: Decisions,
 }
 
@@ -42,8 +44,7 @@ impl Timeline {
         self.set_timer_at(self.now + delay, timer);
     }
 
-    /// Emits an event and returns its sequence number, for use as the cause of later events.
-    /// Returns `None` if the sink is off.
+    /// Emits an event at `site` (a client, the gateway or a node) and returns its sequence number, for use as the cause of later events. Returns `None` if the sink is off.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn emit(
         &mut self,
@@ -55,9 +56,7 @@ impl Timeline {
         if sink.is_enabled { Some(self.emit_to_sink(sink, site, cause, kind)) } else { None }
     }
 
-    /// Emits an event like [`Self::emit`], with a fast path for a sink that only computes a
-    /// fingerprint. It generates several times as much code, so it is meant for events that every
-    /// task or message has.
+    /// Emits an event like [`Self::emit`], with a fast path for a sink that only computes a fingerprint (a hash of all events). It generates several times as much code, so it is meant for events that every task or message has.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn emit_frequent(
         &mut self,
@@ -77,8 +76,7 @@ impl Timeline {
         Some(self.count_event())
     }
 
-    /// Emits a consensus protocol's `note` about a decision, with the fast path of
-    /// [`Self::emit_frequent`]. Protocols produce notes only if the sink is on.
+    /// Emits `note`, a consensus protocol's reason for a decision, with the fast path of [`Self::emit_frequent`]. Protocols produce notes only if the sink is on.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn emit_note(
         &mut self,

@@ -7,6 +7,7 @@
 //! their ratio is what matters. A frame of the page includes the simulation, the painting and, ten
 //! times a second, the panels. The program fails if a target is missed.
 
+// A simulated slow network link.
 mod line;
 mod load;
 
@@ -102,7 +103,7 @@ fn median(values: impl Iterator<Item = f64>) -> f64 {
     quantile(&mut values.collect::<Vec<_>>(), 0.5)
 }
 
-/// Measures the frames of a page that is already loaded and animating.
+/// Measures the frames of a page that is already loaded and animating. The injected `meter.js` records them.
 async fn measure_frames(page: &Page) -> Result<FrameStats> {
     sleep(WARM_UP_TIME).await;
     page.client.execute("meter.frames = []", vec![]).await?;
@@ -182,9 +183,11 @@ fn report_target(met: bool, label: &str) -> bool {
 
 #[derive(Deserialize)]
 struct SeekTiming {
+    /// The part of the time spent in scripts, in milliseconds.
     script: f64,
     /// The total time from the press on the timeline to the painted frame, in milliseconds.
     whole: f64,
+    /// Whether the page moved to another time.
     moved: bool,
 }
 

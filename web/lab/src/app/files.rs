@@ -17,12 +17,13 @@ use yew::Context;
 /// The maximum file size in megabytes, which is the limit of the history parser in wasm. 100,000
 /// list-append transactions take 28 MB.
 const FILE_MB_MAX: u32 = 64;
-/// Number of leading bytes used to decide whether a file is for the laboratory or the playground.
+/// Number of leading bytes used to decide whether a file is for the laboratory (this page) or the playground (the simulator's page).
 const SNIFF_BYTES: i32 = 131_072;
 /// The width of a picture that is saved.
 const SAVED_WIDTH: u32 = 960;
 
 impl Lab {
+    /// Requests the displayed picture as an SVG file.
     pub(super) fn request_figure(&mut self, cx: &Context<Self>) {
         let Some(displayed) = &self.displayed else { return };
         let theme = if browser::is_dark() { Theme::Dark } else { Theme::Light };
@@ -39,10 +40,11 @@ impl Lab {
         let Some(Displayed { view_settings, rendered: shown, .. }) = &self.displayed else {
             return;
         };
-        let about = &shown.info;
+        let info = &shown.info;
+        // Only a scenario can be simulated, have its states explored, or be searched for conditions.
         let is_scenario =
-            about.playground_link.is_some() || about.explorable || !about.conditions.is_empty();
-        let text = about.text.as_deref().map_or_else(|| view_settings.source.clone(), Source::from);
+            info.playground_link.is_some() || info.explorable || !info.conditions.is_empty();
+        let text = info.text.as_deref().map_or_else(|| view_settings.source.clone(), Source::from);
         self.save(&text, if is_scenario { "yaml" } else { "txt" });
     }
 
@@ -69,7 +71,7 @@ pub(super) async fn open_file(file: File, language: Language, embedded: bool) ->
     let name = file.name();
     let head = read_head(&file).await.unwrap_or_default();
     let is_for_playground = SiteSection::for_file(&name, &head) == Some(SiteSection::Playground);
-    // The workbook reader also identifies the format of a file that is too large for the engine.
+    // The workbook reader also identifies the format of a file that is too large for the history parser.
     let needs_reader = workbook::is_zip(&head) || is_too_large(&file) && !is_for_playground;
     let sheet = if needs_reader { workbook::read_sheet(&file, true).await } else { Ok(None) };
     let sheet = match sheet {

@@ -1,4 +1,4 @@
-//! The assignment of seed ranges to threads.
+//! The assignment of seed ranges to the threads that search random runs for a counterexample.
 //!
 //! Ranges are handed out in order, and a counterexample is final once no lower seed is still being
 //! tried. So the result is the lowest seed with a counterexample, whatever the number and the speed

@@ -38,6 +38,7 @@ pub struct Row {
 #[derive(Default)]
 pub struct Cell {
     pub text: String,
+    /// Secondary text, such as the theoretical value.
     pub note: String,
     /// Whether the cell describes something that has just happened.
     pub is_current: bool,
@@ -66,6 +67,7 @@ fn text_cell(text: impl Into<String>) -> Cell {
     Cell { text: text.into(), ..Cell::default() }
 }
 
+/// Returns the measurements of the lane's probe, a client that writes at regular intervals to detect outages.
 fn probe_metrics(lane: &Frame) -> ProbeMetrics {
     lane.view.metrics.probe.unwrap_or_default()
 }
@@ -241,6 +243,7 @@ fn current_row(lane: &Frame) -> Option<usize> {
     }
 }
 
+/// Returns the lane's protocol's wording for `row`. `rosetta` is the protocol's column of the terminology table.
 fn row_phrase(lane: &Frame, lang: Lang, row: usize) -> &'static str {
     protocol_profile(&lane.view)
         .map_or("", |profile| translate_protocol_phrase(lang, profile.rosetta[row]))

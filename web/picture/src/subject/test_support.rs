@@ -1,4 +1,4 @@
-//! Test support: the invariants of every picture, and a parsed drawing.
+//! Test support: the invariants of every picture (a topic-specific SVG drawing of a run), and a parsed drawing.
 
 use super::{Canvas, Picture};
 use crate::frame::Frame;
@@ -38,6 +38,7 @@ pub struct RenderedPicture {
 
 impl RenderedPicture {
     pub fn render(frame: &Frame, lang: Lang, size: [f64; 2]) -> Self {
+        // Colours are written as CSS variables.
         let mut svg = SvgBuilder::with_palette(Colour::variable);
         let picture = picture(frame);
         let mut drawn = Self {
@@ -145,19 +146,18 @@ pub fn for_each_frame(player: &mut Player, count: u64, mut visit: impl FnMut(&Fr
     }
 }
 
-/// Asserts that the picture is legible at every size and has valid texts and a valid knob, for all
-/// built-in scenarios of `subject` and for `others`.
-pub fn assert_picture_invariants(subject: PictureKind, others: &[&str]) {
+/// Asserts that the picture is legible at every size and has valid texts and a valid knob (the scenario parameter that the user can adjust), for all built-in scenarios with the picture `kind` and for `others`.
+pub fn assert_picture_invariants(kind: PictureKind, others: &[&str]) {
     let keys = builtin::SCENARIOS.iter().map(|(key, _)| *key);
     let keys =
-        keys.filter(|key| PictureKind::from_scenario(&builtin::scenario(key).unwrap()) == subject);
+        keys.filter(|key| PictureKind::from_scenario(&builtin::scenario(key).unwrap()) == kind);
     let mut errors = Vec::new();
     for key in keys.chain(others.iter().copied()) {
         let mut player = player(key);
         let mut scenario_errors = Vec::new();
         let mut render_count = 0;
         let first = RenderedPicture::render(&player.frame(), Lang::En, DESKTOP_SIZE);
-        scenario_errors.extend(knob_errors(&player.frame(), subject));
+        scenario_errors.extend(knob_errors(&player.frame(), kind));
         for_each_frame(&mut player, 4, |frame| {
             scenario_errors.extend(text_errors(frame));
             for size in SIZES {
@@ -211,11 +211,11 @@ fn text_errors(frame: &Frame) -> Vec<String> {
     errors
 }
 
-fn knob_errors(frame: &Frame, subject: PictureKind) -> Vec<String> {
+fn knob_errors(frame: &Frame, kind: PictureKind) -> Vec<String> {
     let session = frame.session();
     assert_eq!(
         PictureKind::from_scenario(session.scenario()),
-        subject,
+        kind,
         "{}",
         session.scenario().title
     );
@@ -225,7 +225,7 @@ fn knob_errors(frame: &Frame, subject: PictureKind) -> Vec<String> {
     assert!((2..=if knob.is_numeric { 80 } else { 9 }).contains(&knob.choices.len()));
     assert!(knob.choices[knob.chosen].overrides.is_empty(), "{knob:?}");
     let fault = |choice: &super::KnobChoice| match choice.apply_to(session.scenario()) {
-        Ok(changed) => (PictureKind::from_scenario(&changed) != subject)
+        Ok(changed) => (PictureKind::from_scenario(&changed) != kind)
             .then(|| format!("{} changes the subject", choice.label)),
         Err(error) => Some(format!("{}: {error}", choice.label)),
     };

@@ -1,4 +1,4 @@
-//! The names of a placement's filters, score plugins and reasons.
+//! Display texts for the kube-scheduler's filters, score plugins and reasons for rejecting a node.
 
 use crate::numbers::format_trimmed;
 use crate::text::{Lang, Text};

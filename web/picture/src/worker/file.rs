@@ -13,7 +13,9 @@ struct EncodedContents {
     scenario: String,
     /// The listed tasks of each workload source.
     tasks: Vec<Vec<TaskSpec>>,
+    /// The scenario keys that `Scenario` has no field for.
     additions: Additions,
+    /// Notes on the parts of the file that the import left out.
     ignored: Vec<String>,
 }
 

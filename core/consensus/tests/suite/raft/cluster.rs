@@ -53,10 +53,12 @@ pub struct Cluster {
     /// The timers set and cancelled since a test last cleared this list.
     pub timer_changes: Vec<TimerChange>,
     pub answers: Vec<(ReplicaId, Response)>,
+    /// The decisions that the replicas reported, with their reasons.
     pub notes: Vec<(ReplicaId, Why)>,
-    /// The replica and term of each `Effect::Lead`.
+    /// The replica and term of each `Effect::Lead`, which announces that a new leader is ready to serve.
     pub ready_leaders: Vec<(ReplicaId, Term)>,
     pub checker: Checker,
+    /// The number of requests so far.
     requests: u64,
 }
 
@@ -73,6 +75,7 @@ pub fn entries(terms: &[u64]) -> Entries<Command> {
         term: Term(*term),
         // Derive the command from index and term, so that all logs satisfy Log Matching.
         payload: Payload::Command {
+            // The command belongs to no client session.
             stamp: Stamp::default(),
             command: (position as u32 + 1) * 100 + *term as u32,
         },
@@ -402,7 +405,7 @@ impl Cluster {
         self.answer_to(request)
     }
 
-    /// Fires the election timer, after the shorter stickiness timer if that is pending.
+    /// Fires the election timer, after the shorter stickiness timer if that is pending. Until the latter fires, a follower refuses to vote against its leader.
     pub fn time_out(&mut self, id: ReplicaId) {
         if self.timer(id, Timer::Stickiness).is_some() {
             self.fire_timer(id, Timer::Stickiness);

@@ -18,6 +18,7 @@ pub struct Coverage {
     counts: BTreeMap<&'static str, usize>,
     candidates: BTreeMap<Term, BTreeSet<ReplicaId>>,
     elected: BTreeSet<Term>,
+    /// Whether the most recently adopted membership is a joint configuration.
     joint: bool,
 }
 
@@ -123,8 +124,7 @@ impl Coverage {
     }
 }
 
-/// Runs each of `seeds`. Returns the combined coverage, or the first failing seed with its
-/// violation.
+/// Runs a cluster under random faults for each of `seeds`, with the safety `rules` of Raft that are enabled. Returns the combined coverage, or the first failing seed with its violation.
 fn run(seeds: impl Iterator<Item = u64>, rules: Rules) -> Result<Coverage, (u64, String)> {
     let mut coverage = Coverage::default();
     for seed in seeds {

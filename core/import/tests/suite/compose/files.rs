@@ -1,4 +1,4 @@
-//! Projects of several files: includes, `extends` and overrides.
+//! Tests of importing Docker Compose projects of several files: includes, `extends` and overrides.
 
 use super::{assert_rejected, import_compose, import_files, try_import_files};
 use switchyard_scenario::{Condition, RestartPolicy};

@@ -36,6 +36,7 @@ const CONNECTION_MESSAGES_MAX: u32 = 65_536;
 #[derive(Clone)]
 pub(in crate::world) enum PacketContent {
     Protocol(Message),
+    /// A request or reply for repairing a corrupt log entry.
     Repair(Box<RepairPacket>),
 }
 
@@ -183,10 +184,12 @@ impl World {
         let region_latency = self.region_latency(from, to, || None);
         let plane = self.control_plane.replicated.as_mut()?;
         let rng = &mut plane.packets.rng;
+        // Common random numbers give a message the same draws in runs that are compared.
         if let Some(common_rng) = self.network.common_rng(link_key, self.timeline.now) {
             *rng = common_rng;
         }
         let mut due = self.timeline.now + self.network.sample_latency(rng)? + region_latency;
+        // The probe client measures the protocol's cost per command.
         if let Some(probe) = &mut plane.probe {
             probe.costs.messages += 1;
             probe.costs.transit += due.since(self.timeline.now);
@@ -318,6 +321,7 @@ impl ControlPlane {
         let slots = &mut self.replicated.as_mut()?.packets.slots;
         network.link(link_index).in_flight_count += 1;
         let vacancy = slots.vacant_slot();
+        // A lane of the event queue groups timers with similar delays.
         timeline.event_queue.push_to_lane(Lane::Transit, due, Timer::Packet(vacancy.slot));
         Some(vacancy)
     }
@@ -332,7 +336,8 @@ impl ControlPlane {
             return;
         };
         if let Input::Drop(_) = input {
-            packet.drop_reason = Some(DropReason::Taken);
+            // The user took the packet off the network.
+packet.drop_reason = Some(DropReason::Taken);
             return;
         }
         packet.due = Time::NEVER;

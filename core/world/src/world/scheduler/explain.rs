@@ -166,6 +166,7 @@ impl PlacementSnapshot {
             };
             let id = scheduler.add_node(node).ok()?;
             let mut used = node_snapshot.capacity;
+            // Subtract the free resources from the capacity.
             used.reserve(&node_snapshot.free);
             let template = scheduler.add_template(pod::tasks_template(&used)).ok()?;
             scheduler.bind(template, id, 0).ok()?;

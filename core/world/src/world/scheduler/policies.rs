@@ -1,4 +1,4 @@
-//! The active policies, as workers and dispatchers query them.
+//! The active policies, as workers and dispatchers (the schedulers of control nodes) query them.
 //!
 //! Only the queues hold waiting tasks. A discipline's time slices and context-switch cost do not
 //! depend on those tasks, so all callers can share the one empty instance here.
@@ -23,7 +23,7 @@ use switchyard_trace::trace::{AnySink, EventKind, PolicyFamily, Rule, Site};
 #[derive(Clone)]
 pub(in crate::world) struct ActivePolicies {
     pub policies: Policies,
-    /// The policies chosen during the run, indexed by the `choice` number that the ledger records.
+    /// The policies chosen during the run, indexed by the `choice` number that the ledger (the control plane's replicated state) records.
     pub choices: Vec<PolicyChoice>,
     /// The interval between a worker's heartbeats, if workers send any.
     pub heartbeat: Option<Duration>,
@@ -72,8 +72,7 @@ impl ActivePolicies {
         self.uses_cpu_bursts = self.discipline.tracks_bursts();
     }
 
-    /// Builds a server's queue: the active discipline, or FCFS under late binding, where tasks wait
-    /// at the control plane.
+    /// Builds the queue of a server (a worker or one of its service replicas): the active discipline, or FCFS under late binding, where tasks wait at the control plane. `stream` selects its random stream.
     pub fn build_local_queue(
         &self,
         ServerId { node, slot }: ServerId,
@@ -199,6 +198,7 @@ impl World {
                 );
                 move_queue(&mut self.workers[id].queue, queue, self.timeline.now);
                 self.workers[id].clear_discipline_state();
+// Restart the timer of a feedback queue's periodic priority boost.
                 self.timeline
                     .event_queue
                     .cancel(std::mem::replace(&mut self.workers[id].boost_timer, TimerId::NONE));
@@ -271,6 +271,7 @@ pub(in crate::world) fn move_queue(
     sort_by_key(&mut items, |item| (item.queued.0, item.task.0));
     *from = to;
     for item in items {
+        // `mark` is the old discipline's private state for the task.
         from.enqueue(now, Item { mark: 0, ..item }, EnqueueReason::Arrived);
     }
 }

@@ -1,4 +1,4 @@
-//! Builds the view of the world: the plain data of [`crate::view`].
+//! Builds the view of the simulated world: a snapshot for display, as the plain data of [`crate::view`].
 
 use crate::stats::{CpuMeters, jain_index};
 use crate::view::{
@@ -31,6 +31,7 @@ impl World {
             predict_policy: PolicyView::from_policy(&self.active_policies.policies.predict),
             classes: self.class_views(),
             control: self.control_plane.node_views(&self.setup),
+            // The safety violation, if any.
             broken: self.stats.violation,
             broken_at: self.stats.violation_seq,
             gateway_leader: self
@@ -40,11 +41,14 @@ impl World {
                 .map(|plane| plane.gateway.leader),
             protocol: self.control_plane.replicated.as_ref().map(|plane| plane.protocol),
             control_tally: self.control_plane.tally(&self.stats.counts, self.timeline.now),
+            // The network links that are cut.
             cuts: self.network.cuts().to_vec(),
+            // Sorting a queue may run a user's script, whose operations the budget limits.
             central: with_view_budget(|| self.central_view()),
             workers: with_view_budget(|| {
                 self.workers.ids().map(|node| self.worker_view(node)).collect()
             }),
+            // The ledger is the control plane's replicated state.
             services: self.services.views(self.control_plane.ledger(), &self.setup),
             containers: self.container_views(),
             container_tally: self.services.container_tally(&self.control_plane),
@@ -107,6 +111,7 @@ impl World {
             missed: self.stats.counts.deadlines_missed + overdue.len() as u64,
             cost: costs().map(|(cost, _)| cost).sum(),
             cost_used: costs().map(|(cost, busy)| cost * busy).sum(),
+            // The probe is a client that writes regularly to measure the control plane.
             probe: self
                 .control_plane
                 .replicated
@@ -120,6 +125,7 @@ impl World {
                     )
                 }),
             resilience: self.extensions.resilience().map(|state| self.resilience_view(state)),
+            // Autoscalers and sharded data.
             elastic: self.extensions.elastic().map(|elastic| {
                 elastic.view(self.control_plane.ledger(), &self.workers, self.timeline.now)
             }),
@@ -191,7 +197,7 @@ impl World {
         self.workers.name_of(node)
     }
 
-    /// Returns a class's name.
+    /// Returns the name of a task class.
     pub fn class_name(&self, class: ClassId) -> String {
         self.setup.classes.get(class.index()).map_or_else(|| class.to_string(), Clone::clone)
     }
@@ -218,6 +224,7 @@ impl World {
             .collect()
     }
 
+    /// Returns the tasks that wait at the control plane, including the parked ones, for which no node is eligible.
     fn central_view(&self) -> QueueView {
         let mut view = self.queue_view(&*self.control_plane.shown_dispatcher().central_queue);
         let parked = self
@@ -283,6 +290,7 @@ impl World {
             worker.current_items(self.timeline.now).filter_map(|item| self.task_view(&item));
         let mut running: Vec<_> = running.take(MAX_ITEMS_SHOWN).collect();
         sort_by_key(&mut running, |task| (task.id.0.into(), 0));
+        // The host server runs the tasks outside containers and has the worker's whole capacity.
         let mut used = worker.host_server.capacity;
         used.reserve(&worker.host_server.free);
         used.cpu = worker.host_server.cpu_in_use() + worker.host_server.cpu_beyond_requests;
@@ -294,8 +302,8 @@ impl World {
                 .extend(self.queue_view(&*replica.server.queue).tasks.into_iter().take(free_slots));
         }
         queue.length = worker.waiting_count();
-        let unread = worker.unread_orders().filter_map(|item| self.task_view(item));
-        queue.tasks.extend(unread.take(MAX_ITEMS_SHOWN - queue.tasks.len()));
+        let tasks_in_inbox = worker.unread_orders().filter_map(|item| self.task_view(item));
+        queue.tasks.extend(tasks_in_inbox.take(MAX_ITEMS_SHOWN - queue.tasks.len()));
         queue.limit = self
             .active_policies
             .policies

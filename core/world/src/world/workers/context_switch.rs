@@ -15,14 +15,16 @@ use switchyard_trace::trace::{AnySink, DecisionCandidate, DecisionReason};
 /// A context switch in progress. It keeps the scheduling decision for the attempt's start event.
 #[derive(Clone)]
 pub(in crate::world) struct ContextSwitch {
+    /// The task and attempt number that the processors switch to.
     to: (TaskId, u32),
     reason: DecisionReason,
     candidates: Vec<DecisionCandidate>,
+    /// The event that led to the decision.
     cause: Option<Seq>,
 }
 
 impl Server {
-    /// Returns the index of the context switch to `item`, if one is in progress.
+    /// Returns the index of the context switch to the task `item`, if one is in progress.
     #[inline]
     pub fn switch_index(&self, item: &Item) -> Option<usize> {
         self.switches.iter().position(|switch| switch.to == (item.task, item.attempt))

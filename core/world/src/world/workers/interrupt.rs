@@ -1,4 +1,4 @@
-//! Interruptions of a worker's servers: a crash, a pause, or a change of speed or queue discipline.
+//! Interruptions of a worker's servers: a crash, a pause, or a change of speed or queue discipline. A server is a queue with its processors. A worker has a host server for plain tasks, and one for each replica (a container that serves requests).
 
 use crate::world::World;
 use crate::world::scheduler::policies::ActivePolicies;

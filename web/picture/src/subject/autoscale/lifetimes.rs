@@ -15,7 +15,8 @@ use switchyard::view::ContainerStatus;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 /// The maximum number of recent events that are read.
-const LOOK_BACK: u64 = 50_000;
+/*>>RECENT_EVENTS_MAX*/ const LOOK_BACK: u64 = 50_000;
+/// The maximum number of rows in the chart.
 const LANES_MAX: usize = 32;
 const INTERVALS_MAX: usize = 300;
 
@@ -48,6 +49,7 @@ struct Lane {
 pub struct Lifetimes {
     lanes: Vec<Lane>,
     pub intervals: Vec<Interval>,
+    /// The start of the chart's time axis.
     from: Time,
 }
 

@@ -1,3 +1,4 @@
+//! Tests of the picture that shows failure detectors and redundant workers (units).
 use super::PICTURE;
 use super::model::DetectorModel;
 use crate::frame::Frame;
@@ -42,7 +43,7 @@ fn picture_is_legible_for_every_scenario() {
 }
 
 #[test]
-fn verdicts_match_the_detector_metrics() {
+fn declared_deaths_match_the_detector_metrics() {
     for key in ["detect-timeout", "detect-chen", "detect-swim", "detect-gossip", SINGLE_WORKER] {
         for_each_frame(&mut player(key), 9, |frame| {
             let model = DetectorModel::from_frame(frame).unwrap();
@@ -98,13 +99,13 @@ fn an_unanswered_ping_is_drawn_with_its_three_steps() {
 }
 
 #[test]
-fn the_curve_meets_the_threshold_at_the_verdict() {
+fn suspicion_meets_the_threshold_when_a_worker_is_declared_dead() {
     for key in ["detect-timeout", "detect-phi", "detect-chen"] {
         let frame = frame_at(&mut player(key), 30_000);
-        let verdict = DetectorModel::from_frame(&frame).unwrap().focused_verdict().unwrap().from;
+        let declared_dead_at = DetectorModel::from_frame(&frame).unwrap().focused_verdict().unwrap().from;
         let silences = recent_events::world_of(&frame).heartbeat_gaps(NodeId(2));
         let (_, suspicion) =
-            silences.last().unwrap().iter().find(|point| point.0 == verdict).unwrap();
+            silences.last().unwrap().iter().find(|point| point.0 == declared_dead_at).unwrap();
         assert!((suspicion - 1.0).abs() < 1e-3, "{key}: {suspicion}");
     }
 }
@@ -133,6 +134,7 @@ fn unit_labels_match_the_view() {
     }
 }
 
+/// A knob is the scenario parameter that the picture lets the user adjust.
 #[test]
 fn each_knob_changes_the_result() {
     let scenarios =

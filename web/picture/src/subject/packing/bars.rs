@@ -1,5 +1,4 @@
-//! A bar chart with a row for each class, job, tenant or team. A row shows a waiting time, or a
-//! share of the cluster compared with the equal or guaranteed share.
+//! A bar chart with a row for each task class, job, tenant or team. A row shows a waiting time, or a share of the cluster compared with the equal or guaranteed share.
 
 use super::model::{CPU, EPSILON, MEMORY, Model, Topic, job_colour, tenant_colour};
 use crate::drawing::{
@@ -24,6 +23,7 @@ pub struct Bars {
 pub struct Row {
     pub name: String,
     pub value: String,
+    /// The detail text below the bar.
     note: String,
     colour: Colour,
     /// The length of the bar, from 0 to 1.
@@ -88,7 +88,8 @@ fn class_rows(model: &Model) -> Vec<Row> {
 /// class has no completed task.
 fn wait_so_far(model: &Model, class: &ClassView) -> Option<f64> {
     let view = &model.frame.view;
-    let waiting = view.central.tasks.iter().map(|task| (task, view.now));
+    let central_queue = &view.central;
+let waiting = central_queue.tasks.iter().map(|task| (task, view.now));
     let present = waiting.chain(model.running_tasks().map(|(_, task)| (task, task.since)));
     let waits = present
         .filter(|(task, _)| task.class == class.id)

@@ -14,8 +14,7 @@ use switchyard::view::{QueueView, Span, TaskDetail, TaskView};
 use switchyard_diagram::svg::Colour;
 
 pub const DRAWN_NODE: NodeId = NodeId(0);
-/// The maximum number of tasks that each get a row and a colour. Larger workloads get them per
-/// class.
+/// The maximum number of tasks that each get a row and a colour. Larger workloads get them per task class.
 const FEW_TASKS_MAX: usize = 12;
 /// The number of most recent tasks whose details are loaded.
 const RECENT_TASKS_MAX: u64 = 150;
@@ -36,10 +35,12 @@ pub struct Model<'a> {
     pub running: Vec<KeyedTask<'a>>,
     /// The tasks that are blocked on I/O. Each key is the time at which the I/O ends.
     pub blocked: Vec<KeyedTask<'a>>,
+    /// The workload's summary, if the scenario lists a few tasks one by one.
     pub listed: Option<ListedTasks>,
     /// The most recent tasks, plus older ones that are still waiting or running, in order of
     /// arrival.
     pub tasks: Vec<TaskDetail>,
+    /// The latest bars of the Gantt chart.
     pub recent_bars: RecentBars,
     pub has_io: bool,
     /// The number of levels of a feedback queue, or 1 for any other discipline.
@@ -86,6 +87,7 @@ impl<'a> Model<'a> {
         let mut tasks: Vec<_> = ids.filter_map(|id| session.task(id)).collect();
         sort_by_key(&mut tasks, |detail| (detail.task.id.0.into(), 0));
         let sources = &session.scenario().workload;
+        // `additions` holds the settings that `Scenario` has no field for, such as I/O bursts.
         let added = &session.config().additions.workload;
         let has_io = !blocked.is_empty()
             || added.iter().any(|source| {

@@ -1,11 +1,6 @@
 //! Container placement, by the kube-scheduler's rules.
 //!
-//! Each round of placements builds a model of the cluster from the ledger and the dispatcher: nodes
-//! with their labels, taints and images, the placed containers, and the resources that tasks hold.
-//! A cordoned node is unschedulable, and a node that is believed to be down has the taint that
-//! Kubernetes gives unreachable nodes. No container tolerates either, except that daemons may go to
-//! cordoned nodes. The first of several nodes with the highest score is chosen. No state carries
-//! over between rounds, so a new leader places containers as its predecessor would have.
+//! Each round of placements builds a model of the cluster from the ledger (the control plane's replicated state) and the dispatcher (a control node's scheduling state): nodes with their labels, taints and images, the placed containers, and the resources that tasks hold. A cordoned node is unschedulable, and a node that is believed to be down has the taint that Kubernetes gives unreachable nodes. No container tolerates either, except that daemons may go to cordoned nodes. The first of several nodes with the highest score is chosen. No state carries over between rounds, so a new leader places containers as its predecessor would have.
 
 use super::census::ContainerCensus;
 use super::pod;
@@ -56,7 +51,7 @@ pub(super) struct RoundBuilder<'a> {
 }
 
 impl<'a> RoundBuilder<'a> {
-    /// Builds a model of the cluster without the `excluded` nodes and their containers.
+    /// Builds a model of the cluster as the control node `control` sees it, without the `excluded` nodes and their containers. `census` lists the ledger's containers by service.
     pub fn new(
         world: &'a World,
         control: ReplicaId,
@@ -301,6 +296,7 @@ fn held_by_tasks(
     reservations: &BTreeMap<ContainerId, (NodeId, Resources)>,
 ) -> Resources {
     let mut by_tasks = state.capacity;
+    // `reserve` subtracts.
     by_tasks.reserve(&state.free);
     for (_, (_, demand)) in reservations.iter().filter(|(_, (node, _))| *node == state.id) {
         by_tasks.reserve(demand);
@@ -326,10 +322,12 @@ fn summarise_rejections(rejections: &[kube::Rejection]) -> CandidateVerdict {
         }
         Some((Filter::NodeResourcesFit, _)) => CandidateVerdict::NoRoom,
         Some((Filter::PodTopologySpread, _)) => CandidateVerdict::Skewed,
+        // Anti-affinity, of this container or of others.
         Some((
             Filter::InterPodAffinity,
             Reason::Refused { .. } | Reason::RefusedByOthers { .. },
         )) => CandidateVerdict::TooClose,
+        // Affinity: no container that this one must be near is present.
         Some((Filter::InterPodAffinity, _)) => CandidateVerdict::Apart,
     }
 }
