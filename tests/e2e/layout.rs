@@ -1,5 +1,5 @@
 //! Layout tests in both themes, from a wide screen to a small phone: nothing overflows
-//! horizontally, and the playback controls stay visible.
+//! horizontally, and the playback controls stay visible. The stage is the animated picture of the run.
 
 use anyhow::{Result, ensure};
 use serde_json::json;
@@ -73,13 +73,13 @@ async fn check_every_size(page: &Page, theme: &str) -> Result<()> {
             page.click(&format!("tab-{tab}")).await?;
             check_fits_window(page, tab).await?;
         }
-        for sheet in ["edit", "help"] {
-            page.type_text(if sheet == "edit" { "e" } else { "?" }).await?;
-            page.wait_for(sheet, async || {
+        for dialog in ["edit", "help"] {
+            page.type_text(if dialog == "edit" { "e" } else { "?" }).await?;
+            page.wait_for(dialog, async || {
                 Ok(page.evaluate::<bool>(IS_DIALOG_OPEN, Vec::new()).await?.then_some(()))
             })
             .await?;
-            check_fits_window(page, sheet).await?;
+            check_fits_window(page, dialog).await?;
             // U+E00C is WebDriver's Escape key.
             page.type_text("\u{e00c}").await?;
             page.wait_for("no sheet", async || {

@@ -194,6 +194,7 @@ async fn check_focus_indicators(page: &Page) -> Result<()> {
 #[derive(Deserialize)]
 struct Focus {
     name: String,
+    /// Whether the element has a visible focus outline.
     seen: bool,
 }
 

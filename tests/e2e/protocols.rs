@@ -1,5 +1,4 @@
-//! Tests of the side-by-side comparison of consensus protocols, the protocol selector, and
-//! deliberately broken protocol rules.
+//! Tests of the side-by-side comparison of consensus protocols (one lane each), the protocol selector, and deliberately broken protocol rules.
 
 use anyhow::{Context, Result, ensure};
 use switchyard::{builtin, clock::Time, link};
@@ -99,7 +98,7 @@ async fn a_broken_rule_is_chosen_named_and_traced_to_its_causes() -> Result<()> 
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn a_ring_without_workers_fills_the_stage_and_its_log_has_small_marks() -> Result<()> {
+async fn without_workers_the_ring_of_replicas_is_large_and_the_log_icons_are_small() -> Result<()> {
     with_page("a_ring_without_workers", async |page| {
         let scenario = builtin::scenario("paxos-lock").context("it is built in")?;
         page.open(&format!("#{}", link::encode(&scenario, &[], Time(100_000), None))).await?;

@@ -23,14 +23,13 @@ const CUSTOM_EXERCISE: &str =
     "{title: Pile up, task: Let 5 tasks wait., scenario: single-queue, set: [until=60s, 'expect={}'],
     may: [pause, resume], inputs_max: 2, reach: [{when: queue of server >= 5, say: 5 tasks wait}]}";
 
-/// Script prelude that binds `lesson` to the document in the LMS's iframe, and `figure` to its
-/// exercise.
+/// Script prelude that binds `lesson` to the document in the LMS's iframe, and `figure` to the embedded simulator of its exercise.
 const LESSON_PRELUDE: &str = "const lesson = document.querySelector('iframe').contentDocument;
     const figure = lesson.querySelector('.exercise switchyard-figure');";
 
 /// Script prelude that defines `one`, which finds an element of the figure by its test ID. Must
 /// follow [`LESSON_PRELUDE`].
-const EDITOR: &str = "figure.scrollIntoView(); const one = (id) =>
+/*>>EDITOR_PRELUDE*/ const EDITOR: &str = "figure.scrollIntoView(); const one = (id) =>
     figure.shadowRoot.querySelector('iframe').contentDocument.querySelector(`[data-testid=${id}]`);";
 
 /// Saves the package that the form describes, validates and unpacks it, and serves it together with
@@ -72,7 +71,7 @@ async fn wait_for_commit(page: &Page, status: &str, score: u32) -> Result<Value>
     Ok(record)
 }
 
-/// Answers every prediction of the lesson correctly.
+/// Answers every prediction question of the lesson correctly.
 async fn answer_predictions(page: &Page) -> Result<()> {
     let script = format!(
         "{LESSON_PRELUDE} for (const question of lesson.querySelectorAll('.question')) {{
@@ -210,7 +209,7 @@ async fn a_packed_lesson_brings_the_laboratory_along() -> Result<()> {
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn a_code_too_long_for_the_record_is_left_out_and_the_score_stays() -> Result<()> {
+async fn a_completion_code_too_long_for_the_record_is_left_out_and_the_score_stays() -> Result<()> {
     with_page("scorm_record", async |page| {
         page.load(GUIDE).await?;
         let script = "return import(arguments[0]).then(({ read, written }) => [4000, 4096].map((length) => {

@@ -33,12 +33,13 @@ fn random_stream_has_the_same_bits_on_every_host() {
 #[wasm_bindgen_test(unsupported = test)]
 fn every_built_in_scenario_leaves_the_same_trace() {
     let mut actual = String::new();
+    // A protocol's profile lists its mistakes: injectable bugs, each with an example scenario.
     let protocol_bugs = Consensus::TABLE
         .iter()
         .filter_map(|entry| profile(entry.key))
         .flat_map(|profile| profile.mistakes);
     for (key, text) in
-        SCENARIOS.iter().copied().chain(protocol_bugs.map(|rule| (rule.key, rule.example)))
+        SCENARIOS.iter().copied().chain(protocol_bugs.map(|bug| (bug.key, bug.example)))
     {
         let scenario = Scenario::parse(text).expect("built-in scenarios read");
         let mut world = World::new(&scenario).expect("built-in scenarios are sound");

@@ -1,4 +1,4 @@
-//! The time window of a long recording, and its pages.
+//! The time window that a diagram shows of a long recorded run, and the run's division into pages.
 
 use crate::time_format::TimeFormat;
 use switchyard_text::translate;

@@ -10,9 +10,7 @@ use crate::{
     order,
 };
 
-/// Maximum number of transactions for which a search supplements cycle detection, by adding an
-/// order or a mismatch, or by deciding an isolation level that cycles leave open. Undecided strict
-/// serializability is searched at any length.
+/// Maximum number of transactions for which a search for a serial order supplements cycle detection, by adding an order or a mismatch (a response that no order explains), or by deciding an isolation level that cycles leave open. Undecided strict serializability is searched at any length.
 const SEARCHED_TRANSACTIONS_MAX: usize = 200;
 
 /// A consistency model.
@@ -176,6 +174,7 @@ pub fn judge(history: &History, question: &ConsistencyCheck) -> Result<Verdict, 
         Consistency::Causal(variant) => causal::check(history, variant, work),
         Consistency::Isolation(level) => transactions::check(history, None, level, work),
         Consistency::Session(guarantees) => {
+            // The store's order of writes is unknown, so assume the order of their calls.
             let by_call: Vec<_> = (0..history.operations.len()).collect();
             session::check(history, &by_call, guarantees, work).map(|verdict| match verdict.holds {
                 Holds::No => Verdict { caveat: Some(Caveat::WritesByCall), ..verdict },
@@ -262,7 +261,7 @@ fn search_serializable(history: &History, work: WorkBudget) -> Result<Verdict, E
         .enumerate()
         .for_each(|(client, operation)| operation.client = client);
     let mut verdict = order::sequential(&independent, WorkBudget(work.0 / 4))?;
-    // The alternatives in a mismatch are based on client order, which does not apply here.
+    // The value that a mismatch (`misfit`) needs, and its alternative sources, are based on client order, which does not apply here.
     verdict.misfit.iter_mut().for_each(|mismatch| {
         mismatch.needs = None;
         mismatch.alternatives = Vec::new();

@@ -1,4 +1,4 @@
-//! The condition that a search looks for.
+//! The condition that a search for failing runs looks for.
 
 use super::guarantee::Guarantee;
 use switchyard_base::hint::spelling_hint;

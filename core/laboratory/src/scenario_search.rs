@@ -83,7 +83,7 @@ pub(super) fn find_counterexample(
         first_hit(run, condition).ok().flatten().map(|hit| last_hit = hit).is_some()
     };
     let faults = shrink(faults, &mut |faults| holds(&with_faults(faults)));
-    // The expectations, lanes and summary apply only to the author's original run.
+    // The expectations, lanes (variants to compare) and summary apply only to the author's original run.
     let mut found = with_faults(&faults);
     found.scenario.expect.clear();
     found.scenario.lanes.clear();
@@ -112,6 +112,7 @@ pub(super) fn find_counterexample(
         .chain(causes)
         .chain(changes)
         .chain(drift);
+    // The storyboard narrates the faults and their outcome, one sentence each.
     let storyboard = add_replica_states(
         &found,
         faults
@@ -161,13 +162,13 @@ pub(super) fn control_plane_scenario(
 ) -> Result<(Scenario, Vec<Step>), String> {
     const BARE_SCENARIO: &str =
         "{version: 1, until: 1s, control: raft, nodes: [], network: {latency: {fixed: 5ms}}}";
-    let abilities = control.abilities().unwrap_or_default();
+    let protocol_features = control.abilities().unwrap_or_default();
     let scenario = Scenario {
         control: Some(control),
         ..Scenario::parse(BARE_SCENARIO).map_err(|error| error.to_string())?
     };
     let mut rng = Rng::stream(seed, "storm");
-    let kinds = if abilities.membership && rng.below(4) == 0 {
+    let kinds = if protocol_features.membership && rng.below(4) == 0 {
         &MEMBERSHIP_FAULTS[..]
     } else {
         &LOG_SAFETY_FAULTS
@@ -178,9 +179,9 @@ pub(super) fn control_plane_scenario(
         Time::ZERO,
         Duration::from_millis(5),
     );
-    let turns = 40;
-    let (mut steps, end) = storm.generate(kinds, FaultStorm::write, turns);
-    steps.retain(|step| step.input.check_supported(abilities).is_ok());
+    let fault_rounds = 40;
+    let (mut steps, end) = storm.generate(kinds, FaultStorm::write, fault_rounds);
+    steps.retain(|step| step.input.check_supported(protocol_features).is_ok());
     keep_clocks_within_allowance(&scenario, &mut steps);
     let time_after_faults = Duration::from_millis(400);
     Ok((Scenario { until: Some(end + time_after_faults), ..scenario }, steps))
@@ -226,25 +227,25 @@ pub(super) fn random_faults(scenario: &Scenario, seed: u64) -> Vec<Step> {
         .as_ref()
         .map_or(Duration::ZERO, |latency| latency.mean().min(Duration::SECOND));
     // Half of the seeds get a long sequence of faults, and the others a short one.
-    let turns = [0, 2, 10, 40, 40, 40][rng.below(6) as usize];
-    let abilities = scenario.control.as_ref().and_then(ControlPolicy::abilities);
+    let fault_rounds = [0, 2, 10, 40, 40, 40][rng.below(6) as usize];
+    let protocol_features = scenario.control.as_ref().and_then(ControlPolicy::abilities);
     let mut steps =
-        match abilities.filter(|_| names.workers.is_empty() || rng.below(3) > 0) {
-            Some(abilities) => {
+        match protocol_features.filter(|_| names.workers.is_empty() || rng.below(3) > 0) {
+            Some(features) => {
                 let kinds = [&LOG_SAFETY_FAULTS[..], &READ_AND_LIVENESS_FAULTS].concat();
                 let (steps, _) = FaultStorm::new(rng, names.control, start, message_delay)
-                    .generate(&kinds, FaultStorm::write, turns);
+                    .generate(&kinds, FaultStorm::write, fault_rounds);
                 // Membership is part of the configuration, so random faults change it only if the
                 // scenario does.
                 let is_change = |step: &Step| matches!(step.input, Input::SetReplicas { .. });
-                let may_change = abilities.membership && scenario.script.iter().any(is_change);
+                let may_change = features.membership && scenario.script.iter().any(is_change);
                 steps.into_iter().filter(|step| may_change || !is_change(step)).collect()
             }
             None if names.workers.is_empty() => Vec::new(),
             None => {
                 let message_delay = Duration(end.0 / 400).max(message_delay);
                 let (steps, _) = FaultStorm::new(rng, names.workers, start, message_delay)
-                    .generate(&WORKER_FAULTS, FaultStorm::reboot, turns / 2);
+                    .generate(&WORKER_FAULTS, FaultStorm::reboot, fault_rounds / 2);
                 steps
             }
         };
@@ -311,6 +312,7 @@ fn is_ruled_out(config: &RunConfig, condition: &Condition) -> bool {
 /// Returns whether `condition` covers liveness and `world` violates it.
 fn is_stalled(world: &World, condition: &Condition) -> bool {
     matches!(condition, Condition::AnyViolation | Condition::Violation(Guarantee::Progress))
+        // `broken` means that the unfinished work violates liveness.
         && world.progress().unfinished.is_some_and(|unfinished| unfinished.broken)
 }
 

@@ -41,6 +41,7 @@ impl Scenario {
             .flat_map(|source| &source.tasks)
             .filter_map(|task| task.name.clone());
         let validator: MetricValidator = Box::new(|name| self.check_metric_name(name));
+        // `figures` are metrics.
         ValidNames { workers, control, tasks: tasks.collect(), figures: Some(validator) }
     }
 

@@ -177,6 +177,7 @@ impl ScriptSource<'_> {
                 ),
             );
         }
+        // The name may be a field of a record that scripts receive, such as `task`.
         let fields = RecordKind::ALL.iter().filter(|record| record.fields().contains(&name));
         let field = fields
             .map(|record| record.name())
@@ -222,7 +223,7 @@ impl ScriptSource<'_> {
         }
     }
 
-    /// Converts a runtime error to a `ScriptError`. `context` is the context of the failed call.
+    /// Converts a runtime error to a `ScriptError`. `context` has the failed call's operation limit and last source position.
     pub fn runtime_fault(&self, error: &EvalAltResult, context: &Context) -> ScriptError {
         use EvalAltResult as Error;
         let error = error.unwrap_inner();

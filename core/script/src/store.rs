@@ -9,13 +9,13 @@ use switchyard_base::interpreter::{
 
 /// The maximum number of entries in the state. Every queue and every checkpoint has a copy.
 pub const STATE_MAX: u64 = 40_000;
-/// The maximum number of tracked reads. A call that reads more cells is treated as reading the
-/// whole state.
+/// The maximum number of tracked reads. A call that reads more cells (parts of the state, each identified by a hash) is treated as reading the whole state.
 const READS_MAX: usize = 32;
 
 #[derive(Default)]
 pub struct Store {
     pub state: State,
+    /// Whether the call is read-only.
     pub is_pure: bool,
     pub edits: Vec<Edit>,
     /// The size of `edits`, in entries.

@@ -50,7 +50,7 @@ struct PriorityClass {
     service: ServiceDistribution,
 }
 
-/// Computes `expect`, the metrics of `model` with `params`.
+/// Returns the metrics of the case's `model` with its `params`, under the output key `expect`.
 pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let station = read_station(case)?;
     let load = station.load();

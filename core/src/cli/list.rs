@@ -168,6 +168,7 @@ fn items(listing: Listing) -> Vec<Item> {
         Listing::Heal => policies::<Heal>(),
         Listing::Standby => policies::<Standby>(),
         Listing::Scenario => scenarios(),
+        // The laboratory (`lab`) has small experiments on consistency, coordination and security.
         Listing::Experiment => lab::builtins()
             .map(|experiment| simple_item(experiment.name, &experiment.title().en))
             .collect(),
@@ -206,6 +207,7 @@ fn policies<F: Family>() -> Vec<Item> {
             "params": entry.params.iter().map(param_json).collect::<Vec<_>>(),
         }),
     };
+    // A policy family has a `Role` if a user's script can implement it.
     let scripted = Role::from_key(F::NAME).map(|role| {
         let description = format!(
             "Your own policy in Rhai: --script {}=FILE.rhai. See manual/en/scripts.html.",

@@ -117,6 +117,7 @@ struct Part {
 }
 
 impl Part {
+    /// Returns whether this part runs the seed with the zero-based index `replication`.
     fn has_replication(self, replication: usize) -> bool {
         replication % self.part_count as usize + 1 == self.number as usize
     }
@@ -150,6 +151,7 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
     let file = options.database_path();
     let file_name = || file.display().to_string();
     let mut db = store::open_or_create(&file)?;
+    // The design is the part of the plan that is needed to analyse the trials.
     stored::note_other_versions(&db, &sweep.design, &sweep.scenario_yaml)
         .with_context(file_name)?;
     if options.on == Some(Cluster::Slurm) && !slurm::advance_job(&sweep, &mut db, options)? {

@@ -1,6 +1,7 @@
-//! Tests of policies that a program implements itself, through the facade alone.
+//! Tests of policies that a program implements itself, through the public API of the `switchyard` crate alone.
 
 mod families;
+// A policy for every family, whose parameter shows in the trace.
 mod probe;
 mod rules;
 
@@ -31,7 +32,7 @@ fn config(overrides: &[(&str, &str)]) -> RunConfig {
     RunConfig::parse_with(SCENARIO, overrides).unwrap()
 }
 
-/// Creates a custom policy whose entry has a new address.
+/// Creates a custom policy of the family `F` (queueing, balancing and so on). Its descriptor (`Entry`) has a new memory address.
 fn custom<F: Extensible>(key: &'static str, build: Build<F::Object>, target: i64) -> Policy<F> {
     Policy::custom(Box::leak(Box::new(Entry::new(key, PARAMS, build))))
         .with("target", Value::Integer(target))
@@ -40,6 +41,7 @@ fn custom<F: Extensible>(key: &'static str, build: Build<F::Object>, target: i64
 struct Run {
     world: World,
     trace: Trace,
+    /// A hash of the run's events.
     fingerprint: Fingerprint,
 }
 

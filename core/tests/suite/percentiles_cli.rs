@@ -7,8 +7,9 @@
 use super::store_cli::TestFolder;
 use serde_json::Value;
 
+/// The command that compares two queue policies over 200 seeds.
 const RACE: &str = "race task.yaml --policy queue=fcfs,sjf --seeds 200 --percentiles";
-const NAMES: [&str; 3] = ["median", "p99", "max"];
+/*>>PERCENTILE_NAMES*/ const NAMES: [&str; 3] = ["median", "p99", "max"];
 
 /// Sweeps one random task, and returns the 100th, 198th and 200th smallest of its 200 makespans.
 fn sweep_percentiles(folder: &TestFolder) -> [f64; 3] {

@@ -21,6 +21,7 @@ soak shrink SEED MISTAKE           its storm, cut down to what shows the mistake
 type Suite = (&'static str, fn(Range<u64>, OnSeedDone) -> Report, fn(u64) -> Scenario);
 
 const SUITES: [Suite; 3] = [
+    // Laws are relations between metrics that must hold in every run.
     (laws::NAME, |seeds, on_seed_done| laws::run_all(seeds, on_seed_done), laws::scenario),
     (
         resilience::NAME,
@@ -43,6 +44,7 @@ fn main() -> ExitCode {
     let command =
         arguments.first().filter(|first| first.parse::<u64>().is_err()).map_or("", String::as_str);
     let name = arguments.iter().skip(1).find(|argument| argument.parse::<u64>().is_err());
+    // A trial is a consensus protocol under test, optionally with a mistake (an injected bug).
     let mut trials: Vec<_> = match command {
         "mistakes" | "shrink" => Trial::all().flat_map(Trial::mistakes).collect(),
         _ => Trial::all().collect(),

@@ -11,7 +11,7 @@ use switchyard::scenario::RunConfig;
 use switchyard::trace::{DecisionCandidate, Event, EventKind, Sink};
 use switchyard::world::World;
 
-/// The step limit of a run. A field value that needs more steps counts as refused.
+/// The step limit of a run. A scenario that needs more steps counts as invalid.
 const STEPS_MAX: u64 = 200_000;
 
 #[derive(Default)]
@@ -49,6 +49,7 @@ pub fn behaviour_hash(config: &RunConfig) -> Result<u64, String> {
         .iter()
         .map(|container| container.node.map_or(0, |node| node.0 + 1))
         .collect();
+    // The tallies are the counters of the tasks and of the control plane.
     hash_numbers(&json!([view.metrics, view.tally, view.control_tally, nodes]), &mut behaviour.0);
     Ok(behaviour.0.finish())
 }

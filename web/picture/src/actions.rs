@@ -22,6 +22,7 @@ macro_rules! verbs {
 }
 
 verbs! {
+    // Columns: `Verb` variant, string identifier, `Text` label, `ActionGroup`, shortcuts.
     Start "start" ToStart Time ["Home"];
     StepBack "step-back" StepBack Time ["ArrowLeft"];
     Play "play" PlayPause Time [" ", "k"];
@@ -29,9 +30,11 @@ verbs! {
     End "end" ToEnd Time ["End"];
     JumpBack "jump-back" JumpBack Time ["Shift+ArrowLeft"];
     JumpForward "jump-forward" JumpForward Time ["Shift+ArrowRight"];
+    // To the previous or next event of a chosen kind.
     JumpBefore "jump-before" JumpBefore Time [","];
     JumpAfter "jump-after" JumpAfter Time ["."];
     Breakpoints "stops" BreakpointsAction Time ["b"];
+    // A cue is a key moment of a presentation.
     NextCue "cue-on" NextCue Time ["PageDown"];
     PreviousCue "cue-back" PreviousCue Time ["PageUp"];
     Undo "undo" Undo Time ["Ctrl+z"];
@@ -84,14 +87,19 @@ verbs! {
     CrashLeader "crash-leader" LeaderCrash Page ["x"];
     Heal "heal" HealAll Page ["h"];
     AddWorker "add-worker" AddWorker Page ["a"];
+    // A race compares policies side by side.
     Race "race" RaceAction Page ["v"];
     Protocols "protocols" ProtocolsAction Page [];
+    // Compares scheduling by predicted and by true task lengths.
     RaceAgainstExactLengths "race-truth" RaceAgainstExactLengths Page [];
+    // These two open the system builder, with a new system or the current one.
     New "new" BuildTitle Page [];
     Build "build" BuildAction Page [];
     Jobs "jobs" JobsTitle Page ["y"];
+    // Opens the editor of policy scripts.
     Write "write" ScriptTitle Page [];
     Cluster "cluster" ClusterTitle Page [];
+    // Switches the main view between the topic's picture and the whole cluster.
     SwitchStage "switch-stage" SwitchStage Page [];
     Present "present" PresentAction Page ["z"];
     PresentToggleTheme "room" PresentToggleTheme Page [];
@@ -103,6 +111,7 @@ verbs! {
     Share "share" ShareAction Page ["l"];
     Export "export" ExportAction Page ["w"];
     Embed "embed" EmbedDialogAction Page ["q"];
+    // Opens the exercise maker.
     Make "make" MakeTitle Page [];
     Find "find" FocusFilter Page ["/"];
     Language "language" LanguageAction Page [];

@@ -1,5 +1,4 @@
-//! Views of resilience: the dashboard below the stage, the sections of its panel, and the client
-//! indicators on the stage.
+//! Views of resilience: the dashboard below the stage (the animated picture of the run), the sections of its panel, and the client indicators on the stage.
 //!
 //! | module | shows |
 //! | --- | --- |
@@ -63,8 +62,7 @@ pub(crate) fn dashboard_content(scene: &Scene, view: &ResilienceView) -> Html {
     }
 }
 
-/// Renders the chart that a race lane shows instead of its tasks. The request charts of `all_lanes`
-/// share one scale.
+/// Renders the chart that a lane (one of several runs compared side by side) shows instead of its tasks. The request charts of `all_lanes` share one scale.
 pub fn lane_chart<'a>(
     scene: &Scene,
     lane: &Metrics,
@@ -84,6 +82,7 @@ pub fn lane_chart<'a>(
     let chart = chart.or_else(|| {
         lane.detector().map(|metrics| supervision::suspicion_chart(scene, &metrics.trend))
     });
+    // The last resort is a table of the availability for each number of spare nodes.
     let chart = chart.or_else(|| {
         lane.availability().map(|metrics| supervision::spare_options_table(scene, metrics))
     })?;

@@ -116,7 +116,7 @@ pub(super) fn recent_decision_cards(scene: &Scene, events: &[Seq]) -> Html {
     html! { { for past.into_iter().rev().take(DECISIONS_MAX).map(|seq| decision_card::card(scene, seq)) } }
 }
 
-/// Returns whether the event `seq` is a decision that has already happened.
+/// Returns whether the event `seq` is a scheduling decision that has already happened. `view.next` is the sequence number of the first future event.
 fn is_decision(scene: &Scene, seq: Seq) -> bool {
     let session = scene.frame.session();
     let event = session.trace().get(seq).filter(|_| seq < scene.frame.view.next);

@@ -10,12 +10,13 @@ use yew::{Html, html};
 
 /// Maximum number of worker rows.
 const ROWS_MAX: usize = 120;
-/// Maximum number of waiting tasks drawn in one row. Blocked tasks have the same limit.
+/// Maximum number of waiting tasks drawn in one row. Tasks blocked on I/O have the same limit.
 const ROW_TASKS_MAX: usize = 48;
 
 /// Renders the queues panel.
 pub fn panel(scene: &Scene) -> Html {
     let view = &scene.frame.view;
+    // Under late binding, tasks wait in one central queue instead of at the workers.
     let is_late_binding = view.binding == Binding::Late;
     let workers =
         view.workers.iter().filter(|worker| worker.health != Health::Removed && !is_late_binding);
@@ -39,6 +40,7 @@ pub fn panel(scene: &Scene) -> Html {
     }
 }
 
+/// Renders one queue. A `data-about` attribute identifies the selectable item that an element stands for.
 fn row(scene: &Scene, name: &str, subject: SelectedItem, queue: &QueueView) -> Html {
     let now = scene.frame.view.now;
     let limit = queue.limit.map_or(String::new(), |limit| format!(" / {limit}"));

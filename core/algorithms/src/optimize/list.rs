@@ -77,10 +77,10 @@ impl Mapping {
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_algorithms::optimize; }
-/// use switchyard::optimize::list::{Rule, map};
+/// use switchyard::optimize::list::{Rule, map_tasks};
 /// let time = [[1, 9], [2, 9], [9, 8]].map(Vec::from);
-/// assert_eq!(map(Rule::MinMin, &time, &[0, 0]).machine, [0, 0, 1]);
-/// assert_eq!(map(Rule::Opportunistic, &time, &[0, 0]).makespan(), 10);
+/// assert_eq!(map_tasks(Rule::MinMin, &time, &[0, 0]).machine, [0, 0, 1]);
+/// assert_eq!(map_tasks(Rule::Opportunistic, &time, &[0, 0]).makespan(), 10);
 /// ```
 pub fn map_tasks(rule: Rule, time: &[Vec<u64>], ready: &[u64]) -> Mapping {
     let tasks = time.len();

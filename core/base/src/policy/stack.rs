@@ -1,4 +1,4 @@
-//! Several policies of one family that apply together.
+//! Several policies of one family (such as admission control) that apply together.
 
 use super::{Family, Policy};
 use serde::de::value::{MapAccessDeserializer, StrDeserializer};

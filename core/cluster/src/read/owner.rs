@@ -137,6 +137,7 @@ impl Owner {
                     || shared.iter().any(|shared_claim| shared_claim.name == claim.name)
             });
             if spec.claims.len() < pod.claims.len() && self.claims.is_empty() {
+                // `unchecked` lists what affects the pod but is not analysed.
                 spec.unchecked.push("volumeClaimTemplates".to_owned());
             }
             spec.pod.template.labels.retain(|key, _| !IDENTITY_LABELS.contains(&key.as_str()));

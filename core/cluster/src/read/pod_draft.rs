@@ -1,5 +1,4 @@
-//! A pod between admission and scheduling: default spread constraints, scheduling gates, and quota
-//! charges for claims.
+//! A pod between admission and scheduling: default spread constraints, scheduling gates, and quota charges for volume claims.
 
 use super::pod::Spec;
 use crate::node::{HOSTNAME_LABEL, ZONE_LABELS};
@@ -21,8 +20,10 @@ const DEFAULT_ZONE_SKEW: u32 = 5;
 
 pub struct PodDraft<'a> {
     pub spec: &'a Spec,
+    /// Whether the pod already exists or is yet to be created.
     pub stage: PodStage,
     pub template: PodTemplate,
+    /// The details of the pod that explanations mention by name.
     pub facts: PodFacts,
     pub quota_charge: QuotaCharge,
 }

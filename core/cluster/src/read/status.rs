@@ -75,9 +75,8 @@ pub fn charge_quotas(snapshot: &mut Snapshot, unsubmitted: &[usize]) {
     quota::charge_existing(quotas, existing.map(|(_, pod)| (&*pod.quota_charge, 1)));
     for index in unsubmitted {
         let pod = &mut pods[*index];
-        if pod
-            .hold_reason
-            .as_ref()
+        // Skip a pod whose reason, compared by its template values, says that it was not created.
+        if pod.hold_reason.as_ref()
             .is_some_and(|hold| hold.values.starts_with(&not_created_sentence().values))
         {
             continue;
@@ -108,6 +107,7 @@ pub fn hold_unschedulable(snapshot: &mut Snapshot, rejected: &[usize]) {
             cached_count = Some((
                 template,
                 if fits {
+                    // Pods of equal or higher priority count as bound to their nominated nodes.
                     feasible_count(&snapshot.with_nominated_bound(&snapshot.pods[*index]), template)
                 } else {
                     0
@@ -135,6 +135,7 @@ pub fn hold_unschedulable(snapshot: &mut Snapshot, rejected: &[usize]) {
 pub fn add_uncreated_pod(snapshot: &mut Snapshot, workload: usize, failure: Option<&str>) -> bool {
     let next = &snapshot.workloads[workload].next_pod;
     let over_quota = quota::first_refusal(&snapshot.quotas, next);
+    // A scheduling gate, admission (which also counts as a gate) or a quota explains the failure.
     let explained = next
         .hold_reason
         .clone()

@@ -28,6 +28,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     pub(super) fn advance_commit_after_match(&mut self, index: Index, out: &mut RaftOutbox<C, S>) {
         let members = self.quorum_membership();
         let needed = quorum::majority(members.voters.len());
+        // `rules` are safety rules that can be switched off to demonstrate bugs.
         let counted = if self.params.rules.only_voters_commit {
             members.voters
         } else {
@@ -95,6 +96,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     /// time.
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn apply(&mut self, last: Index, out: &mut RaftOutbox<C, S>) {
+        // Do not collect the entries for an outbox that would discard them.
         if !out.keeps_all_effects() {
             self.last_applied = last;
         }

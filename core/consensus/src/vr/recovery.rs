@@ -6,7 +6,7 @@ use switchyard_base::clock::Duration;
 use switchyard_base::ids::ReplicaId;
 
 impl<C: Value, S: Value> Vr<C, S> {
-    /// Resumes operation from the durable state after a start or restart.
+    /// Resumes operation after a start or restart. The durable `numbers` hold the view numbers and the count of starts, which is the recovery nonce.
     pub(super) fn resume(&mut self, out: &mut Outbox<Self>) {
         self.numbers.starts += 1;
         out.persist((self.numbers, None));
@@ -14,6 +14,7 @@ impl<C: Value, S: Value> Vr<C, S> {
         if self.numbers.starts == 1 {
             out.set_timer(Timer::Start, Duration::ZERO, Duration::ZERO);
         } else if !self.params.disk && self.params.mistake != Some(Mistake::Amnesia) {
+            // Without a disk the log is lost. The injected bug `Amnesia` skips this recovery.
             out.record_reason(Why::Recovers { view });
             self.mode = Mode::Recovering;
             self.ask_for_recovery(out);

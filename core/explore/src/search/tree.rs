@@ -13,7 +13,7 @@ const CACHED_WIDTH_MAX: usize = 256;
 /// Parent distances below this limit are packed into one integer with the step index.
 const INLINE_DISTANCES: usize = 3;
 
-/// A state, with the `Eventually` properties that the path to it has not yet met.
+/// A state, with the `Eventually` (liveness) properties that the path to it has not yet met.
 pub struct Node<M: Model> {
     pub state: M::State,
     /// A bitset of the `Eventually` properties that have held nowhere on the path.

@@ -26,6 +26,7 @@ enum Kind {
 struct Event {
     process: Value,
     kind: Kind,
+    /// The kind of operation (`:f`), and its name.
     verb: (Verb, &'static str),
     key: Value,
     value: Value,
@@ -34,15 +35,15 @@ struct Event {
 }
 
 /// Parses events written as maps, either in sequence or inside a list.
-pub(super) fn read_maps(text: &str, left_out: &mut Vec<usize>) -> Result<History, Error> {
+pub(super) fn read_maps(text: &str, skipped_lines: &mut Vec<usize>) -> Result<History, Error> {
     let mut reader = Reader::new(text, START_OF_FILE);
     let mut events = Vec::new();
-    let closer = reader.open_list();
-    while reader.has_more(closer, 0)? {
+    let closing_bracket = reader.open_list();
+    while reader.has_more(closing_bracket, 0)? {
         let position = reader.position();
         match event_of_map(reader.value(0)?, position).map_err(|message| position.error(message))? {
             Some(event) => events.push(event),
-            None => left_out.push(position.line),
+            None => skipped_lines.push(position.line),
         }
     }
     if reader.has_more(None, 0)? {
@@ -50,9 +51,9 @@ pub(super) fn read_maps(text: &str, left_out: &mut Vec<usize>) -> Result<History
     }
     // A run in which only the nemesis acted is a history, and satisfies every model. Knossos's test
     // data has one.
-    let has_only_faults = events.is_empty() && !left_out.is_empty();
+    let has_only_faults = events.is_empty() && !skipped_lines.is_empty();
     name_anonymous_clients(&mut events)?;
-    let history = pair_events(events, left_out)?;
+    let history = pair_events(events, skipped_lines)?;
     if has_only_faults { Ok(history) } else { require_operations(history) }
 }
 
@@ -60,15 +61,15 @@ pub(super) fn is_log(text: &str) -> bool {
     text.lines().filter_map(split_log_line).any(|(process, ..)| process.parse::<i64>().is_ok())
 }
 
-/// Parses the client events of a log, and adds all other non-empty lines to `left_out`.
-pub(super) fn read_log(text: &str, left_out: &mut Vec<usize>) -> Result<History, Error> {
+/// Parses the client events of a log, and adds the numbers of all other non-empty lines to `skipped_lines`.
+pub(super) fn read_log(text: &str, skipped_lines: &mut Vec<usize>) -> Result<History, Error> {
     let mut events = Vec::new();
     for (number, line) in (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty()) {
         // A keyword in the process field is the nemesis, or a map key in quoted analysis output.
         let client_fields = split_log_line(line)
             .filter(|(process, ..)| !process.starts_with(':') && *process != "nemesis");
         let Some((process, kind, word, rest)) = client_fields else {
-            left_out.push(number);
+            skipped_lines.push(number);
             continue;
         };
         let position = SourcePosition { line: number, column: 1 };
@@ -96,7 +97,7 @@ pub(super) fn read_log(text: &str, left_out: &mut Vec<usize>) -> Result<History,
             position,
         });
     }
-    pair_events(events, left_out)
+    pair_events(events, skipped_lines)
 }
 
 /// Splits a log line such as `3 :ok :read 4`, after any logger prefix, into process, kind, function
@@ -166,7 +167,7 @@ fn name_anonymous_clients(events: &mut [Event]) -> Result<(), Error> {
     Ok(())
 }
 
-fn pair_events(mut events: Vec<Event>, left_out: &mut Vec<usize>) -> Result<History, Error> {
+fn pair_events(mut events: Vec<Event>, skipped_lines: &mut Vec<usize>) -> Result<History, Error> {
     split_independent_keys(&mut events);
     let has_times = events.iter().all(|event| event.time.is_some())
         && events.is_sorted_by(|a, b| a.time < b.time);
@@ -178,7 +179,7 @@ fn pair_events(mut events: Vec<Event>, left_out: &mut Vec<usize>) -> Result<Hist
         let (verb, _) = event.verb;
         let needs_call = matches!(event.kind, Kind::Fail | Kind::Info) && verb != Verb::Transaction;
         if needs_call && builder.pending_call(&event.process).is_none() {
-            left_out.push(position.line);
+            skipped_lines.push(position.line);
             continue;
         }
         add(&mut builder, event, time).map_err(|message| position.error(message))?;

@@ -61,7 +61,8 @@ impl<'h> Versions<'h> {
                         let message = format!(
                             "the versions of {name} lack {value}: expected every committed value"
                         );
-                        return Err(history.operations[write.writer].place.error(message));
+                        let source_position = &history.operations[write.writer].place;
+                        return Err(source_position.error(message));
                     }
                 }
                 None => {
@@ -83,9 +84,9 @@ impl<'h> Versions<'h> {
             versions.sort_by_cached_key(|(_, write)| write.writer);
             let mut soonest = versions.clone();
             for index in (1..soonest.len()).rev() {
-                let answered =
+                let response_time =
                     |index: usize| operation(&soonest[index].1).answered.unwrap_or(i64::MAX);
-                if answered(index) < answered(index - 1) {
+                if response_time(index) < response_time(index - 1) {
                     soonest[index - 1] = soonest[index];
                 }
             }

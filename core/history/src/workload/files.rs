@@ -1,5 +1,4 @@
-//! Rendering of `history.edn`, `history.txt` and `results.edn`. [`read`](crate::read()) can parse
-//! the first two if it knows the workload's operations, as for `lin-kv` and transactions.
+//! Rendering of Jepsen's `history.edn`, `history.txt` and `results.edn`. [`read`](crate::read()) can parse the first two if it knows the workload's operations, as for `lin-kv` and transactions.
 
 use super::edn::JsonAsEdn;
 use super::{Edn, Entry, Failure, Process};
@@ -14,9 +13,9 @@ pub fn history_edn(history: &[Entry]) -> String {
         let time = entry.time;
         let kind = entry.kind.name();
         let process = process(entry);
-        let f = Edn::keyword(entry.f);
+        let function = Edn::keyword(entry.f);
         let mut line = format!(
-            "{{:index {index}, :time {time}, :type :{kind}, :process {process}, :f {f}, :value {}",
+            "{{:index {index}, :time {time}, :type :{kind}, :process {process}, :f {function}, :value {}",
             value(entry)
         );
         if !entry.node.is_empty() {
@@ -25,6 +24,7 @@ pub fn history_edn(history: &[Entry]) -> String {
         if let Some(failure) = &entry.error {
             line += &format!(", :error {}", failure.to_edn());
         }
+        // A test's final phase begins after the network is healed.
         line + if entry.is_final { ", :final? true}\n" } else { "}\n" }
     };
     history.iter().enumerate().map(line).collect()

@@ -50,6 +50,7 @@ pub struct Cluster<'o, 'n, 'a> {
 
 /// A pod that exists in the cluster.
 pub struct Pod<'o, 'n, 'a> {
+    /// The pod's manifest. `object.node` is its YAML tree, not a cluster node.
     object: &'o Object<'n, 'a>,
     /// The name of the node that the pod is bound to, or `None` if it is pending.
     node: Option<String>,
@@ -279,6 +280,7 @@ fn adopt_pod_demands(
         let spec = group[0].spec(cx).or_else(|_| pods[0].spec(cx))?;
         let pod = cx.admission.admit(&spec, PodStage::Existing);
         let other = group.iter().find(|other| other.revision() != group[0].revision());
+        // Warn if another revision would charge different requests to a quota.
         if let Some(other) = other.and_then(|other| other.spec(cx).ok())
             && cx
                 .admission
@@ -294,6 +296,7 @@ fn adopt_pod_demands(
                 "{name} 的各个 Pod 申请的资源不同：以 {sample_pod} 为准"
             ));
         }
+        // If the pod has everything that the template specifies, new pods will be like it.
         if spec.covers(&converted.spec) {
             let admitted = cx.admission.admit(&spec, PodStage::New);
             // The node affinity of a daemon's pod names only its own node.

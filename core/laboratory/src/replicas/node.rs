@@ -38,14 +38,15 @@ pub(super) struct Node {
 }
 
 impl Node {
-    pub fn timers(&self, alarm: TimerPurpose) -> impl Iterator<Item = AnyTimer> {
+    /// Returns the pending timers with this `purpose`, which a timer reports through `alarm()`.
+    pub fn timers(&self, purpose: TimerPurpose) -> impl Iterator<Item = AnyTimer> {
         // Schedule files of earlier releases count Raft's leases among the numbered timers of the
         // `timer` step.
         let kind = |timer: &AnyTimer| match timer {
             AnyTimer::Raft(raft::Timer::Lease(_)) => TimerPurpose::Other,
             _ => timer.alarm(),
         };
-        self.timers.iter().copied().filter(move |timer| kind(timer) == alarm)
+        self.timers.iter().copied().filter(move |timer| kind(timer) == purpose)
     }
 }
 
@@ -57,6 +58,7 @@ impl Replicas {
         }
         let storage =
             self.nodes.get(id.index()).map(|node| node.storage.clone()).unwrap_or_default();
+        // Notes explain a replica's decisions in a trace, and are not needed here.
         let mut out = Outbox::without_notes();
         let boot = StartupConfig {
             id,
@@ -65,8 +67,8 @@ impl Replicas {
             storage: storage.clone(),
         };
         let mut replica = Replica::start(boot, &mut out);
-        if let Some(mistake) = self.mistake {
-            replica.break_rule(mistake);
+        if let Some(injected_bug) = self.mistake {
+            replica.break_rule(injected_bug);
         }
         let status = replica.status();
         let register = Register::default();
@@ -179,12 +181,12 @@ impl Replicas {
         else {
             return;
         };
-        let (_, floor) = node.pending_reads.remove(position);
+        let (_, min_index) = node.pending_reads.remove(position);
         let Register { value, index } = node.register;
         self.record_event(Event::ReadAnswered(request, served.then_some(value)));
         if served {
             self.latest_observed_write = self.latest_observed_write.max(index);
-            if index < floor {
+            if index < min_index {
                 self.record_violation(Guarantee::Linearizability, id);
             }
         }

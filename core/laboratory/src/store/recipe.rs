@@ -18,9 +18,11 @@ use switchyard_history::{Action, Outcome, Value};
 /// A client's timer. Timers of a session that has ended are ignored.
 #[derive(Clone, Copy)]
 pub(super) enum ClientTimer {
+    /// The think time is over, and the next round begins.
     Begin,
     /// The timeout of the wait that began at this time.
     Poll(Time),
+    /// The session's lease is due for renewal.
     Renew,
     /// The lease may be over by the client's own clock.
     LeaseExpiry,
@@ -33,12 +35,17 @@ pub(super) enum ClientTimer {
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub(super) enum Phase {
     #[default]
+    /// Idle between rounds.
     Thinking,
+    /// Waiting for the store's reply.
     Calling,
     /// Waiting for a watch to fire, since the given time.
     Waiting(Time),
+    /// Holding the lock, the leadership or a permit.
     Holding,
+    /// Writing to the resource that the lock protects.
     Writing,
+    /// Releasing what the client held.
     Leaving,
     Done,
 }
@@ -281,6 +288,7 @@ impl<'a> Sim<'a> {
         if let Some(late) = (0..self.clients.len())
             .find(|other| !self.journal.barrier_arrivals.contains(&(round, *other)))
         {
+            // The run's diagram has one lane per participant, starting with the clients.
             let name = &self.lane_names[client];
             let late = &self.lane_names[late];
             let message = text!(

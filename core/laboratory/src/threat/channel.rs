@@ -1,5 +1,4 @@
-//! Channels between honest endpoints: handshakes, encrypted records and sender authentication. A
-//! lane is the index of a client or node.
+//! Channels between honest endpoints: handshakes, encrypted records and sender authentication. Messages and keys are symbolic `Term`s. A lane is the index of a client or node.
 //!
 //! A handshake takes one round trip, as in TLS 1.3 (RFC 8446). `Hello` carries an ephemeral public
 //! key, and `Welcome` the session's key encrypted for it, so a long-term key opens no recorded
@@ -79,6 +78,7 @@ impl Sim<'_> {
         if handshake.hello_sent.is_none_or(|sent| now >= sent + HELLO_RETRY) {
             handshake.hello_sent = Some(now);
             let key = handshake.key;
+            // The attacker learns the secrets of a participant that it has captured.
             self.leak_if_captured(from, Term::PrivateKey(key));
             let term = self.wrap_in_envelope(
                 from,
@@ -153,6 +153,7 @@ impl Sim<'_> {
         }
     }
 
+    /// Records that `lane` refused a message, and marks notable refusals in the run's diagram.
     pub fn refuse(&mut self, lane: usize, origin: Origin, refusal: Refusal) {
         let should_report = match origin {
             Origin::AttackStep(attack_step) => self.on_attack_refused(attack_step, refusal),

@@ -1,4 +1,4 @@
-//! The protocol's messages as symbolic terms, and the reasons for which a receiver refuses one.
+//! The protocol's messages as symbolic terms (in the Dolev-Yao model), and the reasons for which a receiver refuses one.
 //!
 //! A [`SignedMessage`] is a list of its content, a credential and a signature; the last two may be
 //! empty. The content is a [`MessageBody`] followed by any attached keys and secrets.
@@ -21,7 +21,9 @@ pub(super) enum MessageBody {
     Heartbeat,
     /// A task's number, and the command that submitted it.
     Assign(u32, Command),
+    /// Tells a worker to stop the task with this number.
     Stop(u32),
+    /// Reports that the task with this number has finished.
     Done(u32),
     Raft(RaftMessage),
 }
@@ -52,13 +54,16 @@ pub(super) struct Credential {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Refusal {
     NotEncrypted,
+    /// The message cannot be decrypted or parsed.
     Unreadable,
+    /// The session has already received an encrypted record with this number.
     ReplayedRecord,
     NoCertificate,
     CertificateExpired,
     NoToken,
     TokenExpired,
     NoSignature,
+    /// The client's sequence number was used before.
     ReplayedSerial,
     InsufficientRole,
     QuotaExceeded,
@@ -87,7 +92,7 @@ impl MessageBody {
         self.into_content_with(inputs)
     }
 
-    pub fn into_content_with(
+    /*>>into_content_with_attachments*/ pub fn into_content_with(
         self,
         attachments: impl IntoIterator<Item = Term, IntoIter: DoubleEndedIterator>,
     ) -> Term {

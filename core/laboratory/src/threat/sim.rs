@@ -38,20 +38,27 @@ pub(super) struct Sim<'a> {
     /// The task of each busy worker, with the index of its span in the recording.
     running: BTreeMap<usize, (u32, usize)>,
     pub attacker_state: AttackerState,
+    /// The record from which the security guarantees are checked.
     pub checker: Checker,
     pub handshake_cost: HandshakeCost,
     /// The pairs of receiver and reason for which an honest message was refused. Repeats are not
     /// marked in the diagram, except for refusals by role or quota.
     pub refusals: BTreeSet<(usize, Refusal)>,
+    /// The messages, spans and marks for the run's diagram.
     pub recording: Recording,
 }
 
 pub(super) enum Event {
+    /// The step at this index of the honest participants' script is due.
     Step(usize),
+    /// The attack at this index of the attacker's script is due.
     Attempt(usize),
+    /// A packet arrives. If it is drawn, the index is that of its message in the recording.
     Arrive(Packet, Option<usize>),
+    /// A worker sends a heartbeat, or a control node checks for failed workers.
     Tick,
     Timer(raft::Timer),
+    /// The task with this number has done its work.
     Finish(u32),
     /// A submitted task should have started.
     StartDeadline(Command),
@@ -64,6 +71,7 @@ pub(super) struct Packet {
     /// The claimed sender, which may be forged.
     pub from: usize,
     pub to: usize,
+    /// The content, as a symbolic expression (not a Raft term).
     pub term: Term,
     pub label: String,
     pub origin: Origin,
@@ -189,6 +197,7 @@ impl<'a> Sim<'a> {
                 let command = Command { client: lane, serial: earlier as u64 + 1, action };
                 self.checker.issued_commands.push(command.clone());
                 if matches!(command.action, Action::Submit { .. }) {
+                    // The task must start within `patience`.
                     self.schedule_after(
                         self.threat.patience.0,
                         lane,
@@ -209,6 +218,7 @@ impl<'a> Sim<'a> {
         self.schedule_after(work, worker, Event::Finish(task));
         let at = self.now as i64;
         let client = self.participant_name(command.client);
+        // A command is settled once its task has started, or was cancelled or refused.
         let is_legitimate = self.checker.issued_commands.contains(command)
             && !self.checker.settled_commands.contains(command);
         let text = text!("t{task} of {client}", "{client} 的 t{task}");

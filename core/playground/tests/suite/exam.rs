@@ -11,11 +11,12 @@ use switchyard_playground::jobs::{Discipline, JobSet, Schedule, SchedulingMethod
 const FCFS: SchedulingMethod = SchedulingMethod::Basic(Discipline::Fcfs);
 const SRTF: SchedulingMethod = SchedulingMethod::Basic(Discipline::Srtf);
 
+/// Parses a job table. `settings` is written as in a link: the quantum, then options separated by `;`.
 fn job_set(rows: &[Row], settings: &str) -> JobSet {
-    let (reading, io) = table::parse_jobs_with_io(rows);
-    assert_eq!(reading.faults, []);
+    let (parsed_table, io) = table::parse_jobs_with_io(rows);
+    assert_eq!(parsed_table.faults, []);
     JobSet {
-        jobs: reading.jobs.into_iter().map(|(_, job)| job).collect(),
+        jobs: parsed_table.jobs.into_iter().map(|(_, job)| job).collect(),
         io,
         settings: Settings::from_link_value(settings),
     }
@@ -121,6 +122,7 @@ fn practice_finds_each_wrong_slot_and_its_running_job() {
     for (seed, method) in (1..=27).zip(SchedulingMethod::ALL.into_iter().cycle()) {
         let mut set = job_set(&practice::generate_table(seed, seed % 2 == 0, method), "2");
         set.settings.context_switch = Duration::from_secs((seed > 18).into());
+        // In practice mode, a student fills in the job of each time slot of the Gantt chart.
         let slots = GanttSlots::from_solution(&set.solve(method).unwrap().unwrap()).unwrap();
         let correct: Vec<_> = slots.jobs.iter().copied().map(Some).collect();
         assert_eq!(slots.first_wrong_slot(&correct), None);

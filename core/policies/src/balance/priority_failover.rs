@@ -11,7 +11,7 @@
 //! A level is drawn at random; if it has no free capacity, the nearest level that has some is used.
 //! Within the level, the node with the fewest unfinished tasks per unit of weight is chosen, and
 //! ties go to the lowest index. Sending to nodes that are down in panic mode is not modelled,
-//! because the scheduler's ledger would reject it.
+//! because the scheduler would reject the assignment.
 
 use super::locality::{
     HEALTHY_PANIC_THRESHOLD, Locality, OVERPROVISIONING_FACTOR, apportion_percentages,

@@ -1,4 +1,4 @@
-//! Predictor state per class, per tenant, or for all tasks together.
+//! The state of a task length predictor: per task class, per tenant, or for all tasks together.
 
 use super::TaskFeatures;
 use switchyard_base::policy::{Param, ParamKind};

@@ -111,8 +111,10 @@ impl Backfill {
 
     /// Moves each reservation to its earliest possible slot, and makes the missing ones.
     fn reserve(&mut self) {
+        // `max_freed` is the most of each resource that is free in any newly released interval.
         if let Some(mut freed) = self.plan.max_freed.take() {
             let mut from = 0;
+            // `min_request` is the smallest resource need and work in a range of waiting tasks.
             while let Some(index) =
                 self.waiting.find(from, |min_request| fits(&freed, &min_request.need()))
             {
@@ -223,6 +225,7 @@ impl QueueDiscipline for Backfill {
         if item.mark > 0 { item.mark - 1 } else { i64::MAX }
     }
 
+    /// Returns `true`, because the order depends on the machines and their running tasks.
     fn watches(&self) -> bool {
         true
     }
@@ -243,6 +246,7 @@ impl QueueDiscipline for Backfill {
         self.next = due.or_else(|| self.backfill_candidate());
     }
 
+    /// Returns the node for the next task.
     fn place(&self) -> Option<NodeId> {
         self.next.map(|(_, node)| node)
     }

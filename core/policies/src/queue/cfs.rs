@@ -78,9 +78,7 @@ impl Cfs {
         virtual_work.min(VIRTUAL_TIME_MAX.into()) as i64
     }
 
-    /// Encodes `virtual_runtime` for `Item::mark`. The mark holds the virtual runtime minus the
-    /// task's own work, which stays constant while the task runs. It is stored as 2x + 1, because 0
-    /// means unset.
+    /// Encodes `virtual_runtime` for `Item::mark`, a queue's private state for each task. The mark holds the virtual runtime minus the task's own work, which stays constant while the task runs. It is stored as 2x + 1, because 0 means unset.
     fn mark(virtual_runtime: i64, item: &Item) -> i64 {
         2 * (virtual_runtime.min(VIRTUAL_TIME_MAX) - Self::virtual_work(item)) + 1
     }
@@ -138,11 +136,12 @@ impl QueueDiscipline for Cfs {
         (item.mark >> 1) + Self::virtual_work(item)
     }
 
-    /// Returns the slice assigned by `dequeue`, or a fresh one if that is used up.
+    /// Returns the unspent part of the slice assigned by `dequeue`, or a fresh slice if that is used up.
     fn slice(&self, item: &Item) -> Option<Duration> {
         Some(if item.unspent.is_zero() { self.time_slice(item) } else { item.unspent })
     }
 
+    /// Returns the next slice of a task that keeps running because no other task waits.
     fn renew(&mut self, now: Time, item: &Item) -> Option<Duration> {
         self.min_virtual_runtime = self.min_virtual_runtime.max(self.key(now, item));
         Some(self.time_slice(item))
@@ -172,27 +171,27 @@ mod tests {
     /// and 1024.
     #[test]
     fn slices_are_shares_of_the_latency() {
-        let bars = run_to_completion(
+        let gantt_bars = run_to_completion(
             &mut *parse_policy("cfs").build(),
             &weighted_items(&[(0, 36_142, 3_121), (0, 11_858, 1_024)]),
         );
-        assert_eq!(format_bars(&bars), "P1 0-36141 P2 36141-47999 P1 47999-48000");
+        assert_eq!(format_bars(&gantt_bars), "P1 0-36141 P2 36141-47999 P1 47999-48000");
     }
 
     #[test]
     fn a_slice_is_never_below_the_granularity() {
         let jobs: Vec<_> = (0..10).map(|_| (0, 12_000, 1_024)).collect();
-        let bars = run_to_completion(&mut *parse_policy("cfs").build(), &weighted_items(&jobs));
-        assert!(bars[..10].iter().all(|(_, start, end)| end - start == 6_000), "{bars:?}");
+        let gantt_bars = run_to_completion(&mut *parse_policy("cfs").build(), &weighted_items(&jobs));
+        assert!(gantt_bars[..10].iter().all(|(_, start, end)| end - start == 6_000), "{gantt_bars:?}");
     }
 
     #[test]
     fn new_task_starts_at_the_minimum_virtual_runtime() {
         let policy = r#"{"cfs": {"sched_latency": "2us", "min_granularity": "1us"}}"#;
-        let bars = run_to_completion(
+        let gantt_bars = run_to_completion(
             &mut *parse_policy(policy).build(),
             &weighted_items(&[(0, 14, 1_024), (10, 3, 1_024)]),
         );
-        assert_eq!(format_bars(&bars), "P1 0-10 P2 10-12 P1 12-13 P2 13-14 P1 14-17");
+        assert_eq!(format_bars(&gantt_bars), "P1 0-10 P2 10-12 P1 12-13 P2 13-14 P1 14-17");
     }
 }

@@ -27,6 +27,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
             help: "Whether a tenant of twice the weight gets twice the share; otherwise all count alike.",
             kind: ParamKind::Flag { default: true },
         },
+        // Lets a waiting tenant preempt the tasks of tenants with larger shares.
         RECLAIM,
     ],
     build: |values| TenantQueues::boxed(dominant_share, values.by_key(ENTRY.params)),
@@ -52,6 +53,7 @@ mod tests {
     /// Section 4.1: 9 processors and 18 GB; tasks of A need <1, 4>, those of B <3, 1>.
     #[test]
     fn allocation_matches_the_papers_example() {
+        // A job is its arrival and work, then processors (`c`), memory (`m`), tenant (`u`) and weight (`w`).
         let jobs = ["0,9,c1,m4,u0"; 5]
             .into_iter()
             .chain(["0,9,c3,m1,u1"; 5])

@@ -25,6 +25,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
 
 #[derive(Clone)]
 struct Hrrn {
+    /// A tournament tree that repeats a comparison only when its result may have changed with time.
     waiting: KineticTournament<ResponseRatioOrder>,
 }
 
@@ -33,6 +34,7 @@ struct Hrrn {
 struct ResponseRatioOrder;
 
 impl KineticOrder for ResponseRatioOrder {
+    /// Returns whether `a` goes before `b`, and the earliest time at which that may change.
     fn precedes(&self, now: Time, a: &Item, b: &Item) -> (bool, Time) {
         let a_is_first = compare(now, a, b).is_lt();
         (a_is_first, if a_is_first { overtake_time(now, b, a) } else { overtake_time(now, a, b) })
@@ -119,7 +121,7 @@ mod tests {
     use crate::queue::kinetic::tests::{assert_matches_linear_search, random_item};
     use crate::queue::worker_harness::{gantt, queue_item};
 
-    /// Stallings, table 9.5.
+    /// Stallings, table 9.5. Each job is `arrival,work`.
     #[test]
     fn the_highest_ratio_runs_to_its_end() {
         assert_eq!(gantt("hrrn", "0,3 2,6 4,4 6,5 8,2"), "P1 0-3 P2 3-9 P3 9-13 P5 13-15 P4 15-20");

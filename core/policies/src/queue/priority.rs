@@ -140,6 +140,7 @@ impl Priority {
 impl QueueDiscipline for Priority {
     fn enqueue(&mut self, _now: Time, item: Item, reason: EnqueueReason) {
         let tie = self.tie_breaker(&item, reason);
+        // `mark` is the queue's private state for the task; see `key`.
         let item = Item { mark: 0, ..item };
         let number = self.sign * i64::from(item.priority);
         match &mut self.waiting {

@@ -68,8 +68,7 @@ impl Stride {
         advance.min(VIRTUAL_TIME_MAX.into()) as i64
     }
 
-    /// Encodes `pass` for `Item::mark`. The mark holds the pass minus the task's own advance, which
-    /// stays constant while the task runs. It is stored as 2x + 1, because 0 means unset.
+    /// Encodes `pass` for `Item::mark`, a queue's private state for each task. The mark holds the pass minus the task's own advance, which stays constant while the task runs. It is stored as 2x + 1, because 0 means unset.
     fn mark(&self, pass: i64, item: &Item) -> i64 {
         2 * (pass.min(VIRTUAL_TIME_MAX) - self.pass_advance(item)) + 1
     }
@@ -119,6 +118,7 @@ impl QueueDiscipline for Stride {
         Some(self.quantum)
     }
 
+    /// Returns the next slice of a task that keeps running because no other task waits.
     fn renew(&mut self, now: Time, item: &Item) -> Option<Duration> {
         self.global_pass = self.global_pass.max(self.key(now, item));
         self.slice(item)
@@ -149,19 +149,19 @@ mod tests {
     /// Operating Systems: Three Easy Pieces, the table of chapter 9: A B C C C A C C.
     #[test]
     fn lowest_pass_runs_next() {
-        let bars = run_to_completion(
+        let gantt_bars = run_to_completion(
             &mut *parse_policy(POLICY).build(),
             &weighted_items(&[(0, 2, 100), (0, 1, 50), (0, 5, 250)]),
         );
-        assert_eq!(format_bars(&bars), "P1 0-1 P2 1-2 P3 2-5 P1 5-6 P3 6-8");
+        assert_eq!(format_bars(&gantt_bars), "P1 0-1 P2 1-2 P3 2-5 P1 5-6 P3 6-8");
     }
 
     #[test]
     fn a_late_arrival_does_not_make_up_for_the_time_before() {
-        let bars = run_to_completion(
+        let gantt_bars = run_to_completion(
             &mut *parse_policy(POLICY).build(),
             &weighted_items(&[(0, 6, 1), (4, 4, 1)]),
         );
-        assert_eq!(format_bars(&bars), "P1 0-4 P2 4-5 P1 5-6 P2 6-7 P1 7-8 P2 8-10");
+        assert_eq!(format_bars(&gantt_bars), "P1 0-4 P2 4-5 P1 5-6 P2 6-7 P1 7-8 P2 8-10");
     }
 }

@@ -12,7 +12,7 @@ type VisitTasks<'a> = &'a dyn Fn(&mut dyn FnMut(&Item) -> bool) -> bool;
 pub(super) fn smallest_by_key(
     count: usize,
     key: &dyn Fn(&Item) -> i64,
-    any: VisitTasks,
+    visit_tasks: VisitTasks,
 ) -> Vec<Item> {
     let prune = |best: &mut Vec<(QueueKey, Item)>| {
         best.order_by_key(|(sort_key, _)| *sort_key);
@@ -21,7 +21,7 @@ pub(super) fn smallest_by_key(
     };
     let mut best = Vec::new();
     let mut cutoff = None;
-    any(&mut |item| {
+    visit_tasks(&mut |item| {
         let sort_key = (key(item), item.arrival, item.task);
         if cutoff.is_none_or(|cutoff| sort_key < cutoff) {
             best.push((sort_key, *item));

@@ -1,4 +1,4 @@
-//! The keys that a source has gained since [`Source`] was released, and their checks.
+//! The scenario keys that a workload source has gained since [`Source`] was released, and their checks. Adding fields to that struct would break its API.
 
 use super::owner::Owner;
 use crate::check::CheckResult;
@@ -40,6 +40,7 @@ pub struct SourceAdditions {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "schema", schemars(skip))]
     pub tasks: Vec<TaskAdditions>,
+    // Identifies the source that these keys belong to, to detect edits that separate the two.
     #[serde(skip)]
     pub(super) owner: Owner,
 }

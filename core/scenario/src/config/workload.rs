@@ -1,4 +1,4 @@
-//! Access to a source together with its additions, which are stored in two lists.
+//! Access to a workload source together with its additions (the scenario keys that `Source` has no field for). The two are stored in parallel lists.
 
 use crate::{RunConfig, Source, SourceAdditions};
 
@@ -55,7 +55,7 @@ impl RunConfig {
         })
     }
 
-    /// Makes each entry of the additions belong to the source at its index.
+    /// Makes each entry of the additions belong to the source at its index, its owner.
     pub(super) fn join_sources(&mut self) {
         for (source, added) in self.scenario.workload.iter_mut().zip(&self.additions.workload) {
             added.apply_to(source);
@@ -69,7 +69,7 @@ impl RunConfig {
         self.additions.source_mut(self.scenario.workload.len().saturating_sub(1));
         let result = edit(self);
         self.additions.trim();
-        // An earlier mistake must remain visible to `check`.
+        // An earlier mismatch between the two lists must remain visible to `check`.
         if was_in_step {
             self.join_sources();
         }

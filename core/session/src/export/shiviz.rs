@@ -31,11 +31,12 @@ const JS_INHERITED_PROPERTIES: &str = "constructor hasOwnProperty isPrototypeOf 
 /// An event sink that collects events with their vector clocks.
 #[derive(Default)]
 pub struct VectorClockLog {
-    /// The host index of each site, assigned in the order of the sites' first events.
+    /// The host index of each site (client, gateway or node), assigned in the order of the sites' first events.
     hosts: BTreeMap<Site, usize>,
     /// The clock of each host's latest event.
     latest: Vec<Vec<u32>>,
     entries: Vec<Entry>,
+    /// The sequence number of the event in `entries[0]`.
     first: Seq,
     component_count: usize,
     dropped_count: u64,

@@ -69,6 +69,7 @@ fn parse(text: &str) -> Scenario {
 fn without_checksums_a_corrupted_entry_violates_log_matching() {
     let run = Run::built_in("corrupt-disk", &[("disks.checksums", "none")]);
     assert_eq!(run.violated_invariant(), Some(Invariant::LogMatching));
+    // The node accepted one corrupted entry.
     assert_eq!(run.view.control[1].disk_misread, 1);
     let index = run.view.broken.unwrap().index.0;
     assert!(
@@ -82,7 +83,8 @@ fn without_checksums_a_corrupted_entry_violates_log_matching() {
 fn crashing_on_a_bad_checksum_is_safe_but_loses_availability() {
     let run = Run::built_in("corrupt-disk", &[("disks.checksums", "crash")]);
     assert_eq!(run.violated_invariant(), None);
-    assert_eq!(run.disks().down, 1);
+    let nodes_down = run.disks().down;
+    assert_eq!(nodes_down, 1);
     assert_eq!(run.view.control[1].health, Health::Crashed);
     assert_eq!(run.view.control[1].disk_corrupted.len(), 1);
     assert!((40..60).contains(&run.view.tally.completed), "{:?}", run.view.tally);
@@ -197,6 +199,7 @@ fn a_corrupted_result_is_accepted_without_checksums_and_computed_again_with_them
     let outcome = |overrides: &[(&str, &str)]| {
         let run = Run::built_in("corrupt-result", overrides);
         assert!(run.has_recovered(2));
+        // No task result is left on a worker's disk.
         assert!(run.view.workers.iter().all(|worker| worker.results == 0));
         (run.disks().wrong_results, run.disks().discarded_results, run.view.tally.requeued)
     };
@@ -284,7 +287,8 @@ until: 3s",
     assert!(run.view.control[0].serving);
     assert!(run.violated_invariant().is_some());
     assert_eq!(run.view.tally.completed, 1);
-    assert_eq!(run.view.control[0].open, 2);
+    let unfinished_tasks = run.view.control[0].open;
+    assert_eq!(unfinished_tasks, 2);
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! End-to-end tests of autoscalers, node pools, billing and sharded data.
+//! End-to-end tests of the elastic features: autoscalers, node pools, billing and sharded data.
 
 mod data;
 mod horizontal;

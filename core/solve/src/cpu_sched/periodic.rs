@@ -56,7 +56,7 @@ pub(super) fn solve(
         ));
     }
     let params = case.object_or_empty("params")?;
-    // Exercises quote the utilisation, but it follows from the tasks.
+    // Exercises quote the utilisation, but it follows from the tasks. Mark it as read, so that it is not reported as unused.
     params.mark_read(&["utilisation"]);
     let horizon = params.field("horizon", "a number of ticks above 0")?;
     let horizon = Time(read_positive_ticks(&horizon)?.0);
@@ -74,6 +74,7 @@ pub(super) fn solve(
     })?;
     let lengths =
         jobs.iter().map(|job| tasks[job.task].wcet.0).fold(horizon.0, u64::saturating_add);
+    // Least laxity may switch jobs at every tick, so the number of ticks is limited.
     let ticks = check_least_laxity_ticks(
         case,
         policy,
@@ -103,7 +104,7 @@ pub(super) fn solve(
     Ok(answer(&tasks, &jobs, &chart.merged_bars(), horizon))
 }
 
-/// Adds a note if an entry of `jobs` has a period by which it would be released again before `end`.
+/// Adds a warning if an entry of `jobs` has a period by which it would be released again before `end`.
 pub(super) fn note_missing_releases(case: &JsonInput, end: Time) -> Result<(), Problem> {
     for job in case.list("jobs")? {
         let Some(period) = job.optional_field("period")? else { continue };

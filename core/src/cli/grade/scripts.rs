@@ -19,7 +19,7 @@ const DAMAGED_CELL_ADVICE: &str = "Moodle's tables lose line ends and the text a
 const SCRIPT_STARTS: [&str; 6] = ["//", "/*", "fn ", "private fn ", "let ", "const "];
 
 pub struct ScriptGrader<'a> {
-    coding: &'a CodeExerciseRules,
+    /*>>rules*/ coding: &'a CodeExerciseRules,
     tests: &'a [Test],
     judge: Judge,
     /// The URL of the simulator page, used as the prefix of links to runs.
@@ -34,6 +34,7 @@ impl<'a> ScriptGrader<'a> {
         page_url: &'a str,
     ) -> Result<Self> {
         let judge = Judge::new(coding, &coding.seeds_from(seed.into()));
+        // A test's pass bounds come from a reference policy, which may yield no value.
         if let Some(test_index) = judge.first_test_without_bounds() {
             bail!(
                 "with --seed {seed}, the reference of test {} has no {}",
@@ -57,6 +58,7 @@ impl<'a> ScriptGrader<'a> {
             script.with_context(|| format!("the link's run has no {} script", role.key()))
         };
         let script = link.map_or_else(|| Ok(Script::new(text)), script_from_link)?;
+        // Only the errors matter here, not the script's sliders (its tunable parameters).
         let check_compiles =
             |script: Script| script::compile_sliders(role, &script).map(|_| script);
         Ok(check_compiles(script).or_else(|fault| {
@@ -65,6 +67,7 @@ impl<'a> ScriptGrader<'a> {
     }
 
     fn test_result(&self, script: &Script, test: &Test, verdict: &TestVerdict) -> TestResult {
+        // The claim states the measured value and its required bounds.
         let message = verdict
             .fault
             .as_ref()
@@ -144,6 +147,7 @@ impl Grader for ScriptGrader<'_> {
             .zip(&verdicts)
             .map(|(test, verdict)| self.test_result(&script, test, verdict))
             .collect();
+        // A guard test only catches solutions that overshoot, so it earns no point by itself.
         if self.tests.iter().zip(&results).all(|(test, result)| test.guard || !result.passed) {
             for result in results.iter_mut().filter(|result| result.passed) {
                 *result = TestResult::failed(format!(
@@ -152,6 +156,7 @@ impl Grader for ScriptGrader<'_> {
                 ));
             }
         }
+        // The notes point out likely mistakes, such as a misspelt function.
         if let Some(failed) = results.iter_mut().find(|result| !result.passed) {
             failed.message.extend(
                 self.coding.notes(&script).iter().map(|note| format!("; note: {}", note.reason)),

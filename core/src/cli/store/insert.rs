@@ -10,10 +10,11 @@ use switchyard::scenario::Additions;
 /// The number of rows per `INSERT` statement. SQLite opens the table only once for all of them.
 const ROWS_PER_INSERT: usize = 32;
 
-/// Inserts a new run, marked as unfinished, and returns its number.
-pub fn insert_run(db: &mut Connection, origin: &RunInputs, additions: &Additions) -> Result<i64> {
-    let batch = origin.batch_with(additions, &RunStatus::start());
+/// Inserts a new run, marked as unfinished, and returns its number. `additions` holds the scenario keys that `Scenario` has no field for.
+pub fn insert_run(db: &mut Connection, inputs: &RunInputs, additions: &Additions) -> Result<i64> {
+    let batch = inputs.batch_with(additions, &RunStatus::start());
     let transaction = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
+    // Rows belong to a run or a sweep, which are numbered separately.
     let run = RowOwner::Run.next_number(&transaction)?;
     insert_tables(&transaction, run, &batch)?;
     transaction.commit().map(|()| run)

@@ -1,5 +1,4 @@
-//! Generates an indexed Kubernetes Job for a sweep. A ConfigMap carries the plan, and each part
-//! writes its own database on a shared volume.
+//! Generates an indexed Kubernetes Job for a parameter sweep. A ConfigMap carries the sweep's plan, and each part (one pod's share of the runs) writes its own database on a shared volume.
 
 use super::plan::LoadedSweep;
 use crate::cli::memory;
@@ -15,6 +14,7 @@ const NOBODY_UID: u32 = 65_534;
 /// Returns the ConfigMap and the Job as a Kubernetes `List` in JSON.
 pub fn manifest(sweep: &LoadedSweep, parts: u32, image: &str, volume: &str) -> Result<String> {
     let plan = sweep.portable_plan()?;
+    // The key identifies the sweep in the names of objects and files.
     let key = sweep.key();
     ensure!(
         plan.len() + sweep.scenario_yaml.len() < CONFIG_MAP_BYTES_MAX,

@@ -322,8 +322,9 @@ impl Nodes for Cluster<'_> {
         }
     }
 
-    fn notify(&mut self, notice: RunNotification) -> Result<(), Abort> {
-        match notice {
+    fn notify(&mut self, notification: RunNotification) -> Result<(), Abort> {
+        match notification {
+            // All nodes are initialised, and the client operations begin.
             RunNotification::Operating if !self.is_virtual() => {
                 self.operations_start = Some(self.stopwatch.elapsed());
                 self.nodes.iter_mut().for_each(|member| member.initial_waits = member.waits_now());
@@ -348,7 +349,7 @@ fn has_idle_message_appended(line: &str) -> bool {
 }
 
 impl ClusterNode {
-    fn waits_now(&self) -> CpuWaits {
+    /*>>current_cpu_waits*/ fn waits_now(&self) -> CpuWaits {
         self.process.as_ref().map(|process| CpuWaits::for_process(process.id())).unwrap_or_default()
     }
 

@@ -1,5 +1,4 @@
-//! Tests a program against a challenge for `switchyard grade`, without printing anything or saving
-//! files.
+//! Tests a program against a challenge (a named set of distributed systems tests) for `switchyard grade`, without printing anything or saving files.
 
 use super::cluster::Clock;
 use super::program::Program;
@@ -38,6 +37,7 @@ pub fn grade(program: &Path, challenge: Challenge, first_seed: u64) -> Result<Gr
     for (seed, test) in
         (first_seed..first_seed + SEEDS).flat_map(|seed| tests.iter().map(move |test| (seed, test)))
     {
+        // Runs generated operations and faults in virtual time, falling back to real time.
         let outcome = runner.run_with_fallback(
             (test, &Script::generate(test, seed)),
             None,
@@ -66,9 +66,10 @@ pub fn grade(program: &Path, challenge: Challenge, first_seed: u64) -> Result<Gr
     if let Some(unknown) = unknown {
         bail!(unknown);
     }
+    // The program must also handle two lines that arrive in one read.
     Ok(match runner.check_line_splitting(&tests[0])? {
-        Some(note) => {
-            Grade { is_passed: false, message: format!("Crashed: {}.", first_line(&note)) }
+        Some(failure) => {
+            Grade { is_passed: false, message: format!("Crashed: {}.", first_line(&failure)) }
         }
         None => Grade { is_passed: true, message },
     })

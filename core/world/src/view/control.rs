@@ -1,4 +1,4 @@
-//! The view of a replicated control plane.
+//! The view of a replicated control plane. Its state machine, the ledger, records the tasks and their assignments to workers.
 
 use super::Health;
 use serde::Serialize;
@@ -155,26 +155,34 @@ pub enum EntryKind {
     Reject,
     Assign,
     Finish,
+    // Takes a task back from a worker that stopped it, keeping its progress.
     Return,
     Requeue,
+    // A worker has joined.
     Join,
     NodeDown,
     NodeUp,
     RemoveNode,
+    // Opens a client session.
     Register,
     SetPolicy,
     CreateContainer,
     PlaceContainer,
+    // A worker's status report about a container.
     ReportContainer,
+    // Takes a container away from a lost worker.
     DisplaceContainer,
     StopContainer,
     ScaleService,
     UpdateService,
+    // A service's rollout is complete.
     SettleService,
     DrainNode,
     UncordonNode,
     NodeDrained,
+    // Stops all containers.
     ServicesDown,
+    // Starts the services again.
     ServicesUp,
     FailJob,
     Write,

@@ -1,5 +1,4 @@
-//! Runs with scripted policies: each step is metered, and the first error of a script ends the run
-//! after its step.
+//! Runs with scripted policies: a meter counts the script operations of each step, and the first error of a script ends the run after its step.
 //!
 //! Script operations count as simulation steps. Any limit on steps, such as that of an animation
 //! frame or of grading an exercise, therefore limits scripts too.
@@ -29,6 +28,7 @@ const OPERATIONS_PER_VIEW: u64 = 500_000;
 /// The additional state of a run with scripts.
 #[derive(Clone, Default)]
 pub(super) struct Scripts {
+    /// The script error that stopped the run.
     halt: Option<ScriptFailure>,
     instant: Time,
     /// Number of operations spent at `instant`.
@@ -40,7 +40,7 @@ pub(super) struct Scripts {
     printed: Arc<Vec<PrintedLine>>,
 }
 
-/// Passes the names of the classes and tenants to a policy's script.
+/// Passes the names of the task classes and tenants to a policy's script.
 pub(super) fn pass_names_to_script<F: Family>(
     policy: &mut Policy<F>,
     classes: &[String],
@@ -149,8 +149,10 @@ impl World {
             .cloned()
             .unwrap_or_default()
             .with_names(&self.setup.classes, &self.setup.tenants);
+        // `item.mark` is the queue policy's private state for the task.
         let task = with_view_budget(|| self.next_item())
             .map(|item| records::task_record(&script, &item, item.mark));
+        // Each control node has a dispatcher; use the one that views show.
         let node = self
             .control_plane
             .shown_dispatcher()

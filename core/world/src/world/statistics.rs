@@ -18,9 +18,11 @@ use switchyard_trace::trace::{AnySink, EventKind, MessageKind, Site, Violation};
 #[derive(Clone, Default)]
 pub(super) struct Statistics {
     pub counts: Counts,
+    /// The numbers of waiting and running tasks over time.
     pub flow: TaskFlow,
     /// [`Self::task_times`] at the end of the warm-up, once that is over.
     warm_up_times: Option<[f64; 3]>,
+    /// The processor usage, in buckets of time.
     usage: Usage,
     /// The next time at which a bucket of `usage` or a one-second interval of the client metrics
     /// ends.
@@ -44,19 +46,24 @@ pub(super) struct Statistics {
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Counts {
     pub arrived: u64,
+    /// The number of task submissions that the control plane has recorded.
     pub submits_applied: u64,
     pub completed: u64,
     pub rejected: u64,
     pub requeued: u64,
     pub preempted: u64,
     pub slices_ended: u64,
+    /// The number of orders to workers and reports from them that were refused because their attempt was out of date.
     pub fenced: u64,
+    /// The number of times that a routing key went to a different node than before.
     pub keys_moved: u64,
+    /// The number of times that a leader began to serve in a new term.
     pub leaderships: u64,
     /// The most recent leader and its term.
     pub last_leadership: Option<(ReplicaId, Term)>,
     /// The number of times that a leader resumed serving in the same term.
     pub leadership_renewals: u64,
+    /// The number of orders from deposed leaders that workers refused.
     pub stale_term_refusals: u64,
     pub stale_reads: u64,
     pub deadlines_missed: u64,
@@ -174,6 +181,7 @@ impl Statistics {
 
     /// Records processor usage up to `now`, and sets the time of the next reading.
     pub fn record_usage(&mut self, now: Time, workers: &Workers, setup: &Setup) {
+        // The meters give the workers' used and available processor time.
         self.usage.close(now, |at| workers.meters(at));
         self.next_meter_reading = self.usage.end();
         match setup.warm_up_end {
@@ -234,11 +242,12 @@ impl Statistics {
         self.flow.mean_counts_with_blocked(at).map(|mean| mean * at.0 as f64)
     }
 
+    /// Counts and emits the refusal of a worker's report about an out-of-date attempt.
     pub fn report_fenced(
         &mut self,
         control: ReplicaId,
         command: &Command,
-        current: u32,
+        current_attempt: u32,
         cause: Option<Seq>,
         timeline: &mut Timeline,
         sink: &mut AnySink<'_>,
@@ -255,7 +264,7 @@ impl Statistics {
             sink,
             Site::Control(control),
             cause,
-            EventKind::Fenced { task, node, attempt, current, what: message_kind },
+            EventKind::Fenced { task, node, attempt, current: current_attempt, what: message_kind },
         )
     }
 }

@@ -100,6 +100,7 @@ impl Writer {
             (ENCODING_OFFSET, UTF_8),
             (USER_VERSION_OFFSET, version.cast_unsigned()),
             (APPLICATION_ID_OFFSET, application.cast_unsigned()),
+            // SQLite's "version-valid-for" number, which must equal the change counter.
             (VALID_FOR_OFFSET, 1),
         ] {
             file[offset..offset + 4].copy_from_slice(&word.to_be_bytes());
@@ -107,7 +108,7 @@ impl Writer {
         Some(file)
     }
 
-    fn declare(&mut self, names: [&str; 3], root: u32, sql: Value) {
+    /*>>add_schema_row*/ fn declare(&mut self, names: [&str; 3], root: u32, sql: Value) {
         let [kind, name, table] = names.map(Value::Text);
         self.schema.push(record::encode(&[kind, name, table, Value::Integer(root.into()), sql]));
     }

@@ -1,4 +1,4 @@
-//! The `postMessage` protocol between a figure and its host page.
+//! The `postMessage` protocol between a figure (an embedded player of a run) and its host page.
 //!
 //! Commands arrive as `{switchyard: 1, id, do, with}`. They are `play`, `pause`, `reset`, `state`,
 //! `seek` with a time such as `12.5s`, `act` with an input such as `crash: w1`, `vary` with the

@@ -54,7 +54,7 @@ pub struct Bar {
 pub enum Outcome {
     /// The run finished.
     Done {
-        /// A value for each of the role's [`comparison_metrics`].
+        /// A value for each of the [`comparison_metrics`].
         values: Vec<Option<f64>>,
         /// The schedule, if the run has a few tasks on one processor; empty otherwise.
         bars: Vec<Bar>,
@@ -83,8 +83,7 @@ pub struct ComparisonMetric {
     pub label: Text,
     /// Whether the value is in seconds rather than a plain number.
     pub is_time: bool,
-    /// The metric's key in a scenario's `expect`. A `*` is replaced by the first autoscaled
-    /// service.
+    /// The metric's key in a scenario's expectations (`expect`). A `*` is replaced by the first autoscaled service.
     metric: &'static str,
 }
 
@@ -123,7 +122,7 @@ impl ComparisonMetric {
     }
 }
 
-/// Returns the metrics by which policies of this `role` are compared.
+/// Returns the metrics by which policies of this `role` (kind of policy) are compared.
 pub fn comparison_metrics(role: Role) -> &'static [ComparisonMetric] {
     match role {
         Role::Queue | Role::Place => WAITS,
@@ -268,6 +267,7 @@ fn outcome(session: &Session, role: Role) -> Outcome {
 /// Returns the run's Gantt bars, or `None` if tasks overlap or there are too many bars.
 fn bars(session: &Session) -> Option<Vec<Bar>> {
     let mut bars: Vec<Bar> = Vec::new();
+    // A span is a stretch of either running or I/O.
     for span in session
         .spans()
         .iter()

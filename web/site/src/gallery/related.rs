@@ -16,7 +16,7 @@ use switchyard_picture::subject::Picture;
 use switchyard_picture::text::{Lang, scenario_group};
 use switchyard_places::SiteSection;
 
-/// A scenario that has the default policy of every family.
+/// A scenario that has the default policy of every family (queueing, balancing and so on).
 const DEFAULT_SCENARIO: &str = "version: 1\nnodes: [{count: 1}]";
 
 /// A link whose `href` is relative to the gallery page.
@@ -41,9 +41,7 @@ impl RelatedPages {
         Ok(Self { lang, lessons: Lessons::read(lang)?, policies: all_policies(lang), defaults })
     }
 
-    /// Returns links to a lesson and to the reference page of the scenario's main policy. Prefers
-    /// the lesson that runs the scenario most often, then one that uses the policy, then one with
-    /// the same kind of picture.
+    /// Returns links to a lesson and to the reference page of the scenario's main policy. Prefers the lesson that runs the scenario most often, then one that uses the policy, then one that draws its runs with the same kind of picture.
     pub fn for_scenario(&self, key: &str) -> Result<Vec<Link>> {
         let scenario = builtin::config(key).context("a built-in scenario")?.scenario;
         let policy = self.main_policy(key, &scenario)?;
@@ -103,6 +101,7 @@ impl RelatedPages {
         let (families, fallback_family): (&[&str], _) = match PictureKind::from_scenario(scenario) {
             PictureKind::Queue => (&["predict", "queue"], "queue"),
             PictureKind::Balance => (&["heal", "balance"], "balance"),
+            // Without sharded data, the hash ring shows load balancing.
             PictureKind::Ring if scenario.data.is_none() => (&["balance"], ""),
             PictureKind::Packing => (&["place", "queue"], ""),
             PictureKind::Requests => (&["guard", "admit", "retry"], ""),

@@ -19,6 +19,7 @@ fn generate_markdown() -> String {
         overrides.\n\n## Top-level keys\n\n{}",
         table(&TYPE_SECTIONS[0])
     );
+    // The page of the types that belong to no single top-level field sorts last.
     let pages: BTreeSet<_> = TYPE_SECTIONS[1..]
         .iter()
         .map(|section| (section.page == SHARED_PAGE, &section.page))
@@ -49,6 +50,7 @@ fn section(section: &TypeSection) -> String {
     format!("\n### {}{path}\n\n{}\n", type_display_name(section.key, Lang::En), body.trim())
 }
 
+/// Returns a table of the policies in `family`, a kind of policy such as `queue`.
 fn policies(family: &str) -> String {
     let policies =
         reference::all_policies(Lang::En).into_iter().filter(|policy| policy.family == family);

@@ -1,11 +1,11 @@
-//! Display names and formatting for the metrics that scenarios make claims about.
+//! Display names and formatting for the metrics that scenarios make claims about (the expected ranges under `expect`).
 
 use crate::book::Translation;
 use switchyard::scenario::Bounds;
 use switchyard_picture::numbers::{format_seconds, format_trimmed};
 use switchyard_picture::text::Lang;
 
-/// The display names of all metrics. [`MetricName`] explains the columns.
+/// The display names of all metrics, as (key, English, Chinese, whether the unit is seconds).
 const NAMES: &[(&str, &str, &str, bool)] = &[
     ("makespan", "all done after", "最大完工时间", true),
     ("throughput", "tasks done a second", "每秒完成的任务", false),
@@ -121,7 +121,7 @@ const NAMES: &[(&str, &str, &str, bool)] = &[
     ("time_to_ready", "time until ready", "就绪用时", true),
 ];
 
-/// The display names of the statistics over tasks.
+/// The display names of the statistics over tasks, as (key, English, Chinese).
 const STATS: &[Translation] = &[
     ("mean", "mean", "平均"),
     ("p50", "median of the", "中位"),

@@ -17,7 +17,7 @@ use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::{Context, Event, FocusEvent, Html, TargetCast, classes, html};
 
 impl EmbedDialog {
-    /// Renders the option controls.
+    /// Renders the option controls. The stage is the animated picture of the run.
     pub(super) fn option_controls(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let link = cx.link();
@@ -120,7 +120,7 @@ impl EmbedDialog {
     fn file_controls(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let link = cx.link();
-        let picture = self.svg.as_ref().map_or(0, |svg| data_url(svg).len());
+        let inline_picture_bytes = self.svg.as_ref().map_or(0, |svg| data_url(svg).len());
         let locations = self.locations();
         let location_options: Vec<_> = locations
             .iter()
@@ -130,7 +130,7 @@ impl EmbedDialog {
                     match location {
                         PictureLocation::Site => scene.translate(Text::EmbedDialogSite).to_owned(),
                         PictureLocation::Inline => {
-                            scene.fill(Text::EmbedDialogInline, &[&format_bytes(picture)])
+                            scene.fill(Text::EmbedDialogInline, &[&format_bytes(inline_picture_bytes)])
                         }
                         PictureLocation::File => scene.translate(Text::EmbedDialogFile).to_owned(),
                     },
@@ -256,6 +256,7 @@ impl EmbedDialog {
         };
         let characters =
             |count: usize| scene.fill(Text::EmbedDialogCharacters, &[&count.to_string()]);
+        // `sizes.element` is the size of the embed script, and `sizes.figure` that of the player it loads.
         let download_sizes = self.sizes.filter(|_| self.form != SnippetForm::Picture).map(|sizes| {
             let picture_bytes =
                 self.svg.as_ref().filter(|_| self.location() != PictureLocation::Inline).map_or(0, |svg| svg.len());

@@ -14,6 +14,7 @@ use switchyard_picture::wording::exercise::allowed_input_label;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::{Callback, Context, Event, Html, TargetCast, html};
 
+/// The choices of when a goal's condition must hold: at some point, never, or at the end of the run.
 const GOAL_KINDS: [(GoalKind, &str, Text); 3] = [
     (GoalKind::Reach, "reach", Text::MakeReach),
     (GoalKind::Never, "never", Text::MakeNever),
@@ -58,10 +59,11 @@ fn edit_row<T>(index: usize, edit: fn(&mut GoalRow, T)) -> impl Fn(&mut Exercise
 }
 
 impl ExerciseMaker {
-    /// Renders the form. If `code` is given, those fields replace the allowed inputs and the goals.
+    /// Renders the form. If `code` (the fields of a coding exercise) is given, it replaces the allowed inputs and the goals.
     pub(super) fn form(&self, cx: &Context<Self>, code: Option<Html>) -> Html {
         let scene = cx.props();
         let draft = &self.draft;
+        // In a prediction, students guess the run's outcome. In a coding exercise, they write a script for `role`, a kind of policy.
         let mode = |is_prediction: bool, role: Option<Role>, text: Text, id: &'static str| {
             let onclick = edit_callback(cx, move |draft, _| {
                 draft.is_prediction = is_prediction;
@@ -97,6 +99,7 @@ impl ExerciseMaker {
         }
     }
 
+    /// Renders the fields of the exercise's run: its end, and whether to keep the scenario's scripted inputs and the teacher's manual ones.
     fn run_fields(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let draft = &self.draft;
@@ -162,6 +165,7 @@ impl ExerciseMaker {
         }
     }
 
+    /// Renders the goals. Each has a condition (`when`) and a description for students (`say`).
     fn goal_list(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let draft = &self.draft;

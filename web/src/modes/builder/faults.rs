@@ -1,5 +1,4 @@
-//! Faults in the builder: creating them, their controls, and their bars on the timeline, which can
-//! be dragged and resized.
+//! Faults in the system builder: creating them, their controls, and their bars on the timeline, which can be dragged and resized.
 
 use super::controls::{Form, SelectOption};
 use crate::browser;
@@ -47,6 +46,7 @@ fn new_fault(form: Form, kind: FaultKind, node: String) -> Edit {
         FaultKind::Slow(_) => (Time::ZERO, None),
         _ => (Time(from), Some(Time(from + (end.0 / 30).next_multiple_of(step)))),
     };
+    // `Edit::Fault` takes the index of a fault to remove, and a fault to add.
     Edit::Fault(None, Some(Fault { kind, node, from, to }))
 }
 
@@ -143,7 +143,7 @@ pub(super) fn controls(form: Form, index: usize) -> Html {
 #[derive(Clone, Copy, PartialEq)]
 struct Drag {
     index: usize,
-    is_stretching: bool,
+    /*>>is_resizing*/ is_stretching: bool,
     /// Horizontal position at which the drag started, in CSS pixels.
     from_px: i32,
     /// Current horizontal position of the pointer, in CSS pixels.

@@ -1,5 +1,4 @@
-//! The section below the builder's diagram: the latency goal and whether the run meets it, and the
-//! search for the minimum capacity that meets it.
+//! The section below the system builder's diagram: the latency goal and whether the run meets it, and the search for the minimum capacity that meets it.
 
 use super::controls::{Form, SelectOption};
 use crate::browser;
@@ -58,6 +57,7 @@ fn verdict(scene: &Scene, state: &BuilderState) -> Html {
     let lang = scene.ui.lang;
     let outcome = state.outcome.as_deref();
     let (class, message) = match (outcome.map(|outcome| outcome.latency), &state.system.goal) {
+        // The rest of the run is still being simulated in the background.
         (None, _) if scene.frame.is_looking_ahead => {
             ("soft", scene.translate(Text::BuildComputing).to_owned())
         }
@@ -140,6 +140,7 @@ fn answer(
     let progress = search.progress.map(|share| {
         html! { <progress max="1" value={share.to_string()} data-testid="build-progress" aria-label={scene.translate(Text::BuildSearching)}></progress> }
     });
+    // `fewest` is the smallest capacity that meets the goal with every seed. Each seed is one trial.
     let Some((fewest, trials)) =
         findings.trials.iter().find(|(value, _)| Some(*value) == findings.fewest)
     else {

@@ -1,4 +1,4 @@
-//! The builder's controls for one service tier.
+//! The system builder's controls for one service tier: its groups of nodes, and the workload sources that define its requests.
 
 use super::controls::{Form, SelectOption, policy_rows};
 use super::faults;
@@ -139,6 +139,7 @@ fn calls(form: Form, source: usize) -> Html {
             Some(edit_calls(&|edited| edited.push(Call::to(&callee.class)))),
         )
     }));
+    // Whether a request keeps its worker while it waits for its calls to other tiers.
     let holds_worker = system.holds_worker(source);
     let toggle_hold =
         Edit::Set(format!("workload.{source}.holds_worker"), (!holds_worker).to_string());

@@ -64,13 +64,13 @@ impl Component for Prediction {
             return html! {};
         };
         let file = exercise.assignment.file();
-        let tag = scene.ui.lang.tag();
+        let language_tag = scene.ui.lang.tag();
         let choices = file.choices.iter().enumerate().map(|(index, choice)| {
             let is_chosen = self.guess == Some(index);
             let is_closed = !is_chosen && (self.guess.is_some() || self.is_revealed);
             html! {
                 <button class={classes!("plain", if is_chosen { "main" } else { "boxed" })} data-testid={format!("guess-{index}")}
-                    aria-pressed={is_chosen.to_string()} aria-disabled={is_closed.to_string()} onclick={cx.link().callback(move |_| index)}>{ choice.description(tag) }</button>
+                    aria-pressed={is_chosen.to_string()} aria-disabled={is_closed.to_string()} onclick={cx.link().callback(move |_| index)}>{ choice.description(language_tag) }</button>
             }
         });
         let verdict = self.guess.map(|guess| {
@@ -81,7 +81,7 @@ impl Component for Prediction {
             })
         });
         let answer = file.choices.get(correct).map(|choice| {
-            scene.fill(Text::PredictionAnswer, &[&format_time(at), choice.description(tag)])
+            scene.fill(Text::PredictionAnswer, &[&format_time(at), choice.description(language_tag)])
         });
         html! {
             <section class="task" data-testid="prediction" aria-label={scene.translate(Text::PredictionTitle)}>
@@ -89,7 +89,7 @@ impl Component for Prediction {
                     <h2>{ scene.translate(Text::PredictionTitle) }</h2>
                     <button class="plain" data-testid="task-again" onclick={scene.command_callback(Command::Reset)}>{ scene.translate(Text::ExerciseRestart) }</button>
                 </header>
-                <p>{ file.task.translate(tag) }</p>
+                <p>{ file.task.translate(language_tag) }</p>
                 <div class="deeds">
                     <div class="verbs">{ for choices }</div>
                     <div role="status">

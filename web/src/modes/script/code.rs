@@ -29,10 +29,12 @@ const DEBOUNCE_MS: u32 = 450;
 pub struct Props {
     /// The source that was last submitted to be run.
     pub source: Rc<str>,
+    /// The script's compile or runtime error.
     pub fault: Option<ScriptError>,
     /// The simulated time at which `fault` halted the run, if it did.
     pub stopped: Option<Time>,
     pub lang: Lang,
+    /// Called with the edited source, to run it.
     pub ontry: Callback<Rc<str>>,
 }
 
@@ -162,7 +164,7 @@ impl Component for CodeField {
 }
 
 impl CodeField {
-    fn keys(&self, cx: &Context<Self>) -> Callback<KeyboardEvent> {
+    /*>>keydown_callback*/ fn keys(&self, cx: &Context<Self>) -> Callback<KeyboardEvent> {
         let area = self.area.clone();
         let tab_indents = Rc::clone(&self.tab_indents);
         let can_restore = self.replaced.is_some();
@@ -217,7 +219,7 @@ impl CodeField {
         tokens::tokenise_lines(&self.text).into_iter().enumerate().map(line).collect()
     }
 
-    fn fault(&self, cx: &Context<Self>, fault: &ScriptError) -> Html {
+    /*>>error_message*/ fn fault(&self, cx: &Context<Self>, fault: &ScriptError) -> Html {
         let Props { lang, stopped, .. } = cx.props();
         let message = describe_script_error(*lang, fault);
         let message = stopped.map_or_else(

@@ -44,7 +44,8 @@ fn is_one_sentence(summary: &str) -> bool {
     summary.ends_with('.') && !inner.contains(". ") && (20..=200).contains(&summary.chars().count())
 }
 
-fn check_family<F: PolicySlot>(gaps: &mut UnmetRequirements) {
+/// Checks every policy of `F`, a family (such as queueing) for which a scenario selects a policy.
+fn check_family<F: PolicySlot>(unmet: &mut UnmetRequirements) {
     let directory =
         Path::new(env!("CARGO_MANIFEST_DIR")).join("../../core/policies/src").join(F::NAME);
     for (index, entry) in F::TABLE.iter().enumerate() {
@@ -53,28 +54,28 @@ fn check_family<F: PolicySlot>(gaps: &mut UnmetRequirements) {
             fs::read_to_string(directory.join(format!("{key}.rs"))).unwrap_or_default();
         let docs = docs(&module_source);
         let author = source.split(|c: char| !c.is_alphanumeric()).next().unwrap_or_default();
-        gaps.require(
+        unmet.require(
             !author.is_empty() && docs.contains(author),
             key,
             "its docs do not name its source",
         );
-        gaps.require(docs.split(". ").count() > 2, key, "its docs do not say what it does");
+        unmet.require(docs.split(". ").count() > 2, key, "its docs do not say what it does");
         let tests = module_source.split_once("#[cfg(test)]").map_or("", |(_, tests)| tests);
-        gaps.require(
+        unmet.require(
             tests.contains("#[test]") && tests.contains("assert"),
             key,
             "it has no case of its own",
         );
-        gaps.require(is_one_sentence(summary), key, "its summary is not one sentence");
+        unmet.require(is_one_sentence(summary), key, "its summary is not one sentence");
         let name = policy_name::<F>(Lang::Zh, entry);
         let chinese_summary = policy_summary::<F>(Lang::Zh, entry);
-        gaps.require(!name.is_empty() && chinese_summary.ends_with('。'), key, "it has no Chinese");
+        unmet.require(!name.is_empty() && chinese_summary.ends_with('。'), key, "it has no Chinese");
         let has_chinese_title = |name: &&str| scenario_title(Lang::Zh, name).is_some();
         let names = SCENARIOS.iter().map(|(name, _)| *name).filter(has_chinese_title);
         let neighbour_keys: Vec<_> = neighbours::<F>(index).map(|entry| entry.key).collect();
         let mut demonstrating =
             names.filter(|name| demonstrates_policy::<F>(name, key, &neighbour_keys));
-        gaps.require(
+        unmet.require(
             demonstrating.next().is_some(),
             key,
             "no built-in scenario would notice one of its neighbours",
@@ -84,18 +85,18 @@ fn check_family<F: PolicySlot>(gaps: &mut UnmetRequirements) {
 
 #[test]
 fn every_policy_is_explained() {
-    let mut gaps = UnmetRequirements(Vec::new());
-    check_family::<Balance>(&mut gaps);
-    check_family::<Queue>(&mut gaps);
-    check_family::<Predict>(&mut gaps);
-    check_family::<Place>(&mut gaps);
-    check_family::<Retry>(&mut gaps);
-    check_family::<Guard>(&mut gaps);
-    check_family::<Admit>(&mut gaps);
-    check_family::<Detection>(&mut gaps);
-    check_family::<Heal>(&mut gaps);
-    check_family::<Standby>(&mut gaps);
-    assert!(gaps.0.is_empty(), "\n{}", gaps.0.join("\n"));
+    let mut unmet = UnmetRequirements(Vec::new());
+    check_family::<Balance>(&mut unmet);
+    check_family::<Queue>(&mut unmet);
+    check_family::<Predict>(&mut unmet);
+    check_family::<Place>(&mut unmet);
+    check_family::<Retry>(&mut unmet);
+    check_family::<Guard>(&mut unmet);
+    check_family::<Admit>(&mut unmet);
+    check_family::<Detection>(&mut unmet);
+    check_family::<Heal>(&mut unmet);
+    check_family::<Standby>(&mut unmet);
+    assert!(unmet.0.is_empty(), "\n{}", unmet.0.join("\n"));
 }
 
 #[test]

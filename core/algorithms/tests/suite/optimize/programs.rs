@@ -1,4 +1,6 @@
 //! Knapsacks, assignments and linear programs.
+//!
+//! A `Budget` limits the steps of a search; `Budget::SECONDS` allows a few seconds' worth.
 
 use crate::optimize::config;
 use proptest::collection::vec;
@@ -79,6 +81,7 @@ fn coefficient() -> impl Strategy<Value = f64> {
         .prop_map(|(number, zero)| if zero == 0 { 0.0 } else { f64::from(number) })
 }
 
+/// Generates the objective, the constraint rows and the row limits of a linear program.
 fn primal() -> impl Strategy<Value = (Vec<f64>, Vec<Vec<f64>>, Vec<f64>)> {
     (1..6_usize, 0..6_usize).prop_flat_map(|(variables, rows)| {
         (

@@ -12,8 +12,7 @@ fn import_items(items: &[Value]) -> Imported {
     open("k.json", &list_file(items).bytes).unwrap()
 }
 
-/// Simulates `items`. Returns the number of `web` pods that end up ready or completed, and the
-/// importer's notes.
+/// Simulates `items`. Returns the number of `web` pods that end up ready or completed, and the importer's notes (warnings about what it ignored or changed).
 fn run(items: &[Value]) -> (u64, String) {
     let Imported { scenario, ignored } = import_items(items);
     let mut world = World::new(&scenario).unwrap();
@@ -38,8 +37,8 @@ fn running(pod: Value) -> Value {
     pod.with_field(&["status", "phase"], json!("Running"))
 }
 
-fn container_with_cpu(amounts: &str, cores: u64) -> Value {
-    json!({"resources": {amounts: {"cpu": cores}}})
+fn container_with_cpu(requests_or_limits: &str, cores: u64) -> Value {
+    json!({"resources": {requests_or_limits: {"cpu": cores}}})
 }
 
 fn limit_range(limit: Value) -> Value {

@@ -1,4 +1,4 @@
-//! Translates Raft's messages into those of etcd's specification.
+//! Translates Raft's messages into those of etcd's TLA+ specification.
 
 use super::line::{Message, MessageKind};
 use crate::replicas::node::Register;
@@ -10,7 +10,7 @@ use switchyard_consensus::{AnyMessage, Index, Term};
 /// not have.
 ///
 /// A snapshot becomes an append of the entries that it covers. The specification's own `MsgSnap` is
-/// such an append too, but it has no effect on a follower that has committed anything, and no line
+/// such an append too, but it has no effect on a follower that has committed anything, and no trace line
 /// can receive its response.
 pub(super) fn to_etcd_message(
     from: ReplicaId,

@@ -1,5 +1,4 @@
-//! Presents a sweep's means and confidence intervals as numbers, as text and on an axis. The
-//! terminal, SVG and web outputs share this code.
+//! Presents a parameter sweep's means and confidence intervals as numbers, as text and on an axis. The terminal, SVG and web outputs share this code.
 
 use crate::race::Estimate;
 

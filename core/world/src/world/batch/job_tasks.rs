@@ -25,6 +25,7 @@ impl Batch {
     fn job_task(&self, BatchTask { task, job, stage, index, is_copy, .. }: BatchTask) -> JobTask {
         let task_plan = &self.plan.stages[job][stage].tasks[index];
         let slowdown = task_plan.work(is_copy).0 as f64 / task_plan.expected_work.0.max(1) as f64;
+        // `is_copy` marks a speculative copy of a slow task.
         JobTask { id: task, indices: [job, stage, index], is_copy, slowdown }
     }
 }

@@ -35,6 +35,7 @@ const LOADS_MAX: usize = 128;
 /// The autoscaler of one service.
 #[derive(Clone)]
 pub(super) struct Scaler {
+    /// The service's replicas and its backlog of requests.
     pub endpoints: Endpoints,
     /// The number of requests that a container serves at once.
     pub slots: u32,
@@ -43,6 +44,7 @@ pub(super) struct Scaler {
     /// The latest iteration. This field and `loads` are only for display, and no decision depends
     /// on them.
     pub last_iteration: Option<AutoscalerIteration>,
+    /// Samples of the load, as the number of containers that it would keep fully busy.
     pub loads: Vec<(Time, f64)>,
     /// The sum of the desired replica counts over all `iterations` so far.
     pub desired_sum: u64,
@@ -52,24 +54,27 @@ pub(super) struct Scaler {
     /// The CPU limit of a container, or else its request, in thousandths. The container uses all of
     /// it while warming up.
     cpu_limit: u32,
+    /// The state of the stabilisation windows, scaling policies and bounds.
     rule: Autoscaler,
     /// A user script that replaces the built-in recommendation from the metric.
     script: Option<ScriptedAutoscaler>,
     forecast: Option<Forecast>,
     /// The sequence number of the last scale request, and whether it scaled up.
     last_change: Option<(u16, bool)>,
+    /// The constraint that kept the last decision from following the recommendation.
     limit: Option<ScaleLimit>,
 }
 
 impl World {
     #[inline(never)]
     pub(in crate::world) fn scale_service(&mut self, index: u16, sink: &mut AnySink<'_>) {
-        let elastic = self.extensions.expect_elastic_mut();
-        let autoscale = elastic.spec.clone();
+        let autoscaling_state = self.extensions.expect_elastic_mut();
+        let autoscale = autoscaling_state.spec.clone();
         let now = self.timeline.now;
         let spec = &autoscale.services[usize::from(index)];
-        let service = elastic.scalers[usize::from(index)].endpoints.service;
+        let service = autoscaling_state.scalers[usize::from(index)].endpoints.service;
         self.timeline.set_timer_after(spec.every, Timer::ScaleService(index));
+        // The ledger is the control plane's replicated state.
         let containers = self.control_plane.ledger().containers();
         let record = containers.services()[service.index()];
         let target_replicas = containers
@@ -79,7 +84,7 @@ impl World {
         let may_act = self.control_plane.serving_control().is_some()
             && self.services.has_request_numbers_left()
             && record.replicas > 0;
-        let scaler = &mut elastic.scalers[usize::from(index)];
+        let scaler = &mut autoscaling_state.scalers[usize::from(index)];
         let from = record.replicas;
         scaler.desired_sum += u64::from(from);
         scaler.iterations += 1;
@@ -97,7 +102,8 @@ impl World {
             limit: None,
         };
         scaler.last_iteration = Some(iteration);
-        if !may_act || scaler.last_change.is_some_and(|(order, _)| order > record.scale_order) {
+        // `scale_order` is the number of the last scale request that the ledger has applied.
+        if !may_act || scaler.last_change.is_some_and(|(request_number, _)| request_number > record.scale_order) {
             return; // a second request would be based on a replica count that is about to change
         }
         let step = scaler.rule.step(now, from.into(), recommended);
@@ -120,11 +126,12 @@ impl World {
         let cause =
             self.timeline.emit_control_adjustment(sink, None, decision, &self.control_plane);
         if to != from {
-            let order = self.services.next_request_number();
+            let request_number = self.services.next_request_number();
             self.extensions.expect_elastic_mut().scalers[usize::from(index)]
-                .count_change(order, from, to);
+                .count_change(request_number, from, to);
+            // Propose the change to the log, in the same way as a user's input.
             self.propose_for_input(
-                Command::Container(ContainerCommand::Scale { service, replicas: to, order }),
+                Command::Container(ContainerCommand::Scale { service, replicas: to, order: request_number }),
                 cause,
                 sink,
             );
@@ -269,8 +276,8 @@ impl Scaler {
         }
     }
 
-    fn count_change(&mut self, order: u16, from: u16, to: u16) {
-        let previous = self.last_change.replace((order, to > from));
+    fn count_change(&mut self, request_number: u16, from: u16, to: u16) {
+        let previous = self.last_change.replace((request_number, to > from));
         self.view.changes += 1;
         self.view.reversals +=
             u32::from(previous.is_some_and(|(_, went_up)| went_up != (to > from)));
@@ -364,7 +371,7 @@ fn limit_of(
     }
 }
 
-fn behavior(pace: &ScalingBehaviour, defaults: Behavior) -> Behavior {
+fn behavior(configured: &ScalingBehaviour, defaults: Behavior) -> Behavior {
     let policy = |policy: &PacePolicy| match policy.by {
         Portion::Count(pods) => {
             Policy { kind: PolicyKind::Pods, value: pods.into(), period: policy.per }
@@ -374,16 +381,16 @@ fn behavior(pace: &ScalingBehaviour, defaults: Behavior) -> Behavior {
         }
     };
     Behavior {
-        stabilization: pace.window.unwrap_or(defaults.stabilization),
-        select: match pace.select {
+        stabilization: configured.window.unwrap_or(defaults.stabilization),
+        select: match configured.select {
             PaceSelect::Max => SelectPolicy::Max,
             PaceSelect::Min => SelectPolicy::Min,
             PaceSelect::Disabled => SelectPolicy::Disabled,
         },
-        policies: if pace.policies.is_empty() {
+        policies: if configured.policies.is_empty() {
             defaults.policies
         } else {
-            pace.policies.iter().map(policy).collect()
+            configured.policies.iter().map(policy).collect()
         },
     }
 }

@@ -28,12 +28,16 @@ pub(super) enum Wait {
 enum TaskLocation {
     Nowhere,
     Network,
+    /// One of the worker's servers (a queue with the resources that run its tasks).
     Server {
+        /// Whether the server has a pending stop: a scheduled end of some task's run or I/O.
         advances: bool,
     },
+    /// A suspended server.
     Hung,
     /// A server whose tasks all wait for their downstream calls.
     BehindCalls,
+    /// The worker has sent its report about the task, which is not yet acknowledged.
     Reported,
 }
 
@@ -52,6 +56,7 @@ pub(super) struct LivenessSurvey<'a> {
     /// Whether the dispatcher suspects a healthy worker of being down.
     pub has_false_alarm: bool,
     lost_quorum: Option<Cause>,
+    /// The reason why no batch job can start although the cluster is idle.
     gang_obstacle: Option<Cause>,
     /// The last result of [`World::placing_obstacle`] over all workers, cached for tasks of the
     /// same class and demand.
@@ -77,6 +82,7 @@ impl<'a> LivenessSurvey<'a> {
             .filter_map(|flight| flight.envelope.body.task())
             .for_each(|task| set_location(task, TaskLocation::Network));
         for (node, worker) in (0..).map(NodeId).zip(world.workers.iter()) {
+            // The ledger is the control plane's record of the tasks and their assignments.
             let is_assigned = |task: &TaskId| {
                 world
                     .control_plane
@@ -172,6 +178,7 @@ impl<'a> LivenessSurvey<'a> {
     /// Returns the reason why the dispatcher has dispatched nothing after `since`.
     pub fn dispatch_cause(&self, since: Time) -> Cause {
         let available = self.world.stats.counts.can_commit;
+        // `FIXED_TIMER_ALLOWANCE` covers the delays of the built-in retransmission timers.
         let is_down = self.world.control_plane.is_replicated()
             && !available.is_on()
             && available.changed_at() <= since + FIXED_TIMER_ALLOWANCE;
@@ -236,12 +243,13 @@ impl<'a> LivenessSurvey<'a> {
         let policies = &world.active_policies.policies;
         match self.locations[(id.0 - self.first_task_id) as usize] {
             _ if worker.removed => self.wait_for_commit(task, Wait::Due(Cause::NoCommit, since)),
-            _ if !worker.is_healthy()
-                && policies.detect.is_none()
+            // Neither kind of failure detector is configured, so the failure stays undetected.
+            _ if !worker.is_healthy() && policies.detect.is_none()
                 && policies.detector.is_none() =>
             {
                 Wait::Blocked(Cause::Undetected, worker.last_active().max(task.arrival))
             }
+            // The failure detector has yet to notice the failure.
             _ if !worker.is_healthy() => self.wait_for_commit(
                 task,
                 Wait::Due(Cause::Unnoticed, worker.last_active().max(task.arrival)),

@@ -36,6 +36,7 @@ pub struct Scaler<'a> {
 
 impl<'a> AutoscaleModel<'a> {
     pub fn new(frame: &'a Frame, session: &'a Session, lang: Lang) -> Self {
+        // When two branches of a run are shown side by side, use the one that this frame draws.
         let world = session
             .compared_world()
             .filter(|_| frame.side == StageSide::Compared)
@@ -123,6 +124,7 @@ impl Scaler<'_> {
 
 /// Returns the colour for one version of a service.
 pub fn service_version_colour(service: ServiceId, version: u16) -> Colour {
+    // Reuse the palette of the task classes.
     Colour::for_class(service.0.wrapping_mul(3).wrapping_add(version))
 }
 

@@ -17,6 +17,7 @@ use switchyard::trace::{Event, EventKind, JobEvent, ResilienceEvent};
 /// The maximum number of stages, tasks or workers that get a sentence each.
 const SENTENCES_MAX: usize = 16;
 
+/// Returns the caption for the page's stage (the animated picture of the run, not a stage of the job).
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let model = JobModel::new(frame, lang);
     let [done, total] = [model.done, model.total].map(|count| count.to_string());
@@ -59,6 +60,7 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
                 &[&duration_label(JobModel::critical_path_work(vertices))],
             ));
             sentences.extend(path.map(|(vertex, progress)| {
+                // Each task is drawn as a tile. `free` means that its dependencies are met.
                 line(
                     &vertex.name,
                     lang.translate(
@@ -155,6 +157,7 @@ fn explain_makespan(model: &JobModel) -> String {
     let frame = model.frame;
     let lang = model.lang;
     if let JobStructure::Stages(batch) = model.structure {
+        // A speculative copy wins if it finishes before its original.
         let counts = [batch.copies_won, batch.copies].map(|count| count.to_string());
         return lang.translate_with(
             Text::JobCopiesCost,

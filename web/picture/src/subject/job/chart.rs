@@ -224,12 +224,13 @@ fn draw_bars(
     let session = model.frame.session();
     let mut bars = BarRenderer::default();
     let mut labelled = Vec::<Area>::new();
+    // A bar is a stretch of either running or I/O.
     for bar in recent.bars.iter().filter(|bar| bar.stretch == TaskPhase::Run) {
         let lane = lane(bar.node.index(), bar.lane.into());
         let Some(full_bar) = recent.area(scale, bar, lane) else { continue };
-        let fetch =
+        let input_fetch_width =
             scale.x(bar.start + session.world().fetch_time(bar.node, bar.task)) - full_bar.x;
-        let (fetching, area) = full_bar.split_left(fetch.min(full_bar.width), 0.0);
+        let (fetching, area) = full_bar.split_left(input_fetch_width.min(full_bar.width), 0.0);
         let (colour, texts) = bar_colour_and_labels(model, bar);
         let is_running = bar.end.is_none();
         let is_wasted = bar.outcome == Outcome::Lost

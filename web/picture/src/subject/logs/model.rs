@@ -56,6 +56,7 @@ impl<'a> Logs<'a> {
     pub fn new(frame: &'a Frame, session: &'a Session) -> Self {
         let view = &frame.view;
         let world = session.world();
+        // The session has the full logs only if the frame shows its own branch, not a compared one, at the same event.
         let is_shown = frame.side == StageSide::Current && world.next_seq() == view.next;
         let row = |node: &'a ControlView| {
             Row::new(node, is_shown.then(|| world.replica_log(node.id)).flatten())
@@ -129,6 +130,7 @@ impl<'a> Logs<'a> {
 
     fn reported_before_loss(&self, row_index: usize) -> u64 {
         let node = self.rows[row_index].node;
+        // A disk loses entries by forgetting acknowledged writes, or by truncating after a bad checksum.
         if node.disk_forgot == 0 && node.disk_truncated == 0 {
             return 0;
         }
@@ -212,7 +214,7 @@ fn violation_range(frame: &Frame) -> Option<(u64, u64)> {
     let violation = frame.view.broken.filter(|violation| violation.index > Index::ZERO)?;
     let trace = frame.trace();
     let end_of_log = |event: &Event| match &event.kind {
-        EventKind::Consensus { note } => match **note {
+        EventKind::Consensus { note: reason } => match **reason {
             Why::Voted { candidate, term, candidate_last, .. }
                 if (candidate, term) == (violation.replica, violation.term) =>
             {

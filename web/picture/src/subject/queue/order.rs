@@ -15,6 +15,7 @@ pub struct QueueOrder {
     pub rule: Text,
     /// The name of the sort key.
     pub key_name: Text,
+    /// The quantity that the sort key represents.
     pub measure: ScoreUnit,
     /// Whether the sort key is the negation of the number in the scenario.
     is_negated: bool,
@@ -41,12 +42,14 @@ impl QueueOrder {
             (_, ScoreUnit::Duration) => (Text::QueueByShortest, Text::QueueKeyLength),
             (_, ScoreUnit::Longest) => (Text::QueueByLongest, Text::QueueKeyLength),
             (_, ScoreUnit::Laxity) => (Text::QueueByLaxity, Text::QueueKeyLaxity),
+            // The task's length divided by its weight.
             (_, ScoreUnit::PerWeight) => (Text::QueueByPerWeight, Text::QueueKeyPerWeight),
             (_, ScoreUnit::Priority) => (Text::QueueByPriority, Text::ScorePriority),
             (_, ScoreUnit::Level) => (Text::QueueByLevel, Text::QueueKeyJoined),
             (_, ScoreUnit::Share) => (Text::QueueByLottery, Text::ScoreShare),
             (_, ScoreUnit::ResponseRatio) => (Text::QueueByRatio, Text::ScoreResponseRatio),
             (_, ScoreUnit::VirtualTime) => (Text::QueueByVirtualTime, Text::QueueKeyVirtualTime),
+            // The pass value of stride scheduling.
             (_, ScoreUnit::Pass) => (Text::QueueByPass, Text::ScorePass),
             (_, ScoreUnit::Wait) => (Text::QueueByNewest, Text::QueueKeyWaited),
             (_, ScoreUnit::Time) => (Text::QueueByArrival, Text::QueueKeyArrived),
