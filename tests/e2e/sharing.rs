@@ -97,7 +97,7 @@ async fn a_run_that_ends_by_itself_is_in_the_address() -> Result<()> {
     .await
 }
 
-/// Returns the displayed fingerprint of the run so far, as 16 hexadecimal digits.
+/// Returns the displayed fingerprint (a hash of the run's events so far), as 16 hexadecimal digits.
 pub async fn displayed_fingerprint(page: &Page) -> Result<String> {
     let poll = async || Ok(page.text("fingerprint").await?.filter(|text| text.len() == 16));
     page.wait_for("the fingerprint", poll).await

@@ -39,7 +39,7 @@ use switchyard_picture::{numbers, wording};
 use worker_card::WorkerCard;
 use yew::{Html, classes, html};
 
-/// Renders the stage with its caption and legend.
+/// Renders the stage with its caption and legend. `scene` holds the current frame of the run and the UI state.
 pub fn stage(scene: &Scene) -> Html {
     html! {
         <section class="stage" id="stage" data-testid="stage" aria-label={scene.translate(Text::Stage)} tabindex="-1">
@@ -55,12 +55,12 @@ pub fn stage(scene: &Scene) -> Html {
     }
 }
 
-/// Renders the cluster and its animation layers. When two branches are compared, this is rendered
-/// once for each, with the differences marked.
+/// Renders the cluster and its animation layers. When two branches (alternative histories of the run) are compared, this is rendered once for each, with the differences marked.
 pub fn cluster_diagram(scene: &Scene) -> Html {
     let view = &scene.frame.view;
     let side = scene.frame.side;
     let workers = view.workers.iter().filter(|worker| worker.health != Health::Removed);
+    // With too many workers for a card each, they are drawn as small tiles.
     let uses_tile_map = workers.clone().count() > stage::CARDS_MAX;
     let (size, mut card_space) = match workers.clone().count() {
         0..FEW_WORKERS => (Some("few"), CardLimits::LARGE),
@@ -81,7 +81,7 @@ pub fn cluster_diagram(scene: &Scene) -> Html {
             .join(" ");
         Some(scene.fill(Text::CutFrom, &[&names]))
     };
-    // A lesson on consensus alone: no workload and no workers.
+    // A lesson on consensus alone: control nodes, but no workers and no task classes.
     let is_consensus_only =
         !view.control.is_empty() && view.workers.is_empty() && view.classes.is_empty();
     let has_services = !view.services.is_empty();
@@ -137,8 +137,8 @@ pub fn cluster_diagram(scene: &Scene) -> Html {
 fn edge_width(scene: &Scene) -> f64 {
     let trace = scene.frame.trace();
     let now = scene.frame.view.now;
-    let recent = trace
-        .until(scene.frame.view.next)
+    let next_event_seq = scene.frame.view.next;
+let recent = trace.until(next_event_seq)
         .rev()
         .take_while(|event| event.at.0 + MICROS_PER_SECOND > now.0);
     let is_worker_message = |event: &&Event| match event.kind {

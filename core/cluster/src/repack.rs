@@ -95,17 +95,17 @@ impl Snapshot {
                 Ok(placed) => {
                     let step = |(pod, to): (&Pod, NodeId)| {
                         has_received[to.0 as usize] = true;
-                        let down = now;
-                        let bound = now + u64::from(pod.grace_seconds);
-                        now = bound + u64::from(pod.startup_seconds);
+                        let stopped_at = now;
+                        let bound_at = now + u64::from(pod.grace_seconds);
+                        now = bound_at + u64::from(pod.startup_seconds);
                         let from = Some(node.name.clone());
                         let to = self.node(to).name.clone();
                         Move {
                             pod: pod.name.clone(),
                             from,
                             to,
-                            down,
-                            bound,
+                            down: stopped_at,
+                            bound: bound_at,
                             ready: now,
                             note: None,
                         }
@@ -120,6 +120,7 @@ impl Snapshot {
             }
         }
         let moves: usize = freed.iter().map(|freed| freed.moves.len()).sum();
+        // A phrase is a sentence template, which `with` fills in.
         let phrase = match (freed.len(), moves) {
             (0, _) => Phrase::FreesNothing,
             (_, 0) => Phrase::EmptyAlready,
@@ -137,6 +138,7 @@ impl Snapshot {
         let moved = emptied
             .flat_map(|id| self.movable_pods(id))
             .filter_map(|pod| Some((pod.replacement.as_ref()?, pod.workload?)));
+        // The summary names the fields and objects that were not checked for the moved pods, which depend on how many pods share their volume claims.
         let unchecked: Vec<&str> = moved
             .flat_map(|(replacement, index)| {
                 replacement.unchecked_items(self.workloads[index].claim_sharer_count())
@@ -159,7 +161,7 @@ impl Snapshot {
             .filter(|pod| pod.controller != Controller::Daemon && pod.phase != Phase::Terminating)
     }
 
-    /// Checks whether the node may be drained, using the cluster autoscaler's rules.
+    /// Checks whether the node may be drained, using the cluster autoscaler's rules. `Phrase::Annotated` reports an annotation that forbids it.
     fn check_drainable(&self, id: NodeId) -> Result<(), Blocker<'_>> {
         if node::is_control_plane(self.node(id)) {
             return Err((None, Phrase::ControlPlane.with(&[])));

@@ -67,6 +67,7 @@ impl<C: Value, S: Value> Protocol for MultiPaxos<C, S> {
     type Storage = Storage<C, S>;
     type Write = Write<C, S>;
     type Params = Params;
+    /// The reason for a decision, as recorded in the trace.
     type Note = Why;
 
     fn start(boot: StartupConfig<Self>, out: &mut Outbox<Self>) -> Self {
@@ -91,6 +92,7 @@ impl<C: Value, S: Value> Protocol for MultiPaxos<C, S> {
         }
     }
 
+    /// Enables the deliberate bug named `mistake`.
     fn break_rule(&mut self, mistake: &str) {
         self.skips_holes = mistake == "holes_ignored";
     }
@@ -140,10 +142,12 @@ impl<C: Value, S: Value> Protocol for MultiPaxos<C, S> {
         self.state.get(index).map(|instance| instance.entry)
     }
 
+    /// Returns `false`, because Multi-Paxos does not guarantee Raft's Log Matching property.
     fn has_one_past(&self) -> bool {
         false
     }
 
+    /// Returns the violated invariant, if any. `PeriodOrder` requires that no accepted ballot exceeds the promised one.
     fn broken(&self) -> Option<Invariant> {
         let exceeds_promise = |index| {
             self.state.get(index).is_some_and(|instance| instance.ballot > self.state.promised)
@@ -170,7 +174,8 @@ impl<C: Value, S: Value> Protocol for MultiPaxos<C, S> {
         let chosen =
             self.state.instances_from(shown_after.next()).filter(|(_, instance)| instance.chosen);
         Some(Details {
-            part: match self.role {
+            // The protocol's own name for the role.
+part: match self.role {
                 Role::Leader => "proposer",
                 Role::Follower => "acceptor",
                 _ => "preparing",
@@ -184,6 +189,7 @@ impl<C: Value, S: Value> Protocol for MultiPaxos<C, S> {
         })
     }
 
+    /// Returns whether `message` may be sent while earlier writes are not yet durable.
     fn release_early(message: &mut Message<C, S>, durable: &Storage<C, S>, applied: Index) -> bool {
         match message {
             Message::Accept { ballot, commit, .. } | Message::Commit { ballot, commit }

@@ -37,7 +37,7 @@ pub enum ControlPlaneConfig {
 /// The older name of [`ControlPlaneConfig`].
 pub use self::ControlPlaneConfig as Plan;
 
-/// The marker type of the policy family whose members are the control planes.
+/// The marker type of the policy family (a set of interchangeable algorithms) whose members are the control planes.
 pub struct Consensus;
 
 /// A control plane with its parameters.
@@ -66,7 +66,7 @@ pub fn profile(key: &str) -> Option<&'static Profile> {
 pub fn term_noun(control: &ControlPolicy) -> &'static str {
     match control.term_numbering() {
         Numbering::Ballots => "ballot",
-        // The first cell of the comparison table is the protocol's word for a term.
+        // `rosetta` is the protocol's column in the table that compares protocols. Its first cell is the word for a term.
         _ => profile(control.key()).map_or("term", |profile| profile.rosetta[0]),
     }
 }
@@ -92,6 +92,7 @@ impl Protocols for Consensus {
         policy.build().params().map(|params| params.abilities())
     }
 
+    /// Returns the name of the deliberate bug that is enabled, if any.
     fn mistake(policy: &ControlPolicy) -> Option<&'static str> {
         match policy.params().find(|(param, _)| param.key == MISTAKE_PARAM_KEY)? {
             (Param { kind: ParamKind::Choice { options, .. }, .. }, Value::Choice(index @ 1..)) => {
@@ -115,6 +116,7 @@ impl Protocols for Consensus {
                 is_shared(key) || policy.key() == other.key() && *key != MISTAKE_PARAM_KEY
             })
             .collect();
+        // `patience` is the range of times for which a replica waits for a silent leader.
         if let Some([min, max]) =
             other.build().params().map(|params| params.patience().map(Value::Duration))
         {

@@ -1,4 +1,4 @@
-//! The explanation of a verdict: a headline, a summary, and questions with their answers.
+//! The explanation of a checker's verdict on a recorded run: a headline, a summary, and questions with their answers.
 
 mod mismatch;
 mod findings;
@@ -36,6 +36,7 @@ pub(crate) fn from_recording(
     history_caption: Option<Caption>,
     language: Language,
 ) -> Caption {
+    // A recording has one lane per node, and no lanes if it is only a history of operations.
     let mut caption = match (&recording.broken, history_caption) {
         (Some(violation), history_caption) => {
             let time = TimeFormat::for_recording(recording, language).timestamp(violation.at);
@@ -65,7 +66,8 @@ pub(crate) fn from_recording(
             ..Caption::default()
         },
         (None, None) => {
-            let summary = match recording.question {
+            let requested_check = &recording.question;
+let summary = match requested_check {
                 Some(_) => translate!(
                     language,
                     "No property is violated in this run.",
@@ -114,6 +116,7 @@ pub(crate) fn from_verdict(
     };
     let mut caption = Caption { summary: sentence.get(language).to_owned(), ..Caption::default() };
     let mut cause = None;
+    // The misfit is the operation that no valid order can include.
     if let Some(mismatch) = &verdict.misfit {
         cause = Some(mismatch::headline(labels, mismatch));
         caption.summary = mismatch::summary(labels, consistency, verdict);

@@ -49,7 +49,7 @@ use switchyard_base::policy::script::ScriptSupport;
 use switchyard_base::policy::{Entry, Extensible, Family, Policy};
 use switchyard_base::rng::Rng;
 
-/// The dispatcher's view of a node, derived from its ledger of assignments.
+/// The dispatcher's view of a node, derived from its record of assignments.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NodeState {
     /// The node's ID. Nodes are passed to policies in ID order.
@@ -247,7 +247,7 @@ impl Clone for Box<dyn Balancer> {
     }
 }
 
-/// The family of balancers.
+/// The policy family (set of interchangeable algorithms) of the balancers.
 pub struct Balance;
 
 /// A balancer with its parameters.

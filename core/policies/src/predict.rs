@@ -4,7 +4,7 @@
 //! when the task is first dispatched. Only the simulation has the true length, and workers discover
 //! it by running the task. A predictor sees the attributes that clients declare ([`TaskFeatures`])
 //! and the actual work of each completed task. A newly elected leader starts learning from scratch,
-//! because predictor state is not part of the replicated ledger.
+//! because predictor state is not replicated.
 
 mod exact;
 mod estimate;
@@ -82,7 +82,7 @@ impl Clone for Box<dyn Predictor> {
     }
 }
 
-/// The family of predictors.
+/// The policy family (set of interchangeable algorithms) of the predictors.
 pub struct Predict;
 
 /// A predictor with its parameters.

@@ -135,6 +135,7 @@ fn spread(
             NodeTaintsPolicy::Ignore => NodePolicy::Ignore,
         },
         match_label_keys: spread.match_label_keys.clone(),
-        optional: spread.optional,
+        // If set, nodes without the topology label are still scored by the other constraints.
+optional: spread.optional,
     })
 }

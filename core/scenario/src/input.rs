@@ -46,7 +46,7 @@ pub const ALL_PEERS: &str = "all";
 /// The older name of [`ALL_PEERS`].
 pub use self::ALL_PEERS as ALL;
 
-/// The prefix that turns a class name into the name of its client, as in `client/web`.
+/// The prefix that turns the name of a task class into the name of its client, as in `client/web`.
 pub const CLIENT_PREFIX: &str = "client/";
 
 /// The older name of [`CLIENT_PREFIX`].
@@ -214,7 +214,8 @@ pub enum Input {
     SetClient(Client),
     /// Changes the retry policy, `policies.retry`.
     SetRetry(RetryPolicy),
-    /// Replaces the guards of every client, `policies.guard`, and resets their state.
+    // Guards are retry budgets, circuit breakers and concurrency limits. A `Stack` lists policies that apply together.
+/// Replaces the guards of every client, `policies.guard`, and resets their state.
     SetGuard(Stack<Guard>),
     /// Changes the admission control, `policies.admit`.
     SetAdmit(Stack<Admit>),

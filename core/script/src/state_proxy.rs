@@ -3,7 +3,7 @@
 //!
 //! Rhai measures or copies a whole list or map at each method call, but not a value of a custom
 //! type. A proxy has the indexers and methods of lists and maps, with the same results and errors,
-//! and operates directly on the store. A proxy never outlives its expression: the [`Access`]
+//! and operates directly on the store, which holds the script's state and logs its edits. A proxy never outlives its expression: the [`Access`]
 //! determines after which key a real value is returned.
 
 use crate::access::{Access, Action, PROXY_METHODS};
@@ -40,7 +40,7 @@ impl StateProxy {
         self.is_announced = true;
     }
 
-    /// Returns the variable's full value on lookup, or `None` if the proxy can handle this use.
+    /// Returns the variable's full value on lookup, or `None` if the proxy can handle this use. `context` holds the running script's store and its budget of operations.
     pub fn load(&mut self, context: &mut Context) -> RhaiResult<Option<Dynamic>> {
         let store = &context.store;
         let is_announced = std::mem::take(&mut self.is_announced);
@@ -125,7 +125,7 @@ pub fn register(engine: &mut Engine) {
     }
 }
 
-/// Implements reading `proxy[key]`. Rhai also calls this for properties.
+/// Implements reading `proxy[key]`. Rhai also calls this for properties. Operations that Rhai would not count for a plain list or map are refunded.
 fn get(
     engine: &Engine,
     context: &mut Context,

@@ -51,7 +51,8 @@ fn open_unchecked(file: &str) -> Result<InputStream<'static>> {
     if Path::new(file).is_dir() {
         bail!("{file} is a directory: expected a file");
     }
-    guard::protect(Path::new(file), FileRole::Input);
+    // Keep the command's outputs from overwriting this file.
+guard::protect(Path::new(file), FileRole::Input);
     let opened = File::open(file).with_context(|| format!("{file} cannot be opened"))?;
     InputStream::new(BufReader::new(opened)).with_context(|| format!("{file} cannot be read"))
 }
@@ -151,6 +152,7 @@ struct Assignment {
 fn parse_assignment(text: &str) -> Result<Assignment, String> {
     let (path, value) =
         text.split_once('=').ok_or("expected path=value, such as policies.queue=sjf")?;
+    // Expand a short form, such as `queue` for `policies.queue`.
     let path = race::full_path(path.trim());
     let file = ScriptFile::from_override(&path, value, read_text_any_encoding)
         .map_err(|error| format!("{error:#}"))?;
@@ -171,7 +173,7 @@ impl Overrides {
             .collect()
     }
 
-    /// Returns the overrides for display: like [`Self::overrides`], but with a script's file name
+    /// Returns the overrides for display: like [`Self::pairs`], but with a script's file name
     /// instead of its source.
     pub fn display_pairs(&self) -> Vec<(&str, &str)> {
         let scripts = self.scripts.iter().flat_map(|file| {
@@ -328,7 +330,8 @@ fn load_link(source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario>
         config: with_overrides(run_link.to_config(), overrides)?,
         notes,
         shared_run,
-        lanes: race::settings_from_link(&link.lanes, &link.lane_sets),
+        // A link stores each compared setting (lane) as its policies and its other overrides.
+lanes: race::settings_from_link(&link.lanes, &link.lane_sets),
     })
 }
 

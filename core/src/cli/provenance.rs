@@ -26,6 +26,7 @@ impl<'a> Provenance<'a> {
         Self::from_overrides(source, [overrides.pairs(), overrides.display_pairs()], scenario)
     }
 
+    /// Creates the provenance of a parameter sweep, whose plan is the file `source`.
     pub fn from_plan(source: &'a str) -> Self {
         Self::from_overrides(source, Default::default(), None)
     }
@@ -40,6 +41,7 @@ impl<'a> Provenance<'a> {
         Self { full, short }
     }
 
+    /// Adds the user's mapping of an imported table's columns.
     pub fn with_columns(self, columns: &'a Columns) -> Self {
         Self {
             full: self.full.with_columns(&columns.pairs),

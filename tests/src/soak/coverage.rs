@@ -1,5 +1,4 @@
-//! Coverage goals of the soak: hard cases of the scheduler, and every reason that a protocol can
-//! give.
+//! Coverage goals of the soak test: hard cases of the scheduler, and every reason that a consensus protocol can record for a decision.
 
 use switchyard::consensus::raft::{self, FollowReason, VoteRule, Why};
 use switchyard::consensus::{Reason as _, profile};
@@ -64,8 +63,8 @@ impl Sink for CoverageTracker {
             EventKind::OrderRefused { .. } => Some(STALE_ORDER_REFUSED),
             EventKind::Fenced { .. } => Some(STALE_REPORT_REFUSED),
             EventKind::TookOffice { open: 1.., .. } => Some(OPEN_TASKS_TAKEN_OVER),
-            EventKind::Protocol { note } => Some(note.key()),
-            EventKind::Consensus { note } => self.raft_goal(note),
+            EventKind::Protocol { note: reason } => Some(reason.key()),
+            EventKind::Consensus { note: raft_decision } => self.raft_goal(raft_decision),
             _ => None,
         };
         if let Some(goal) = goal.filter(|goal| !self.goals_reached.contains(goal)) {

@@ -159,9 +159,9 @@ fn run_task(task: Task) -> Result<ExitCode> {
             site::add_interpreter(root, Path::new(&std::env::var("TRUNK_STAGING_DIR")?))?
         }
         Task::Bench { only } => bench(root, only)?,
-        Task::Soak { seeds, first, protocol, mistakes } => {
+        Task::Soak { seeds, first, protocol, mistakes: injects_protocol_bugs } => {
             let mut command = test::soak_command(root, &[]);
-            command.args(mistakes.then_some("mistakes"));
+            command.args(injects_protocol_bugs.then_some("mistakes"));
             run(command.args([first.to_string(), seeds.to_string()]).args(protocol))?;
         }
         Task::Api { checkout } => {
@@ -187,8 +187,8 @@ fn run_task(task: Task) -> Result<ExitCode> {
 
 /// Returns the exit code without printing anything: failures are already reported, and the totals
 /// must be the last line.
-fn exit_code(is_green: bool) -> ExitCode {
-    if is_green { ExitCode::SUCCESS } else { ExitCode::FAILURE }
+fn exit_code(has_passed: bool) -> ExitCode {
+    if has_passed { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
 /// Runs the benchmarks. Those that are compared run in one invocation, so that their ratio is

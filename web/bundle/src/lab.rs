@@ -1,5 +1,4 @@
-//! Writes the laboratory to `lab/`: the page from `static/lab/` and its wasm program. The
-//! laboratory's web workers run the shared engine.
+//! Writes the laboratory (the site's page for consistency and protocol experiments) to `lab/`: the page from `static/lab/` and its wasm program. Its web workers run the engine, a wasm program that the site's pages share.
 
 use std::{fs, path::Path};
 
@@ -23,7 +22,7 @@ const START_SCRIPT: &str = "import init from './NAME.js';
 await init({ module_or_path: new URL('./NAME_bg.wasm', import.meta.url) });
 ";
 
-/// Writes the laboratory into the site.
+/// Writes the laboratory into the site. `page` is the page's program after `wasm-bindgen`.
 ///
 /// # Errors
 /// Returns an error if a source file is missing.

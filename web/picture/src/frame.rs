@@ -16,7 +16,7 @@ use switchyard::clock::Time;
 use switchyard::consensus::Role;
 use switchyard::ids::{ClassId, ContainerId, NodeId, ReplicaId, ServiceId, TaskId};
 use switchyard::scenario::{Note, Step};
-use switchyard::session::{BranchId, BranchPoint, BranchView, Deed, Session, ViewDiff};
+use switchyard::session::{BranchId, BranchPoint, BranchView, Session, UserAction, ViewDiff};
 use switchyard::subject::PictureKind;
 use switchyard::trace::Trace;
 use switchyard::view::{
@@ -27,7 +27,7 @@ use switchyard::view::{
 /// side by side.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StageSide {
-    /// The stage of the current branch of the run.
+    /// The stage of the current branch (alternative history) of the run.
     Current,
     /// The stage of the branch that the current one is compared with.
     Compared,
@@ -75,7 +75,7 @@ pub struct FrameData {
     /// other than by appending.
     pub revision: u64,
     /// The user actions that undo and redo would apply to, in that order.
-    pub undo_redo: [Option<Deed>; 2],
+    pub undo_redo: [Option<UserAction>; 2],
     /// The conditions that pause the run, as the user wrote them.
     pub stop_conditions: Vec<String>,
     /// The compared branch at the same time.
@@ -88,8 +88,7 @@ pub struct FrameData {
     pub branches: Vec<BranchView>,
     /// The event density and marks for the timeline slider.
     pub timeline: Timeline,
-    /// The state of each competitor in a policy race, at a time that all of them have reached.
-    /// `None` if there is no race.
+    /// The state of each competitor in a policy race (one scenario run under several policies), at a time that all of them have reached. `None` if there is no race.
     pub race_lanes: Option<Rc<[LaneSnapshot]>>,
     /// One frame, at the same time, for each protocol that the scenario compares.
     pub protocol_frames: Vec<Frame>,
@@ -255,7 +254,7 @@ impl Frame {
     /// race competitors.
     pub fn at_end(&self) -> bool {
         self.view.over
-            && self.protocol_frames.iter().all(|lane| lane.view.over)
-            && self.race_lanes.iter().flat_map(|lanes| lanes.iter()).all(|lane| lane.view.over)
+            && self.protocol_frames.iter().all(|frame| frame.view.over)
+            && self.race_lanes.iter().flat_map(|competitors| competitors.iter()).all(|competitor| competitor.view.over)
     }
 }

@@ -15,6 +15,7 @@ impl App {
             || KnobState::new(frame.session().scenario().clone(), self.ui.builtin_index, 0);
         let mut knob_state = self.ui.knob.clone().unwrap_or_else(initial_state);
         let Some((knob, chosen)) = comparison.knob() else { return };
+        // Remember the current value's result, once both it and the baseline's are known.
         if let [Some(outcome), Some(_)] = &comparison.outcomes {
             knob_state.tried_outcomes.insert(chosen, outcome.clone());
         }

@@ -63,10 +63,10 @@ pub struct Edit(Box<dyn FnOnce(&mut ExerciseDraft)>);
 /// The exercise maker dialog.
 pub struct ExerciseMaker {
     draft: ExerciseDraft,
-    /// The input kinds that the form offers for the draft's scenario.
+    /// The kinds of user action, such as crashing a node, that the form offers for the draft's scenario.
     offered_inputs: Vec<&'static str>,
     suggested_goals: Rc<[GoalRow]>,
-    /// The policy roles that have an effect in the draft's scenario. A scripted role comes first.
+    /// The policy roles (kinds of decision, such as load balancing) that have an effect in the draft's scenario. A scripted role comes first.
     roles: Vec<Role>,
     build_result: Result<(Assignment, Solvability), String>,
     status: String,
@@ -76,6 +76,7 @@ pub struct ExerciseMaker {
 
 impl Component for ExerciseMaker {
     type Message = Msg;
+    /// The page's state and its command callback.
     type Properties = Scene;
 
     fn create(cx: &Context<Self>) -> Self {
@@ -139,6 +140,7 @@ impl Component for ExerciseMaker {
 }
 
 fn capture_run(scene: &Scene) -> CapturedRun {
+    // The run gets the same title as a still picture of it.
     let title = still::title(&scene.frame, scene.ui.lang);
     CapturedRun::from_session(&scene.frame.session(), title)
 }
@@ -203,8 +205,8 @@ impl ExerciseMaker {
             Ok((_, Solvability::SolvedWithoutInput)) => {
                 ("idle", status(Text::MakeSolvedWithoutActions, Text::MakeStarterScriptPasses))
             }
-            Ok((_, Solvability::Trivial(source))) => {
-                ("idle", scene.fill(Text::MakeCodeTrivial, &[source]))
+            Ok((_, Solvability::Trivial(script_source))) => {
+                ("idle", scene.fill(Text::MakeCodeTrivial, &[script_source]))
             }
             Ok((_, Solvability::Solved)) => {
                 ("solved", status(Text::MakeSolved, Text::MakeCodeSolved))
@@ -212,8 +214,8 @@ impl ExerciseMaker {
             Ok((_, Solvability::NoKnownSolution)) => {
                 ("untried", status(Text::MakeUntried, Text::MakeCodeUntried))
             }
-            Ok((assignment, Solvability::Answer(index, at))) => {
-                let choice = assignment.file().choices[*index].description(scene.ui.lang.tag());
+            Ok((assignment, Solvability::Answer(correct_choice, at))) => {
+                let choice = assignment.file().choices[*correct_choice].description(scene.ui.lang.tag());
                 ("answer", scene.fill(Text::MakeAnswer, &[choice, &format_time(*at)]))
             }
         };

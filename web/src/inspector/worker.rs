@@ -18,7 +18,7 @@ const DECISIONS_MAX: usize = 2;
 /// Maximum number of actions shown outside the collapsed section.
 const MAIN_ACTIONS_MAX: usize = 3;
 
-/// Renders the inspector for the worker `id`.
+/// Renders the inspector for the worker `id`. `scene` holds the current frame of the run and the UI state.
 pub(super) fn worker(scene: &Scene, id: NodeId) -> Html {
     let Some(worker) = scene.frame.worker(id) else { return html! {} };
     let health = match worker.health {
@@ -45,10 +45,12 @@ pub(super) fn worker(scene: &Scene, id: NodeId) -> Html {
     if !scene.frame.view.services.is_empty() && worker.health != Health::Removed {
         action_keys.push(if worker.cordoned { "uncordon" } else { "drain" });
     }
-    if worker.results > 0 {
-        action_keys.push("corrupt-results");
+    let has_results_on_disk = worker.results > 0;
+if has_results_on_disk { action_keys.push("corrupt-results");
     }
-    let (main, others) = action_keys.split_at(action_keys.len().min(MAIN_ACTIONS_MAX));
+    let has_task_classes = !scene.frame.view.classes.is_empty();
+let (main, others) = action_keys.split_at(action_keys.len().min(MAIN_ACTIONS_MAX));
+    // A container is protected if its disruption budget forbids its eviction.
     let blocked_evictions: Vec<_> =
         scene.frame.view.protected.iter().filter(|blocked| blocked.node == id).collect();
     html! {
@@ -72,7 +74,7 @@ pub(super) fn worker(scene: &Scene, id: NodeId) -> Html {
                     { container_rows(scene, &containers, true) }
                 </section>
             }
-            if !scene.frame.view.classes.is_empty() {
+            if has_task_classes {
                 <section>
                     <h3>{ scene.translate(Text::RunningNow) }</h3>
                     { task_list(scene, &worker.running, worker.running.len()) }
@@ -101,6 +103,7 @@ fn tasks_in_io(worker: &WorkerView) -> Vec<TaskView> {
 }
 
 fn status_section(scene: &Scene, worker: &WorkerView) -> Html {
+let speed_share_per_task = worker.part;
     // The resource indices are 0 for CPU, 1 for memory and 2 for disk.
     let amount = |resource: usize| {
         format!(
@@ -118,8 +121,8 @@ fn status_section(scene: &Scene, worker: &WorkerView) -> Html {
                 if worker.capacity[1] > 0.0 { { property_row(scene.translate(Text::Memory), amount(1)) } }
                 if worker.capacity[2] > 0.0 { { property_row(scene.translate(Text::Disk), amount(2)) } }
                 { property_row(scene.translate(Text::SpeedRow), format!("{}×", format_trimmed(worker.speed, 2))) }
-                if worker.part < 1.0 {
-                    { property_row(scene.translate(Text::SpeedPerTaskRow), format!("{} %", format_percent(worker.part))) }
+                if speed_share_per_task < 1.0 {
+                    { property_row(scene.translate(Text::SpeedPerTaskRow), format!("{} %", format_percent(speed_share_per_task))) }
                 }
                 { property_row(scene.translate(Text::Weight), worker.weight.to_string()) }
                 if !worker.taints.is_empty() { { property_row(scene.translate(Text::TaintsRow), worker.taints.join(", ")) } }
@@ -137,11 +140,11 @@ fn status_section(scene: &Scene, worker: &WorkerView) -> Html {
 /// Returns the most recent decisions about the node `id`, newest first.
 fn decisions(scene: &Scene, id: NodeId) -> Vec<Seq> {
     let session = scene.frame.session();
-    let next = scene.frame.view.next;
+    let next_seq = scene.frame.view.next;
     let recent = session
         .trace()
-        .since(Seq(next.0.saturating_sub(SEARCHED_EVENTS_MAX)))
-        .take_while(|event| event.seq < next);
+        .since(Seq(next_seq.0.saturating_sub(SEARCHED_EVENTS_MAX)))
+        .take_while(|event| event.seq < next_seq);
     let node_decisions = recent.filter(|event| {
         matches!(event.kind, EventKind::TaskAssigned { node, .. } | EventKind::TaskStarted { node, .. }
             | EventKind::TaskPreempted { node, .. } | EventKind::ContainerPlaced { node, .. } if node == id)

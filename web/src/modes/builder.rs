@@ -1,5 +1,4 @@
-//! The system builder: a live, editable diagram of the service tiers, with the goal below it and
-//! the selected part's controls next to it.
+//! The system builder: a live, editable diagram of the service tiers, with the latency goal below it and the selected part's controls next to it.
 
 mod controls;
 mod diagram;
@@ -18,7 +17,7 @@ use switchyard_picture::builder::{TierLoad, headline};
 use switchyard_picture::text::Text;
 use yew::{Html, html};
 
-/// Renders the system builder.
+/// Renders the system builder. `scene` holds the current frame of the run and the UI state.
 pub fn builder(scene: &Scene, state: &BuilderState) -> Html {
     // Prefer the metrics of the complete run, which do not change during playback.
     let load_so_far = if state.outcome.is_none() {
@@ -27,6 +26,7 @@ pub fn builder(scene: &Scene, state: &BuilderState) -> Html {
         TierLoad::default()
     };
     let load = state.outcome.as_ref().map_or(&load_so_far, |outcome| &outcome.load);
+    // The outcome is computed by simulating ahead of the playback.
     let is_computed = state.outcome.is_some() || !scene.frame.is_looking_ahead;
     let headline_text = if is_computed {
         headline(&state.system, load, scene.ui.lang)

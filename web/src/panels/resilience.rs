@@ -5,7 +5,7 @@ use crate::state::Scene;
 use switchyard_picture::text::Text;
 use yew::{Html, html};
 
-/// Renders the resilience panel.
+/// Renders the resilience panel. `scene` holds the current frame of the run and the UI state.
 pub fn panel(scene: &Scene) -> Html {
     let view = scene.frame.view.metrics.resilience.as_deref();
     html! {
@@ -13,6 +13,7 @@ pub fn panel(scene: &Scene) -> Html {
             { styles() }
             if let Some(view) = view {
                 { dashboard_content(scene, view) }
+                // A layer is the requests of one workload source.
                 { view.clients.as_ref().map(|metrics| clients::layer_and_client_tables(scene, metrics)) }
             } else {
                 <p class="soft">{ scene.translate(Text::ResilienceNone) }</p>

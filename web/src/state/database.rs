@@ -34,7 +34,7 @@ pub enum Refusal {
 pub struct OpenedDatabase {
     /// The file's name.
     pub name: Rc<str>,
-    /// The runs and sweeps in the database.
+    /// The runs and parameter sweeps in the database.
     pub contents: Rc<DatabaseContents>,
     /// Whether the write-ahead log was opened together with the database.
     pub has_wal: bool,

@@ -1,12 +1,12 @@
 //! The page's user-visible text, in English and Simplified Chinese.
 //!
-//! This crate must not know frames, layouts or the browser.
+//! This crate must not depend on the state of a run, on layouts or on the browser.
 //!
 //! | module | contents |
 //! | --- | --- |
 //! | `page` | the constants of [`Text`], one for each label or sentence of the page |
 //! | `glossary` | definitions of labels, shown as tooltips |
-//! | `scenario`, `class` | the built-in scenarios' groups, titles, summaries, headlines and classes |
+//! | `scenario`, `class` | the built-in scenarios' groups, titles, summaries, headlines and task classes |
 //! | `policy`, `protocol`, `script` | Chinese for the English in the core's tables |
 //! | [`pseudo_locale`] | a pseudo-locale for testing layouts |
 //!

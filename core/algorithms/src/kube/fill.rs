@@ -18,7 +18,7 @@ impl Scheduler {
         // The filters borrow a copy of the cluster, because binding pods mutates the original.
         let initial = self.cluster().clone();
         let template = initial.template(id);
-        let mut attempt = Attempt::new(&initial, id);
+        let mut filters = Attempt::new(&initial, id);
         let local_plugins = NodeLocalPlugins::new(&initial, template, self.profile());
         let eligible = initial
             .nodes()
@@ -28,24 +28,25 @@ impl Scheduler {
             eligible.filter_map(|node| Some((node, local_plugins.score_if_fits(node)?))).collect();
         let mut nodes = Vec::new();
         let mut totals = Vec::new();
-        let mut column = Vec::new();
+        let mut score_buffer = Vec::new();
         for _ in 0..max_pods {
             nodes.clear();
             totals.clear();
             for (node, score) in
-                candidates.iter().filter(|(node, _)| attempt.passes_pod_filters(*node))
+                candidates.iter().filter(|(node, _)| filters.passes_pod_filters(*node))
             {
                 nodes.push(*node);
                 totals.push(i64::from(*score));
             }
-            Scorer { cluster: self.cluster(), template, profile: self.profile() }
-                .add_relative_scores(&nodes, &mut totals, &mut column);
+            // Add the scores that are not node-local.
+Scorer { cluster: self.cluster(), template, profile: self.profile() }
+                .add_relative_scores(&nodes, &mut totals, &mut score_buffer);
             let Some((&best, _)) = nodes.iter().zip(&totals).min_by_key(|(_, total)| -**total)
             else {
                 return;
             };
             let Ok(pod) = self.bind(id, best, 0) else { return };
-            attempt.adjust_pod_counts(self.cluster().pod(pod).expect("it was just bound"), 1);
+            filters.adjust_pod_counts(self.cluster().pod(pod).expect("it was just bound"), 1);
             let index = candidates.partition_point(|(node, _)| *node < best);
             match NodeLocalPlugins::new(self.cluster(), template, self.profile())
                 .score_if_fits(best)

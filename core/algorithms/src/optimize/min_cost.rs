@@ -49,8 +49,7 @@ type NodeSet = u128;
 /// node of each item. `conflicts` lists pairs of items that must not share a node. `best` is `None`
 /// if no solution was found; if `proved` is also set, none exists.
 ///
-/// The total capacity and total demand of each resource, and the total cost, must each fit in 62
-/// bits. No search is made if the input exceeds [`NODES_MAX`], [`ITEMS_MAX`] or [`RESOURCES_MAX`].
+/// The total capacity and total demand of each resource, and the total cost, must each fit in 62 bits. No search is made if the input exceeds [`NODES_MAX`], [`ITEMS_MAX`] or [`RESOURCES_MAX`]. `budget` limits the search steps; [`Budget::SECONDS`] lasts a few seconds.
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_algorithms::optimize; }
@@ -113,6 +112,7 @@ struct NodeSetSearch<'a> {
     by_price: Vec<Vec<usize>>,
     /// The total demand of all items for each resource.
     total: Vec<u64>,
+    /// The sets still to explore, lowest bound first.
     waiting: BinaryHeap<Reverse<CandidateSet>>,
     /// The shape of each node: the index of the first node with equal capacity. Packing depends
     /// only on how many nodes of each shape a set has.

@@ -1,4 +1,4 @@
-//! Reading of Node and PodDisruptionBudget objects.
+//! Reading of Kubernetes Node and PodDisruptionBudget objects. A plain `Node`, such as `object.node`, is a node of the parsed document.
 
 use crate::budget::{Budget, BudgetRule, IntOrPercent};
 use crate::node;
@@ -56,7 +56,8 @@ pub fn parse_budget(object: &Object) -> Result<Budget, ReadError> {
             unscalable_workload: None,
             healthy_pods: 0,
             reported_status,
-            withheld_evictions: 0,
+            // Evictions that the pod counts allow but the reported status does not.
+withheld_evictions: 0,
         })
     })
 }

@@ -1,5 +1,4 @@
-//! Pruning of large inputs. Unused fields make up most of a cluster dump, and would take most of
-//! the parsing time.
+//! Pruning of large inputs. Unused fields make up most of a cluster dump, and would take most of the parsing time. A `Shape` is the schema of the fields to keep, and `OBJECT_SHAPE` is that of a Kubernetes object.
 
 use super::shape::{OBJECT_SHAPE, Shape};
 use serde::de::{DeserializeSeed, Deserializer, Error, IgnoredAny, MapAccess, SeqAccess, Visitor};
@@ -83,6 +82,7 @@ pub fn json(text: &str) -> Option<Vec<Node<'_>>> {
 #[derive(Clone, Copy)]
 struct Pruned<'c> {
     shape: Shape,
+    /// The number of values that may still be kept.
     remaining: &'c Cell<u32>,
 }
 
@@ -95,7 +95,7 @@ impl<'a> DeserializeSeed<'a> for Pruned<'_> {
 }
 
 impl Pruned<'_> {
-    fn count<E: Error>(self) -> Result<(), E> {
+    /*>>count_kept_value*/ fn count<E: Error>(self) -> Result<(), E> {
         self.remaining
             .get()
             .checked_sub(1)
@@ -150,12 +150,12 @@ impl<'a> Visitor<'a> for Pruned<'_> {
 
     fn visit_map<A: MapAccess<'a>>(self, mut map: A) -> Result<Value<'a>, A::Error> {
         let mut pairs = Vec::new();
-        while let Some(Node { value: Value::Text(key), mark }) = map.next_key_seed(self)? {
+        while let Some(Node { value: Value::Text(key), mark: key_position }) = map.next_key_seed(self)? {
             if let Some(shape) = self.shape.field(&key) {
                 self.count()?;
                 pairs.push(Pair {
                     key,
-                    key_mark: mark,
+                    key_mark: key_position,
                     node: map.next_value_seed(Self { shape, ..self })?,
                 });
             } else {

@@ -31,6 +31,7 @@ pub(super) enum BarKind {
     Culprit,
 }
 
+/// Returns the appearance of `bar`. `judged` is the history with its consistency verdict, and `scene` is the part of it that is shown.
 pub(super) fn kind(judged: &JudgedHistory, scene: &Scene, bar: &Bar) -> BarKind {
     let operation = judged.labels.operation(bar.operation);
     let spans_violation = scene
@@ -200,6 +201,7 @@ pub(super) fn describe(judged: &JudgedHistory, bar: &Bar) -> String {
     let order_sentence = bar.order_position.map(|(number, _)| {
         translate!(language, "Number {number} in the order.", "排在第 {number} 位。")
     });
+    // The misfit is the operation that no valid order can include.
     let role = match &judged.verdict.misfit {
         Some(mismatch) if mismatch.operation == bar.operation => {
             translate!(language, "It fits nowhere.", "它无处可排。")

@@ -1,5 +1,4 @@
-//! A recording as a file: JSON with a line for each mark, span and message. `switchyard test`
-//! writes it.
+//! A recording of a run as a file: JSON with a line for each mark (an instant on a lane), span (an interval on a lane) and message. A lane is the timeline of one node or client, and facts are general statements about the run. `switchyard test` writes the file.
 //!
 //! ```text
 //! {"switchyard_recording":1,"lanes":["n0","n1"],"facts":[],"broken":[9,"n1 lacks 7.","n1 lacks 7."],
@@ -86,6 +85,7 @@ pub(super) fn read(text: &str) -> Result<Recording, Error> {
             add_row(&mut recording, list, row).ok_or_else(invalid_entry)?;
         }
     }
+    // The file does not store `promise`, the name of the violated property.
     let violation = time(&file["broken"][0]).zip(text_at(&file["broken"], 1));
     recording.broken =
         violation.map(|(at, text)| ViolatedProperty { promise: "workload", at, text });

@@ -98,7 +98,8 @@ fn recorded_violation_comes_first_in_the_caption_and_the_views() {
     let mut recording = samples::election_recording(3, 7).recording;
     recording.history = judged_in_microseconds("A,write,x,1,0,1").recording.history;
     recording.broken = Some(ViolatedProperty {
-        promise: "one_leader",
+        // The name of the property.
+promise: "one_leader",
         at: 7,
         text: text!("Two lead.", "两个领导者。"),
     });
@@ -150,10 +151,10 @@ fn eventual_consistency_holds_only_where_the_replicas_were_compared() {
         JudgedRecording::new(recording.clone(), Some(Consistency::EVENTUAL)).unwrap().caption(En);
     assert_eq!(caption.holds, None);
     assert_eq!(&*caption.facts[1], "A history does not show whether the replicas converge.");
-    let default_question = ConsistencyCheck::default_for(recording.history.as_ref().unwrap());
+    let default_check = ConsistencyCheck::default_for(recording.history.as_ref().unwrap());
     for (work, eventual) in [(WorkBudget::DEFAULT, Some(true)), (WorkBudget(0), None)] {
-        recording.question =
-            Some(ConsistencyCheck { consistency: Consistency::EVENTUAL, work, ..default_question });
+        // A recording's question is the check that it asks for.
+recording.question = Some(ConsistencyCheck { consistency: Consistency::EVENTUAL, work, ..default_check });
         let holds = |consistency| {
             JudgedRecording::new(recording.clone(), Some(consistency)).unwrap().caption(En).holds
         };

@@ -134,9 +134,9 @@ pub(super) fn staleness(case: &JsonInput) -> Result<Json, Problem> {
     let mut lags =
         lags.ok_or_else(|| case.problem("the reads miss too many writes to count them"))?;
     lags.sort_by_key(|lag| builder.history.operations[lag.read].place.line);
-    let (versions, behind): (Vec<_>, Vec<_>) =
+    let (versions, behind_ms): (Vec<_>, Vec<_>) =
         lags.iter().map(|lag| (lag.versions, lag.behind)).unzip();
-    Ok(json!({"versions": versions, "behindMs": behind}))
+    Ok(json!({"versions": versions, "behindMs": behind_ms}))
 }
 
 pub(super) fn anomalies(case: &JsonInput) -> Result<Json, Problem> {
@@ -180,7 +180,8 @@ pub(super) fn anomalies(case: &JsonInput) -> Result<Json, Problem> {
         let is_found = verdict.findings.iter().any(
             |finding| matches!(finding, Finding::Anomaly { anomaly, .. } if *anomaly == wanted),
         );
-        (is_found || verdict.caveat.is_none()).then_some(is_found)
+        // A verdict with a caveat may have missed an anomaly.
+(is_found || verdict.caveat.is_none()).then_some(is_found)
     };
     Ok(json!({
         "G0": has_anomaly(Anomaly::G0),

@@ -1,8 +1,6 @@
-//! A model with its states numbered, so that a step of the search compares and copies integers.
+//! A data type's sequential model with its states numbered, so that a step of the search for a valid order of operations compares and copies integers.
 //!
-//! Reads, writes and compare-and-set become rules over state numbers, and appends become steps
-//! through [`Prefixes`]. All other operations call [`Model::apply`] once per state and cache the
-//! result.
+//! Reads, writes and compare-and-set become rules over state numbers, and appends become steps through [`Prefixes`], the prefixes of the values that are read. All other operations call [`Model::apply`] once per state and cache the result.
 
 use super::prefixes::{Prefixes, State};
 use crate::{Action, History, Model, Operation, Value};
@@ -16,6 +14,7 @@ pub(super) enum Rule {
     Set(State),
     /// A transition from the first state to the second. For a read, both states are the same.
     Swap(State, State),
+    /// A failed compare-and-set: the state must differ from this one, and is unchanged.
     IsNot(State),
     /// An append, with an index into `Automaton::suffixes`.
     Append(u32),

@@ -26,7 +26,9 @@ pub struct Etcd {
     leases: BTreeMap<Lease, BTreeSet<String>>,
     /// The changes from `compacted` on, for watches that begin in the past.
     log: Vec<Event>,
+    /// The revision before which changes have been discarded.
     compacted: Revision,
+    /// The key prefix and first revision of each watch.
     watches: BTreeMap<Watch, (String, Revision)>,
 }
 

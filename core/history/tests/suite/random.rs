@@ -36,6 +36,7 @@ pub fn ok_operation(client: usize, key: Value, action: Action, answer: Value) ->
     }
 }
 
+/// Creates a history of `operations` whose timestamps have no decimal places.
 pub fn history(model: Model, operations: Vec<Operation>) -> History {
     let clients = operations.iter().map(|operation| operation.client as i64 + 1).max().unwrap_or(0);
     History {

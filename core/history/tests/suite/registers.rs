@@ -84,11 +84,11 @@ fn the_default_check_finds_the_order_of_a_serial_store() {
         (0..).zip([(10, i64::MAX), (10, i64::MAX), (30, i64::MAX), (5, 7)])
     {
         let history = serial_store_history(&mut Rng(seed), 2_000, clients, values);
-        let question = ConsistencyCheck::default_for(&history);
-        assert_explains(&history, &judge(&history, &question).unwrap());
+        let check = ConsistencyCheck::default_for(&history);
+        assert_explains(&history, &judge(&history, &check).unwrap());
         let weaker = ConsistencyCheck {
             consistency: Consistency::Isolation(Isolation::Serializable),
-            ..question
+            ..check
         };
         assert_eq!(judge(&history, &weaker).unwrap().holds, Holds::Yes, "seed {seed}");
     }
@@ -96,7 +96,7 @@ fn the_default_check_finds_the_order_of_a_serial_store() {
 
 #[test]
 fn a_changed_read_is_accepted_only_with_an_order_that_explains_it() {
-    let mut refused = 0;
+    let mut rejected_histories = 0;
     for seed in 0..200 {
         let rng = &mut Rng(seed);
         let mut history =
@@ -107,9 +107,9 @@ fn a_changed_read_is_accepted_only_with_an_order_that_explains_it() {
             *value = (*value - 1).abs();
         }
         match judge(&history, &ConsistencyCheck::default_for(&history)).unwrap() {
-            verdict if verdict.holds == Holds::No => refused += 1,
+            verdict if verdict.holds == Holds::No => rejected_histories += 1,
             verdict => assert_explains(&history, &verdict),
         }
     }
-    assert!((40..120).contains(&refused), "{refused}");
+    assert!((40..120).contains(&rejected_histories), "{rejected_histories}");
 }

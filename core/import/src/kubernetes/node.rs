@@ -19,7 +19,7 @@ use switchyard_text::message;
 /// The taint of a cordoned node, which accepts no new pods.
 pub const UNSCHEDULABLE_TAINT: &str = "node.kubernetes.io/unschedulable";
 
-/// Parses a Node object into the scheduler's type, omitting its images.
+/// Parses a Node object into the scheduler's type, omitting its images. `object.node` is the object's parsed document tree.
 pub fn read_node(object: &Object) -> Result<Node, ReadError> {
     let mut node =
         Node { name: object.name()?, labels: metadata_labels(object.node)?, ..Node::default() };
@@ -59,8 +59,7 @@ pub fn read_node(object: &Object) -> Result<Node, ReadError> {
     Ok(node)
 }
 
-/// Converts a Node object to a scenario's `NodeSpec`. Also stores the node in `cx`, since pods
-/// refer to its name and taints.
+/// Converts a Node object to a scenario's `NodeSpec`. Also stores the node in `cx`, since pods refer to its name and taints. Warnings go to `cx.ignored`.
 pub(super) fn convert_node(object: &Object, cx: &mut Context) -> Result<NodeSpec, ReadError> {
     let mut node = read_node(object)?;
     defaults::add_kubelet_labels(&mut node.labels);

@@ -16,7 +16,7 @@ use switchyard_text::{Phrase, phrase};
 pub const REQUIRED_AFFINITY: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 pub const PREFERRED_AFFINITY: &str = "preferredDuringSchedulingIgnoredDuringExecution";
 
-/// Returns a pod template that holds only the scheduling constraints of `spec`.
+/// Returns a pod template that holds only the scheduling constraints of `spec`. A `Node` is a node of the parsed document, and its `mark` is its position in the file.
 pub(super) fn read_scheduling_constraints(spec: &Node) -> Result<PodTemplate, ReadError> {
     let mut pod = PodTemplate {
         node_selector: read_optional(spec, "nodeSelector", read_label_map)?.unwrap_or_default(),
@@ -149,7 +149,8 @@ fn spread(node: &Node) -> Result<SpreadConstraint, ReadError> {
         node_affinity_policy: policy("nodeAffinityPolicy")?.unwrap_or(NodePolicy::Honor),
         node_taints_policy: policy("nodeTaintsPolicy")?.unwrap_or(NodePolicy::Ignore),
         match_label_keys: read_list(node, "matchLabelKeys", read_string)?,
-        optional: false,
+        // Only the default constraints also score nodes that lack the topology label.
+optional: false,
     })
 }
 

@@ -19,8 +19,7 @@ const JMETER_TIMES: [&str; 4] = ["elapsed", "latency", "connect", "idletime"];
 const JMETER_TYPICAL_COLUMNS: [&str; 5] =
     ["responsecode", "responsemessage", "threadname", "grpthreads", "allthreads"];
 
-/// Returns whether `header` belongs to a known program's log. If so, adjusts `columns` to that
-/// program's columns and units.
+/// Returns whether `header` belongs to a known program's log. If so, adjusts `columns` to that program's columns and units. A column's position is its index and the factor that converts its unit. `set_unless_mapped` keeps a column that the user chose.
 pub(super) fn recognise(header: &StringRecord, columns: &mut Columns) -> bool {
     let words: Vec<String> =
         header.iter().map(|cell| Heading::parse(cell).normalised_name).collect();
@@ -56,7 +55,7 @@ pub(super) fn recognise(header: &StringRecord, columns: &mut Columns) -> bool {
         return true;
     }
     let is_jmeter = has_all(&["timestamp", "elapsed"])
-        && JMETER_TYPICAL_COLUMNS.into_iter().any(|mark| find(mark).is_some())
+        && JMETER_TYPICAL_COLUMNS.into_iter().any(|name| find(name).is_some())
         || header.iter().take(3).eq(["timeStamp", "elapsed", "label"]);
     if is_jmeter {
         if let Some((index, _)) = columns.position_of("length")

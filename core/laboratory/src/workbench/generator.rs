@@ -1,5 +1,4 @@
-//! Generates the operations of a run in advance, so that a shrinker can remove some without
-//! changing the others.
+//! Generates the client operations of a Maelstrom-style test run in advance, so that a shrinker can remove some without changing the others.
 //!
 //! Details that depend on the run are resolved later: a call goes to the next free worker, a
 //! `lin-kv` key is that of the worker's group, and a `kafka` consumer polls from its current
@@ -33,6 +32,7 @@ pub(super) struct Call {
 #[serde(rename_all = "snake_case")]
 pub(super) enum Operation {
     Echo(u64),
+    /// Requests a unique ID.
     Generate,
     Broadcast(i64),
     /// Adds an element to a set, or a delta to a counter.
@@ -56,6 +56,7 @@ pub(super) enum Operation {
     },
     /// Assigns all keys from offset 0, without contacting the node.
     Rewind,
+    /// Crashes a `kafka` client.
     Crash,
     /// A transaction. Each step is a key with the value to write, or `None` for a read.
     Txn(Vec<(u64, Option<u64>)>),
@@ -172,8 +173,8 @@ impl Generator<'_> {
     /// Draws a key slot, each twice as likely as the one before. This works because each extra
     /// trailing zero bit is half as likely.
     fn random_slot(&mut self) -> u64 {
-        let mut runs = std::iter::repeat_with(|| u64::from(self.rng.next_u64().trailing_zeros()));
-        runs.find_map(|run| (self.test.key_count as u64).checked_sub(run + 1))
+        let mut zero_counts = std::iter::repeat_with(|| u64::from(self.rng.next_u64().trailing_zeros()));
+        zero_counts.find_map(|zero_count| (self.test.key_count as u64).checked_sub(zero_count + 1))
             .expect("the draws do not end")
     }
 }

@@ -7,7 +7,7 @@
 //! was unnecessary. Not modelled: borrowing limits, preemption in order to borrow, multiple
 //! resources, and fair sharing.
 //!
-//! Only `solve` uses this; a run reclaims by dominant shares, in the world's batch scheduler.
+//! Only the `solve` command uses this; the simulator's batch scheduler reclaims by dominant shares.
 
 use switchyard_base::order::Sort as _;
 

@@ -93,7 +93,8 @@ impl Healer for SuccessRate {
                     host.errors += u32::from(bad);
                 }
             }
-            Signal::Due => {
+            // The time of the next sweep has come.
+Signal::Due => {
                 self.ejections.sweep(cx);
                 let counts: Vec<_> = self
                     .ejections
@@ -122,6 +123,7 @@ mod tests {
 
     #[test]
     fn one_bad_worker_of_five_is_ejected_but_two_are_not() {
+        // The log lists each action of the rule with its time in seconds.
         for (bad, expected) in [(1, "10 Eject, 40 Return"), (2, ""), (5, "")] {
             let answer = |node| {
                 (

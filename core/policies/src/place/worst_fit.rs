@@ -25,6 +25,7 @@ struct WorstFit {
 }
 
 impl Placer for WorstFit {
+    /// Returns the number of waiting tasks that are considered at once.
     fn window(&self) -> usize {
         self.order.window()
     }

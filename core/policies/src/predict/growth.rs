@@ -8,7 +8,7 @@ use switchyard_base::policy::Family;
 use switchyard_base::rng::Rng;
 use switchyard_support::growth::{MeasuredPolicy, assert_cost_scales, counted, queue_lengths};
 
-const STEPS: u64 = 50;
+/*>>DECISIONS_PER_SIZE*/ const STEPS: u64 = 50;
 
 /// Runs the measured decisions of every policy at every size. `assert_cost_scales` finds this test
 /// by its name.
@@ -35,6 +35,7 @@ fn decides() {
 /// selects this test by its name.
 #[test]
 fn no_cost_bends_upwards() {
+    // `window` is the size up to which the cost may grow linearly.
     let rows: Vec<_> = Predict::TABLE
         .iter()
         .map(|entry| MeasuredPolicy { policy: entry.key.to_owned(), window: 1 })

@@ -167,7 +167,8 @@ impl QueueDiscipline for ScriptedQueue {
                 .for_each(|waiting| self.push(now, waiting.item));
             self.keyed_at = Some(now);
         }
-        self.waiting.first().filter(|_| !meter::has_failed())
+        // Once any script has failed, no script makes a decision.
+self.waiting.first().filter(|_| !meter::has_failed())
     }
 
     fn dequeue(&mut self, now: Time) -> Option<Item> {
@@ -215,6 +216,7 @@ impl QueueDiscipline for ScriptedQueue {
         to_millionths(f64::from_bits(total_order_bits(key[0]).cast_unsigned()))
     }
 
+    /// Sets the source of the script's random numbers.
     fn set_chance(&mut self, rng: Rng) {
         self.rng = rng;
     }

@@ -28,11 +28,11 @@ impl ScriptedRetry {
     }
 
     /// Returns the delay that the script chooses, with the same contract as [`Schedule::delay`].
-    pub fn delay(&mut self, turn: PendingRetry, time_left: f64) -> Option<f64> {
-        Schedule::IMMEDIATE_RETRIES.delay(turn, time_left)?;
-        let value = self
-            .0
-            .call("delay", vec![ScriptValue::Integer(turn.retry.into())], turn.draw.to_bits())?
+    pub fn delay(&mut self, pending: PendingRetry, time_left: f64) -> Option<f64> {
+        Schedule::IMMEDIATE_RETRIES.delay(pending, time_left)?;
+        let random_seed = pending.draw.to_bits();
+let value = self.0
+            .call("delay", vec![ScriptValue::Integer(pending.retry.into())], random_seed)?
             .value;
         let seconds = self.0.require_number(
             "delay",
@@ -40,7 +40,8 @@ impl ScriptedRetry {
             0.0,
             phrase!("seconds from 0 up, or ()", "非负的秒数或 ()"),
         )?;
-        Some(to_millionths(seconds) as f64)
+        let delay_micros = to_millionths(seconds) as f64;
+Some(delay_micros)
             .filter(|delay| *delay < time_left.min(switchyard_base::clock::LONGEST_MICROS as f64))
     }
 }

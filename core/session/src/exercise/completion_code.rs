@@ -34,7 +34,7 @@ const COMPRESSION_LEVEL: u8 = 9;
 pub struct VerifiedSolution {
     /// The solved exercise.
     pub exercise: Exercise,
-    /// The inputs that solve the exercise.
+    /// The inputs (the student's timed actions) that solve the exercise.
     pub inputs: Vec<Step>,
     /// The grade of the inputs.
     pub grade: Grade,
@@ -206,7 +206,8 @@ pub(super) fn find_exercise(name: &str) -> Option<Rules> {
     };
     let (key, version) =
         name.rsplit_once('-').and_then(parse_version).unwrap_or_else(|| (name.to_owned(), 1));
-    released::find_version(&key, version)
+    // Codes may refer to the rules of an earlier release.
+released::find_version(&key, version)
 }
 
 /// Verifies a completion code by replaying its inputs. The documentation of the `exercise` module
@@ -280,6 +281,7 @@ fn solved_nearby(exercise: &Exercise, additions: &Additions, inputs: &[Step]) ->
 }
 
 struct Content {
+    /// The low bytes of the hash of the run.
     fingerprint: [u8; 4],
     student: Option<String>,
     inputs: Vec<Step>,
@@ -371,7 +373,8 @@ mod tests {
         let divergence = divergence.expect("it says that it is another run");
         assert_eq!(perturbed.now(), session.now());
         assert!(perturbed.fingerprint() != session.fingerprint(), "{divergence}");
-        assert!(divergence.by.is_some(), "{divergence}");
+        let diverged_by_event = divergence.by;
+assert!(diverged_by_event.is_some(), "{divergence}");
     }
 
     #[test]

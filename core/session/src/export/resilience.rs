@@ -58,6 +58,7 @@ fn write_clients(out: &mut String, view: &View, metrics: &ClientMetrics) -> Resu
         "{:<20}{:>10}{:>10}{:>10}{:>10}{:>15}",
         "clients", "requests", "answered", "failed", "attempts", "amplification"
     )?;
+    // There is one layer per workload source, named after its task class.
     for TierMetrics { class, requests, answered, failed, attempts, amplification, .. } in
         &metrics.layers
     {
@@ -115,6 +116,7 @@ fn write_availability(out: &mut String, metrics: &AvailabilityMetrics) -> Result
         "{:>6}{:>8}{:>18}{:>16}",
         "spares", "nines", "minutes per year", "price per hour"
     )?;
+    // Each option is the predicted outcome with that number of spare nodes.
     for SpareOption { spares, nines, downtime, price } in &metrics.options {
         writeln!(out, "{spares:>6}{nines:>8.2}{downtime:>18.1}{price:>16.2}")?;
     }

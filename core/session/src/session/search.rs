@@ -1,4 +1,4 @@
-//! The search for the first event in which two branches differ.
+//! The search for the first event in which two branches (alternative histories of one run) differ.
 //!
 //! Two branches are identical up to their first differing input. From there, both are simulated
 //! again in lockstep until their events differ. The search goes no further than both branches have
@@ -26,6 +26,7 @@ pub(super) struct BranchPointSearch {
     branch_point: Option<BranchPoint>,
 }
 
+/// One of the two branches, with the state that its new simulation has reached.
 struct Side {
     branch: Branch,
     snapshot: Snapshot,

@@ -44,6 +44,7 @@ fn a_cluster_elects_a_leader_and_does_the_work() {
         let (world, trace) = run_traced(&scenario_yaml(nodes, ""));
         assert_eq!(count_unique_completions(&trace), 50, "{nodes} nodes");
         let view = world.view();
+        // Only an up-to-date leader is `serving`.
         assert_eq!(view.control.iter().filter(|node| node.serving).count(), 1);
     }
 }
@@ -173,12 +174,13 @@ fn run_with_faults(seed: u64, binding: &str, extra_task_keys: &str) -> BTreeMap<
     assert_eq!(count_unique_completions(&trace), 50, "{} {:?}", reproduction(), world.tally());
     let mut seen = BTreeMap::new();
     for event in trace.iter() {
+        // `Fenced` refuses an outdated attempt, and `OrderRefused` a deposed leader's command. `TookOffice` is a new leader starting to schedule. `Why` is a Raft node's decision.
         let label = match &event.kind {
             EventKind::Fenced { .. } => "fenced reports",
             EventKind::OrderRefused { .. } => "refused orders",
             EventKind::TookOffice { .. } => "offices",
             EventKind::TaskRequeued { .. } => "requeued tasks",
-            EventKind::Consensus { note } => match **note {
+            EventKind::Consensus { note: decision } => match **decision {
                 Why::SnapshotInstalled { .. } => "snapshots installed",
                 Why::AppendAccepted { cut_after: Some(_), .. } => "truncations",
                 Why::MembershipReverted { .. } => "reverted memberships",
@@ -280,7 +282,8 @@ fn messages_are_held_dropped_and_delivered_by_the_event_that_sent_them() {
         EventKind::MessageDropped { message, reason, .. } if message == held => Some(reason),
         _ => None,
     });
-    assert_eq!(dropped, Some(DropReason::Taken));
+    let removed_by_input = DropReason::Taken;
+assert_eq!(dropped, Some(removed_by_input));
     assert!(session.apply_input(Input::Deliver(held.0)).is_err(), "it is gone");
 }
 

@@ -40,7 +40,7 @@ struct Host {
     servers: ServerNumbers,
     server: Server<PrimaryBackup<String, ()>>,
     now: u64,
-    /// The expiry time of each timer, past or future.
+    /// The expiry time of each timer, past or future. `Hold` ends a server's lease, `Lease` ends the last one that the view service granted, and `Silent` is the service's timeout for a server.
     timer_expiries: BTreeMap<Timer, u64>,
     /// Ping sequence numbers, keyed by send time.
     pings: BTreeMap<u64, u64>,
@@ -56,6 +56,7 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
         responses = host.responses();
     }
     let Host { servers, server, timer_expiries: due, .. } = &host;
+    // `boot` is the server's startup configuration, with its durable storage.
     let (Durable { view, synced_view, .. }, _) = server.boot.storage;
     let id = server.boot.id;
     let sends = server.sent_json(servers, |message| host.message_json(message));
@@ -204,7 +205,8 @@ impl Host {
         match kind {
             "Tick" => self.server.fire_timer(Timer::Tick),
             "PingTimeout" => self.ping(self.now),
-            "Request" => self.server.propose(event.text("op")?, Stamp::default()),
+            // Cases give a command no stamp (client session and serial number).
+"Request" => self.server.propose(event.text("op")?, Stamp::default()),
             "Read" => self.server.submit(Request::Read(RequestId(0))),
             "Restart" => {
                 self.timer_expiries.clear();

@@ -1,5 +1,4 @@
-//! Reads the arguments of `switchyard grade` and groups their contents by student. An argument is a
-//! completion code, a link, a file, a table of answers, or a folder or archive of these.
+//! Reads the arguments of `switchyard grade` and groups their contents by student. An argument is a completion code (the token that a solved exercise issues), a link, a file, a table of answers, or a folder or archive of these.
 
 use super::{Grader, html};
 use crate::cli::input;
@@ -72,8 +71,7 @@ impl Entry {
     }
 }
 
-/// Returns a submission for each student of the roster, in the roster's order. If
-/// `is_single_student` is set, a whole folder or archive belongs to one student.
+/// Returns a submission for each student of the roster, in the roster's order. If `is_single_student` is set, a whole folder or archive belongs to one student. `notes` collects the guesses made about the input.
 pub fn read(
     arguments: &[String],
     grader: &dyn Grader,
@@ -188,6 +186,7 @@ fn student_ids_in_codes(files: &[File]) -> Vec<String> {
     codes.filter_map(|code| exercise::student_id_in_code(&code)).collect()
 }
 
+/// Returns whether `file` is a table with the answers of several students.
 fn is_class_table(file: &File, grader: &dyn Grader) -> bool {
     !file.has_extension(&["rhai"])
         && file

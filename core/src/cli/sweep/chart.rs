@@ -1,5 +1,4 @@
-//! The result of a sweep as SVG: for each metric, a row per setting with its mean as a dot and its
-//! interval as a line.
+//! The result of a parameter sweep as SVG: for each metric, a row per setting with its mean as a dot and its confidence interval as a line.
 
 use super::report;
 use super::result::{Comparison, SweepResult};
@@ -10,37 +9,38 @@ use switchyard_diagram::svg::{Colour, ColourScheme, Font, Style, SvgBuilder, Tex
 const ROW_HEIGHT: f64 = 24.0;
 const PLOT_WIDTH: f64 = 400.0;
 const MARGIN: f64 = 16.0;
+/// The width of the column of printed estimates to the right of the plot.
 const NUMBERS_WIDTH: f64 = 190.0;
 const FONT_SIZE: f64 = 13.0;
 
-pub fn svg(conclusion: &SweepResult) -> String {
-    let name_widths = conclusion
+pub fn svg(result: &SweepResult) -> String {
+    let name_widths = result
         .design
         .settings
         .iter()
         .map(|setting| Font::plain(FONT_SIZE).width(&setting.name));
     let left = 2.0 * MARGIN + name_widths.fold(0.0, f64::max);
-    let title = &conclusion.design.title;
-    let subtitle = report::provenance_line(conclusion);
+    let title = &result.design.title;
+    let subtitle = report::provenance_line(result);
     let mut builder = SvgBuilder::with_palette(ColourScheme::Light.palette());
     builder.text(MARGIN, 28.0, TextStyle::new(16.0, Colour::Text).bold(), title);
     builder.text(MARGIN, 48.0, TextStyle::new(FONT_SIZE, Colour::Soft), &subtitle);
     let mut top = 2.0 * ROW_HEIGHT;
-    for comparison in &conclusion.comparisons {
+    for comparison in &result.comparisons {
         top += 1.5 * ROW_HEIGHT;
         builder.transformed(0.0, top, 1.0, |builder| draw_panel(builder, comparison, left));
         top += ROW_HEIGHT * (comparison.rows.len() + 1) as f64;
     }
-    let shortfall_notes = report::shortfall_notes(conclusion);
-    for line in &shortfall_notes {
+    let warnings = report::shortfall_notes(result);
+    for line in &warnings {
         top += ROW_HEIGHT;
         builder.text(MARGIN, top, TextStyle::new(FONT_SIZE, Colour::Bad), line);
     }
-    let lines = conclusion
+    let lines = result
         .comparisons
         .iter()
         .map(report::headline)
-        .chain(shortfall_notes)
+        .chain(warnings)
         .chain([subtitle.clone()]);
     let widths =
         lines.map(|line| Font::bold(FONT_SIZE).width(&line)).chain([Font::bold(16.0).width(title)]);

@@ -1,4 +1,4 @@
-//! The ledger's container records: each container's node and its last reported status.
+//! The container records of the ledger (the control plane's replicated state): each container's node and its last reported status.
 //!
 //! As with tasks, placing a container gives it an attempt number, and a node's report about an
 //! older attempt is refused. Reports within an attempt are numbered too, so that an earlier one
@@ -93,6 +93,7 @@ pub struct Containers {
     /// The number of containers ever created.
     created: u32,
     services: Vec<ServiceRecord>,
+    /// Whether all services have been ordered to stop.
     down: bool,
     /// The sequence number of the latest request to stop or start all services.
     power_order: u16,
@@ -314,6 +315,7 @@ impl Containers {
         }
     }
 
+    /// Takes a container away from a node that is lost.
     fn displace(&mut self, container: ContainerId, node: NodeId, attempt: u32) -> Outcome {
         let is_current = |record: &&mut ContainerRecord| {
             record.attempt == attempt && record.occupied_node() == Some(node)
@@ -468,6 +470,7 @@ impl Ledger {
                     record.version == version && record.settled.replace(version) != Some(version)
                 })
             }
+            // `ordered` is the sequence number of the latest request to cordon or uncordon the node.
             ContainerCommand::Cordon { node, drain, order } => self.update_node(node, |record| {
                 if order <= record.ordered || record.removed {
                     return false;
@@ -480,12 +483,13 @@ impl Ledger {
                 record.cordoned && !std::mem::replace(&mut record.drained, true)
             }),
             ContainerCommand::Power { up, order } => containers.set_running(up, order),
+            // Fits a daemon service's replica count to the number of its nodes.
             ContainerCommand::Fit { service, replicas } => containers
                 .update_service(service, |record| {
                     std::mem::replace(&mut record.replicas, replicas) != replicas
                 }),
-            ContainerCommand::MoveShard { shard, from, to, boot } => {
-                self.move_shard(shard, from, to, boot)
+            ContainerCommand::MoveShard { shard, from, to, boot: target_boot_count } => {
+                self.move_shard(shard, from, to, target_boot_count)
             }
             ContainerCommand::Fail { service, .. } => containers
                 .update_service(service, |record| !std::mem::replace(&mut record.failed, true)),

@@ -19,7 +19,9 @@ pub(super) struct Extensions(Option<Box<ActiveExtensions>>);
 /// The extensions that a run uses. Invariant: at least one is present.
 #[derive(Clone, Default)]
 struct ActiveExtensions {
+    /// Clients that wait for answers, and the detection, healing and prevention of failures.
     resilience: Option<Resilience>,
+    /// Autoscalers, sharded data, and containers that serve a task class.
     elastic: Option<Elastic>,
 }
 
@@ -90,7 +92,7 @@ impl Extensions {
 }
 
 impl World {
-    /// Reacts to `command` being applied for the first time. `cause` is the event emitted for it.
+    /// Reacts to `command` being applied for the first time to the ledger (the control plane's state machine). `cause` is the event emitted for it.
     #[inline(never)]
     pub(super) fn update_extensions(
         &mut self,

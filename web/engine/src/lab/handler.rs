@@ -1,5 +1,4 @@
-//! The request handler for one laboratory input, which caches its last verdict and probability
-//! curve. It needs no browser.
+//! The request handler for one input of the laboratory page (a history, trace or experiment to check), which caches its last verdict and probability curve. It needs no browser.
 
 use super::search;
 use switchyard::import::UnsupportedFormat;
@@ -105,12 +104,15 @@ impl Handler {
             Request::Figure(options) => {
                 Reply::Figure(self.render(&options)?.drawing.ok_or("there is no picture")?.svg)
             }
+            // Search for a seed under which the condition becomes true.
             Request::Hunt { condition, seeds } => {
                 Reply::Hunted(search::hunt(&self.input, &condition, seeds, report)?)
             }
+            // Model-check all interleavings within the limits.
             Request::Explore { depth, states } => {
                 Reply::Explored(search::explore(&self.input, depth, states, report)?)
             }
+            // Estimate the condition's probability over time, from random continuations of the run.
             Request::Futures { condition, options } => {
                 let (curve, scale) = match self.curve.take() {
                     Some((cached, curve, scale)) if cached == condition => (curve, scale),
@@ -196,6 +198,7 @@ fn effective_criterion(
     recording: &switchyard_diagram::Recording,
     requested: Option<Criterion>,
 ) -> Option<Criterion> {
+    // `recording.question` is the check that the recording itself asks for.
     let history = recording.history.as_ref()?;
     requested.or_else(|| {
         Some(Criterion::Plain(
@@ -252,6 +255,7 @@ mod tests {
             let rendered = handler.render(&options(requested))?;
             assert_eq!(rendered.consistency.as_deref(), Some(judged));
             assert_eq!(rendered.caption.and_then(|caption| caption.holds), Some(holds));
+            // The stops are the drawing's keyboard-focusable parts.
             assert_eq!(rendered.drawing.map(|drawing| drawing.stops.len()), Some(3));
         }
         assert!(

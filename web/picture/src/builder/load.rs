@@ -1,4 +1,4 @@
-//! The utilisation of tiers, both measured in a run and predicted by the utilisation law.
+//! The utilisation of a system's tiers (such as web servers or a database), both measured in a run and predicted by the utilisation law.
 
 use super::goal::{LatencyGoal, format_load};
 use super::system::{Tier, TieredSystem};
@@ -31,7 +31,7 @@ pub struct TierLoad {
 #[derive(Clone, Debug, PartialEq)]
 pub struct RunOutcome {
     pub load: TierLoad,
-    /// The value of the statistic that the goal bounds, or the p99 latency if there is no goal.
+    /// The value of the statistic that the system's latency goal bounds, or the p99 latency if there is no goal.
     pub latency: Option<f64>,
     pub median: Option<f64>,
     /// The fraction of requests that failed, if the scenario has clients.
@@ -175,6 +175,7 @@ pub fn explain_load(
     let scenario = system.scenario();
     let tier = &system.tiers[index];
     let [source] = tier.sources[..] else { return None };
+    // Tiers can share node groups.
     let is_shared = |other: &Tier| {
         other != tier && other.groups.iter().any(|group| tier.groups.contains(group))
     };
@@ -188,8 +189,7 @@ pub fn explain_load(
     })?;
     let service_seconds =
         |source: usize| Some(scenario.workload[source].service.as_ref()?.mean_micros()? / 1e6);
-    // Compute the duration of each call without queueing, callees first. Parallel calls take at
-    // least as long as the longest one.
+    // Compute the duration of each call without queueing, callees first. The calls of one stage are parallel, and take at least as long as the longest one.
     let mut times = vec![0.0; scenario.workload.len()];
     let longest = |stage: &[(usize, f64)], times: &[f64]| {
         let expected_time = |&(callee, probability): &(usize, f64)| probability * times[callee];
@@ -200,8 +200,8 @@ pub fn explain_load(
         times[caller] = service_seconds(caller).unwrap_or_default()
             + calls.map(|(callee, p)| p * times[callee]).sum::<f64>();
     }
-    let holds_worker = system.holds_worker(source);
-    let held_seconds = if holds_worker { times[source] } else { service_seconds(source)? };
+    let holds_worker_during_calls = system.holds_worker(source);
+    let held_seconds = if holds_worker_during_calls { times[source] } else { service_seconds(source)? };
     let term = |(callee, probability): (usize, f64)| {
         let call_text =
             format!("{} {}", format_seconds(times[callee]), scenario.workload[callee].class);
@@ -214,7 +214,7 @@ pub fn explain_load(
     let calls = system.graph.stages[source]
         .iter()
         .filter_map(|stage| longest(stage, &times))
-        .filter(|_| holds_worker);
+        .filter(|_| holds_worker_during_calls);
     let terms: Vec<_> =
         [lang.translate_with(Text::BuildTimeInTier, &[&format_seconds(service_seconds(source)?)])]
             .into_iter()

@@ -95,9 +95,10 @@ pub struct WorkerModel {
     pub id: NodeId,
     pub name: String,
     pub health: Health,
+    /// Whether the failure detector believes that the worker is down.
     pub suspected: bool,
     pub cordoned: bool,
-    /// The label for the worker's role: ejected, spare or serving.
+    /// The label for the worker's role: ejected from load balancing, spare or serving.
     role_label: Option<Text>,
     pub running: Vec<TaskChip>,
     pub running_count: usize,
@@ -105,6 +106,7 @@ pub struct WorkerModel {
     pub waiting_count: usize,
     /// The tasks that are blocked on I/O.
     pub blocked: Vec<TaskChip>,
+    /// The number of slots that are drawn for waiting tasks.
     pub slots: usize,
     pub containers: Vec<ContainerModel>,
     /// The number of containers on the worker, or `None` if the run has no services.
@@ -146,7 +148,8 @@ impl WorkerModel {
             let capacity = worker.capacity[resource];
             (capacity > 0.0).then(|| (used / capacity * 100.0) as u8)
         };
-        let blocked = worker.queue.blocked.iter().take(space.slots);
+        let has_task_classes = !view.classes.is_empty();
+let blocked = worker.queue.blocked.iter().take(space.slots);
         let limit = worker.queue.limit.map_or(CardLimits::SMALL.slots, |limit| limit as usize);
         Self {
             id: worker.id,
@@ -180,7 +183,7 @@ impl WorkerModel {
                 .map(|blocked| TaskChip { wait_level: 0, ..TaskChip::new(&blocked.task, now) })
                 .collect(),
             slots: limit.min(space.slots),
-            shows_names: view.classes.is_empty() && containers.clone().count() <= space.names,
+            shows_names: !has_task_classes && containers.clone().count() <= space.names,
             container_count: (!view.services.is_empty()).then(|| containers.clone().count()),
             containers: containers
                 .take(space.containers)
@@ -203,8 +206,8 @@ impl WorkerModel {
             Health::Crashed => ("crashed", Text::Crashed),
             Health::Removed => ("removed", Text::Removed),
             Health::Paused => ("paused", Text::Paused),
-            _ if let Some(duty @ (Text::Ejected | Text::Spare)) = self.role_label => {
-                ("barred", duty)
+            _ if let Some(role_label @ (Text::Ejected | Text::Spare)) = self.role_label => {
+                ("barred", role_label)
             }
             Health::Slow => ("slow", Text::Slow),
             Health::Up if self.suspected => ("suspected", Text::Suspected),
@@ -216,7 +219,7 @@ impl WorkerModel {
     /// Returns a short description of the worker's current activity.
     pub fn state_label(&self, lang: Lang) -> String {
         match (self.health, self.running.first()) {
-            _ if let ("barred", duty) = self.health_label() => lang.translate(duty).to_owned(),
+            _ if let ("barred", role_label) = self.health_label() => lang.translate(role_label).to_owned(),
             (Health::Up | Health::Slow, Some(first)) if self.running_count > 1 => lang
                 .translate_with(
                     Text::RunningPlusMore,

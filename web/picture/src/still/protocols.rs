@@ -17,13 +17,13 @@ const RING_BOX_SIZE: [f64; 2] = [370.0, 290.0];
 
 /// Draws a column for each protocol that `run` compares, and returns the total height.
 pub fn draw(svg: &mut SvgBuilder, run: &Frame, lang: Lang, width: f64) -> f64 {
-    let lanes = &run.protocol_frames;
+    let frames = &run.protocol_frames;
     let label_width = (width * 0.18).min(220.0);
-    let column_width = (width - 2.0 * MARGIN - label_width) / lanes.len() as f64;
+    let column_width = (width - 2.0 * MARGIN - label_width) / frames.len() as f64;
     let left = |index: usize| MARGIN + label_width + index as f64 * column_width;
     let scale = (column_width / RING_BOX_SIZE[0]).min(1.0);
-    for (index, (lane, name)) in lanes.iter().zip(protocols::lane_names(lanes, lang)).enumerate() {
-        let status = protocols::availability_cell(lane, lang);
+    for (index, (frame, name)) in frames.iter().zip(protocols::lane_names(frames, lang)).enumerate() {
+        let status = protocols::availability_cell(frame, lang);
         svg.text(
             left(index),
             34.0,
@@ -38,11 +38,11 @@ pub fn draw(svg: &mut SvgBuilder, run: &Frame, lang: Lang, width: f64) -> f64 {
             &truncate(&status.text, 12.0, column_width - 8.0),
         );
         svg.transformed(left(index) - 20.0 * scale, 60.0, scale, |svg| {
-            draw_control_plane(svg, lane, lang)
+            draw_control_plane(svg, frame, lang)
         });
     }
     let mut y = 68.0 + RING_BOX_SIZE[1] * scale;
-    for row in rows(lanes, lang) {
+    for row in rows(frames, lang) {
         svg.line([MARGIN, y, width - MARGIN, y], Style::line(Colour::Line, 1.0));
         let mut height = draw_wrapped_text(
             svg,
@@ -77,33 +77,34 @@ pub fn draw(svg: &mut SvgBuilder, run: &Frame, lang: Lang, width: f64) -> f64 {
 }
 
 /// Returns one sentence for each row of the table.
-pub fn describe(lanes: &[Frame], lang: Lang) -> Vec<String> {
-    let names = protocols::lane_names(lanes, lang);
+pub fn describe(frames: &[Frame], lang: Lang) -> Vec<String> {
+    let names = protocols::lane_names(frames, lang);
     let sentence = |row: Row| {
         let cells =
             names.iter().zip(&row.cells).map(|(name, cell)| format!("{name} {}", cell_text(cell)));
         format!("{}: {}", row.label, cells.collect::<Vec<_>>().join("; "))
     };
-    rows(lanes, lang).map(sentence).collect()
+    rows(frames, lang).map(sentence).collect()
 }
 
-fn rows(lanes: &[Frame], lang: Lang) -> impl Iterator<Item = Row> {
-    let log_cell = |lane| {
+fn rows(frames: &[Frame], lang: Lang) -> impl Iterator<Item = Row> {
+    let log_cell = |frame| {
         let entries =
-            protocols::most_up_to_date_node(lane).map_or(&[][..], protocols::last_entries);
+            protocols::most_up_to_date_node(frame).map_or(&[][..], protocols::last_entries);
+        // A write from the scenario's script is named by a letter.
         let values: Vec<_> =
             entries.iter().filter_map(|entry| entry.letter).map(String::from).collect();
         Cell { text: values.join(" "), ..Cell::default() }
     };
     let log = Row {
         label: lang.translate(Text::LeadersLog),
-        cells: lanes.iter().map(log_cell).collect(),
+        cells: frames.iter().map(log_cell).collect(),
     };
     let log = Some(log).filter(|log| log.cells.iter().any(|cell| !cell.text.is_empty()));
-    protocols::live_rows(lanes, lang)
+    protocols::live_rows(frames, lang)
         .into_iter()
         .chain(log)
-        .chain(protocols::cost_rows(lanes, lang))
+        .chain(protocols::cost_rows(frames, lang))
 }
 
 fn cell_text(cell: &Cell) -> String {
@@ -127,16 +128,17 @@ fn draw_wrapped_text(
     })
 }
 
-fn draw_control_plane(svg: &mut SvgBuilder, lane: &Frame, lang: Lang) {
+fn draw_control_plane(svg: &mut SvgBuilder, frame: &Frame, lang: Lang) {
     let area = Rect { x: 60.0, y: 30.0, width: 250.0, height: 250.0 };
-    ring::draw_links_and_centre(svg, lane, lang, area, &mut Vec::new());
-    ring::draw_nodes(svg, lane, lang, area, &mut Vec::new());
+    ring::draw_links_and_centre(svg, frame, lang, area, &mut Vec::new());
+    ring::draw_nodes(svg, frame, lang, area, &mut Vec::new());
+    // Messages are drawn as on the stage, the main picture of a run.
     let layout = StageLayout {
-        rects: ring::node_rects(&lane.view.control, area).into_iter().collect(),
+        rects: ring::node_rects(&frame.view.control, area).into_iter().collect(),
         ..StageLayout::default()
     };
-    lane.view
+    frame.view
         .messages
         .iter()
-        .for_each(|message| stage::draw_message_in_flight(svg, &lane.view, &layout, message));
+        .for_each(|message| stage::draw_message_in_flight(svg, &frame.view, &layout, message));
 }

@@ -35,6 +35,7 @@ pub fn describe_violation(frame: &Frame, lang: Lang, violation: &Violation) -> S
         Invariant::OneLease => Text::ViolationLease,
     };
     let name = frame.replica_name(violation.replica);
+    // The protocol's own words, such as "ballot" for "term".
     let vocabulary = Vocabulary::from_view(&frame.view, lang);
     vocabulary
         .fill(text, &[&name, &vocabulary.term_label(violation.term), &violation.index.to_string()])

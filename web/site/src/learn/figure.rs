@@ -64,14 +64,16 @@ pub fn render_stills(
 ) -> Result<String> {
     let mut out = String::new();
     for view in views.split_whitespace() {
-        if view == "funnel" {
+        // The funnel shows how filters and scores narrow down the nodes for a placement.
+if view == "funnel" {
             player.seek(at);
             out += &funnel::html(&player.frame(), lang);
             continue;
         }
         let kind = match view {
             "resilience" => Some(FigureKind::Charts),
-            "main" => Some(FigureKind::Subject),
+            // The picture of the scenario's topic.
+"main" => Some(FigureKind::Subject),
             _ => FigureKind::ALL.into_iter().find(|kind| kind.key() == view),
         };
         let kind = kind.with_context(|| format!("there is no view {view:?}"))?;
@@ -102,8 +104,7 @@ pub(super) fn responsive_stills([wide, narrow]: [String; 2]) -> String {
         .replace('\n', " ")
 }
 
-/// Converts view names to those of the interactive figure, which shows the stage and one panel. The
-/// funnel is omitted, as it is displayed separately.
+/// Converts view names to those of the interactive figure, which shows the stage (the animated picture of the run) and one panel. The funnel is omitted, as it is displayed separately.
 pub(super) fn interactive_view_names(views: &str) -> String {
     let views = views.split_whitespace().filter(|view| *view != "funnel");
     views.map(|view| if view == "charts" { "metrics" } else { view }).collect::<Vec<_>>().join(" ")
@@ -321,12 +322,12 @@ fn playback_address(session: &mut Session, from: Time, at: Time) -> Result<Strin
 fn transcript(player: &mut Player, lang: Lang) -> String {
     let frame = player.frame();
     let session = frame.session();
-    let next = frame.view.next;
+    let next_seq = frame.view.next;
     let recent_events: Vec<_> = session
         .trace()
         .iter()
         .rev()
-        .skip_while(|event| event.seq >= next)
+        .skip_while(|event| event.seq >= next_seq)
         .take(TRANSCRIPT_EVENTS)
         .collect();
     let line = |event: &&switchyard::trace::Event| {

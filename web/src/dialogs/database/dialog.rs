@@ -1,5 +1,4 @@
-//! The database dialog. It lists the sweeps, at most one of them expanded, and the runs, newest
-//! first.
+//! The dialog for a database of saved results. It lists the parameter sweeps, at most one of them expanded, and the runs, newest first.
 
 use super::{chart, runs, truncate};
 use crate::state::Scene;
@@ -22,12 +21,14 @@ pub enum Msg {
 }
 
 pub struct DatabaseDialog {
+    /// The number of the expanded sweep.
     expanded: Option<i64>,
     metric_index: usize,
 }
 
 impl Component for DatabaseDialog {
     type Message = Msg;
+    /// The page's state and its command callback.
     type Properties = Scene;
 
     fn create(cx: &Context<Self>) -> Self {
@@ -103,6 +104,7 @@ impl Component for DatabaseDialog {
 impl DatabaseDialog {
     fn sweep(&self, cx: &Context<Self>, number: i64, sweep: &Sweep) -> Html {
         let scene = cx.props();
+        // The design lists the settings, metrics and seeds. A trial runs one setting with one seed.
         let design = &sweep.design;
         let is_expanded = self.expanded == Some(number);
         let trials = scene.fill(

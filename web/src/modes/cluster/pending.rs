@@ -73,6 +73,7 @@ fn remedy(cx: &ViewContext, index: usize, remedy: &Remedy) -> Html {
     }
 }
 
+/// Renders how the filters narrow down the nodes.
 fn funnel(cx: &ViewContext, explanation: &Explanation) -> Html {
     let is_drawn = explanation.zones.iter().map(|zone| zone.bars.len()).sum::<usize>() <= BARS_MAX;
     html! {
@@ -89,6 +90,7 @@ fn funnel(cx: &ViewContext, explanation: &Explanation) -> Html {
 fn row(cx: &ViewContext, explanation: &Explanation, index: usize, row: &Row) -> Html {
     let bars =
         explanation.zones.iter().flat_map(|zone| zone.bars.iter().map(move |bar| (zone, bar)));
+    // `bar.passed` counts the filters that its nodes pass, and `bar.found` is what the rejecting filter found on them.
     let ruled_out = bars.filter(|(_, bar)| bar.passed == index).map(|(zone, bar)| {
         let nodes = match &bar.nodes[..] {
             [node] => short_hostname(node).to_owned(),

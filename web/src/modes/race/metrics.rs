@@ -1,5 +1,4 @@
-//! The metrics of a race: a small table for each lane, with the best values marked and each
-//! compared with the first lane.
+//! The metrics of a race, which runs one scenario under several configurations (lanes): a small table for each lane, with the best values marked and each compared with the first lane.
 
 use super::lane::letter_class;
 use crate::state::Scene;
@@ -41,19 +40,20 @@ pub(super) struct MetricRow {
     unit: Unit,
     better: BetterDirection,
     values: Vec<Option<f64>>,
+    /// Whether each lane has the best value.
     best: Vec<bool>,
     /// Whether each lane leaves too much work unfinished to win this metric.
     disqualified: Vec<bool>,
 }
 
-/// Computes the metrics that suit the scenario, for all lanes.
+/// Computes the metrics that suit the scenario, for all lanes. A lane's entry in `shortfalls` is `Some` if it leaves too much work unfinished.
 pub(super) fn metric_rows(
     scene: &Scene,
     lanes: &[LaneSnapshot],
     shortfalls: &[Option<WorkCounts>],
 ) -> Vec<MetricRow> {
     let uses_deadlines = has_deadlines(scene);
-    let reserves = scene.frame.session().scenario().reserves_cpu();
+    let containers_reserve_cpu = scene.frame.session().scenario().reserves_cpu();
     let build_row = |(key, label): (&'static str, Text)| {
         let definition = RACE_METRICS.iter().find(|metric| metric.key == key);
         let value = |lane: &LaneSnapshot| match definition {
@@ -77,7 +77,7 @@ pub(super) fn metric_rows(
                 definition.is_some_and(|definition| definition.disqualifies(*shortfall))
             })
             .collect();
-        let label = if reserves && key == "utilisation" { Text::ReservedShort } else { label };
+        let label = if containers_reserve_cpu && key == "utilisation" { Text::ReservedShort } else { label };
         MetricRow { key, label, unit, better, values, best, disqualified }
     };
     // A scenario without deadlines has no misses, so show utilisation instead.

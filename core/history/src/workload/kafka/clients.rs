@@ -10,6 +10,7 @@ use std::collections::BTreeMap;
 /// The offset that a client last saw for each key, with the call that returned it.
 type Positions<'c> = BTreeMap<&'c str, (i64, &'c Call<'c>)>;
 
+/// Checks `steps`, the clients' calls with their decoded operations, against each key's log.
 pub(super) fn check(steps: &Steps, logs: &Logs, errors: &mut Errors) {
     let mut clients: BTreeMap<_, (Positions, Positions)> = BTreeMap::new();
     for &(call, ref step) in steps {
@@ -42,6 +43,7 @@ pub(super) fn check(steps: &Steps, logs: &Logs, errors: &mut Errors) {
     }
 }
 
+/// Checks a client's move from one polled offset of `key` to the next.
 fn check_move(
     logs: &Logs,
     key: &str,

@@ -1,4 +1,4 @@
-//! Tests of the random search for counterexamples, of shrinking, and of probability estimates.
+//! Tests of the random search for counterexamples (`hunt`), of shrinking, and of probability estimates.
 //!
 //! A recipe is a coordination pattern, such as a lock, that each client runs for several rounds.
 
@@ -18,10 +18,13 @@ fn hunt_shrinks_dynamo_to_a_write_and_two_reads() {
     assert_eq!(counterexample.steps, 3);
     assert_eq!(names, vec!["read", "read", "write"]);
     assert_eq!(verdict(&run), Holds::No);
-    assert!(counterexample.steps_before >= 18);
+    let steps_before_shrinking = counterexample.steps_before;
+assert!(steps_before_shrinking >= 18);
+let first_failing_seed = counterexample.found_at;
+// The storyboard narrates the run, in English (`en`) and Chinese.
     assert!(counterexample.storyboard.last().unwrap().en == "Result: not linearizable.");
     assert_eq!(
-        hunt(&dynamo, "不满足线性一致性", counterexample.found_at..500).unwrap(),
+        hunt(&dynamo, "不满足线性一致性", first_failing_seed..500).unwrap(),
         counterexample
     );
 }
@@ -55,12 +58,14 @@ fn hunt_finds_short_fault_scripts_for_recipe_conditions() {
 #[test]
 fn releasing_anothers_lock_is_found_from_the_defaults_in_both_styles() {
     for style in ["etcd", "zookeeper"] {
+        // A mistake is a deliberately injected bug.
         let store_with =
             |mistake: &str| parse_store(&format!("recipe: {{style: {style}, mistake: {mistake}}}"));
         let found = hunt(&store_with("release_any"), "", 0..5_000).unwrap();
         assert!(found.storyboard.last().unwrap().en.ends_with("release_any."), "{found:?}");
         let mut shrunk: Store = from_text(&serde_json::to_string(&found.store).unwrap()).unwrap();
-        assert_eq!(shrunk.run(found.seed).broken.unwrap().promise, "mutual_exclusion");
+        let violated_property = shrunk.run(found.seed).broken.unwrap().promise;
+assert_eq!(violated_property, "mutual_exclusion");
         shrunk.recipe = store_with("none").recipe;
         assert_eq!(shrunk.run(found.seed).broken, None);
     }
@@ -69,7 +74,7 @@ fn releasing_anothers_lock_is_found_from_the_defaults_in_both_styles() {
 }
 
 #[test]
-fn a_protocol_with_a_mistake_loses_a_write() {
+fn a_protocol_with_an_injected_bug_loses_a_write() {
     let store = parse_store(
         "{control: {primary_backup: {mistake: answer_first}}, clients: {operations: 12, start: 100ms, timeout: 200ms}}",
     );

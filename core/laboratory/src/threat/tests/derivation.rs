@@ -170,15 +170,16 @@ fn attacker_learns_and_sends_only_derivable_terms() {
         let fixpoint = Fixpoint::new(&sim.attacker_state.seen_terms, &[]);
         assert!(intruder.knowledge.terms().iter().all(|term| fixpoint.has(term)), "seed {seed}");
         assert!(!fixpoint.has(&Term::PrivateKey(Key::Authority)));
+        // This nonce stands for the confidential input of the first client's task.
         let leaked = fixpoint.has(&Term::Nonce(Nonce::Input { client: 0, serial: 1 }));
         assert_eq!(
             leaked,
             sim.checker.violations.contains_key(&Guarantee::Confidentiality),
             "seed {seed}"
         );
-        if let Some((seen, term)) = intruder.sent_terms.first() {
+        if let Some((seen_count, term)) = intruder.sent_terms.first() {
             assert!(
-                Fixpoint::new(&intruder.seen_terms[..*seen], std::slice::from_ref(term)).has(term),
+                Fixpoint::new(&intruder.seen_terms[..*seen_count], std::slice::from_ref(term)).has(term),
                 "seed {seed}"
             );
             sent += 1;

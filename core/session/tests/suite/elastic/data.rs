@@ -26,10 +26,10 @@ script: [{{at: 1s, add_node: {{}}}}]"
         )))
         .unwrap();
         world.run(world.end_time(), &mut ());
-        let data = world.metrics().elastic.unwrap().data.unwrap();
-        println!("{partitioner}: {:.4} moved, imbalance {:.3}", data.moved_share, data.imbalance);
-        assert!((data.moved_share / expected - 1.0).abs() <= tolerance, "{partitioner}: {data:?}");
-        assert!(data.pending == 0, "{partitioner}: {data:?}");
+        let shard_metrics = world.metrics().elastic.unwrap().data.unwrap();
+        println!("{partitioner}: {:.4} moved, imbalance {:.3}", shard_metrics.moved_share, shard_metrics.imbalance);
+        assert!((shard_metrics.moved_share / expected - 1.0).abs() <= tolerance, "{partitioner}: {shard_metrics:?}");
+        assert!(shard_metrics.pending == 0, "{partitioner}: {shard_metrics:?}");
     }
 }
 
@@ -38,8 +38,9 @@ fn consistent_partitioners_move_only_the_shards_of_the_changed_node() {
     for partitioner in
         [Partitioner::Ring, Partitioner::Rendezvous, Partitioner::Jump, Partitioner::Ranges]
     {
-        let (mut layout, mut rng) = (
-            ShardLayout::new(partitioner, [200, 16], 1, vec![NodeId(0)]),
+        let (shards, ring_points, seed) = (200, 16, 1);
+let (mut layout, mut rng) = (
+            ShardLayout::new(partitioner, [shards, ring_points], seed, vec![NodeId(0)]),
             Rng::stream(1, "layout"),
         );
         let primaries = |layout: &ShardLayout| {
@@ -177,10 +178,11 @@ fn the_shard_map_outlives_its_leader() {
         assert_data_intact(&run, seed);
         let recorded = run
             .adjustments()
-            .filter(|(_, adjustment)| matches!(adjustment, ScalingEvent::ShardMoved { .. }))
+            .filter(|(_, event)| matches!(event, ScalingEvent::ShardMoved { .. }))
             .count();
         assert!(recorded >= 16, "{control}: {recorded}");
-        assert!(run.metric("control.offices") >= 2.0, "{control}: {recorded}");
+        let leader_count = run.metric("control.offices");
+assert!(leader_count >= 2.0, "{control}: {recorded}");
     }
 }
 

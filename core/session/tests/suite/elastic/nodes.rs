@@ -22,8 +22,9 @@ autoscale:
     )))
 }
 
+/// Returns the pool index and the node count of each scale-up.
 fn node_orders(run: &Run) -> Vec<(u8, u16)> {
-    let order = |(_, adjustment)| match adjustment {
+    let order = |(_, event)| match event {
         ScalingEvent::NodesOrdered { pool, nodes, .. } => Some((pool, nodes)),
         _ => None,
     };
@@ -31,7 +32,7 @@ fn node_orders(run: &Run) -> Vec<(u8, u16)> {
 }
 
 fn retirements(run: &Run) -> Vec<(u64, RetirementReason)> {
-    let retirement = |(second, adjustment)| match adjustment {
+    let retirement = |(second, event)| match event {
         ScalingEvent::NodeRetiring { reason, .. } => Some((second, reason)),
         _ => None,
     };
@@ -210,14 +211,15 @@ fn the_bill_is_node_hours_times_price_to_the_cent() {
 #[test]
 fn race_reports_the_pareto_frontier_of_cost_and_p99() {
     let scenario = built_in("node-pools", &[]);
-    let lanes = [
+    // A race runs the scenario once with each of these settings.
+    let settings = [
         "as-is",
         "autoscale.services.0.target=85",
         "autoscale.services.0.target=55",
         "autoscale.nodes.unneeded=10m",
     ];
     let mut race =
-        Race::new(&scenario, &lanes.map(|lane| race::parse_setting(lane).unwrap()), 1).unwrap();
+        Race::new(&scenario, &settings.map(|setting| race::parse_setting(setting).unwrap()), 1).unwrap();
     while !race.advance(10_000).unwrap() {}
     let json = switchyard_session::export::race::json(&scenario, &race.table());
     assert_eq!(json["frontier"], serde_json::json!(["as-is", "target=85", "target=55"]));

@@ -13,16 +13,15 @@ const FILE: &str = "submitted.json";
 const OVERRIDES: [&str; 5] =
     ["SBATCH_JOB_NAME", "SBATCH_ARRAY_INX", "SBATCH_OUTPUT", "SBATCH_ERROR", "SBATCH_OPEN_MODE"];
 
-/// A record of a sweep's latest job array, stored in the folder of its parts until the array has
-/// ended.
+/// A record of a parameter sweep's latest job array. Each array task runs one part of the sweep, and the record is stored in the folder of the parts until the array has ended.
 #[derive(Serialize, Deserialize)]
 pub struct SubmittedJob {
     /// The job ID as `sbatch --parsable` prints it: `ID` or `ID;CLUSTER`.
     pub job: String,
-    /// The plan's number of seeds and the number of parts that they were split into.
+    /// The sweep's number of seeds and the number of parts that they were split into.
     #[serde(rename = "cut")]
     pub partitioning: (u32, u32),
-    /// The number of trials that were complete before the array was submitted.
+    /// The number of trials (single runs) that were complete before the array was submitted.
     pub trials: usize,
 }
 

@@ -10,13 +10,14 @@ impl World {
     /// Returns the capacity requests of the first [`MAX_ITEMS_SHOWN`] waiting jobs, in scheduling
     /// order.
     pub fn waiting_gangs(&self) -> Vec<GangView> {
-        let (Some(batch), Some((control, dispatcher))) =
+        let (Some(batch), Some((control_node, dispatcher))) =
             (self.batch.get(), self.control_plane.acting_dispatcher())
         else {
             return Vec::new();
         };
+        // Each control node has its own ledger, the batch scheduler's bookkeeping.
         let Some(batch_ledger) =
-            batch.ledgers.get(control.index()).filter(|batch_ledger| !batch_ledger.jobs.is_empty())
+            batch.ledgers.get(control_node.index()).filter(|batch_ledger| !batch_ledger.jobs.is_empty())
         else {
             return Vec::new();
         };

@@ -1,7 +1,7 @@
 //! Proposals: the control plane turns messages into commands, and acts on them once they are
 //! recorded.
 //!
-//! When the control plane is `none`, there is one copy of the ledger and a proposed command is
+//! When the control plane is `none`, there is one copy of the ledger (its state machine) and a proposed command is
 //! applied at once. The consequences of a command are split in two, so that a replicated log can
 //! come between proposing and applying it. `report_command` updates the metrics and emits the
 //! event, once however many replicas there are. `act_on_command` performs the serving leader's side
@@ -83,6 +83,7 @@ impl World {
         let site = Site::Control(control);
         let attempt = match outcome {
             Outcome::Applied { attempt } => attempt,
+            // The command's attempt number or node is no longer the current one.
             Outcome::Fenced { current } => {
                 return self.stats.report_fenced(
                     control,
@@ -103,7 +104,8 @@ impl World {
                     sink,
                 );
             }
-            Outcome::Ignored | Outcome::Busy | Outcome::Expired => {
+            // `Busy` and `Expired` describe the client's session.
+Outcome::Ignored | Outcome::Busy | Outcome::Expired => {
                 self.timeline.decisions.candidates.clear();
                 return cause;
             }
@@ -229,6 +231,7 @@ impl World {
             Command::Finish { task, node, .. } => {
                 let response = self.tasks.response_time(task, self.timeline.now);
                 self.release_assignment(control, node, task, response);
+// The central queue needs no periodic priority boost once the last task has ended.
                 self.control_plane.nodes[control.index()]
                     .cancel_central_boost_if_idle(&mut self.timeline);
                 self.control_plane.dispatcher_mut(control).train_predictor(task, &self.tasks);
@@ -244,8 +247,8 @@ impl World {
             Command::Requeue { task, reason, .. } => {
                 self.on_requeue_committed(control, task, reason, cause, sink)
             }
-            Command::Join { node, boot } => {
-                self.on_join_committed(control, node, boot, cause, sink)
+            Command::Join { node, boot: boot_count } => {
+                self.on_join_committed(control, node, boot_count, cause, sink)
             }
             Command::NodeDown { node, .. } => {
                 self.on_node_down_committed(control, node, cause, sink)
@@ -279,7 +282,7 @@ impl World {
         );
     }
 
-    /// Proposes a command on behalf of an input.
+    /// Proposes a command on behalf of an input (a user's or a script's action).
     pub(in crate::world) fn propose_for_input(
         &mut self,
         command: Command,
@@ -316,9 +319,9 @@ impl World {
             MessageBody::Heartbeat { sent } => {
                 self.on_heard_from(control, node, Some(sent), cause, sink)
             }
-            MessageBody::Hello { boot } => {
+            MessageBody::Hello { boot: boot_count } => {
                 self.on_heard_from(control, node, None, cause, sink);
-                self.propose(control, Command::Join { node, boot }, context, sink);
+                self.propose(control, Command::Join { node, boot: boot_count }, context, sink);
             }
             _ => {}
         }
@@ -352,7 +355,8 @@ impl World {
         task.end(&mut self.stats.flow, now);
         let turnaround = now.since(task.arrival);
         let late = self.stats.record_completion(task, &self.setup, now);
-        self.dependencies.record_vertex_end(id, Some(node), &self.tasks, &self.setup);
+        // A task with dependencies is a vertex of the task graph.
+self.dependencies.record_vertex_end(id, Some(node), &self.tasks, &self.setup);
         let kind = EventKind::TaskCompleted { task: id, node, attempt, turnaround, late };
         self.timeline.emit_frequent(sink, Site::Control(control), cause, kind)
     }

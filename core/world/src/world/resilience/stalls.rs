@@ -38,6 +38,7 @@ impl<'a> StallAnalysis<'a> {
     pub fn new(world: &'a World, clients: &'a ClientPool) -> Self {
         let mut analysis =
             Self { world, clients, blocked_servers: Vec::new(), has_working_node: false };
+        // Servers can block only if some tasks keep their worker's CPU while awaiting calls.
         if clients.groups.iter().any(|group| group.spec.holds_worker) {
             let servers = (0..world.workers.len() as u16)
                 .flat_map(|node| world.workers.server_ids(NodeId(node)));
@@ -46,7 +47,7 @@ impl<'a> StallAnalysis<'a> {
             };
             analysis.blocked_servers = servers.filter(only_waits).collect();
         }
-        // Each round but the last releases at least one server.
+        // Each round but the last releases at least one server. The shown dispatcher is the scheduler of the current leader, or of the first control node if none leads.
         loop {
             analysis.has_working_node = world
                 .control_plane
@@ -69,6 +70,7 @@ impl<'a> StallAnalysis<'a> {
         let is_faulty = |(worker, node): (&Worker, &NodeState)| {
             node.active > 0 && worker.servers().any(|server| server.is_suspended)
         };
+        // A task is parked at the dispatcher while no node is eligible for it.
         self.clients.groups.iter().any(|group| group.metrics.retrying > 0)
             || self.is_control_down()
             || !(dispatcher.parked.is_empty() && self.world.network.is_fault_free())
@@ -178,8 +180,7 @@ impl<'a> StallAnalysis<'a> {
 }
 
 impl World {
-    /// Returns the server to which the ledger has assigned `task`: its container's, or else its
-    /// worker's.
+    /// Returns the server to which the ledger (the control plane's task records) has assigned `task`: its container's, or else its worker's.
     pub(super) fn assigned_server(&self, task: TaskId) -> Option<ServerId> {
         let node = self
             .control_plane

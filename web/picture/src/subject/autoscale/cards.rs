@@ -24,6 +24,7 @@ struct Card {
     title: String,
     value: String,
     unit: String,
+    /// The small print at the bottom of the card.
     note: String,
     colour: Colour,
 }
@@ -69,6 +70,7 @@ impl Card {
 }
 
 pub fn draw(svg: &mut SvgBuilder, model: &AutoscaleModel, area: Area) {
+    // `scaler` is a service's autoscaler, and `elastic` has the node pools' metrics.
     let mut cards = match (model.scaler, model.elastic, &model.frame.view.services[..]) {
         (Some(scaler), ..) if area.height < 100.0 => {
             return draw_formula(svg, model, scaler, area, None);
@@ -92,13 +94,13 @@ pub fn draw(svg: &mut SvgBuilder, model: &AutoscaleModel, area: Area) {
 fn pool_cards(model: &AutoscaleModel, elastic: &ElasticView) -> Vec<Card> {
     let lang = model.lang;
     let tally = model.frame.view.container_tally;
-    let orders = model.world.provisioning_nodes();
+    let provisioning = model.world.provisioning_nodes();
     let pools = elastic.pools.unwrap_or_default();
     let removed_note = lang.translate_with(
         Text::AutoscaleNodesRemoved,
         &[&pools.replaced.to_string(), &pools.reclaimed.to_string()],
     );
-    let next = orders
+    let next = provisioning
         .iter()
         .map(|(_, due)| *due)
         .min()
@@ -117,7 +119,7 @@ fn pool_cards(model: &AutoscaleModel, elastic: &ElasticView) -> Vec<Card> {
         },
         Card {
             note: next.unwrap_or_default(),
-            ..Card::new(lang.translate(Text::AutoscaleOrderedTitle), orders.len(), Colour::Text)
+            ..Card::new(lang.translate(Text::AutoscaleOrderedTitle), provisioning.len(), Colour::Text)
         },
     ]
 }
@@ -192,6 +194,7 @@ fn draw_loop(svg: &mut SvgBuilder, model: &AutoscaleModel, scaler: Scaler, area:
     let last = cells.len() - 1;
     let title = |step: usize, text| format!("{}. {}", step + 1, lang.translate(text));
     let tally = model.frame.view.tally;
+    // The first autoscaler's load: the number of containers that the running requests would fill.
     let load = model.world.scaling_loads(0).last();
     let load = Card::new(
         &title(0, Text::AutoscaleLoad),
@@ -305,6 +308,7 @@ pub fn metric_name(scaler: Scaler) -> Text {
 
 /// Returns the formatted metric and its colour.
 fn metric_label(lang: Lang, scaler: Scaler) -> (String, Colour) {
+    // A measurement is the number of containers counted and the value per container.
     match scaler.decision.map(|decision| decision.measured()) {
         Some((1.., value)) => (
             scaler.format_metric(lang, value),

@@ -19,6 +19,7 @@ use switchyard_diagram::svg::Colour;
 /// behind.
 const NORMAL_LAG: u64 = 8;
 
+/// Returns the caption for the stage (the animated picture of the run).
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let session = frame.session();
     let view = &frame.view;
@@ -51,6 +52,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
         .or_else(|| first_note_in(Colour::Good))
         .or_else(|| first_note_in(Colour::Text));
     if view.over {
+        // Unfinished tasks are reported only for the current run, not for one that is compared with it.
         let unfinished = (frame.side == StageSide::Current)
             .then(|| session.world().progress().unfinished)
             .flatten();
@@ -128,6 +130,7 @@ fn violation_caption(frame: &Frame, lang: Lang, logs: &Logs) -> Option<StageCapt
 fn event_caption(frame: &Frame, lang: Lang) -> Option<String> {
     let trace = frame.trace();
     let view = &frame.view;
+    // A run without task classes has no workload.
     let is_quiet = view.classes.is_empty();
     let max_age = Duration::from_millis(if is_quiet { 25 } else { 800 });
     let past = || {
@@ -141,8 +144,8 @@ fn event_caption(frame: &Frame, lang: Lang) -> Option<String> {
     let event = recent
         .min_by_key(|event| u8::MAX - caption_priority(event))
         .or_else(|| past().next().filter(|_| is_quiet))?;
-    if let (EventKind::Consensus { note }, Site::Control(id)) = (&event.kind, event.site)
-        && let Why::CommitHeldBack { quorum_index, entry_term, term } = **note
+    if let (EventKind::Consensus { note: raft_decision }, Site::Control(id)) = (&event.kind, event.site)
+        && let Why::CommitHeldBack { quorum_index, entry_term, term } = **raft_decision
     {
         let [index, old, current] =
             [quorum_index.0, entry_term.0, term.0].map(|number| number.to_string());
@@ -166,7 +169,7 @@ fn caption_priority(event: &Event) -> u8 {
         | EventKind::ReplicaRestarted
         | EventKind::NetworkCut { .. }
         | EventKind::NetworkHealed => 2,
-        EventKind::Consensus { note } => match **note {
+        EventKind::Consensus { note: raft_decision } => match **raft_decision {
             Why::SnapshotInstalled { .. } => 4,
             Why::CommitHeldBack { .. } | Why::CommitAdvanced { from: Index::ZERO, .. } => 3,
             Why::SnapshotSent { .. } | Why::AppendAccepted { cut_after: Some(_), .. } => 3,
@@ -176,6 +179,7 @@ fn caption_priority(event: &Event) -> u8 {
             | Why::BecameCandidate { .. } => 1,
             _ => 0,
         },
+        // A milestone is the protocol-independent meaning of a decision.
         other => match other.milestone() {
             Some(DecisionKind::Became(Role::Leader, _)) => 2,
             _ => 0,
@@ -225,6 +229,7 @@ pub fn log_status_note(frame: &Frame, lang: Lang, logs: &Logs, row: &Row) -> (Co
     // The view service and the spares of primary-backup keep no log.
     let leader = logs.leader_of(row).filter(|_| node.details.is_none() || row.last_index > 0);
     let allowed_lag = if frame.view.classes.is_empty() || row.is_down() { 0 } else { NORMAL_LAG };
+    // `flow` is the state of the leader's replication to this node.
     match (damage, logs.peer(row).map(|peer| peer.flow), row.first_conflict, leader, row.repaired) {
         (Some(damage), ..) => (Colour::Bad, damage),
         (_, Some(Flow::Snapshot { received, bytes: total }), .., Some(leader), _)

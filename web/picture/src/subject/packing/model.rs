@@ -1,4 +1,4 @@
-//! The picture's model: allocations, reservations, and tasks that fit on no node.
+//! The model behind the picture of bin packing: allocations, reservations, and tasks that fit on no node.
 
 use crate::frame::{Frame, StageSide};
 use crate::numbers::format_trimmed;
@@ -25,7 +25,9 @@ pub const MEMORY: usize = 1;
 pub enum Topic {
     Placement,
     Backfilling,
+    /// Fair shares among tenants.
     Tenants,
+    /// Batch queues that share the cluster among teams.
     Teams,
     /// Gangs whose members are admitted all at once or not at all.
     Gangs,
@@ -59,6 +61,7 @@ pub struct Reservation<'a> {
 
 impl<'a> Model<'a> {
     pub fn new(frame: &'a Frame, session: &'a Session, lang: Lang) -> Self {
+        // When two branches of a run are shown side by side, each has its own simulated world.
         let world = session
             .compared_world()
             .filter(|_| frame.side == StageSide::Compared)
@@ -80,7 +83,7 @@ impl<'a> Model<'a> {
         Self { frame, session, world, lang, topic, nodes, gangs, has_memory, free }
     }
 
-    /// Returns whether the schedule is more informative than the bins for this topic.
+    /// Returns whether the schedule (a chart over time) is more informative than the bins (one per node) for this topic.
     pub fn prefers_schedule(&self) -> bool {
         matches!(self.topic, Topic::Backfilling | Topic::Gangs)
     }
@@ -121,6 +124,7 @@ impl<'a> Model<'a> {
     pub fn task_colour(&self, task: TaskId, class: ClassId) -> Colour {
         let tenant =
             || self.world.cpu_demand_and_tenant(task).filter(|_| self.topic == Topic::Tenants);
+        // The indices are those of the job, its stage and the task.
         match self.world.job_task(task).map(|task| task.indices()) {
             Some([job, ..]) => job_colour(job),
             None if !self.jobs().is_empty() => Colour::Strong,
@@ -130,7 +134,7 @@ impl<'a> Model<'a> {
         }
     }
 
-    /// Returns the task at the head of the queue if it fits on no node.
+    /// Returns the task at the head of the central queue if it fits on no node.
     pub fn blocked_task(&self) -> Option<&'a TaskView> {
         let first = self.frame.view.central.tasks.first()?;
         (!self.nodes.iter().any(|node| fits(first.demand, self.free(node)))).then_some(first)

@@ -14,6 +14,7 @@ use switchyard::clock::Time;
 use switchyard::consensus::{Ballot, Datum};
 use switchyard_diagram::svg::Colour;
 
+/// Returns the caption for the stage (the animated picture of the run).
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let decree = DecreeHistory::from_frame(frame);
     if let Some(text) = violation(frame, lang, &decree) {
@@ -53,6 +54,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     };
     let node_count = frame.view.control.len().to_string();
     let outbid = decree.ballots().filter(|attempt| attempt.outbid_by.is_some()).count();
+    // Unfinished tasks are reported only for the current run, not for one that is compared with it.
     let unfinished = (frame.view.over && frame.side == StageSide::Current)
         .then(|| frame.session().world().progress().unfinished)
         .flatten();
@@ -108,7 +110,8 @@ fn violation(frame: &Frame, lang: Lang, decree: &DecreeHistory) -> Option<String
             &[&first_value, &first_ballot, &second_value, &second_ballot],
         ));
     }
-    let name = frame.replica_name(frame.view.broken?.replica);
+    let safety_violation = frame.view.broken?;
+let name = frame.replica_name(safety_violation.replica);
     Some(lang.translate_with(Text::PaxosCaptionViolation, &[&name]))
 }
 
@@ -167,7 +170,7 @@ fn event_caption(frame: &Frame, lang: Lang, decree: &DecreeHistory) -> Option<St
     })
 }
 
-/// Returns the latest lock that any node knows of, and the formatted number of chosen entries.
+/// Returns the latest lock (a node's claim to leadership) that any node knows of, and the formatted number of chosen entries.
 fn lock_holder(frame: &Frame) -> Option<(ProposedValue, String)> {
     let lock = Ballot(frame.view.control.iter().map(|node| node.replica.current_term).max()?);
     (lock != Ballot::NONE)

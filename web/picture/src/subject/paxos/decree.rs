@@ -1,9 +1,7 @@
 //! The latest Paxos decree, reconstructed from the trace: its ballots, and the nodes that promised,
 //! accepted or refused each.
 //!
-//! A node forgets a decree once it has learned the value, and events do not record a message's
-//! payload. Both are therefore inferred from the protocol notes in the trace: a message belongs to
-//! the ballot of the event that caused it.
+//! A node forgets a decree once it has learned the value, and events do not record a message's payload. Both are therefore inferred from the protocol notes in the trace, which record each decision of a node (a `Why`): a message belongs to the ballot of the event that caused it.
 
 use crate::frame::Frame;
 use switchyard::clock::Time;
@@ -25,7 +23,7 @@ pub const ACCEPT_PHASE: usize = 1;
 /// A proposed value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ProposedValue {
-    /// A proposal that the given node gets the lock.
+    /// A proposal that the given node gets the lock, which makes it the leader.
     Lock(ReplicaId),
     /// Commands proposed by the given lock holder.
     Commands(ReplicaId),
@@ -36,6 +34,7 @@ pub enum ProposedValue {
 /// The progress of one ballot. The arrays are indexed by [`PREPARE_PHASE`] and [`ACCEPT_PHASE`].
 #[derive(Clone, Copy, Debug)]
 pub struct BallotAttempt {
+    /// The sequence number of the event that started the ballot.
     pub seq: Seq,
     pub at: Time,
     pub ballot: Ballot,
@@ -47,6 +46,7 @@ pub struct BallotAttempt {
     pub phase: usize,
     pub agreed: [ReplicaSet; 2],
     pub refused: [ReplicaSet; 2],
+    /// The higher ballot that the first refusing node had promised.
     pub outbid_by: Option<Ballot>,
     /// The time at which a majority had accepted the ballot.
     pub chosen_at: Option<Time>,
@@ -74,9 +74,11 @@ pub struct BallotEvent {
 pub enum LastEvent {
     Prepared(usize),
     Proposed(usize),
+    /// A node refused the ballot, because it had promised the given one.
     Refused(usize, ReplicaId, Ballot),
     Chosen(usize),
     Learned(ReplicaId),
+    /// A crash, or a cut or repair of the network.
     Fault(Seq),
 }
 
@@ -100,16 +102,17 @@ pub struct DecreeHistory {
 impl DecreeHistory {
     pub fn from_frame(frame: &Frame) -> Self {
         let trace = frame.trace();
-        let mut chosen_count = 0;
+        let next_seq = frame.view.next;
+let mut chosen_count = 0;
         let is_in_window = |event: &&Event| {
             chosen_count += usize::from(matches!(paxos_reason(event), Some(Why::Chosen { .. })));
             chosen_count < CHOSEN_VALUES_MAX
         };
         let count =
-            trace.until(frame.view.next).rev().take(EVENT_WINDOW).take_while(is_in_window).count();
+            trace.until(next_seq).rev().take(EVENT_WINDOW).take_while(is_in_window).count();
         let mut decree = Self { majority: frame.view.control.len() / 2 + 1, ..Self::default() };
         let mut lock_index = None;
-        for event in trace.since(Seq(frame.view.next.0 - count as u64)).take(count) {
+        for event in trace.since(Seq(next_seq.0 - count as u64)).take(count) {
             decree.apply_event(event, lock_index.take());
             if let Some(Why::WantsLock { decree, .. }) = paxos_reason(event) {
                 lock_index = Some(decree);

@@ -42,9 +42,10 @@ fn outcome(scenario: Scenario) -> (usize, bool) {
 
 #[test]
 fn picture_is_legible_for_every_scenario() {
+let scenario_with_injected_bug = paxos::PROFILE.mistakes[1].example;
     test_support::assert_picture_invariants(
         PictureKind::Paxos,
-        &[MANY_DECREES, NINE_NODES, SINGLE_NODE, paxos::PROFILE.mistakes[1].example],
+        &[MANY_DECREES, NINE_NODES, SINGLE_NODE, scenario_with_injected_bug],
     );
 }
 
@@ -81,9 +82,8 @@ fn ballots_match_the_durable_state_of_the_acceptors() {
             frame.view.messages.len()
         );
         assert_eq!(drawn.texts_of("verdict")[0], "Nothing chosen yet");
-        assert!(
-            drawn.items_with_prefix("ballot-").windows(2).all(|pair| pair[0].1.1 < pair[1].1.1)
-        );
+        let row_ys: Vec<_> = drawn.items_with_prefix("ballot-").iter().map(|(_, (_, y))| *y).collect();
+assert!(row_ys.windows(2).all(|pair| pair[0] < pair[1]));
     });
 }
 
@@ -107,6 +107,7 @@ fn a_value_is_chosen_before_anybody_knows_and_binds_the_next_proposer() {
         );
     }
     let lock = builtin::scenario("paxos-lock").unwrap();
+    // The knob is the picture's control for rerunning the scenario with another value of one parameter.
     let early = knob(&lock, Lang::En).unwrap().choices[0].apply_to(&lock).unwrap();
     assert!(
         caption_at(&mut Player::new(early).unwrap(), Time::NEVER)
@@ -140,9 +141,9 @@ fn the_duel_is_a_livelock_that_a_random_wait_ends() {
 
 #[test]
 fn caption_reports_a_violation_for_every_deliberate_bug() {
-    for mistake in paxos::PROFILE.mistakes {
-        let caption = caption_at(&mut test_support::player(mistake.example), Time::NEVER);
-        assert!(caption.starts_with("Safety violated"), "{}: {caption}", mistake.key);
+    for bug in paxos::PROFILE.mistakes {
+        let caption = caption_at(&mut test_support::player(bug.example), Time::NEVER);
+        assert!(caption.starts_with("Safety violated"), "{}: {caption}", bug.key);
     }
 }
 

@@ -17,6 +17,7 @@ use switchyard::trace::{Event, EventKind, Rule};
 /// The maximum number of tasks that a sentence names.
 const NAMED_MAX: usize = 6;
 
+/// Returns the caption for the stage (the animated picture of the run).
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let model = Model::from_frame(frame, lang);
     let tally = &frame.view.tally;
@@ -27,7 +28,8 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
             &[
                 &done,
                 &arrived,
-                &duration_label(model.recent_bars.now.since(Time::ZERO)),
+                // The end of the Gantt chart.
+&duration_label(model.recent_bars.now.since(Time::ZERO)),
                 &describe_run_metric(&model),
             ],
         );
@@ -118,7 +120,8 @@ fn describe_event(model: &Model, event: &Event) -> String {
             let entry = model
                 .waiting_entry(task)
                 .or_else(|| model.running.iter().find(|entry| entry.task.id == task));
-            match entry.filter(|_| model.order.measure == ScoreUnit::Level) {
+            // In a multilevel queue, the sort key is the task's level.
+match entry.filter(|_| model.order.measure == ScoreUnit::Level) {
                 Some(entry) => lang.translate_with(
                     Text::QueueDemoted,
                     &[&name(task), &(model.order.level(entry.key) + 1).to_string()],

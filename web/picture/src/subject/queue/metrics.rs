@@ -1,5 +1,4 @@
-//! The metric by which a discipline is judged: one value for the run, and one for each task or
-//! class.
+//! The metric by which a queue discipline is judged: one value for the run, and one for each task or task class.
 
 use super::model::Model;
 use crate::numbers::format_percent;
@@ -17,6 +16,7 @@ const CLASSES_MAX: usize = 8;
 pub struct Metric {
     pub name: &'static str,
     pub value: String,
+    /// A short explanation that accompanies the value.
     pub note: String,
     pub is_bad: bool,
 }
@@ -33,6 +33,7 @@ pub struct Row<'a> {
 }
 
 #[derive(Clone, Copy, PartialEq)]
+/// The aspect of the run that the metrics report.
 enum Focus {
     Wait,
     Deadlines,
@@ -42,6 +43,7 @@ enum Focus {
 
 fn focus(model: &Model) -> Focus {
     let view = &model.frame.view;
+    // `measure` is the unit of the queue's sort key. `Pass` is that of stride scheduling.
     let is_shared = view.queue_policy.key == "processor_sharing"
         || matches!(
             model.order.measure,
@@ -52,6 +54,7 @@ fn focus(model: &Model) -> Focus {
     } else if model.has_deadlines() {
         Focus::Deadlines
     } else if is_shared && model.listed.is_some() {
+// Shares are computed only for a workload of a few explicitly listed tasks.
         Focus::Shares
     } else {
         Focus::Wait
@@ -144,7 +147,7 @@ pub fn metric_rows<'a>(model: &'a Model) -> (Text, Vec<Row<'a>>) {
 
 fn task_row<'a>(model: &Model, focus: Focus, detail: &'a TaskDetail) -> Row<'a> {
     let task = &detail.task;
-    let (text, value, mark) = match focus {
+    let (text, value, reference) = match focus {
         Focus::Estimates => {
             let text =
                 format!("{} → {}", duration_label(task.predicted), duration_label(task.work));
@@ -173,7 +176,7 @@ fn task_row<'a>(model: &Model, focus: Focus, detail: &'a TaskDetail) -> Row<'a> 
         task: Some(detail),
         text,
         value,
-        reference: mark,
+        reference,
     }
 }
 
@@ -186,7 +189,8 @@ fn class_row<'a>(model: &'a Model, focus: Focus, class: ClassId) -> Row<'a> {
         (Focus::Estimates, Some(last)) => {
             return Row { name, task: None, ..task_row(model, focus, last) };
         }
-        (Focus::Deadlines, _) => (format!("{} / {}", done.late, done.due), done.late as f64),
+        // `due` counts the completed tasks that had a deadline.
+(Focus::Deadlines, _) => (format!("{} / {}", done.late, done.due), done.late as f64),
         _ if done.tasks == 0 || focus == Focus::Estimates => ("–".to_owned(), 0.0),
         _ => (seconds_label(done.wait.mean), done.wait.mean),
     };

@@ -83,6 +83,7 @@ fn nodes(frame: &Frame) -> Vec<NodeState> {
 fn nodes_before_change(frame: &Frame, mut nodes: Vec<NodeState>) -> Option<Vec<NodeState>> {
     let trace = frame.trace();
     let mut change_time = None;
+    // The timeline marks notable events. `view.next` is the first event that has not happened yet.
     let past = frame.timeline.marks().iter().rev().filter(|mark| mark.seq < frame.view.next);
     for event in past.filter_map(|mark| trace.get(mark.seq)) {
         let (node, removed, up) = match event.kind {
@@ -152,11 +153,13 @@ fn picks(policy: &BalancePolicy, nodes: &[NodeState], count: u32) -> Vec<NodeId>
         rng,
         distance: &|_, _| Duration::ZERO,
         kilometres: &|_, _| None,
-        why: None,
+        // The candidates' scores are not recorded.
+why: None,
     };
     let request = |number| Request {
         task: TaskId(0),
-        vertex: None,
+        // The task is not part of a task graph.
+vertex: None,
         work: Duration::ZERO,
         key: Key::Numbered(number),
         region: RegionId(0),

@@ -1,4 +1,4 @@
-//! Tests that captions are consistent with the simulation state.
+//! Tests that the captions of the stage (the animated picture of the run) are consistent with the simulation state.
 
 use super::*;
 use crate::player::Player;
@@ -138,6 +138,7 @@ fn contradictions(frame: &Frame, caption: &str) -> Vec<String> {
             .control
             .iter()
             .any(|peer| leads(peer) && peer.health == Health::Up && view.cuts.is_empty());
+        // A stale leader does not know that a later one has been elected.
         let node_claims = [
             ("leads:", leads(node) && !node.stale && has_quorum(view, node)),
             ("leads in", leads(node) && !node.stale && node.health != Health::Paused),
