@@ -5,7 +5,7 @@ use crate::state::Scene;
 use switchyard_picture::text::Text;
 use yew::{Html, html};
 
-/// Renders the resilience panel.
+/// Renders the resilience panel. `scene` holds the current frame of the run and the UI state.
 pub fn panel(scene: &Scene) -> Html {
     let view = scene.frame.view.metrics.resilience.as_deref();
     html! {
