@@ -23,6 +23,7 @@ async fn arrows_go_from_bar_to_bar() -> Result<()> {
         ensure!(focused_bar(page).await?.as_ref() == Some(&first));
 
         // Move to the start of the row, along it, and to the adjacent row.
+        // The snapshot records what the page displays, including the simulated time.
         let snapshot = page.snapshot().await?;
         page.press(&[Key::Home]).await?;
         let start = wait_for_other_bar(page, &first).await?;
@@ -41,8 +42,7 @@ async fn arrows_go_from_bar_to_bar() -> Result<()> {
         ensure!(adjacent.node() != next.node(), "{next:?}, {adjacent:?}");
         ensure!(page.snapshot().await? == snapshot, "an arrow on a bar moved the time");
 
-        // Enter seeks to the bar's start and shows its task in the inspector, without moving the
-        // focus.
+        // Enter seeks to the bar's start and shows its task in the inspector (the details panel), without moving the focus.
         page.press(&[Key::Enter]).await?;
         let after_seek = page.wait_for("the bar's start", async || {
             Ok(Some(page.snapshot().await?).filter(|current| *current != snapshot))

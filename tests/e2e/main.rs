@@ -34,11 +34,11 @@ mod resilience;
 mod saving;
 mod export;
 mod builder;
-mod clip;
+mod clip; // Video export.
 mod scorm;
 mod site_artifacts;
 mod database;
-mod elastic;
+mod elastic; // Autoscaling.
 mod embed;
 mod snippet;
 mod converters;
@@ -48,19 +48,19 @@ mod script;
 mod puzzles;
 mod widths;
 mod tooltips;
-mod module;
+mod module; // The simulator as an ES module.
 mod files;
 mod containers;
 mod cluster;
 mod lab;
 mod serve_command;
-mod funnel;
+mod funnel; // The view of how filters and scores narrow down the nodes.
 mod graph;
 mod focus;
 mod keyboard;
 mod palette;
 mod zoom_and_touch;
-mod race;
+mod race; // Side-by-side comparison of policies.
 mod protocols;
 mod accessibility;
 mod layout;

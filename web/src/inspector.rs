@@ -4,7 +4,7 @@
 mod cause_chain;
 mod container;
 pub mod policies;
-pub mod funnel;
+pub mod funnel; // How filters and scores narrowed down the nodes for a container.
 mod replica;
 mod scale;
 mod service;
@@ -21,10 +21,11 @@ use crate::widgets::icons::icon;
 use switchyard_picture::text::Text;
 use yew::{Html, classes, html};
 
-/// Renders the inspector for the current selection.
+/// Renders the inspector for the current selection in `scene` (the page's state).
 pub fn inspector(scene: &Scene) -> Html {
     let body = match scene.ui.selected {
         SelectedItem::System => system::system(scene),
+        // Tasks enter through the gateway and go to the control plane.
         SelectedItem::Gateway => system::gateway(scene),
         SelectedItem::Control => system::control(scene),
         SelectedItem::Replica(id) => replica::replica(scene, id),

@@ -52,6 +52,7 @@ enum Skewed {
     Lognormal { mu: f64, sigma: f64 },
     Pareto { scale: f64, inverse_shape: f64, tables: &'static Ziggurat },
     Hyperexponential { p: f64, mean1: f64, mean2: f64, tables: &'static Ziggurat },
+    /// A [`ServiceTime`] distribution, prepared for sampling.
     Prepared(std::sync::Arc<service_time::PreparedServiceTime>),
 }
 
@@ -308,7 +309,7 @@ mod tests {
     }
 
     /// A distribution with its mean, its variance and its distribution function, all in seconds.
-    type Theory = (Distribution, f64, f64, fn(f64) -> f64);
+    /*>>ReferenceDistribution*/ type Theory = (Distribution, f64, f64, fn(f64) -> f64);
 
     fn reference_distributions() -> Vec<Theory> {
         vec![

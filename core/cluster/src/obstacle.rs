@@ -1,5 +1,4 @@
-//! Obstacles to scheduling a pod, by name: the taint, the label, the claim, the holder of a port,
-//! the conflicting pod.
+//! Obstacles to scheduling a pod, by name: the taint, the label, the volume claim, the holder of a port, the conflicting pod. An explanation is a `Sentence`: a `Phrase` template followed by `Detail` templates.
 
 use super::detail::Detail;
 use super::filter::{
@@ -26,6 +25,7 @@ impl Obstacles<'_> {
     /// ports or pod affinity are the cause, the specific obstacles on one example node follow.
     pub fn explain_cause(&self, groups: &[RejectionGroup]) -> Sentence {
         let mut sentence = filter::unschedulable_sentence(self.cluster, groups);
+        // A gate is a scheduler filter. Find the node that got farthest through the gates before one rejected it.
         let farthest = groups
             .iter()
             .rev()
@@ -37,6 +37,7 @@ impl Obstacles<'_> {
             return sentence;
         };
         let passing = || groups.iter().filter(|group| group.passes(gate));
+        // If a volume confines the pod to some nodes, name the claim that ties it to them.
         if let Some(mount) =
             self.blocking_mount(reason).filter(|_| sentence.phrase == Phrase::VolumeConfines)
         {
@@ -44,11 +45,11 @@ impl Obstacles<'_> {
                 .with_detail(Detail::ClaimTies, &[&mount.claim, &filter::node_count(passing())]);
             sentence = self.describe(sentence, last.node, reason);
         }
-        let is_confined = matches!(gate, FilterGate::Labels | FilterGate::Volume);
-        let example = passing().next().filter(|_| is_confined).map_or(last, |group| &group.verdict);
+        let is_confined_to_some_nodes = matches!(gate, FilterGate::Labels | FilterGate::Volume);
+        let example = passing().next().filter(|_| is_confined_to_some_nodes).map_or(last, |group| &group.verdict);
         match sentence.phrase {
             Phrase::FitsNow | Phrase::AllCordoned => sentence,
-            _ if is_confined => {
+            _ if is_confined_to_some_nodes => {
                 self.describe_all(sentence, example, &|failed_gate| failed_gate <= gate)
             }
             _ if matches!(gate, FilterGate::Taints | FilterGate::Ports | FilterGate::Affinity) => {
@@ -119,12 +120,14 @@ impl Obstacles<'_> {
                         .join(","),
                 )
             }
+            // The node matches no term of the required node affinity.
             Reason::NoTermMet => (
                 Detail::Unlabelled,
                 node::format_terms(pod.node_affinity.required.as_deref().unwrap_or(&[])),
             ),
             Reason::NoTopology { key } => (Detail::Unlabelled, key.clone()),
             Reason::TooManyPods { .. } => (Detail::Full, String::new()),
+            // Host ports and volumes are modelled as synthetic resources with a name prefix.
             Reason::Insufficient { resource, .. } if resource.starts_with(PORT_PREFIX) => {
                 let holds = |other: &PodTemplate| other.overhead.contains_key(resource);
                 let holders =
@@ -142,10 +145,12 @@ impl Obstacles<'_> {
                     format_with_resource(resource, requested - filter::free_amount(reason)),
                 )
             }
+            // `OtherNode` means that the pod names another node, which may model a claim.
             Reason::Insufficient { .. } | Reason::OtherNode { .. } => {
                 return self.describe_claim(sentence, &node.name, reason);
             }
             Reason::Skew { key, .. } => (Detail::Uneven, topology_noun(key).to_owned()),
+            // No pod that the required pod affinity asks for runs nearby.
             Reason::NotMet { .. } => {
                 let selectors = pod
                     .affinity
@@ -153,6 +158,7 @@ impl Obstacles<'_> {
                     .filter_map(|term| Some(term.selector.as_ref()?.to_string()));
                 (Detail::Unaccompanied, selectors.collect::<Vec<_>>().join(","))
             }
+            // Anti-affinity, of this pod or of the others.
             Reason::Refused { key, .. } | Reason::RefusedByOthers { key, .. } => {
                 return self.describe_conflicting_pods(sentence, id, key);
             }

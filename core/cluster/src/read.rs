@@ -1,5 +1,4 @@
-//! Reading of cluster dumps. Objects refer to each other across files, so all files are parsed
-//! first and the objects are then read kind by kind.
+//! Reading of Kubernetes cluster dumps. Objects refer to each other across files, so all files are parsed first and the objects are then read kind by kind.
 
 mod admission;
 mod assemble;
@@ -9,7 +8,7 @@ mod owner;
 mod pod;
 mod prune;
 mod node_and_budget;
-pub(super) mod shape;
+pub(super) mod shape; // The schema of the fields that the analysis uses.
 mod status;
 mod storage;
 
@@ -34,7 +33,7 @@ use switchyard_text::Message;
 pub const DUMP_LIMIT: usize = 1_000_000_000;
 /// Minimum text length, in bytes, at which unused fields are pruned before parsing.
 const PRUNE_BYTES_MIN: usize = 200_000;
-/// An ordinal that has no claims yet, for the pods of a StatefulSet in a manifest.
+/// An ordinal that has no volume claims yet, for the pods of a StatefulSet in a manifest.
 const NEW_ORDINAL: u32 = 1_000_000;
 
 /// The kinds that are read, with their API groups.
@@ -98,7 +97,7 @@ pub(super) struct FileObject<'a> {
 }
 
 impl FileObject<'_> {
-    /// Runs `reader` on the object, and adds the file name and position to any error.
+    /// Runs `reader` on the object, and adds the file name and position (by default the YAML node's `mark`) to any error.
     fn read<T>(
         &self,
         reader: impl FnOnce(&Object) -> Result<T, ReadError>,
@@ -135,9 +134,7 @@ impl Snapshot {
         })
     }
 
-    /// Admits the first pod that `manifest` describes, as this cluster would. Returns a snapshot in
-    /// which the pod's template is registered, and the pod. The manifest may include the claims and
-    /// classes that the pod refers to.
+    /// Admits the first pod that `manifest` describes, as this cluster would. Returns a snapshot in which the pod's template is registered, and the pod. The manifest may include the volume claims and the priority, storage and runtime classes that the pod refers to.
     pub(super) fn admit(&self, manifest: &File) -> Result<(Self, Pod), ClusterError> {
         refuse_foreign(manifest)?;
         let mut snapshot = self.clone();
@@ -185,7 +182,7 @@ pub(super) fn with_items<T>(
     callback(&items(files, &trees)?)
 }
 
-fn refuse_foreign(file: &File) -> Result<(), ClusterError> {
+/*>>reject_unsupported_format*/ fn refuse_foreign(file: &File) -> Result<(), ClusterError> {
     UnsupportedFormat::reject_if_detected(&file.bytes)
         .map_err(|kind| ClusterError::File { name: file.name.clone(), problem: kind.to_string() })
 }

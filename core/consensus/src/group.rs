@@ -14,8 +14,8 @@ pub struct ReplicaGroup {
 }
 
 impl ReplicaGroup {
-    pub fn from_boot<P: Protocol>(boot: &StartupConfig<P>) -> Self {
-        Self { id: boot.id, all: boot.membership.voters.with(boot.id) }
+    pub fn from_boot<P: Protocol>(config: &StartupConfig<P>) -> Self {
+        Self { id: config.id, all: config.membership.voters.with(config.id) }
     }
 
     pub fn others(self) -> ReplicaSet {
@@ -59,6 +59,7 @@ impl Acks {
         quorum::majority_index(group.all, reached).unwrap_or(last).min(last)
     }
 
+    /// Returns the leader's view of `peers` for display, showing each as active and in normal replication.
     pub fn peer_views(&self, peers: ReplicaSet, last: Index) -> Vec<PeerView> {
         let next_index = last.next();
         let flow = super::Flow::Replicate;

@@ -2,7 +2,7 @@
 
 use crate::Model;
 
-/// A model whose paths can be written down and drawn.
+/// A model checker's model whose paths (sequences of steps) can be written down and drawn.
 pub trait Describe: Model {
     /// Returns the node names, one per lane of a sequence diagram. A [`StepDescription`] refers to
     /// nodes by their index in this list.

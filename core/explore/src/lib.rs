@@ -5,10 +5,10 @@
 //! checkers.
 //!
 //! ```
-//! use switchyard_explore::{Limits, explore, two_phase_commit::TwoPhaseCommit};
+//! use switchyard_explore::{SearchLimits, explore, two_phase_commit::TwoPhaseCommit};
 //!
 //! let model = TwoPhaseCommit { managers: 3, ..TwoPhaseCommit::default() };
-//! let report = explore(&model, &Limits::default(), &mut |_| true);
+//! let report = explore(&model, &SearchLimits::default(), &mut |_| true);
 //! assert_eq!((report.states, report.complete), (288, true));
 //! ```
 
@@ -20,11 +20,13 @@ mod describe;
 pub mod two_phase_commit;
 pub mod paxos;
 
+// `Told`, `Telling` and `Description` are older names, kept for compatibility.
 pub use describe::{
     Describe, Describe as Told, Description, StepDescription, StepDescription as Telling,
 };
 pub use fingerprint::fingerprint;
 pub use model::{Expect, Model, PROPERTIES_MAX, Property};
+// `Finding` and `Limits` are older names of `PropertyResult` and `SearchLimits`.
 pub use report::{Finding, Limits, Progress, PropertyResult, Report, SearchLimits};
 pub use search::explore;
 

@@ -2,7 +2,7 @@
 //! student, and its answers.
 //!
 //! `difficulty.rs` defines "the same difficulty", `variant_search.rs` searches for such numbers,
-//! and `paper.rs` lays out the pages. The simulator schedules the jobs, as for [`crate::jobs`]. The
+//! and `pages.rs` lays out the pages. The simulator schedules the jobs, as for [`crate::jobs`]. The
 //! same table, policies, rules and seed give the same sheets in every version, and more students
 //! only add sheets, because a teacher may print the answers weeks after the sheets.
 //!
@@ -121,6 +121,7 @@ pub struct Homework {
     /// [`SchedulingMethod::ALL`].
     methods: Vec<SchedulingMethod>,
     sheets: Vec<Sheet>,
+    /// The guesses and omissions made when reading the table.
     notes: Vec<String>,
 }
 
@@ -158,15 +159,15 @@ impl Homework {
             ("levels", Settings { levels: defaults.levels, ..current.clone() }),
         ];
         let set = self.sheets.first().map(|sheet| &sheet.job_set);
-        let unread_by = |method: SchedulingMethod| {
+        let params_ignored_by = |method: SchedulingMethod| {
             set.map(|set| set.config(method).unread_queue_params()).unwrap_or_default()
         };
         let methods: Vec<_> =
-            self.methods.iter().map(|method| (method, unread_by(*method))).collect();
+            self.methods.iter().map(|method| (method, params_ignored_by(*method))).collect();
         let is_unused = |(name, other): &(_, Settings)| {
             other != current
-                && methods.iter().all(|(method, unread)| {
-                    unread.contains(name) || method.policy(other) == method.policy(current)
+                && methods.iter().all(|(method, ignored_params)| {
+                    ignored_params.contains(name) || method.policy(other) == method.policy(current)
                 })
         };
         reverted.into_iter().filter(is_unused).map(|(name, _)| name).collect()
@@ -319,6 +320,7 @@ impl HomeworkOptions {
             self.policies.iter().any(|key| SchedulingMethod::from_key(key) == Some(*method))
         };
         let methods: Vec<_> = SchedulingMethod::ALL.into_iter().filter(is_chosen).collect();
+        // A method needs the same table columns as the basic queue discipline closest to it.
         if let Some(method) =
             methods.iter().find(|method| !method.closest_discipline().applies_to(jobs))
         {
@@ -390,15 +392,15 @@ impl HomeworkOptions {
 /// Reads the job table. A row that the interactive page would skip is an error here, since nobody
 /// would notice before printing.
 fn read_jobs(rows: &[Row], lang: Lang) -> Result<(Vec<Job>, Vec<Vec<IoBurst>>), String> {
-    let (reading, io) = table::parse_jobs_with_io(rows);
-    let unread = (0..rows.len()).find(|row| reading.jobs.iter().all(|(index, _)| index != row));
-    if let Some((row, column, fault)) = reading
+    let (parsed, io) = table::parse_jobs_with_io(rows);
+    let skipped_row = (0..rows.len()).find(|row| parsed.jobs.iter().all(|(index, _)| index != row));
+    if let Some((row, column, cell_error)) = parsed
         .faults
         .first()
         .copied()
-        .or(unread.map(|row| (row, Column::Burst, CellError::NoBurst)))
+        .or(skipped_row.map(|row| (row, Column::Burst, CellError::NoBurst)))
     {
-        let expected = match fault {
+        let expected = match cell_error {
             CellError::NoNumber => lang.pick("a number such as 3 or 2.5", "数字，例如 3 或 2.5"),
             CellError::NoBurst => lang.pick("a number above 0", "大于 0 的数"),
             CellError::NotWhole => lang.pick("a whole number", "整数"),
@@ -412,7 +414,7 @@ fn read_jobs(rows: &[Row], lang: Lang) -> Result<(Vec<Job>, Vec<Vec<IoBurst>>), 
         ));
     }
     if (2..=JOBS_MAX).contains(&rows.len()) {
-        Ok((reading.jobs.into_iter().map(|(_, job)| job).collect(), io))
+        Ok((parsed.jobs.into_iter().map(|(_, job)| job).collect(), io))
     } else {
         Err(lang.pick(
             format!("expected a table of 2 to {JOBS_MAX} jobs"),

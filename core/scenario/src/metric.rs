@@ -16,18 +16,19 @@ pub const RUN_METRICS: &[&str] = &[
     "utilisation",
     "mean_in_system",
     "mean_waiting",
-    "balance",
+    "balance", // Jain's index of the nodes' utilisation.
     "fairness",
-    "missed",
+    "missed", // Missed deadlines.
     "cost",
-    "cost_used",
+    "cost_used", // The part of the cost that went into busy processors.
     "prediction_error",
+    // Counts of tasks.
     "tally.arrived",
     "tally.completed",
     "tally.rejected",
     "tally.requeued",
-    "tally.fenced",
-    "tally.moved",
+    "tally.fenced", // Messages refused for an outdated attempt number.
+    "tally.moved", // Sent to another node than the last task with that key.
     "tally.preempted",
     "containers.desired",
     "containers.present",
@@ -36,27 +37,27 @@ pub const RUN_METRICS: &[&str] = &[
     "containers.failed",
     "containers.pending",
     "containers.restarts",
-    "containers.displaced",
+    "containers.displaced", // Taken away from a lost node.
     "containers.evicted",
-    "containers.blocked",
+    "containers.blocked", // Keeping a node from being drained.
     "control.term",
-    "control.offices",
-    "control.refused",
+    "control.offices", // Leaders elected.
+    "control.refused", // Orders of deposed leaders that workers refused.
     "control.stale_reads",
     "control.entries",
-    "control.broken",
+    "control.broken", // Safety violations.
 ];
 
 /// The older name of [`RUN_METRICS`].
 pub use self::RUN_METRICS as FIGURES;
 
-/// Metrics of completed tasks, with the prefix `all.` or `classes.NAME.`.
+/// Metrics of completed tasks, with the prefix `all.`, or `classes.NAME.` for one task class. `due` counts those that had a deadline.
 const TASK_METRICS: &[&str] =
     &["tasks", "due", "late", "max_lateness", "mean_tardiness", "weighted_turnaround", "fairness"];
 /// Task metrics that are distributions. Each must be followed by one of `STATISTICS`.
 const DISTRIBUTIONS: &[&str] = &["response", "wait", "turnaround", "slowdown"];
 const STATISTICS: &[&str] = &["mean", "p50", "p90", "p95", "p99", "p999", "max"];
-/// Metrics of the probe client, with the prefix `probe.`.
+/// Metrics of the probe client, whose periodic writes measure a consensus protocol, with the prefix `probe.`.
 const PROBE_METRICS: &[&str] = &[
     "answered",
     "longest_outage",
@@ -81,7 +82,7 @@ pub const RESILIENCE_METRICS: [(&str, &[&str]); 4] = [
             "amplification",
             "wasted",
             "outage",
-            "calm",
+            "calm", // The time since the last outage.
         ],
     ),
     ("detector", &["detected", "false_alarms", "time_to_detect", "time_to_suspect", "messages"]),
@@ -96,14 +97,14 @@ pub const RESILIENCE_METRICS: [(&str, &[&str]); 4] = [
             "drains",
             "promotions",
             "rollbacks",
-            "withheld",
+            "withheld", // Remedies that a budget held back.
         ],
     ),
     (
         "availability",
         &[
             "measured",
-            "formula",
+            "formula", // The analytic prediction.
             "nines",
             "downtime",
             "outages",
@@ -154,7 +155,7 @@ pub const DISK_METRICS: [(&str, &[&str]); 1] = [(
 
 /// The older name of [`DISK_METRICS`].
 pub use self::DISK_METRICS as DISK_FIGURES;
-/// Metrics of one batch job, with the prefix `jobs.NAME.`.
+/// Metrics of one batch job, with the prefix `jobs.NAME.`. `held` counts the gang members for which it holds unused capacity.
 const JOB_METRICS: &[&str] = &["wait", "turnaround", "held"];
 /// Metrics of one batch queue, with the prefix `queues.NAME.`.
 const QUEUE_METRICS: &[&str] = &["guaranteed", "share", "starved"];
@@ -373,16 +374,15 @@ fn check_one_of(kind: Phrase, word: &str, candidates: Vec<&str>) -> Result<(), S
     Err(describe_unknown(kind, word, candidates.clone(), &candidates))
 }
 
-/// Checks that `word` is one of the metrics with the prefix `group`. The error lists them by
-/// `plain_name`.
+/// Checks that `word` is one of the metrics with the prefix `group`. The error lists them by `metric_display_name`.
 fn check_metric(group: &str, word: &str, candidates: &[&str]) -> Result<(), String> {
     if candidates.contains(&word) {
         return Ok(());
     }
-    let plain: Vec<_> =
+    let display_names: Vec<_> =
         candidates.iter().map(|key| metric_display_name(&[group, key].concat())).collect();
-    let plain: Vec<_> = plain.iter().map(|name| name.strip_prefix(group).unwrap_or(name)).collect();
-    Err(describe_unknown(METRIC_NOUN, word, plain.clone(), &[&plain, candidates].concat()))
+    let display_names: Vec<_> = display_names.iter().map(|name| name.strip_prefix(group).unwrap_or(name)).collect();
+    Err(describe_unknown(METRIC_NOUN, word, display_names.clone(), &[&display_names, candidates].concat()))
 }
 
 fn describe_unknown(

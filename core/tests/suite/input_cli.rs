@@ -35,7 +35,7 @@ fn folder_with_manifests(name: &str) -> TestFolder {
 fn manifests_are_run_together() {
     let folder = folder_with_manifests("manifests");
     folder.write("more.yaml", &format!("%YAML 1.2\n---\n{}", deployment("api", "5")));
-    for (args, ready, expected_note) in [
+    for (args, ready, expected_warning) in [
         ("app", 8, "app/lint.yaml is not a manifest: it is skipped"),
         ("app/api.yaml app/mail.yml", 7, ""),
         ("app app/mail.yml", 8, ""),
@@ -46,11 +46,11 @@ fn manifests_are_run_together() {
             "Deployment api is defined in app/api.yaml and in more.yaml: the later counts",
         ),
     ] {
-        let (code, summary, notes) = folder.run(&format!("run {args}"));
+        let (code, summary, stderr) = folder.run(&format!("run {args}"));
         let is_ready = summary.contains(&format!("{ready} of {ready} containers ready"));
-        assert!(code == 0, "{args}: {summary}{notes}");
-        assert!(is_ready, "{args}: {summary}{notes}");
-        assert!(notes.contains(expected_note), "{args}: {summary}{notes}");
+        assert!(code == 0, "{args}: {summary}{stderr}");
+        assert!(is_ready, "{args}: {summary}{stderr}");
+        assert!(stderr.contains(expected_warning), "{args}: {summary}{stderr}");
     }
 }
 
@@ -174,6 +174,7 @@ fn tasks_that_pile_up_end_at_the_memory_limit() {
     let memory_error = "more memory than the limit of 10MB";
     let upfront_error =
         "workload.0: about 360000000 tasks arrive, 100000 times as fast as they can end";
+    // `race` compares policies, `sweep` runs a plan of trials, and `hunt` searches seeds.
     for (args, expected) in [
         ("run flood.yaml", upfront_error),
         ("race flood.yaml --policy queue=fcfs,sjf", upfront_error),
@@ -214,6 +215,7 @@ fn a_stored_scenario_of_any_length_runs_again() {
             .stdin(File::open(folder.0.join("shown")).unwrap())
             .output()
             .unwrap();
+        // The fingerprint is a hash of all events of the run.
         let fingerprint = folder
             .query_rows("runs.db", &format!("SELECT fingerprint FROM runs WHERE run = {run}"));
         assert!(String::from_utf8_lossy(&rerun.stdout).contains(&fingerprint), "{rerun:?}");

@@ -1,5 +1,4 @@
-//! Scripts on the command line: their cost, notes and printed lines, and their files in races and
-//! sweeps.
+//! Policies written as Rhai scripts, on the command line: their cost, notes (warnings) and printed lines, and their files in races (side-by-side comparisons, with one lane per policy) and parameter sweeps.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
@@ -41,11 +40,13 @@ fn run_cli(folder: &Path, line: &str) -> (String, String) {
     (String::from_utf8(output.stdout).unwrap(), String::from_utf8(output.stderr).unwrap())
 }
 
+/// Parses `scenario`, and makes the script `source` its policy of the kind `role`.
 fn scenario_with_script(scenario: &str, role: Role, source: &str) -> Scenario {
     switchyard::script::install();
     Scenario::parse(scenario).unwrap().with_script(role, Script::new(source))
 }
 
+/// Returns the finished simulation and the hash of its events.
 fn run_to_end(scenario: &Scenario) -> (World, Fingerprint) {
     let mut world = World::new(scenario).unwrap();
     let mut fingerprint = Fingerprint::default();
@@ -81,6 +82,7 @@ fn a_queue_with_an_entry_for_each_task_takes_linear_time() {
 
 #[test]
 fn cached_keys_give_the_same_schedule_as_recomputed_keys() {
+    // `task.turn` identifies one stay of a task in the queue.
     let hooks = "let served = #{}; let order = []; let tick = 0;
         fn enqueued(task, now) { tick += 1; order.push(task.turn); }
         fn dequeued(task, now) { tick += 1; order.shift(); served[`${task.id % 3}`] = (served[`${task.id % 3}`] ?? 0) + task.work; }";

@@ -1,4 +1,4 @@
-//! The scenarios on which a field is tried, from `situations.yaml`.
+//! The scenarios used to test that changing a scenario field affects the run, from `situations.yaml`.
 
 use super::fields::Field;
 use serde::Deserialize;
@@ -12,7 +12,9 @@ type Changes = Map<String, Value>;
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Catalog {
+    /// The scenario to which all changes are applied.
     base: Value,
+    /// Named variants of `base`, each a kind of system, such as `early` or `late` binding of tasks to nodes.
     contexts: BTreeMap<String, Changes>,
     /// The paths that are tried in every context.
     everywhere: Vec<String>,
@@ -22,6 +24,7 @@ pub struct Catalog {
     values: BTreeMap<String, Vec<Value>>,
     /// Changes that several situations share.
     parts: BTreeMap<String, Changes>,
+    /// Further changes that some fields need in order to have an effect.
     situations: Vec<Situation>,
 }
 
@@ -34,8 +37,10 @@ struct Situation {
     /// The contexts to which the situation is limited. Empty means all.
     #[serde(default, rename = "in")]
     contexts: Vec<String>,
+    /// The names of the shared changes to apply, from `Catalog::parts`.
     #[serde(default, rename = "with")]
     parts: Vec<String>,
+    /// The situation's own changes.
     #[serde(default)]
     set: Changes,
 }
@@ -66,6 +71,7 @@ impl Catalog {
         self.exempt.iter().any(|path| field.is_within(path))
     }
 
+    /// Returns the values to try: those listed for the field's path or for the name of its type (`shared_type`), or else its own.
     pub fn values(&self, field: &Field) -> Vec<Value> {
         let listed = [Some(&field.path), field.shared_type.as_ref()]
             .into_iter()
@@ -143,6 +149,7 @@ pub fn set_field(scenario: &mut Value, field: &Field, value: Option<&Value>) -> 
             *current = json!({});
         }
         let map = current.as_object_mut().expect("it was made one");
+        // An exclusive key, such as a policy's name, replaces its siblings.
         if field.exclusive_key_depths.contains(&depth) {
             map.retain(|other, _| other == key || other == "at");
         }

@@ -1,15 +1,15 @@
 //! The bundler, which assembles the site from compiled wasm programs and generated pages.
 //! `cargo xtask` builds those and then runs it.
 
-pub mod bind;
+pub mod bind; // JavaScript glue from wasm-bindgen.
 pub mod css_nesting;
 pub mod minify;
-pub mod packed;
+pub mod packed; // LZMA2-compressed copies of the programs.
 pub mod page;
 pub mod entry_pages;
-pub mod playground;
-pub mod lab;
-pub mod module;
+pub mod playground; // The simulator's main page.
+pub mod lab; // The page for experiments and operation histories.
+pub mod module; // The simulator as an ES module.
 pub mod optimise;
 pub mod single_file;
 pub mod offline;

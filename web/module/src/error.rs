@@ -22,7 +22,7 @@ thread_local! {
 
 #[wasm_bindgen::prelude::wasm_bindgen]
 extern "C" {
-    /// `interpreter` is an export that the build adds to the module's script.
+    /// Returns the source from which the interpreter of scripted policies is loaded. `interpreter` is an export that the build adds to the module's script.
     #[wasm_bindgen(js_namespace = interpreter)]
     fn source() -> JsValue;
 }
@@ -68,6 +68,7 @@ impl From<ScenarioError> for JsException {
 }
 
 impl From<Problem> for JsException {
+    /// Converts a scenario's validation error, which has no line or column.
     fn from(Problem { path, message }: Problem) -> Self {
         ScenarioError { line: 0, column: 0, path, message }.into()
     }

@@ -1,4 +1,4 @@
-//! The table of panels.
+//! The table of the web page's tabbed panels.
 //!
 //! A panel consists of a file in `web/src/panels/` with a function `panel(&Scene) -> Html`, a line
 //! in [`panels!`](crate::panels), and its texts. The tab bar, the command palette, share links and
@@ -12,9 +12,7 @@ use switchyard::session::Session;
 /// Passes the table of panels to the macro `$make`. This crate generates [`Tab`] from it, and the
 /// web page generates the `match` that renders a panel.
 ///
-/// The lines are in tab order. Each has the variant name, which is also the name of its label in
-/// [`Text`]; a string key; the module; a predicate for the runs that the panel applies to; and the
-/// kind of static figure that substitutes for it.
+/// The lines are in tab order. Each has the variant name, which is also the name of its label in [`Text`]; a string key; the module; a predicate for the runs that the panel applies to; and the kind of static figure that substitutes for it. `Stage` is the cluster diagram, `Lanes` the space-time diagram, and `Graph` the task dependency graph.
 #[macro_export]
 macro_rules! panels {
     ($make:ident) => {
@@ -34,7 +32,7 @@ macro_rules! panels {
 }
 
 macro_rules! tabs {
-    ($($name:ident $key:literal $module:ident $applies:ident $still:ident;)*) => {
+    ($($name:ident $key:literal $module:ident $applies:ident $figure_kind:ident;)*) => {
         /// A tabbed panel below the cluster diagram.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub enum Tab {
@@ -62,7 +60,7 @@ macro_rules! tabs {
 
             /// Returns the kind of static figure for an embed that shows only this panel.
             pub fn still(self) -> FigureKind {
-                match self { $(Self::$name => FigureKind::$still,)* }
+                match self { $(Self::$name => FigureKind::$figure_kind,)* }
             }
         }
     };
@@ -93,11 +91,14 @@ pub fn initial_tab(open: Tab, session: &Session) -> Tab {
     let replicated = !view.control.is_empty();
     let has_workers = !view.workers.is_empty();
     let runs_services = !view.services.is_empty();
+    let has_task_classes = !view.classes.is_empty();
     let tab = match open {
         Tab::Events => Tab::Events,
+        // A run with clients, a failure detector, self-healing or redundancy.
         _ if view.metrics.resilience.is_some() => Tab::Resilience,
+        // A run with autoscalers or sharded data.
         _ if view.metrics.elastic.is_some() => Tab::Metrics,
-        _ if runs_services && view.classes.is_empty() => Tab::Services,
+        _ if runs_services && !has_task_classes => Tab::Services,
         _ if session.has_graph() => Tab::Graph,
         Tab::Services if !runs_services => Tab::Gantt,
         Tab::Graph | Tab::Resilience => Tab::Gantt,

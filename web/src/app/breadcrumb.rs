@@ -1,4 +1,4 @@
-//! Commands as the breadcrumbs of a crash report.
+//! The web page's UI commands as the breadcrumbs of a crash report.
 
 use crate::state::{Command, SelectedItem};
 use switchyard::scenario::Input;
@@ -14,6 +14,7 @@ pub fn describe_command(command: &Command) -> String {
         Command::Seek(to) => return format!("seek {to}"),
         Command::SeekEnd => "seek the end",
         Command::Replay => "replay",
+        // Both seek to the event with this sequence number.
         Command::ExplainEvent(seq) | Command::VisitCause(seq) => return format!("visit {seq}"),
         Command::SetSpeed(speed) => return format!("speed {}", speed.label()),
         Command::SwitchBranch(branch) => return format!("branch {}", branch.0),
@@ -42,20 +43,24 @@ pub fn describe_command(command: &Command) -> String {
             return format!("open {name}, {} bytes of cells", sheet.text.len());
         }
         Command::OpenFile(name, bytes) => return format!("open {name}, {} bytes", bytes.len()),
+        // The knob is the adjustable parameter of the scenario's picture.
         Command::SetKnob(index) => return format!("knob {index}"),
         Command::ShowPicture(_) => "picture",
         Command::Share => "share",
         Command::ToggleDialog(_) | Command::CloseDialog => "dialog",
+        // A race compares sets of policies, called lanes, side by side.
         Command::Race(_)
         | Command::RaceExactPredictor
         | Command::ShowRaceTab(_)
         | Command::Lanes(_) => "race",
+        // A sweep repeats the run over a range of parameter values.
         Command::Sweep(_) => "sweep",
         Command::Build(_) => "builder",
         Command::Jobs(_) => "jobs",
         Command::Columns(_) => "columns",
         Command::Script(_) => "script",
         Command::Cluster(_) => "cluster",
+        // The presentation mode, for teaching.
         Command::Present(_) => "present",
         Command::Saved(_) => "keep",
         Command::StartScenario(..)
@@ -102,6 +107,7 @@ fn describe_input(input: &Input) -> String {
         Input::Partition(_) => ("partition", ""),
         Input::Cut(link) => ("cut", link.to.as_str()),
         Input::Heal(_) => ("heal", ""),
+        // These two force an election timeout and a leadership transfer.
         Input::Timeout(node) => ("timeout", node.as_str()),
         Input::Transfer(node) => ("transfer", node.as_str()),
         Input::LyingDisk { node, .. } => ("let the disk lie", node.as_str()),
@@ -109,6 +115,7 @@ fn describe_input(input: &Input) -> String {
         Input::AddLearner(node) => ("let learn", node.as_str()),
         Input::Promote(node) => ("promote", node.as_str()),
         Input::RemoveMember(node) => ("leave out", node.as_str()),
+        // A client's read in a given read mode.
         Input::ReadAs { node, .. } => ("read", node.as_str()),
         Input::Isolate(node) => ("isolate", node.as_str()),
         Input::Update(rollout) => ("update", rollout.service.as_str()),
@@ -117,6 +124,7 @@ fn describe_input(input: &Input) -> String {
         Input::Uncordon(node) => ("uncordon", node.as_str()),
         Input::Down(_) => ("stop services", ""),
         Input::Up(_) => ("start services", ""),
+        // Inputs about clients, failure detectors, healing or spares go by their key in a scenario file.
         other => (other.resilience_key().unwrap_or("nudge the control plane"), ""),
     };
     format!("{verb} {target}")

@@ -29,7 +29,7 @@ use switchyard_text::select_language;
 use wasm_bindgen_futures::spawn_local;
 use yew::Context;
 
-/// Time for which a note is shown, in milliseconds.
+/// Time for which a toast is shown, in milliseconds.
 const TOAST_DURATION_MS: u32 = 2_600;
 /// Debounce delay before the address bar is updated, in milliseconds.
 const ADDRESS_DEBOUNCE_MS: u32 = 400;
@@ -50,6 +50,7 @@ pub fn initial_playground_player(ui: &mut Ui) -> Player {
         return player;
     }
     let builtin_index = page_url::scenario_key().and_then(|key| builtin_index_of(&key));
+    // The URL may ask for the script editor, naming the role (kind of policy) to write.
     if let Some(key) = page_url::script_role()
         && !link::is_link(&fragment)
         && let Some(player) =
@@ -106,6 +107,7 @@ fn open_exercise(ui: &mut Ui, key: &str) -> Option<Player> {
 /// Applies the UI state of a shared link and returns its player. The user's language, theme and
 /// layout are kept.
 fn apply_loaded_link(ui: &mut Ui, mut loaded: LoadedLink) -> Player {
+    // The knob is the picture's adjustable parameter. Results are compared with the scenario before it was moved.
     if let Some(knob) = &loaded.ui.knob
         && !knob.base_scenario.eq_ignoring_description(loaded.player.session().borrow().scenario())
     {
@@ -195,12 +197,14 @@ impl App {
             Command::Jobs(request) => self.on_jobs_request(request),
             Command::Script(request) => self.on_script_request(request),
             Command::Present(request) => self.on_presentation_request(cx, request),
+            // A race compares sets of policies, called lanes, side by side.
             Command::Race(open) => self.set_race_open(open),
             Command::RaceExactPredictor => self.race_exact_predictor(),
             Command::ShowRaceTab(tab) => {
                 self.ui_mut().race.iter_mut().for_each(|race| race.tab = tab)
             }
             Command::Lanes(request) => self.on_lane_request(request),
+            // A sweep repeats the run over a range of parameter values.
             Command::Sweep(request) => self.on_sweep_request(cx, request),
 
             Command::Select(subject) => select(self.ui_mut(), subject),
@@ -257,6 +261,7 @@ impl App {
         }
     }
 
+    /// Starts the default scenario, resized to this number of workers.
     fn begin_scaled(&mut self, workers: u16) {
         let Some(scenario) = library::builtin(0) else { return };
         let has_same_size = cost::worker_count(&scenario) == u32::from(workers);
@@ -286,7 +291,7 @@ impl App {
     fn set_layout(&mut self, layout: Layout) {
         let ui = self.ui_mut();
         if ui.layout.shows_details && !layout.shows_details {
-            // The details pane or a selected event would keep the details open.
+            // The details pane or a selected event would keep the details open, so switch to the stage (the animated picture of the run).
             ui.pane = Pane::Stage;
             ui.forget_event();
         }
@@ -307,8 +312,7 @@ impl App {
         self.apply_theme();
     }
 
-    /// Closes the topmost dialog, banner or mode. In the builder, closes only its sheet. If none of
-    /// these is open, selects the whole system.
+    /// Closes the topmost dialog, banner or mode. In the scenario builder, closes only the sheet of controls that covers the diagram on narrow screens. If none of these is open, selects the whole system.
     fn close_topmost(&mut self, cx: &Context<Self>) {
         if self.ui.dialog != Dialog::None {
             self.ui_mut().dialog = Dialog::None;
@@ -337,9 +341,9 @@ impl App {
         Rc::make_mut(&mut self.ui)
     }
 
-    /// Shows a note for a short while.
-    pub(super) fn show_toast(&mut self, cx: &Context<Self>, note: String) {
-        self.ui_mut().toast = Some(note);
+    /// Shows `message` for a short while.
+    pub(super) fn show_toast(&mut self, cx: &Context<Self>, message: String) {
+        self.ui_mut().toast = Some(message);
         let link = cx.link().clone();
         self.note_timer = Some(Timeout::new(TOAST_DURATION_MS, move || {
             link.send_message(Msg::Command(Box::new(Command::HideNote)))
@@ -422,6 +426,7 @@ impl App {
                     Text::LinkTooLong,
                     &[&length.to_string(), &FRAGMENT_LENGTH_MAX.to_string()],
                 );
+                // Offer to download the run as a file instead.
                 self.ui_mut().offer = Some(Offer::File(message));
                 return;
             }
@@ -547,6 +552,7 @@ fn focus_event_filter(ui: &mut Ui) {
 
 /// Moves the keyboard focus, if it is in the inspector, back to `subject`'s element on the stage.
 fn return_focus(subject: SelectedItem) {
+    // The token identifies the item in the `data-about` attribute of its element.
     if let Some(subject_key) = data_about_token(subject).filter(|_| browser::focus_is_in(".side")) {
         let element_id = if browser::element_exists("field") && subject_key.starts_with("worker") {
             "field".to_owned()

@@ -20,13 +20,13 @@ const TAIL_STEPS: usize = 3;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
+    /// The page's state, its translations and the callback for commands.
     pub scene: Scene,
-    /// The event being explained.
+    /// The sequence number of the event being explained.
     pub explained: Seq,
 }
 
-/// Renders the causes of the event being explained. The causes of an event never change, so they
-/// are memoised.
+/// Renders the causes of the event being explained. The causes of an event never change, so they are memoised. A safety violation also shows the "What if ...?" question for the protocol rule that the run deliberately breaks, if any.
 #[component]
 pub(super) fn CauseChain(props: &Props) -> Html {
     let Props { scene, explained } = props;
@@ -72,14 +72,14 @@ fn explained_event_card(scene: &Scene, explained: Seq) -> Html {
 }
 
 fn cause_chain(scene: &Scene, chain: &Chain) -> Html {
-    // Each link stores its relation to the next (earlier) link, and that relation labels the
-    // earlier one.
+    // Each link stores in `how` its relation to the next (earlier) link, and that relation labels the earlier one.
     let steps: Vec<(EdgeKind, &Link)> = chain
         .links
         .iter()
         .zip(chain.links.iter().skip(1))
         .map(|(later, link)| (later.how, link))
         .collect();
+    // `beside` is a contributing cause off the main chain.
     let side_cause = chain.links.first().and_then(|link| link.beside);
     let hidden = steps.len().saturating_sub(HEAD_STEPS + TAIL_STEPS);
     let (head, rest) =
@@ -131,18 +131,24 @@ fn cause_row(scene: &Scene, edge_kind: EdgeKind, seq: Seq, is_side_cause: bool) 
 pub fn edge_label(lang: Lang, edge_kind: EdgeKind) -> &'static str {
     lang.translate(match edge_kind {
         EdgeKind::Cause => Text::CausalLinkCause,
+        // The previous event of the same task or container.
         EdgeKind::Before => Text::CausalLinkBefore,
         EdgeKind::Room => Text::CausalLinkResourcesFreed,
+        // The event has recurred periodically since the earlier one.
         EdgeKind::Since => Text::CausalLinkSince,
         EdgeKind::Again => Text::CausalLinkRetry,
         EdgeKind::Timer => Text::CausalLinkTimer,
+        // A timer expired because messages stopped arriving.
         EdgeKind::Silence => Text::CausalLinkSilence,
         EdgeKind::LastHeard => Text::CausalLinkLastHeard,
+        // An election timed out without a winner.
         EdgeKind::Undecided => Text::CausalLinkUndecided,
+        // The earlier event prevented the delivery of a message.
         EdgeKind::Obstacle => Text::CausalLinkObstacle,
     })
 }
 
+/// Returns the label for the root of a chain. `Hand` is a user's manual input, and `Forgotten` means that the trace has discarded the earlier events.
 fn origin_text(origin: Origin) -> Text {
     match origin {
         Origin::Workload => Text::OriginWorkload,

@@ -1,8 +1,6 @@
 //! Opens files that the user picks or drops on the page.
 //!
-//! A folder, or a set of files that includes a Kubernetes cluster dump, is shown as a cluster. A
-//! database has its contents listed. Otherwise the first file is run, or passed to the laboratory
-//! page if it is a history, a trace or an experiment.
+//! A folder, or a set of files that includes a Kubernetes cluster dump, is shown as a cluster. A database of runs has its contents listed. Otherwise the first file is simulated, unless it is a history of client operations, a trace or an experiment. Those go to the laboratory, a separate page that analyses them.
 
 mod folder;
 
@@ -88,10 +86,10 @@ async fn open_single(file: File, head: &[u8], emit: Callback<Command>) {
     }
     // A file that may be a table is rejected later, where the user can still map its columns by
     // hand.
-    let foreign = UnsupportedFormat::reject_if_detected(head)
+    let unsupported_format = UnsupportedFormat::reject_if_detected(head)
         .err()
         .filter(|kind| !kind.may_be_table() || file.size() > read::FILE_BYTES_MAX);
-    match foreign.map_or(sheet, |kind| Err(kind.to_string())) {
+    match unsupported_format.map_or(sheet, |kind| Err(kind.to_string())) {
         Ok(Some(sheet)) => emit.emit(Command::OpenSheet(name, sheet)),
         Ok(None) => open_as_run(file, emit),
         Err(message) => emit.emit(Command::ReadFailed(name, message)),

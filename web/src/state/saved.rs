@@ -1,10 +1,7 @@
 //! Saved runs in the browser's storage: those saved under a name, and the autosaved state of a
 //! closed tab.
 //!
-//! A run is stored as the text of a link ([`switchyard::link`]): the scenario, the branches with
-//! their inputs, the time, the view and hashes. A [`SavedRun`] stored with it describes the run
-//! without decoding it. Anything read from browser storage or a file is untrusted and is validated
-//! like any link.
+//! A run is stored as the text of a link ([`switchyard::link`]): the scenario, the branches (alternative timelines) with their inputs, the time, the view and hashes. A [`SavedRun`] stored with it describes the run without decoding it. Anything read from browser storage or a file is untrusted and is validated like any link.
 //!
 //! A tab autosaves only after a manual change, since a user who just follows a link or watches has
 //! nothing to lose. It saves under its own ID, half a second after a change and every few seconds
@@ -192,8 +189,7 @@ pub fn unique_name(requested: &str, existing: &[SavedRun]) -> String {
         .unwrap_or_else(|| requested.clone())
 }
 
-/// Returns whether the run has state that cannot be found elsewhere: manual changes, a custom
-/// scenario or race lanes.
+/// Returns whether the run has state that cannot be found elsewhere: manual changes, a custom scenario or lanes (sets of policies that are compared side by side).
 pub fn has_user_changes(run_link: &RunLink) -> bool {
     let link = &run_link.link;
     let is_untouched =
@@ -202,6 +198,7 @@ pub fn has_user_changes(run_link: &RunLink) -> bool {
 }
 
 fn builtin_key(run_link: &RunLink) -> Option<&'static str> {
+    // `additions` holds the scenario's settings that are newer than the `Scenario` type.
     let RunLink { link, additions, .. } = run_link;
     builtin::key_of_config(&RunConfig::new(link.scenario.clone(), additions.clone()))
 }
@@ -265,17 +262,17 @@ mod tests {
     use switchyard::session::Session;
     use switchyard_picture::library;
 
-    fn entry(id: &str, name: &str, kept_ms: u64) -> SavedRun {
+    fn entry(id: &str, name: &str, saved_at_ms: u64) -> SavedRun {
         SavedRun::new(
             &RunLink::from_config(library::builtin(0).unwrap().into()),
             id.to_owned(),
             name,
-            kept_ms,
+            saved_at_ms,
         )
     }
 
-    fn autosave(id: &str, kept_ms: u64, tab: ClosedTab) -> SavedRun {
-        SavedRun { closed_tab: Some(tab), ..entry(id, "", kept_ms) }
+    fn autosave(id: &str, saved_at_ms: u64, tab: ClosedTab) -> SavedRun {
+        SavedRun { closed_tab: Some(tab), ..entry(id, "", saved_at_ms) }
     }
 
     #[test]

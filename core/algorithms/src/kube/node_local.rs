@@ -14,7 +14,9 @@ const INFEASIBLE: i64 = i64::MIN;
 /// The score plugins that depend only on the individual node, each with its weight.
 pub(super) struct NodeLocalPlugins<'a> {
     cluster: &'a Cluster,
+    /// The specification of the pod to place.
     template: &'a PreparedTemplate,
+    /// The scorer of the `NodeResourcesFit` plugin.
     fit: (i64, FitScorer<'a>),
     /// The balanced allocation scorer, or `None` if the plugin is skipped.
     balanced: Option<(i64, BalanceScorer)>,
@@ -69,7 +71,7 @@ impl<'a> NodeLocalPlugins<'a> {
         fit::fits(&self.template.demand, capacity, usage).then(|| self.score(node, capacity) as i32)
     }
 
-    /// Scores every feasible node, and keeps the highest-scoring ones in `top_nodes`.
+    /// Scores every node that passes the filters of this scheduling `attempt`, and keeps the highest-scoring ones in `top_nodes`.
     ///
     /// Most pods request only CPU and memory and have no other constraints, and most nodes have
     /// both and are neither tainted nor cordoned. That case takes a fast path with only a few

@@ -17,6 +17,7 @@ use super::start_order::{Cycle, start_order};
 /// A task graph, with each task's execution time on each processor.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Dag {
+    /// The execution times, indexed by task and then by processor.
     time: Vec<Vec<u64>>,
     /// The successors of each task, with the data transfer time to each.
     successors: Vec<Vec<(usize, u64)>>,

@@ -18,9 +18,7 @@ pub struct Transport {
     pub cost: i128,
 }
 
-/// Ships all of `supply` to sinks with `capacity` at minimum cost. `cost[source][sink]` is the
-/// non-negative cost per unit, or `None` if there is no route. Returns `None` if the sinks cannot
-/// take everything or the budget runs out. A few hundred steps per source and sink are enough.
+/// Ships all of `supply` to sinks with `capacity` at minimum cost. `cost[source][sink]` is the non-negative cost per unit, or `None` if there is no route. Returns `None` if the sinks cannot take everything or the `budget` of search steps runs out. A few hundred steps per source and sink are enough; `Budget::SECONDS` allows a few seconds' worth.
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_algorithms::optimize; }
@@ -80,6 +78,7 @@ struct ShortestPaths {
     before_source: Vec<usize>,
     /// The nearest sink with free capacity.
     nearest: usize,
+    /// The distance to `nearest`.
     length: i128,
 }
 

@@ -1,5 +1,4 @@
-//! Assembly of a snapshot: binds pods to their nodes and links them to workloads, disruption
-//! budgets and quotas.
+//! Assembly of a Kubernetes cluster's snapshot: binds pods to their nodes and links them to workloads, disruption budgets and quotas.
 
 use super::owner::{ModelPod, Owner};
 use super::pod::{Spec, phase};
@@ -32,6 +31,7 @@ const NODES_MAX: usize = 20_000;
 enum PendingStage {
     /// A manifest that has not been through admission.
     Unsubmitted,
+    /// An admitted pod that the scheduler has not rejected.
     Waiting,
     /// The cluster's scheduler has found no node for it.
     Rejected,
@@ -51,9 +51,9 @@ struct Assembly {
     unbound: Vec<(Pod, PendingStage)>,
     /// Number of pods whose nodes are missing from the input files.
     orphan_count: usize,
+    /// Number of resource quotas that were skipped because their scopes are unknown.
     scoped_quotas: usize,
-    /// A cache, indexed by `PodStage`, of the last admitted spec and its pod. The spec's name and
-    /// startup time are cleared, so that replicas compare equal.
+    /// A cache, indexed by `PodStage` (new or existing), of the last admitted spec and its pod. The spec's name and startup time are cleared, so that replicas compare equal.
     admitted: [Option<(Spec, Pod)>; 2],
 }
 
@@ -63,7 +63,7 @@ pub fn snapshot(items: &[FileObject]) -> Result<Snapshot, ClusterError> {
         1..=NODES_MAX => {}
         _ => return Err(Phrase::TooManyNodes.with(&[&NODES_MAX]).into()),
     }
-    // Queries schedule few pods per template, so an index would be built more often than used.
+    // Queries schedule few pods per template, so an index would be built more often than used. No past decisions need to be remembered.
     let profile = Profile { search: Search::Scan, remembered: 0, ..Profile::default() };
     let snapshot = Snapshot {
         scheduler: Scheduler::new(profile).expect("the weights are the defaults"),
@@ -152,6 +152,7 @@ impl Assembly {
         let mut pod = self.read_existing_pod(&spec, node)?;
         let node_name = spec.pod.node_name.clone();
         let is_unsubmitted = spec.is_unsubmitted();
+        // The pod serves as the model for the pod that would replace it after an eviction.
         let model =
             ModelPod { spec, is_edited: number_at(node, &["metadata", "generation"]) > Some(1) };
         pod.workload = self
@@ -162,7 +163,7 @@ impl Assembly {
             Some(index) => self.builders[index].add_pod(&pod, model),
             None => Owner::default().replacement_spec(&model, None),
         };
-        // The cause that keeps a pod from being ready may also affect its replacement.
+        // The cause that keeps a pod from being ready may also affect its replacement, so list it among the constraints that the analysis leaves unchecked.
         replacement.unchecked.extend(
             (pod.phase == Phase::Unready).then(|| format!("Ready=False ({})", replacement.name)),
         );
@@ -226,8 +227,7 @@ impl Assembly {
     /// a dump, so most hit the cache.
     fn admit(&mut self, mut spec: Spec, stage: PodStage) -> Result<Pod, ReadError> {
         let Snapshot { admission, scheduler, .. } = &mut self.snapshot;
-        // Admission of claims and runtime classes depends on the pods admitted earlier, so it
-        // cannot be cached.
+        // Admission of volume claims and runtime classes depends on the pods admitted earlier, so it cannot be cached.
         if !spec.claims.is_empty() || !spec.pod.runtime_class.is_empty() {
             return admission.admit(scheduler, &spec, stage);
         }
@@ -307,6 +307,7 @@ impl Assembly {
             }
         }
         let storage = &snapshot.admission.storage;
+        // Caveats for the user. Each `Phrase` is a message template that takes the count.
         let notes = [
             (Phrase::AbsentPods, absent),
             (Phrase::StrayPods, self.orphan_count),

@@ -42,20 +42,19 @@ pub struct PresetState {
 pub use self::PresetState as Setting;
 
 impl<C: Value, S: Value> Raft<C, S> {
-    /// Creates a replica with the durable state of `boot` and the volatile state of `setting`. Only
-    /// a follower's timers are set through `out`, whatever the role.
+    /// Creates a replica with the durable state of `config` and the volatile state of `preset`. Only a follower's timers are set through `out`, whatever the role.
     pub fn from_preset(
-        boot: StartupConfig<Self>,
-        setting: PresetState,
+        config: StartupConfig<Self>,
+        preset: PresetState,
         out: &mut RaftOutbox<C, S>,
     ) -> Self {
-        let mut raft = Self::start(boot, out);
+        let mut raft = Self::start(config, out);
         let Storage { log, .. } = &raft.storage;
         let commit_index =
-            setting.commit_index.clamp(raft.commit_index, log.last_index().max(raft.commit_index));
+            preset.commit_index.clamp(raft.commit_index, log.last_index().max(raft.commit_index));
         raft.commit_index = commit_index;
         raft.last_applied = commit_index;
-        match setting.role {
+        match preset.role {
             PresetRole::Follower { leader } => {
                 raft.leader = leader;
                 if leader.is_some() {
@@ -71,11 +70,11 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     /// The older name of [`Self::from_preset`].
     pub fn in_setting(
-        boot: StartupConfig<Self>,
-        setting: PresetState,
+        config: StartupConfig<Self>,
+        preset: PresetState,
         out: &mut RaftOutbox<C, S>,
     ) -> Self {
-        Self::from_preset(boot, setting, out)
+        Self::from_preset(config, preset, out)
     }
 
     fn set_campaign(&mut self, role: Role) {
@@ -101,7 +100,7 @@ impl<C: Value, S: Value> Raft<C, S> {
                 .max(peer.match_index.next())
                 .min(last.next());
             peer.progress = Progress::Replicate;
-            // The exercise prescribes the peer's `match_index`, so no rejected append may reset it.
+            // The exercise prescribes the peer's `match_index`. Date it after every heartbeat round, so that no rejected append resets it.
             peer.matched_round = u64::MAX;
         }
     }

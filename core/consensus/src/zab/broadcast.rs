@@ -6,6 +6,7 @@ use crate::request_handling::{CommitWaiters, Serve};
 use crate::{Edit, Entries, Index, Outbox, ReplicaSet, Value};
 use switchyard_base::ids::ReplicaId;
 
+/// The operations that serve client requests. `C` is a command, and `S` a snapshot of the state machine.
 impl<C: Value, S: Value> Serve for Zab<C, S> {
     fn replicate(&mut self, entries: Entries<C>, out: &mut Outbox<Self>) {
         let zxid = self.last_zxid.plus(self.current_epoch, 1);
@@ -48,6 +49,7 @@ impl<C: Value, S: Value> Zab<C, S> {
 
     fn append(&mut self, entries: Entries<C>, out: &mut Outbox<Self>) {
         self.last_zxid = self.last_zxid.plus(self.current_epoch, entries.len());
+        // Skip the clone if the outbox discards disk writes.
         if out.keeps_all_effects() {
             self.persist(
                 Write::History(self.current_epoch, self.last_zxid, Edit::Append(entries.clone())),
@@ -67,6 +69,7 @@ impl<C: Value, S: Value> Zab<C, S> {
         let follows_sender = self.leader == Some(from)
             && zxid.epoch == self.accepted_epoch
             && self.phase > Phase::Discovery;
+        // A mistake is a deliberately injected bug. `TwoEpochs` accepts proposals from a leader that is no longer followed.
         if zxid.epoch != self.current_epoch
             || !(follows_sender || self.params.mistake == Some(Mistake::TwoEpochs))
         {
@@ -143,6 +146,7 @@ impl<C: Value, S: Value> Zab<C, S> {
         out.set_timer(Timer::Quorum, shortest, shortest);
     }
 
+    /// Steps down unless a quorum has been heard from since the last check.
     pub(super) fn check_quorum(&mut self, out: &mut Outbox<Self>) {
         if self.is_quorum(self.followers.heard) {
             return self.schedule_quorum_check(out);

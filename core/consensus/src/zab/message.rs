@@ -26,6 +26,7 @@ impl Zxid {
 }
 
 impl From<Zxid> for Datum {
+    /// Converts the ID to a field value for display.
     fn from(zxid: Zxid) -> Self {
         Self::Text(format!("{}.{}", zxid.epoch, zxid.counter))
     }
@@ -43,7 +44,7 @@ pub struct Vote {
     pub id: ReplicaId,
 }
 
-/// A replica's complete transaction history.
+/// A replica's complete transaction history, with commands `C` and snapshot state `S`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(Serialize, serde::Deserialize))]
 pub struct History<C, S> {
@@ -91,6 +92,7 @@ pub enum Message<C, S> {
 
 impl_peer_message! {
     // pattern => name, purpose, whether a reply grants the request;
+    // Among the purposes, `Ask` seeks support for a leader, `Vote` answers that, `State` transfers state, and `Beat` is a heartbeat or commit notice.
     Message::Vote { .. } => Vote, Ask, None;
     Message::Leading => Leading, Vote, None;
     Message::Nominate => Nominate, Ask, None;
@@ -121,6 +123,7 @@ pub enum Timer {
 }
 
 impl ProtocolTimer for Timer {
+    /// Returns the timer's protocol-independent purpose.
     fn alarm(&self) -> TimerPurpose {
         match self {
             Self::Failure => TimerPurpose::Election,

@@ -1,4 +1,4 @@
-//! An index of a history and its verdict, built once for all its pictures.
+//! An index of a history of operations and of a consistency checker's verdict on it, built once for all its pictures.
 
 use crate::caption::likeliest_source;
 use crate::svg::Colour;
@@ -38,10 +38,12 @@ pub(crate) struct Link {
 impl HistoryIndex {
     pub fn new(history: &History, consistency: Consistency, verdict: &Verdict) -> Self {
         let mut index = Self { colours: colours(history), ..Self::default() };
+        // The misfit is the operation whose response no valid order produces. A source could have written the value that it needs.
         if let Some(mismatch) = &verdict.misfit {
             index.culprits.push(mismatch.operation);
             if let Some(alternative) = likeliest_source(mismatch) {
                 index.witnesses.extend(alternative.source);
+                // `other` must come between the source and the misfit, and has a different value.
                 if let Obstacle::Between(other) = alternative.obstacle {
                     index.witnesses.insert(other);
                 }
@@ -72,6 +74,7 @@ impl HistoryIndex {
 
     fn add_finding(&mut self, finding: &Finding) {
         match *finding {
+            // A read of a value that nobody wrote.
             Finding::ThinAir { read } => self.culprits.push(read),
             Finding::Missed { read: to, missed: from }
             | Finding::Stale { read: to, missed: from, .. }
@@ -81,6 +84,7 @@ impl HistoryIndex {
                 self.witnesses.insert(from);
                 self.add_link(Link { from, to, dependency: None });
             }
+            // A cycle: each operation must precede the next.
             Finding::Circle { ref operations } => {
                 for (&from, &to) in operations.iter().zip(operations.iter().cycle().skip(1)) {
                     self.add_link(Link { from, to, dependency: None });

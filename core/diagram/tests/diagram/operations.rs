@@ -1,4 +1,4 @@
-//! Tests of the diagram that draws a history's operations as bars.
+//! Tests of the diagram that draws a history's operations as bars, once a consistency checker has judged the history. Each bar is a stop: an element that takes keyboard focus and has a descriptive sentence.
 
 use crate::samples::{
     STALE_READ_HISTORY, TWO_KEYS, UNFENCED, WRITE_SKEW, judged_in_microseconds, read_and_judge,
@@ -15,6 +15,7 @@ use switchyard_diagram::{JudgedRecording, Options, Recording, Severity, Span, te
 fn order_numbers_lie_on_their_bars_above_the_matching_value() {
     let drawing = draw_at_width(&judged_in_microseconds(STALE_READ_HISTORY), Operations, 700);
     let document = parse(&drawing);
+    // The band shows the register's value over time.
     let band = find_part(&document, "band").unwrap();
     assert_eq!(text_contents(band), ["x", "x = 0", "x = 1", "x = 2", "x = 3"]);
     let numbers: Vec<_> = elements_by_tag(find_part(&document, "order").unwrap(), "text")
@@ -40,14 +41,14 @@ fn order_numbers_lie_on_their_bars_above_the_matching_value() {
         );
     }
     assert_eq!(drawing.stops[10].sentence, "B: read 2, from 71 ms to 83 ms. It fits nowhere.");
-    let line = svg_helpers::first_path_coordinates(find_part(&document, "line").unwrap())[0];
-    assert!((line - first_rect_bounds(find_focus_stop(&document, 10)).right).abs() < 0.2);
+    let violation_line_x = svg_helpers::first_path_coordinates(find_part(&document, "line").unwrap())[0];
+    assert!((violation_line_x - first_rect_bounds(find_focus_stop(&document, 10)).right).abs() < 0.2);
 }
 
 #[test]
 fn narrower_pictures_drop_labels_first_and_then_order_numbers() {
     let judged = judged_in_microseconds(&register_history(5, 100, Some(88)));
-    let mut stages = Vec::new();
+    let mut detail_levels = Vec::new();
     for width in [1600, 1100, 700, 600, 500, 390, 320] {
         let drawing = draw_at_width(&judged, Operations, width);
         let document = parse(&drawing);
@@ -55,7 +56,7 @@ fn narrower_pictures_drop_labels_first_and_then_order_numbers() {
         let labelled = (0..100)
             .filter(|&id| !text_contents(find_focus_stop(&document, id)).is_empty())
             .count();
-        stages.push((
+        detail_levels.push((
             labelled > 3,
             !text_contents(find_part(&document, "order").unwrap()).is_empty(),
         ));
@@ -72,18 +73,19 @@ fn narrower_pictures_drop_labels_first_and_then_order_numbers() {
                 .all(|svg_helpers::Bounds { left, right, .. }| right - left >= 3.0)
         );
     }
-    stages.dedup();
-    assert_eq!(stages, [(true, true), (false, true), (false, false)]);
+    detail_levels.dedup();
+    assert_eq!(detail_levels, [(true, true), (false, true), (false, false)]);
 }
 
 #[test]
 fn long_history_shows_a_movable_window_around_the_violation() {
     let judged = judged_in_microseconds(&register_history(50, 20_000, Some(15_000)));
-    let chosen = draw_at_width(&judged, Operations, 700);
-    assert!(chosen.stops.iter().any(|stop| stop.sentence.ends_with("It fits nowhere.")));
-    assert!(chosen.stops.len() < 130);
-    assert!(chosen.whole.0 < chosen.window.0);
-    assert!(chosen.window.1 < chosen.whole.1);
+    let default_drawing = draw_at_width(&judged, Operations, 700);
+    assert!(default_drawing.stops.iter().any(|stop| stop.sentence.ends_with("It fits nowhere.")));
+    assert!(default_drawing.stops.len() < 130);
+    // `whole` is the history's time range, and `window` the part that is shown.
+    assert!(default_drawing.whole.0 < default_drawing.window.0);
+    assert!(default_drawing.window.1 < default_drawing.whole.1);
     let draw_window = |window| judged.draw(&Options { window: Some(window), ..Options::default() });
     let early = draw_window((100_000, 120_000));
     assert_eq!(early.window, (100_000, 120_000));
@@ -148,6 +150,7 @@ fn findings_are_arrows_between_their_operations() {
 
 #[test]
 fn client_pause_is_drawn_in_its_row() {
+    // A lane is a participant of the recording: here the server `n1` or the client `A`.
     let pause =
         |lane| Span {
             lane, from: 2, to: 8, text: text!("paused", "暂停"), tone: Severity::Fault

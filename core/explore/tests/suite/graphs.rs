@@ -1,4 +1,4 @@
-//! The search, on seeded random graphs and on a few that are made to be awkward.
+//! Tests of the model checker's breadth-first search, on seeded random graphs and on a few that are made to be awkward.
 
 use crate::reference::{states_by_depth, successors};
 use switchyard_explore::{
@@ -86,6 +86,7 @@ impl Graph {
         levels.iter().position(|level| level.iter().any(|node| self.is_settled_at(property, *node)))
     }
 
+    /// Returns whether a path that ends at `node` proves or refutes the property.
     fn is_settled_at(&self, property: usize, node: u32) -> bool {
         match self.properties[property].0 {
             Expect::Always => !self.holds(property, &node),

@@ -1,7 +1,6 @@
 //! Explanation of an operation whose response no valid order can produce.
 //!
-//! The search has already shown that no valid order exists. For the operations that could have
-//! supplied the required value, this module names the simplest reason why each did not.
+//! The search has already shown that no valid order exists. For the sources (the operations that could have supplied the required value), this module names the simplest reason why each did not.
 
 use super::OrderConstraints;
 use super::search::DeadEnd;
@@ -13,6 +12,7 @@ const EARLIER_MAX: usize = 3;
 /// Maximum number of listed sources that were called after the mismatched operation returned.
 const LATER_MAX: usize = 1;
 
+/// Explains the operation at `dead_end`, the furthest point that any valid order reaches.
 pub(super) fn explain(
     history: &History,
     dead_end: &DeadEnd,
@@ -50,6 +50,7 @@ pub(super) fn explain_unreached(history: &History, operation: usize) -> Mismatch
 
 struct Explainer<'h> {
     history: &'h History,
+    /// The index of the mismatched operation.
     mismatch: usize,
     constraints: OrderConstraints,
 }
@@ -77,6 +78,7 @@ impl Explainer<'_> {
             .collect()
     }
 
+    /// Returns why `source` (`None` for the initial state) cannot have supplied `required`. `Between` names an intervening operation, and `OtherAnswers` means that no single operation is to blame.
     fn obstacle(&self, source: Option<usize>, required: &Value) -> Obstacle {
         let operations = &self.history.operations;
         let is_between = |&index: &usize| {
@@ -108,7 +110,7 @@ impl Explainer<'_> {
     }
 }
 
-/// Returns the only state in which `operation` is valid, if there is exactly one.
+/// Returns the only state in which `operation` is valid, if there is exactly one. A compare-and-set or lock operation was refused if it returned false, and a lock's state is a flag for whether it is held.
 pub(super) fn required_state(model: Model, operation: &Operation) -> Option<Value> {
     match &operation.action {
         Action::Read if matches!(model, Model::Register | Model::KeyValue) => {

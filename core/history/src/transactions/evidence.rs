@@ -1,4 +1,4 @@
-//! The observations behind a ww dependency.
+//! The observations behind a write-write (ww) dependency between two transactions.
 //!
 //! A dependency is an order that a correct store would need, and a faulty store may have done
 //! something else. For example, an append that no read returns is ordered last, although it may

@@ -1,7 +1,6 @@
 //! `lin-kv`: each key is a linearizable register that starts empty.
 //!
-//! Maelstrom ignores failed operations. But errors 20 and 22 are observations, of an empty register
-//! and of one that does not hold `from`, so the strict rules require them to be linearizable too.
+//! Maelstrom ignores failed operations. But errors 20 and 22 are observations, of an empty register and of one that does not hold a compare-and-set's `from`, so this checker's additional strict rules require them to be linearizable too.
 
 use super::calls::{self, Call, array_items, canonical_value, format_json};
 use super::report::{CheckResult, Finding, Rules, verdict_as_edn};
@@ -63,6 +62,7 @@ fn check_register(
     for (rules, register, verdict) in
         [(Rules::Maelstrom, &lenient, &verdict), (Rules::Strict, register, &strict)]
     {
+        // The misfit is the operation whose response no valid order produces.
         let finding = match (&verdict.misfit, verdict.holds) {
             (_, Holds::Yes) => continue,
             (Some(mismatch), _) => finding(rules, &key, register[mismatch.operation].0, mismatch),
@@ -94,7 +94,7 @@ fn check_register(
     (verdict.holds, Edn::map(result))
 }
 
-fn judge(register: &Register, work: WorkBudget) -> (History, Verdict) {
+/*>>check_linearizability*/ fn judge(register: &Register, work: WorkBudget) -> (History, Verdict) {
     let history = calls::build_history(Model::Register, register.iter().cloned());
     let verdict =
         order::linearizable(&history, work).expect("a register knows read, write and cas");
@@ -105,6 +105,7 @@ fn judge(register: &Register, work: WorkBudget) -> (History, Verdict) {
 /// observations.
 fn operation(call: &Call) -> Option<Operation> {
     let [key, argument] = array_items(&call.invoke.value) else { return None };
+    // `f` is the operation's name, as in Jepsen's `:f`.
     let action = match (call.invoke.f, array_items(argument)) {
         ("read", _) => Action::Read,
         ("write", _) => Action::Write(canonical_value(argument)),

@@ -10,7 +10,7 @@ pub fn attach_units(text: &str) -> String {
             .split(|c: char| c.is_whitespace() || "()（）".contains(c))
             .next()
             .unwrap_or_default();
-        // A single capital letter is more likely a name or a class.
+        // A single capital letter is more likely the name of a job or of a job class.
         let unit = if word.len() == 1 { time_unit(word) } else { time_unit(&word.to_lowercase()) };
         if unit.is_some() && attached.trim_end().ends_with(char::is_numeric) {
             attached.truncate(attached.trim_end().len());

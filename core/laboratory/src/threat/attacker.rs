@@ -21,13 +21,16 @@ const FORGED_SERIALS: u64 = 1_000_000;
 
 #[derive(Default)]
 pub(super) struct AttackerState {
+    /// The terms (symbolic messages, keys and secrets, as in the Dolev-Yao model) that the attacker can derive.
     pub knowledge: Knowledge,
     /// All terms that the attacker was given or has read.
     pub seen_terms: Vec<Term>,
     /// Each term that the attacker sent, with the length of `seen_terms` at that time.
     pub sent_terms: Vec<(usize, Term)>,
     pub attack_steps: Vec<AttackStep>,
+    /// The number of packets that the attacker has read.
     pub read_count: u32,
+    /// The number of packets that the attacker has intercepted.
     pub dropped_count: u32,
     /// The last packet read from each sender, not counting handshakes.
     recorded: BTreeMap<usize, Packet>,
@@ -78,13 +81,14 @@ impl Sim<'_> {
         }
     }
 
-    /// Reveals a node's new secret to the attacker if that node is captured.
+    /// Reveals a node's new secret to the attacker if the attacker has captured (taken control of) that node.
     pub fn leak_if_captured(&mut self, lane: usize, secret: Term) {
         if self.is_captured(lane) {
             self.learn(secret);
         }
     }
 
+    /// Carries out the attack at `index` in the attacker's script.
     pub fn on_attempt(&mut self, index: usize) {
         match &self.threat.attacker.script[index].tries {
             Attack::Replay(name) => self.replay(self.lane_by_name(name)),
@@ -125,6 +129,7 @@ impl Sim<'_> {
                     AttackOutcome::MissingInput
                 };
                 if outcome == AttackOutcome::Succeeded {
+                    // A mark is a labelled event in the run's diagram.
                     self.record_mark(self.attacker_lane(), Severity::Fault, description.clone());
                 }
                 self.record_step(description, outcome);
@@ -199,6 +204,7 @@ impl Sim<'_> {
         };
         let key = Key::Ephemeral(self.events.next_sequence_number());
         self.learn(Term::PrivateKey(key));
+        // The ephemeral public key is attached to the `Hello`.
         let term =
             self.best_envelope(ends, MessageBody::Hello.into_content_with([Term::PublicKey(key)]));
         self.inject(Packet {
@@ -372,17 +378,18 @@ impl Sim<'_> {
         }
     }
 
-    fn has_capability(&self, power: Capability, ends: [usize; 2]) -> bool {
+    fn has_capability(&self, capability: Capability, ends: [usize; 2]) -> bool {
         let attacker = &self.threat.attacker;
+        // A neighbour shares a network with the attacker.
         let is_neighbour =
             |lane: usize| attacker.neighbour_of.contains(&self.recording.lanes[lane]);
         attacker
             .links
             .iter()
-            .any(|link| link.can.contains(&power) && self.matches_link(&link.between, ends))
+            .any(|link| link.can.contains(&capability) && self.matches_link(&link.between, ends))
             || ends
                 .into_iter()
-                .any(|end| self.is_captured(end) || power == Capability::Read && is_neighbour(end))
+                .any(|end| self.is_captured(end) || capability == Capability::Read && is_neighbour(end))
     }
 
     fn matches_link(&self, [first, second]: &[String; 2], [from, to]: [usize; 2]) -> bool {

@@ -11,7 +11,7 @@ use switchyard_base::clock::Time;
 use switchyard_base::rng::Rng;
 use switchyard_history::workload::{Entry, Failure, Workload};
 
-/// The workbench's bookkeeping for one node under test.
+/// The state that the workbench (a Maelstrom-style test harness) keeps for one node under test.
 #[derive(Clone, Default)]
 pub(super) struct HostedNode {
     pub status: NodeStatus,
@@ -91,6 +91,7 @@ impl Host<'_> {
     /// Sends the `topology` request. At startup this waits for the last `init_ok`, since a node may
     /// contact its neighbours, which must know their own names by then.
     fn send_topology(&mut self, initialised: usize) {
+        // The workers are the clients that send the requests, including `init`.
         let nodes = match self.phase {
             Phase::Initialising if !self.workers.iter().all(Worker::is_free) => return,
             Phase::Initialising => 0..self.hosted_nodes.len(),
@@ -109,21 +110,19 @@ impl Host<'_> {
                 .into_iter()
                 .map(|neighbour| names[neighbour].as_str())
         };
-        let listed = if topology == Topology::Line && names.len() == 1 { 0 } else { names.len() };
-        (0..listed).map(|node| (names[node].clone(), neighbours(node).collect())).collect()
+        let listed_node_count = if topology == Topology::Line && names.len() == 1 { 0 } else { names.len() };
+        (0..listed_node_count).map(|node| (names[node].clone(), neighbours(node).collect())).collect()
     }
 
-    /// Returns whether `event` must be deferred for the node at index `lane`. A node's first input
-    /// must be `init`. After a restart it gets no requests until it is ready, but does get replies,
-    /// which it may need to become ready.
-    pub fn must_defer(&self, lane: usize, event: &Event) -> bool {
-        match (self.hosted_nodes.get(lane).map(|hosted| hosted.status), event) {
+    /// Returns whether `event` must be deferred for the node at index `node`. A node's first input must be `init`. After a restart it gets no requests until it is ready, but does get replies, which it may need to become ready.
+    pub fn must_defer(&self, node: usize, event: &Event) -> bool {
+        match (self.hosted_nodes.get(node).map(|hosted| hosted.status), event) {
             (Some(NodeStatus::Paused), _) => true,
             (Some(NodeStatus::Starting), Event::Deliver(id, line) | Event::Duplicate(id, line)) => {
                 let messages = &self.run.journal.messages;
-                let is_setup = messages[*id].from == Address::Client(lane);
+                let is_setup = messages[*id].from == Address::Client(node);
                 let has_init =
-                    messages[self.hosted_nodes[lane].init_id].delivery != Delivery::Pending;
+                    messages[self.hosted_nodes[node].init_id].delivery != Delivery::Pending;
                 let is_wanted =
                     self.phase == Phase::Initialising || line.contains("\"in_reply_to\"");
                 !(is_setup || has_init && is_wanted)
@@ -132,6 +131,7 @@ impl Host<'_> {
         }
     }
 
+    /// Marks `node` as up, and queues its deferred events with a rank that puts them before other events at the same time.
     fn wake(&mut self, node: usize) {
         self.hosted_nodes[node].status = NodeStatus::Up;
         for event in std::mem::take(&mut self.hosted_nodes[node].deferred) {

@@ -1,4 +1,4 @@
-//! Grading a class: pasted names and completion codes, their verdicts, and the CSV output.
+//! Grading a class of students: pasted names and completion codes (strings that prove that an exercise was solved), their verdicts, and the CSV output.
 
 use switchyard_playground::class::{CodeVerdict, GradedClass};
 use switchyard_playground::markup::Lang;
@@ -12,13 +12,13 @@ const ELECTION_CODE: &str =
 
 /// Grades `text` after replacing `@L` with the code of the exercise `log`, `@E` with that of
 /// `election`, and `@1` and `@2` with the two parts of the former.
-fn grade_class(text: &str, custom: &[Assignment]) -> GradedClass {
+fn grade_class(text: &str, custom_exercises: &[Assignment]) -> GradedClass {
     let text = text
         .replace("@L", LOG_CODE)
         .replace("@E", ELECTION_CODE)
         .replace("@1", &LOG_CODE[..60])
         .replace("@2", &LOG_CODE[60..]);
-    GradedClass::new(&text, custom, Lang::En).unwrap()
+    GradedClass::new(&text, custom_exercises, Lang::En).unwrap()
 }
 
 #[test]
@@ -126,6 +126,7 @@ fn a_code_with_the_id_of_a_classmate_does_not_count() {
         Assignment::builtin("queues").unwrap().for_student(id).completion_code(&inputs).unwrap()
     });
     let class = grade_class(&format!("ID,Code\n8,{valid}\n7,{valid}\n9,{typo}"), &[]);
+    // `given_to` is the student ID inside the code.
     let found: Vec<_> =
         class.entries().iter().map(|entry| (entry.verdict, &*entry.given_to)).collect();
     assert_eq!(
@@ -209,7 +210,7 @@ fn rounded_and_placeholder_ids_do_not_merge_students() {
 }
 
 #[test]
-fn each_guess_about_a_row_has_a_note() {
+fn each_guess_about_a_row_is_reported_to_the_teacher() {
     for (rows, expected, note) in [
         ("A,7,,@L\nB,7,,@E\nA,7,,@E", "A,1,1,2 B,0,1,1", "A (7), B (7)"),
         ("A,,x@example.org,@L\nB,,x@example.org,", "A,1,1 B,0,0", "share an id or a mail"),

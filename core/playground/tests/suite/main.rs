@@ -2,10 +2,10 @@
 
 #![allow(clippy::unwrap_used)]
 
-mod class;
+mod class; // Grading a class of students.
 mod homework;
 mod jobs;
-mod pasted;
+mod pasted; // Tables of jobs that a user pastes.
 mod exam;
 mod reference_model;
 

@@ -56,6 +56,7 @@ struct PlannedRestart {
 struct Restart {
     base: Duration,
     cap: Duration,
+    /// The maximum number of restarts within `window`.
     budget: usize,
     window: Duration,
     /// The pending restarts.
@@ -93,6 +94,7 @@ impl Healer for Restart {
                             .push(Remedy::Restart { node: *node, after: now.since(*down_since) });
                     } else {
                         *due = self.recent_restarts[0] + self.window;
+                        // Report that the budget has postponed the restart.
                         cx.remedies.push(Remedy::Withheld { node: *node });
                     }
                 }
@@ -102,6 +104,7 @@ impl Healer for Restart {
         }
     }
 
+    /// Returns when `on` should next be called with `Signal::Due`.
     fn next(&self) -> Option<Time> {
         self.planned.iter().map(|plan| plan.due).min()
     }

@@ -9,7 +9,7 @@
 //! rounded one by one, in queue order, to the fastest node that fits them. The paper's matching is
 //! not used, because it may overfill nodes. The program's value is a bound, so each decision
 //! reports its optimality gap. There is no search, so the rule copes with task counts at which the
-//! exact rule runs out of steps.
+//! search for an optimal assignment runs out of steps.
 
 use super::Placer;
 use super::assignment_problem::{AssignmentProblem, PARAMS, Solution};
@@ -33,7 +33,7 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     },
 };
 
-/// The solver's step budget, far above what the largest window needs.
+/// The solver's step budget, far above what the largest batch of waiting tasks needs.
 const BUDGET: Budget = Budget(100_000_000);
 
 /// Number of fractional bits in the fixed-point cost, which is in microseconds per thousandth of a
@@ -91,6 +91,7 @@ mod tests {
             run_placer("linear_relaxation", &waiting, &[fast.clone(), node_with_cpus(1, 6)]);
         // The small tasks save the most time per CPU on the fast node.
         assert_eq!(plan, [(0, 1), (1, 0), (2, 0)]);
+        // Candidate 0 reports the bound and candidate 1 the plan's cost. Equal scores prove the plan optimal.
         assert_eq!(candidates[1].score, 2_000_000);
         assert_eq!(candidates[0].score, 2_000_000);
         assert_eq!(candidates[0].verdict, CandidateVerdict::Proved);

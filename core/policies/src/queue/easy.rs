@@ -23,11 +23,13 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     source: "Lifka: The ANL/IBM SP Scheduling System (1995)",
     measure: ScoreUnit::Time,
     params: &[],
+    // Only one task has a reservation.
     build: |_| Backfill::boxed(1),
 };
 
 #[cfg(test)]
 mod tests {
+    // A job is written as `arrival,work`, then `c` with its processors and optionally `e` with its estimated work.
     use crate::queue::machine_harness::{gantt, reserved_starts};
 
     #[test]

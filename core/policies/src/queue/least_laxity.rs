@@ -55,8 +55,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
 
 #[derive(Clone)]
 struct LeastLaxity {
-    /// The waiting tasks. `Item::mark` is 0 for a waiting task, [`RUNNING`] for a running one, and
-    /// [`ran_until_mark`] for one that was requeued at the end of a tick.
+    /// The waiting tasks, in a priority queue whose order may change with time. `Item::mark`, the discipline's own per-task state, is 0 for a waiting task, [`RUNNING`] for a running one, and [`ran_until_mark`] for one that was requeued at the end of a tick.
     waiting: KineticTournament<Laxity>,
     tick: Duration,
 }
@@ -96,6 +95,7 @@ impl Laxity {
 }
 
 impl KineticOrder for Laxity {
+    /// Returns whether `a` precedes `b`, and a time until which that is sure to hold.
     fn precedes(&self, now: Time, a: &Item, b: &Item) -> (bool, Time) {
         let just_ran = [a, b].iter().any(|item| item.mark == ran_until_mark(now));
         let until = if just_ran { now + Duration(1) } else { Time::NEVER };
@@ -148,6 +148,7 @@ impl QueueDiscipline for LeastLaxity {
 
 #[cfg(test)]
 mod tests {
+    // A job is written as `arrival,work`, optionally followed by `d` and its deadline.
     use super::*;
     use crate::queue::kinetic::tests::{assert_matches_linear_search, random_item};
     use crate::queue::worker_harness::gantt;

@@ -14,8 +14,9 @@ pub(super) const ENTRY: Entry<Schedule> = Entry {
     measure: ScoreUnit::Duration,
     params: BACKOFF,
     build: |values| {
-        Schedule::backoff(values.by_key(ENTRY.params), |schedule, turn| {
-            (1.0 + turn.draw) * schedule.capped_delay(turn) / 2.0
+        Schedule::backoff(values.by_key(ENTRY.params), |schedule, retry| {
+        let random_fraction = retry.draw;
+        (1.0 + random_fraction) * schedule.capped_delay(retry) / 2.0
         })
     },
 };

@@ -12,6 +12,7 @@ use switchyard_text::{Message, message, phrase};
 const OTHERS_MAX: usize = 5;
 
 pub(super) fn check(scenario: &Scenario) -> CheckResult {
+    // The optional features that the protocol supports, or `None` without a replicated control plane.
     let abilities = scenario.control.as_ref().and_then(ControlPolicy::abilities);
     if scenario.disks.is_some() && abilities.is_none() {
         return Err(Problem::new(
@@ -29,6 +30,7 @@ pub(super) fn check(scenario: &Scenario) -> CheckResult {
         {
             return Err(Problem::new("faults.random.corrupt_disk", CORRUPTION_UNSUPPORTED));
         }
+        // `logs` gives the replicas initial log entries.
         if !scenario.logs.is_empty() && !abilities.logs {
             return Err(Problem::new(
                 "logs",
@@ -70,6 +72,7 @@ fn check_lanes(scenario: &Scenario, compare: &Compare, is_replicated: bool) -> C
             ),
         ));
     }
+    // `probe` is the interval between a test client's writes, and 0 turns it off.
     if !compare.probe.is_zero() {
         common::check_range("compare.probe", compare.probe.as_secs_f64(), 0.001, 3_600.0)?;
     }
@@ -82,7 +85,7 @@ fn check_lanes(scenario: &Scenario, compare: &Compare, is_replicated: bool) -> C
                 .within("compare.with")
         };
         other.build().check().map_err(to_problem)?;
-        // A lane may lack a node that the script names, or an ability that it needs.
+        // A lane may lack a node that the script (the scenario's timed inputs) names, or an ability that it needs.
         let lane = Scenario {
             control: Some(other.clone()),
             compare: Some(Compare::default()),

@@ -1,5 +1,4 @@
-//! Likely mistakes in scripts: a script or a function that is never called, and `^` in place of a
-//! power.
+//! Notes (warnings) about likely mistakes in policy scripts: a script or a function that is never called, and `^` in place of a power.
 
 use super::{Context, NOTES_MAX, Note};
 use crate::Input;
@@ -9,7 +8,9 @@ use switchyard_policies::script::{Role, Script, unused_definitions, xor_line};
 use switchyard_text::{message, phrase};
 
 pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
+    // A role is the kind of policy that a script implements.
     for role in Role::ALL.into_iter().filter(|role| cx.policies.script(*role).is_some()) {
+        // `scenario.script` is not a policy script, but the list of timed steps.
         let mut at_start = cx.scenario.script.iter().filter(|step| step.at == Time::ZERO);
         let replaces =
             |input: &Input| input.replaced_role().is_some_and(|(replaced, _)| replaced == role);
@@ -35,7 +36,7 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
                  or; use pow(x, y)",
                 "运算符 ^ 不是乘方：脚本第 {line} 行计算的是异或，乘方请用 pow(x, y)"
             );
-            // A path would mark the script as a setting without effect.
+            // A note with a field path would mark the script as a setting without effect.
             notes.push(Note::new("", reason));
         }
         // One file may serve several roles.
@@ -75,7 +76,7 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     }
 }
 
-/// Returns each distinct script and role, with the first path that activates it.
+/// Returns each distinct script and role, with the path of the first scenario field that activates it.
 fn scripts<'a>(cx: &Context<'a>) -> Vec<(String, Role, &'a Script)> {
     let mut entries: Vec<(String, Role, &Script)> = Vec::new();
     for (path, role, script) in cx.scenario.scripts_under(cx.policies, cx.steps.iter().copied()) {

@@ -1,4 +1,4 @@
-//! Short forms, limits and refusals of sources and batch jobs.
+//! Tests of parsing a scenario's workload sources and batch jobs: short forms, limits and errors.
 
 use switchyard_scenario::RunConfig;
 
@@ -29,7 +29,7 @@ fn a_tier_that_nobody_calls_is_refused_with_advice() {
 }
 
 #[test]
-fn errors_of_an_unknown_group_are_refused() {
+fn error_injection_for_an_unknown_node_group_is_refused() {
     for keys in ["errors: {nodes: {db: 1}}", "script: [{at: 1s, set_errors: {nodes: {zone=a: 1}}}]"]
     {
         let error = parse(keys).unwrap_err();
@@ -38,7 +38,7 @@ fn errors_of_an_unknown_group_are_refused() {
 }
 
 #[test]
-fn each_of_2000_batch_jobs_may_be_a_class() {
+fn each_of_2000_batch_jobs_may_have_its_own_task_class() {
     let with_stages = |stages: &str| {
         let jobs: Vec<_> = (0..2_000)
             .map(|index| {

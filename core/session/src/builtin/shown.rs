@@ -1,5 +1,4 @@
-//! Selects an example for each policy: a built-in scenario that uses the policy, and whose
-//! expectations fail under the adjacent policies in its family's table.
+//! Selects an example for each policy: a built-in scenario that uses the policy, and whose expectations (bounds on its metrics) fail under the adjacent policies in its family's table.
 
 use super::{SCENARIOS, scenario};
 use switchyard_base::clock::Time;
@@ -81,7 +80,9 @@ macro_rules! optional_slots {
 }
 
 optional_slots! {
+    // family, path in a scenario file, field of `scenario.policies`;
     Retry, "policies.retry", retry;
+    // Client-side protection against overload, such as circuit breakers.
     Guard, "policies.guard", guard.0;
     Admit, "policies.admit", admit.0;
     Detection, "policies.detect", detector;
@@ -127,8 +128,8 @@ pub use self::evaluate_expectations as outcome;
 /// replace its policy.
 fn failing_count<F: PolicySlot>(scenario: &Scenario, alternatives: &[&str]) -> usize {
     let meets_expectations = |policy: &str| {
-        let claims = evaluate_expectations(scenario, &[(F::PATH, policy)]);
-        claims.is_some_and(|claims| claims.iter().all(ExpectationResult::is_met))
+        let results = evaluate_expectations(scenario, &[(F::PATH, policy)]);
+        results.is_some_and(|results| results.iter().all(ExpectationResult::is_met))
     };
     alternatives.iter().filter(|policy| !meets_expectations(policy)).count()
 }
@@ -144,8 +145,7 @@ pub fn demonstrates_policy<F: PolicySlot>(name: &str, key: &str, alternatives: &
 /// The older name of [`demonstrates_policy`].
 pub use self::demonstrates_policy as shows;
 
-/// Counts the scenario's non-default features, as a measure of its complexity. A family's default
-/// is the first policy in its table, which is the simplest.
+/// Counts the scenario's non-default features, as a measure of its complexity. A family's default is the first policy in its table, which is the simplest. A supervised scenario has a failure detector, healing rules, alarms or redundancy.
 fn non_default_count(scenario: &Scenario) -> usize {
     fn non_default<F: PolicySlot>(scenario: &Scenario) -> usize {
         usize::from(F::key_in(scenario) != F::TABLE[0].key)
@@ -196,9 +196,7 @@ pub fn best_example<F: PolicySlot>(
 /// The older name of [`best_example`].
 pub use self::best_example as shown;
 
-/// Returns the built-in scenario `name` and the length of its source, if it uses the policy `key`.
-/// Scenarios with autoscalers, data or batch jobs are excluded, because their expectations test
-/// those features and not the policies.
+/// Returns the built-in scenario `name` and the length of its source, if it uses the policy `key`. Elastic scenarios (with autoscalers or sharded data) and those with batch jobs are excluded, because their expectations test those features and not the policies.
 fn scenario_using_policy<F: PolicySlot>(name: &str, key: &str) -> Option<(Scenario, usize)> {
     let may_have = |text: &str| text.contains(key) || F::key_in(&Scenario::default()) == key;
     let (_, text) =

@@ -1,9 +1,7 @@
 //! Assignments: an exercise together with its title, task and hints. An assignment is built in, or
 //! written by a teacher and loaded from a file or a link.
 //!
-//! A link is `e1.` followed by the file as JSON, compressed and encoded like the link to a run. A
-//! teacher's exercise is named `own-` plus 12 hex digits of a hash of its rules, so completion
-//! codes identify it and stay valid when only its wording changes.
+//! A link is `e1.` followed by the file as JSON, compressed and encoded like the link to a run. A teacher's exercise is named `own-` plus 12 hex digits of a hash of its rules, so completion codes (the strings with which students prove a solution) identify it and stay valid when only its wording changes.
 
 use super::file::{ExerciseFile, SUPPORTED_INPUTS, parse_goals};
 use super::{
@@ -42,7 +40,9 @@ pub struct Assignment {
     exercise: Exercise,
     /// The scenario keys added after 0.1.0.
     additions: Additions,
+    /// The possible answers to a multiple-choice question, as conditions on the run.
     choices: Vec<Predicate>,
+    /// The rules of a code exercise, in which the student writes a policy as a script.
     coding: Option<CodeExerciseRules>,
     student: Option<String>,
     /// The scenario's seed when no student is set.
@@ -57,6 +57,7 @@ impl Assignment {
         let file = ExerciseFile::parse(text).ok()?;
         let Rules { exercise, additions, .. } = file.to_rules(key, builtin::SCENARIOS).ok()?;
         let mut assignment = Self::from_parts(exercise, additions, file);
+        // `write` is the role (kind of policy) of the script that the student must write.
         if let Some(role) = assignment.file.write {
             assignment.coding =
                 Some(CodeExerciseRules::new(role, &assignment.file, &assignment.config()).ok()?);
@@ -158,7 +159,8 @@ impl Assignment {
         normalize_integers(&mut file.scenario);
         let goal_count = file.goals().count();
         let choice_count = file.choices.len();
-        let counts = [goal_count, choice_count, file.hints.len(), file.set.len(), file.inputs_max];
+        let override_count = file.set.len();
+        let counts = [goal_count, choice_count, file.hints.len(), override_count, file.inputs_max];
         if counts.iter().any(|count| *count > PARTS_MAX) {
             return Err(localise!(
                 "an exercise has at most {PARTS_MAX} goals, choices, hints, replaced values and \
@@ -172,8 +174,8 @@ impl Assignment {
                 "一个练习最多有 {PARTS_MAX} 项测试"
             ));
         }
-        if file.write.is_none()
-            && (!file.tests.is_empty()
+        // Only a code exercise has tests, a starter script (`start`), seeds and scenario variants.
+        if file.write.is_none() && (!file.tests.is_empty()
                 || !file.start.is_empty()
                 || file.seeds > 0
                 || !file.variants.is_empty())
@@ -183,6 +185,7 @@ impl Assignment {
                 "start、seeds 和 tests 需要 write：queue、balance、place、retry 或 autoscaler"
             ));
         }
+        // `may` lists the inputs that the student may use.
         if let Some(name) = file.may.iter().find(|name| !SUPPORTED_INPUTS.contains(&name.as_str()))
         {
             let name = hint::truncate_for_message(name);
@@ -214,7 +217,7 @@ impl Assignment {
         }
         world.check_scripts().map_err(|problem| problem.to_string())?;
         let choices = parse_goals(&file.choices, &exercise.scenario)?;
-        // Hash only the rules, so that rewording the exercise does not change its name.
+        // Hash only the rules, so that rewording the exercise does not change its name. The goals are conditions to reach, never to meet, and to meet at the end.
         let conditions = [&file.reach, &file.never, &file.end]
             .map(|goals| goals.iter().map(|goal| &goal.when).collect::<Vec<_>>());
         let mut rules =
@@ -232,6 +235,7 @@ impl Assignment {
             ]);
             normalize_integers(&mut rules);
         }
+        // A guard is a test that only catches a solution that overshoots.
         let guards: Vec<_> = file.tests.iter().map(|test| test.guard).collect();
         if !file.variants.is_empty() || !file.student_seeds.is_empty() || guards.contains(&true) {
             rules = serde_json::json!([rules, file.variants, file.student_seeds, guards]);
@@ -320,6 +324,7 @@ impl Assignment {
             u64::MAX,
             &mut Watch::new(self.choices.clone()),
         ) {
+            // `hit.sentence` is the index of the choice that became true.
             AdvanceOutcome::Stopped(hit) => Some((hit.sentence, session.now())),
             _ => None,
         }
@@ -357,7 +362,7 @@ impl Assignment {
         super::adapt_to_run(self.exercise.clone(), &self.file.student_seeds, scenario)
     }
 
-    fn has_codes(&self) -> bool {
+    /*>>has_completion_codes*/ fn has_codes(&self) -> bool {
         self.choices.is_empty() && self.coding.is_none()
     }
 

@@ -15,10 +15,13 @@ pub struct Document<'a> {
     report: &'a Report<'a>,
     /// Whether all expectations are met, or `None` if the run was stopped before its end.
     claims_met: Option<bool>,
+    /// The control plane's counters, if it runs a consensus protocol.
     #[serde(skip_serializing_if = "Option::is_none")]
     control: Option<&'a ControlCounts>,
+    /// The work that the run left unfinished.
     #[serde(skip_serializing_if = "Option::is_none")]
     progress: Option<&'a Progress>,
+    /// Warnings about the parts of the input that had no effect.
     notes: &'a [Note],
     made_by: &'a ReportProvenance<'a>,
 }
@@ -29,8 +32,9 @@ pub struct ReportProvenance<'a> {
     version: &'static str,
     /// The scenario's file name, built-in key or link, as the user gave it.
     pub source: &'a str,
+    /// The scenario fields that the user overrode, as paths and values.
     overrides: Vec<(&'a str, &'a str)>,
-    /// Columns of a table, and the headings that the user gave for them.
+    /// The columns of an imported table of tasks, each with the heading that the user mapped to it.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     columns: &'a [(String, String)],
     /// The policies at the start of the run.
@@ -42,8 +46,7 @@ pub struct ReportProvenance<'a> {
 pub use self::ReportProvenance as MadeBy;
 
 impl<'a> ReportProvenance<'a> {
-    /// Creates a provenance record. `scenario` is `None` for a laboratory experiment, which has no
-    /// policies.
+    /// Creates a provenance record. `scenario` is `None` for a laboratory experiment, which runs outside the scheduler simulation and has no policies.
     pub fn new(
         source: &'a str,
         overrides: Vec<(&'a str, &'a str)>,

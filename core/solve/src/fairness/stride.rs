@@ -20,9 +20,7 @@ const STRIDE_MAX: i64 = 60_000;
 /// The maximum number of scheduling decisions.
 const PICKS_MAX: i64 = 100_000;
 
-/// Computes `strides`, `order` and `passes_after` from either `strides`, or `tickets` and `big`
-/// (default 10000). Makes `picks` decisions if that is set, and otherwise runs until all pass
-/// values are equal again.
+/// Computes `strides`, `order` and `passes_after` from either `strides`, or `tickets` and `big` (the number that is divided by them, default 10000). Makes `picks` decisions if that is set, and otherwise runs until all pass values are equal again.
 pub(crate) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let strides = read_strides(case)?;
     let picks = case
@@ -105,6 +103,7 @@ fn client(index: usize, stride: i64) -> Item {
         work: Duration::LONGEST,
         remaining: Duration::LONGEST,
         done: Duration::ZERO,
+        // The true remaining work, whereas `remaining` is a prediction.
         left: RemainingWork::new(Duration::LONGEST),
         priority: 0,
         deadline: Time::NEVER,
@@ -113,6 +112,7 @@ fn client(index: usize, stride: i64) -> Item {
         tenant: TenantId(0),
         demand: Resources::default(),
         attempt: 1,
+        // The queue's own per-task state, and the unused part of a time slice.
         mark: 0,
         unspent: Duration::ZERO,
     }

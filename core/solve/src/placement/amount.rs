@@ -13,7 +13,7 @@ const DECIMAL_MAX: f64 = 9e9;
 
 const DECIMAL_SCALE: f64 = 1e6;
 
-/// The fixed-point unit for a case's amounts.
+/// The fixed-point unit for the amounts in one exercise's input.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum AmountUnit {
     One,
@@ -31,7 +31,7 @@ impl AmountUnit {
         if amounts.into_iter().any(decimal) { Self::Millionth } else { Self::One }
     }
 
-    /// Reads a non-negative amount as a multiple of this unit.
+    /// Reads a non-negative amount as a multiple of this unit, or returns a `Problem` that says what was expected.
     pub(super) fn read(self, input: &JsonInput) -> Result<u64, Problem> {
         match self {
             Self::One => Ok(input.as_integer(0, INTEGER_MAX)? as u64),

@@ -14,16 +14,14 @@ use switchyard_base::order::CollectOrdered as _;
 /// The maximum sum of all times, which leaves headroom in 64 bits.
 const TOTAL_TIME_MAX: u128 = 1 << 60;
 
-/// The maximum number of edges in a case.
+/// The maximum number of edges in a case (one instance of an exercise).
 const EDGES_MAX: usize = 100_000;
 
 /// The conditions that a service can require of a dependency before it starts.
 const CONDITIONS: [&str; 3] =
     ["service_started", "service_healthy", "service_completed_successfully"];
 
-/// Schedules tasks by Heterogeneous Earliest Finish Time. The inputs are `computation` (times by
-/// task and processor) and `edges` (`[from, to, data]`, with tasks numbered from 1). The outputs
-/// are `rank_u`, `order`, `schedule` (each task's start, finish and processor) and `makespan`.
+/// Schedules tasks by Heterogeneous Earliest Finish Time. The inputs are `computation` (times by task and processor) and `edges` (`[from, to, data]`, with tasks numbered from 1 and `data` the transfer time). The outputs are `rank_u` (the upward ranks), `order`, `schedule` (each task's start, finish and processor) and `makespan`. A `Problem` is an error in the input.
 pub(in super::super) fn heft(case: &JsonInput) -> Result<Answer, Problem> {
     let computation = read_bounded_list(case, "computation", ITEMS_MAX)?;
     let times = computation.iter().map(read_row).collect::<Result<Vec<_>, _>>()?;
@@ -42,6 +40,7 @@ pub(in super::super) fn heft(case: &JsonInput) -> Result<Answer, Problem> {
         .iter()
         .map(|edge| edge_parts(edge, times.len()))
         .collect::<Result<Vec<_>, Problem>>()?;
+    // The fixed-point unit in which all times are integers.
     let unit = AmountUnit::for_amounts(
         times.iter().flatten().chain(edges.iter().map(|(_, _, data)| data)),
     );
@@ -96,9 +95,7 @@ fn edge_parts<'a>(
     Ok((task(from)?, task(to)?, data.clone()))
 }
 
-/// Computes `start_waves` and `lexicographic_topological_order` from `services`, `depends_on`
-/// (service → list) and `conditions` (service → service → condition). A dependency cycle is
-/// reported as an error that lists its services.
+/// Computes `start_waves` (the groups that can start together) and `lexicographic_topological_order` from `services`, `depends_on` (service → list) and `conditions` (service → service → condition). A dependency cycle is reported as an error that lists its services.
 pub(in super::super) fn start_order(case: &JsonInput) -> Result<Answer, Problem> {
     let services = read_bounded_list(case, "services", ITEMS_MAX)?;
     let mut names = BTreeMap::new();

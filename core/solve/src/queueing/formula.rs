@@ -28,15 +28,15 @@ pub(super) fn mm1_metrics(arrival_rate: f64, service_rate: f64) -> Answer {
 /// Returns the metrics of M/M/c: Erlang B by recursion over the servers, Erlang C = B / (1 − ρ(1 −
 /// B)), and Wq = C / (cμ − λ).
 pub(super) fn mmc_metrics(arrival_rate: f64, service_rate: f64, servers: i64) -> Answer {
-    let offered = arrival_rate / service_rate;
-    let load = offered / servers as f64;
-    let blocking = (1..=servers).fold(1.0, |b, k| offered * b / (k as f64 + offered * b));
-    let waiting = blocking / (1.0 - load * (1.0 - blocking));
-    let wait = waiting / (servers as f64 * service_rate - arrival_rate);
+    let offered_load = arrival_rate / service_rate;
+    let load = offered_load / servers as f64;
+    let blocking = (1..=servers).fold(1.0, |b, k| offered_load * b / (k as f64 + offered_load * b));
+    let wait_probability = blocking / (1.0 - load * (1.0 - blocking));
+    let wait = wait_probability / (servers as f64 * service_rate - arrival_rate);
     let time = wait + 1.0 / service_rate;
     number_record([
         ("rho", load),
-        ("P_wait", waiting),
+        ("P_wait", wait_probability),
         ("erlang_b", blocking),
         ("Wq", wait),
         ("W", time),

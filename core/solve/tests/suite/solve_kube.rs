@@ -1,5 +1,4 @@
-//! Checks `solve`, and through it the pod scheduler and the autoscaler, against the expectations of
-//! Kubernetes' own tests.
+//! Checks `solve`, which answers exercises given as JSON, and through it the pod scheduler and the autoscaler, against the expectations of Kubernetes' own tests.
 //!
 //! `oracles/kube.json` has published vectors of `kubernetes/kubernetes` (Apache-2.0), facts only:
 //! unit tests of the plugins `noderesources`, `nodeaffinity`, `tainttoleration`,
@@ -233,6 +232,7 @@ fn a_shape_scores_nodes_by_what_is_requested_of_their_capacity() {
     let foo = || json!([["intel.com/foo", 1]]);
     let both = || json!([["intel.com/foo", 3], ["intel.com/bar", 5]]);
     let equal_weights = || json!([["cpu", 1], ["memory", 1]]);
+    // A shape is a piecewise linear function, given as `[utilisation, score]` points.
     let emptier = json!([[0, 10], [100, 0]]);
     let fuller = json!([[0, 0], [100, 1]]);
     let nodes = [extended(8, 4), extended(4, 8)];
@@ -382,15 +382,15 @@ fn interpod_affinity_scores_and_filters_nodes() {
             "n3": {"region": "China"}, "n4": {"region": "India"},
         })
     };
-    let s2 = |node: &str| pod(node, security("S2"), json!([]));
-    for (labels, terms, existing, nodes, hard, expected) in [
+    let s2_pod_on = |node: &str| pod(node, security("S2"), json!([]));
+    for (labels, terms, existing, nodes, hard_affinity_weight, expected) in [
         // There are no terms and no pods.
         (security("S1"), json!([]), json!([]), regions(), 1, json!([0, 0, 0])),
         // Regions with more matching pods score higher, equally on all their nodes.
         (
             security("S1"),
             json!([term("affinity", json!(6), "S2", "region")]),
-            json!([s2("n0"), s2("n0"), s2("n1"), s2("n2"), s2("n3"), s2("n4")]),
+            json!([s2_pod_on("n0"), s2_pod_on("n0"), s2_pod_on("n1"), s2_pod_on("n2"), s2_pod_on("n3"), s2_pod_on("n4")]),
             five_nodes(),
             1,
             json!([100, 0, 100, 100, 0]),
@@ -442,7 +442,7 @@ fn interpod_affinity_scores_and_filters_nodes() {
                 term("affinity", json!(8), "S1", "region"),
                 term("anti", json!(5), "S2", "region")
             ]),
-            json!([pod("n0", security("S1"), json!([])), s2("n1")]),
+            json!([pod("n0", security("S1"), json!([])), s2_pod_on("n1")]),
             regions(),
             1,
             json!([100, 0, 38]),
@@ -459,7 +459,7 @@ fn interpod_affinity_scores_and_filters_nodes() {
     ] {
         let case = json!({
             "plugin": "InterPodAffinity score", "pod_labels": labels, "pod_terms": terms, "existing": existing,
-            "nodes": nodes, "hard_pod_affinity_weight": hard,
+            "nodes": nodes, "hard_pod_affinity_weight": hard_affinity_weight,
         });
         assert_expected("interpod_affinity", &case, &by_node(expected));
     }
@@ -479,19 +479,19 @@ fn interpod_affinity_scores_and_filters_nodes() {
         (
             security("S1"),
             required("required_affinity", "S1"),
-            json!([s2("n0")]),
+            json!([s2_pod_on("n0")]),
             json!([fits, fits, unresolvable]),
         ),
         (
             security("S2"),
             required("required_affinity", "S1"),
-            json!([s2("n0")]),
+            json!([s2_pod_on("n0")]),
             json!([unresolvable, unresolvable, unresolvable]),
         ),
         (
             security("S1"),
             required("required_anti", "S2"),
-            json!([s2("n1")]),
+            json!([s2_pod_on("n1")]),
             json!([fits, unschedulable, fits]),
         ),
         (
@@ -555,14 +555,14 @@ fn even_spreading_is_scored() {
     };
     let zoned_nodes = [("a", "1"), ("b", "1"), ("x", "2"), ("y", "2")];
     let pod_on = |node: &str, labels: Value| json!({"node": node, "labels": labels});
-    let mut missing = hosts(&["a", "x"]);
-    missing["b"] = json!({"n": "b"});
-    let nodes3 = || json!({"a": {"node": "a"}, "b": {"node": "b"}, "c": {"node": "c"}});
+    let mut hosts_with_missing_label = hosts(&["a", "x"]);
+    hosts_with_missing_label["b"] = json!({"n": "b"});
+    let three_nodes = || json!({"a": {"node": "a"}, "b": {"node": "b"}, "c": {"node": "c"}});
     let mut min_domains = constraint("node", "foo");
     min_domains["min_domains"] = json!(10);
     min_domains["max_skew"] = json!(2);
-    let mut ignoring = constraint("node", "foo");
-    ignoring["node_affinity_policy"] = json!("Ignore");
+    let mut ignoring_node_affinity = constraint("node", "foo");
+    ignoring_node_affinity["node_affinity_policy"] = json!("Ignore");
     for (constraints, pods, candidates, others, extra, expected) in [
         (
             json!([constraint(HOSTNAME, "foo")]),
@@ -575,7 +575,7 @@ fn even_spreading_is_scored() {
         (
             json!([constraint(HOSTNAME, "foo")]),
             pods(&[("a", 4), ("b", 2), ("x", 1), ("y", 3)], &foo),
-            missing,
+            hosts_with_missing_label,
             hosts(&["y"]),
             json!({}),
             json!({"a": 16, "b": 0, "x": 100}),
@@ -604,7 +604,7 @@ fn even_spreading_is_scored() {
         (
             json!([min_domains]),
             pods(&[("a", 2), ("b", 2), ("c", 1)], &foo),
-            nodes3(),
+            three_nodes(),
             json!({}),
             json!({}),
             json!({"a": 75, "b": 75, "c": 100}),
@@ -613,15 +613,15 @@ fn even_spreading_is_scored() {
         (
             json!([constraint("node", "foo")]),
             pods(&[("a", 2), ("b", 1), ("c", 1)], &foo),
-            nodes3(),
+            three_nodes(),
             json!({}),
             json!({"nodes_excluded_by_affinity": ["c"]}),
             json!({"a": 0, "b": 33, "c": 100}),
         ),
         (
-            json!([ignoring]),
+            json!([ignoring_node_affinity]),
             pods(&[("a", 2), ("b", 1), ("c", 1)], &foo),
-            nodes3(),
+            three_nodes(),
             json!({}),
             json!({"nodes_excluded_by_affinity": ["c"]}),
             json!({"a": 66, "b": 100, "c": 100}),
@@ -630,7 +630,7 @@ fn even_spreading_is_scored() {
         (
             json!([{"max_skew": 1, "topology": "node", "selector": null}]),
             pods(&[("a", 2)], &foo),
-            nodes3(),
+            three_nodes(),
             json!({}),
             json!({}),
             json!({"a": 100, "b": 100, "c": 100}),
@@ -638,7 +638,7 @@ fn even_spreading_is_scored() {
         (
             json!([]),
             pods(&[("a", 2)], &foo),
-            nodes3(),
+            three_nodes(),
             json!({}),
             json!({}),
             json!({"a": 0, "b": 0, "c": 0}),

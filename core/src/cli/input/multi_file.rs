@@ -76,12 +76,12 @@ pub(super) fn import(sources: &[String]) -> Result<Imported> {
         bail!("there are no Kubernetes manifests or Compose files in {}", sources.join(", "));
     };
     let mut accepted = Vec::new();
-    let mut notes = Vec::new();
+    let mut skipped_file_warnings = Vec::new();
     for file in &files {
         let describe_file =
             || format!("{} is {}", display_name(&file.path), format_description(file.format));
         match file.format {
-            None if !file.is_named => notes.push(format!("{}: it is skipped", describe_file())),
+            None if !file.is_named => skipped_file_warnings.push(format!("{}: it is skipped", describe_file())),
             None if format == Format::Compose => accepted.push((display_name(&file.path), file)),
             Some(file_format @ (Format::Kubernetes | Format::Compose)) => {
                 ensure!(
@@ -111,7 +111,7 @@ pub(super) fn import(sources: &[String]) -> Result<Imported> {
     let mut imported = import::open_several(format, &title(sources), &texts, &|path| {
         read_relative(&first.path, path)
     })?;
-    imported.ignored.extend(notes);
+    imported.ignored.extend(skipped_file_warnings);
     Ok(imported)
 }
 
@@ -160,6 +160,7 @@ fn format_description(format: Option<Format>) -> &'static str {
     match format {
         None => "not a manifest",
         Some(Format::Scenario) => "a scenario",
+        // The Standard Workload Format of job logs.
         Some(Format::Swf) => "a log",
         Some(Format::Csv) => "a table",
         Some(Format::Compose) => "a Compose file",

@@ -11,6 +11,7 @@ use switchyard_office::{TableContent, is_zip, read_table};
 /// An open file, or the chosen sheet of a workbook.
 pub(super) struct TableFile<'a> {
     file: &'a str,
+    /// The content that is still to be read.
     pub incoming: InputStream<'static>,
     pub is_workbook: bool,
     /// A note for the user that names the chosen sheet, if there were several to choose from.
@@ -35,7 +36,8 @@ impl<'a> TableFile<'a> {
         let head = opened.incoming.head();
         let checked = match content {
             // A `--column` mapping lets any program's table be read as tasks.
-            TableContent::Tasks(map) if !map.is_empty() && has_mapped_header(head, map) => Ok(()),
+            TableContent::Tasks(column_map) if !column_map.is_empty() && has_mapped_header(head, column_map) => Ok(()),
+            // A history of operations may also be a Jaeger or OpenTelemetry trace, which can be drawn.
             TableContent::History => UnsupportedFormat::reject_unless_drawable(head),
             _ => UnsupportedFormat::reject_if_detected(head),
         };
@@ -58,22 +60,23 @@ impl<'a> TableFile<'a> {
 
     /// Imports the rows of a table or a log. The note about the sheet becomes the first of the
     /// result's notes.
-    pub fn import_rows(self, format: Format, map: &ColumnMap) -> Result<ImportedConfig> {
+    pub fn import_rows(self, format: Format, column_map: &ColumnMap) -> Result<ImportedConfig> {
         let Self { file, incoming, note, .. } = self;
         let incoming = size_limits::load_log(incoming).with_context(|| display_name(file))?;
-        let mut contents = import::open_log_with_columns(format, file, incoming, map)
+        let mut contents = import::open_log_with_columns(format, file, incoming, column_map)
             .inspect_err(|_| note.iter().for_each(output::print_note))
             .map_err(columns::with_column_advice)
             .with_context(|| display_name(file))?;
         memory::raise_limit_for_tasks(&contents.config.scenario);
         if let Some(note) = note {
             contents.config.scenario.notes.insert(0, note.clone());
+            // `ignored` tells the user which parts of the file the import left out.
             contents.ignored.insert(0, note);
         }
         Ok(contents)
     }
 }
 
-fn has_mapped_header(head: &[u8], map: &ColumnMap) -> bool {
-    import::decode_file(head).is_ok_and(|text| import::table::known_column_count(&text, map) > 0)
+fn has_mapped_header(head: &[u8], column_map: &ColumnMap) -> bool {
+    import::decode_file(head).is_ok_and(|text| import::table::known_column_count(&text, column_map) > 0)
 }

@@ -80,8 +80,9 @@ impl Sink for OtlpTraces {
                 self.requests.insert(request, Request { from: event.at, to: None, failure: None });
                 self.attempts.insert(event.seq, request);
             }
+            // A request that its client holds back is sent later.
             Some(
-                ResilienceEvent::RequestRetried { request, .. }
+            ResilienceEvent::RequestRetried { request, .. }
                 | ResilienceEvent::RequestHeld { request, .. },
             ) => {
                 self.attempts.insert(event.seq, request);
@@ -107,8 +108,7 @@ impl OtlpTraces {
         self.tasks.extend(self.task_tracker.take_ended(world));
     }
 
-    /// Writes all spans as one JSON line. `epoch` is the start of the run as Unix time in
-    /// microseconds.
+    /// Writes all spans as one JSON line. The run's fingerprint is the hash of its events, and `epoch` is its start as Unix time in microseconds.
     pub fn write(
         mut self,
         run: (&Scenario, &World, Fingerprint),
@@ -186,11 +186,13 @@ fn spans(history: &TaskLifecycle, request: Option<RequestId>, world: &World) -> 
         ],
         error: (history.outcome == "rejected").then(|| history.outcome.to_owned()),
     }];
-    for (tag, attempt) in (FIRST_ATTEMPT_TAG..).zip(history.earlier.iter().chain(&history.last)) {
+    let attempts = history.earlier.iter().chain(&history.last);
+    for (tag, attempt) in (FIRST_ATTEMPT_TAG..).zip(attempts) {
         let (requeued, reason) = attempt.requeued.unzip();
         let mut attributes = vec![
             ("switchyard.attempt", attempt.number.into()),
             ("switchyard.node", world.node_name(attempt.node).into()),
+            // The scheduling rule that chose the node.
             ("switchyard.rule", attempt.rule_key().into()),
         ];
         attributes.extend(

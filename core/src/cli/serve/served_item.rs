@@ -15,12 +15,14 @@ pub enum ServedItem {
     /// An address within the site.
     Page(String),
     File(PathBuf),
+    /// A directory of results from `switchyard test`.
     Store(TestResultStore),
 }
 
 impl ServedItem {
     pub fn resolve(source: &str) -> Result<Self> {
         let path = Path::new(source);
+        // The directory of a single test run is shown through its recording.
         if let Some(file) = [path.join(store::RECORDING_FILE), path.to_owned()]
             .into_iter()
             .find(|file| file.is_file())
@@ -30,6 +32,7 @@ impl ServedItem {
         if let Some(store) = TestResultStore::open(path) {
             return Ok(Self::Store(store));
         }
+        // Scenarios open on the simulator's page, `play`, and experiments on the laboratory page, `lab`.
         let scenarios = builtin::SCENARIOS.iter().map(|(key, _)| ("play", *key));
         let builtins: Vec<_> =
             scenarios.chain(lab::builtins().map(|experiment| ("lab", experiment.name))).collect();

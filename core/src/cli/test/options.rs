@@ -91,6 +91,7 @@ pub struct Options {
     /// The number of writes after which a key is replaced by a new one [default: 16]
     #[arg(long, value_name = "COUNT", help_heading = "Clients")]
     max_writes_per_key: Option<u64>,
+    // The strict verdict adds checks that Maelstrom lacks.
     /// Let the strict verdict decide the exit code, in place of Maelstrom's
     #[arg(long, help_heading = "Verdict")]
     pub strict: bool,
@@ -214,7 +215,7 @@ impl Options {
         set(&mut test.max_txn_length, self.max_txn_length);
         set(&mut test.max_writes_per_key, self.max_writes_per_key);
         set(&mut test.init_timeout, self.hang_timeout);
-        // A challenge's thresholds are for a network without faults.
+        // A challenge's performance thresholds are for a network without faults.
         test.thresholds = test.thresholds.filter(|_| test.nemeses.is_empty());
     }
 }

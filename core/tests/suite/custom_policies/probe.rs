@@ -1,4 +1,4 @@
-//! One type that implements the trait of every family, so that its parameter shows in the trace.
+//! A test policy that implements the trait of every policy family (queue, balancer and so on), so that its `target` parameter shows in the trace.
 
 use super::PARAMS;
 use switchyard::admit::{Admitter, Arrival};
@@ -19,11 +19,13 @@ pub const COUNTDOWN_START: Time = Time(30_000_000);
 
 #[derive(Clone, Default)]
 pub struct Probe {
+    /// The only parameter: a priority, node index, count or delay, depending on the trait.
     target: u64,
     /// The number of decisions so far, which a rewind must restore.
     decisions: u64,
     waiting: Vec<Item>,
-    shown: Option<TaskId>,
+    /// The task last passed to `set_next_item`.
+    /*>>next_task*/ shown: Option<TaskId>,
 }
 
 impl Probe {
@@ -132,6 +134,7 @@ impl Predictor for Probe {
     }
 }
 
+/// Lets a client send only its first `target` calls.
 impl Gate for Probe {
     fn permit(&mut self, _: &Call) -> Permit {
         if self.take_quota() { Permit::Send } else { Permit::Refuse(Failure::BudgetSpent) }
@@ -144,6 +147,7 @@ impl Admitter for Probe {
     }
 }
 
+/// Suspects the node `target` seconds after `COUNTDOWN_START`, regardless of heartbeats.
 impl Monitor for Probe {
     fn on_heartbeat(&mut self, _: Time, _: Time) -> bool {
         true
@@ -177,6 +181,7 @@ impl Healer for Probe {
         }
     }
 
+    /// Returns when the healing rule next needs `Signal::Due`.
     fn next(&self) -> Option<Time> {
         (self.decisions == 0).then(|| self.due())
     }

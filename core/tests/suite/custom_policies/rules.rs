@@ -1,4 +1,4 @@
-//! The rules that are the same for every family, tested with a queue discipline.
+//! The rules for custom policies that are the same for every policy family (queue, placement and so on), tested with a queue discipline.
 
 use super::probe::Probe;
 use super::{config, custom, run};
@@ -12,10 +12,12 @@ use switchyard::race::Race;
 use switchyard::scenario::{Input, Policies, RunConfig, Step};
 use switchyard::session::Session;
 
+/// Builds the test policy `Probe`, which first starts the task whose priority is its `target` parameter.
 fn build(values: &Values) -> Box<dyn QueueDiscipline> {
     Probe::boxed(values)
 }
 
+/// Returns a custom policy named `key`, with a `target` of 2.
 fn queue(key: &'static str) -> QueuePolicy {
     custom(key, build, 2)
 }
@@ -71,7 +73,7 @@ fn override_does_not_make_a_key_known_elsewhere() {
 }
 
 #[test]
-fn link_refuses_a_custom_policy_among_the_inputs() {
+fn share_link_refuses_a_custom_policy_among_the_inputs() {
     let mut session = Session::from_config(config(&[])).unwrap();
     session.apply_input(Input::SetQueue(queue("mine"))).unwrap();
     let error = RunLink::from_session(&session).try_encode().unwrap_err();
@@ -97,6 +99,7 @@ fn summary_names_the_policy_with_its_parameters() {
 fn race_drops_a_step_that_would_replace_the_compared_policy() {
     let base = config(&[("script", "[{at: 1s, set_queue: lpt}]")]);
     let mine = Policies { queue: queue("mine"), ..Policies::default() };
+    // A race runs one scenario under several sets of policies, called lanes.
     let mut race =
         Race::from_policies(&base, &[("fcfs", Policies::default()), ("mine", mine)], 1).unwrap();
     while !race.advance(1_000).unwrap() {}

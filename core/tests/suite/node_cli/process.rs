@@ -1,4 +1,4 @@
-//! Helpers that start nodes and talk to them.
+//! Helpers that start `switchyard node` processes and talk to them in Maelstrom's JSON protocol.
 
 use serde_json::{Value, json};
 use std::fs::{self, File};
@@ -95,17 +95,16 @@ pub fn run_single_node(folder: &Path, flags: &str, bodies: &[Value]) -> NodeOutp
 pub struct Process(Child);
 
 impl Process {
-    /// Starts a node whose messages go to `output`, and whose notes are appended to the file
-    /// `stderr` in its folder.
+    /// Starts a node whose messages go to `output`, and whose standard error is appended to the file `stderr` in its folder.
     pub fn start(command: &mut Command, output: Sender<Value>) -> Self {
-        let notes = File::options()
+        let stderr_file = File::options()
             .create(true)
             .append(true)
             .open(command.get_current_dir().unwrap().join("stderr"));
         let mut child = command
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())
-            .stderr(notes.unwrap())
+            .stderr(stderr_file.unwrap())
             .spawn()
             .unwrap();
         let lines = BufReader::new(child.stdout.take().unwrap()).lines();

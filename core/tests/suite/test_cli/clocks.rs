@@ -1,4 +1,4 @@
-//! Tests virtual time with programs that are unaware of it, and the fallback to real time.
+//! Tests `switchyard test`, a Maelstrom-style harness: virtual time with programs that are unaware of it, and the fallback to real time.
 
 use super::{FIXTURES_DIR, Folder, assert_output};
 use switchyard_support::scope::{has_program, quick_or_full};
@@ -8,6 +8,7 @@ use switchyard_support::scope::{has_program, quick_or_full};
 fn assert_styles_pass(file: &str, styles: &[&str]) {
     let folder = Folder::new();
     for style in styles {
+        // The quick test suite uses 1 node, and the full one 3.
         let flags = format!(
             "-w g-set --node-count {} --time-limit 1 --strict {style}",
             quick_or_full(1, 3)

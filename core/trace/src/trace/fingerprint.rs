@@ -93,7 +93,7 @@ impl Hasher for Fingerprint {
 }
 
 impl Fingerprint {
-    /// Adds `event` and the candidates of its decision to the hash.
+    /// Adds `event` to the hash, with the `candidates` that a policy chose among if the event is a decision.
     #[inline]
     pub fn add_event(&mut self, event: &Event, candidates: &[DecisionCandidate]) {
         event.hash(self);
@@ -131,6 +131,7 @@ impl<S: Sink> Sink for Fingerprinted<'_, '_, S> {
     }
 
     fn as_any_sink(&mut self) -> AnySink<'_> {
+        // `ON` is false for a sink that discards all events.
         if S::ON { AnySink::new(self) } else { AnySink::hashing(self.fingerprint) }
     }
 }

@@ -57,6 +57,7 @@ pub enum ResilienceEvent {
     OutageEnded { length: Duration },
     /// An input changed `part` of the scenario.
     Reconfigured { part: ReconfiguredPart },
+    // "Data" is the sharded data set, whose shards move between nodes.
     /// An event about autoscalers or data. It is serialised under the inner event's name.
     #[serde(untagged)]
     Elastic(ScalingEvent),
@@ -74,13 +75,21 @@ pub use self::ResilienceEvent as Incident;
 #[serde(rename_all = "snake_case")]
 #[allow(missing_docs)]
 pub enum ReconfiguredPart {
+    // The clients' settings.
     Client,
+    // The retry policy.
     Retry,
+    // The client-side guards against overload, such as circuit breakers.
     Guard,
+    // The servers' admission control.
     Admit,
+    // The injected request errors.
     Errors,
+    // The failure detector.
     Detect,
+    // The self-healing policies.
     Heal,
+    // The standby mode of spare nodes.
     Standby,
 }
 

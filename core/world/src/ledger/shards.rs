@@ -1,4 +1,4 @@
-//! The shard map: which nodes the dispatcher sends the reads of each shard to.
+//! The shard map in the ledger (the control plane's replicated state): which nodes the dispatcher sends the reads of each shard to.
 //!
 //! A node enters the map only after it has the whole shard, and it replaces a holder that the
 //! command names. So two leaders cannot both replace the same holder, and a late command is
@@ -68,6 +68,7 @@ impl Ledger {
                 if target.is_in_service() && target.boot == boot && !holders.contains(&to) =>
             {
                 self.shards.slots[shard as usize * self.shards.replicas + slot] = to;
+                // Only commands about tasks or containers have an attempt number.
                 Outcome::Applied { attempt: 0 }
             }
             _ => Outcome::Ignored,

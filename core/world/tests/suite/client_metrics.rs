@@ -37,6 +37,7 @@ fn assert_metric(yaml: &str, name: &str, expected: f64) {
 #[test]
 fn a_deadlock_is_an_outage_without_successes() {
     for system in ["", "policies: {binding: late},", "network: {latency: 1ms},", "control: raft,"] {
+        // With `holds_worker`, a page request keeps the only worker while it waits for its API call.
         let yaml = format!(
             "{system} nodes: [{{}}], workload: [{{class: api, service: 10ms}},
             {{class: page, TEN_A_SECOND, service: 10ms, calls: api, holds_worker: true}}]"
@@ -46,7 +47,7 @@ fn a_deadlock_is_an_outage_without_successes() {
     }
 }
 
-/// The healthy class has 199 answers, and the 190 pages that began by 19 s have stalled.
+/// The `healthy` request class has 199 answers, and the 190 `page` requests that began by 19 s have stalled.
 #[test]
 fn a_deadlock_across_two_nodes_is_found_beside_a_healthy_tier() {
     let yaml = "nodes: [{count: 3}], workload: [{class: healthy, TEN_A_SECOND, service: 10ms, nodes: [w3]},
@@ -146,9 +147,9 @@ fn a_missing_or_infinite_value_meets_no_goal() {
             expect: {probe.messages: {max: 9}, probe.round_trips: {max: 2}}",
     ] {
         let world = run(yaml);
-        let mut met = check_expectations(&config(yaml).scenario, &world.view(), &world);
-        met.retain(|claim| claim.is_met());
-        assert_eq!(met, []);
+        let mut met_expectations = check_expectations(&config(yaml).scenario, &world.view(), &world);
+        met_expectations.retain(|expectation| expectation.is_met());
+        assert_eq!(met_expectations, []);
     }
 }
 

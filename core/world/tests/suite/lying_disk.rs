@@ -48,6 +48,7 @@ fn a_lost_vote_elects_two_leaders_in_one_term() {
     assert_eq!(violation.invariant, Invariant::ElectionSafety);
     assert_eq!(violation.replica, ReplicaId(2));
     assert_eq!(violation.term.0, 1);
+    // A `Broken` event reports the violated invariant, and `DiskForgot` the lost writes.
     let event = trace.iter().find(|event| matches!(event.kind, EventKind::Broken { .. })).unwrap();
     let cause = trace.get(event.cause.unwrap()).unwrap();
     assert!(
@@ -55,6 +56,7 @@ fn a_lost_vote_elects_two_leaders_in_one_term() {
         "{cause:?}"
     );
     assert!(trace.iter().any(|event| matches!(event.kind, EventKind::DiskForgot { writes: 1.. })));
+    // The view shows the same violation, and the writes that each control-plane replica lost.
     let view = world.view();
     assert_eq!(view.broken, Some(violation));
     assert_eq!(view.broken_at, Some(event.seq));

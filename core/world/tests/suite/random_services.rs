@@ -152,6 +152,7 @@ impl ContainerHistory {
     }
 }
 
+/// Checks capacities, job completions and disruption budgets. `evicted` holds each service's number of evicted containers at the previous check.
 fn assert_invariants(scenario: &Scenario, view: &View, evicted: &mut BTreeMap<usize, usize>) {
     for (index, worker) in view.workers.iter().enumerate() {
         assert!(
@@ -227,12 +228,12 @@ fn invariants_hold_at_every_step() {
         let outcome = std::panic::catch_unwind(|| {
             let mut world = World::new(&scenario).unwrap();
             let mut trace = Trace::new(10_000);
-            let mut runs = ContainerHistory::default();
+            let mut history = ContainerHistory::default();
             let mut next = world.next_seq();
             for container in
                 world.view().containers.iter().filter(|container| container.node.is_some())
             {
-                runs.nodes.entry(container.id).or_default().extend(container.node);
+                history.nodes.entry(container.id).or_default().extend(container.node);
             }
             let mut evicted = BTreeMap::new();
             while world.step(&mut trace) {
@@ -240,21 +241,22 @@ fn invariants_hold_at_every_step() {
                     trace.iter().rev().take_while(|event| event.seq >= next).collect();
                 new_events.reverse();
                 next = world.next_seq();
-                new_events.iter().for_each(|event| runs.record(event));
+                new_events.iter().for_each(|event| history.record(event));
                 if new_events.iter().any(|event| event.kind.container().is_some()) {
                     assert_invariants(&scenario, &world.view(), &mut evicted);
                 }
             }
             assert!(
-                runs.completed.values().all(|times| *times <= 1),
+                history.completed.values().all(|times| *times <= 1),
                 "a container of a job completes once"
             );
-            (world.view(), runs.completed.values().sum::<u32>())
+            (world.view(), history.completed.values().sum::<u32>())
         });
         let (view, done) = outcome.unwrap_or_else(|_| panic!("seed {seed}:\n{text}"));
         let recorded: u32 = view.services.iter().map(|service| u32::from(service.completed)).sum();
         assert_eq!(recorded, done, "seed {seed}: each completion is recorded\n{text}");
         completed += done;
+        // A container is displaced when it is taken away from a lost node.
         moved += view.container_tally.displaced;
         evictions += view.container_tally.evicted;
         daemons += view

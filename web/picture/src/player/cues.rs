@@ -44,7 +44,7 @@ impl Player {
         self.pause_at(before.unwrap_or(Time::ZERO));
     }
 
-    /// Records that the stop `condition` has just paused the run at event `seq`.
+    /// Records that the stop `condition` (a user's breakpoint) has just paused the run at event `seq`.
     pub fn add_stop_cue(&mut self, condition: &str, seq: Seq) {
         let now = self.session.borrow().now();
         if let Some(cues) = &mut self.cues {
@@ -62,16 +62,17 @@ impl Player {
     fn next_cue(&mut self, now: Time, mut is_out_of_time: impl FnMut() -> bool) -> Option<Time> {
         let cues = self.cues.as_mut()?;
         let mut session = self.session.borrow_mut();
-        let mut watch = self.stop_conditions.clone();
+        let mut stop_conditions = self.stop_conditions.clone();
         let found = loop {
             cues.update(session.revision(), session.trace());
             let next_time = cues.next_time(now);
-            if next_time.is_some() && watch.is_empty() {
+            if next_time.is_some() && stop_conditions.is_empty() {
                 break next_time;
             }
-            match session.advance_until(next_time.unwrap_or(Time::NEVER), BATCH_STEPS, &mut watch) {
+            match session.advance_until(next_time.unwrap_or(Time::NEVER), BATCH_STEPS, &mut stop_conditions) {
                 AdvanceOutcome::Stopped(hit) => {
-                    let condition = watch
+                    // `hit.sentence` is the index of the condition that became true.
+                    let condition = stop_conditions
                         .predicates()
                         .nth(hit.sentence)
                         .map(|condition| condition.text().to_owned());
@@ -79,6 +80,7 @@ impl Player {
                     cues.add_stop(&condition.unwrap_or_default(), session.now(), hit.event);
                     break cues.next_time(now);
                 }
+                // `Paused` means that the batch of steps is used up, and `Arrived` that the target time is reached.
                 AdvanceOutcome::Paused if !is_out_of_time() => {}
                 AdvanceOutcome::Paused => break None,
                 AdvanceOutcome::Arrived => {
@@ -88,6 +90,7 @@ impl Player {
             }
         };
         session.seek(now);
+        // Drop the fraction of a microsecond that playback carries from frame to frame.
         self.carry = TimeRemainder::default();
         found
     }
@@ -103,12 +106,13 @@ mod tests {
     fn presenting_player(key: &str) -> Player {
         let index = library::builtins().position(|(candidate, _)| candidate == key).unwrap();
         let mut player = Player::new(library::builtin(index).unwrap()).unwrap();
-        player.set_playback_options(false, false, true);
+        let is_presenting = true;
+        player.set_playback_options(false, false, is_presenting);
         player.set_playing(false);
         player
     }
 
-    /// Describes the current cue and the time in seconds. Questions have a question mark.
+    /// Describes the current cue and the time in seconds. Cues that ask the audience a question have a question mark.
     fn describe_cue(player: &mut Player) -> String {
         let frame = player.frame();
         let word = match frame

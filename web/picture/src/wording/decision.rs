@@ -35,6 +35,7 @@ pub fn brief_explanation(frame: &Frame, lang: Lang, seq: Seq) -> Option<(String,
     let event = session.trace().get(seq)?;
     let reason = decision_reason(&event.kind)?;
     let rule = RuleText::new(lang, reason.rule);
+    // `Passed` means eligible but not chosen.
     let eligible = session.trace().candidates(seq).filter(|candidate| {
         matches!(candidate.verdict, CandidateVerdict::Chosen | CandidateVerdict::Passed)
     });
@@ -44,7 +45,8 @@ pub fn brief_explanation(frame: &Frame, lang: Lang, seq: Seq) -> Option<(String,
         Some(format!("{name} {}{sign}", rule.score_kind?.format(candidate.score)))
     });
     let compared = compared.collect::<Vec<_>>().join(" · ");
-    let parts = [format!("{}{}", rule.name, candidate_count_suffix(lang, reason.among)), compared];
+    let candidate_count = reason.among;
+    let parts = [format!("{}{}", rule.name, candidate_count_suffix(lang, candidate_count)), compared];
     let explanation =
         parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(": ");
     Some((decision_title(frame, lang, event), explanation))
@@ -56,6 +58,7 @@ pub fn candidate_name(frame: &Frame, lang: Lang, candidate: CandidateId) -> Stri
         CandidateId::Task(task) => frame.task_name(task),
         CandidateId::Node(node) => frame.node_name(node),
         CandidateId::Container(container) => frame.container_name(container),
+        // A pseudo-candidate: the bound of an optimising search, which no plan can beat.
         CandidateId::Bound => lang.translate(Text::SearchBound).to_owned(),
     }
 }
@@ -98,8 +101,7 @@ impl ScoreKind {
 }
 
 impl RuleText {
-    /// Describes the policy at `index` in family `F`. `script_label` names the scores if the policy
-    /// is a script.
+    /// Describes the policy at `index` in family `F` (queue, balancing or placement policies). `script_label` names the scores if the policy is a script.
     fn from_policy<F: Family>(lang: Lang, index: u8, script_label: Text) -> Option<Self> {
         let entry = F::entry_at(index.into())?;
         let score_kind = if entry.key == script::KEY {
@@ -128,8 +130,11 @@ impl RuleText {
             Rule::Place(index) => {
                 or_default(Self::from_policy::<Place>(lang, index, Text::ScriptScore))
             }
+            // The time slice expired.
             Rule::Slice => plain(Text::RuleSlice),
+            // The worker followed an order of the control plane.
             Rule::Order => plain(Text::RuleOrder),
+            // An earlier leader made the decision.
             Rule::Inherited => plain(Text::RuleInherited),
             Rule::Batch => plain(Text::RuleBatch),
             Rule::Kube => Self {
@@ -182,15 +187,18 @@ pub fn format_score(measure: ScoreUnit, score: i64) -> String {
     match measure {
         ScoreUnit::Time => format_time(Time(score.max(0) as u64)),
         ScoreUnit::Duration => format_duration(Duration(score.max(0) as u64)),
+        // `Longest` is a negated duration, so that the longest sorts first.
         ScoreUnit::Longest | ScoreUnit::Wait => format_duration(Duration(score.unsigned_abs())),
         ScoreUnit::Laxity if score < 0 => {
             format!("−{}", format_duration(Duration(score.unsigned_abs())))
         }
         ScoreUnit::Laxity => format_duration(Duration(score.unsigned_abs())),
         ScoreUnit::PerWeight => format_duration(Duration(score.unsigned_abs() / 1_000)),
+        // `Turn` is a position in a rotation, and `Pass` the counter of stride scheduling.
         ScoreUnit::Count | ScoreUnit::Priority | ScoreUnit::Turn | ScoreUnit::Pass => {
             score.to_string()
         }
+        // The score packs a level of a multilevel queue and a position within it.
         ScoreUnit::Level => (level_of_key(score) + 1).to_string(),
         ScoreUnit::Share => score.unsigned_abs().to_string(),
         ScoreUnit::ResponseRatio => format_trimmed(score.unsigned_abs() as f64 / 1_000.0, 3),

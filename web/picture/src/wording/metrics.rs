@@ -4,7 +4,7 @@ use crate::numbers::{format_decimal, format_percent, format_seconds, format_trim
 use crate::text::Text;
 use switchyard::race::Unit;
 
-/// The metrics shown by default, as pairs of a key in the core's metric table and a label.
+/// The metrics shown by default, as pairs of a key in the simulator's metric table and a label. A label that ends in `Short` is abbreviated.
 pub const DEFAULT_METRICS: [(&str, Text); 9] = [
     ("completed", Text::DoneShort),
     (WAITING_KEY, Text::Waiting),
@@ -13,7 +13,9 @@ pub const DEFAULT_METRICS: [(&str, Text); 9] = [
     ("turnaround_p50", Text::P50),
     ("turnaround_p99", Text::P99),
     ("fairness", Text::Fairness),
+    // Missed deadlines.
     ("missed", Text::MissedShort),
+    // The part of the cost that went into busy processors.
     ("cost_used", Text::CostUsed),
 ];
 /// The metrics shown for runs with clients, a failure detector or redundancy.
@@ -38,7 +40,9 @@ pub const ELASTIC_METRICS: [(&str, Text); 6] = [
     ("completed", Text::DoneShort),
     ("cost", Text::ScalingBill),
     ("turnaround_p99", Text::P99),
+    // Changes between scaling up and scaling down.
     ("elastic_reversals", Text::ScalingReversals),
+    // The amount of shard data copied between nodes.
     ("elastic_moved", Text::ScalingMoved),
     ("elastic_imbalance", Text::ScalingImbalance),
 ];
@@ -63,8 +67,7 @@ pub const BATCH_METRICS: [(&str, Text); 7] = [
 ];
 /// The key of the mean turnaround time, on which a comparison's verdict is based.
 pub const TURNAROUND_MEAN_KEY: &str = "turnaround_mean";
-/// The key of the number of tasks now waiting. The core's table lacks it, because that table covers
-/// only whole runs.
+/// The key of the number of tasks now waiting. The simulator's table lacks it, because that table covers only whole runs.
 const WAITING_KEY: &str = "waiting";
 
 /// Returns the label of the metric with this `key`, or `None` if comparisons do not show it.

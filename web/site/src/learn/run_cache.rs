@@ -23,7 +23,7 @@ pub struct RunSpec {
     pub at: Option<Time>,
 }
 
-/// A loader for a book's scenarios that caches the worlds it has run.
+/// A loader for the scenarios of a book (a collection of lessons) that caches the worlds (simulation states) it has run.
 pub struct RunCache {
     folder: PathBuf,
     worlds: RefCell<BTreeMap<RunSpec, World>>,
@@ -141,7 +141,7 @@ impl RunCache {
         })
     }
 
-    /// Runs the scenario `name` and evaluates its `expect` claims.
+    /// Runs the scenario `name` and evaluates its claims: the expected metric values under its `expect` key.
     ///
     /// # Errors
     /// Returns an error if the scenario cannot be run.

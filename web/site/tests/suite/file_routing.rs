@@ -1,5 +1,4 @@
-//! Checks the rules that route a dropped file to the playground or the laboratory against the
-//! parsers of both.
+//! Checks the rules that route a dropped file to the playground (the scheduler simulator's page) or the laboratory (the page for experiments and operation histories) against the parsers of both.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -26,6 +25,7 @@ fn file_is_routed_to_the_only_page_that_can_read_it() {
         {
             continue;
         }
+        // A dump is an export of a Kubernetes cluster's objects.
         let on_playground =
             cluster::is_dump(text.as_bytes()) || import::open(&name, text.as_bytes()).is_ok();
         let expected = match (on_playground, LabInput::open(&text).is_ok()) {

@@ -1,5 +1,4 @@
-//! The cluster view's component. It owns the background worker and the user's selections, and sends
-//! the queries whose answers are not cached.
+//! The component that analyses a dump of a Kubernetes cluster. It owns the background worker and the user's selections, and sends the queries whose answers are not cached.
 //!
 //! Only one query is in flight at a time. Selections made in the meantime are not queued: the next
 //! query uses the latest ones.
@@ -28,13 +27,17 @@ const FILE_NAME: &str = "cluster.json";
 
 #[derive(PartialEq, Properties)]
 pub struct Props {
+    /// The page's state, its translations and the callback for commands.
     pub scene: Scene,
     pub dump: ClusterDump,
 }
 
 pub enum Msg {
+    /// The user changed a selection.
     Choose(Choice),
+    /// A request from the share dialog.
     Share(Request),
+    /// Whether the link was copied to the clipboard.
     Copied(bool),
     FromWorker(WorkerMessage),
 }
@@ -48,6 +51,7 @@ struct LoadedCluster {
 enum State {
     Reading,
     Read(Box<LoadedCluster>),
+    /// The worker rejected the dump.
     Refused(QueryFailure),
     /// The worker failed to start or has terminated. Holds the browser's error message.
     Failed(String),
@@ -59,6 +63,7 @@ pub struct View {
     pending_question: Option<ClusterQuestion>,
     /// The cached answers, oldest first.
     answers: VecDeque<(ClusterQuestion, ClusterAnswer)>,
+    /// Whether the user asked to download the cluster and the worker has yet to be asked.
     wants_file: bool,
     /// The outcome of the last request in the share dialog.
     status: String,
@@ -119,6 +124,7 @@ impl Component for View {
                     .translate(if is_copied { Text::Copied } else { Text::EmbedDialogNotCopied })
                     .to_owned();
             }
+            // The worker writes its answer as JSON.
             (Msg::FromWorker(WorkerMessage::Written(text)), _) => match serde_json::from_str(&text)
             {
                 Ok(answer) => self.on_answer(cx, answer),
@@ -148,6 +154,7 @@ impl Component for View {
             }),
             _ => None,
         };
+        // Caveats about the dump, for the footer.
         let notes = view_cx.iter().flat_map(|view_cx| {
             view_cx.overview.notes.iter().map(|note| view_cx.translate_sentence(note))
         });
@@ -193,10 +200,11 @@ impl View {
         let (State::Read(cluster), None) = (&self.state, &self.pending_question) else { return };
         let choices = &cluster.choices;
         let is_sharing = cx.props().scene.ui.dialog == Dialog::Cluster;
-        let list =
+        // `choices.names` says whether a shared cluster keeps its real names.
+        let file_question =
             std::mem::take(&mut self.wants_file).then_some(ClusterQuestion::List(choices.names));
         let mut needed =
-            [list, is_sharing.then_some(ClusterQuestion::Link(choices.names)), choices.question()]
+            [file_question, is_sharing.then_some(ClusterQuestion::Link(choices.names)), choices.question()]
                 .into_iter()
                 .flatten();
         if let Some(question) = needed.find(|question| self.cached_answer(question).is_none()) {

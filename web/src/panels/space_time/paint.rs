@@ -1,5 +1,4 @@
-//! Paints the space-time diagram on its canvas. The whole canvas is repainted, but only on a change
-//! such as a new time or highlighted event.
+//! Paints the space-time diagram on its canvas, with one horizontal lane for each participant, such as a node. The whole canvas is repainted, but only on a change such as a new time or highlighted event.
 //!
 //! Lines of the same style are batched into one path, so a thousand messages need only a few
 //! strokes.
@@ -26,15 +25,18 @@ const FULL_CIRCLE: f64 = std::f64::consts::TAU;
 
 /// The data needed to paint one frame of the diagram.
 pub struct Picture<'a> {
+    /// The visible time range.
     pub window: Window,
     pub now: Time,
     /// The time up to which the run has been simulated.
     pub known_until: Time,
     pub rows: &'a ParticipantRows,
+    /// The message lines and event dots.
     pub marks: &'a DiagramContents,
+    /// The periods in which a node has a consensus role, is down or runs a task.
     pub intervals: &'a [Interval],
     pub trace: &'a Trace,
-    /// The class of each task, indexed by task ID.
+    /// The workload class of each task, which sets its colour, indexed by task ID.
     pub classes: &'a [ClassId],
     /// The selected task.
     pub selected_task: Option<TaskId>,
@@ -202,9 +204,9 @@ impl Canvas {
                 self.stroke((&colours.bad, 5, 80, true));
             }
             NodeActivity::Run(class, task) => {
-                let chosen = picture.selected_task == Some(task);
-                self.fill(colours.class(class.0), if chosen { 0.85 } else { 0.3 });
-                bar(if chosen { 0.62 } else { 0.46 });
+                let is_selected = picture.selected_task == Some(task);
+                self.fill(colours.class(class.0), if is_selected { 0.85 } else { 0.3 });
+                bar(if is_selected { 0.62 } else { 0.46 });
             }
         }
     }
@@ -275,10 +277,12 @@ impl Canvas {
     /// Returns `[x1, y1, x2, y2]` for a message's line. The line of a lost message stops at three
     /// quarters of its length, where the cross is drawn.
     pub fn line_endpoints(&self, picture: &Picture, line: &MessageLine) -> [f64; 4] {
-        let x1 = self.x(&picture.window, line.times.0);
-        let y1 = self.y(picture.rows, line.rows.0);
-        let x2 = self.x(&picture.window, line.times.1);
-        let y2 = self.y(picture.rows, line.rows.1);
+        let (sent_at, arrives_at) = line.times;
+        let (sender_row, receiver_row) = line.rows;
+        let x1 = self.x(&picture.window, sent_at);
+        let y1 = self.y(picture.rows, sender_row);
+        let x2 = self.x(&picture.window, arrives_at);
+        let y2 = self.y(picture.rows, receiver_row);
         let fraction = if line.lost { 0.75 } else { 1.0 };
         [x1, y1, x1 + (x2 - x1) * fraction, y1 + (y2 - y1) * fraction]
     }
@@ -301,8 +305,8 @@ impl Canvas {
                 _ => (&colours.soft, 3, 14, line.lost),
             };
         }
-        let chosen = picture.selected_task.is_some() && line.task == picture.selected_task;
-        let faded = picture.selected_task.is_some() && !chosen;
+        let is_selected = picture.selected_task.is_some() && line.task == picture.selected_task;
+        let faded = picture.selected_task.is_some() && !is_selected;
         let (colour, width, opacity) = match line.kind {
             MessageKind::Heartbeat
             | MessageKind::LeaderBeat
@@ -318,7 +322,7 @@ impl Canvas {
                 ),
             },
         };
-        match (chosen, faded) {
+        match (is_selected, faded) {
             (true, _) => (colour, 9, 100, line.lost),
             (_, true) => (colour, width, opacity / 3, line.lost),
             _ => (colour, width, opacity, line.lost),
@@ -427,6 +431,7 @@ impl Canvas {
             self.stroke(style);
         };
         points.iter().skip(1).for_each(|point| ring(*point, 3.5, (&colours.text, 6, 85, false)));
+        // `cone.of` is the highlighted event, at the cone's apex.
         if let Some(point) = picture.cone.and_then(|cone| position(cone.of)) {
             ring(point, 6.0, (&colours.text, 8, 100, false));
         }

@@ -1,4 +1,4 @@
-//! Commands for actions on services.
+//! Commands for the user's actions on services (groups of replicated containers). An action that the simulation would not allow now returns the reason as an error.
 
 use super::node::allowed_command;
 use super::{ActionContext, unavailable};
@@ -31,6 +31,7 @@ pub(super) fn scale(context: &ActionContext, delta: i16) -> Result<Command, Stri
 pub(super) fn roll_out(context: &ActionContext) -> Result<Command, String> {
     let service = selected_service(context)?;
     let image = Image { name: service.image.clone(), size: 0.0 };
+    // With `fails: None`, no failures are injected into the new containers.
     allowed_command(
         context,
         Input::Update(Rollout { service: service.name.clone(), image, fails: None }),

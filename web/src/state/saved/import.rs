@@ -1,4 +1,4 @@
-//! Import of files into the saved runs.
+//! Import of files into the simulation runs that are saved in the browser.
 
 use super::file;
 use super::store::{self, StorageError};
@@ -32,6 +32,7 @@ pub async fn import_runs(
     let mut runs = Vec::new();
     let mut messages = Vec::new();
     for (name, bytes) in files {
+        // A file holds either runs that are encoded as share links, or a scenario.
         let (file_runs, problems) = match bytes {
             Ok(bytes) => match file::read_links(&name, &bytes) {
                 Some(runs) => runs,

@@ -1,10 +1,11 @@
-//! Strings for the page's outer layout, its help and its crash messages.
+//! Strings for the page's outer layout, its help and its crash messages. Each row has a key, the English text and the Chinese text.
 
 texts! {
     // The outer layout of the page.
     Scenario: "Scenario", "场景";
     CustomScenario: "Your own scenario", "自定义场景";
     Textbook: "Textbook", "教科书示例";
+    // Headings of the groups of built-in scenarios.
     GroupStart: "Start here", "从这里开始";
     GroupProtocols: "Paxos, Zab and others", "Paxos、Zab 等协议";
     GroupConsensus: "Consensus", "共识";
@@ -23,6 +24,7 @@ texts! {
     GroupAvailability: "High availability", "高可用";
     GroupScaling: "Autoscaling and sharding", "自动伸缩与分片";
     GroupBatch: "Batch jobs and teams", "批处理作业与多团队";
+    // Buttons and their messages.
     JobsTitle: "Type your jobs", "输入作业";
     Edit: "Edit", "编辑";
     Open: "Open", "打开";
@@ -30,6 +32,7 @@ texts! {
     Saved: "Saved", "已保存";
     Lessons: "Lessons", "课程";
     LessonsHint: "29 short lessons with figures, questions and exercises", "29 节短课，配有图、问题与练习";
+    // A race compares policies side by side.
     Race: "Race", "竞赛";
     Export: "Figure", "图";
     Share: "Share", "分享";
@@ -46,6 +49,7 @@ texts! {
     Help: "Help", "帮助";
     Close: "Close", "关闭";
     Dismiss: "Dismiss", "知道了";
+    // The stage is the animated picture of the run.
     SkipToStage: "Skip to the stage", "跳到主视图";
     DropHere: "Drop a scenario, a log, a table, a manifest or a graph", "松开以打开场景、日志、表格、清单或图";
 

@@ -1,4 +1,4 @@
-//! Tests that every text is complete, is found by its key, and is used.
+//! Tests that every text of the user interface is complete, is found by its key, and is used.
 
 use super::*;
 use std::collections::BTreeSet;
@@ -73,6 +73,7 @@ fn every_text_is_used() {
     for folder in ["src", "../src", "../picture/src", "../site/src"] {
         collect_used_keys(&Path::new(env!("CARGO_MANIFEST_DIR")).join(folder), &mut used);
     }
+    // The text catalogue is divided into sections, each with its own table.
     let keys = SECTIONS.iter().flat_map(|section| section.keys);
     let unused: Vec<_> = keys.filter(|key| !used.contains(**key)).collect();
     assert!(unused.is_empty(), "delete these unused texts: {unused:?}");

@@ -1,4 +1,4 @@
-//! Pods that are yet to be created: what admission adds to them, and what it refuses.
+//! Pods that are yet to be created: what Kubernetes admission adds to them, and what it refuses.
 
 use super::{Edit, cluster, file, joined_text, node, object, pending_cause, pod, workload};
 use serde_json::{Value, json};
@@ -19,6 +19,7 @@ fn limit_range(limit: Value) -> Value {
 
 #[test]
 fn fits_accounts_for_what_admission_adds_to_a_new_pod() {
+    // A pod without a node that requests 250 millicores and 64 MiB.
     let web = || pod("web", "", 250, 64);
     let pod_level_limits =
         web().spec("containers", json!([{}])).spec("resources", json!({"limits": {"cpu": 2}}));
@@ -44,6 +45,7 @@ fn fits_accounts_for_what_admission_adds_to_a_new_pod() {
     ] {
         let fits = fits(&extra, &new_pod);
         assert_eq!(fits.count, count, "{new_pod}");
+        // The summary has no caveat about fields that the analysis cannot check.
         assert!(!fits.summary.is_unchecked(), "{new_pod}");
     }
 }
@@ -85,6 +87,7 @@ fn a_refused_pod_does_not_fit() {
         ),
     ] {
         let fits = fits(&[rule], &new_pod);
+        // `limit` explains why the next replica does not fit.
         let limit = fits.limit.unwrap().text;
         assert!(fits.count == 0, "{limit}");
         assert!(limit.starts_with("It is not created"), "{limit}");
@@ -121,6 +124,7 @@ fn replacement_pod_is_readmitted_and_may_use_a_newer_template() {
         cluster(&items).what_if(&Change::Drain("n1".into())).unwrap()
     };
     let larger = workload("StatefulSet", &pod("db", "", 3_000, 64), 1);
+    // Setbacks are the pods that the drain leaves blocked, pending or lost.
     assert!(drained(larger.clone()).setbacks[0].cause.text.starts_with("It asks for 3 cpu"));
     assert_eq!(
         drained(larger.spec("updateStrategy", json!({"rollingUpdate": {"partition": 1}}))).setbacks,

@@ -53,6 +53,7 @@ fn a_follower_honours_a_lease_after_its_term_was_raised() {
         }
         deliver(&mut cluster, 2, 1, request_vote(2, 1));
         assert_eq!(cluster.view(id(1)).voted_for, None);
+        // Until this timer fires, a follower sticks to its leader and grants no votes.
         cluster.fire_timer(id(1), Timer::Stickiness);
         deliver(&mut cluster, 2, 1, request_vote(2, 1));
         assert_eq!(cluster.view(id(1)).voted_for, Some(id(2)));
@@ -188,6 +189,7 @@ fn append(entries: Entries<u32>, commit: u64) -> Message {
 #[test]
 fn an_early_append_claims_only_the_commits_that_are_applied() {
     let mut message = append(entries(&[2]), 3);
+    // `release_early` says whether a message may be sent while disk writes are pending, given the durable storage and the last applied index.
     assert!(Replica::release_early(&mut message, &storage_with_log(2, &[2]), Index(1)));
     assert_eq!(message, append(entries(&[2]), 1));
 }

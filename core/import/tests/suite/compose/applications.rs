@@ -109,17 +109,18 @@ networks:
 volumes:
   db-data:
 ";
-    let opened = import_files(&[
+    let imported = import_files(&[
         ("docker-compose.yml", text),
         (".env", "DB_PASSWORD='s3cr3t'\nWORKERS=4\n"),
     ]);
-    assert_eq!(opened.0.scenario.title, "bookshop");
-    opened.expect_no_note("variables");
-    opened.expect_no_note("DB_PASSWORD");
+    assert_eq!(imported.0.scenario.title, "bookshop");
+    // The importer has no reason to warn about unset variables.
+    imported.expect_no_note("variables");
+    imported.expect_no_note("DB_PASSWORD");
     let proxy = ("proxy", 1);
     let web = ("web", 2);
     let adminer = ("adminer", 0);
-    opened.expect_final_containers(&[
+    imported.expect_final_containers(&[
         proxy,
         web,
         ("worker", 4),
@@ -128,7 +129,7 @@ volumes:
         ("cache", 1),
         adminer,
     ]);
-    let view = opened.run_to_end(&[]);
+    let view = imported.run_to_end(&[]);
     let times: Vec<_> = ["db", "migrate", "web"]
         .map(|name| {
             view.services
@@ -147,7 +148,7 @@ volumes:
 
 #[test]
 fn wordpress() {
-    let opened = import_compose(
+    let imported = import_compose(
         "version: '3.1'
 
 services:
@@ -191,16 +192,16 @@ volumes:
   db:
 ",
     );
-    assert_eq!(opened.dependencies("wordpress"), vec!["db"]);
-    assert_eq!(opened.dependencies("backup"), vec!["db"]);
-    opened
+    assert_eq!(imported.dependencies("wordpress"), vec!["db"]);
+    assert_eq!(imported.dependencies("backup"), vec!["db"]);
+    imported
         .expect_note("variables that are not set, and so empty: DB_MEMORY, WORDPRESS_DB_PASSWORD");
-    opened.expect_final_containers(&[("wordpress", 1), ("db", 1), ("backup", 1)]);
+    imported.expect_final_containers(&[("wordpress", 1), ("db", 1), ("backup", 1)]);
 }
 
 #[test]
 fn a_monitoring_stack_for_a_swarm() {
-    let opened = import_compose(
+    let imported = import_compose(
         "version: \"3.8\"
 
 networks: {net: {driver: overlay, attachable: true}}
@@ -258,19 +259,19 @@ services:
       placement: {constraints: [node.labels.monitoring == true, node.role == manager]}
 ",
     );
-    opened.expect_final_containers(&[
+    imported.expect_final_containers(&[
         ("prometheus", 1),
         ("node-exporter", 3),
         ("cadvisor", 3),
         ("alertmanager", 2),
         ("grafana", 1),
     ]);
-    assert_eq!(opened.service("prometheus").requests.memory, Some(128.0));
+    assert_eq!(imported.service("prometheus").requests.memory, Some(128.0));
 }
 
 #[test]
 fn kafka_with_zookeeper() {
-    let opened = import_compose(
+    let imported = import_compose(
         "version: '2.1'
 x-kafka: &kafka
   image: confluentinc/cp-kafka:7.3.2
@@ -324,16 +325,16 @@ services:
     depends_on: {topics: {condition: service_completed_successfully}}
 ",
     );
-    assert_eq!(opened.service("topics").depends_on["kafka3"], Condition::Healthy);
+    assert_eq!(imported.service("topics").depends_on["kafka3"], Condition::Healthy);
     let brokers = [("kafka1", 1), ("kafka2", 1), ("kafka3", 1)];
-    opened.expect_final_containers(
+    imported.expect_final_containers(
         &[&[("zookeeper", 1)], &brokers[..], &[("topics", 1), ("consumer", 2)]].concat(),
     );
 }
 
 #[test]
 fn machine_learning_with_gpus() {
-    let opened = import_compose(
+    let imported = import_compose(
         "services:
   jupyter:
     image: quay.io/jupyter/pytorch-notebook:cuda12-latest
@@ -378,7 +379,7 @@ fn machine_learning_with_gpus() {
     restart: unless-stopped
 ",
     );
-    opened.expect_note("made up with what the file asks for: gpu");
+    imported.expect_note("made up with what the file asks for: gpu");
     let rest = [("data", 1), ("store", 1), ("mlflow", 1), ("serve", 1)];
-    opened.expect_final_containers(&[&[("jupyter", 1), ("train", 1)], &rest[..]].concat());
+    imported.expect_final_containers(&[&[("jupyter", 1), ("train", 1)], &rest[..]].concat());
 }

@@ -1,4 +1,4 @@
-//! Tests that each built-in store experiment behaves as its summary describes.
+//! Tests that each built-in experiment with a replicated store behaves as its summary describes. A run is recorded as one lane per participant, with messages and marks (labelled events). Its verdict says whether its history satisfies the consistency model, and `broken` holds the promise (safety property) that it violated, if any.
 
 use super::{
     BUILTINS, marks_containing, operation_results, run_builtin, summary_contains, verdict,
@@ -173,6 +173,7 @@ fn recordings_repeat_and_are_in_the_order_of_time() {
 fn each_builtin_is_drawn_with_the_expected_verdict() {
     let violating = BUILTINS.iter().map(|(name, ..)| *name).filter(|name| {
         let judged = JudgedRecording::new(run_builtin(name), None).unwrap();
+        // A drawing's stops are the elements that keyboard navigation visits.
         assert!(
             judged.draw(&Options { view: judged.views()[0], ..Options::default() }).stops.len() > 3,
             "{name}"

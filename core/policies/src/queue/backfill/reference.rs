@@ -24,6 +24,7 @@ struct Plan {
 #[derive(Clone)]
 struct AvailabilityProfile {
     node: NodeId,
+    /// The machine's speed, in thousandths of the normal speed.
     speed: u32,
     /// Start times and free resources. Each step lasts until the next, and the last for ever.
     /// Invariant: times ascend, and the first is now.
@@ -39,10 +40,11 @@ impl Plan {
             steps: vec![(now, machine.free)],
         };
         let mut plan = Self { profiles: up.map(profile).collect() };
-        for held in cluster.held {
-            if let Some(profile) = plan.profile_mut(held.node) {
-                let end = held.since + profile.time_for(held.item.remaining);
-                profile.free_from(end.max(now + Duration(1)), &held.item.demand);
+        // `held` lists the tasks that run on the machines or are in transit to them.
+        for placed in cluster.held {
+            if let Some(profile) = plan.profile_mut(placed.node) {
+                let end = placed.since + profile.time_for(placed.item.remaining);
+                profile.free_from(end.max(now + Duration(1)), &placed.item.demand);
             }
         }
         plan
@@ -219,10 +221,12 @@ impl QueueDiscipline for ReferenceBackfill {
         if item.mark > 0 { item.mark - 1 } else { i64::MAX }
     }
 
+    /// Returns `true`, because the order depends on the machines and their running tasks.
     fn watches(&self) -> bool {
         true
     }
 
+    /// Plans again for the current state of `cluster`, and chooses the next task.
     fn watch(&mut self, now: Time, cluster: &Cluster) {
         let mut plan = self.plan(now, cluster);
         self.next = None;
@@ -368,6 +372,7 @@ impl DifferentialHarness {
             let item = item.expect("what is shown is given");
             let machine = &mut self.machines[node.index()];
             machine.free.reserve(&item.demand);
+            // `left` is the true remaining work, and `remaining` the predicted one.
             let end = self.now.0 + item.left.get().0 * 1_000 / u64::from(machine.speed);
             self.running.push((PlacedTask { item, node, since: self.now }, end));
         }

@@ -29,6 +29,7 @@ impl BatchScheduler<'_> {
         let mut taken = Vec::new();
         let mut candidates: Vec<Option<Vec<Victims>>> =
             vec![None; self.batch.plan.jobs_by_queue.len()];
+        // `need` is the resource demand of one task.
         let mut fitting_tasks = capacity.total_fit_count(&request.need);
         while fitting_tasks < count {
             let mut donor_queues = usage.service_order().into_iter().rev().filter(|queue| {
@@ -76,6 +77,7 @@ impl BatchScheduler<'_> {
         for &job in &self.batch.plan.jobs_by_queue[queue] {
             let stage = self.stage(job);
             let progress = &self.batch.jobs[job];
+            // The ledger is the scheduler's record of assignments. A recalled task is already being stopped.
             let mut running: Vec<_> = self.ledger.jobs[job]
                 .assignments
                 .iter()
@@ -116,20 +118,20 @@ impl BatchScheduler<'_> {
 }
 
 impl Batch {
-    /// Marks the victims of `claim` for recall and stores the claim.
+    /// Marks the victims of `claim` to be recalled from their workers, and stores the claim, which reserves the freed nodes for its job.
     pub(super) fn mark_victims(
         &mut self,
-        control: ReplicaId,
+        control_node: ReplicaId,
         mut claim: PreemptionClaim,
         timeline: &mut Timeline,
         sink: &mut AnySink<'_>,
     ) {
         let reclaimed =
             JobEvent::ShareReclaimed { job: claim.job as u16, tasks: claim.victims.len() as u32 };
-        let cause = timeline.emit_job_event(sink, Site::Control(control), None, reclaimed);
+        let cause = timeline.emit_job_event(sink, Site::Control(control_node), None, reclaimed);
         self.counts.preempted += claim.victims.len() as u64;
         claim.victims.order_by_key(|task| *task);
-        let batch_ledger = self.batch_ledger_mut(control);
+        let batch_ledger = self.batch_ledger_mut(control_node);
         let assignments = batch_ledger.jobs.iter_mut().flat_map(|job| &mut job.assignments);
         assignments
             .filter(|assignment| claim.victims.binary_search(&assignment.task).is_ok())

@@ -1,8 +1,6 @@
 //! Task sources: the arrivals of a workload.
 //!
-//! Each source of the workload is a separate client with its own random streams. A client sends
-//! each task to the gateway on arrival, without waiting for an answer (open loop). Clients that
-//! wait for answers are in `resilience`.
+//! Each source of the workload is a separate client with its own random streams. A client sends each task to the gateway (the system's entry point) on arrival, without waiting for an answer (open loop). Clients that wait for answers are in the `resilience` module.
 
 use crate::ledger::RETAINED_TASK_RECORDS;
 use crate::world::clients::flags::TaskFlags;
@@ -28,14 +26,13 @@ pub(in crate::world) struct Task {
     pub arrival: Time,
     pub work: Duration,
     pub attributes: TaskAttributes,
-    /// The index of the task's source and its index among that source's listed tasks, used to look
-    /// up its name. `None` for a generated task.
+    /// The index of the task's source and its index among the tasks that the scenario lists explicitly for that source, used to look up its name. `None` for a generated task.
     pub listed_position: Option<(u16, u32)>,
-    /// The attempt that was recorded last.
+    /// The number of the attempt that the control plane recorded last.
     pub attempt: u32,
-    /// The term and attempt number of the last proposal of the task's submission (attempt 0) or of
-    /// a report about it.
+    /// The consensus term and attempt number with which the task's submission (attempt 0) or a worker's report about it was last proposed for the replicated log.
     pub last_proposal: Option<(u32, u32)>,
+    /// The time at which the task first started running.
     pub first_run: Option<Time>,
     /// The number of workers that are running the task. It exceeds 1 while a node that was declared
     /// dead keeps running it.
@@ -67,7 +64,7 @@ pub(in crate::world) struct Task {
     /// The unused part of the task's time slice when it was last stopped, for the central queue's
     /// discipline.
     pub unspent_slice: Duration,
-    /// The end time of the task's last I/O, used with late binding.
+    /// The end time of the task's last I/O, used with late binding (when tasks wait in the central queue).
     pub io_until: Time,
     /// The resources that the dispatcher has reserved for the task on its assigned node.
     pub reserved: Resources,
@@ -108,11 +105,12 @@ impl Task {
 pub(in crate::world) struct Tasks {
     /// The retained tasks. Invariant: `retained[i]` has the ID `forgotten + i`.
     retained: VecDeque<Task>,
+    /// The number of ended tasks that were dropped from the front.
     forgotten: u32,
     /// The number of tasks at the front of `retained` that are known to have ended. Each is checked
     /// soon after it ends, because it has left the CPU cache by the time that it is dropped.
     ended_prefix_len: usize,
-    /// The flags of the tasks that have not ended. Empty in a run without extensions.
+    /// Extra state of the tasks that have not ended, such as why one was dropped. Empty in a run without extensions (optional subsystems such as clients that wait for answers).
     pub flags: BTreeMap<TaskId, TaskFlags>,
 }
 
@@ -186,6 +184,7 @@ struct SourceState {
     arrival_rng: Rng,
     service_rng: Rng,
     key_rng: Rng,
+    /// The number of tasks generated so far.
     sent: u64,
     /// The index of the next task among those that the scenario lists explicitly.
     cursor: u32,
@@ -287,13 +286,13 @@ impl World {
         &mut self,
         source: u16,
         task @ (class, work, attributes): (ClassId, Duration, TaskAttributes),
-        listed: Option<(u16, u32)>,
+        listed_position: Option<(u16, u32)>,
         sink: &mut AnySink<'_>,
     ) {
         if self.extensions.has_clients() {
-            self.start_open_loop_request(source, task, listed, sink)
+            self.start_open_loop_request(source, task, listed_position, sink)
         } else {
-            self.submit(class, work, attributes, listed, None, sink)
+            self.submit(class, work, attributes, listed_position, None, sink)
         }
     }
 
@@ -334,9 +333,11 @@ impl World {
             io_until: Time::ZERO,
             reserved: Resources::default(),
         });
+        // A listed task may be a vertex of the dependency graph.
         self.dependencies.register_vertex(task, listed_position, &self.setup);
         self.stats.record_arrival(arrival);
         let kind = EventKind::TaskArrived { task, class, work, priority: attributes.priority };
+        // `emit_frequent` is the fast path for events that every task has.
         let cause = self.timeline.emit_frequent(sink, Site::Client(class), cause, kind);
         self.send(Site::Client(class), Site::Gateway, MessageBody::Submit { task }, cause, sink);
     }

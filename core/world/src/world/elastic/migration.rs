@@ -1,11 +1,6 @@
 //! Rebalancing: shard replicas are copied to the nodes that the partitioner assigns them to.
 //!
-//! A move has three steps. First the shard is copied while its old holders keep serving. Then the
-//! ledger replaces an old holder with the new one. Finally the old copy is dropped once no read of
-//! it is in progress. So a move never lowers the number of copies, no matter when it is aborted.
-//! The members of the layout are the nodes that accept work according to the ledger: a drained node
-//! hands its shards over, and those of a node believed to be down are copied from their other
-//! holders. Writes during a copy are not modelled.
+//! A move has three steps. First the shard is copied while its old holders keep serving. Then the ledger (the control plane's replicated state) replaces an old holder with the new one. Finally the old copy is dropped once no read of it is in progress. So a move never lowers the number of copies, no matter when it is aborted. The members of the layout (the partitioner's target assignment) are the nodes that accept work according to the ledger: a drained node hands its shards over, and those of a node believed to be down are copied from their other holders. Writes during a copy are not modelled.
 
 use super::shard_store::ShardStore;
 use crate::ledger::{Command, ContainerCommand, Ledger, ShardMap};
@@ -32,6 +27,7 @@ const SPEED_SHARE_MIN: f64 = 0.05;
 /// The incoming and outgoing shard transfers of one node.
 #[derive(Clone, Default)]
 pub(super) struct Transfers {
+    /// The shards whose transfer to this node has not started yet.
     todo: VecDeque<u32>,
     incoming: Option<Transfer>,
     is_sending: bool,
@@ -51,6 +47,7 @@ struct Transfer {
     shard: u32,
     from: NodeId,
     timer: TimerId,
+    /// The sequence number of the event that started the transfer.
     cause: Option<Seq>,
 }
 
@@ -60,6 +57,7 @@ impl Transfers {
         self.todo.len() as u32 + u32::from(self.incoming.is_some())
     }
 
+    /// Returns the shard, sender and start event of the incoming transfer.
     pub fn incoming(&self) -> Option<(u32, NodeId, Option<Seq>)> {
         self.incoming.map(|transfer| (transfer.shard, transfer.from, transfer.cause))
     }
@@ -71,32 +69,33 @@ impl World {
         self.timeline.set_timer_after(REBALANCE_INTERVAL, Timer::Rebalance);
         let store = self.extensions.expect_shards_mut();
         store.add_new_workers(&self.workers);
-        let Some(control) = self.control_plane.serving_control() else { return };
+        // Only the control node with the active dispatcher rebalances.
+        let Some(control_node) = self.control_plane.serving_control() else { return };
         if !std::mem::take(&mut store.misdirected_reads).is_empty() {
-            self.control_plane.dispatcher_mut(control).mark_capacity_may_have_grown();
+            self.control_plane.dispatcher_mut(control_node).mark_capacity_may_have_grown();
         }
         if store.update_members(self.control_plane.ledger(), &self.workers)
             | std::mem::take(&mut store.must_plan)
         {
             store.plan_moves(&self.control_plane, &mut self.timeline, sink);
         }
-        self.resolve_unmapped_copies(control, sink);
+        self.resolve_unmapped_copies(control_node, sink);
         self.start_transfers(sink);
     }
 
     /// Resolves each copy that the shard map does not list: proposes it as a holder if the layout
     /// wants it, and otherwise drops it when that is safe. This also repeats proposals that were
     /// lost with their leader.
-    fn resolve_unmapped_copies(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+    fn resolve_unmapped_copies(&mut self, control_node: ReplicaId, sink: &mut AnySink<'_>) {
         let store = self.extensions.expect_shards_mut();
         let unmapped = std::mem::take(&mut store.unmapped);
         if unmapped.is_empty() {
             return;
         }
-        let open = self.control_plane.ledger().open_tasks().filter_map(|(task, record)| {
+        let unfinished_reads = self.control_plane.ledger().open_tasks().filter_map(|(task, record)| {
             Some((store.shard_read_by(task, &self.tasks, &self.keys)?, record.node?))
         });
-        let reads: Vec<_> = open.collect();
+        let reads: Vec<_> = unfinished_reads.collect();
         for (shard, node) in unmapped {
             let store = self.extensions.expect_shards();
             let holders = self.control_plane.ledger().shards().holders(shard);
@@ -111,7 +110,7 @@ impl World {
                         .is_some_and(|transfer| (transfer.shard, transfer.from) == (shard, node))
                 });
             if store.target_replicas(shard).contains(&node) {
-                self.propose_holder(control, (shard, node), store.plan_event, sink);
+                self.propose_holder(control_node, (shard, node), store.plan_event, sink);
             } else if can_drop && self.workers[node].is_healthy() {
                 self.extensions.expect_shards_mut().drop_copy(node, shard);
                 continue;
@@ -124,13 +123,13 @@ impl World {
     /// slot is replaced first, then a node that is down.
     fn propose_holder(
         &mut self,
-        control: ReplicaId,
+        control_node: ReplicaId,
         (shard, to): (u32, NodeId),
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
         let target_replicas = self.extensions.expect_shards().target_replicas(shard);
-        let ledger = &self.control_plane.nodes[control.index()].ledger;
+        let ledger = &self.control_plane.nodes[control_node.index()].ledger;
         let unwanted = ledger
             .shards()
             .holders(shard)
@@ -144,7 +143,7 @@ impl World {
             let change =
                 ContainerCommand::MoveShard { shard, from, to, boot: self.workers[to].boot_count };
             self.propose(
-                control,
+                control_node,
                 Command::Container(change),
                 ProposalContext::caused_by(cause),
                 sink,
@@ -244,8 +243,8 @@ impl World {
         let store = self.extensions.expect_shards_mut();
         store.add_copy(to, shard);
         store.unmapped.push((shard, to));
-        if let Some(control) = self.control_plane.serving_control() {
-            self.propose_holder(control, (shard, to), cause, sink);
+        if let Some(control_node) = self.control_plane.serving_control() {
+            self.propose_holder(control_node, (shard, to), cause, sink);
         }
     }
 

@@ -1,5 +1,4 @@
-//! The contents of the space-time diagram in a time range: messages between lanes, and events on
-//! each lane.
+//! The contents of the space-time diagram in a time range: messages between lanes, and events on each lane. A lane, or row, is the horizontal time line of one participant, such as a node.
 
 use super::axes::{ParticipantRows, Window};
 use switchyard::clock::Time;
@@ -80,7 +79,7 @@ impl DiagramContents {
         let end = trace.first_seq_at_or_after(window.to() + switchyard::clock::Duration(1));
         let begin = trace.first_seq_at_or_after(window.from);
         let first = Seq(begin.0.max(end.0.saturating_sub(EVENTS_MAX)));
-        let mut marks =
+        let mut contents =
             Self { range: (first, end), is_truncated: first > begin, ..Self::default() };
         // Add each message once: at its delivery or drop if that is in the window, and otherwise at
         // its send event.
@@ -96,11 +95,11 @@ impl DiagramContents {
                 {
                     *has_ended = true;
                 }
-                marks
+                contents
                     .lines
                     .extend(trace.get(message).and_then(|sent| line(sent, Some(event), rows)));
             } else if let Some(emphasis) = emphasis_of(&event.kind) {
-                marks.dots.push(EventDot {
+                contents.dots.push(EventDot {
                     seq: event.seq,
                     at: event.at,
                     row,
@@ -118,11 +117,11 @@ impl DiagramContents {
                 // Skip messages that were both sent and received before the events shown.
                 let has_arrived = trace.get(Seq(end.0)).is_some_and(|next| next.at > line.times.1);
                 if sent.seq >= first || !has_arrived {
-                    marks.lines.push(line);
+                    contents.lines.push(line);
                 }
             }
         }
-        marks
+        contents
     }
 }
 
@@ -148,6 +147,7 @@ fn emphasis_of(kind: &EventKind) -> Option<EventEmphasis> {
         | EventKind::MessageDropped { .. } => {
             return None;
         }
+        // `Broken` reports a violated invariant.
         EventKind::NodeCrashed { .. }
         | EventKind::ReplicaCrashed { .. }
         | EventKind::NodePaused { .. }
@@ -161,6 +161,7 @@ fn emphasis_of(kind: &EventKind) -> Option<EventEmphasis> {
         | EventKind::ReplicaResumed
         | EventKind::NetworkHealed
         | EventKind::NodeUp { .. } => EventEmphasis::Recovery,
+        // A milestone is the protocol-independent meaning of a replica's decision.
         EventKind::Consensus { .. } | EventKind::Protocol { .. } => match kind.milestone() {
             Some(DecisionKind::Became(Role::Leader, _)) => EventEmphasis::Elected,
             Some(
@@ -182,7 +183,7 @@ mod tests {
     use switchyard::builtin;
     use switchyard::clock::Duration;
 
-    fn read_marks(
+    /*>>diagram_contents*/ fn read_marks(
         key: &str,
         from: u64,
         span: u64,
@@ -192,19 +193,19 @@ mod tests {
         player.seek(Time(simulated_until));
         let frame = player.frame();
         let window = Window { from: Time(from), span: Duration(span) };
-        let marks = DiagramContents::from_trace(
+        let contents = DiagramContents::from_trace(
             frame.session().trace(),
             &window,
             &ParticipantRows::new(&frame, None),
         );
-        (marks, player)
+        (contents, player)
     }
 
     #[test]
     fn every_message_is_one_line_and_every_other_event_one_dot() {
-        let (marks, player) = read_marks("playground", 8_000_000, 1_000_000, 12_000_000);
+        let (contents, player) = read_marks("playground", 8_000_000, 1_000_000, 12_000_000);
         let session = player.session().borrow();
-        let sent: Vec<_> = marks.lines.iter().map(|line| line.sent).collect();
+        let sent: Vec<_> = contents.lines.iter().map(|line| line.sent).collect();
         assert_eq!(sent.iter().collect::<BTreeSet<_>>().len(), sent.len());
         let within = |event: &&Event| event.at >= Time(8_000_000) && event.at <= Time(9_000_000);
         let is_message = |event: &&Event| {
@@ -217,7 +218,7 @@ mod tests {
         };
         let others =
             session.trace().iter().filter(within).filter(|event| !is_message(event)).count();
-        assert_eq!(marks.dots.len(), others);
+        assert_eq!(contents.dots.len(), others);
         for event in session.trace().iter().filter(within).filter(is_message) {
             let message = match event.kind {
                 EventKind::MessageDelivered { message, .. }
@@ -227,7 +228,7 @@ mod tests {
             assert!(sent.contains(&message), "{message}");
         }
         assert!(
-            marks
+            contents
                 .lines
                 .iter()
                 .all(|line| line.times.1 >= line.times.0 && line.rows.0 != line.rows.1)
@@ -236,22 +237,22 @@ mod tests {
 
     #[test]
     fn in_flight_messages_end_when_due_and_lost_ones_are_marked() {
-        let (marks, _) = read_marks("playground", 5_000_000, 1_000_000, 5_500_000);
+        let (contents, _) = read_marks("playground", 5_000_000, 1_000_000, 5_500_000);
         assert!(
-            marks.lines.iter().any(|line| line.end.is_none() && line.times.1 > Time(5_500_000))
+            contents.lines.iter().any(|line| line.end.is_none() && line.times.1 > Time(5_500_000))
         );
         assert!(
-            marks.lines.iter().all(|line| line.end.is_some() || line.times.1 > Time(5_500_000))
+            contents.lines.iter().all(|line| line.end.is_some() || line.times.1 > Time(5_500_000))
         );
-        let (marks, _) = read_marks("partition", 6_000_000, 2_000_000, 9_000_000);
-        assert!(marks.lines.iter().any(|line| line.lost));
+        let (contents, _) = read_marks("partition", 6_000_000, 2_000_000, 9_000_000);
+        assert!(contents.lines.iter().any(|line| line.lost));
     }
 
     #[test]
     fn overfull_window_shows_the_latest_events() {
-        let (marks, _) = read_marks("playground", 0, 60_000_000, 40_000_000);
-        assert!(marks.is_truncated);
-        assert!(marks.dots.len() as u64 <= EVENTS_MAX);
-        assert!(!marks.dots.is_empty());
+        let (contents, _) = read_marks("playground", 0, 60_000_000, 40_000_000);
+        assert!(contents.is_truncated);
+        assert!(contents.dots.len() as u64 <= EVENTS_MAX);
+        assert!(!contents.dots.is_empty());
     }
 }

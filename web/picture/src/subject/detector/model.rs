@@ -25,6 +25,7 @@ pub enum DetectionMethod {
 pub struct DetectorModel<'a> {
     pub policy: &'a DetectPolicy,
     pub method: DetectionMethod,
+    /// The interval between heartbeats, or between rounds of SWIM or gossip.
     pub period: Duration,
     /// The worker that the picture focuses on: the most recently failed worker that is still down;
     /// otherwise the one that last failed or was declared dead; otherwise the first.
@@ -41,6 +42,7 @@ pub struct Verdict {
     pub node: NodeId,
     pub from: Time,
     pub to: Option<Time>,
+    /// The time for which the worker had not been heard from when it was declared dead.
     pub silence: Duration,
     /// The time at which the worker failed, or `None` for a false alarm.
     pub failed_at: Option<Time>,
@@ -54,6 +56,7 @@ impl<'a> DetectorModel<'a> {
     pub fn from_frame(frame: &'a Frame) -> Option<Self> {
         let policy = frame.view.metrics.resilience.as_ref()?.policies.detector.as_ref()?;
         let mut faults = recent_events::faults(frame);
+        // A fault's kind is given by the key of its display text.
         faults.retain(|fault| matches!(fault.kind, Text::Crashed | Text::Paused));
         let verdicts = verdicts(frame, &faults);
         let workers = &frame.view.workers;

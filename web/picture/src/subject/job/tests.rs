@@ -1,3 +1,5 @@
+//! Tests of the picture that shows a job's tasks as tiles or as a dependency graph.
+
 use super::PICTURE;
 use crate::frame::Frame;
 use crate::player::Player;
@@ -46,7 +48,7 @@ fn tiles_are_the_tasks_of_the_run() {
             let drawn = RenderedPicture::render(frame, Lang::En, DESKTOP_SIZE);
             let view = &frame.view;
             let stages = view.metrics.batch.iter().flat_map(|batch| &batch.jobs[0].stages);
-            let copies: u32 = stages.map(|stage| stage.copies).sum();
+            let speculative_copies: u32 = stages.map(|stage| stage.copies).sum();
             assert_eq!(
                 drawn.items_with_prefix("tile-Done").len() as u64,
                 view.tally.completed,
@@ -54,7 +56,7 @@ fn tiles_are_the_tasks_of_the_run() {
             );
             assert_eq!(
                 drawn.items_with_prefix("tile-Running").len() as u64,
-                view.tally.running - u64::from(copies),
+                view.tally.running - u64::from(speculative_copies),
                 "{key}"
             );
         });
@@ -81,7 +83,7 @@ fn task_is_drawn_right_of_its_dependencies_and_ticked_when_done() {
 }
 
 #[test]
-fn the_copy_races_the_straggler() {
+fn speculative_copy_overtakes_the_straggler() {
     let frame = frame_at("mapreduce", 138);
     let drawn = RenderedPicture::render(&frame, Lang::En, DESKTOP_SIZE);
     assert_eq!([drawn.texts_of("runner-49"), drawn.texts_of("runner-64")], [["23 %"], ["71 %"]]);
@@ -108,6 +110,7 @@ fn picture_is_the_same_after_rewinding() {
 
 #[test]
 fn the_knob_changes_the_makespan() {
+    // The knob is the one parameter that a viewer of the picture can adjust.
     for key in ["mapreduce", "graph-heft", "bags-balancer", "longest-first", "three-nodes-fcfs"] {
         let scenario = builtin::scenario(key).unwrap();
         let result = |choice: &crate::subject::KnobChoice| {

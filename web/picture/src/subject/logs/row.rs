@@ -1,5 +1,4 @@
-//! Draws one node's row in the table of replicated logs: its label, its strips of cells, its commit
-//! mark and a note.
+//! Draws one node's row in the table of replicated logs: its label, its strips of cells (one cell per log entry), its commit mark and a note on the log's status.
 
 use super::captions;
 use super::cell::{self, StorageKind};
@@ -18,6 +17,7 @@ const LINE_HEIGHT: f64 = 17.0;
 /// Draws the row's cells in `area`, and its label and note around them.
 pub fn draw(svg: &mut SvgBuilder, table: &Table, row: &Row, area: Area) {
     let canvas = table.canvas;
+    // A split table has separate strips for the log in memory and the log on disk.
     let has_title = table.is_split && canvas.is_narrow();
     let has_marks = area.height >= 44.0;
     let has_note = canvas.area.width < 900.0 && area.height >= 112.0;
@@ -75,6 +75,7 @@ pub fn draw(svg: &mut SvgBuilder, table: &Table, row: &Row, area: Area) {
 fn draw_node_label(svg: &mut SvgBuilder, table: &Table, row: &Row, label_area: Area) {
     let node = row.node;
     let canvas = table.canvas;
+    // The consensus protocol's own words for terms and roles.
     let vocabulary = table.vocabulary;
     let colour = Colour::for_term(vocabulary.term_ordinal(node.replica.current_term));
     let y = label_area.middle().1;
@@ -91,6 +92,7 @@ fn draw_node_label(svg: &mut SvgBuilder, table: &Table, row: &Row, label_area: A
     svg.circle(x, y, radius, style);
     let is_leader = node.replica.role == Role::Leader && !row.is_down();
     if is_leader {
+        // A stale leader does not know that a later one has been elected.
         let crown = if node.stale { Style::line(colour, 1.2) } else { style };
         let draw =
             |svg: &mut SvgBuilder| svg.path("M-7 0L-8 -9L-3.5 -5L0 -11L3.5 -5L8 -9L7 0Z", crown);

@@ -1,5 +1,4 @@
-//! The caption and the text description of the packing picture. The first applicable caption of
-//! several candidates is used.
+//! The caption and the text description of the packing picture, which shows how tasks fill the nodes. The first applicable caption of several candidates is used.
 
 use super::bars;
 use super::model::{CPU, EPSILON, MEMORY, Model, Topic, format_processors};
@@ -21,6 +20,7 @@ const PREEMPTION_AGE_MAX_MICROS: u64 = 10_000_000;
 /// The number of recent events that are searched for a preemption.
 const RECENT_EVENTS_MAX: usize = 400;
 
+/// Returns the caption below the stage (the area that shows the picture).
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let session = frame.session();
     let model = Model::new(frame, &session, lang);
@@ -53,6 +53,7 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
             ],
         )
     });
+    // The bar chart that accompanies the nodes.
     let bars = bars::build(&model);
     let rows = bars
         .rows
@@ -79,6 +80,7 @@ fn time_text(at: Time) -> String {
     }
 }
 
+/// Describes the free processors and the length of the central queue.
 fn state_summary(model: &Model) -> String {
     let free = model.nodes.iter().map(|node| model.free(node)[CPU]).sum();
     let waiting = model.frame.view.central.length.to_string();
@@ -88,6 +90,7 @@ fn state_summary(model: &Model) -> String {
     )
 }
 
+/// Returns the gangs that hold nodes for some members while they wait for the rest.
 fn holding_gangs<'a>(model: &'a Model) -> impl Iterator<Item = &'a GangView> {
     model.gangs.iter().filter(|gang| !gang.held_nodes().is_empty())
 }
@@ -142,20 +145,21 @@ fn stuck_caption(model: &Model) -> Option<StageCaption> {
     })
 }
 
+/// Returns the caption of a finished run. A team is a batch queue with a guaranteed share.
 fn result_caption(model: &Model) -> StageCaption {
     let lang = model.lang;
     let view = &model.frame.view;
     let Some(batch) = &view.metrics.batch else { return task_result_caption(model) };
     let [done, jobs] = [batch.done as usize, batch.jobs.len()].map(|count| count.to_string());
     if model.topic == Topic::Teams {
-        let starved =
+        let longest_starvation =
             format_seconds(batch.queues.iter().map(|queue| queue.starved).fold(0.0, f64::max));
         let detail = lang.translate_with(
             Text::PackingWasted,
             &[&batch.preempted.to_string(), &format_seconds(batch.wasted)],
         );
         return StageCaption {
-            text: lang.translate_with(Text::PackingResultTeams, &[&done, &jobs, &starved]),
+            text: lang.translate_with(Text::PackingResultTeams, &[&done, &jobs, &longest_starvation]),
             detail,
         };
     }
@@ -175,17 +179,17 @@ fn result_caption(model: &Model) -> StageCaption {
 fn task_result_caption(model: &Model) -> StageCaption {
     let lang = model.lang;
     let view = &model.frame.view;
-    let overall = &view.metrics.all;
+    let all_tasks_summary = &view.metrics.all;
     let busy = format_percent(view.metrics.utilisation);
-    let classes = || view.classes.iter().filter(|class| class.metrics.tasks > 0).take(5);
+    let task_classes = || view.classes.iter().filter(|class| class.metrics.tasks > 0).take(5);
     let list_by_class = |text, value: fn(&TaskSummary) -> String| {
-        let entries: Vec<_> = classes()
+        let entries: Vec<_> = task_classes()
             .map(|class| format!("{} {}", model.translate_name(&class.name), value(&class.metrics)))
             .collect();
         lang.translate_with(text, &[&entries.join(lang.translate(Text::ListComma))])
     };
     let mut details = Vec::new();
-    if classes().count() > 1 {
+    if task_classes().count() > 1 {
         details.extend((model.topic == Topic::Tenants).then(|| {
             list_by_class(Text::PackingResultCounts, |summary| summary.tasks.to_string())
         }));
@@ -201,7 +205,7 @@ fn task_result_caption(model: &Model) -> StageCaption {
     details.extend((view.central.length > 0).then(|| state_summary(model)));
     let sentence = lang.translate_with(
         Text::PackingResult,
-        &[&overall.tasks.to_string(), &format_seconds(overall.wait.mean), &busy],
+        &[&all_tasks_summary.tasks.to_string(), &format_seconds(all_tasks_summary.wait.mean), &busy],
     );
     StageCaption { text: sentence, detail: details.join(" ") }
 }
@@ -233,7 +237,8 @@ fn preemption_caption(model: &Model) -> Option<StageCaption> {
         }
         _ => None,
     };
-    let recent = trace.until(frame.view.next).rev().take(RECENT_EVENTS_MAX);
+    let next_event_seq = frame.view.next;
+    let recent = trace.until(next_event_seq).rev().take(RECENT_EVENTS_MAX);
     let sentence = recent
         .take_while(|event| frame.view.now.since(event.at).0 <= PREEMPTION_AGE_MAX_MICROS)
         .find_map(describe_event)?;

@@ -1,4 +1,4 @@
-//! The layout of proposers and acceptors, and the messages between them.
+//! The layout of the proposers and acceptors of one Paxos decree, and the messages between them. Each control-plane node (`view.control`) is an acceptor, drawn as a card.
 
 use super::captions;
 use super::decree::{BallotAttempt, DecreeHistory};
@@ -24,7 +24,7 @@ struct ProposerLayout {
     /// The point at each acceptor where the proposer's messages start and end.
     acceptor_ports: Vec<Point>,
     /// The area available for message labels.
-    lane: Area,
+    /*>>label_area*/ lane: Area,
 }
 
 pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, decree: &DecreeHistory, area: Area) {
@@ -125,7 +125,7 @@ fn lay_out_in_columns(
         let side = Area::new(x, column.y, proposer_width, column.height);
         let proposer_area = side.cell(index / 2, [1, (proposers + usize::from(is_left)) / 2], 0.0);
         let (middle, radius) = nodes::ballot_disc(proposer_area);
-        let lane = Area::new(
+        let label_area = Area::new(
             if is_left { side.right() } else { edge },
             column.y,
             column.x - area.x - proposer_width - 3.0,
@@ -136,7 +136,7 @@ fn lay_out_in_columns(
             area: proposer_area,
             port,
             acceptor_ports: cards.iter().map(|card| (edge, card.middle().1)).collect(),
-            lane,
+            lane: label_area,
         }
     };
     let layouts = (0..proposers).map(layout).collect();
@@ -153,7 +153,7 @@ fn lay_out_in_rows(
 ) -> (Vec<Area>, Vec<ProposerLayout>) {
     let count = canvas.frame.view.control.len();
     let (above, rest) = area.split_top(50.0, 2.0);
-    let (lane, below) =
+    let (label_area, below) =
         rest.split_top(rest.height - if canvas.is_short() { 72.0 } else { 90.0 }, 2.0);
     let (names, row) = below.split_left(if count <= 5 { 60.0 } else { 0.0 }, 0.0);
     let cards: Vec<_> = (0..count).map(|index| row.cell(index, [count, 1], 3.0)).collect();
@@ -181,12 +181,12 @@ fn lay_out_in_rows(
     let layout = |index| {
         let proposer_area = above.cell(index, [proposers, 1], 4.0);
         let shift = 8.0 * index as f64 - 4.0;
-        let ends = cards.iter().map(|card| (card.middle().0 + shift, lane.bottom())).collect();
+        let ends = cards.iter().map(|card| (card.middle().0 + shift, label_area.bottom())).collect();
         ProposerLayout {
             area: proposer_area,
-            port: (proposer_area.middle().0, lane.y),
+            port: (proposer_area.middle().0, label_area.y),
             acceptor_ports: ends,
-            lane,
+            lane: label_area,
         }
     };
     let layouts = (0..proposers).map(layout).collect();
@@ -214,11 +214,13 @@ fn draw_links(svg: &mut SvgBuilder, canvas: &Canvas, layout: &ProposerLayout, pr
 /// The label of a message in flight.
 struct Label {
     segment: [Point; 2],
+    /// The fraction of its way that the message has travelled.
     progress: f64,
-    lane: Area,
+    /// The area within which the label must stay.
+    /*>>label_area*/ lane: Area,
     colour: Colour,
     is_request: bool,
-    /// The text with the message's value, the text without it, and a note.
+    /// The text with the message's value, the text without it, and an explanation to draw below it.
     texts: [String; 3],
 }
 
@@ -272,21 +274,21 @@ impl Label {
     fn draw(&self, svg: &mut SvgBuilder, occupied: &mut Vec<Area>) {
         let is_large = self.lane.height > 300.0 && self.lane.width > 200.0;
         let [from, to] = self.segment;
-        let lane = self.lane;
+        let label_area = self.lane;
         let style = TextStyle::new(
             if is_large { 14.0 } else { 11.0 },
             if self.is_request { Colour::OnTerm } else { self.colour },
         )
         .bold();
         let max_width =
-            if lane.width > lane.height && !is_large { lane.width / 3.0 } else { lane.width };
+            if label_area.width > label_area.height && !is_large { label_area.width / 3.0 } else { label_area.width };
         let [long_text, short_text, note] = &self.texts;
         let text = [long_text, short_text]
             .into_iter()
             .find(|text| text_width(style, text) + 12.0 <= max_width)
             .unwrap_or(short_text);
         let note = Some(note).filter(|note| {
-            is_large && !note.is_empty() && text_width(small_style(), note) < lane.width
+            is_large && !note.is_empty() && text_width(small_style(), note) < label_area.width
         });
         let width = text_width(style, text) + 12.0;
         let height = style.size + if is_large { 12.0 } else { 7.0 };
@@ -299,16 +301,16 @@ impl Label {
         };
         let candidate_area = |shift: f64| {
             let (x, y) = point_at(0.25 + 0.5 * self.progress + shift);
-            let x = (x - total_width / 2.0).min(lane.right() - total_width).max(lane.x);
+            let x = (x - total_width / 2.0).min(label_area.right() - total_width).max(label_area.x);
             Area::new(
                 x,
-                (y - height / 2.0).min(lane.bottom() - total_height).max(lane.y),
+                (y - height / 2.0).min(label_area.bottom() - total_height).max(label_area.y),
                 total_width,
                 total_height,
             )
         };
         let is_free = |area: &Area| {
-            total_width <= lane.width && !occupied.iter().any(|other| other.overlaps(*area))
+            total_width <= label_area.width && !occupied.iter().any(|other| other.overlaps(*area))
         };
         let Some(area) = [0.0, 0.12, -0.12, 0.25, -0.25, 0.4, -0.4]
             .map(candidate_area)

@@ -20,6 +20,7 @@ pub const MOVED_COLOUR: Colour = Colour::Class1;
 /// A key, or one replica of a shard.
 #[derive(Clone, Copy)]
 pub struct RingItem {
+    /// The number of the key or shard.
     pub number: u32,
     /// The position on the ring, as a fraction of a full turn.
     pub position: f64,
@@ -32,9 +33,11 @@ pub struct RingItem {
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum ItemState {
+    /// The owner has the item.
     Present,
     /// The owner has not yet received a copy, or no longer has one.
     Missing,
+    /// No node has a copy any more.
     Lost,
 }
 
@@ -132,6 +135,7 @@ impl Owners {
     /// Returns the item for the key of `task`, if it is among `items`.
     pub fn item_of(&self, frame: &Frame, task: TaskId) -> Option<&RingItem> {
         let key = with_world(frame, |world| world.task_detail(task)?.key)?;
+        // A scenario's `data` section describes its sharded data set.
         let number = match &frame.session().scenario().data {
             Some(data) => switchyard::partition::shard_of(&key, data.shards),
             None => key.strip_prefix("key-")?.parse().ok()?,
@@ -169,7 +173,7 @@ pub fn collect_ring_points(ring_points: impl Iterator<Item = (f64, NodeId)>) -> 
         .unwrap_or_default()
 }
 
-/// Calls `query` with the `World` of the branch that `frame` shows.
+/// Calls `query` with the `World` (the simulation state) that `frame` shows: that of the current branch of the run, or of the branch that is compared with it side by side.
 pub fn with_world<T>(frame: &Frame, query: impl FnOnce(&World) -> T) -> T {
     let session = frame.session();
     query(

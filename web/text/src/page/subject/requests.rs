@@ -1,4 +1,4 @@
-//! The picture `requests`.
+//! Strings for the picture of requests that flow from clients through a queue to servers. Each row has a key, the English text and the Chinese text.
 
 texts! {
     RequestsGoodput: "Goodput", "有效吞吐量";
@@ -15,6 +15,7 @@ texts! {
     RequestsInTime: "in time", "按时答复";
     RequestsWasted: "wasted", "白做";
     RequestsErrors: "errors", "出错";
+    // A guard is a client-side protection against overload, such as a circuit breaker.
     RequestsGuard: "Guard", "客户端防护";
     RequestsMaxAttempts: "up to {0} attempts", "最多尝试 {0} 次";
     RequestsMaxAttemptsAndTimeout: "up to {0} attempts, timeout {1}", "最多尝试 {0} 次，超时 {1}";
@@ -51,6 +52,7 @@ texts! {
     RequestsNewestFirst: "Newest first", "后进先出";
     RequestsReaction: "Time to react to the alert", "告警后的响应时间";
     RequestsDeadline: "Deadline {0}", "截止时间 {0}";
+    // A label of the knob, the picture's adjustable parameter.
     RequestsKnobAttempts: "Attempts per request", "每个请求的尝试次数";
 
     RequestsNoneYet: "0 requests so far: the queue is empty.", "目前有 0 个请求，队列是空的。";

@@ -42,6 +42,7 @@ fn a_follower_names_the_leader() {
 fn a_retried_command_is_executed_once() {
     let mut cluster = Cluster::new(3, Params::without_extensions());
     cluster.elect(id(0));
+    // A stamp is a client's session and the command's serial number.
     cluster.propose_as(id(0), Cluster::stamp(1, 1), 11);
     cluster.deliver_all();
     // The leader fails before it answers, so the client retries with the next leader.
@@ -51,7 +52,7 @@ fn a_retried_command_is_executed_once() {
     cluster.propose_as(id(1), Cluster::stamp(1, 1), 11);
     cluster.propose_as(id(1), Cluster::stamp(1, 2), 12);
     cluster.deliver_all();
-    // The checker would have reported a command that took effect twice.
+    // The test cluster's invariant checker would have reported a command that took effect twice.
     assert_eq!(cluster.machine(id(1)).applied, Index(5));
     assert_eq!(
         cluster.machine(id(1)).executed_commands.iter().copied().collect::<Vec<_>>(),
