@@ -24,7 +24,7 @@ use switchyard::rng::Rng;
 const ITEMS: usize = 15;
 const INSTANCES: u64 = 60;
 
-/// A problem instance, as a closure that solves it.
+/// A problem instance, as a closure that solves it. A search returns its number of steps.
 type Instance = Box<dyn Fn() -> u64>;
 
 /// The name of a problem, and a function that generates an instance from a seed.
@@ -49,9 +49,8 @@ fn vector_packing_instance(seed: u64) -> Instance {
     let items: Vec<Vec<u64>> = (0..ITEMS)
         .map(|_| capacity.map(|capacity| draw(rng, capacity / 10, max(capacity))).to_vec())
         .collect();
-    Box::new(move || {
-        steps_of_proved_search(
-            &vector_packing::search(&capacity, &items, Budget::SECONDS)
+    // `Budget::SECONDS` allows as many search steps as take a few seconds.
+    Box::new(move || { steps_of_proved_search(&vector_packing::search(&capacity, &items, Budget::SECONDS)
                 .expect("every item fits a bin"),
         )
     })
@@ -129,8 +128,7 @@ const RULES: [&str; 6] = [
     "min_cost",
 ];
 
-/// Generates decisions for the policy `rule`. In each, 15 tasks wait for eight min_cost_instance,
-/// some of which are partly occupied.
+/// Generates decisions for the policy `rule`. In each, 15 tasks wait for eight nodes, some of which are partly occupied.
 fn decisions(rule: &'static str) -> Vec<Instance> {
     (0..INSTANCES).map(|seed| decision(rule, seed)).collect()
 }
@@ -156,6 +154,7 @@ fn decision(rule: &str, seed: u64) -> Instance {
     let max = [3_000, 4_000, 6_000][seed as usize % 3];
     let task = |rng: &mut Rng, id: u32| Request {
         task: TaskId(id),
+        // The task is in no dependency graph.
         vertex: None,
         work: Duration(draw(rng, 100_000, 9_000_000)),
         key: Key::Task(TaskId(id)),
@@ -175,6 +174,7 @@ fn decision(rule: &str, seed: u64) -> Instance {
             rng: &mut rng,
             distance: &|_, _| Duration::ZERO,
             kilometres: &|_, _| None,
+            // No explanation of the decision is collected.
             why: None,
         };
         policy.build().place(&mut cx, &waiting, &nodes).map_or(0, |placement| placement.task as u64)

@@ -156,6 +156,7 @@ pub fn main() -> ExitCode {
     if command.has_separate_memory_bound() && max_memory == memory::DEFAULT_LIMIT {
         memory::allow_extra_bytes(u64::MAX);
     }
+    // Register the output files, so that none of them overwrites an input.
     output::guard::declare_outputs(&matches);
     execute(command).unwrap_or_else(|error| {
         output::eprint_line(format_args!("error: {error:#}"));
@@ -229,8 +230,8 @@ impl Command {
 }
 
 fn solve(file: &str) -> Result<ExitCode> {
-    let (answers, notes) = switchyard::solve::solve_with_notes(&input::read_utf8(file)?);
-    notes.iter().for_each(|note| output::print_note(output::escape_controls(&note.to_string())));
+    let (answers, warnings) = switchyard::solve::solve_with_notes(&input::read_utf8(file)?);
+    warnings.iter().for_each(|warning| output::print_note(output::escape_controls(&warning.to_string())));
     let mut out = output::open(None)?;
     out.write_all(answers.text.as_bytes())?;
     out.flush()?;

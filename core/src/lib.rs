@@ -21,6 +21,7 @@
 //! let mut world = World::from_config(&config)?;
 //! world.run(Time::NEVER, &mut ());
 //! assert_eq!(world.tally().completed, 100);
+//! // `all` covers the tasks of every class.
 //! println!("mean wait: {} s", world.metrics().all.wait.mean);
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
@@ -41,9 +42,7 @@
 //!
 //! # Write a policy and race it
 //!
-//! Implement the trait of a policy family, describe the policy in a static
-//! [`Entry`](policy::Entry), and pass that to [`Policy::custom`](policy::Policy::custom). The
-//! result goes wherever a built-in policy does. A [`race`] runs the same tasks under each policy:
+//! Implement the trait of a policy family, describe the policy in a static [`Entry`](policy::Entry), and pass that to [`Policy::custom`](policy::Policy::custom). The result goes wherever a built-in policy does. A [`race`] runs the same tasks under each policy, and reports each as a lane:
 //!
 //! ```
 //! use switchyard::balance::{BalancePolicy, Balancer, Context, NodeState, Request};

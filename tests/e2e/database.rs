@@ -1,5 +1,4 @@
-//! Tests of SQLite files: the page saves the same bytes as native code, and shows the runs and
-//! sweeps of a file that it opens.
+//! Tests of SQLite files: the page saves the same bytes as native code, and shows the runs and sweeps (comparisons of settings over many seeds) of a file that it opens.
 
 use anyhow::{Context, Result, anyhow, ensure};
 use switchyard::clock::Time;
@@ -13,6 +12,7 @@ use crate::export::{RECORD_DOWNLOADS, download};
 use crate::files::open_file;
 use crate::harness::with_page;
 
+/// The stored description of a sweep: its settings, metrics and seeds.
 const DESIGN: &str = r#"{"title":"<b>two</b>","version":"0.1.0","settings":[{"name":"fcfs","sets":[]},{"name":"sjf","sets":[]}],
     "figures":["wait_mean"],"first_seed":"1","seeds":9,"stop":null}"#;
 
@@ -49,10 +49,10 @@ async fn a_run_is_saved_as_a_database_and_opened_from_it() -> Result<()> {
 #[ignore = "with --all"]
 async fn a_sweep_is_shown_with_its_intervals_and_its_winner() -> Result<()> {
     with_page("a_sweep_is_shown_with_its_intervals_and_its_winner", async |page| {
-        let estimate = |setting, mean: f64, difference: [_; 3], wins| {
+        let estimate = |setting, mean: f64, difference: [_; 3], is_winner| {
             let leading_columns = [Integer(1), Text("wait_mean"), Text(setting), Integer(9)];
             let interval = [mean, mean - 0.5, mean + 0.5].map(Real);
-            [&leading_columns[..], &interval, &[Text("sjf")], &difference, &[Integer(wins)]].concat()
+            [&leading_columns[..], &interval, &[Text("sjf")], &difference, &[Integer(is_winner)]].concat()
         };
         let estimates = vec![estimate("fcfs", 4.0, [2.0, 1.75, 2.25].map(Real), 0), estimate("sjf", 2.0, [Null; 3], 1)];
         // The page ignores the tables' SQL definitions, so they can be empty.

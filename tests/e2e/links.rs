@@ -1,7 +1,4 @@
-//! Checks every link of the built site, resolved as if the site were hosted in a subdirectory. An
-//! internal link must lead to a file, and its fragment to an element or, in the playground, to a
-//! run. External links are only parsed and listed in `target/e2e/outside.txt`; no test uses the
-//! network.
+//! Checks every link of the built site, resolved as if the site were hosted in a subdirectory. An internal link must lead to a file, and its fragment to an element or, in the playground (the simulator's page), to a run. External links are only parsed and listed in `target/e2e/outside.txt`; no test uses the network.
 
 mod extract;
 
@@ -89,6 +86,7 @@ impl Site {
             Some(extract::Application::Playground) if link::is_link(&fragment) => {
                 drop(link::RunLink::decode(&fragment)?)
             }
+            // On the page for protocol experiments, the fragment names or encodes the input.
             Some(extract::Application::Laboratory) if !fragment.is_empty() => {
                 LabInput::open(&fragment).map_err(anyhow::Error::msg)?;
             }

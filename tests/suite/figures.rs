@@ -38,6 +38,7 @@ fn figure(key: &str, millis: u64, request: &FigureOptions) -> String {
 
 fn every_figure() -> impl Iterator<Item = (String, String)> {
     RUNS.iter().flat_map(|(key, millis, colour_scheme, lang)| {
+        // `FigureKind::Subject` is the picture specific to a scenario's topic, which not every scenario has.
         let has_picture =
             Picture::for_scenario(&builtin::scenario(key).expect("it is built in")).is_some();
         FigureKind::ALL
@@ -79,7 +80,7 @@ fn figures_match_the_golden_files() {
 }
 
 #[test]
-fn the_figure_of_a_comparison_has_every_lane_and_names_a_broken_rule() {
+fn the_figure_of_a_comparison_has_every_protocol_and_names_a_deliberate_bug() {
     let request = FigureOptions { caption: false, ..FigureOptions::default() };
     let order = figure("protocols-order", 900, &request);
     assert_eq!(
@@ -203,6 +204,7 @@ fn check_picture_renders(scenario: Scenario) {
 
 #[test]
 fn pictures_survive_random_scenarios_and_user_inputs() {
+    // Reuse the random scenarios of the soak test for progress (liveness).
     let generated = (0..quick_or_full(40, 1_000))
         .map(|seed| (format!("seed {seed}"), progress::scenario(seed)));
     let keys = builtin::SCENARIOS.iter().map(|(key, _)| *key).step_by(quick_or_full(4, 1));

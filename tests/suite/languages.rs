@@ -1,4 +1,4 @@
-//! Tests that errors and notes follow the selected language, and that data never does.
+//! Tests that errors and notes (warnings to the user) follow the selected language, and that saved or shared data never does.
 
 #![allow(clippy::unwrap_used)]
 
@@ -119,7 +119,7 @@ fn imported_scenarios_do_not_depend_on_the_language() {
 #[test]
 fn links_do_not_depend_on_the_language() {
     for file in FILES {
-        same_in_both_languages(|| RunLink::to(RunConfig::from(open(file).scenario)).encode());
+        same_in_both_languages(|| RunLink::from_config(RunConfig::from(open(file).scenario)).encode());
     }
 }
 
@@ -150,6 +150,7 @@ fn open((name, text): (&str, &str)) -> Imported {
     import::open(name, text.as_bytes()).unwrap()
 }
 
+/// Returns the finished simulation and its fingerprint, which is the hash of its events.
 fn run() -> (World, Fingerprint) {
     let mut world = World::from_config(&RunConfig::parse(SCENARIO_WITH_NOTES).unwrap()).unwrap();
     let mut fingerprint = Fingerprint::default();
@@ -157,7 +158,8 @@ fn run() -> (World, Fingerprint) {
     (world, fingerprint)
 }
 
+/// Returns the error from compiling an invalid script to find its sliders (adjustable parameters).
 fn script_error() -> ScriptError {
     switchyard_script::install();
-    script::sliders(Role::Queue, &Script::new("# a comment")).unwrap_err()
+    script::compile_sliders(Role::Queue, &Script::new("# a comment")).unwrap_err()
 }

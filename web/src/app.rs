@@ -1,5 +1,4 @@
-//! The root component. Owns the player and the UI state, applies commands to them, and renders the
-//! result from a single `Frame`.
+//! The root component. Owns the player (which plays back the simulation) and the UI state, applies commands to them, and renders the result from a single `Frame`, the run's state at the displayed time.
 
 mod builder;
 mod builtin;
@@ -77,9 +76,9 @@ pub enum Msg {
     WriteAddress,
     /// The autosave timer expired.
     AutosaveDue,
-    /// A message from the web worker that runs a sweep.
+    /// A message from the web worker that runs a sweep (a comparison over many seeds).
     FromSweepWorker(WorkerMessage),
-    /// A message from a web worker that runs the builder's capacity search.
+    /// A message from a web worker that runs the system builder's capacity search.
     FromSearchWorker(WorkerMessage),
     /// A command from the host page that embeds this one, preceded by its request ID.
     HostCommand(f64, HostCommand),
@@ -92,7 +91,7 @@ enum Stages {
     One,
     /// A topic-specific picture instead of the standard stage.
     Picture,
-    /// One stage for each of two compared branches.
+    /// One stage for each of two compared branches (alternative histories of the run).
     Two,
     /// A ring of replicas for each compared consensus protocol.
     Protocols,
@@ -102,6 +101,7 @@ enum Stages {
 #[derive(Clone, Copy, PartialEq, Eq)]
 struct DrawnStages {
     stages: Stages,
+    /// Whether the page was in presentation mode.
     is_presented: bool,
     has_editor: bool,
 }
@@ -112,7 +112,7 @@ struct DrawnStages {
 struct StageGeometry {
     run_id: u32,
     workers: usize,
-    classes: usize,
+    /*>>task_classes*/ classes: usize,
     pane: Pane,
     lang: Lang,
     theme: Theme,
@@ -134,7 +134,7 @@ pub struct App {
     /// Paints the stage of the branch that is compared.
     branch_painter: Painter,
     /// One painter for each compared protocol's ring of replicas.
-    lane_painters: Vec<Painter>,
+    /*>>protocol_painters*/ lane_painters: Vec<Painter>,
     picture_painter: PicturePainter,
     /// Earliest time at which the picture may be redrawn, in milliseconds.
     next_picture_ms: f64,
@@ -159,7 +159,7 @@ pub struct App {
     address_timer: Option<Timeout>,
     /// The URL fragment that the page last read or wrote.
     last_fragment: String,
-    note_timer: Option<Timeout>,
+    /*>>toast_timer*/ note_timer: Option<Timeout>,
     /// The web worker of the sweep in progress, if any.
     sweep_worker: Option<BackgroundWorker>,
     /// The web workers of the builder's capacity search, while one is in progress.
@@ -168,6 +168,7 @@ pub struct App {
     loading_file: Option<String>,
     /// The note that names the chosen sheet, if the last file was a workbook with several.
     sheet_note: Option<String>,
+    /// The source of announcements for screen readers.
     announcer: Announcer,
     embedding: Embedding,
     /// Whether an input was just applied from the inspector, which may have removed the focused
@@ -356,8 +357,7 @@ impl Component for App {
             self.sync_builder_with_run();
             self.request_animation_frame();
         }
-        // The stage element is removed during a race, and is recreated afterwards or when a second
-        // stage is added, so the resize watcher must be reattached.
+        // The stage element is removed during a race (a side-by-side run of several policies), and is recreated afterwards or when a second stage is added, so the resize watcher must be reattached.
         let is_presented = self.ui.presentation.is_some();
         let single_stage =
             if self.ui.shows_picture(&self.frame) { Stages::Picture } else { Stages::One };
@@ -380,7 +380,7 @@ impl Component for App {
             self.geometry = None;
         }
         if let Some(document) = browser::document() {
-            // The protocol lanes share the stage's container (`#yard`) but have their own painters.
+            // The lanes, one for each compared protocol, share the stage's container (`#yard`) but have their own painters.
             if stages == Stages::Protocols {
                 self.collect_lane_elements(&document)
             } else {

@@ -71,6 +71,7 @@ impl Snapshot {
     /// Returns an error if the manifest is invalid or describes no pod.
     pub fn capacity_for_manifest(&self, manifest: &File) -> Result<CapacityReport, ClusterError> {
         let (snapshot, pod) = self.admit(manifest)?;
+        // Pods of equal or higher priority count as bound to their nominated nodes.
         Ok(snapshot.with_nominated_bound(&pod).fill(&[&pod]))
     }
 
@@ -105,6 +106,7 @@ impl Snapshot {
     fn fill(&self, pods: &[&Pod]) -> CapacityReport {
         let mut scheduler = self.scheduler.clone();
         let (last, leading) = pods.split_last().expect("there is a pod to ask about");
+        // A pod with a `hold_reason` never reaches the scheduler's filters.
         let stuck = leading
             .iter()
             .find(|pod| pod.hold_reason.is_some() || !place_one(&mut scheduler, pod.template));
@@ -113,7 +115,7 @@ impl Snapshot {
             place_all(&mut scheduler, pod.template);
         }
         let cluster = scheduler.cluster();
-        let groups = RejectionGroup::for_template(&scheduler, pod.template);
+        let rejection_groups = RejectionGroup::for_template(&scheduler, pod.template);
         let added = |id: NodeId| cluster.pods_on(id).len() - self.cluster().pods_on(id).len();
         let nodes = cluster
             .nodes()
@@ -122,12 +124,14 @@ impl Snapshot {
         order::sort_by_key(&mut nodes, |node| (!(node.count as u64), 0));
         let capacity: usize = nodes.iter().map(|node| node.count).sum();
         let (count, summary, limit) =
-            self.apply_quotas(cluster, pod, &groups, (capacity, nodes.len()));
+            self.apply_quotas(cluster, pod, &rejection_groups, (capacity, nodes.len()));
+        // Mention the pod's constraints that this analysis does not check.
         let summary = summary.with_unchecked(
             &pod.unchecked_items(count + self.replicas(pod).count())
                 .filter(|_| count > 0)
                 .collect::<Vec<_>>(),
         );
+        // Omit the synthetic resources that stand for ports and volumes.
         let requests = cluster
             .requests(pod.template)
             .filter(|(name, _)| is_physical(name))
@@ -144,7 +148,7 @@ impl Snapshot {
             stranded: stranded_resources(
                 cluster,
                 pod.template,
-                &NodeRejections::from_groups(&groups),
+                &NodeRejections::from_groups(&rejection_groups),
             ),
         }
     }
@@ -235,15 +239,15 @@ fn stranded_resources(
     let full: Vec<&NodeRejections> = verdicts
         .iter()
         .filter(|verdict| {
-            verdict.fails_only(|gate| gate == FilterGate::Pods || gate.resource().is_some())
+            verdict.fails_only(|filter| filter == FilterGate::Pods || filter.resource().is_some())
         })
         .collect();
     let find_stranded = |resource: &str, lacking: &str| {
         let is_stranded = |verdict: &&&NodeRejections| {
             verdict
                 .first_failure()
-                .is_some_and(|(gate, _)| gate.resource().unwrap_or("pods") == lacking)
-                && verdict.fails_only(|gate| gate.resource() != Some(resource))
+                .is_some_and(|(filter, _)| filter.resource().unwrap_or("pods") == lacking)
+                && verdict.fails_only(|filter| filter.resource() != Some(resource))
         };
         let ids = || full.iter().filter(is_stranded).map(|verdict| verdict.node);
         let free = ids()
@@ -263,7 +267,7 @@ fn stranded_resources(
     let lacking_resources: std::collections::BTreeSet<&str> = full
         .iter()
         .filter_map(|verdict| {
-            verdict.first_failure().map(|(gate, _)| gate.resource().unwrap_or("pods"))
+            verdict.first_failure().map(|(filter, _)| filter.resource().unwrap_or("pods"))
         })
         .collect();
     resources

@@ -114,6 +114,7 @@ impl Snapshot {
                 ..explanation
             });
         }
+        // Pods of equal or higher priority count as bound to their nominated nodes.
         Ok(self.with_nominated_bound(pod).explain(pod, explanation))
     }
 
@@ -132,6 +133,7 @@ impl Snapshot {
             .map(|(resource, _)| FilterGate::from_resource(resource));
         let failures: Vec<Option<FilterGate>> =
             verdicts.iter().map(|verdict| verdict.first_failure().map(|(gate, _)| gate)).collect();
+        // The scheduler filters that get a row, in order.
         let gates: Vec<FilterGate> = failures
             .iter()
             .flatten()
@@ -180,11 +182,11 @@ impl Snapshot {
                 } else {
                     overall_cause()
                 };
-                let sharers = pod
+                let pods_sharing_volume_claim = pod
                     .workload
                     .map_or(1, |index| self.workloads[index].claim_sharer_count().max(1));
                 sentence.with_unchecked(
-                    &pod.unchecked_items(sharers + usize::from(self.is_uncreated(pod)))
+                    &pod.unchecked_items(pods_sharing_volume_claim + usize::from(self.is_uncreated(pod)))
                         .collect::<Vec<_>>(),
                 )
             }
@@ -204,10 +206,11 @@ impl Snapshot {
         else {
             return (pod.hold_reason.clone().or_else(|| self.awaits_victims(pod)), None);
         };
-        let admission =
+        // A refusal by admission is represented as a scheduling gate.
+        let scheduling_gate_hold =
             workload.next_pod.hold_reason.as_ref().filter(|hold| hold.phrase == Phrase::Gated);
         let quota =
-            quota::refusing_quota(&self.quotas, &pod.quota_charge).filter(|_| admission.is_none());
+            quota::refusing_quota(&self.quotas, &pod.quota_charge).filter(|_| scheduling_gate_hold.is_none());
         let is_ahead = |other: &&Pod| {
             workload.is_ordered && other.ordinal < pod.ordinal && other.phase != Phase::Ready
         };
@@ -250,7 +253,7 @@ impl Snapshot {
         })
     }
 
-    /// Appends to `sentence` the nominated pods that this snapshot treats as bound.
+    /// Appends to `sentence` the nominated pods, which were promised room and which this snapshot treats as bound.
     fn with_nominated(&self, sentence: Sentence) -> Sentence {
         let nominees =
             self.pods.iter().filter(|pod| pod.nominated_node.is_some() && pod.bound_id.is_some());
@@ -377,7 +380,7 @@ impl Snapshot {
     }
 }
 
-fn format_found(members: &[&NodeRejections]) -> String {
+/*>>format_rejected_property*/ fn format_found(members: &[&NodeRejections]) -> String {
     let failures = || members.iter().filter_map(|verdict| verdict.first_failure());
     if let Some(resource) = failures().next().and_then(|(gate, _)| gate.resource()) {
         let max_free = failures().map(|(_, reason)| filter::free_amount(reason)).max().unwrap_or(0);

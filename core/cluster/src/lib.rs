@@ -7,9 +7,9 @@
 //! use switchyard::cluster::{EXAMPLE, File, Snapshot};
 //!
 //! let snapshot = Snapshot::read(&[File { name: "shop.yaml".into(), bytes: EXAMPLE.into() }])?;
-//! let why = snapshot.why("checkout-6")?;
-//! assert_eq!(why.remedies[0].change.text, "Ask for 1.6 cpu instead of 2 cpu");
-//! # Ok::<(), switchyard::cluster::Refusal>(())
+//! let explanation = snapshot.explain_pod("checkout-6")?;
+//! assert_eq!(explanation.remedies[0].change.text, "Ask for 1.6 cpu instead of 2 cpu");
+//! # Ok::<(), switchyard::cluster::ClusterError>(())
 //! ```
 //!
 //! Every placement is decided by [`switchyard_algorithms::kube`]. A [`Snapshot`] is immutable: each

@@ -1,9 +1,6 @@
 //! Enums over all protocols, so that a simulation can hold a replica of any protocol as one type.
 //!
-//! The simulation is written against `Protocol` and compiled once, for [`AnyReplica`], which
-//! delegates to the replica inside. Only its `Host` is compiled for each protocol. Messages,
-//! timers, writes and decision reasons are enums too, so that all of them stay typed and can be
-//! compared. `protocols!` generates these types from the list of protocols.
+//! The simulation is written against `Protocol` and compiled once, for [`AnyReplica`], which delegates to the replica inside. Only its `Host`, the code that drives a replica, is compiled for each protocol. Messages, timers, writes and notes (the reasons for decisions) are enums too, so that all of them stay typed and can be compared. `protocols!` generates these types from the list of protocols.
 //!
 //! A trace is hashed event by event, and the hash includes a protocol's index in that list, so the
 //! list may only be appended to.
@@ -71,9 +68,7 @@ impl schemars::JsonSchema for MessageName {
     }
 }
 
-/// Generates the `Any*` enums, with one variant per protocol. In each `Name(module)`, `Name` is the
-/// replica type in `module`, which must also define `Params`, `Timer`, `Why`, `Message`, `ENTRY`
-/// and `PROFILE`.
+/// Generates the `Any*` enums, with one variant per protocol. In each `Name(module)`, `Name` is the replica type in `module`, which must also define `Params`, `Timer`, `Why` (its decision reasons), `Message`, `ENTRY` and `PROFILE`.
 macro_rules! protocols {
     ($($Name:ident($module:ident)),+ $(,)?) => {
         /// A replica of any protocol.
@@ -293,6 +288,7 @@ macro_rules! protocols {
                     $(Self::$Name(params) => params.check()),+
                 }
             }
+            /// Returns the minimum and maximum time that a replica waits for a silent leader.
             fn patience(&self) -> [switchyard_base::clock::Duration; 2] {
                 match self {
                     $(Self::$Name(params) => params.patience()),+
@@ -321,6 +317,7 @@ macro_rules! protocols {
                     $(Self::$Name(reason) => reason.milestone()),+
                 }
             }
+            /// Returns whether this decision causes the effects that follow it in the same handler.
             fn leads_on(&self) -> bool {
                 match self {
                     $(Self::$Name(reason) => reason.leads_on()),+
@@ -336,6 +333,7 @@ macro_rules! protocols {
                     $(Self::$Name(reason) => reason.fields()),+
                 }
             }
+            /// Returns whether this reason adds information beyond the messages around it.
             fn is_news(&self) -> bool {
                 match self {
                     $(Self::$Name(reason) => reason.is_news()),+
@@ -369,6 +367,7 @@ macro_rules! protocols {
                 }
             }
 
+            /// Enables the deliberate protocol bug named `mistake`.
             fn break_rule(&mut self, mistake: &str) {
                 match self {
                     $(Self::$Name(hosted) => hosted.replica.break_rule(mistake)),+
@@ -418,12 +417,14 @@ macro_rules! protocols {
                 }
             }
 
+            /// Returns whether the protocol guarantees Log Matching.
             fn has_one_past(&self) -> bool {
                 match self {
                     $(Self::$Name(hosted) => hosted.replica.has_log_matching()),+
                 }
             }
 
+            /// Returns a protocol-specific invariant that this replica violates, if any.
             fn broken(&self) -> Option<Invariant> {
                 match self {
                     $(Self::$Name(hosted) => host::out_of_line(|| hosted.replica.broken())),+
@@ -448,6 +449,7 @@ macro_rules! protocols {
                 }
             }
 
+            /// Returns whether `message` may be sent while earlier writes are not yet durable.
             fn release_early(message: &mut AnyMessage<C, S>, durable: &AnyStorage<C, S>, applied: Index) -> bool {
                 match (message, durable) {
                     $((AnyMessage::$Name(message), AnyStorage::$Name(durable)) => {

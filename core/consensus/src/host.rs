@@ -1,5 +1,4 @@
-//! Traits that let a host, the code that drives a replica, be monomorphized for each protocol
-//! inside `AnyReplica`.
+//! Traits that let a host, the code that drives a replica, be monomorphized for each protocol inside `AnyReplica`, the enum of all protocols' replicas.
 
 use super::{Effect, Outbox, Protocol};
 use std::hash::{Hash, Hasher};
@@ -14,6 +13,7 @@ pub trait IntoAny: Protocol {
     fn any_message(message: Self::Message) -> <Self::Any as Protocol>::Message;
     fn any_timer(timer: Self::Timer) -> <Self::Any as Protocol>::Timer;
     fn any_write(write: Self::Write) -> <Self::Any as Protocol>::Write;
+    /// Converts a note, which is the reason for one of the replica's decisions.
     fn any_note(note: Self::Note) -> <Self::Any as Protocol>::Note;
 
     /// Converts all effects of `source` and moves them into `out`.

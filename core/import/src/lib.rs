@@ -85,7 +85,7 @@ impl From<Imported> for ImportedConfig {
 }
 
 impl ImportedConfig {
-    /// Converts to the released [`Imported`] type, with a note if that drops I/O bursts.
+    /// Converts to the stable public [`Imported`] type, with a note if that drops the tasks' I/O bursts.
     fn into_imported(self) -> Imported {
         let Self { config: RunConfig { scenario, additions, .. }, ignored } = self;
         Imported { scenario, ignored }
@@ -110,7 +110,7 @@ pub enum Format {
     Wfcommons,
     /// A graph in DOT.
     Dot,
-    /// A graph in DOT whose arrows mean "depends on", whatever wrote it.
+    /// A graph in DOT whose arrows mean "depends on", regardless of the tool that wrote it.
     Dependencies,
 }
 

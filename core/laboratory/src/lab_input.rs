@@ -1,5 +1,4 @@
-//! [`LabInput`], the common interface to every laboratory input: running it, searching it randomly
-//! or exhaustively, and estimating probabilities.
+//! [`LabInput`], the common interface to every input of the laboratory, the tool for protocol experiments: running it, searching it randomly or exhaustively, and estimating probabilities.
 
 use super::Exploration;
 use super::builtin::{Builtin, builtins};
@@ -24,6 +23,8 @@ const SAMPLES_MAX: u32 = 10_000;
 const REPLICA_STATES_MAX: u64 = 3_000_000;
 
 /// An experiment, a scheduler scenario, or an imported history or trace.
+///
+/// An experiment has one system: a key-value store with its clients, a schedule (explicit steps for consensus replicas), a textbook model, or a threat (a scheduler under attack).
 #[derive(Clone, Debug)]
 pub struct LabInput {
     text: String,
@@ -40,12 +41,12 @@ pub struct LabInput {
 enum Kind {
     Experiment(Box<Experiment>),
     Scenario(Box<RunConfig>),
+    /// An imported history or trace.
     Recorded(Box<Recording>),
 }
 
 impl LabInput {
-    /// Opens `text`, which may be the name of a built-in, a link from the laboratory or the
-    /// playground, or the contents of a file.
+    /// Opens `text`, which may be the name of a built-in, a link from the laboratory or the playground (the scheduler simulator's page), or the contents of a file.
     ///
     /// # Errors
     /// Returns an error if the input is invalid, with the problem and its location.
@@ -203,24 +204,24 @@ impl LabInput {
             (_, Some((experiment, System::Store(store)))) => {
                 return Ok(store.hunt(condition, seeds, progress)?.map(|found| {
                     let store::Counterexample {
-                        found_at,
+                        found_at: first_hit_seed,
                         seed,
                         store,
-                        steps_before,
+                        steps_before: steps_before_shrinking,
                         steps,
-                        storyboard,
+                        storyboard: narrative,
                     } = found;
                     let text = Experiment { seed, store: Some(store), ..experiment.empty_copy() }
                         .to_yaml();
                     let link = encode_link(&text).unwrap_or_default();
                     Counterexample {
-                        seed: found_at,
-                        steps_before,
+                        seed: first_hit_seed,
+                        steps_before: steps_before_shrinking,
                         steps,
                         text,
                         link,
                         on_playground: false,
-                        storyboard,
+                        storyboard: narrative,
                     }
                 }));
             }
@@ -406,8 +407,7 @@ fn parse_log_selection(overrides: &[(&str, &str)]) -> Result<LogSelection, Strin
     Ok(selection)
 }
 
-/// Marks a recording without a history as checked, by giving it a `question`. This distinguishes an
-/// experiment from an imported trace, which is not checked.
+/// Marks a recording without a history as checked, by giving it a `question` (the consistency check to apply). This distinguishes an experiment from an imported trace, which is not checked.
 fn as_checked(mut recording: Recording) -> Recording {
     if recording.history.is_none() {
         let question = ConsistencyCheck {

@@ -25,7 +25,7 @@ pub enum PictureKind {
     Job,
     /// Autoscalers, node pools and rolling updates.
     Autoscale,
-    /// Timeouts, retries, guards and load shedding.
+    /// Timeouts, retries, client-side guards such as circuit breakers, and load shedding.
     Requests,
     /// Failure detectors, spares and zones.
     Detector,
@@ -44,13 +44,15 @@ impl PictureKind {
         let scripted = |predicate: fn(&Input) -> bool| {
             scenario.script.iter().any(|step| predicate(&step.input))
         };
-        if scenario.compare.is_some() {
+        let compares_protocols = scenario.compare.is_some();
+        let has_sharded_data = scenario.data.is_some();
+        if compares_protocols {
             Self::Cluster
         } else if scenario.autoscale.is_some()
             || scripted(|input| matches!(input, Input::Update(_)))
         {
             Self::Autoscale
-        } else if scenario.data.is_some() {
+        } else if has_sharded_data {
             Self::Ring
         } else if scenario.batch.is_some() {
             kind_from_batch(scenario)
@@ -102,7 +104,7 @@ fn kind_from_replication(scenario: &Scenario) -> PictureKind {
                 | Input::FillDisk(_)
         )
     };
-    if scenario.control.as_ref().is_some_and(|control| control.key() == "paxos") {
+    if scenario.control.as_ref().is_some_and(|protocol| protocol.key() == "paxos") {
         PictureKind::Paxos
     } else if !scenario.logs.is_empty()
         || scenario.script.iter().any(|step| is_about_logs(&step.input))
@@ -115,9 +117,9 @@ fn kind_from_replication(scenario: &Scenario) -> PictureKind {
 }
 
 /// Returns whether snapshots are enabled and taken after fewer than 1,000 log entries.
-fn compacts_early(control: &ControlPolicy) -> bool {
-    let index = control.entry().params.iter().position(|param| param.key == "snapshot_entries");
-    index.is_some_and(|index| (1..1_000).contains(&control.values().integer(index)))
+fn compacts_early(protocol: &ControlPolicy) -> bool {
+    let index = protocol.entry().params.iter().position(|param| param.key == "snapshot_entries");
+    index.is_some_and(|index| (1..1_000).contains(&protocol.values().integer(index)))
 }
 
 fn kind_from_policies(scenario: &Scenario) -> PictureKind {
@@ -136,14 +138,17 @@ fn kind_from_policies(scenario: &Scenario) -> PictureKind {
         sources.iter().all(|source| source.arrivals.is_none() && source.clients.is_none());
     let has_crash = scenario.script.iter().any(|step| matches!(step.input, Input::Crash(_)));
     let has_regions = scenario.nodes.iter().any(|node| node.region.is_some());
-    if scenario.services.iter().any(|service| service.fails.is_some()) {
+    let has_failing_containers = scenario.services.iter().any(|service| service.fails.is_some());
+    let has_detector_policy = policies.detector.is_some();
+    let has_heartbeat_timeout = policies.detect.is_some();
+    if has_failing_containers {
         PictureKind::Autoscale
     } else if !scenario.services.is_empty() {
         PictureKind::Cluster
-    } else if scenario.redundancy.is_some() || policies.detector.is_some() {
+    } else if scenario.redundancy.is_some() || has_detector_policy {
         PictureKind::Detector
     } else if sources.is_empty()
-        || !policies.heal.is_empty() && policies.detect.is_some() && !has_clients
+        || !policies.heal.is_empty() && has_heartbeat_timeout && !has_clients
     {
         PictureKind::Cluster
     } else if !policies.heal.is_empty() && nodes > 1 {
@@ -160,7 +165,7 @@ fn kind_from_policies(scenario: &Scenario) -> PictureKind {
         PictureKind::Queue
     } else if has_late_binding && is_bag_of_tasks {
         PictureKind::Job
-    } else if has_crash && policies.detect.is_some() && !has_regions {
+    } else if has_crash && has_heartbeat_timeout && !has_regions {
         PictureKind::Cluster
     } else {
         PictureKind::Balance

@@ -36,8 +36,7 @@ pub enum Signal {
     Up(NodeId),
     /// A worker is predicted to fail.
     Warned(NodeId),
-    /// A worker answered, or its client timed out. `canary` is whether the balancer on trial chose
-    /// the worker.
+    /// A worker answered, or its client timed out. `canary` is whether the worker was chosen by a new load balancer that is on trial.
     Answer { node: NodeId, ok: bool, took: Duration, canary: bool },
     /// A worker was lost while it ran this task, for the `times`-th time.
     Lost { task: TaskId, times: u32 },
@@ -92,8 +91,7 @@ pub struct Context<'a> {
 
 /// A self-healing rule.
 ///
-/// The scenario needs an `until`. [`Policy::custom`](switchyard_base::policy::Policy::custom) makes
-/// an element of `policies.heal`:
+/// The scenario needs an end time, `until`. [`Policy::custom`](switchyard_base::policy::Policy::custom) makes an element of `policies.heal`, which is a `Stack` (list) of rules:
 ///
 /// ```
 /// # mod switchyard { pub use {switchyard_base::*, switchyard_policies::*}; }
@@ -127,7 +125,7 @@ pub trait Healer: DynClone + Send {
 
 dyn_clone::clone_trait_object!(Healer);
 
-/// The family of healing rules.
+/// The policy family of healing rules.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Heal;
 

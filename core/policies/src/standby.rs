@@ -53,7 +53,7 @@ impl Spare {
     }
 }
 
-/// The family of standby modes.
+/// The policy family of standby modes.
 pub struct Standby;
 
 /// A standby mode with its parameters.

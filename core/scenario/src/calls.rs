@@ -1,4 +1,4 @@
-//! Calls between tiers: how a source lists them, and the graph that they form.
+//! Calls between the tiers of a service: how a workload source, which generates the tasks of one class, lists them, and the graph that they form.
 
 use crate::check::{CheckResult, common::check_range};
 use crate::{Additions, Problem, Scenario, is_default, is_one, one};

@@ -42,9 +42,7 @@ impl MessageCost {
     }
 }
 
-/// Returns `scenario` resized to `workers` workers, with the same proportions of worker kinds and
-/// the same load per worker. Drops script steps that refer to removed workers, and the
-/// expectations, which apply only to the original size.
+/// Returns `scenario` resized to `workers` workers, with the same proportions of worker kinds and the same load per worker. Drops scripted inputs that refer to removed workers, and the expected metric values, which apply only to the original size.
 pub fn scale_to_workers(scenario: &Scenario, workers: u16) -> Scenario {
     let original_count = worker_count(scenario).max(1);
     let mut scaled = scenario.clone();
@@ -117,8 +115,8 @@ fn scale_rate(arrivals: &Arrivals, factor: f64) -> Arrivals {
             Arrivals::Uniform { low: scale_gap(low), high: scale_gap(high) }
         }
         Arrivals::Bursty { rate, on, off } => Arrivals::Bursty { rate: rate * factor, on, off },
-        Arrivals::Diurnal { rate, swing, period } => {
-            Arrivals::Diurnal { rate: rate * factor, swing, period }
+        Arrivals::Diurnal { rate, swing: relative_amplitude, period } => {
+            Arrivals::Diurnal { rate: rate * factor, swing: relative_amplitude, period }
         }
     }
 }
@@ -133,8 +131,9 @@ struct MessageCounter {
 
 impl Sink for MessageCounter {
     fn emit(&mut self, event: Event, _candidates: &[DecisionCandidate]) {
-        let EventKind::MessageSent { to, what, .. } = event.kind else { return };
-        match (event.site, to, what) {
+        let EventKind::MessageSent { to, what: message_kind, .. } = event.kind else { return };
+        let sender = event.site;
+        match (sender, to, message_kind) {
             (Site::Control(_), Site::Control(_), _) => self.consensus += 1,
             (_, _, MessageKind::Heartbeat) => self.heartbeats += 1,
             _ => self.tasks += 1,

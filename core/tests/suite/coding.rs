@@ -28,6 +28,7 @@ fn every_exercise_has_texts_in_both_languages() {
     for (key, _) in CODE_EXERCISES {
         let assignment = Assignment::parse(key).unwrap();
         let file = assignment.file();
+        // `say` is the description of a test that the student sees.
         let mut texts = [&file.title, &file.task]
             .into_iter()
             .chain(&file.hints)
@@ -43,11 +44,11 @@ fn seeds_cycle_through_the_variants() {
         "{CUSTOM_EXERCISE}\nvariants: [[nodes.0.count=3], [nodes.0.count=4]]"
     ))
     .unwrap();
-    let coding = varied.coding().unwrap();
-    let counts = coding
+    let rules = varied.coding().unwrap();
+    let counts = rules
         .seeds_from(1_000)
         .into_iter()
-        .map(|seed| coding.scenario(&coding.starter_script(), seed).nodes[0].count);
+        .map(|seed| rules.scenario(&rules.starter_script(), seed).nodes[0].count);
     assert_eq!(counts.map(usize::from).sum::<usize>(), 2 + 3 + 4);
     assert_ne!(varied.name(), Assignment::parse(CUSTOM_EXERCISE).unwrap().name());
 }

@@ -4,7 +4,7 @@
 //! | block | what happens |
 //! | --- | --- |
 //! | `yaml,file=NAME`, in any language | it is written to that file |
-//! | `yaml` | it must be a scenario or a laboratory file that can be read |
+//! | `yaml` | it must be a scenario or an input of the protocol laboratory (`LabInput`) that can be read |
 //! | `sh`, `sh,exit=N` | it runs under `bash -e`, and must end with 0, or N; `kubectl` prints a recorded dump |
 //! | `sh,needs=PROGRAM` | it needs a server, a cluster or the repository: only its calls of `switchyard` are parsed |
 //! | `text,output` | each line must occur in the output of the block before |
@@ -128,7 +128,7 @@ mod library {
 }
 
 #[test]
-fn every_kind_of_solve_has_an_example_with_its_answer() {
+fn every_problem_kind_of_the_solver_has_an_example_with_its_answer() {
     let chapter = fs::read_to_string(repository().join("static/manual/en/solve-kinds.md")).unwrap();
     let mut shown = Vec::new();
     for block in chapter.split("\n```json\n").skip(1) {

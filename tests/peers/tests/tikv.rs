@@ -15,7 +15,7 @@ use switchyard_base::ids::ReplicaId;
 use switchyard_base::rng::Rng;
 use switchyard_consensus::raft::{Message, Params, Raft, Storage, Timer};
 use switchyard_consensus::{
-    Boot, Effect, Membership, Outbox, Payload, Proposal, Protocol, ReplicaSet, Request, RequestId,
+    StartupConfig, Effect, Membership, Outbox, Payload, Proposal, Protocol, ReplicaSet, Request, RequestId,
     Role, Stamp,
 };
 
@@ -56,6 +56,7 @@ struct SwitchyardCluster {
     replicas: Vec<Option<Replica>>,
     /// The persistent state of each replica, from which it restarts.
     disks: Vec<Storage<u32, ()>>,
+    /// The messages in flight, each after its sender and receiver.
     network: VecDeque<(usize, usize, Message<u32, ()>)>,
     out: Outbox<Replica>,
 }
@@ -68,6 +69,7 @@ impl SwitchyardCluster {
             replicas: vec![None; replicas],
             disks: vec![Storage::default(); replicas],
             network: VecDeque::new(),
+            // Notes are the reasons for decisions, which only a trace needs.
             out: Outbox::without_notes(),
         };
         (0..replicas).for_each(|replica| cluster.act(&Step::Restart(replica)));
@@ -97,15 +99,16 @@ impl Cluster for SwitchyardCluster {
                 self.handle(replica, |raft, out| raft.on_request(Request::Campaign, out))
             }
             Step::Propose(replica, command) => {
+                // The stamp (client session and serial number) only serves to recognise retries.
                 let proposal = Proposal { id: RequestId(0), stamp: Stamp::default(), command };
                 self.handle(replica, |raft, out| raft.on_request(Request::Propose(proposal), out));
             }
             Step::Crash(replica) => self.replicas[replica] = None,
             Step::Restart(replica) => {
-                let membership = Membership::of(ReplicaSet::first(self.replicas.len()));
+                let membership = Membership::from_voters(ReplicaSet::first(self.replicas.len()));
                 let storage = self.disks[replica].clone();
                 let boot =
-                    Boot { id: ReplicaId(replica as u8), params: self.params, membership, storage };
+                    StartupConfig { id: ReplicaId(replica as u8), params: self.params, membership, storage };
                 self.replicas[replica] = Some(Raft::start(boot, &mut self.out));
                 self.out.clear();
             }
@@ -177,18 +180,18 @@ impl TikvCluster {
             let mut ready = node.ready();
             self.network.extend(ready.take_messages());
             {
-                let mut store = self.disks[replica].wl();
-                store.append(ready.entries()).expect("entries follow one another");
-                if let Some(state) = ready.hs() {
-                    store.set_hardstate(state.clone());
+                let mut write_locked_store = self.disks[replica].wl();
+                write_locked_store.append(ready.entries()).expect("entries follow one another");
+                if let Some(hard_state) = ready.hs() {
+                    write_locked_store.set_hardstate(hard_state.clone());
                 }
             }
             self.network.extend(ready.take_persisted_messages());
-            let mut light = node.advance(ready);
-            if let Some(commit) = light.commit_index() {
+            let mut light_ready = node.advance(ready);
+            if let Some(commit) = light_ready.commit_index() {
                 self.disks[replica].wl().mut_hard_state().set_commit(commit);
             }
-            self.network.extend(light.take_messages());
+            self.network.extend(light_ready.take_messages());
             node.advance_apply();
         }
     }

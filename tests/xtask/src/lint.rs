@@ -13,10 +13,9 @@ use crate::{
 };
 
 const DENY_WARNINGS: [&str; 3] = ["--", "-D", "warnings"];
-/// The selection of all crates, including the soak program, which no test compiles.
+/// The selection of all crates, including the soak-testing program, which no test compiles.
 const WORKSPACE: [&str; 3] = ["--workspace", "--features", "switchyard-tests/soak"];
-/// The folders with Python: the example nodes, the preload of `switchyard test`, and the nodes of
-/// its tests.
+/// The folders with Python: the example Maelstrom nodes, the code that `switchyard test` preloads into a node, and the nodes of its tests.
 const PYTHON_FOLDERS: [&str; 4] = [
     "core/benches/real",
     "static/manual/nodes/python",
@@ -82,6 +81,7 @@ fn lint_rust(
 /// `--all`. The others differ between the two targets only in a few lines.
 fn lint_wasm(checks: &mut Checks) -> Result<()> {
     tools::add_wasm_target(checks.root)?;
+    // By default: the script interpreter, the zip and GIF encoders, and the decompressor of the wasm programs.
     let programs = if checks.is_full_run {
         &Program::ALL[..]
     } else {

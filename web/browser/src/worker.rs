@@ -55,6 +55,7 @@ impl Worker {
             on_message(event.unchecked_ref::<MessageEvent>().data());
         });
         let errors = EventListener::new(&worker, "error", move |event| {
+            // A new deployment may have removed the script, in which case the site offers a reload.
             report_missing(&url);
             on_error(error_message(event));
         });

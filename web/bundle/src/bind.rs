@@ -21,8 +21,7 @@ pub struct BoundProgram {
     pub declarations: String,
     /// The wasm binary.
     pub wasm: Vec<u8>,
-    /// The interpreter of scripted policies, if it ships with this program. Pages use the engine's
-    /// copy.
+    /// The interpreter of scripted policies, if it ships with this program. Pages use the copy of the engine, which is the program of their web workers.
     pub interpreter: Option<Vec<u8>>,
 }
 
@@ -60,6 +59,7 @@ impl BoundProgram {
 /// # Errors
 /// Returns an error if the program has not been compiled or wasm-bindgen rejects it.
 pub fn generate_bindings(root: &Path, profile: Profile, program: Program) -> Result<BoundProgram> {
+    // `Module` is the simulator as an ES module, and `Codecs` holds the zip and GIF encoders.
     let name = match program {
         Program::Module => "switchyard",
         Program::Codecs => "codecs",

@@ -30,8 +30,7 @@ pub fn install(source: fn() -> JsValue) {
     interpreter::install(serve);
 }
 
-/// Returns the interpreter's source for a page or worker: the URL of the file next to the worker's
-/// loader, whose name has the same hash. In a single-file figure, returns the embedded bytes.
+/// Returns the interpreter's source for a page or web worker: the URL of the file next to the worker's loader, whose name has the same hash. In a run exported as a single HTML file, returns the embedded bytes.
 pub fn source_beside_worker() -> JsValue {
     let global = js_sys::global();
     let from_meta_tag = || {
@@ -59,7 +58,7 @@ pub async fn preload() {
     if LOADED.with_borrow(Option::is_none) && SOURCE.get()().as_string().is_some() {
         match fetch().await {
             Ok(loaded) => LOADED.set(Some(loaded)),
-            // The site asks its host whether a new deployment has removed the file.
+            // The site's script asks the web server whether a new deployment has removed the file.
             Err(_) => drop(
                 get(&js_sys::global(), "switchyardSite")
                     .and_then(|site| call(&site, "missing", &[&SOURCE.get()()])),
@@ -102,9 +101,13 @@ fn serve(request: Request<'_>) -> Reply {
 /// The exports of the instantiated interpreter.
 struct Instance {
     memory: JsValue,
+    /// The JavaScript string `buffer`, cached for reading that property of `memory`.
     buffer_key: JsValue,
+    /// Reserves memory for a request of the given length, and returns its address.
     reserve: Function,
+    /// Handles the request, and returns the length of the reply.
     serve: Function,
+    /// Returns the address of the reply.
     reply: Function,
 }
 

@@ -114,7 +114,7 @@ pub fn error_alert(id: &'static str, message: &str) -> Html {
     html! { <p class="problem" role="alert" data-testid={id}>{ message }</p> }
 }
 
-/// Returns the message for a worker that failed to load or has crashed.
+/// Returns the message for a web worker that failed to load or has crashed.
 pub fn worker_lost_message(language: Language, reason: &str) -> String {
     translate!(
         language,

@@ -13,10 +13,10 @@
 //! | [`session`] | a run that goes forward and back, takes input, and branches |
 //! | [`headless`] | complete runs without history; exercises |
 //! | [`catalogue`] | the built-in scenarios and policies |
-//! | [`teaching`] | homework sheets, and the completion codes of a class |
+//! | [`teaching`] | homework sheets, and the codes with which students prove that they solved exercises |
 //! | `typescript` | in tests: the generator of the TypeScript declarations |
 
-// Import the playground's subset of the library under the full library's name.
+// Import the subset of the library that the simulator's web page (the playground) uses, under the full library's name.
 extern crate switchyard_playground as switchyard;
 
 pub mod error;

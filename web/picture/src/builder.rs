@@ -1,7 +1,7 @@
 //! The model of the visual system builder: a scenario viewed as tiers that call each other, and the
 //! edits that the builder's controls make.
 //!
-//! The scenario is the only source of truth. A [`System`] is derived from a scenario, and applying
+//! The scenario is the only source of truth. A [`TieredSystem`] is derived from a scenario, and applying
 //! an [`Edit`] produces a new scenario.
 
 #![allow(missing_docs, reason = "on plain data, a comment on every field would repeat its name")]
@@ -16,6 +16,7 @@ mod columns;
 mod load;
 mod curve;
 
+// The layout of the system's diagram.
 pub use columns::{Column, Slot, Wire, layout_columns};
 pub use curve::draw_capacity_curve;
 pub use distribution_form::DistributionForm;

@@ -63,7 +63,7 @@ impl Book {
         translation.map_or("", |(_, english, chinese)| lang.pick(english, chinese))
     }
 
-    /// Creates a run cache for this book's scenarios and the built-in ones.
+    /// Creates a cache of simulation runs for this book's scenarios and the built-in ones.
     pub fn new_run_cache(&self) -> RunCache {
         RunCache::new(static_folder().join(self.source_folder).join("scenarios"))
     }
@@ -90,8 +90,7 @@ pub fn language_folder(lang: Lang) -> &'static str {
     LANGUAGES.iter().find(|(candidate, _)| *candidate == lang).map_or("en", |(_, folder)| folder)
 }
 
-/// Writes all books into the site at `out`, with their shared assets and the gallery's language
-/// redirect page.
+/// Writes all books into the site at `out`, with their shared assets and the scenario gallery's language redirect page.
 ///
 /// # Errors
 /// Returns an error, naming the chapter, if a source cannot be read, a scenario cannot be run or a
@@ -244,10 +243,10 @@ pub fn link_assets(page: &str, assets: &[(&str, String)]) -> String {
     assets.iter().fold(page.to_owned(), replace_name)
 }
 
-/// The template's script tag for the custom element that makes figures interactive.
+/// The template's script tag for the custom element that makes figures (pictures of simulation runs) interactive.
 const FIGURE_SCRIPT_TAG: &str = "<script src=\"[[root]]figure.js\" type=\"module\"></script>\n";
 
-/// Expands the chapters and renders them with mdBook. Returns the expanded chapters.
+/// Expands the chapters' placeholders for simulation results, and renders the chapters with mdBook. Returns the expanded chapters.
 fn render(
     book: &Book,
     out: &Path,
@@ -325,6 +324,7 @@ fn postprocess_pages(
 ) -> Result<()> {
     // The script that makes figures interactive is built separately.
     let has_figure_script = static_folder().join("scripts/figure.js").is_file();
+    // The anchors of renamed headings are kept, so that old links still work.
     let old_anchors = (book.section == SiteSection::Lessons)
         .then(|| read_static(learn::anchors::OLD_ANCHORS_PATH))
         .transpose()?;

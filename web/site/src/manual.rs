@@ -47,12 +47,11 @@ pub const BOOK: Book = Book {
 const ENGLISH_ONLY_NOTE: &str = "<p class=\"english-only\" lang=\"zh-Hans\">本章只有英文版。术语的中英对照见\
     <a href=\"glossary.html\">术语表</a>。</p>";
 
-/// The folders of the example nodes, and the file extensions to copy from each.
+/// The folders of the example nodes (programs that speak Maelstrom's protocol), and the file extensions to copy from each.
 const EXAMPLE_NODE_SOURCES: [(&str, &str); 5] =
     [("python", "py"), ("javascript", "mjs"), ("rust", "rs"), ("go", "go"), ("go", "mod")];
 
-/// Copies the plot, the example nodes and the library's examples into the site at `out`, next to
-/// the manual's language folders.
+/// Copies the plot `real.svg`, the example nodes and the library's examples into the site at `out`, next to the manual's language folders.
 ///
 /// # Errors
 /// Returns an error if a file cannot be read or written.
@@ -105,7 +104,7 @@ fn link_example_nodes(table: &str, lang: Lang) -> String {
 
 /// Loads the chapters by parsing the table of contents directly, because mdBook's loader requires a
 /// file for each chapter in each language.
-fn chapters(lang: Lang, runs: &RunCache) -> Result<Chapters> {
+fn chapters(lang: Lang, scenario_runs: &RunCache) -> Result<Chapters> {
     let mut items = Vec::new();
     for line in
         read_static(&format!("manual/{}/SUMMARY.md", language_folder(lang)))?.lines().skip(1)
@@ -115,13 +114,13 @@ fn chapters(lang: Lang, runs: &RunCache) -> Result<Chapters> {
         } else if let Some((name, file)) = line.trim_start_matches(['-', ' ', '[']).split_once("](")
         {
             let file = file.trim_start_matches("../en/").trim_end_matches(')');
-            items.push(BookItem::Chapter(chapter(name, file, lang, runs)?));
+            items.push(BookItem::Chapter(chapter(name, file, lang, scenario_runs)?));
         }
     }
     Ok(Chapters::new_with_items(items))
 }
 
-fn chapter(name: &str, file: &str, lang: Lang, runs: &RunCache) -> Result<Chapter> {
+fn chapter(name: &str, file: &str, lang: Lang, scenario_runs: &RunCache) -> Result<Chapter> {
     let text = read_static(&format!("manual/{}/{file}", language_folder(lang))).or_else(|_| {
         read_static(&format!("manual/en/{file}"))
             .map(|text| text.replacen('\n', &format!("\n\n{ENGLISH_ONLY_NOTE}\n"), 1))
@@ -132,7 +131,7 @@ fn chapter(name: &str, file: &str, lang: Lang, runs: &RunCache) -> Result<Chapte
         Some("nodes/examples.md") => {
             Ok(link_example_nodes(&read_static("manual/nodes/examples.md")?, lang))
         }
-        Some("fields.md") => fields::pages(lang, runs).map(|(top_level, pages)| {
+        Some("fields.md") => fields::pages(lang, scenario_runs).map(|(top_level, pages)| {
             subchapters = pages;
             top_level
         }),

@@ -20,18 +20,17 @@ impl App {
                 ui.database = Some(database);
                 ui.dialog = Dialog::Database;
             }
-            Request::Refuse(name, error) => {
+            Request::Refuse(file_name, read_error) => {
                 ui.banner = Some(Banner::error(
-                    ui.lang.translate_with(Text::FileFailed, &[&name]),
-                    error.describe(ui.lang, &name),
+                    ui.lang.translate_with(Text::FileFailed, &[&file_name]),
+                    read_error.describe(ui.lang, &file_name),
                 ));
             }
             Request::Run(run_id) => self.start_stored_run(cx, run_id),
         }
     }
 
-    /// Starts the scenario of the stored run `run_id`, and reports whether it reproduces the stored
-    /// fingerprint.
+    /// Starts the scenario of the stored run `run_id`, and reports whether it reproduces the stored fingerprint (the hash of the run's events).
     fn start_stored_run(&mut self, cx: &Context<Self>, run_id: i64) {
         let (lang, Some(database)) = (self.ui.lang, self.ui.database.clone()) else { return };
         let Some(run) = database.contents.runs.get(&run_id) else { return };

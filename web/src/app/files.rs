@@ -25,6 +25,7 @@ impl App {
             self.open_run_link(&link);
             return;
         }
+        // An assignment is an exercise with its texts for the student.
         if let Some(text) = str::from_utf8(&bytes).ok().filter(|text| Assignment::is_file(text)) {
             return match ActiveExercise::parse(text) {
                 Ok(exercise) => self.begin_exercise(exercise),
@@ -37,8 +38,7 @@ impl App {
         self.open_scenario_file(cx, name, bytes, None);
     }
 
-    /// Opens a scenario or a file that has an importer. `sheet_note` names the sheet that the bytes
-    /// come from.
+    /// Opens a scenario or a file that has an importer. `sheet_note` is a message that names the workbook's sheet from which the bytes come.
     pub(super) fn open_scenario_file(
         &mut self,
         cx: &Context<Self>,
@@ -48,20 +48,21 @@ impl App {
     ) {
         self.sheet_note = sheet_note;
         let bytes = Rc::new(bytes);
+        // For a table, prepare the dialog in which the user maps its columns to task fields.
         let mapping = ColumnChooser::from_file(&name, &bytes).map(|chooser| {
             ColumnDialog::new(Origin::File(name.clone(), Rc::clone(&bytes)), chooser)
         });
         if let Err(kind) = UnsupportedFormat::reject_if_detected(&bytes) {
             self.show_file_error(&name, &kind.to_string());
             return self.offer_column_mapping(
+                // A dialog that counts as answered opens only on request.
                 mapping.map(|mapping| ColumnDialog { is_answered: true, ..mapping }),
             );
         }
         self.import_in_background(cx, name, bytes, None, mapping);
     }
 
-    /// Reads a file asynchronously. Shows a note in the meantime, because the web worker may have
-    /// to be fetched first.
+    /// Reads a file asynchronously. Shows a toast in the meantime, because the web worker may have to be fetched first.
     pub(super) fn import_in_background(
         &mut self,
         cx: &Context<Self>,

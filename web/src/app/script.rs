@@ -1,5 +1,4 @@
-//! Request handling for the user's policy script. Each working version reruns the scenario up to
-//! the same simulated time.
+//! Request handling for the user's policy script, whose role is the kind of policy that it implements. Each working version reruns the scenario up to the same simulated time.
 
 use super::App;
 use crate::shell::host_messages;
@@ -49,9 +48,8 @@ impl App {
             ScriptRequest::OpenSample(role) => self.open_sample(role),
             ScriptRequest::Close => {
                 self.ui_mut().mode = Mode::Run;
-                browser::focus_soon("stage".to_owned());
-            }
-            ScriptRequest::TrySource(source) => self.try_source(source),
+                // The stage is the animated picture of the run.
+                browser::focus_soon("stage".to_owned()); } ScriptRequest::TrySource(source) => self.try_source(source),
             ScriptRequest::SetParam(name, value) => {
                 let Some((role, script)) = self.active_script() else { return };
                 // If the script fails with this value, the failure is shown as a halted run.
@@ -99,11 +97,12 @@ impl App {
     }
 
     fn open_editor(&mut self, role: Role) {
+        // Close the comparisons of policies (the race) and of alternative histories.
         self.set_race_open(false);
         self.player.compare_branch(None);
         let scenario = self.player.session().borrow().scenario().clone();
         let exercise_has_role = self.ui.exercise.as_ref().map(|exercise| {
-            exercise.assignment.coding().is_some_and(|coding| coding.role() == role)
+            exercise.assignment.coding().is_some_and(|code_rules| code_rules.role() == role)
         });
         if exercise_has_role == Some(true) {
             return;
@@ -115,6 +114,7 @@ impl App {
             return self.open_sample(role);
         }
         let ui = self.ui_mut();
+        // Reset the scenario's parameter slider.
         ui.knob = None;
         ui.selected = SelectedItem::System;
         ui.mode = Mode::Script(EditorState::for_role(&scenario, role));
@@ -172,14 +172,14 @@ impl App {
     /// policy for `role`. A code exercise uses its own configuration instead.
     fn config_with_script(&self, role: Role, script: Script) -> RunConfig {
         let session = self.player.session().borrow();
-        if let Some(coding) =
+        if let Some(code_rules) =
             self.ui.exercise.as_ref().and_then(|exercise| exercise.assignment.coding())
         {
-            return coding.config(&script, session.scenario().seed);
+            return code_rules.config(&script, session.scenario().seed);
         }
         let mut config = session.to_config();
         config.scenario = config.scenario.with_script(role, script);
-        // The summary and the lanes describe the previous policy.
+        // The summary and the lanes (the settings that a race compares) describe the previous policy.
         config.scenario.summary.clear();
         config.scenario.lanes.clear();
         config
@@ -216,8 +216,8 @@ impl App {
         else {
             return;
         };
-        let Some(coding) = exercise.assignment.coding() else { return };
-        let outcome = self.rerun_to_current_time(coding.config(&script, seed));
+        let Some(code_rules) = exercise.assignment.coding() else { return };
+        let outcome = self.rerun_to_current_time(code_rules.config(&script, seed));
         self.report_error(outcome);
         self.player.seek(Time::NEVER);
         self.player.set_playing(false);

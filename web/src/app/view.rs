@@ -47,6 +47,7 @@ use yew::{Callback, DragEvent, Html, classes, html};
 /// Renders the whole page. `announcement` is the latest message for screen readers.
 pub fn page(scene: &Scene, announcement: &str) -> Html {
     let Scene { ui, frame, .. } = scene;
+    // A race (a comparison of policies), a comparison of histories or the script editor covers the exercise.
     let is_covered = ui.race.is_some() || frame.compared.is_some() || ui.mode.editor().is_some();
     let embed = ui.embed;
     let active_exercise = ui.exercise.as_ref().filter(|_| !is_covered);
@@ -54,6 +55,7 @@ pub fn page(scene: &Scene, announcement: &str) -> Html {
         return html! {
             <div class="page" data-closer="true" data-playing={frame.playing.to_string()}>
                 <Stylesheet text={ui.selection().style()} />
+                // Notices of a deliberate protocol bug, and of a policy script that halted the run.
                 { broken_rule_notice(scene) }{ halt_notice(scene) }
                 { present(scene, presentation) }
                 { dialog(scene) }
@@ -83,6 +85,7 @@ pub fn page(scene: &Scene, announcement: &str) -> Html {
         <div class="page" data-closer={dense.to_string()} data-embed={embed.map(|embed| embed.embed_attribute())} data-task={active_exercise.map(|_| "")} ~style={ui.layout.style()} data-pane={ui.pane.key()} data-wide={ui.has_wide_panel.then_some("")} data-playing={frame.playing.to_string()}
             ondragover={on_drag(scene, true)} ondragleave={on_drag(scene, false)} ondrop={drop_file(scene)}>
             <Stylesheet text={ui.selection().style()} />
+            // The notes warn about settings that have no effect or do not fit together.
             { broken_rule_notice(scene) }{ halt_notice(scene) }{ notes::bar(scene) }
             if embed.is_none() { { top_bar(scene) } }
             <main class="parts">
@@ -95,6 +98,7 @@ pub fn page(scene: &Scene, announcement: &str) -> Html {
             <Tooltip ..scene.clone() />
             { dialog(scene) }
             { banner(scene) }
+            // A notice that offers one action, at the foot of the page.
             { offer_bar(scene) }
             { toast_view(scene) }
             if ui.is_dragging_file {
@@ -131,6 +135,7 @@ fn mode_view(
         Mode::Run => html! {
             <>
                 if embed.is_none() && active_exercise.is_none() { { headline(scene) } }
+                // The stage is the animated picture of the run.
                 if embed.is_none_or(|embed| embed.stage) { { stage(scene) } }
                 if let Some(active_exercise) = active_exercise { { exercise::sidebar(scene, active_exercise) } }
                 if embed.is_none() && (shows_details || active_exercise.is_none() && ui.selected != SelectedItem::System) { { inspector(scene) } }

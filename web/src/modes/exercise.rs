@@ -1,5 +1,4 @@
-//! The sidebar of an exercise: the task, the allowed inputs, the progress on each goal, and finally
-//! the completion code.
+//! The sidebar of an exercise: the task, the allowed inputs, the progress on each goal, and finally the completion code, which the student submits as proof.
 //!
 //! After each input, the run is graded all the way to its end (`Exercise::grade`). Each goal is
 //! ticked once playback arrives at the time at which it is reached. The completion code appears
@@ -28,21 +27,23 @@ pub fn sidebar(scene: &Scene, active: &ActiveExercise) -> Html {
     let file = active.assignment.file();
     let exercise = active.assignment.exercise();
     if !file.choices.is_empty() {
+        // A multiple-choice exercise asks the student to predict the outcome.
         return html! { <Prediction ..scene.clone() /> };
     }
-    let tag = scene.ui.lang.tag();
+    let language_tag = scene.ui.lang.tag();
     let frame = &scene.frame;
     let goals = active.goal_statuses(frame.view.now, frame.at_end());
+    // The conditions to reach in order, those that must never hold, and those that must hold at the end.
     let predicates = exercise.reach.iter().chain(&exercise.never).chain(&exercise.end);
     let violation = match &active.outcome {
         Some(Err(RuleViolation::TooMany(max))) => {
             Some(scene.fill(Text::ExerciseTooManyActions, &[&max.to_string()]))
         }
-        Some(Err(RuleViolation::MayNot(name))) => Some(scene.fill(
+        Some(Err(RuleViolation::MayNot(forbidden_input))) => Some(scene.fill(
             Text::ExerciseActionForbidden,
-            &[allowed_input_label(name).map_or(name, |text| scene.translate(text))],
+            &[allowed_input_label(forbidden_input).map_or(forbidden_input, |text| scene.translate(text))],
         )),
-        Some(Err(RuleViolation::Wrong(problem))) => Some(problem.to_string()),
+        Some(Err(RuleViolation::Wrong(invalid_input_error))) => Some(invalid_input_error.to_string()),
         _ => None,
     };
     html! {
@@ -53,7 +54,7 @@ pub fn sidebar(scene: &Scene, active: &ActiveExercise) -> Html {
                 <button class="plain" data-testid="task-again" onclick={scene.command_callback(Command::Reset)}>{ scene.translate(Text::ExerciseRestart) }</button>
             </header>
             <div class="say">
-                <p>{ file.task.translate(tag) }</p>
+                <p>{ file.task.translate(language_tag) }</p>
                 { student(scene, active) }
                 if let Some(code) = active.stored_completion_code().filter(|_| active.inputs.is_empty()) { { solved_notice(scene, Text::SolvedEarlier, &code) } }
             </div>

@@ -13,7 +13,7 @@ const HEIGHT_STEP: f64 = 24.0;
 /// Change in the split position per arrow key press, in thousandths of the total width.
 const SPLIT_STEP: f64 = 50.0;
 
-/// Renders the divider between the stage and the panels.
+/// Renders the divider between the stage (the animated picture of the run) and the panels below it.
 pub fn height_splitter(scene: &Scene) -> Html {
     let layout = scene.ui.layout;
     let move_to = move |event: &PointerEvent| {

@@ -17,7 +17,7 @@ pub enum SystemPart {
     Clients,
     /// The control plane.
     Control,
-    /// The tier at this index.
+    /// The service tier at this index.
     Tier(usize),
     /// The fault at this index.
     Fault(usize),
@@ -28,7 +28,7 @@ pub enum SystemPart {
 pub enum BuildRequest {
     /// Opens the builder on the template at the given index, or on the current run for `None`.
     Open(Option<usize>),
-    /// Shows the stage again.
+    /// Closes the builder, and shows the animated picture of the run again.
     Close,
     /// Shows the controls of a part.
     Select(SystemPart),
@@ -38,7 +38,7 @@ pub enum BuildRequest {
     ShowYaml(bool),
     /// Changes the scenario.
     Edit(Box<Edit>),
-    /// Selects, by path, the variable that the search varies.
+    /// Selects, by its path in the scenario, the variable that the search varies.
     SetSearchVariable(String),
     /// Starts the search.
     StartSearch,
@@ -76,7 +76,7 @@ pub struct BuilderState {
     pub shows_yaml: bool,
     /// Path of the variable chosen for the search.
     pub search_variable_path: Option<String>,
-    /// Whether a link requested a search that has not started yet.
+    /// Whether a share link requested a search that has not started yet.
     pub is_search_due: bool,
     /// The search of this scenario.
     pub search: Option<CapacitySearch>,

@@ -1,4 +1,4 @@
-//! Sampling of the arrival times of a source's tasks.
+//! Sampling of the arrival times of a workload source's tasks.
 //!
 //! An [`ArrivalSampler`] advances along the time axis. Real-valued interarrival gaps are rounded to
 //! a fraction of a microsecond. The remainder from rounding an arrival down is carried to the next
@@ -39,12 +39,15 @@ enum Process {
     },
     Bursty {
         gaps: Gaps,
+        /// The lengths of the bursts.
         on: Gaps,
+        /// The lengths of the pauses between bursts.
         off: Gaps,
         burst_end: Option<Time>,
     },
     Diurnal {
         gaps: Gaps,
+        /// The amplitude of the rate, as a share of its mean.
         swing: f64,
         period: Duration,
     },
@@ -183,8 +186,7 @@ impl Arrivals {
     /// Validates the parameters of the arrival process.
     ///
     /// # Errors
-    /// Returns an error if a parameter is invalid, with the name of the first such parameter and
-    /// what was expected.
+    /// Returns an error if a parameter is invalid. The `Fault` holds the name of the first such parameter and what was expected.
     pub fn check(&self) -> Result<(), Fault> {
         match *self {
             Self::Poisson { rate } => check_rate(rate),

@@ -1,4 +1,4 @@
-//! The error type of scripts.
+//! The error type of policy scripts, which users write.
 
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -16,7 +16,7 @@ pub struct ScriptError {
     pub message: String,
     /// A misspelt word on the line, and its suggested replacement.
     pub fix: Option<(String, String)>,
-    /// `message` in both languages, if the error is one of the simulator's own.
+    /// `message` in English and Chinese, if the error is one of the simulator's own.
     #[serde(skip)]
     translation: Option<Message>,
 }
@@ -86,8 +86,7 @@ impl fmt::Display for ScriptError {
 
 impl std::error::Error for ScriptError {}
 
-/// Creates a [`ScriptError`] about a whole line. A run keeps its error, so the error holds
-/// both languages.
+/// Creates a [`ScriptError`] about a whole line. A simulation run stores the error for later display, so the error holds both languages.
 pub fn script_error(line: u32, message: impl Into<Message>) -> ScriptError {
     let message = message.into();
     let error = ScriptError::new(line, message.english());

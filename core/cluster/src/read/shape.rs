@@ -1,5 +1,4 @@
-//! The schema of the Kubernetes fields that the analysis uses. All other fields are skipped in
-//! large files, and are never included in a shared cluster.
+//! The schema of the Kubernetes fields that the analysis of a cluster dump uses. All other fields are skipped in large files, and are never included when a user shares the dump.
 
 use Shape::{Fields, Image, Labels, Name, Plain, Quantities, Text};
 use switchyard_import::kubernetes::placement::{PREFERRED_AFFINITY, REQUIRED_AFFINITY};
@@ -19,6 +18,7 @@ pub enum Shape {
     Labels,
     /// A map from resource names to amounts.
     Quantities,
+    /// An object, with the name and shape of each field that is used.
     Fields(&'static [(&'static str, &'static Shape)]),
 }
 

@@ -37,6 +37,7 @@ const PARAMS: &[Param] = &[
     HEARTBEAT_PARAM,
     SNAPSHOT_ENTRIES_PARAM,
     reads_param(Reads::ReadIndex),
+    // The disk's write latency.
     SYNC_PARAM,
     SESSIONS_PARAM,
     Mistake::PARAM,
@@ -56,6 +57,7 @@ impl ProtocolParams for Params {
         self.common.check()
     }
 
+    /// Returns the minimum and maximum time that a replica waits for a silent leader.
     fn patience(&self) -> [Duration; 2] {
         self.common.timeout
     }

@@ -6,8 +6,7 @@ use std::fmt::Write as _;
 /// The palette in which a figure is rendered.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum ColourScheme {
-    /// The palette for light backgrounds. Inside a page that defines the playground's colour
-    /// variables, the page's colours apply instead.
+    /// The palette for light backgrounds. Inside a page that defines the style sheet's colour variables, the page's colours apply instead.
     #[default]
     Light,
     /// The palette for dark backgrounds, such as on a projector.

@@ -85,7 +85,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn escaped_replaces_markup_and_control_characters() {
+    fn escape_xml_replaces_markup_and_control_characters() {
         assert_eq!(
             escape_xml("<b a=\"1\">&'\u{1}\n"),
             "&lt;b a=&quot;1&quot;&gt;&amp;&#39;\u{fffd} "

@@ -29,7 +29,9 @@ pub type OnError<'a> = &'a mut dyn FnMut(ReadError) -> Result<(), ReadError>;
 pub struct PodSpec {
     /// The pod's namespace, labels, constraints and overhead.
     pub template: PodTemplate,
+    /// The resource requests and limits.
     pub amounts: PodResources,
+    /// The host ports that the pod takes, as pseudo-resources.
     pub ports: Quantities,
     pub priority_class: String,
     pub priority: Option<i32>,
@@ -38,6 +40,7 @@ pub struct PodSpec {
     pub node_name: Option<String>,
     /// A scheduler other than the default one.
     pub scheduler: Option<String>,
+    /// Whether `activeDeadlineSeconds` is set.
     pub has_deadline: bool,
     /// Whether the spec comes from a pod that has already passed admission.
     pub was_admitted: bool,
@@ -46,7 +49,7 @@ pub struct PodSpec {
 }
 
 impl PodSpec {
-    /// Parses a Pod or pod template: a map with `metadata` and `spec`.
+    /// Parses a Pod or pod template from its YAML node: a map with `metadata` and `spec`.
     pub fn read(pod: &Node, namespace: String, on_error: OnError) -> Result<Self, ReadError> {
         let labels = metadata_labels(pod)?;
         read_required(pod, "spec", |spec| {

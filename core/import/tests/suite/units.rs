@@ -1,5 +1,4 @@
-//! Time units that are separated from their numbers by spaces, implied by a program's log, or given
-//! by the user.
+//! Tests of time units in imported task tables: units that are separated from their numbers by spaces, implied by a program's log, or given by the user.
 
 use switchyard_import::table::{ColumnMap, Table, read, read_with_columns};
 
@@ -7,6 +6,7 @@ fn arrivals_and_lengths(table: &Table) -> Vec<String> {
     table.tasks.iter().map(|task| format!("{} {}", task.arrival, task.work)).collect()
 }
 
+/// Reads the table in `text`, taking each task's work (its duration) from the column `heading`.
 fn read_with_work_heading(text: &str, heading: &str) -> Table {
     let mut map = ColumnMap::default();
     map.set("work", heading).unwrap();
@@ -33,7 +33,7 @@ fn tables_copied_from_exams_are_read() {
 }
 
 #[test]
-fn a_class_that_looks_like_a_unit_stays_a_cell() {
+fn a_task_class_named_like_a_unit_stays_a_separate_cell() {
     assert_eq!(
         arrivals_and_lengths(&read("Arrival Burst Class\n1 9 m\n2 4 h").unwrap()),
         ["1s 9s", "2s 4s"]
@@ -45,6 +45,7 @@ fn jmeter_writes_milliseconds() {
     let text = "timeStamp,elapsed,label,responseCode,Latency\n1700000000000,120,a,200,118\n1700000001000,80,a,200,78";
     let table = read(text).unwrap();
     assert_eq!(arrivals_and_lengths(&table), ["0s 120ms", "1s 80ms"]);
+    // The importer's notes tell the user what it assumed.
     assert!(table.notes[0].contains("JMeter"));
     assert_eq!(
         arrivals_and_lengths(&read_with_work_heading(text, "Latency")),

@@ -1,6 +1,4 @@
-//! Applies the scripted faults of a store simulation. A fault that does not apply, such as the
-//! restart of a running node, has no effect. A lane is the index of a participant: a client, a node
-//! or the locked resource.
+//! Applies the scripted faults of a key-value store simulation, and marks them in the run's space-time diagram. A fault that does not apply, such as the restart of a running node, has no effect. A lane is the index of a participant: a client, a node or the resource that the clients' lock protects.
 
 use super::Step;
 use super::network::Link;
@@ -94,13 +92,14 @@ impl Sim<'_> {
         self.lanes[lane].down_since = Some(self.now);
         self.lanes[lane].deferred.clear();
         self.record_mark(lane, Severity::Fault, || text!("crashes", "崩溃"));
-        // Scanning the queue costs one unit of work per 16 events.
+        // Scanning the queue costs one unit of the simulation's work budget per 16 events.
         self.work_spent += self.events.len() as u64 / 16;
         self.events
             .clear_lane(lane, |event| matches!(event, Event::Step(_) | Event::Deliver { .. }));
         self.disconnect(lane);
         match lane.checked_sub(self.first_node_lane()) {
             Some(node) => self.nodes.get_mut(node).into_iter().for_each(|node| node.crash()),
+            // A recipe is a coordination pattern, such as a lock, that clients run instead of plain operations.
             None if self.recipe_clients.is_empty() => self.crash_client(lane),
             None => self.crash_recipe_client(lane),
         }
@@ -121,6 +120,7 @@ impl Sim<'_> {
                     Event::Start,
                 );
             }
+            // A node of a quorum store resumes its hinted handoff.
             Some(_) if self.store.quorum.is_some() => self.on_handoff(lane),
             Some(node) if node < self.nodes.len() => self.start_node(lane),
             Some(_) => {}

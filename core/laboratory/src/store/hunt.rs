@@ -1,4 +1,4 @@
-//! The search for a seed under which a condition holds.
+//! The search for a seed under which a condition holds in a simulated key-value store.
 //!
 //! A seed determines the latencies and operations. If the condition does not hold, the same seed
 //! also generates up to three faults within the run's duration, each with its recovery, and the run
@@ -19,8 +19,7 @@ use switchyard_scenario::{ALL_PEERS, All, DirectedLink, LEADER};
 
 /// The maximum number of events in a counterexample's narrative. The latest events are kept.
 const STORYBOARD_MAX: usize = 40;
-/// The budget for finding the time at which the condition first holds, in the units of
-/// [`Sim::cost`].
+/// The budget of simulation work for finding the time at which the condition first holds, in the units of [`Sim::cost`].
 const BISECTION_BUDGET: u64 = 500_000;
 
 /// A shrunk run of a store in which a condition holds.
@@ -126,6 +125,7 @@ impl Store {
 
     fn with_faults(&self, seed: u64, end: Time) -> Self {
         let mut rng = Rng::stream(seed, "faults");
+        // The clients come first. Each participant has a lane in the run's diagram.
         let participants = self.lane_names();
         let mut store = self.clone();
         let [start, end, until] =
@@ -156,7 +156,8 @@ impl Store {
         let pick =
             |rng: &mut Rng, names: &[String]| names[rng.below(names.len() as u64) as usize].clone();
         let (clients, nodes) = participants.split_at(self.clients.count as usize);
-        let node = if self.control.is_some() && rng.below(3) == 0 {
+        let uses_consensus = self.control.is_some();
+        let node = if uses_consensus && rng.below(3) == 0 {
             LEADER.to_owned()
         } else {
             pick(rng, nodes)
@@ -223,7 +224,7 @@ impl Store {
         let events = sentences.into_iter().skip(skipped).map(|(.., label)| label);
         let violation_text = sim.journal.violations.first().map(|violation| violation.text.clone());
         let protocol_causes =
-            self.control.iter().flat_map(|control| violation_causes(control, None));
+            self.control.iter().flat_map(|protocol| violation_causes(protocol, None));
         let recipe_causes =
             self.recipe.iter().filter(|recipe| recipe.releases_without_owner_check()).map(|_| {
                 text!(

@@ -31,6 +31,7 @@ pub(super) struct Session {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Command {
+    /// A key-value operation, such as a read, a write or a compare-and-swap.
     Data(Op),
     /// Changes nothing but [`StateMachine::closed_timestamp`].
     Tick,
@@ -83,6 +84,7 @@ pub(super) struct StateMachine {
     tree: Option<ZooKeeper>,
     /// The open sessions, each with the number of its last renewal.
     pub sessions: BTreeMap<Session, u64>,
+    /// The number of times that any session has been opened or renewed.
     renewals: u64,
     /// The time at which the last entry was proposed. Every write that was answered before then has
     /// been applied.
@@ -126,8 +128,8 @@ impl Command {
 }
 
 impl StateMachine {
-    pub fn new(style: DataModel) -> Self {
-        let tree = (style == DataModel::ZooKeeper).then(|| {
+    pub fn new(data_model: DataModel) -> Self {
+        let tree = (data_model == DataModel::ZooKeeper).then(|| {
             let mut tree = ZooKeeper::default();
             let create = zookeeper::Command::Create(Value::Nil, Mode::default());
             tree.apply((THROWAWAY_SESSION, DIRECTORY), create, &mut Vec::new())

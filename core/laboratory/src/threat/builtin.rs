@@ -1,4 +1,4 @@
-//! The scenarios that come with the laboratory. The files are in `static/lab/scenarios/threat/`.
+//! The built-in scenarios of attacks on a cluster. The files are in `static/lab/scenarios/threat/`.
 
 macro_rules! builtin {
     ($name:literal, $title:literal, $summary:literal) => {

@@ -66,11 +66,10 @@ pub struct Attacker {
     /// links.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub neighbour_of: Vec<String>,
-    /// The clients whose first token the attacker has.
+    /// The clients whose initial authentication token the attacker has.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub stolen_tokens: Vec<String>,
-    /// The clients and nodes whose first private key the attacker has. A node's key comes with its
-    /// certificate.
+    /// The clients and nodes whose initial private key the attacker has. A node's key comes with its certificate.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub stolen_keys: Vec<String>,
     /// The compromised nodes. The attacker has all their keys, including later ones, and every
@@ -102,7 +101,7 @@ pub enum Capability {
     Drop,
     /// Resend a message that was read earlier.
     Replay,
-    /// Send a derived term under the name of either end.
+    /// Send a message built from the attacker's knowledge under the name of either end.
     Forge,
 }
 

@@ -1,4 +1,4 @@
-//! The disciplines that exams ask for, and the settings on which their questions differ.
+//! The CPU scheduling disciplines that operating systems exams ask for, and the settings on which their questions differ.
 
 use super::table::{self, format_micros, parse_micros};
 use super::{Discipline, SchedulingRules};
@@ -99,16 +99,16 @@ impl Settings {
     /// time, and levels that would make the value too long, are stored only in the scenario.
     pub fn to_link_value(&self) -> String {
         let flags = [(self.next_burst, ";burst"), (self.preempted_to_back, ";back")];
-        let word = table::encode_rules(&self.rules)
+        let link_value = table::encode_rules(&self.rules)
             + &flags
                 .iter()
                 .filter(|(is_set, _)| *is_set)
                 .map(|(_, suffix)| *suffix)
                 .collect::<String>();
-        let with_levels = format!("{word};levels={}", FeedbackLevel::format_all(&self.levels));
+        let with_levels = format!("{link_value};levels={}", FeedbackLevel::format_all(&self.levels));
         if with_levels.len() > LINK_VALUE_BYTES_MAX || self.levels == Self::from(self.rules).levels
         {
-            word
+            link_value
         } else {
             with_levels
         }
@@ -116,10 +116,10 @@ impl Settings {
 
     /// Decodes the output of [`Self::to_link_value`]. Unrecognised parts leave the defaults
     /// unchanged.
-    pub fn from_link_value(word: &str) -> Self {
-        let defaults = Self::from(table::decode_rules(word));
-        let has = |flag| word.split(';').any(|part| part == flag);
-        let levels = word
+    pub fn from_link_value(link_value: &str) -> Self {
+        let defaults = Self::from(table::decode_rules(link_value));
+        let has = |flag| link_value.split(';').any(|part| part == flag);
+        let levels = link_value
             .split(';')
             .find_map(|part| FeedbackLevel::parse_all(part.strip_prefix("levels=")?));
         Self {
@@ -136,6 +136,7 @@ impl Settings {
         match queue.key() {
             "round_robin" => {
                 self.rules.quantum = values.duration("quantum");
+                // Whether a job that arrives as a quantum ends is queued before the preempted job.
                 self.rules.arrival_first = values.flag("arrival_first");
             }
             "sjf" | "srtf" => self.next_burst = values.flag("next_burst"),
@@ -247,7 +248,7 @@ impl SchedulingMethod {
         }
     }
 
-    /// Returns the closest discipline: one that needs the same columns and preempts similarly.
+    /// Returns the closest discipline: one that needs the same columns in the table of jobs, and preempts similarly.
     pub fn closest_discipline(self) -> Discipline {
         match self {
             Self::Basic(discipline) => discipline,

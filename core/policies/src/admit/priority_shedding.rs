@@ -1,5 +1,4 @@
-//! Shedding by priority: the less important an attempt, the shorter the queue at which it is
-//! refused.
+//! Shedding by priority: the less important a client's attempt at a request, the shorter the queue at which it is refused.
 //!
 //! Beyer et al., *Site Reliability Engineering*, chapter 21, on criticality. Priority 0 and below
 //! is refused at `limit`, and each further level at half the length of the one before. A share
@@ -45,10 +44,12 @@ impl Shedder {
 
 impl Admitter for Shedder {
     fn admit(&mut self, arrival: &Arrival) -> Result<f64, Failure> {
-        let priority = if arrival.draw < self.reserve { 0 } else { arrival.priority };
+        let random_fraction = arrival.draw;
+        let priority = if random_fraction < self.reserve { 0 } else { arrival.priority };
         reject_if(arrival.queue >= self.limit_at(priority), Failure::Shed)
     }
 
+    /// Returns the current queue length and the limit for this priority.
     fn gauge_reading(&self, arrival: &Arrival) -> Option<[f64; 2]> {
         Some([arrival.queue, self.limit_at(arrival.priority)].map(f64::from))
     }
@@ -60,6 +61,7 @@ mod tests {
 
     #[test]
     fn low_priorities_are_shed_first_except_for_the_reserve() {
+        // An arrival is (time in ms, queue length, priority), and every random draw is 0.5. `+` is admitted and `-` rejected.
         let arrivals = [(0, 9, 1), (0, 10, 1), (0, 10, 0), (0, 20, -5), (0, 0, 99)];
         assert_eq!(admission_pattern("priority_shedding", &arrivals), "+-+-+");
         assert_eq!(admission_pattern("priority_shedding: {reserve: 0.6}", &arrivals), "+++-+");

@@ -1,4 +1,4 @@
-//! Tail drop: an attempt that finds `limit` tasks waiting is refused.
+//! Tail drop: a client's attempt at a request is refused if it finds `limit` tasks waiting.
 //!
 //! Beyer et al., *Site Reliability Engineering*, chapter 22. The limit bounds the wait. If `limit`
 //! × service time is below the clients' timeout, no work is done for a client that has left.
@@ -25,6 +25,7 @@ impl Admitter for TailDrop {
         reject_if(arrival.queue >= self.0, Failure::Shed)
     }
 
+    /// Returns the current and the maximum queue length.
     fn gauge_reading(&self, arrival: &Arrival) -> Option<[f64; 2]> {
         Some([arrival.queue, self.0].map(f64::from))
     }
@@ -36,6 +37,7 @@ mod tests {
 
     #[test]
     fn attempts_are_admitted_until_the_queue_reaches_the_limit() {
+        // An arrival is (time in ms, queue length, priority). `+` is admitted and `-` rejected.
         assert_eq!(admission_pattern("queue_length", &[(0, 19, 0), (0, 20, 0)]), "+-");
     }
 }

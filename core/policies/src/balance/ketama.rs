@@ -31,6 +31,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
 
 #[derive(Clone, Default)]
 struct Ketama {
+    /// The nodes from which `ring` was built.
     members: MemberSnapshot,
     ring: Ring,
 }

@@ -24,10 +24,10 @@ struct Quarantine(u32);
 
 impl Healer for Quarantine {
     fn on(&mut self, cx: &mut Context, signal: Signal) {
-        if let Signal::Lost { task, times } = signal
-            && times >= self.0
+        if let Signal::Lost { task, times: workers_lost } = signal
+            && workers_lost >= self.0
         {
-            cx.remedies.push(Remedy::Quarantine { task, times });
+            cx.remedies.push(Remedy::Quarantine { task, times: workers_lost });
         }
     }
 }
@@ -40,6 +40,7 @@ mod tests {
     #[test]
     fn the_first_loss_is_forgiven() {
         let losses = [1, 2].map(|times| (times.into(), Signal::Lost { task: TaskId(0), times }));
+        // The losses occur at seconds 1 and 2. The log has the second and name of each action taken.
         assert_eq!(remedy_log("quarantine", &losses), "2 Quarantine");
     }
 }

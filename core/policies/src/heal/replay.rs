@@ -1,11 +1,10 @@
-//! A driver that runs one healing rule on a list of signals.
+//! A driver that runs one self-healing rule on a list of signals, which are events such as a worker going down.
 
 use super::{Context, Healer, Remedy, Signal};
 use switchyard_base::clock::Time;
 use switchyard_base::ids::NodeId;
 
-/// Feeds timed `signals` to `rule` outside a simulation, and returns its remedies. Signals come
-/// before a [`Signal::Due`] at the same instant.
+/// Feeds timed `signals` to `rule` outside a simulation, and returns its remedies (the actions that it requests). `loads` holds each worker's task count. Signals come before the rule's own timer, [`Signal::Due`], at the same instant.
 pub fn replay_signals(
     rule: &mut dyn Healer,
     loads: &[(NodeId, u32)],
@@ -15,8 +14,8 @@ pub fn replay_signals(
     let mut signals = signals.iter().copied().peekable();
     let mut remedies = Vec::new();
     loop {
-        let due = rule.next().unwrap_or(Time::NEVER);
-        let (now, signal) = signals.next_if(|&(at, _)| at <= due).unwrap_or((due, Signal::Due));
+        let timer_at = rule.next().unwrap_or(Time::NEVER);
+        let (now, signal) = signals.next_if(|&(at, _)| at <= timer_at).unwrap_or((timer_at, Signal::Due));
         if now > until {
             return remedies;
         }

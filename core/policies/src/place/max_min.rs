@@ -18,6 +18,7 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     source: "Maheswaran et al. 1999, section 4.2",
     measure: ScoreUnit::Duration,
     params: PARAMS,
+    // `Mapper` assigns a window of waiting tasks to nodes by the given rule.
     build: |values| Box::new(Mapper::new(Rule::MaxMin, values)),
 };
 
@@ -28,6 +29,8 @@ mod tests {
 
     #[test]
     fn long_task_gets_a_node_to_itself() {
-        assert_eq!(placed_nodes("max_min", &[6, 2, 2, 1], &[1, 1]), [0, 1, 1, 1].map(NodeId));
+        let task_works = [6, 2, 2, 1];
+        let node_speeds = [1, 1];
+        assert_eq!(placed_nodes("max_min", &task_works, &node_speeds), [0, 1, 1, 1].map(NodeId));
     }
 }

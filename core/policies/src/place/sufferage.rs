@@ -17,6 +17,7 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     source: "Maheswaran et al. 1999, section 4.3",
     measure: ScoreUnit::Duration,
     params: PARAMS,
+    // `Mapper` assigns a window of waiting tasks to nodes by the given rule.
     build: |values| Box::new(Mapper::new(Rule::Sufferage, values)),
 };
 
@@ -27,6 +28,8 @@ mod tests {
 
     #[test]
     fn the_fast_node_goes_to_the_task_that_would_lose_most() {
-        assert_eq!(placed_nodes("sufferage", &[6, 9], &[2, 3]), [0, 1].map(NodeId));
+        let task_works = [6, 9];
+        let node_speeds = [2, 3];
+        assert_eq!(placed_nodes("sufferage", &task_works, &node_speeds), [0, 1].map(NodeId));
     }
 }

@@ -25,17 +25,17 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     }],
     build: |values| {
         if values.by_key(ENTRY.params).flag("preemptive") {
-            KeyedQueue::boxed(|item| per_weight(item.remaining, item), true)
+            KeyedQueue::boxed(|task| per_weight(task.remaining, task), true)
         } else {
-            KeyedQueue::boxed(|item| per_weight(item.work, item), false)
+            KeyedQueue::boxed(|task| per_weight(task.work, task), false)
         }
     },
 };
 
 /// Returns `work` per unit of weight in thousandths of a microsecond, so that only ratios closer
 /// than that tie.
-fn per_weight(work: Duration, item: &Item) -> i64 {
-    i64::try_from(u128::from(work.0) * 1_000 / u128::from(item.weight.max(1))).unwrap_or(i64::MAX)
+fn per_weight(work: Duration, task: &Item) -> i64 {
+    i64::try_from(u128::from(work.0) * 1_000 / u128::from(task.weight.max(1))).unwrap_or(i64::MAX)
 }
 
 #[cfg(test)]
@@ -44,6 +44,7 @@ mod tests {
 
     #[test]
     fn the_least_work_for_its_weight_runs_first() {
+        // A job is `arrival,work,wWEIGHT`. The Gantt chart names the jobs P1, P2, ... in this order.
         let jobs = "0,7,w3 0,9,w4 0,6,w6 0,1,w9 0,7,w2 0,2,w4 0,1,w9";
         assert_eq!(gantt("wspt", jobs), "P4 0-1 P7 1-2 P6 2-4 P3 4-10 P2 10-19 P1 19-26 P5 26-33");
     }

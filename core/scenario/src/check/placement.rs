@@ -1,4 +1,4 @@
-//! Checks of labels, taints, tolerations, affinities and spreads.
+//! Validation of a scenario's Kubernetes-style labels, taints, tolerations, affinities and topology spread constraints.
 
 use super::common::check_name;
 use super::{CheckResult, Problem};
@@ -57,6 +57,7 @@ pub(super) fn check_extended(amounts: &BTreeMap<String, u64>) -> CheckResult {
             ),
         ));
     }
+    // `within` prefixes the path of the invalid field.
     amounts.iter().try_for_each(check).map_err(|problem| problem.within("extended"))
 }
 

@@ -67,8 +67,9 @@ pub(super) struct Variant {
 impl CodeExerciseRules {
     /// Checks the rules of a file that asks for a script in `role`. Nothing is run or compiled.
     pub(super) fn new(role: Role, file: &ExerciseFile, config: &RunConfig) -> Result<Self, String> {
+        let allowed_inputs = &file.may;
         let has_non_coding_fields =
-            file.goals().count() + file.choices.len() + file.may.len() + file.inputs_max > 0;
+            file.goals().count() + file.choices.len() + allowed_inputs.len() + file.inputs_max > 0;
         if has_non_coding_fields || file.tests.is_empty() || file.start.trim().is_empty() {
             return Err(localise!(
                 "a code exercise has write, start and tests, and no goals, choices or inputs",
@@ -88,6 +89,7 @@ impl CodeExerciseRules {
                 "练习的场景不会调用 {role} 脚本"
             ));
         }
+        // A guard test only catches a solution that overshoots, and earns no point on its own.
         if file.tests.iter().all(|test| test.guard) {
             return Err(localise!(
                 "a code exercise has a test that is no guard",
@@ -175,7 +177,7 @@ impl CodeExerciseRules {
         self.variant(seed).baseline.with_scenario(self.scenario(script, seed))
     }
 
-    /// Returns the notes about likely mistakes in `script`, such as a misspelt function.
+    /// Returns the warnings about likely mistakes in `script`, such as a misspelt function.
     pub fn notes(&self, script: &Script) -> Vec<Note> {
         let path = format!("policies.{}", self.role.key());
         let baseline = &self.variants[0].baseline;

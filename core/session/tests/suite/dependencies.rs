@@ -48,6 +48,7 @@ fn start_and_end_times(world: &World, trace: &Trace) -> BTreeMap<String, (f64, f
 
 #[test]
 fn task_starts_when_its_last_dependency_completes() {
+    // Tasks queue at the workers with early binding, and centrally with late binding.
     for binding in ["early", "late"] {
         let (world, trace) =
             run(&format!("nodes: [{{count: 2}}]\npolicies: {{binding: {binding}}}"), DIAMOND);
@@ -59,14 +60,14 @@ fn task_starts_when_its_last_dependency_completes() {
         let released = |event: &&Event| matches!(event.kind, EventKind::TaskReleased { .. });
         assert_eq!(trace.iter().filter(released).count(), 3);
         let graph = world.dependency_graph();
+        // A task's level is the length of the longest chain of tasks before it.
         assert_eq!(graph.iter().map(|vertex| vertex.level).collect::<Vec<_>>(), [2, 1, 1, 0]);
         assert_eq!(
             graph.iter().map(|vertex| vertex.critical).collect::<Vec<_>>(),
             [true, true, false, true]
         );
-        assert!(
-            world
-                .graph_progress()
+        // A task is free once it no longer waits for any dependency.
+        assert!(world.graph_progress()
                 .iter()
                 .all(|progress| progress.status == Some(TaskStatus::Completed) && progress.free)
         );

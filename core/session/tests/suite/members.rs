@@ -7,10 +7,10 @@ use switchyard_scenario::{ControlReadMode, Input, Scenario};
 use switchyard_session::session::Session;
 use switchyard_trace::trace::{Event, EventKind};
 
-fn raft_session(control: &str) -> Session {
+fn raft_session(extra_raft_params: &str) -> Session {
     let text = format!(
         "version: 1
-control: {{raft: {{nodes: 3{control}}}}}
+        control: {{raft: {{nodes: 3{extra_raft_params}}}}}
 nodes: [{{count: 2}}]
 network: {{latency: {{fixed: 5ms}}}}
 workload: [{{arrivals: {{deterministic: {{every: 100ms}}}}, service: {{fixed: 50ms}}, limit: 100}}]
@@ -25,10 +25,10 @@ script: [{{at: 1ms, timeout: n1}}]
 }
 
 fn act_and_run_one_second(session: &mut Session, input: Input) -> Vec<Event> {
-    let from = session.view().next;
+    let first_new_event = session.view().next;
     session.apply_input(input).unwrap();
     session.seek(session.now() + Duration::SECOND);
-    session.trace().since(from).cloned().collect()
+    session.trace().since(first_new_event).cloned().collect()
 }
 
 /// Returns the numbers of the voters and of the learners, according to the leader.
@@ -41,7 +41,7 @@ fn voters_and_learners(session: &Session) -> [Vec<u8>; 2] {
 
 fn first_refusal(events: &[Event]) -> Option<Refusal> {
     events.iter().find_map(|event| match &event.kind {
-        EventKind::Consensus { note } => match **note {
+        EventKind::Consensus { note: decision_reason } => match **decision_reason {
             Why::RequestRefused { reason } => Some(reason),
             _ => None,
         },
@@ -64,10 +64,12 @@ fn learner_can_be_promoted_and_the_leader_removed() {
     assert_eq!(voters_and_learners(&session), [vec![2, 3, 4], vec![]]);
     let view = session.view();
     assert!(view.control[0].replica.role == Role::Follower);
-    assert!(view.control_tally.offices == 2);
+    let leaders_elected = view.control_tally.offices;
+    assert!(leaders_elected == 2);
     session.seek(Time(60_000_000));
     assert_eq!(session.view().tally.completed, 100);
-    assert_eq!(session.view().broken, None);
+    let safety_violation = session.view().broken;
+    assert_eq!(safety_violation, None);
 }
 
 #[test]
@@ -121,14 +123,14 @@ fn read(
 ) -> (Option<ReadRule>, Option<bool>) {
     let events = act_and_run_one_second(session, Input::ReadAs { node: node.into(), way: mode });
     let rule = events.iter().find_map(|event| match &event.kind {
-        EventKind::Consensus { note } => match **note {
+        EventKind::Consensus { note: decision_reason } => match **decision_reason {
             Why::ReadConfirmed { rule, .. } => Some(rule),
             _ => None,
         },
         _ => None,
     });
     let stale = events.iter().find_map(|event| match event.kind {
-        EventKind::ReadAnswered { index, recorded } => Some(index < recorded),
+        EventKind::ReadAnswered { index: answered_at_index, recorded: latest_index_at_request } => Some(answered_at_index < latest_index_at_request),
         _ => None,
     });
     (rule, stale)

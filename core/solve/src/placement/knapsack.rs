@@ -20,6 +20,7 @@ pub(in super::super) fn knapsack(case: &JsonInput) -> Result<Answer, Problem> {
         );
         return Err(case.problem_at("profits", message));
     }
+    // The search works on integers, so choose a fixed-point unit for each quantity.
     let weight_unit = AmountUnit::for_amounts(weights.iter().chain([&capacity]));
     let profit_unit = AmountUnit::for_amounts(&profits);
     let found = search::knapsack(

@@ -1,4 +1,4 @@
-//! Schedules of retries, hedged copies, and a deadline along a chain.
+//! Solvers for exercises on retry schedules, hedged requests, and a deadline along a call chain. A case is the JSON input of one exercise.
 
 use super::{
     Answer, JsonInput, Problem, SolveResult, list_answer, millis_answer_from_micros, number_answer,
@@ -22,6 +22,7 @@ pub(crate) fn schedule(case: &JsonInput) -> SolveResult {
         "decorrelated",
     ])?;
     let key = ["fixed", "exponential", "full_jitter", "equal_jitter", "decorrelated_jitter"][kind];
+    // Each `field:parameter` maps a field of the case to a parameter of the policy, and `!` marks a required one.
     let mut policy = read_mapped_policy::<Retry>(
         key,
         Some(case),
@@ -36,17 +37,18 @@ pub(crate) fn schedule(case: &JsonInput) -> SolveResult {
     let deadline = case.read_or("deadlineMs", JsonInput::as_non_negative, f64::INFINITY)? * 1e3;
     let attempt_duration = |attempt: usize| match case.optional_field("tookMs")? {
         Some(per_attempt) if per_attempt.value().is_array() => {
+            // `as_row` reads a list of at least this length.
             per_attempt.as_row(attempt + 1)?[attempt].as_non_negative()
         }
         common => common.map_or(Ok(0.0), |common| common.as_non_negative()),
     };
-    let draws = case.read_or("draws", JsonInput::items, Vec::new())?;
+    let jitter_draws = case.read_or("draws", JsonInput::items, Vec::new())?;
     let mut delays = Vec::new();
     let mut starts = vec![0.0];
     loop {
         let retries = delays.len();
         let now = deadline.min(starts[retries] + attempt_duration(retries)? * 1e3);
-        let draw = draws.get(retries).map_or(Ok(0.0), JsonInput::as_proportion)?;
+        let draw = jitter_draws.get(retries).map_or(Ok(0.0), JsonInput::as_proportion)?;
         let Some(delay) = schedule.delay(
             PendingRetry { retry: retries as u32 + 1, previous: delays.last().copied(), draw },
             deadline - now,
@@ -57,7 +59,7 @@ pub(crate) fn schedule(case: &JsonInput) -> SolveResult {
                 ("gaveUpMs", millis_answer_from_micros(now)),
             ]);
         };
-        if has_jitter && retries >= draws.len() {
+        if has_jitter && retries >= jitter_draws.len() {
             return Err(case.problem_at("draws", "expected one for each retry"));
         }
         delays.push(delay);

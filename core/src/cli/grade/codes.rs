@@ -13,7 +13,7 @@ use switchyard::scenario::RunConfig;
 use switchyard::session::BranchTree;
 
 const TEST_NAME: &str = "The exercise is solved";
-/// The maximum number of completion codes replayed from one text.
+/// The maximum number of completion codes replayed from one text. A student gets such a code as proof of a solution.
 const CODES_MAX: usize = 100;
 
 /// The grader of an exercise whose submissions are completion codes or links to runs.
@@ -166,6 +166,7 @@ fn grade_completion_codes(
             "the code was given to {id}, who may be a classmate: give every student the right id"
         );
     }
+    // A damaged code was changed or truncated after it was issued.
     ensure!(damaged.is_empty(), CodeError::Changed);
     Ok(work)
 }

@@ -29,6 +29,7 @@ pub struct Futures {
 
 impl Futures {
     pub fn run(&self) -> Result<ExitCode> {
+        // The input is a scheduler scenario or a protocol experiment.
         let lab_input = self.source.open()?;
         let condition = condition_or_default(self.condition.as_deref(), &lab_input);
         let (curve, scale) =
@@ -46,14 +47,14 @@ impl Futures {
                 Time(at as u64).to_string()
             }
         };
-        let format_point = |FailureEstimate { at, hits, samples, causes }: &FailureEstimate| {
+        let format_point = |FailureEstimate { at, hits: futures_with_outcome, samples, causes }: &FailureEstimate| {
             let causes: Vec<_> = causes.iter().map(|cause| cause.en.as_str()).collect();
             // Each block of the bar stands for 5 %.
-            let bar = "█".repeat((hits * 20 / samples) as usize);
+            let bar = "█".repeat((futures_with_outcome * 20 / samples) as usize);
             format!(
                 "{:>12} {:>4} % {bar:<20} {}",
                 format_time(*at),
-                hits * 100 / samples,
+                futures_with_outcome * 100 / samples,
                 causes.join(" ")
             )
             .trim_end()

@@ -19,6 +19,7 @@ pub struct MetricFamily {
 
 /// The function that computes the samples of a family.
 enum Source {
+    /// A function of the `View`, which is a snapshot of the simulation (the `World`).
     View(fn(&View) -> Samples),
     /// A function that computes one worker's value from the `World`, for data that the `View`
     /// lacks.
@@ -125,7 +126,8 @@ pub const METRIC_FAMILIES: &[MetricFamily] = &[
             .collect()
     }),
     counter("control_leader_changes", "Leaders elected.", |view| {
-        if_replicated(view, view.control_tally.offices)
+        let leaders_elected = view.control_tally.offices;
+        if_replicated(view, leaders_elected)
     }),
     counter("control_entries_applied", "Entries of the log that were applied.", |view| {
         if_replicated(view, view.control_tally.entries)

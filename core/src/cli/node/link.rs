@@ -20,7 +20,9 @@ const UNKNOWN_START_COUNT: u32 = 0;
 
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Frame<T> {
+    /// The start count of the frame's sender.
     sender_start: u32,
+    /// The start count of the receiver, as far as the sender knows.
     receiver_start: u32,
     /// The cumulative acknowledgement: the frame's sender no longer needs any payload below this
     /// sequence number.
@@ -54,9 +56,9 @@ struct Outgoing<T> {
 }
 
 impl<T: Clone> Link<T> {
-    pub fn new(local_start: u32, timeout: Duration) -> Self {
+    pub fn new(local_start_count: u32, timeout: Duration) -> Self {
         Self {
-            local_start_count: local_start,
+            local_start_count,
             peer_start_count: UNKNOWN_START_COUNT,
             timeout,
             next_sequence: 0,
@@ -143,7 +145,7 @@ impl<T: Clone> Link<T> {
         self.unacknowledged.iter().map(|outgoing| outgoing.send_at).min()
     }
 
-    fn connect(&mut self, peer_start: u32) {
+    fn connect(&mut self, peer_start_count: u32) {
         if self.peer_start_count != UNKNOWN_START_COUNT {
             // The peer may have acted on these payloads before it crashed.
             self.unacknowledged.clear();
@@ -151,7 +153,7 @@ impl<T: Clone> Link<T> {
         for outgoing in &mut self.unacknowledged {
             outgoing.send_at = Time::ZERO;
         }
-        self.peer_start_count = peer_start;
+        self.peer_start_count = peer_start_count;
         self.next_expected = 0;
         self.out_of_order.clear();
     }

@@ -1,5 +1,4 @@
-//! Runs a sweep's missing trials. Worker threads take them in seed order, and the calling thread
-//! stores the results.
+//! Runs the missing trials of a sweep, which compares several settings of a scenario over many seeds. A trial is the run of one setting with one seed. Worker threads take the trials in seed order, and the calling thread stores the results.
 
 use super::Part;
 use super::plan::LoadedSweep;
@@ -26,8 +25,7 @@ const BACKLOG_MAX: usize = 4_096;
 const STEPS_PER_CHECK: u64 = 20_000;
 const THREADS_MAX: usize = 1_024;
 
-/// Runs and stores the missing trials of the sweep, or of one `part`. A whole sweep ends early once
-/// its stopping rule is met. Returns the number of trials stored.
+/// Runs and stores the missing trials of the sweep, or of one `part` (a subset of its seeds). A whole sweep ends early once its stopping rule is met. Returns the number of trials stored.
 pub fn run_missing_trials(
     sweep: &LoadedSweep,
     trials: &mut Trials,
@@ -46,8 +44,8 @@ pub fn run_missing_trials(
     let is_pending = |index: &usize| {
         trials.all[*index].is_none()
             && part.is_none_or(|part| {
-                let (replication, _) = trials.replication_and_setting(*index);
-                part.has_replication(replication)
+                let (seed_index, _) = trials.replication_and_setting(*index);
+                part.has_replication(seed_index)
             })
     };
     let pending: Vec<_> = (0..design.max_trials())
@@ -66,10 +64,10 @@ pub fn run_missing_trials(
             let next = &next;
             let is_cancelled = &is_cancelled;
             thread::Builder::new().spawn_scoped(scope, move || {
-                while let Some(&(index, (replication, setting))) =
+                while let Some(&(index, (seed_index, setting))) =
                     pending.get(next.fetch_add(1, Relaxed))
                     && let Some(trial) =
-                        run_trial(sweep, setting, design.seed(replication), is_cancelled)
+                        run_trial(sweep, setting, design.seed(seed_index), is_cancelled)
                             .transpose()
                     && sender.send(trial.map(|trial| (index, trial))).is_ok()
                 {}
@@ -112,8 +110,8 @@ fn run_trial(
     let trial_name = || format!("{}, seed {seed}", sweep.design.settings[setting].name);
     let mut world = World::from_config(&config).with_context(trial_name)?;
     backlog::check_offered_load(&config.scenario).with_context(trial_name)?;
-    let mut fingerprint = Fingerprint::default();
-    while !world.run_with_step_limit(Time::NEVER, STEPS_PER_CHECK, &mut fingerprint) {
+    let mut event_hash = Fingerprint::default();
+    while !world.run_with_step_limit(Time::NEVER, STEPS_PER_CHECK, &mut event_hash) {
         if is_cancelled.load(Relaxed) {
             return Ok(None);
         }
@@ -131,7 +129,7 @@ fn run_trial(
     // back unchanged.
     let storable = |value: f64| (!value.is_nan()).then_some(value + 0.0);
     Ok(Some(Trial {
-        fingerprint: fingerprint.value(),
+        fingerprint: event_hash.value(),
         unmet_expectations: (!unmet.is_empty()).then(|| unmet.join("; ")),
         values: sweep
             .metrics

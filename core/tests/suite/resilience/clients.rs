@@ -11,9 +11,9 @@ use switchyard::trace::{EventKind, ResilienceEvent};
 
 /// Returns a scenario in which `requests` requests of 100 ms each arrive at one worker
 /// simultaneously.
-fn burst_scenario(requests: usize, policies: &str, rest: &str) -> Scenario {
+fn burst_scenario(requests: usize, policies: &str, extra_yaml: &str) -> Scenario {
     parse_scenario(&format!(
-        "nodes: [{{}}]\nworkload: [{{tasks: [{}]}}]\npolicies: {{{policies}}}\n{rest}",
+        "nodes: [{{}}]\nworkload: [{{tasks: [{}]}}]\npolicies: {{{policies}}}\n{extra_yaml}",
         ["{work: 100ms}"].repeat(requests).join(", ")
     ))
 }
@@ -32,7 +32,7 @@ fn outcomes(scenario: &Scenario) -> String {
 
 #[test]
 fn request_outcomes_and_times_follow_the_policies() {
-    for (requests, policies, rest, expected) in [
+    for (requests, policies, extra_yaml, expected) in [
         (2, "client: {timeout: 100ms}", "", "100 ok, 100 Timeout, 100ms wasted"),
         (
             3,
@@ -91,9 +91,9 @@ fn request_outcomes_and_times_follow_the_policies() {
         (1, "", "script: [{at: 0, set_client: {timeout: 10ms}}]", "10 Timeout, 100ms wasted"),
     ] {
         assert_eq!(
-            outcomes(&burst_scenario(requests, policies, rest)),
+            outcomes(&burst_scenario(requests, policies, extra_yaml)),
             expected,
-            "{policies} {rest}"
+            "{policies} {extra_yaml}"
         );
     }
 }
@@ -115,8 +115,8 @@ fn open_breaker_is_distinguished_from_an_unreachable_server() {
     let failures = session.view().metrics.clients().unwrap().failures.clone();
     let events: Vec<_> = failures
         .iter()
-        .map(|count| {
-            serde_json::to_value(&session.trace().get(count.last.unwrap()).unwrap().kind).unwrap()
+        .map(|reason_count| {
+            serde_json::to_value(&session.trace().get(reason_count.last.unwrap()).unwrap().kind).unwrap()
         })
         .collect();
     let brief = |event: &serde_json::Value| {
@@ -126,10 +126,8 @@ fn open_breaker_is_distinguished_from_an_unreachable_server() {
         events.iter().map(brief).collect::<Vec<_>>(),
         [r#""request_failed" "breaker_open" 0"#, r#""request_failed" "unreachable" 1"#]
     );
-    assert!(
-        failures
-            .iter()
-            .all(|count| chain(&session, count.last.unwrap()).unwrap().origin == Origin::Workload)
+    // The causal chain of each reason's last failure leads back to the workload.
+    assert!(failures.iter().all(|reason_count| chain(&session, reason_count.last.unwrap()).unwrap().origin == Origin::Workload)
     );
     assert!(
         Failure::ALL.iter().enumerate().all(|(index, (reason, key))| *reason as usize == index
@@ -157,6 +155,7 @@ fn retry_policy_does_not_change_the_generated_requests() {
 
 #[test]
 fn the_lanes_of_every_built_in_scenario_race() {
+    // A race runs one workload under several policy settings, which are its lanes.
     let with_lanes =
         switchyard::builtin::SCENARIOS.iter().filter(|(_, text)| text.contains("\nlanes:"));
     for scenario in with_lanes.map(|(key, _)| builtin_scenario(key, &[("until", "8s")])) {
@@ -170,7 +169,7 @@ fn the_lanes_of_every_built_in_scenario_race() {
 }
 
 #[test]
-fn a_loop_that_never_thinks_does_not_stop_the_clock() {
+fn a_closed_loop_without_think_time_does_not_stop_the_clock() {
     let text = "until: 1s\nnodes: [{}]\nworkload: [{think: {fixed: 0}, service: {fixed: 1ms}}]\nscript: [{at: 0, crash: w1}]";
     assert_eq!(final_metrics(&parse_scenario(text), ["failures.unreachable"]), [1_000.0]);
 }

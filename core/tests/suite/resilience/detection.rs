@@ -37,21 +37,21 @@ fn fixed_timeout_detector_matches_its_shorthand() {
 
 #[test]
 fn each_detector_marks_a_worker_down_and_up_again() {
-    for entry in Detection::TABLE {
+    for detector in Detection::TABLE {
         for [fault, end] in [
             ["crash: w2", "restart: w2"],
             ["pause: w2", "resume: w2"],
             ["isolate: w2", "heal: all"],
         ] {
             let scenario = five_worker_scenario(
-                entry.key,
+                detector.key,
                 &format!("{{at: 5s, {fault}}}, {{at: 40s, {end}}}"),
             );
             assert_eq!(
                 detector_transitions(&scenario),
                 ["w2 down", "w2 up"],
                 "{} {fault}",
-                entry.key
+                detector.key
             );
         }
     }

@@ -1,4 +1,4 @@
-//! The manual's example nodes.
+//! Tests of the manual's example nodes, which are programs that speak Maelstrom's protocol.
 
 use super::{EXAMPLES_DIR, Folder, assert_output};
 use std::fs;
@@ -75,7 +75,7 @@ fn a_node_in_rust_falls_back_to_real_time_and_passes() {
 }
 
 #[test]
-fn a_hunt_shrinks_flooding_to_1_cut_and_1_value_which_can_be_replayed_and_drawn() {
+fn a_seed_search_shrinks_flooding_to_1_fault_and_1_value_which_can_be_replayed_and_drawn() {
     if !has_program("python3") {
         return;
     }

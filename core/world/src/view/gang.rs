@@ -10,7 +10,7 @@ pub struct GangView {
     pub(crate) job: usize,
     pub(crate) members: usize,
     pub(crate) demand: [f64; 3],
-    pub(crate) holds: Vec<NodeId>,
+    /*>>held_nodes*/ pub(crate) holds: Vec<NodeId>,
     pub(crate) reservation: Option<Time>,
 }
 

@@ -9,9 +9,13 @@ use switchyard_trace::trace::{ScaleBasis, ScaleLimit};
 #[non_exhaustive]
 pub struct AutoscalerIteration {
     pub(crate) at: Time,
+    /// The number of containers counted, and the metric's value per container.
     pub(crate) measured: (u32, f64),
+    /// The replica count that the metric calls for.
     pub(crate) by_metric: u32,
+    /// The recommended replica count, and its source.
     pub(crate) recommended: (u32, ScaleBasis),
+    /// The number of containers before and after the iteration.
     pub(crate) replicas: (u16, u16),
     pub(crate) limit: Option<ScaleLimit>,
 }

@@ -4,10 +4,9 @@
 //! | --- | --- |
 //! | `input` | validation of inputs, and their dispatch to handlers; faults of workers |
 //! | `selectors` | inputs that name nodes by a label, a group or a region |
-//! | `skipped_steps` | notes about script steps that were refused |
-//! | `schedule` | the scheduled inputs, and the notes about skipped steps |
+//! | `schedule` | the scheduled inputs, and the warnings about scripted inputs that could not be applied |
 //! | `crash` | crashes and partitions of control nodes |
-//! | `inject` | timers, disks, clocks and messages |
+//! | `inject` | faults of timers, disks, clocks and messages |
 
 pub(super) mod input;
 mod selectors;

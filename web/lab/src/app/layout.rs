@@ -1,4 +1,4 @@
-//! The page's layout: the header, the input selector, the figure, and the search panels next to it.
+//! The layout of the laboratory page, whose root component is `Lab`: the header, the input selector, the figure, and the search panels next to it.
 
 use super::{Displayed, InputOrigin, Lab, Message, SearchTarget};
 use crate::address::Query;
@@ -163,10 +163,11 @@ impl Lab {
         }
     }
 
+    /// Renders `Hunt`, the search for a seed under which a condition holds, and `Explore`, the model checker.
     fn search_panels(
         &self,
         cx: &Context<Self>,
-        SearchTarget { source, about, condition, typed, generation }: &SearchTarget,
+        SearchTarget { source, about: input_info, condition, typed: is_user_typed, generation }: &SearchTarget,
     ) -> Html {
         let language = self.language;
         let show =
@@ -174,10 +175,10 @@ impl Lab {
         let choose = cx.link().callback(Message::SetCondition);
         html! {
             <div key={*generation} class="searches">
-                if !about.conditions.is_empty() {
-                    <Hunt source={source.clone()} conditions={about.conditions.clone()} condition={condition.clone()} typed={*typed} {language} {choose} show={&show} />
+                if !input_info.conditions.is_empty() {
+                    <Hunt source={source.clone()} conditions={input_info.conditions.clone()} condition={condition.clone()} typed={*is_user_typed} {language} {choose} show={&show} />
                 }
-                if about.explorable { <Explore source={source.clone()} {language} {show} /> }
+                if input_info.explorable { <Explore source={source.clone()} {language} {show} /> }
             </div>
         }
     }
@@ -188,23 +189,23 @@ impl Lab {
     fn futures_panel(
         &self,
         displayed: &Displayed,
-        SearchTarget { about, condition, .. }: &SearchTarget,
+        SearchTarget { about: input_info, condition, .. }: &SearchTarget,
     ) -> Html {
-        let holds = displayed
+        let has_no_violation = displayed
             .rendered
             .caption
             .as_ref()
             .map_or(displayed.view_settings.origin != InputOrigin::Search, |caption| {
                 caption.holds != Some(false)
             });
-        let is_first = about.conditions.first().is_some_and(|first| first.en == *condition);
+        let is_first = input_info.conditions.first().is_some_and(|first| first.en == *condition);
         if displayed.rendered.info.conditions.is_empty()
             || condition.is_empty()
-            || (holds && is_first)
+            || (has_no_violation && is_first)
         {
             return Html::default();
         }
-        let suggested = about.conditions.iter().find(|suggestion| suggestion.en == *condition);
+        let suggested = input_info.conditions.iter().find(|suggestion| suggestion.en == *condition);
         let condition_label = suggested
             .map_or(condition.as_str(), |suggestion| suggestion.get(self.language))
             .to_owned();

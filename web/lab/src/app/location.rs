@@ -1,18 +1,18 @@
-//! Keeps the browser's URL in sync with the displayed view.
+//! Keeps the browser's URL in sync with the view that `Lab`, the root component of the laboratory page, displays.
 
 use super::{InputOrigin, Lab, ViewSettings};
 use crate::address::Query;
 use crate::browser;
 use wasm_bindgen::JsValue;
 
-/// Returns the view that the current URL requests.
+/// Returns the view that the current URL requests, with no time window selected.
 pub(super) fn settings_from_address() -> ViewSettings {
     let query = Query::parse(&browser::window().location().search().unwrap_or_default());
     ViewSettings { source: browser::fragment(), origin: InputOrigin::Address, query, window: None }
 }
 
 impl Lab {
-    /// Returns the URL fragment of the displayed input.
+    /// Returns the URL fragment that encodes the displayed scenario or file.
     pub(super) fn url_fragment(&self) -> Option<&str> {
         self.displayed.as_ref()?.rendered.info.link.as_deref()
     }

@@ -1,4 +1,4 @@
-//! Exports a figure as a single HTML file that works anywhere without a network.
+//! Exports a figure (an embeddable player of one simulation run) as a single HTML file that works anywhere without a network.
 //!
 //! The build produces `embed/offline.tpl`: the figure's page with its styles, scripts and program
 //! inlined, and placeholders for the run. This module fills the placeholders, for both the web page
@@ -13,8 +13,7 @@ use crate::text::Lang;
 /// The path of the template, relative to the site's root.
 pub const TEMPLATE_PATH: &str = "embed/offline.tpl";
 
-/// The start of the template line that holds the script interpreter. The line is omitted if the
-/// figure has no script.
+/// The start of the template line that holds the interpreter of scripted policies. The line is omitted if the figure has no such policy.
 const INTERPRETER_LINE_PREFIX: &str = "<script type=\"text/plain\" data-interpreter>";
 
 /// The values for the template's placeholders.
@@ -25,9 +24,9 @@ pub struct OfflinePage<'a> {
     pub lang: Lang,
     /// The figure's title.
     pub title: &'a str,
-    /// The static SVG picture, which contains its transcript.
+    /// The static SVG picture, which contains its transcript (text alternative).
     pub svg: &'a str,
-    /// The site's URL, for the link to the playground. Empty if unknown.
+    /// The site's URL, for the link to the full simulator. Empty if unknown.
     pub site: &'a str,
 }
 

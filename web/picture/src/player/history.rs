@@ -1,28 +1,31 @@
-//! The player's history: undo and redo, branches, stop conditions, and jumps to events.
+//! The history of the player, which plays back a run: undo and redo, branches (alternative histories), stop conditions, and jumps to events.
 
 use super::{BATCH_STEPS, Player, STOP_CONDITIONS_MAX, initial_speed};
 use crate::speed::TimeRemainder;
 use switchyard::clock::Time;
 use switchyard::ids::Seq;
 use switchyard::predicate::{EventCategory, ParseError, Predicate};
-use switchyard::session::{ActionRejected, AdvanceOutcome, BranchId, Deed, Watch};
+use switchyard::session::{ActionRejected, AdvanceOutcome, BranchId, UserAction, Watch};
 
 impl Player {
     /// Resets the per-run state after another scenario has been loaded.
     pub(super) fn reset_after_load(&mut self) {
         self.run_id += 1;
+        // The time that playback carries over from rounding.
         self.carry = TimeRemainder::default();
         self.cannot_keep_up = false;
         self.stopped_at_violation = false;
         self.slow_motion.reset();
+        // Drop the side runs: those of compared policies, the one simulated ahead, and the one from before a setting was changed.
         self.race_lanes = None;
         self.lookahead = None;
         self.baseline = None;
         self.is_speed_chosen = false;
         self.stop_hit = None;
         self.seek_target = None;
+        // A share link's event hashes apply only to its own run.
         self.link_fingerprints = None;
-        // The presentation cues will be collected again for the new run.
+        // The presentation's cues (key moments) will be collected again for the new run.
         self.cues = None;
         // Drop stop conditions that use names which the new scenario lacks.
         let session = self.session.borrow();
@@ -38,7 +41,7 @@ impl Player {
 
     /// Undoes the last action, or redoes one if `redo` is set. If there was such an action, pauses
     /// and returns it.
-    pub fn undo_or_redo(&mut self, redo: bool) -> Option<Deed> {
+    pub fn undo_or_redo(&mut self, redo: bool) -> Option<UserAction> {
         let previous_run = self.session.borrow().run_id();
         let action =
             if redo { self.session.borrow_mut().redo() } else { self.session.borrow_mut().undo() };

@@ -1,5 +1,4 @@
-//! Seeking. A policy script can make every event slow, and a script from a link is untrusted, so a
-//! scripted run seeks incrementally.
+//! Seeking to a time in a run. A policy script can make every event slow, and a script from a share link is untrusted, so a scripted run seeks incrementally.
 
 use super::{BATCH_STEPS, Player};
 use crate::speed::TimeRemainder;
@@ -16,6 +15,7 @@ const SEEK_BATCH: u64 = 50_000;
 pub(super) struct LinkFingerprints {
     at: Time,
     hash: u64,
+    /// The hashes at earlier points of the run, which locate a divergence.
     marks: Vec<IntermediateHash>,
     engine: String,
 }
@@ -79,6 +79,7 @@ impl Player {
     }
 
     fn seek_within(&mut self, to: Time, steps: u64) {
+        // Forget playback's rounding remainder, and the cue (key moment) at which it was to pause.
         self.carry = TimeRemainder::default();
         self.target_cue = None;
         self.slow_motion.reset();

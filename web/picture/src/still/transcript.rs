@@ -1,4 +1,4 @@
-//! A figure's transcript: its text alternative.
+//! The transcript (text alternative) of a figure, which is a static picture of a run.
 
 use super::{FigureKind, FigureOptions, charts, protocols, storyboard};
 use crate::chart::gantt::visible_spans;
@@ -27,8 +27,10 @@ pub fn transcript(
 ) -> String {
     let lang = request.lang;
     let mut sentences = vec![caption];
+    // The protocol rules that the scenario breaks on purpose.
     sentences.extend(super::broken_rules(frame, lang));
     match request.kind {
+        // The diagram of the whole cluster, or of each compared protocol.
         FigureKind::Stage if !frame.protocol_frames.is_empty() => {
             sentences.extend(protocols::describe(&frame.protocol_frames, lang))
         }
@@ -37,11 +39,13 @@ pub fn transcript(
             sentences.extend(describe_workers(frame, lang));
             sentences.extend(describe_messages(frame, lang));
         }
+        // The picture that is specific to the scenario's topic.
         FigureKind::Subject => sentences.extend(
             Picture::of_kind(frame.picture_kind)
                 .into_iter()
-                .flat_map(|it| (it.describe)(frame, lang)),
+                .flat_map(|picture| (picture.describe)(frame, lang)),
         ),
+        // The space-time diagram.
         FigureKind::Lanes => sentences.extend(describe_latest_events(frame, lang)),
         FigureKind::Gantt => sentences.extend(describe_bars(frame, lang)),
         FigureKind::Log => sentences.extend(describe_logs(frame, lang)),
@@ -98,7 +102,8 @@ fn describe_workers(frame: &Frame, lang: Lang) -> Vec<String> {
             let counts =
                 [worker.running.len(), worker.queue.length, usize::from(model.busy_percent)]
                     .map(|n| n.to_string());
-            let state = lang.translate(model.health_label().1);
+            let (_css_class, health_label) = model.health_label();
+            let state = lang.translate(health_label);
             lang.translate_with(
                 Text::WorkerLabel,
                 &[&worker.name, state, &counts[0], &counts[1], &counts[2]],

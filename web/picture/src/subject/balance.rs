@@ -27,6 +27,7 @@ pub const PICTURE: Picture = Picture {
     main_height: super::DEFAULT_MAIN_HEIGHT,
     caption: captions::caption,
     describe: captions::describe,
+    // The control for the scenario's most important setting.
     knob: knob::knob,
     outcome,
 };
@@ -52,8 +53,8 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
         };
     match map {
         None => {
-            let (source, rest) = header::draw(svg, canvas, &recent, main_area);
-            columns::draw(svg, canvas, &recent, rest, Some(source));
+            let (balancer_outlet, rest) = header::draw(svg, canvas, &recent, main_area);
+            columns::draw(svg, canvas, &recent, rest, Some(balancer_outlet));
         }
         Some(map) if canvas.is_narrow() && canvas.is_short() => {
             map.draw(svg, canvas, &recent, main_area)
@@ -75,8 +76,8 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 /// Draws only the balancer and the workers' queues.
 fn draw_main_part(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let recent = RecentPicks::from_frame(canvas.frame);
-    let (source, rest) = header::draw(svg, canvas, &recent, canvas.area);
-    columns::draw(svg, canvas, &recent, rest, Some(source));
+    let (balancer_outlet, rest) = header::draw(svg, canvas, &recent, canvas.area);
+    columns::draw(svg, canvas, &recent, rest, Some(balancer_outlet));
     canvas.area.height
 }
 
@@ -94,6 +95,7 @@ fn metrics_card(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, are
     charts::draw_decision_history(svg, canvas, recent, second);
 }
 
+/// Returns the metrics by which two finished runs are compared.
 fn outcome(metrics: &MetricReader) -> Vec<Option<Metric>> {
     vec![metrics.failed_requests(), metrics.mean_latency(), metrics.p99_latency()]
 }

@@ -1,5 +1,4 @@
-//! Draws requests as a pipeline: clients, their guards, admission control, the queue and the
-//! server, joined by flows whose thickness represents their rate.
+//! Draws requests as a pipeline: clients, their guards (such as circuit breakers), admission control, the queue and the server, joined by flows whose thickness represents their rate.
 //!
 //! Each tier of a call chain has its own pipeline. Individual requests are drawn only while they
 //! wait.
@@ -30,6 +29,7 @@ pub const PICTURE: Picture = Picture {
     main_height: super::SINGLE_ROW_MAIN_HEIGHT,
     caption: captions::caption,
     describe: captions::describe,
+    // The control for the scenario's most important setting.
     knob: knob::knob,
     outcome,
 };
@@ -47,8 +47,7 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
         draw_goodput_line(svg, canvas, &model, line);
         area = rest;
     }
-    // A phone screen fits either the pipeline or the chart, and only the chart shows the comparison
-    // with the baseline.
+    // A phone screen fits either the pipeline or the chart, and only the chart shows the comparison with the baseline, which is the run from before the user changed a setting.
     if canvas.is_narrow() && canvas.is_short() && canvas.frame.baseline.is_some() {
         charts::draw(svg, canvas, &model, area);
         return canvas.area.height;
@@ -106,8 +105,10 @@ fn draw_goodput_line(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area:
     );
 }
 
+/// Returns the metrics by which two finished runs are compared.
 fn outcome(metrics: &MetricReader) -> Vec<Option<Metric>> {
     let outage = metrics.frame.view.metrics.clients().map(|clients| {
+        // An outage that is still going on at the end of the run has only a lower bound.
         let prefix = if metrics.is_outage_open() { "≥ " } else { "" };
         (Text::Outage, [prefix, &format_seconds(clients.outage)].concat())
     });

@@ -1,5 +1,4 @@
-//! Generates the Markdown of a policy's reference page and the table of a policy family. Figures
-//! are expanded later by the book.
+//! Generates the Markdown of a policy's reference page and the table of a policy family (such as the load balancers). Figures, which are embedded runs, are expanded later when the book is rendered.
 
 use super::lessons::Lessons;
 use super::metrics::{bounds_text, metric_name, value_text};
@@ -129,7 +128,7 @@ impl Page<'_> {
         let at = representative_time(&self.scenario.clone().into())?;
         let mut session = Session::new(self.scenario.clone())?;
         session.seek(at);
-        // Placement that filters and scores nodes is best shown by the funnel view.
+        // Placement that filters and scores nodes is best shown by the funnel view, which charts those steps. The stage is the diagram of the cluster, and the lanes are the space-time diagram.
         let views = match self.policy.views() {
             _ if session.funnels().next().is_some() => "stage funnel",
             "stage lanes"
@@ -151,8 +150,7 @@ impl Page<'_> {
         ))
     }
 
-    /// Renders the scenario's claimed metrics under this policy and under its neighbours in the
-    /// family.
+    /// Renders the scenario's claims (its expected bounds on metrics) under this policy and under its neighbours, the adjacent policies in the family's table.
     fn comparison(&self) -> Result<String> {
         let policy_claims =
             evaluate_expectations(&self.scenario, &[]).context("the scenario runs")?;
@@ -254,8 +252,7 @@ impl Page<'_> {
         )
     }
 
-    /// Renders how to select the policy in a scenario and on the command line, and a link to a race
-    /// against its neighbours.
+    /// Renders how to select the policy in a scenario and on the command line, and a link to a race (a side-by-side run on the same tasks) against its neighbours.
     fn usage(&self) -> Result<String> {
         let mut out = format!(
             "## {}\n\n{}\n\n```yaml\n{}```\n\n{}\n\n```sh\nswitchyard run {}\n",
@@ -270,14 +267,14 @@ impl Page<'_> {
         );
         let PolicyInfo { path, key, .. } = self.policy;
         out += &format!("switchyard run my.yaml --set {path}={key}\n");
-        let lanes = self.raceable_keys();
-        if lanes.len() > 1 {
+        let raced_keys = self.raceable_keys();
+        if raced_keys.len() > 1 {
             let axis = path.trim_start_matches("policies.");
-            out += &format!("switchyard race {} --policy {axis}={}\n", self.key, lanes.join(","));
+            out += &format!("switchyard race {} --policy {axis}={}\n", self.key, raced_keys.join(","));
         }
         out += "```\n";
-        if lanes.len() > 1 {
-            let link = race_link(&self.scenario, path, &lanes)?;
+        if raced_keys.len() > 1 {
+            let link = race_link(&self.scenario, path, &raced_keys)?;
             let label = self.translate(
                 "Race it against those beside it in the playground",
                 "在演练场里与前后策略竞赛",
@@ -318,6 +315,7 @@ impl Page<'_> {
 /// # Errors
 /// Returns an error if a policy is not valid for the scenario.
 fn race_link(scenario: &Scenario, path: &str, keys: &[&str]) -> Result<String> {
+    // Each policy runs in one lane of the race, whose setting overrides the field at `path`.
     let setting = |key: &&str| Setting {
         name: (*key).to_owned(),
         sets: vec![(path.to_owned(), (*key).to_owned())],

@@ -1,4 +1,4 @@
-//! A type-erased description of a policy of any family, for use in the reference.
+//! A type-erased description of a policy of any family (queue disciplines, load balancers and so on), for the site's reference pages.
 
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -13,7 +13,7 @@ use switchyard::detect::Detection;
 use switchyard::guard::Guard;
 use switchyard::heal::Heal;
 use switchyard::place::Place;
-use switchyard::policy::{Param, Policy as Chosen};
+use switchyard::policy::{Param, Policy};
 use switchyard::predict::Predict;
 use switchyard::queue::Queue;
 use switchyard::retry::Retry;
@@ -26,13 +26,13 @@ pub struct Family {
     pub name: &'static str,
     /// Returns the family's policies in a language, in table order.
     pub policies: fn(Lang) -> Vec<PolicyInfo>,
-    /// The figure views that best illustrate the family.
+    /// The views of an embedded run that best illustrate the family: `subject` is the picture for the scenario's topic, `stage` the diagram of the cluster, and `lanes` the space-time diagram.
     pub views: &'static str,
     /// Returns the demo scenario of each policy, by policy key.
     demo_scenarios: fn() -> BTreeMap<&'static str, &'static str>,
 }
 
-/// All families, in the order of the book.
+/// All families, in the order of the reference pages.
 pub const FAMILIES: [Family; 11] = [
     family::<Queue>("subject"),
     family::<Balance>("subject"),
@@ -47,6 +47,7 @@ pub const FAMILIES: [Family; 11] = [
     family::<Standby>("subject"),
 ];
 
+/// Describes the family `F`, whose `PolicySlot` gives its place in a scenario.
 const fn family<F: PolicySlot>(views: &'static str) -> Family {
     Family {
         name: F::NAME,
@@ -116,7 +117,7 @@ fn policies<F: PolicySlot>(lang: Lang) -> Vec<PolicyInfo> {
             summary: policy_summary::<F>(lang, entry),
             source: entry.source,
             params: entry.params,
-            value: Chosen::<F>::new(entry.key)
+            value: Policy::<F>::new(entry.key)
                 .and_then(|policy| serde_json::to_value(policy).ok())
                 .unwrap_or_default(),
             neighbours: neighbours::<F>(index).map(|entry| entry.key).collect(),

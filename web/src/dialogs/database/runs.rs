@@ -1,5 +1,4 @@
-//! A stored run as a row of the database dialog: its origin, how far it got, and whether its
-//! expectations were met.
+//! A stored run as a row of the database dialog: its origin, how far it got, and whether its expectations (the scenario's bounds on metrics) were met.
 
 use super::truncate;
 use crate::state::database::Request;
@@ -15,12 +14,13 @@ use switchyard_picture::numbers::format_time;
 use switchyard_picture::text::{Lang, Text, policy_name, scenario_title};
 use yew::{Html, html};
 
-/// Maximum number of overrides, and of unmet expectations, shown for a run.
+/// Maximum number of overridden scenario fields, and of unmet expectations, shown for a run.
 const LISTED_MAX: usize = 8;
 
 pub fn row(scene: &Scene, number: i64, run: &StoredRun) -> Html {
     let lang = scene.ui.lang;
-    let state = match run.state {
+    let simulated_until = run.reached;
+    let state_template = match run.state {
         RunState::Finished => Text::DatabaseFinished,
         RunState::Stopped => Text::DatabaseStopped,
         RunState::Unfinished => Text::DatabaseUnfinished,
@@ -33,7 +33,7 @@ pub fn row(scene: &Scene, number: i64, run: &StoredRun) -> Html {
                 <span class="db-number">{ number }</span>
                 <strong>{ title(lang, run) }</strong>
                 <span class="db-facts">
-                    <span>{ scene.fill(state, &[&format_time(run.reached)]) }</span>
+                    <span>{ scene.fill(state_template, &[&format_time(simulated_until)]) }</span>
                     { expectations(lang, run) }
                     <span>{ scene.fill(Text::DatabaseSeed, &[&truncate(&run.seed)]) }</span>
                     { for policies(lang, run).into_iter().flatten().map(|name| html! { <span>{ name }</span> }) }

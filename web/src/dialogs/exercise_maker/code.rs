@@ -1,4 +1,4 @@
-//! The exercise maker's form data for a code exercise, and its conversion to an exercise file.
+//! The form in which a teacher defines a code exercise, and its conversion to an exercise file. The student writes a script for a role, which is a kind of policy.
 //!
 //! The current run's script is the teacher's solution. It is run against the tests, and left out of
 //! the exercise.
@@ -20,7 +20,7 @@ pub const SEEDS_MAX: u32 = 10;
 /// A test in the form: an upper bound on one of the role's metrics.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct MetricBound {
-    /// Index of the metric in `measures(role)`.
+    /// Index of the metric in `comparison_metrics(role)`.
     #[serde(rename = "measure")]
     pub metric_index: usize,
     /// Index of the reference policy whose result `max` multiplies, or `None` if `max` is an
@@ -45,13 +45,13 @@ impl CodeExercise {
     /// Creates the form for `role` with one test: the script must do as well as the role's second
     /// reference policy, or its only one. If the role has none, the bound is absolute.
     pub fn new(role: Role) -> Self {
-        let start = role.examples().next().map_or("", |example| example.source).to_owned();
-        let rival = reference_policies(role).len().min(2).checked_sub(1);
+        let starter_code = role.examples().next().map_or("", |example| example.source).to_owned();
+        let reference_policy = reference_policies(role).len().min(2).checked_sub(1);
         Self {
             role,
-            starter_code: start,
+            starter_code,
             seeds: 3,
-            bounds: vec![MetricBound { metric_index: 0, reference_policy_index: rival, max: 1.0 }],
+            bounds: vec![MetricBound { metric_index: 0, reference_policy_index: reference_policy, max: 1.0 }],
         }
     }
 
@@ -61,6 +61,7 @@ impl CodeExercise {
         if let Some(policies) = file.scenario.get_mut("policies").and_then(Value::as_object_mut) {
             policies.retain(|key, policy| key != self.role.key() || policy.get("script").is_none());
         }
+        // `write` names the kind of policy to write.
         file.write = Some(self.role);
         file.start = self.starter_code.clone();
         file.seeds = self.seeds;
@@ -68,30 +69,31 @@ impl CodeExercise {
     }
 
     fn test(&self, bound: &MetricBound, scenario: &Scenario) -> Option<Test> {
-        let measure = comparison_metrics(self.role).get(bound.metric_index)?;
+        let metric = comparison_metrics(self.role).get(bound.metric_index)?;
         let max = bound.max.to_string();
-        let rival = bound
+        let reference_policy = bound
             .reference_policy_index
             .and_then(|index| reference_policies(self.role).get(index).copied());
-        let describe = |lang: Lang| match rival
+        let describe = |lang: Lang| match reference_policy
             .map(|key| ComparedPolicy::Builtin(key).name(self.role, lang))
         {
             Some(name) => lang.translate_with(
                 Text::MakeFactorSentence,
-                &[lang.translate(measure.label), &max, name],
+                &[lang.translate(metric.label), &max, name],
             ),
-            None if measure.is_time => lang.translate_with(
+            None if metric.is_time => lang.translate_with(
                 Text::MakeBoundSentence,
-                &[lang.translate(measure.label), &format!("{max} s")],
+                &[lang.translate(metric.label), &format!("{max} s")],
             ),
             None => {
-                lang.translate_with(Text::MakeBoundSentence, &[lang.translate(measure.label), &max])
+                lang.translate_with(Text::MakeBoundSentence, &[lang.translate(metric.label), &max])
             }
         };
         let mut test = Test::default();
-        test.metric = measure.expect_key(scenario);
+        test.metric = metric.expect_key(scenario);
         test.max = Some(bound.max);
-        test.reference = rival.map(Value::from);
+        test.reference = reference_policy.map(Value::from);
+        // The description that the student sees.
         test.say = bilingual(describe);
         Some(test)
     }

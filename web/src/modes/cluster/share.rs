@@ -13,12 +13,13 @@ use yew::{Callback, Html, html};
 
 /// The action of a button in the dialog.
 pub enum Request {
+    /// Copies this link to the clipboard.
     Copy(String),
+    /// Saves the cluster as a file.
     Save,
 }
 
-/// Renders the dialog. `answer` is the worker's reply to the query for a link, and `status` is the
-/// outcome of the last request.
+/// Renders the dialog. `answer` is the web worker's reply to the query for a link, and `status` is the outcome of the last request.
 pub fn dialog(
     cx: &ViewContext,
     answer: Option<&ClusterAnswer>,

@@ -1,5 +1,4 @@
-//! The `IndexedDB` database of saved runs. Metadata and links are in separate object stores, so
-//! listing runs reads no links.
+//! The `IndexedDB` database of saved runs. A run is stored as its share link, which encodes all of it. Metadata and links are in separate object stores, so listing runs reads no links.
 //!
 //! Each transaction issues all its requests before awaiting anything, so the browser cannot commit
 //! it early. Browser failures become a [`StorageError`], which can be shown to the user.
@@ -172,17 +171,18 @@ pub async fn delete(ids: &[String]) -> Result<(), StorageError> {
 ///
 /// # Errors
 /// Returns an error if the link is too long, too many runs are saved, or storage fails.
-pub async fn save(link: &RunLink, text: &str, name: &str) -> Result<String, StorageError> {
-    if text.len() > LINK_LIMIT {
-        return Err(StorageError::TooLong(text.len()));
+pub async fn save(link: &RunLink, encoded_link: &str, name: &str) -> Result<String, StorageError> {
+    if encoded_link.len() > LINK_LIMIT {
+        return Err(StorageError::TooLong(encoded_link.len()));
     }
     let existing = list_runs().await?.entries;
+    // Autosaves, which record their `closed_tab`, do not count towards the limit.
     if existing.iter().filter(|entry| entry.closed_tab.is_none()).count() >= RUNS_MAX {
         return Err(StorageError::TooMany);
     }
     let entry = SavedRun::new(link, new_id(), &unique_name(name, &existing), now_ms());
     let name = entry.name.clone();
-    put(&[(entry, Some(text))]).await?;
+    put(&[(entry, Some(encoded_link))]).await?;
     Ok(name)
 }
 
@@ -196,8 +196,8 @@ pub async fn import_runs(runs: Vec<ImportedRun>) -> Result<usize, StorageError> 
     existing.retain(|entry| entry.closed_tab.is_none());
     let mut new_runs: Vec<(SavedRun, String)> = Vec::new();
     for run in runs {
-        let kept_ms = run.saved_ms.filter(|saved_ms| *saved_ms <= now_ms()).unwrap_or_else(now_ms);
-        let entry = SavedRun::new(&run.link, new_id(), &run.name, kept_ms);
+        let saved_at_ms = run.saved_ms.filter(|saved_ms| *saved_ms <= now_ms()).unwrap_or_else(now_ms);
+        let entry = SavedRun::new(&run.link, new_id(), &run.name, saved_at_ms);
         let same_name = existing.iter().filter(|other| other.name == entry.name);
         let mut is_duplicate =
             new_runs.iter().any(|(other, text)| other.name == entry.name && *text == run.text);

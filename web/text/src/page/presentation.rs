@@ -1,5 +1,6 @@
 //! Strings for presentation mode: its actions and the questions for the audience.
 
+// Each row is `Key: English, Chinese;`.
 texts! {
     PresentAction: "Present to a class", "课堂演示";
     PresentEnd: "Stop presenting", "结束演示";

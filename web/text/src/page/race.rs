@@ -1,7 +1,7 @@
-//! Strings for the race, which compares policies on the same scenario.
+//! Strings for the race, which compares policies on the same scenario, each in its own lane, and for the sweep, which repeats the race at several loads.
 
 texts! {
-    // The race.
+    // Each row is `Key: English, Chinese;`.
     RaceAction: "Race policies", "策略竞赛";
     RaceAgainstExactLengths: "What did the prediction cost?", "预测的代价是多少？";
     NothingPredicted: "Nothing is predicted: every length is known", "没有预测：每个任务的长度都已知";

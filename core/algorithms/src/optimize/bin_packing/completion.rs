@@ -14,7 +14,7 @@ use std::collections::BTreeSet;
 /// infeasibility.
 const FILLINGS_MAX: usize = 20_000;
 
-/// Estimated steps per item kind for opening a bin.
+/// Estimated search steps for opening a bin, per item kind (distinct size).
 const STEPS_PER_KIND: u64 = 20;
 
 /// Estimated steps for one call of `OpenBin::extend`.
@@ -23,12 +23,11 @@ const STEPS_PER_EXTENSION: u64 = 6;
 /// Maximum number of memoised failures.
 const FAILURES_MAX: usize = 200_000;
 
-/// Decides whether the items fit in `bins` bins. Returns `Some(Some(patterns))` if they do,
-/// `Some(None)` if they provably do not, and `None` if the search gave up.
+/// Decides whether the items fit in `bins` bins. Returns `Some(Some(patterns))` if they do, `Some(None)` if they provably do not, and `None` if the search gave up. A pattern is the number of items of each kind in one bin.
 pub(super) fn pack_by_bin_completion(
     kinds: &ItemKinds,
     bins: usize,
-    meter: &mut StepMeter,
+    step_budget: &mut StepMeter,
 ) -> Option<Option<Vec<Pattern>>> {
     let allowed_waste = i128::from(kinds.capacity) * bins as i128 - kinds.total_size();
     let Ok(allowed_waste) = u64::try_from(allowed_waste) else { return Some(None) };
@@ -41,7 +40,7 @@ pub(super) fn pack_by_bin_completion(
         failures: BTreeSet::new(),
         is_exhaustive: true,
     };
-    if search.fill(bins, allowed_waste, meter) {
+    if search.fill(bins, allowed_waste, step_budget) {
         Some(Some(search.bins))
     } else {
         search.is_exhaustive.then_some(None)
@@ -62,9 +61,9 @@ struct Completion<'a> {
 impl Completion<'_> {
     /// Tries to pack the remaining items into `bins_left` bins with at most `allowed_waste` unused
     /// in total. Returns whether it succeeded.
-    fn fill(&mut self, bins_left: usize, allowed_waste: i64, meter: &mut StepMeter) -> bool {
+    fn fill(&mut self, bins_left: usize, allowed_waste: i64, step_budget: &mut StepMeter) -> bool {
         let Some(largest) = self.remaining.iter().position(|&count| count > 0) else { return true };
-        if !meter.spend(STEPS_PER_KIND * self.remaining.len() as u64) {
+        if !step_budget.spend(STEPS_PER_KIND * self.remaining.len() as u64) {
             self.is_exhaustive = false;
             return false;
         }
@@ -75,13 +74,13 @@ impl Completion<'_> {
         {
             return false;
         }
-        for (waste, pattern) in self.fillings(largest, allowed_waste, meter) {
+        for (waste, pattern) in self.fillings(largest, allowed_waste, step_budget) {
             self.remaining
                 .iter_mut()
                 .zip(&pattern)
                 .for_each(|(remaining, in_bin)| *remaining -= in_bin);
             self.bins.push(pattern);
-            if self.fill(bins_left - 1, allowed_waste - waste, meter) {
+            if self.fill(bins_left - 1, allowed_waste - waste, step_budget) {
                 return true;
             }
             let pattern = self.bins.pop().expect("it was pushed above");
@@ -89,7 +88,7 @@ impl Completion<'_> {
                 .iter_mut()
                 .zip(&pattern)
                 .for_each(|(remaining, in_bin)| *remaining += in_bin);
-            if !meter.is_within_budget() {
+            if !step_budget.is_within_budget() {
                 self.is_exhaustive = false;
                 return false;
             }
@@ -106,7 +105,7 @@ impl Completion<'_> {
         &mut self,
         largest: usize,
         allowed_waste: i64,
-        meter: &mut StepMeter,
+        step_budget: &mut StepMeter,
     ) -> Vec<(i64, Pattern)> {
         let sizes = &self.kinds.size;
         let mut suffix_sizes = vec![0; sizes.len() + 1];
@@ -124,7 +123,7 @@ impl Completion<'_> {
             contents,
             fillings: Vec::new(),
         };
-        bin.extend(largest, self.kinds.capacity - sizes[largest], meter);
+        bin.extend(largest, self.kinds.capacity - sizes[largest], step_budget);
         let mut fillings = bin.fillings;
         if fillings.len() > FILLINGS_MAX {
             self.is_exhaustive = false;
@@ -149,8 +148,8 @@ struct OpenBin<'a> {
 
 impl OpenBin<'_> {
     /// Enumerates the fillings that add kinds from index `from` on to a bin with `free` space.
-    fn extend(&mut self, from: usize, free: i64, meter: &mut StepMeter) {
-        if self.fillings.len() > FILLINGS_MAX || !meter.spend(STEPS_PER_EXTENSION) {
+    fn extend(&mut self, from: usize, free: i64, step_budget: &mut StepMeter) {
+        if self.fillings.len() > FILLINGS_MAX || !step_budget.spend(STEPS_PER_EXTENSION) {
             return;
         }
         let kind = from + self.sizes[from..].partition_point(|&size| size > free);
@@ -168,7 +167,7 @@ impl OpenBin<'_> {
             (free / self.sizes[kind]).min((self.remaining[kind] - before).into()) as u32;
         for added in (0..=max_added).rev() {
             self.contents[kind] = before + added;
-            self.extend(kind + 1, free - i64::from(added) * self.sizes[kind], meter);
+            self.extend(kind + 1, free - i64::from(added) * self.sizes[kind], step_budget);
         }
         self.contents[kind] = before;
     }
@@ -216,8 +215,7 @@ mod tests {
         })
     }
 
-    /// Runs bin completion directly, because the linear program would leave it nothing to refute in
-    /// small cases.
+    /// Runs bin completion directly, because the full solver's linear programming bound would leave it nothing to refute in small cases.
     #[test]
     fn completion_agrees_with_brute_force() {
         let mut rng = Rng::stream(1, "completion");

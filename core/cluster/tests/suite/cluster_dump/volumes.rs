@@ -1,11 +1,11 @@
-//! Claims, volumes and storage classes.
+//! Tests of how persistent volume claims, volumes and storage classes restrict the scheduling of Kubernetes pods.
 
 use super::sharing::{anonymize, query_results};
 use super::{Edit, HOSTNAME, ZONE, cluster, list_file, node, object, pending_cause, pod, workload};
 use serde_json::{Value, json};
 use switchyard_cluster::Change;
 
-/// Returns two nodes: `a1` in zone `a` has free capacity, and `b1` in zone `b` is cordoned.
+/// Returns two nodes of 4 cores and 8 GiB: `a1` in zone `a` has free capacity, and `b1` in zone `b` is cordoned.
 fn nodes_in_two_zones() -> [Value; 2] {
     [
         node("a1", 4, 8).label(ZONE, "a"),
@@ -27,7 +27,7 @@ fn volume(name: &str, key: &str, value: &str) -> Value {
         .spec("nodeAffinity", json!({"required": {"nodeSelectorTerms": terms}}))
 }
 
-fn class(provisioner: &str) -> Value {
+/*>>storage_class*/ fn class(provisioner: &str) -> Value {
     let class = object("StorageClass", "disk").with_field(&["provisioner"], json!(provisioner));
     class.with_field(&["volumeBindingMode"], json!("WaitForFirstConsumer"))
 }
@@ -56,7 +56,7 @@ fn a_claim_holds_its_pod_back_or_ties_it_to_nodes() {
     );
     let deleted = claim("data", "pv")
         .with_field(&["metadata", "deletionTimestamp"], json!("2026-01-01T00:00:00Z"));
-    for (extra, runs, expected_text) in [
+    for (extra, is_schedulable, expected_text) in [
         (vec![claim("date", "pv")], false, "Its claim data does not exist."),
         (vec![deleted], false, "Its claim data is being deleted."),
         (
@@ -83,11 +83,12 @@ fn a_claim_holds_its_pod_back_or_ties_it_to_nodes() {
         (vec![waiting()], true, "Not checked: StorageClass disk."),
         (vec![claim("data", "pv")], true, "Not checked: PersistentVolume pv."),
     ] {
+        // The pod has no node, and requests 100 millicores and 64 MiB.
         let items =
             [&nodes_in_two_zones()[..], &extra, &[with_claim(pod("db-0", "", 100, 64), "data")]]
                 .concat();
         let explanation = cluster(&items).explain_pod("db-0").unwrap();
-        assert!(explanation.schedulable == runs, "{expected_text}: {}", explanation.cause);
+        assert!(explanation.schedulable == is_schedulable, "{expected_text}: {}", explanation.cause);
         assert!(
             explanation.cause.text.contains(expected_text),
             "{expected_text}: {}",
@@ -117,7 +118,8 @@ fn read_write_once_pod_claim_is_free_once_its_pod_is_gone() {
         pending_cause(&items, "db"),
         "Its claim data is ReadWriteOncePod, and db-1 uses it."
     );
-    assert_eq!(cluster(&items).what_if(&Change::Drain("n1".into())).unwrap().moves[0].bound, 30);
+    let rebound_at_second = cluster(&items).what_if(&Change::Drain("n1".into())).unwrap().moves[0].bound;
+    assert_eq!(rebound_at_second, 30);
 }
 
 #[test]
@@ -133,6 +135,7 @@ fn stateful_set_uses_retained_claims_and_then_free_volumes() {
     assert_eq!(cluster(&items).capacity_for_existing("db").unwrap().count, 3);
     items.extend([claim("data-db-1", "old1"), volume("old1", ZONE, "b")]);
     assert_eq!(cluster(&items).capacity_for_existing("db").unwrap().count, 1);
+    // Anonymising the dump changes the result of no analysis.
     assert_eq!(query_results(&anonymize(&list_file(&items))), query_results(&list_file(&items)));
 }
 

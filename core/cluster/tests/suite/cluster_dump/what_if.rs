@@ -1,4 +1,4 @@
-//! Drains, outages, upgrades and changes of replicas, second by second.
+//! Tests of what-if simulations of a Kubernetes cluster: drains, outages, upgrades and changes of replicas, second by second.
 
 use super::{Edit, ZONE, budget, cluster, joined_text, node, pod};
 use serde_json::{Value, json};
@@ -7,6 +7,7 @@ use switchyard_cluster::{Change, SetbackKind, WhatIf};
 /// Simulates `change` on three nodes of 4 CPUs, with three 1-CPU pods on the first node and the
 /// `extra` objects.
 fn on_three_nodes(extra: &[Value], change: &Change) -> WhatIf {
+    // A node has cores and GiB of memory. A pod has its node (empty if pending), millicores and MiB.
     let nodes = ["n1", "n2", "n3"].map(|name| node(name, 4, 8));
     let pods = ["web-1", "web-2", "web-3"].map(|name| pod(name, "n1", 1_000, 2_048));
     cluster(&[&nodes, &pods, extra].concat()).what_if(change).unwrap()
@@ -35,7 +36,8 @@ fn a_drain_without_a_budget_evicts_all_at_once() {
         "3 pods move. The last step ends after 30 s. 1 workload has an outage."
     );
     assert_eq!(joined_text(&result.outages), "default/replicaset/web has no ready pod for 10 s.");
-    assert_eq!(result.ready, [(0, 3), (0, 0), (10, 3)]);
+    let ready_counts_by_second = &result.ready;
+    assert_eq!(*ready_counts_by_second, [(0, 3), (0, 0), (10, 3)]);
 }
 
 #[test]
@@ -55,7 +57,8 @@ fn pod_that_tolerates_the_cordon_uses_capacity_freed_by_a_drain() {
     let last = result.moves.last().unwrap();
     assert_eq!(last.pod.as_str(), "default/big-1");
     assert_eq!(last.to.as_str(), "n1");
-    assert_eq!(last.bound, 30);
+    let bound_at_second = last.bound;
+    assert_eq!(bound_at_second, 30);
 }
 
 #[test]
@@ -76,8 +79,8 @@ fn a_budget_without_slack_blocks_the_drain() {
     let result = on_three_nodes(&[budget("web", "minAvailable", json!(3))], &drain("n1"));
     assert_eq!(joined_text(&result.summary).as_str(), "3 evictions are blocked.");
     assert_eq!(result.moves.len(), 0);
-    assert_eq!(
-        result.setbacks[0].cause.text,
+    // A setback is a group of pods that end up blocked, pending or lost.
+    assert_eq!(result.setbacks[0].cause.text,
         "The disruption budget web needs 3 ready pods, and has 3."
     );
 }

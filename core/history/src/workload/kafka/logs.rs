@@ -10,6 +10,7 @@ use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Bound::{Excluded, Unbounded};
 
+/// The log of each key.
 pub(super) struct Logs<'c>(BTreeMap<&'c str, Log<'c>>);
 
 #[derive(Default)]
@@ -26,6 +27,7 @@ struct Log<'c> {
 }
 
 impl<'c> Logs<'c> {
+    /// Builds the logs from `steps`, the clients' calls with their parsed operations, and adds any anomalies to `errors`.
     pub(super) fn new(steps: &Steps<'c>, errors: &mut Errors) -> Self {
         let mut logs: BTreeMap<_, Log> = BTreeMap::new();
         for &(call, ref step) in steps {

@@ -5,8 +5,7 @@ use serde_json::Value;
 use switchyard_scenario::Scenario;
 use switchyard_trace::trace::{EventKind, ScaleBasis, ScaleLimit, ScalingEvent};
 
-/// Returns each scaling decision of a run: its time in seconds, the new replica count, its basis,
-/// and any limit that restricted it.
+/// Returns each scaling decision of a run: its time in seconds, the new replica count, its basis (such as the metric or a schedule), and any limit that restricted it (a scaling policy, the stabilisation window or the replica bounds).
 fn decisions(run: &Run) -> Vec<(u64, u16, ScaleBasis, Option<ScaleLimit>)> {
     let decision = |(second, adjustment)| match adjustment {
         ScalingEvent::ReplicasDecided { to, basis, limit, .. } => Some((second, to, basis, limit)),

@@ -65,6 +65,7 @@ impl Disk {
         if let Some(unsynced) = &mut self.unsynced {
             unsynced.buffer_write(&write);
         }
+        // `Process` is the replica type, whose protocol defines what a write does.
         Process::write(&mut self.storage, write);
         if !self.corrupted_entries.is_empty() {
             self.prune_corrupted_entries();

@@ -41,13 +41,20 @@ pub(super) struct ClientId {
 #[derive(Clone, Default)]
 pub(super) struct ClientSpec {
     seed: u64,
+    /// The sampler of service times.
     pub service: Option<Sampler>,
+    /// The sampler of the task keys that hashing balancers use.
     keys: Option<KeySampler>,
+    /// The sampler of a closed-loop client's think time.
     think: Option<Sampler>,
+    /// The maximum number of requests.
     limit: Option<u64>,
     end: Option<Time>,
+    /// The calls that a request makes to other tiers, in groups that start together.
     pub calls: Vec<CallStage>,
+    /// Whether a task keeps its CPU on the worker until its calls are answered.
     pub holds_worker: bool,
+    /// The sampler of a client's patience: the time after which it withdraws an attempt that has not started.
     pub abandon_after: Option<Sampler>,
     /// Number of tiers upstream of this source in the call graph.
     pub depth: usize,
@@ -55,6 +62,7 @@ pub(super) struct ClientSpec {
     pub nodes: Vec<NodeId>,
     pub timeout: Option<Duration>,
     retry: Option<RetryPolicy>,
+    /// The probability that a request crashes every worker that runs it.
     pub poison_probability: f64,
 }
 
@@ -70,6 +78,7 @@ pub(super) struct ClientGroup {
 
 #[derive(Clone, Default)]
 pub(super) struct ClientState {
+    /// The guards, each with its index in the table of guard policies.
     pub guards: Vec<(u8, Box<dyn Gate>)>,
     /// The client's attempt counts, which are passed to its guards.
     pub load: Call,
@@ -77,6 +86,7 @@ pub(super) struct ClientState {
     pub held_requests: BTreeSet<RequestId>,
     /// Number of requests that the client started itself, excluding calls from upstream tiers.
     requests_started: u64,
+    /// The state that is displayed for the client.
     pub view: ClientView,
 }
 
@@ -337,7 +347,7 @@ impl World {
         self.extensions.expect_resilience_mut().install_admission(&self.active_policies);
     }
 
-    /// Starts an open-loop request.
+    /// Starts an open-loop request. If the scenario lists the task explicitly, `listed_position` holds the index of its source and its index in that source's list.
     #[inline(never)]
     pub(in crate::world) fn start_open_loop_request(
         &mut self,
@@ -389,6 +399,7 @@ impl World {
     }
 }
 
+// `Extensions` holds the state of the optional subsystems, including the clients.
 impl Extensions {
     /// Returns whether arriving tasks are requests of clients.
     #[inline]

@@ -29,7 +29,7 @@ use switchyard_trace::trace::{AnySink, EventKind, ExitReason, Site};
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct Agent {
     pub hosted: Vec<HostedContainer>,
-    /// The worker's images, each with the time at which its pull completes.
+    /// The IDs of the worker's images, each with the time at which its pull completes.
     pub images: Vec<(u16, Time)>,
     /// The time at which the containers were suspended, if they are.
     frozen_since: Option<Time>,
@@ -39,6 +39,7 @@ pub(in crate::world) struct Agent {
 #[derive(Clone, Debug)]
 pub(in crate::world) struct HostedContainer {
     pub id: ContainerId,
+    /// The number of the container's placement, which distinguishes a new order to run it from a repeated one.
     pub attempt: u32,
     pub service: ServiceId,
     pub replica: u16,
@@ -63,7 +64,7 @@ pub(in crate::world) enum Phase {
     /// The container's image is being pulled.
     Pulling,
     Running,
-    /// The container is shutting down, on request or because it is unhealthy.
+    /// The container is shutting down, on request (`ExitReason::Told`) or because it is unhealthy.
     Terminating(ExitReason),
     /// The container waits for its next restart.
     BackingOff,
@@ -134,12 +135,14 @@ impl World {
             let demand = self.setup.service_demand(hosted.service);
             let now = self.timeline.now;
             let worker = &mut self.workers[node];
+            // Containers reserve their requests from the host server, which holds the worker's whole capacity and runs its plain tasks.
             if !worker.host_server.free.fits(&demand) {
                 return true;
             }
             worker.host_server.accrue_busy_time(now);
             worker.host_server.free.reserve(&demand);
             worker.must_recheck_fit = true;
+            // Under processor sharing, the free capacity determines when the next task finishes.
             self.workers.arm_sharing_timer(ServerId::of_worker(node), &mut self.timeline);
             self.pull_image(node, id, sink);
         }

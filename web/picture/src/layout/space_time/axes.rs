@@ -1,4 +1,4 @@
-//! The axes of the space-time diagram: the order of lanes, and the visible time range.
+//! The axes of the space-time diagram: the order of lanes (one row per participant), and the visible time range.
 
 use crate::frame::Frame;
 use std::collections::BTreeMap;
@@ -104,6 +104,7 @@ pub enum Participant {
 pub struct ParticipantRows {
     /// The participant of each lane.
     pub participants: Vec<Participant>,
+    /// The lane of each site, which is a place where events happen.
     indices: BTreeMap<Site, usize>,
 }
 
@@ -113,8 +114,8 @@ impl ParticipantRows {
     pub fn new(frame: &Frame, selected: Option<NodeId>) -> Self {
         let view = &frame.view;
         let mut rows = Self::default();
-        if !view.classes.is_empty() {
-            let clients = view.classes.iter().map(|class| Site::Client(class.id));
+        // Each task class has its own client.
+        if !view.classes.is_empty() { let clients = view.classes.iter().map(|class| Site::Client(class.id));
             rows.add(Participant::Clients, clients);
         }
         if !view.workers.is_empty() || !view.classes.is_empty() {

@@ -22,6 +22,7 @@ pub enum EntryState {
     InMemory(Term),
     /// An entry that is in memory but not yet on disk.
     Unsynced(Term),
+    /// An entry that is durable on disk.
     Stored(Term),
     /// An entry that a faulty disk has reported as durable but has only cached.
     Cached(Term),
@@ -55,6 +56,7 @@ impl EntryState {
     }
 }
 
+/// Draws the strip of the replica whose log is `row`.
 pub fn draw_strip(svg: &mut SvgBuilder, table: &Table, row: &Row, store: StorageKind, area: Area) {
     let canvas = table.canvas;
     let node = row.node;
@@ -99,6 +101,7 @@ pub fn draw_strip(svg: &mut SvgBuilder, table: &Table, row: &Row, store: Storage
         else {
             continue;
         };
+        // A write from the scenario's script has a one-letter name, which is shown instead of its term.
         let symbol =
             node.log.iter().find(|entry| entry.index.0 == index).and_then(|entry| entry.letter);
         if first < last {
@@ -123,8 +126,9 @@ fn draw_background(svg: &mut SvgBuilder, table: &Table, row: &Row, store: Storag
         svg.rect(area, 7.0, Style::fill(Colour::Strong).fill_opacity(0.14));
     }
     if store != StorageKind::Both {
+        let may_fake_durability = node.disk_lies > 0;
         let is_faulty = store == StorageKind::Disk
-            && (node.disk_lies > 0 || node.disk_full || !node.disk_corrupted.is_empty());
+            && (may_fake_durability || node.disk_full || !node.disk_corrupted.is_empty());
         let text_style =
             if is_faulty { TextStyle::new(12.0, Colour::Bad).bold() } else { small_style() };
         let y = area.middle().1 + 4.0;

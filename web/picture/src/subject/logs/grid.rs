@@ -10,7 +10,9 @@ use switchyard_diagram::svg::Area;
 pub struct Table<'a> {
     pub canvas: &'a Canvas<'a>,
     pub logs: &'a Logs<'a>,
+    /// The consensus protocol's terminology, for labels.
     pub vocabulary: Vocabulary,
+    /// The first and last log index of each column.
     pub columns: Vec<Column>,
     /// The area that the cells of all rows occupy.
     pub cells: Area,

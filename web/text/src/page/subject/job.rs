@@ -1,5 +1,6 @@
-//! The picture `job`.
+//! Strings for the picture of a job: a graph or bag of tasks, or a sequence of stages.
 
+// Each row is `Key: English, Chinese;`.
 texts! {
     JobCritical: "critical path: {0} of work", "关键路径：工作量 {0}";
     JobCriticalPathSentence: "The critical path has {0} of work, in these tasks.", "关键路径的工作量为 {0}，由以下任务组成。";
@@ -40,6 +41,7 @@ texts! {
     JobSomeDone: "The run ended with {0} of {1} tasks done.", "运行结束，完成了 {0}/{1} 个任务。";
     JobLast: "The last to finish was {0}, which took {2} on {1}.", "最后完成的是 {0}，它在 {1} 上用了 {2}。";
     JobCopiesCost: "Speculative copies that won: {0} of {1}. Wasted CPU time: {2}.", "跑赢的推测副本：{0}/{1}。浪费的 CPU 时间：{2}。";
+    // The labels of the knob, which is the control for the scenario's main setting.
     JobKnobCopies: "Copy slow tasks", "为慢任务启动副本";
     JobKnobNever: "Never", "从不";
     JobKnobSpeculate: "Speculate", "推测执行";

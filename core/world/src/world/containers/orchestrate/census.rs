@@ -8,9 +8,10 @@ use std::collections::BTreeMap;
 use switchyard_base::ids::{ContainerId, NodeId, ServiceId};
 use switchyard_scenario::Condition;
 
-/// The containers of a ledger, by service.
+/// The containers that the control plane has on record, grouped by service.
 pub(in crate::world) struct ContainerCensus<'a> {
     pub containers: &'a Containers,
+    /// The configuration of each service.
     pub setup: &'a [ServiceSetup],
     pub by_service: Vec<Vec<(ContainerId, &'a ContainerRecord)>>,
     /// The nodes on which each daemon service should run. Filled in only for reconciliation.

@@ -1,5 +1,4 @@
-//! The reconciliation plan, computed from the ledger alone. It contains the first kind of change
-//! that is needed: replica counts, drains, placements, or completed rollouts and drains.
+//! The reconciliation plan, computed only from the ledger (the control plane's replicated state). It contains the first kind of change that is needed: replica counts, drains, placements, or completed rollouts and drains.
 
 use super::census::ContainerCensus;
 use super::placement::{ComparedNodes, MAX_PLACEMENTS_PER_ROUND, PlacementRound, RoundBuilder};
@@ -18,7 +17,7 @@ use switchyard_trace::trace::StopReason;
 /// `(service, replica)` for one container of a daemon.
 pub(super) type PlacementGroup = (ServiceId, u16);
 
-/// One change to propose. For a placement, `attempt` is its index within the placement round.
+/// One change to propose. For a placement, `attempt` is its index within the placement round, which is one pass of the scheduler over the pending containers.
 pub(super) struct Step {
     pub change: ContainerCommand,
     pub attempt: Option<u32>,
@@ -29,7 +28,9 @@ pub(super) struct Step {
 #[derive(Default)]
 pub(super) struct ReconcilePlan {
     pub steps: Vec<Step>,
+    /// The containers that disruption budgets keep on draining nodes.
     pub drain_blockers: Option<Vec<DrainBlockerView>>,
+    /// The pending containers that fit on no node.
     pub unplaced: Option<Vec<(ContainerId, PlacementGroup)>>,
     /// The index of the failed placement attempt and the verdict of each node, for each group that
     /// fits nowhere.
@@ -46,9 +47,11 @@ impl ReconcilePlan {
 }
 
 impl World {
-    pub(super) fn reconcile_plan(&self, control: ReplicaId) -> ReconcilePlan {
-        let ledger = &self.control_plane.nodes[control.index()].ledger;
+    pub(super) fn reconcile_plan(&self, control_node: ReplicaId) -> ReconcilePlan {
+        let ledger = &self.control_plane.nodes[control_node.index()].ledger;
+        // The census groups the containers by service.
         let mut census = ContainerCensus::new(ledger.containers(), &self.setup.services);
+        // `boot` counts a node's starts, and is 0 if it never joined.
         let is_member = |node: &NodeId| ledger.node(*node).boot > 0 && !ledger.node(*node).removed;
         let daemons = self.services.daemon_nodes.iter();
         census.daemons = daemons
@@ -56,7 +59,8 @@ impl World {
                 (service.index(), nodes.iter().copied().filter(is_member).collect())
             })
             .collect_ordered();
-        let changes = if census.containers.is_down() {
+        let is_shutting_down = census.containers.is_down();
+        let changes = if is_shutting_down {
             shutdown_commands(&census)
         } else {
             replica_changes(&census)
@@ -65,15 +69,15 @@ impl World {
             return ReconcilePlan::from_changes(changes);
         }
         let (changes, blocked) =
-            census.plan_drains(&self.control_plane.nodes[control.index()].ledger);
+            census.plan_drains(&self.control_plane.nodes[control_node.index()].ledger);
         let mut plan = if changes.is_empty() {
-            self.plan_placements(control, &census)
+            self.plan_placements(control_node, &census)
         } else {
             ReconcilePlan::from_changes(changes)
         };
         if plan.steps.is_empty() {
             plan.steps = ReconcilePlan::from_changes(census.completion_commands(
-                &self.control_plane.nodes[control.index()].ledger,
+                &self.control_plane.nodes[control_node.index()].ledger,
                 &self.workers,
             ))
             .steps;
@@ -84,7 +88,7 @@ impl World {
 
     /// Plans the placement of pending containers, highest priority first, and preempts others for
     /// one that fits nowhere.
-    fn plan_placements(&self, control: ReplicaId, census: &ContainerCensus) -> ReconcilePlan {
+    fn plan_placements(&self, control_node: ReplicaId, census: &ContainerCensus) -> ReconcilePlan {
         let mut waiting: Vec<_> = census.containers.iter().collect();
         waiting.retain(|(_, record)| {
             record.status == ContainerStatus::Pending && record.stop.is_none()
@@ -97,7 +101,7 @@ impl World {
         sort_by_key(&mut waiting, |(container, record)| {
             (unsigned_key(-i64::from(priority(record.service))), container.0)
         });
-        let mut builder = RoundBuilder::new(self, control, census, &[]);
+        let mut builder = RoundBuilder::new(self, control_node, census, &[]);
         // While victims terminate, no container of lower priority may take the capacity that they
         // free.
         let is_preempting =
@@ -148,14 +152,14 @@ impl World {
     /// node.
     pub(in crate::world) fn unplaced_services(
         &self,
-        control: ReplicaId,
+        control_node: ReplicaId,
         nodes: &[NodeId],
     ) -> Vec<ServiceId> {
         let census = ContainerCensus::new(
-            self.control_plane.nodes[control.index()].ledger.containers(),
+            self.control_plane.nodes[control_node.index()].ledger.containers(),
             &self.setup.services,
         );
-        let mut builder = RoundBuilder::new(self, control, &census, nodes);
+        let mut builder = RoundBuilder::new(self, control_node, &census, nodes);
         let mut unplaced_services = Vec::new();
         for (_, record) in census.containers.iter() {
             let is_movable =
@@ -213,7 +217,7 @@ impl ContainerCensus<'_> {
         (changes, blocked)
     }
 
-    /// Returns the commands that record completed rollouts and completed drains.
+    /// Returns the commands that record completed (settled) rollouts and completed drains.
     fn completion_commands(&self, ledger: &Ledger, workers: &Workers) -> Vec<ContainerCommand> {
         let mut changes = Vec::new();
         for (index, record) in self.containers.services().iter().enumerate() {
