@@ -16,11 +16,12 @@ pub struct ControlNode {
     pub term: u64,
 }
 
-/// An interval in the terms panel during which a node had one role.
+/// An interval during which a node had one role, in the panel that charts Raft terms with one lane per node.
 #[derive(Clone, Debug, Deserialize)]
 struct RoleInterval {
     role: String,
     term: u64,
+    /// The drawn width, in pixels.
     width: f64,
 }
 

@@ -23,6 +23,7 @@ const READ_CACHES: &str = "const done = arguments[0]; (async () => {
   }
   return counts;
 })().then(done, (error) => done(String(error)));";
+/// Script that returns whether a service worker is registered.
 const REGISTERED: &str = "const done = arguments[0]; navigator.serviceWorker.getRegistration().then((found) => done(!!found));";
 
 /// A server that hosts a copy of the site under `BASE`.

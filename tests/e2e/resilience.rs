@@ -7,8 +7,8 @@ use anyhow::{Result, ensure};
 use fantoccini::key::Key;
 use switchyard::clock::Time;
 
-pub async fn open_at_second(page: &Page, key: &str, seconds: u64) -> Result<()> {
-    page.open_at(key, Time(seconds * 1_000_000)).await
+pub async fn open_at_second(page: &Page, scenario_key: &str, seconds: u64) -> Result<()> {
+    page.open_at(scenario_key, Time(seconds * 1_000_000)).await
 }
 
 async fn wait_for_number(page: &Page, id: &str, predicate: fn(f64) -> bool) -> Result<()> {
@@ -34,6 +34,7 @@ pub async fn expect_accessible(page: &Page, description: &str) -> Result<()> {
 async fn three_clicks_make_an_outage_and_cure_it() -> Result<()> {
     with_page("three_clicks", async |page| {
         page.simulate_first_visit_with_cluster_view().await?;
+        // `sample_evenly` keeps one case, unless the tests run with `--all`.
         for (width, height) in sample_evenly(1, [(1440, 900), (390, 844)]) {
             page.set_viewport(width, height).await?;
             page.open("").await?;
@@ -78,6 +79,7 @@ async fn six_lanes_show_which_cures_work() -> Result<()> {
     with_page("six_lanes", async |page| {
         open_at_second(page, "metastable", 25).await?;
         page.type_text("v").await?;
+        // A race runs the scenario under several policies side by side, one per lane.
         for (lane, name) in
             ["As it is", "jitter", "budget", "breaker", "Short queue", "Last in"].into_iter().enumerate()
         {

@@ -132,12 +132,12 @@ async fn saved_runs_are_exported_and_imported() -> Result<()> {
 #[ignore = "with --all"]
 async fn crashed_tab_offers_to_restore_its_run() -> Result<()> {
     with_page("a_crashed_tab_offers_what_it_held", async |page| {
-        let spare = page.client.new_window(true).await?.handle;
+        let spare_window = page.client.new_window(true).await?.handle;
         let (shown, hash) = run_with_a_crash(page, 0.09).await?;
         wait_for_autosave(page, &shown).await?;
         // Crash the tab, and ignore the driver's error about it.
         let _ = page.client.goto("chrome://crash").await;
-        page.client.switch_to_window(spare.clone()).await?;
+        page.client.switch_to_window(spare_window.clone()).await?;
         page.open("").await?;
         page.expect_text("offer", &["Continue where you left", &shown.time]).await?;
         page.click("take-offer").await?;
@@ -152,7 +152,7 @@ async fn crashed_tab_offers_to_restore_its_run() -> Result<()> {
         open_saved_runs(page).await?;
         page.expect_text("saved-none", &["Nothing is saved yet"]).await?;
         ensure!(page.text("left-list").await?.is_none(), "a tab that is there counts as gone");
-        page.client.switch_to_window(spare).await?;
+        page.client.switch_to_window(spare_window).await?;
         page.client.close_window().await?;
         page.client.switch_to_window(third).await?;
         page.open("").await?;
@@ -318,8 +318,7 @@ async fn exceeded_storage_quota_is_reported() -> Result<()> {
     .await
 }
 
-/// Crashes a worker in the default scenario and seeks to `fraction` of the timeline. Returns the
-/// page's state and fingerprint.
+/// Crashes a worker in the default scenario and seeks to `fraction` of the timeline. Returns the page's state and the run's fingerprint (the hash of its events).
 async fn run_with_a_crash(page: &Page, fraction: f64) -> Result<(PageSnapshot, String)> {
     page.open_and_pause().await?;
     page.click_timeline(0.03).await?;
@@ -390,6 +389,7 @@ async fn wait_for_autosave_at(
             let span = entry["at"].as_str()?.parse::<switchyard::clock::Duration>().ok()?;
             Some(span.0 as f64 / 1e6)
         };
+        // Only autosaves have the field `left`, and `deeds` counts the user's actions.
         let mut autosaves = entries.filter(|entry| {
             !entry["left"].is_null() && entry["deeds"].as_u64() == Some(action_count)
         });

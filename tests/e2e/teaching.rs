@@ -1,4 +1,4 @@
-//! The teacher's tools in the guide: homework sheets from the table of jobs, and the class table.
+//! The teacher's tools in the guide: homework sheets from the table of jobs, and the class table, which checks the completion codes that students get for solving exercises.
 
 use crate::accessibility::{axe_source, check_accessibility};
 use crate::harness::{Page, scratch_dir, with_page};
@@ -71,7 +71,7 @@ async fn pasted_codes_become_a_table_and_a_gradebook() -> Result<()> {
     let assignment = Assignment::parse(CUSTOM_EXERCISE).map_err(anyhow::Error::msg)?;
     let custom_code =
         assignment.completion_code(&from_text::<Vec<Step>>("[{at: 1s, pause: server}]")?)?;
-    // A released completion code of the exercise `log`.
+    // A completion code of the exercise `log`, issued by an earlier release.
     let log_code = include_str!("../released/1/codes.txt").lines().nth(4).unwrap_or_default();
     with_page("class_table", async |page| {
         page.load("embed/guide/en/class.html").await?;

@@ -1,4 +1,4 @@
-//! Scenarios, links and other formats are read alike on every host.
+//! Scenarios, share links and other formats are read alike on every host, native or WebAssembly.
 
 use switchyard::builtin::SCENARIOS;
 use switchyard::clock::Time;
@@ -22,6 +22,7 @@ fn a_link_keeps_numbers_of_more_than_32_bits() {
     let scenario = Scenario::parse("version: 1\nseed: 18446744073709551615\nnodes: [{}]")
         .expect("it is sound");
     let at = Time(1 << 40);
+    // The fingerprint is the hash of a run's events.
     let fingerprint = Some(u64::MAX);
     let decoded =
         link::decode(&link::encode(&scenario, &[], at, fingerprint)).expect("it was written here");
@@ -32,6 +33,7 @@ fn a_link_keeps_numbers_of_more_than_32_bits() {
 
 #[wasm_bindgen_test(unsupported = test)]
 fn a_file_of_each_format_opens() {
+    // Pairs each name with the bytes of that sample file from an earlier release.
     macro_rules! released {
         ($($name:literal),+) => { [$(($name, &include_bytes!(concat!("../released/", $name))[..])),+] };
     }

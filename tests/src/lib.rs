@@ -1,5 +1,4 @@
-//! Code shared by the tests and the programs `soak` and `paint`: runs under random faults, and
-//! browser automation.
+//! Code shared by the tests and the programs `soak` (long randomised testing) and `paint` (timing of the web page): runs under random faults, and browser automation.
 
 #![cfg(not(target_arch = "wasm32"))]
 

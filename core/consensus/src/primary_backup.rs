@@ -24,7 +24,9 @@ mod replication;
 mod resync;
 
 pub use message::{Message, Timer, View};
+// `ENTRY` is this protocol's entry in the table of protocols.
 pub use params::{ENTRY, Params};
+// The deliberate bugs, the description for readers, and the reasons for decisions.
 pub use profile::{Mistake, PROFILE, Why};
 
 use super::group::{Acks, ReplicaGroup};
@@ -88,6 +90,7 @@ pub struct PrimaryBackup<C, S> {
     announced_commit: Index,
     /// The time since the primary was last heard. Used only on backups.
     silence: Silence,
+    /// The actions that wait for the commit index to advance.
     commit_waiters: CommitWaiters,
 }
 
@@ -175,6 +178,7 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
     fn on_timer(&mut self, timer: Timer, out: &mut Outbox<Self>) {
         match (timer, self.is_service()) {
             (Timer::Ping, false) => self.ping(out),
+            // `Hold` is the expiry of the lease that a ping has obtained.
             (Timer::Hold(ping), false) => self.on_lease_lapsed(ping, out),
             (Timer::Tick, true) => self.on_tick(out),
             (Timer::Lease, true) => self.on_lease_over(out),
@@ -212,6 +216,7 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
         false
     }
 
+    /// Returns a violation of the order of views (periods) if the synced view is newer than the known one.
     fn broken(&self) -> Option<Invariant> {
         (self.durable.synced_view > self.durable.view.number).then_some(Invariant::PeriodOrder)
     }
@@ -248,7 +253,7 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
             durable.push(("lastIndex", self.log.last_index().into()));
             volatile.push(("commit", self.log.commit_index().into()));
         }
-        let part = if self.is_service() {
+        let role_name = if self.is_service() {
             "view service"
         } else if self.serving {
             "primary"
@@ -261,11 +266,11 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
         } else {
             "backup"
         };
-        Some(Details { part, durable, volatile, chosen: Vec::new() })
+        // `chosen` lists entries decided out of order, which cannot happen here.
+        Some(Details { part: role_name, durable, volatile, chosen: Vec::new() })
     }
 
-    /// Releases only pings early. A primary that restarts stays in its view, so a backup must never
-    /// have a write that the primary lacks.
+    /// Lets only pings leave before pending writes are durable. A primary that restarts stays in its view, so a backup must never have a write that the primary lacks.
     fn release_early(message: &mut Message<C, S>, (durable, _): &Storage<C, S>, _: Index) -> bool {
         match message {
             Message::Ping { view, ping } if *ping >> PING_BITS < durable.start_count => {

@@ -1,11 +1,12 @@
 //! Diagrams of histories, runs and traces, with their verdicts explained in English and Chinese.
 //!
 //! ```
-//! use switchyard_diagram::{Judged, Language, Options, read};
+//! use switchyard_diagram::{JudgedRecording, Language, Options, read};
 //!
 //! let recording = read("A,write,x,1,0,10\nA,write,x,2,20,30\nB,read,x,1,40,50").unwrap();
-//! let judged = Judged::new(recording, None).unwrap();
+//! let judged = JudgedRecording::new(recording, None).unwrap();
 //! assert_eq!(judged.caption(Language::En).headline, "Not linearizable: B reads 1 after A has written 2.");
+//! // Each operation is a stop for the keyboard focus.
 //! assert_eq!(judged.draw(&Options::default()).stops.len(), 3);
 //! ```
 //!
@@ -17,9 +18,9 @@
 //! | --- | --- |
 //! | [`Text`], [`Recording`], [`Drawing`], [`Exploration`] | text in both languages; the input; the output; the result of a model check |
 //! | [`read()`] | histories, ShiViz logs, and traces of OpenTelemetry and Jaeger |
-//! | `time_format`, `labels`, [`definition()`], [`Caption`] | times, operations, consistency models and verdicts in words |
+//! | `time_format`, `labels`, [`consistency_definition()`], [`Caption`] | times, operations, consistency models and verdicts in words |
 //! | `svg`, `canvas`, `frame`, `axis`, `window` | the SVG writer; label placement; title and legend; the time axis; the time window and pages |
-//! | `operations`, `messages`, [`chances()`] | the three pictures |
+//! | `operations`, `messages`, [`draw_failure_probability()`] | the three pictures |
 //! | [`JudgedRecording`] | a recording with its verdict, which produces captions and pictures |
 
 mod recording;
@@ -43,6 +44,7 @@ mod messages;
 mod failure_probability;
 mod judged_recording;
 
+// `definition`, `definition_of`, `Outcome`, `chances`, `Judged`, `Selection`, `Chance`, `Scale` and `escaped` are older names of items exported beside them.
 pub use caption::Caption;
 pub use definition::{consistency_definition, criterion_definition, definition, definition_of};
 pub use drawing::{Drawing, Options, Stop, Theme, View};

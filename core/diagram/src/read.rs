@@ -1,4 +1,4 @@
-//! Parsers for histories, logs and traces. The format of a file is detected from its content.
+//! Parsers for histories of client operations, logs and traces. Each yields a [`Recording`], the input of a diagram. The format of a file is detected from its content.
 //!
 //! | Content | Format |
 //! | --- | --- |
@@ -65,8 +65,8 @@ pub fn read_with(text: &str, selection: &LogSelection) -> Result<Recording, Erro
             &|text| shiviz::read(text, selection)
         } else {
             let reading = switchyard_history::read_with_skipped_lines(text)?;
-            let facts = skipped_lines_note(&reading.left_out).into_iter().collect();
-            return Ok(Recording { history: Some(reading.history), facts, ..Recording::default() });
+            let caption_sentences = skipped_lines_note(&reading.left_out).into_iter().collect();
+            return Ok(Recording { history: Some(reading.history), facts: caption_sentences, ..Recording::default() });
         };
     if text.len() > BYTES_MAX {
         return Err(error_at(

@@ -58,6 +58,7 @@ pub fn explore<M: Model>(
         limits,
         undecided,
         seen: FingerprintSet::new(),
+        // `unmet` is the bitset of the `Eventually` properties that have not held yet.
         distinct: (start.unmet != 0).then(FingerprintSet::new),
         tree: Tree::new(start.clone()),
         counts: Progress::default(),
@@ -112,6 +113,7 @@ struct Search<'a, M: Model> {
     counts: Progress,
     /// The first node that proved or refuted each property.
     found: Vec<Option<Position>>,
+    /// Whether any property has a counterexample.
     refuted: bool,
 }
 
@@ -168,11 +170,11 @@ impl<M: Model> Search<'_, M> {
                 seen: &self.seen,
                 undecided: self.undecided,
             };
-            for Expansion { transitions, terminal_nodes: ends, candidates } in
+            for Expansion { transitions, terminal_nodes, candidates } in
                 batch.expand(parents.clone(), workers)
             {
-                for (index, unmet) in ends {
-                    self.record_witness(unmet, Position { depth: self.tree.depth(), index });
+                for (index, unmet_properties) in terminal_nodes {
+                    self.record_witness(unmet_properties, Position { depth: self.tree.depth(), index });
                 }
                 if is_last {
                     has_more |= !candidates.is_empty();
@@ -194,7 +196,7 @@ impl<M: Model> Search<'_, M> {
     }
 
     fn admit(&mut self, candidate: &CandidateNode, level: &mut Level) -> Result<(), Stopped> {
-        let &CandidateNode { key, fingerprint, edge, decided_properties: settles } = candidate;
+        let &CandidateNode { key, fingerprint, edge, decided_properties } = candidate;
         if self.counts.states >= self.limits.states
             && !self.distinct.as_ref().unwrap_or(&self.seen).contains(fingerprint)
         {
@@ -203,7 +205,7 @@ impl<M: Model> Search<'_, M> {
         if self.seen.insert(key) {
             let position = Position { depth: self.tree.depth() + 1, index: level.width() };
             level.push(edge);
-            self.record_witness(settles, position);
+            self.record_witness(decided_properties, position);
             if self.distinct.as_mut().is_none_or(|distinct| distinct.insert(fingerprint)) {
                 self.counts.states += 1;
                 self.counts.depth = u32::try_from(position.depth).unwrap_or(u32::MAX);

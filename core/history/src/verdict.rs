@@ -93,7 +93,7 @@ pub struct RuledOutSource {
 /// The older name of [`RuledOutSource`].
 pub use self::RuledOutSource as Alternative;
 
-/// The reason why an [`RuledOutSource`] is impossible.
+/// The reason why a [`RuledOutSource`] is impossible.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Obstacle {
@@ -125,7 +125,7 @@ pub enum Finding {
     /// `read` lags by `versions` writes, of which `missed` was answered `behind` units of time
     /// before it began.
     Stale { read: usize, missed: usize, versions: usize, behind: i64 },
-    /// The grant `later` has no higher token than `earlier`.
+    /// The lock grant `later` has no higher fencing token than `earlier`.
     TokenNotHigher { earlier: usize, later: usize },
     /// `write` was accepted with `token` after `newer` had been accepted with the higher token
     /// `highest`.
@@ -214,8 +214,7 @@ impl Finding {
         self.real_time_edges()
     }
 
-    /// Returns Elle's name for the anomaly, such as `G-single-realtime`, or `None` if the finding
-    /// is not a [`Finding::Anomaly`].
+    /// Returns the anomaly's name in Elle (Jepsen's transaction checker), such as `G-single-realtime`, or `None` if the finding is not a [`Finding::Anomaly`].
     pub fn elle_name(&self) -> Option<String> {
         let Self::Anomaly { anomaly, .. } = self else { return None };
         let name = match anomaly {

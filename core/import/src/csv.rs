@@ -26,6 +26,7 @@ use switchyard_text::{Message, message, phrase};
 const CLASSES_MAX: usize = 100;
 
 pub(super) fn read(name: &str, text: &str, map: &ColumnMap) -> Result<ImportedConfig, TableError> {
+    // Notes tell the user what the import guessed or left out.
     let ParsedTable { tasks, mut notes, mut additions, kind, trailing_note, .. } =
         table::parse_table(text, map)?;
     let count = tasks.len();

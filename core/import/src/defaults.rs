@@ -194,6 +194,7 @@ pub(super) fn base_scenario(services: Vec<ServiceSpec>) -> Scenario {
         until: Some(Time((RUN_LENGTH_MIN + slowest).0)),
         network: Network { bandwidth: Some(PULL_BANDWIDTH), ..Network::default() },
         policies: Policies {
+            // Failure detection for nodes.
             detect: Some(Detect { heartbeat: Duration::SECOND, timeout: Duration::from_secs(5) }),
             ..Policies::default()
         },

@@ -11,7 +11,7 @@ use switchyard_base::clock::Duration;
 pub struct Bursts {
     /// The sum of the CPU bursts.
     pub work: Duration,
-    /// The I/O bursts, in order.
+    /// The I/O bursts, in order. Each begins `after` a given amount of CPU work.
     pub io: Vec<IoBurst>,
 }
 

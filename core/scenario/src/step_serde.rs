@@ -1,4 +1,4 @@
-//! Reading and writing a step of the script: a map with `at` and exactly one input.
+//! Reading and writing a step of a scenario's script: a map with the time `at` and exactly one input, which is a fault or an operator's action.
 
 #![allow(clippy::disallowed_names, reason = "`way` is a released field")]
 
@@ -77,7 +77,7 @@ macro_rules! payload {
     };
 }
 
-// The error for an unknown key lists the keys in this order.
+// Each row is `YAML key: variant of Input and its payload`. `All` is the keyword `all`, for steps without another argument. The error for an unknown key lists the keys in this order.
 inputs! {
     crash: Crash(String),
     restart: Restart(String),
@@ -116,24 +116,30 @@ inputs! {
     scale: Scale { service: String, replicas: u16 },
     drain: Drain(String),
     uncordon: Uncordon(String),
+    // These two stop and start all services.
     down: Down(All),
     up: Up(All),
     read_as: ReadAs { node: String, way: ControlReadMode },
+    // These three act on a message in flight, given by the number of the event that sent it.
     drop: Drop(u64),
     hold: Hold(u64),
     deliver: Deliver(u64),
     write: Write(char),
     set_client: SetClient(Client),
     set_retry: SetRetry(RetryPolicy),
+    // Client-side overload guards, such as circuit breakers.
     set_guard: SetGuard(Stack<Guard>),
     set_admit: SetAdmit(Stack<Admit>),
+    // The attempts that workers answer with an injected error.
     set_errors: SetErrors(Errors),
     set_detect: SetDetect(DetectPolicy),
     set_heal: SetHeal(Stack<Heal>),
     set_standby: SetStandby(StandbyPolicy),
+    // For a given time, a worker pauses (`stall`) or shows signs of its coming crash (`warn`).
     stall: Stall(TimedCondition),
     warn: Warn(TimedCondition),
     cancel: Cancel(String),
+    // `back` counts log entries back from the last one.
     corrupt_disk: CorruptDisk { node: String, #[serde(default)] back: u32 },
     corrupt_results: CorruptResults(String),
 }

@@ -30,6 +30,7 @@ impl Cache {
     }
 }
 
+/// Returns the size of `state` in entries: one for itself, one per variable, and their contents.
 fn entries(state: &State) -> u64 {
     1 + state.variables().len() as u64 + state.size()
 }

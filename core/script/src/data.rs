@@ -11,7 +11,7 @@ pub const CALL_DEPTH_MAX: usize = 24;
 pub const ENTRIES_MAX: usize = 20_000;
 /// The maximum nesting depth of lists and maps. Copying and dropping them is recursive.
 const DEPTH_MAX: usize = 16;
-/// The number of list entries that can be copied in the time of one operation.
+/// The number of list entries that can be copied in the time of one operation, the unit in which Rhai limits a script's work.
 pub const ENTRIES_PER_OPERATION: u64 = 16;
 /// The number of bytes of text that count as one entry.
 const BYTES_PER_ENTRY: u64 = 8;
@@ -44,8 +44,8 @@ impl SharedRecord {
     }
 }
 
-pub fn to_dynamic(datum: ScriptValue) -> Dynamic {
-    match datum {
+pub fn to_dynamic(script_value: ScriptValue) -> Dynamic {
+    match script_value {
         ScriptValue::Unit => Dynamic::UNIT,
         ScriptValue::Flag(flag) => flag.into(),
         ScriptValue::Integer(number) => number.into(),
@@ -62,7 +62,7 @@ pub fn to_dynamic(datum: ScriptValue) -> Dynamic {
 }
 
 /// Converts a value that leaves the interpreter to a `ScriptValue`.
-pub fn to_datum(value: &Dynamic) -> Result<ScriptValue, ScriptError> {
+/*>>to_script_value*/ pub fn to_datum(value: &Dynamic) -> Result<ScriptValue, ScriptError> {
     try_to_datum(value).ok_or_else(|| {
         script_error(
             0,
@@ -74,7 +74,7 @@ pub fn to_datum(value: &Dynamic) -> Result<ScriptValue, ScriptError> {
     })
 }
 
-fn try_to_datum(value: &Dynamic) -> Option<ScriptValue> {
+/*>>try_to_script_value*/ fn try_to_datum(value: &Dynamic) -> Option<ScriptValue> {
     let scalar = (value.as_float().map(ScriptValue::Real))
         .or_else(|_| value.as_int().map(ScriptValue::Integer))
         .or_else(|_| value.as_bool().map(ScriptValue::Flag))
@@ -109,7 +109,7 @@ pub fn is_too_deep(value: &Dynamic, parents: usize) -> bool {
 }
 
 /// Returns the [`ScriptValue::size`] that `value` would have after conversion.
-pub fn datum_size(value: &Dynamic) -> u64 {
+/*>>script_value_size*/ pub fn datum_size(value: &Dynamic) -> u64 {
     entry_count(value, DEPTH_MAX + 1).unwrap_or(u32::MAX.into())
 }
 

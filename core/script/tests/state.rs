@@ -16,6 +16,7 @@ struct CountingAllocator;
 
 thread_local! {
     static ALLOCATED: Cell<usize> = const { Cell::new(0) };
+    // The bytes of serialised requests and replies.
     static SENT: Cell<usize> = const { Cell::new(0) };
 }
 
@@ -61,6 +62,7 @@ struct Instance {
 impl Instance {
     fn new(interpreter: Interpreter, source: String) -> Self {
         match interpreter(Request { source: &source, params: Cow::default(), call: None }) {
+            // The outline describes the compiled script, including its initial state.
             Reply::Outline(outline) => {
                 Self { interpreter, source, state: State::new(outline.state) }
             }
@@ -298,6 +300,7 @@ fn edit_that_changes_a_pure_result_overlaps_its_reads() {
         );
         let before = instance.call("peek", 0).unwrap();
         let edits = instance.call("f", 0).unwrap().edits;
+        // Cells are the parts of the state for which reads and writes are tracked.
         if !edits.iter().any(|edit| edit.cells_written().any(|cell| before.reads.contains(&cell))) {
             assert_eq!(
                 instance.call("peek", 0).unwrap().value,

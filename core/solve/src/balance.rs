@@ -129,13 +129,14 @@ impl BalancerHarness {
     fn choose(&mut self, work: Duration, key: Key, nodes: &[NodeState]) -> NodeId {
         let task = TaskId(0);
         let demand = Resources::default();
-        let request =
-            Request { task, vertex: None, work, key, region: RegionId(0), demand, weight: 1 };
+        // The task is no vertex of a task graph.
+        let request = Request { task, vertex: None, work, key, region: RegionId(0), demand, weight: 1 };
         let mut cx = Context {
             now: Time::ZERO,
             rng: &mut self.rng,
             distance: &|_, _| Duration::ZERO,
             kilometres: &|_, _| None,
+            // The compared candidates are not recorded.
             why: None,
         };
         self.balancer.pick(&mut cx, &request, nodes).expect("there is a node that can be chosen")

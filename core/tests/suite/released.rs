@@ -1,6 +1,4 @@
-//! Backward compatibility tests: files, links, completion codes and command lines from earlier
-//! releases keep working, and the field names that other programs read stay in the outputs.
-//! `tests/released` has a folder for each release, and its README explains how to add one.
+//! Backward compatibility tests: files, links, completion codes of exercises and command lines from earlier releases keep working, and the field names that other programs read stay in the outputs. `tests/released` has a folder for each release, and its README explains how to add one.
 //!
 //! Numeric results may change, because a wrong result may be corrected, but no name may disappear.
 
@@ -67,6 +65,7 @@ fn links_open_where_they_did() {
             .unwrap_or_else(|error| panic!("{name}: {error}"));
         let decoded = &run.link;
         assert_eq!(decoded.scenario.title, string_field(&link, "title"), "{name}");
+        // A race runs one scenario under several policies, each in its own lane.
         let lanes = race::settings_from_policies(&decoded.lanes);
         assert_eq!(lanes.len() as u64, link["lanes"], "{name}");
         if !lanes.is_empty() {
@@ -273,11 +272,11 @@ struct EventNameSink {
 
 impl Sink for EventNameSink {
     fn emit(&mut self, event: Event, candidates: &[DecisionCandidate]) {
-        let note = match &event.kind {
-            EventKind::Consensus { note } => Some(discriminant(&**note)),
+        let raft_reason = match &event.kind {
+            EventKind::Consensus { note: reason } => Some(discriminant(&**reason)),
             _ => None,
         };
-        let event_type = (discriminant(&event.kind), discriminant(&event.site), note);
+        let event_type = (discriminant(&event.kind), discriminant(&event.site), raft_reason);
         let index =
             self.seen.iter().position(|(existing, _)| *existing == event_type).unwrap_or_else(
                 || {

@@ -6,7 +6,7 @@
 
 #![cfg(not(target_arch = "wasm32"))]
 
-mod driven;
+mod driven; // Adapts Switchyard's protocols to manual driving.
 mod omni;
 mod ours;
 mod tikv;

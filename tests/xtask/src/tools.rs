@@ -181,7 +181,7 @@ fn conda_package(package: &str, version: &str, program: &str) -> Result<Option<P
     Ok(file.is_file().then_some(file))
 }
 
-/// Runs `installer` as a step. Returns whether it succeeded.
+/// Runs `installer` with a progress message. Returns whether it succeeded.
 fn fetch(name: &str, installer: &mut Command) -> bool {
     let fetched = step(&format!("fetching {name}: less than a minute, once"), || run(installer));
     fetched.inspect_err(|error| println!("No {name}: {error}")).is_ok()

@@ -1,4 +1,4 @@
-//! The runs and sweeps of a database. Tasks, events and the values of single trials are not read.
+//! The runs and parameter sweeps of an SQLite database of results. A sweep runs each setting (a combination of parameter values) under several seeds, and each such run is a trial. Tasks, events and the values of single trials are not read.
 
 use crate::sqlite::Value::{self, Integer, Null, Real, Text};
 use crate::sqlite::{CorruptFile, Reader};
@@ -18,7 +18,7 @@ pub enum ReadFailure {
     Empty,
     /// The database belongs to another application.
     Foreign,
-    /// The file has the given format version, which is above [`ImportedConfig::VERSION`].
+    /// The file has the given format version, which is above [`DatabaseContents::VERSION`].
     Newer(i32),
     /// The file is truncated, or has malformed pages or rows.
     Damaged,
@@ -44,7 +44,7 @@ pub struct DatabaseContents {
 pub struct StoredRun {
     /// The scenario's title; may be empty.
     pub title: String,
-    /// The file, key or link that was run.
+    /// The file, built-in scenario or share link that was run.
     pub source: String,
     /// The overrides, as JSON pairs of path and value.
     pub overrides: String,
@@ -90,7 +90,7 @@ pub struct Sweep {
     pub unmet_trials: usize,
     /// One comparison per metric, in the design's order. Empty until the sweep has been concluded.
     pub comparisons: Vec<Comparison>,
-    /// The fraction of work left undone by each setting that falls short, by setting name.
+    /// The fraction of work left undone by each setting that leaves too much undone to be compared fairly, by setting name.
     pub shortfalls: BTreeMap<String, f64>,
     /// Whether utilisation is one of the metrics and counts the resources reserved by containers.
     pub utilisation_counts_reserved: bool,
@@ -200,6 +200,7 @@ fn read_sweeps(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Sw
         design: String,
         scenario: String,
         trials: usize,
+        /// Number of trials in which an expectation was not met.
         unmet: usize,
         estimates: BTreeMap<String, BTreeMap<String, EstimateRow>>,
         shortfalls: BTreeMap<String, f64>,
@@ -257,7 +258,8 @@ fn read_sweeps(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Sw
                 design.settings.iter().filter_map(|setting| rows.remove(&setting.name)).collect();
             Some(Comparison { metric: metric.clone(), rows })
         };
-        let comparisons = design.figures.iter().filter_map(comparison).collect();
+        let metric_keys = &design.figures;
+        let comparisons = metric_keys.iter().filter_map(comparison).collect();
         let utilisation_counts_reserved = design.has_reserved_utilisation(&scenario);
         Ok((
             number,

@@ -1,4 +1,4 @@
-//! Replay check: whether this version reproduces a stored run's fingerprint.
+//! Replay check: whether this version of the simulator reproduces a stored run's fingerprint, which is the hash of its events.
 
 use crate::contents::{RunState, StoredRun};
 use switchyard::clock::Time;

@@ -37,8 +37,8 @@ pub enum Message {
 /// The model checker's form, with the state of its latest exploration.
 #[derive(Default)]
 pub struct Explore {
-    depth: NodeRef,
-    states: NodeRef,
+    /*>>depth_input*/ depth: NodeRef,
+    /*>>states_input*/ states: NodeRef,
     state: State,
 }
 
@@ -50,6 +50,7 @@ enum State {
         _connection: WorkerConnection,
         exploration: Exploration,
     },
+    /// The exploration was cancelled after this many states.
     Cancelled(u64),
     Finished(Exploration),
     Failed(String),
@@ -192,8 +193,8 @@ fn property(props: &Props, outcome: &PropertyOutcome) -> Html {
             { verdict_icon(outcome.holds) }
             <div>
                 { outcome.name.get(language) }<small>{ verdict }</small>
-                if let Some(text) = outcome.text.clone() {
-                    <button data-testid={id} onclick={props.show.reform(move |_| text.clone())}>{ label }</button>
+                if let Some(trace_text) = outcome.text.clone() {
+                    <button data-testid={id} onclick={props.show.reform(move |_| trace_text.clone())}>{ label }</button>
                 }
             </div>
         </li>

@@ -81,8 +81,8 @@ impl Declarations {
             );
         }
         by_name.retain(|name, _| !HANDWRITTEN_TYPES.contains(&&**name));
-        let kinds: Vec<_> = switchyard_solve::kinds().map(|kind| format!("{kind:?}")).collect();
-        let head = HEAD.replace("KINDS", &kinds.join(" | "));
+        let exercise_kinds: Vec<_> = switchyard_solve::kinds().map(|kind| format!("{kind:?}")).collect();
+        let head = HEAD.replace("KINDS", &exercise_kinds.join(" | "));
         by_name.into_values().fold(head, |text, declared| format!("{text}\n{declared}"))
     }
 }
@@ -317,11 +317,11 @@ fn typescript_declarations_are_up_to_date() {
     declarations.declare_input::<Options>();
     declarations.declare_input::<Limits>();
     declarations.declare_output::<View>();
-    declarations.declare_output::<Line>();
+    declarations.declare_output::<Line>(); // An event, with its decision's candidates.
     declarations.declare_output::<Span>();
     declarations.declare_output::<TaskDetail>();
-    declarations.declare_output::<FunnelView>();
-    declarations.declare_output::<Chain>();
+    declarations.declare_output::<FunnelView>(); // The explanation of a placement.
+    declarations.declare_output::<Chain>(); // The causes of an event.
     crate::session::declare_types(&mut declarations);
     crate::headless::declare_types(&mut declarations);
     crate::catalogue::declare_types(&mut declarations);

@@ -1,4 +1,4 @@
-//! The player, which owns the session, converts real time into simulated time, and produces frames.
+//! The player, which owns the session (a simulated run with its alternative timelines, or branches), converts real time into simulated time, and produces frames.
 //!
 //! The player does not depend on a browser. Real time comes in through [`Player::advance`],
 //! together with a callback that reports when the animation frame's time budget is spent. A run
@@ -50,6 +50,7 @@ pub struct Player {
     run_id: u32,
     /// The kind of picture for the scenario. It is cached, because determining it reads every task.
     picture_kind: PictureKind,
+    /// The cached warnings about scenario settings that have no effect.
     notes: NotesCache,
     playing: bool,
     speed: Speed,
@@ -59,13 +60,16 @@ pub struct Player {
     /// Whether the timeline grows as the run is simulated, rather than showing its full length from
     /// the start.
     timeline_grows: bool,
+    /// The fraction of a simulated microsecond left over from the last frame.
     carry: TimeRemainder,
     cannot_keep_up: bool,
+    /// The event density and the marks of notable events, for the seek bar.
     timeline: Timeline,
     /// Whether playback has already been paused for a safety violation.
     stopped_at_violation: bool,
     /// The lanes of the current policy race, if any.
     race_lanes: Option<LaneSessions>,
+    /// The lanes of the current comparison of consensus protocols, if any.
     protocols: Option<ProtocolLanes>,
     /// The conditions that pause the run.
     stop_conditions: Watch,
@@ -79,13 +83,13 @@ pub struct Player {
     target_cue: Option<Time>,
     /// The target time of a seek that is still in progress.
     seek_target: Option<Time>,
-    /// The fingerprints from the share link that opened the run, until they have been checked.
+    /// The event hashes from the share link that opened the run, until they have been checked.
     link_fingerprints: Option<seeking::LinkFingerprints>,
     /// A copy of this run that is simulated ahead to its end.
     lookahead: Option<Lookahead>,
     /// The run from before the user changed a setting, simulated ahead for comparison.
     baseline: Option<Lookahead>,
-    /// The ID of the run that [`Self::load_variant`] last started.
+    /// The ID of the run that [`Self::load_variant`] last started with a changed setting.
     variant_run_id: Option<u32>,
 }
 
@@ -239,10 +243,10 @@ impl Player {
                 AdvanceOutcome::Paused
             };
             if let AdvanceOutcome::Stopped(hit) = advanced {
-                let condition = self
-                    .stop_conditions
+                let condition_index = hit.sentence;
+                let condition = self.stop_conditions
                     .predicates()
-                    .nth(hit.sentence)
+                    .nth(condition_index)
                     .map(|condition| condition.text().to_owned());
                 self.stop_hit = condition.map(|condition| (condition, hit.event));
                 self.playing = false;
@@ -391,24 +395,25 @@ impl Player {
             self.compared_timeline.catch_up(revision, session.trace_of(branch)?);
             Some((branch, revision, session.compared_view()?))
         });
-        let contrast = Rc::new(
+        let branch_differences = Rc::new(
             compared_state.as_ref().map_or_else(Default::default, |(_, _, compared_view)| {
                 diff_views(&view, compared_view)
             }),
         );
-        let known_until = session.simulated_until();
+        let simulated_until = session.simulated_until();
         let final_frame = self.lookahead.as_ref().and_then(Lookahead::frame);
         let is_comparable = self.lookahead.is_some() && session.inputs().is_empty();
         let baseline = self.baseline.as_ref().filter(|_| is_comparable).and_then(Lookahead::frame);
         let timeline_end = match view.until {
-            Time::NEVER if view.over => known_until.max(Time(1)),
+            Time::NEVER if view.over => simulated_until.max(Time(1)),
             Time::NEVER => final_frame
                 .as_ref()
-                .map_or_else(|| ticks::timeline_end(known_until), |end| end.view.now.max(Time(1))),
-            until if self.timeline_grows => until.min(ticks::timeline_end(known_until)),
+                .map_or_else(|| ticks::timeline_end(simulated_until), |end| end.view.now.max(Time(1))),
+            until if self.timeline_grows => until.min(ticks::timeline_end(simulated_until)),
             until => until,
         };
         let data = FrameData {
+            // The side tells the pictures of a side-by-side comparison apart.
             side: StageSide::Current,
             run_id: self.run_id,
             picture_kind: self.picture_kind,
@@ -417,7 +422,7 @@ impl Player {
             speed: self.current_speed_and_end().0,
             chosen_speed: self.speed,
             cannot_keep_up: self.cannot_keep_up,
-            simulated_until: known_until,
+            simulated_until,
             timeline_end,
             revision: session.revision(),
             undo_redo: [session.next_undo_action().cloned(), session.next_redo_action().cloned()],
@@ -427,7 +432,7 @@ impl Player {
                 .map(|predicate| predicate.text().to_owned())
                 .collect(),
             compared: None,
-            branch_differences: contrast,
+            branch_differences,
             branch: session.branch(),
             branches: session.branches(),
             timeline: self.timeline.clone(),

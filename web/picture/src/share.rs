@@ -56,7 +56,7 @@ pub struct OpenedLink {
 pub struct ViewRequest {
     /// The link's parameters for the panel, selection and mode.
     pub params: BTreeMap<String, String>,
-    /// The competitors of the link's policy race.
+    /// The competitors of the link's race, which runs the scenario under different policies, one per lane.
     pub lanes: Option<Vec<LaneChoice>>,
     /// The layout of an embedded figure; `None` in the full playground.
     pub embed: Option<EmbedLayout>,
@@ -71,6 +71,7 @@ pub fn open_link(fragment: &str) -> Result<OpenedLink, String> {
     let link = &mut run_link.link;
     let params = std::mem::take(&mut link.view);
     let lanes = std::mem::take(&mut link.lanes);
+    // The scenario settings that each lane overrides, other than its policies.
     let mut overrides = std::mem::take(&mut link.lane_sets).into_iter();
     let mut player = Player::open(run_link)?;
     player.set_playing(false);
@@ -78,7 +79,7 @@ pub fn open_link(fragment: &str) -> Result<OpenedLink, String> {
     let lanes: Option<Vec<_>> =
         (!lanes.is_empty()).then(|| lanes.into_iter().map(choice).collect());
     if let Some(lanes) = &lanes {
-        player.begin_race(lanes).map_err(|refused| refused.to_string())?;
+        player.begin_race(lanes).map_err(|error| error.to_string())?;
     }
     for condition in
         params.iter().filter(|(key, _)| key.starts_with(STOP)).map(|(_, condition)| condition)

@@ -1,4 +1,4 @@
-//! The form for submitting tasks manually, with a class, a count and the amount of work per task.
+//! The form for submitting tasks manually, with a task class, a count and the amount of work per task.
 
 use crate::state::Command;
 use switchyard::scenario::{Input, Submit};
@@ -14,6 +14,7 @@ pub(super) struct Props {
     /// The name of each class in the scenario, and its display name.
     pub classes: Vec<(String, String)>,
     pub lang: Lang,
+    /// The callback that sends a command to the application.
     pub emit: Callback<Command>,
 }
 

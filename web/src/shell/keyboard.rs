@@ -59,6 +59,7 @@ pub fn forward_slide_keys(document: &Document) -> EventListener {
 /// page keys scroll instead.
 fn remote_control_action(name: &str) -> Option<&'static str> {
     match name {
+        // A cue is a point at which a presentation pauses.
         "PageDown" => Some("cue-on"),
         "PageUp" => Some("cue-back"),
         // The blank-screen button of a remote sends one of these keys.

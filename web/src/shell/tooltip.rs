@@ -48,7 +48,7 @@ pub struct HoverTarget {
     content: String,
     /// The glossary term, if the element is one.
     term: Option<String>,
-    /// The stage that contains the element.
+    /// The stage (animated picture of a run) that contains the element. Comparisons show several side by side.
     side: StageSide,
     x: f64,
     y: f64,
@@ -107,9 +107,10 @@ impl Component for Tooltip {
             return html! {};
         };
         let mut scene = cx.props().clone();
-        if let Some(lane) = cx.props().frame.protocol_frames.iter().find(|lane| lane.side == *side)
+        // A comparison of consensus protocols has one frame (snapshot of a run) per protocol.
+        if let Some(protocol_frame) = cx.props().frame.protocol_frames.iter().find(|protocol_frame| protocol_frame.side == *side)
         {
-            scene.frame = lane.clone();
+            scene.frame = protocol_frame.clone();
         }
         if let (StageSide::Compared, Some(compared)) = (side, &cx.props().frame.compared) {
             scene.frame = compared.frame.clone();
@@ -160,6 +161,7 @@ fn card_of(scene: &Scene, token: &str) -> Option<Card> {
         Some(Card { title: scene.translate(title).to_owned(), lines: vec![line.to_owned()] })
     };
     if token == CONSENSUS_TERM_TOKEN {
+        // The vocabulary has the current protocol's word for a Raft term.
         let lines = vec![
             scene
                 .vocabulary()
@@ -172,17 +174,18 @@ fn card_of(scene: &Scene, token: &str) -> Option<Card> {
     let subject = parse_data_about_token(token)?;
     let session = frame.session();
     let card = |title: String, state: String| {
-        // Explanations are available only for the displayed branch, not for the compared one.
+        // Explanations are available only for the displayed timeline of the run, not for the one that it is compared with.
         if frame.side == StageSide::Compared {
             return Some(Card { title, lines: vec![state] });
         }
-        let recent = || session.trace().until(frame.view.next).rev().take(SEARCHED_EVENTS_MAX);
+        let next_event = frame.view.next;
+        let recent = || session.trace().until(next_event).rev().take(SEARCHED_EVENTS_MAX);
         let decision_event = recent().find(|event| {
             is_about(event, subject) && decision::decision_reason(&event.kind).is_some()
         });
         let brief = decision_event
             .and_then(|event| decision::brief_explanation(&scene.frame, scene.ui.lang, event.seq));
-        let last_milestone = || {
+        let last_notable_event = || {
             let milestone =
                 recent().find(|event| is_about(event, subject) && event.kind.milestone().is_some());
             milestone.map(|event| wording::sentence(frame, scene.ui.lang, event))
@@ -190,7 +193,7 @@ fn card_of(scene: &Scene, token: &str) -> Option<Card> {
         let mut lines = vec![state];
         match brief {
             Some((outcome, rule)) => lines.extend([outcome, rule]),
-            None => lines.extend(last_milestone()),
+            None => lines.extend(last_notable_event()),
         }
         lines.retain(|line| !line.is_empty());
         Some(Card { title, lines })
@@ -255,6 +258,7 @@ fn card_of(scene: &Scene, token: &str) -> Option<Card> {
             simple_card(Text::GatewayTitle, scene.translate(Text::GatewayHint))
         }
         SelectedItem::Control => {
+            // The ledger is the control plane's record of all tasks.
             simple_card(Text::Ledger, glossary_definition(scene.ui.lang, Text::Ledger)?)
         }
         SelectedItem::System => None,
@@ -329,15 +333,15 @@ fn hover_message(event: &web_sys::Event, at: Option<(f64, f64)>) -> Msg {
         (bounds.right(), bounds.bottom())
     });
     let is_compared = element.closest("#yard-there").is_ok_and(|scene_view| scene_view.is_some());
-    let lane = element
+    let protocol_index = element
         .closest(".protocol")
         .ok()
         .flatten()
-        .and_then(|lane| lane.get_attribute("data-lane")?.parse().ok());
+        .and_then(|protocol_element| protocol_element.get_attribute("data-lane")?.parse().ok());
     Msg::Over(HoverTarget {
         content,
         term,
-        side: lane.map_or(
+        side: protocol_index.map_or(
             if is_compared { StageSide::Compared } else { StageSide::Current },
             StageSide::Protocol,
         ),

@@ -50,11 +50,11 @@ pub struct ActionContext<'a> {
     pub jump_target: EventCategory,
     /// Whether the page is embedded as a figure in another page.
     pub embedded: bool,
-    /// Whether an exercise or a prediction is set.
+    /// Whether the user is working on an exercise or a prediction question.
     pub has_exercise: bool,
     /// Whether presentation mode is on.
     pub is_presenting: bool,
-    /// Whether the stage shows the scenario's picture, or `None` if no picture is available.
+    /// Whether the stage (the page's animated area) shows the scenario's own picture, or `None` if no picture is available.
     pub shows_picture: Option<bool>,
 }
 
@@ -83,7 +83,7 @@ impl<'a> ActionContext<'a> {
     }
 }
 
-/// Returns the command for `verb`, or the reason why it is unavailable.
+/// Returns the command for `verb`, which identifies an action, or the reason why it is unavailable.
 fn command_for(context: &ActionContext, verb: Verb) -> Result<Command, String> {
     match verb {
         Verb::Start => to_start(context),
@@ -93,13 +93,16 @@ fn command_for(context: &ActionContext, verb: Verb) -> Result<Command, String> {
         Verb::End => to_end(context),
         Verb::JumpBack => jump_back(context),
         Verb::JumpForward => jump_forward(context),
+        // These two seek to the previous or next event of the category `jump_target`.
         Verb::JumpBefore => jump(context, Direction::Back),
         Verb::JumpAfter => jump(context, Direction::Forward),
         Verb::Breakpoints => Ok(Command::ToggleDialog(Dialog::Breakpoints)),
+        // A cue is a point at which a presentation pauses.
         Verb::NextCue => when_presenting(context, PresentRequest::Cue(Direction::Forward)),
         Verb::PreviousCue => when_presenting(context, PresentRequest::Cue(Direction::Back)),
         Verb::Undo => undo(context),
         Verb::Redo => redo(context),
+        // Forking starts a branch: an alternative timeline of the run.
         Verb::Fork => Ok(Command::Fork),
         Verb::BranchList => Ok(Command::ToggleDialog(Dialog::Branches)),
         Verb::Compare => compare(context),
@@ -117,6 +120,7 @@ fn command_for(context: &ActionContext, verb: Verb) -> Result<Command, String> {
         Verb::ScaleUp => scale(context, 1),
         Verb::ScaleDown => scale(context, -1),
         Verb::Rollout => roll_out(context),
+        // `All::All` is the placeholder for an input without an argument.
         Verb::ServicesDown => allowed_command(context, Input::Down(All::All)),
         Verb::ServicesUp => allowed_command(context, Input::Up(All::All)),
         Verb::Isolate => isolate(context),
@@ -135,6 +139,7 @@ fn command_for(context: &ActionContext, verb: Verb) -> Result<Command, String> {
         Verb::MakeDiskLie => lying_disk(context, UNSYNCED_WRITES),
         Verb::MakeDiskHonest => lying_disk(context, 0),
         Verb::CorruptDisk => {
+            // Corrupt the last log entry: `back` counts from the end.
             apply_to_selected_replica(context, |node| Input::CorruptDisk { node, back: 0 })
         }
         Verb::CorruptResults => apply_to_selected_worker(context, Input::CorruptResults),
@@ -204,9 +209,9 @@ fn write_script(context: &ActionContext) -> Result<Command, String> {
     if context.embedded || context.is_presenting {
         return unavailable(context, Text::ScriptEditorUnavailable);
     }
-    let role = scripted_role(context.frame.session().scenario())
+    let policy_role = scripted_role(context.frame.session().scenario())
         .or(role_for_picture(context.frame.picture_kind));
-    Ok(Command::Script(role.map_or(ScriptRequest::OpenSample(Role::Queue), ScriptRequest::Open)))
+    Ok(Command::Script(policy_role.map_or(ScriptRequest::OpenSample(Role::Queue), ScriptRequest::Open)))
 }
 
 fn unavailable(context: &ActionContext, text: Text) -> Result<Command, String> {
@@ -222,7 +227,8 @@ fn play(context: &ActionContext) -> Command {
 }
 
 fn to_start(context: &ActionContext) -> Result<Command, String> {
-    if context.frame.view.next == Seq(0) {
+let next_event = context.frame.view.next;
+if next_event == Seq(0) {
         unavailable(context, Text::AtStart)
     } else {
         Ok(Command::Seek(Time::ZERO))
@@ -353,11 +359,13 @@ fn when_presenting(context: &ActionContext, request: PresentRequest) -> Result<C
 /// Toggles the race (a side-by-side comparison of policies), if the scenario has something to
 /// compare.
 fn race(context: &ActionContext) -> Result<Command, String> {
-    if context.frame.race_lanes.is_some() {
+    let is_racing = context.frame.race_lanes.is_some();
+    let task_classes = &context.frame.view.classes;
+    if is_racing {
         Ok(Command::Race(false))
     } else if context.frame.view.metrics.resilience.is_some() {
         Ok(Command::Race(true))
-    } else if context.frame.view.classes.is_empty() || context.frame.view.workers.is_empty() {
+    } else if task_classes.is_empty() || context.frame.view.workers.is_empty() {
         unavailable(context, Text::RaceNothing)
     } else {
         Ok(Command::Race(true))

@@ -229,7 +229,7 @@ impl<'a> PodAffinityFilter<'a> {
             && (is_met() || is_first_of_group())
     }
 
-    /// Returns the reason why `node` fails the filter, if it does.
+    /// Returns the reason why `node` fails the filter, if it does: an unmet affinity, the pod's own anti-affinity (`Refused`), or that of existing pods (`RefusedByOthers`).
     pub(super) fn rejection(&self, node: NodeId) -> Option<Reason> {
         self.unmet_affinity(node).or_else(|| {
             let refused = self.pod.anti_affinity.iter().find_map(|term| {
@@ -275,16 +275,16 @@ impl<'a> PairAffinity<'a> {
     /// Computes the relation between `pod` and `other`, or returns `None` if no required term links
     /// them.
     fn new(cluster: &Cluster, pod: &'a PodTemplate, other: &'a PodTemplate) -> Option<Self> {
-        let refused_by =
+        let incoming_terms =
             pod.anti_affinity.iter().filter(|term| term.matches_pod(cluster, pod, other));
-        let refuses =
+        let existing_terms =
             other.anti_affinity.iter().filter(|term| term.matches_pod(cluster, other, pod));
         let pair = Self {
             meets_affinity: !pod.affinity.is_empty() && meets_all_terms(cluster, pod, other),
-            incoming_anti_affinity_keys: refused_by
+            incoming_anti_affinity_keys: incoming_terms
                 .map(|term| term.topology_key.as_str())
                 .collect(),
-            existing_anti_affinity_keys: refuses.map(|term| term.topology_key.as_str()).collect(),
+            existing_anti_affinity_keys: existing_terms.map(|term| term.topology_key.as_str()).collect(),
         };
         (pair.meets_affinity
             || !pair.incoming_anti_affinity_keys.is_empty()
@@ -330,16 +330,16 @@ fn preferences<'a>(
     pod: &'a PodTemplate,
     other: &'a PodTemplate,
 ) -> Vec<(&'a str, i64)> {
-    let covered = |term: &PodTerm, owner, other| term.matches_pod(cluster, owner, other);
+    let term_matches = |term: &PodTerm, owner, other| term.matches_pod(cluster, owner, other);
     let weighted = |terms: &'a [Weighted<PodTerm>], owner, other, sign: i64| {
-        let terms = terms.iter().filter(move |preferred| covered(&preferred.term, owner, other));
+        let terms = terms.iter().filter(move |preferred| term_matches(&preferred.term, owner, other));
         terms.map(move |preferred| {
             (preferred.term.topology_key.as_str(), sign * i64::from(preferred.weight))
         })
     };
     let hard_weight = i64::from(profile.hard_pod_affinity_weight);
     let required =
-        other.affinity.iter().filter(|term| hard_weight > 0 && covered(term, other, pod));
+        other.affinity.iter().filter(|term| hard_weight > 0 && term_matches(term, other, pod));
     weighted(&pod.preferred_affinity, pod, other, 1)
         .chain(weighted(&pod.preferred_anti_affinity, pod, other, -1))
         .chain(required.map(|term| (term.topology_key.as_str(), hard_weight)))

@@ -1,6 +1,6 @@
-//! An index of node scores, so that a decision need not scan every node.
+//! An index of node scores for the model of kube-scheduler, so that a decision need not scan every node.
 //!
-//! For a template without topology spread or inter-pod affinity, the filters and most plugins
+//! For a pod template without topology spread or inter-pod affinity, the filters and most plugins
 //! depend only on the individual node, so a node's score changes only when the node does. The index
 //! keeps the nodes of each such template in a tournament tree, and updates only the nodes that
 //! changed since the template's last decision.

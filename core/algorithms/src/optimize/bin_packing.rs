@@ -100,8 +100,7 @@ impl ItemKinds {
     }
 }
 
-/// Packs `items` into the fewest bins. The solution lists the bin of each item. An item of size 0
-/// opens a bin only if there is no other bin. The sum of all sizes must fit in 62 bits.
+/// Packs `items` into the fewest bins. The solution lists the bin of each item. An item of size 0 opens a bin only if there is no other bin. The sum of all sizes must fit in 62 bits. `budget` limits the search steps; `Budget::SECONDS` allows a few seconds' worth.
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_algorithms::optimize; }
@@ -122,7 +121,7 @@ pub fn search(
     if let Some(oversized) = items.iter().position(|&item| item > capacity) {
         return Err(oversized);
     }
-    let mut meter = StepMeter::new(budget);
+    let mut step_meter = StepMeter::new(budget);
     let vectors: Vec<Vec<u64>> = items.iter().map(|&item| vec![item]).collect();
     let heuristics = [
         (Fit::First, Order::DecreasingSum),
@@ -137,7 +136,7 @@ pub fn search(
     let mut bound = martello_toth_bound(capacity, items);
     if bound < bin_count(&best) {
         let kinds = ItemKinds::new(capacity, items);
-        let (patterns, improved_bound) = minimise_bins(&kinds, bin_count(&best), bound, &mut meter);
+        let (patterns, improved_bound) = minimise_bins(&kinds, bin_count(&best), bound, &mut step_meter);
         bound = improved_bound;
         if let Some(patterns) = patterns {
             best = kinds.bin_indices(&patterns, items);
@@ -149,7 +148,7 @@ pub fn search(
         best: Some(BestSolution { value, answer: best }),
         bound,
         proved: value == bound,
-        steps: meter.steps,
+        steps: step_meter.steps,
     })
 }
 
@@ -160,7 +159,7 @@ pub(super) fn try_pack_into_bins(
     capacity: u64,
     items: &[u64],
     bins: usize,
-    meter: &mut StepMeter,
+    step_meter: &mut StepMeter,
 ) -> Option<Option<Vec<usize>>> {
     if martello_toth_bound(capacity, items) > bins {
         return Some(None);
@@ -170,7 +169,7 @@ pub(super) fn try_pack_into_bins(
     if patterns.len() <= bins {
         return Some(Some(kinds.bin_indices(&patterns, items)));
     }
-    match minimise_bins(&kinds, bins + 1, bins, meter) {
+    match minimise_bins(&kinds, bins + 1, bins, step_meter) {
         (Some(patterns), _) => Some(Some(kinds.bin_indices(&patterns, items))),
         (None, bound) => (bound > bins).then_some(None),
     }
@@ -182,13 +181,13 @@ fn minimise_bins(
     kinds: &ItemKinds,
     best_bins: usize,
     bound: usize,
-    meter: &mut StepMeter,
+    step_meter: &mut StepMeter,
 ) -> (Option<Vec<Pattern>>, usize) {
     let (mut better, mut bound) =
-        column_generation::relax_and_round(kinds, best_bins, bound, meter);
+        column_generation::relax_and_round(kinds, best_bins, bound, step_meter);
     // Count up from the lower bound: the first feasible number of bins is the optimum.
     while bound < better.as_ref().map_or(best_bins, Vec::len) {
-        match completion::pack_by_bin_completion(kinds, bound, meter) {
+        match completion::pack_by_bin_completion(kinds, bound, step_meter) {
             Some(Some(patterns)) => better = Some(patterns),
             Some(None) => bound += 1,
             None => break,

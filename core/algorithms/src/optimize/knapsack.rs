@@ -14,8 +14,7 @@ use switchyard_base::order::Sort as _;
 /// Maximum number of entries in `Core::nodes`.
 const NODES_MAX: usize = 1 << 23;
 
-/// Selects the items with the highest total profit within `capacity`. The solution has one flag per
-/// item. The sum of the weights and the sum of the profits must each fit in 63 bits.
+/// Selects the items with the highest total profit within `capacity`. The solution has one flag per item. The sum of the weights and the sum of the profits must each fit in 63 bits. `budget` limits the search steps; `Budget::SECONDS` allows a few seconds' worth.
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_algorithms::optimize; }
@@ -68,6 +67,7 @@ pub fn knapsack(
 }
 
 struct Item {
+    /// The item's index in the caller's input.
     position: usize,
     weight: i64,
     profit: i64,
@@ -110,6 +110,7 @@ struct Core<'a> {
     states: Vec<State>,
     nodes: Vec<Node>,
     best: State,
+    /// The count of search steps, with their budget.
     meter: StepMeter,
 }
 

@@ -33,7 +33,7 @@ pub enum Message<C, S> {
     Commit { ballot: Ballot, commit: Index },
     /// Asks for the chosen values from `first` on.
     Learn { first: Index },
-    /// Chosen values.
+    /// Chosen values, as the tail of a log.
     Values(Box<Suffix<C, S>>),
     /// Refuses `ballot`.
     Nack { ballot: Ballot, promised: Ballot },
@@ -41,6 +41,7 @@ pub enum Message<C, S> {
 
 impl_peer_message! {
     // pattern => name, purpose, whether a reply grants the request;
+    // Purposes are common to all protocols: `Ask` seeks support as leader, `Beat` is a heartbeat, `State` transfers state, and `StateReply` includes requests for it.
     Message::Prepare { .. } => Prepare, Ask, None;
     Message::Promise { .. } => Promise, Vote, Some(true);
     Message::Accept { .. } => Accept, Replicate, None;
@@ -62,6 +63,7 @@ pub enum Timer {
 }
 
 impl ProtocolTimer for Timer {
+    /// Returns the timer's protocol-independent purpose.
     fn alarm(&self) -> TimerPurpose {
         match self {
             Self::Failure => TimerPurpose::Election,

@@ -38,6 +38,7 @@ impl<C: Value, S: Value> Serve for MultiPaxos<C, S> {
         self.leader = None;
         self.promises = self.group.only_self();
         self.reported_values.clear();
+        // `Timer::Failure` is the election timeout.
         self.params.common.set_timeout(Timer::Failure, out);
         out.send_all(self.group.others(), || Message::Prepare { ballot, first });
         self.count_promises(out);
@@ -52,6 +53,7 @@ impl<C: Value, S: Value> Serve for MultiPaxos<C, S> {
         }
     }
 
+    /// Returns the actions that wait for the commit index to advance.
     fn commit_waiters(&mut self) -> &mut CommitWaiters {
         &mut self.commit_waiters
     }
@@ -96,12 +98,13 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
     /// Accepts in each open instance the value of the highest ballot that was reported, or else a
     /// no-op.
     fn recover(&mut self, out: &mut Outbox<Self>) {
-        let adopts = self.params.mistake != Some(Mistake::NoAdoption);
+        // A `mistake` is a bug that is switched on for teaching.
+        let adopts_reported_values = self.params.mistake != Some(Mistake::NoAdoption);
         for (index, ballot, entry) in std::mem::take(&mut self.reported_values) {
             if self
                 .state
                 .get(index)
-                .is_none_or(|local| adopts && !local.chosen && local.ballot < ballot)
+                .is_none_or(|local| adopts_reported_values && !local.chosen && local.ballot < ballot)
             {
                 self.state.accept(ballot, index, Entries::one(entry));
             }
@@ -193,6 +196,7 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         let mut index = first;
         let mut chosen = None;
         while index <= last {
+            // A run is a range of consecutive instances that differ only in their values.
             if let Some(run) = self.state.run_mut(index, last) {
                 index = run.last;
                 if run.ballot == ballot && !run.chosen {

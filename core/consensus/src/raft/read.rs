@@ -31,6 +31,7 @@ struct PendingRead {
 struct ReadOrigin {
     id: RequestId,
     replica: Option<ReplicaId>,
+    /// The read mode that the client asked for.
     reads: Reads,
 }
 
@@ -67,8 +68,8 @@ impl<C: Value, S: Value> Raft<C, S> {
             && leadership.confirmed_round > leadership.lapsed_round
     }
 
-    pub(super) fn on_read(&mut self, id: RequestId, reads: Reads, out: &mut RaftOutbox<C, S>) {
-        if reads == Reads::Local {
+    pub(super) fn on_read(&mut self, id: RequestId, read_mode: Reads, out: &mut RaftOutbox<C, S>) {
+        if read_mode == Reads::Local {
             let index = self.last_applied;
             out.record_reason(Why::ReadConfirmed {
                 index,
@@ -78,9 +79,9 @@ impl<C: Value, S: Value> Raft<C, S> {
             return out.respond(Response::ReadAt { id, index });
         }
         match (self.role, self.leader) {
-            (Role::Leader, _) => self.read_as_leader(ReadOrigin { id, replica: None, reads }, out),
+            (Role::Leader, _) => self.read_as_leader(ReadOrigin { id, replica: None, reads: read_mode }, out),
             (_, Some(leader)) => {
-                out.send(leader, Message::ReadIndex { term: self.storage.current_term, id, reads });
+                out.send(leader, Message::ReadIndex { term: self.storage.current_term, id, reads: read_mode });
             }
             (_, None) => out.respond(Response::NotLeader { id, leader: None }),
         }
@@ -90,11 +91,11 @@ impl<C: Value, S: Value> Raft<C, S> {
         &mut self,
         from: ReplicaId,
         id: RequestId,
-        reads: Reads,
+        read_mode: Reads,
         out: &mut RaftOutbox<C, S>,
     ) {
         match self.role {
-            Role::Leader => self.read_as_leader(ReadOrigin { id, replica: Some(from), reads }, out),
+            Role::Leader => self.read_as_leader(ReadOrigin { id, replica: Some(from), reads: read_mode }, out),
             _ => out.send(
                 from,
                 Message::ReadIndexReply { term: self.storage.current_term, id, index: None },
@@ -238,8 +239,8 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     /// Refuses all queued reads, because a leader that steps down can no longer confirm them.
     pub(super) fn fail_reads(&mut self, out: &mut RaftOutbox<C, S>) {
-        let ReadQueue { pending, deferred: early } = std::mem::take(&mut self.leadership.reads);
-        for origin in pending.into_iter().map(|pending| pending.origin).chain(early) {
+        let ReadQueue { pending, deferred } = std::mem::take(&mut self.leadership.reads);
+        for origin in pending.into_iter().map(|pending| pending.origin).chain(deferred) {
             self.answer_read(origin, Err(Refusal::LeadershipLost), out);
         }
     }

@@ -91,6 +91,7 @@ pub(super) fn headline(labels: &OperationLabels, finding: &Finding) -> String {
     }
 }
 
+/// Returns (question, answer) pairs that explain `finding`.
 pub(super) fn reasons(labels: &OperationLabels, finding: &Finding) -> Vec<(String, String)> {
     let language = labels.language;
     let reason = match *finding {
@@ -245,7 +246,7 @@ fn explain_edge(labels: &OperationLabels, edge: &Edge, cycle: &[Edge]) -> (Strin
     }
 }
 
-/// Describes the observation behind a ww dependency between the transactions named `from` and `to`.
+/// Describes the observation behind a write-write (ww) dependency between the transactions named `from` and `to`.
 fn write_evidence(labels: &OperationLabels, edge: &Edge, from: &str, to: &str) -> String {
     let language = labels.language;
     let key = key_name(&edge.key);
@@ -302,6 +303,7 @@ fn explain_real_time_step(
 
 /// Returns the name and description of `finding`, if it is a cycle that includes real-time edges.
 fn describe_real_time_cycle(finding: &Finding, language: Language) -> Option<(String, String)> {
+    // The anomaly's name in Elle, Jepsen's transaction checker.
     let name = finding.elle_name().filter(|_| !finding.real_time_edges().is_empty())?;
     let sentence = translate!(
         language,

@@ -10,7 +10,7 @@ use switchyard_text::{count_with_noun, translate};
 /// Returns the source of the value that a reader would suspect first: the nearest write that was
 /// early enough, else a failed one, else a late one.
 pub(crate) fn likeliest_source(mismatch: &Mismatch) -> Option<&RuledOutSource> {
-    mismatch.alternatives.iter().max_by_key(|alternative| match alternative.obstacle {
+    mismatch.alternatives.iter().max_by_key(|ruled_out_source| match ruled_out_source.obstacle {
         Obstacle::TooLate => 0,
         Obstacle::Failed => 1,
         Obstacle::Between(_) | Obstacle::OtherAnswers => 2,
@@ -29,7 +29,7 @@ pub(super) fn headline(labels: &OperationLabels, mismatch: &Mismatch) -> String 
     if labels.operation(index).action != Action::Read || mismatch.needs.is_none() {
         return fallback;
     }
-    match likeliest_source(mismatch).map(|alternative| alternative.obstacle) {
+    match likeliest_source(mismatch).map(|ruled_out_source| ruled_out_source.obstacle) {
         None => {
             translate!(
                 language,
@@ -51,7 +51,7 @@ pub(super) fn headline(labels: &OperationLabels, mismatch: &Mismatch) -> String 
                 "{client} 读到的 {value} 来自一次失败的写"
             )
         }
-        Some(Obstacle::Between(other)) => reads_after(labels, index, other),
+        Some(Obstacle::Between(intervening_operation)) => reads_after(labels, index, intervening_operation),
         Some(Obstacle::OtherAnswers) => fallback,
     }
 }
@@ -135,6 +135,7 @@ pub(super) fn summary(
     }
 }
 
+/// Returns (question, answer) pairs that rule out each source of the value that the operation `needs`.
 pub(super) fn reasons(
     labels: &OperationLabels,
     consistency: Consistency,
@@ -158,9 +159,9 @@ pub(super) fn reasons(
     };
     let value = labels.state_label(&Value::Nil, needed_value);
     let value = if labels.history.model == Model::Lock { format!("“{value}”") } else { value };
-    let reason = |alternative: &RuledOutSource| {
+    let reason = |ruled_out_source: &RuledOutSource| {
         let called = |source| labels.time_format.timestamp(labels.operation(source).called);
-        let question = match alternative
+        let question = match ruled_out_source
             .source
             .map(|source| (labels.label_with_client(source), called(source)))
         {
@@ -176,14 +177,14 @@ pub(super) fn reasons(
             }
             None => translate!(language, "{value} from the initial state?", "{value} 是初始值？"),
         };
-        (question, counterargument(labels, consistency, mismatch.operation, alternative))
+        (question, counterargument(labels, consistency, mismatch.operation, ruled_out_source))
     };
     let mut reasons: Vec<_> = mismatch.alternatives.iter().map(reason).collect();
     if reasons.is_empty() {
         let answer = translate!(language, "No operation produces it.", "没有任何操作产生这个值。");
         reasons
             .push((translate!(language, "Where is {value} from?", "{value} 从何而来？"), answer));
-    } else if mismatch.alternatives.iter().all(|alternative| alternative.source.is_none()) {
+    } else if mismatch.alternatives.iter().all(|ruled_out_source| ruled_out_source.source.is_none()) {
         let answer = translate!(
             language,
             "No: no operation writes that value again.",
@@ -209,10 +210,10 @@ fn counterargument(
     labels: &OperationLabels,
     consistency: Consistency,
     mismatch_index: usize,
-    alternative: &RuledOutSource,
+    ruled_out_source: &RuledOutSource,
 ) -> String {
     let language = labels.language;
-    match alternative.obstacle {
+    match ruled_out_source.obstacle {
         Obstacle::Failed => {
             translate!(language, "No: that one failed.", "不可能：那个操作失败了。")
         }
@@ -228,11 +229,11 @@ fn counterargument(
             "No: each such order leaves another answer unexplained.",
             "不可能：这样的顺序总有别的应答无法解释。"
         ),
-        Obstacle::Between(other) => {
-            let name = labels.label_with_client(other);
+        Obstacle::Between(intervening_operation) => {
+            let name = labels.label_with_client(intervening_operation);
             let client = labels.client_name(mismatch_index);
             let gap = labels
-                .operation(other)
+                .operation(intervening_operation)
                 .answered
                 .map(|at| labels.operation(mismatch_index).called.saturating_sub(at));
             let is_timed = consistency == Consistency::Linearizable
@@ -260,7 +261,7 @@ fn counterargument(
 fn names_every_source(labels: &OperationLabels, mismatch: &Mismatch, needed_value: &Value) -> bool {
     let key = &labels.operation(mismatch.operation).key;
     let is_named =
-        |index| mismatch.alternatives.iter().any(|alternative| alternative.source == Some(index));
+        |index| mismatch.alternatives.iter().any(|ruled_out_source| ruled_out_source.source == Some(index));
     let is_simple_value = labels.history.model == Model::Register
         || matches!(needed_value, Value::Int(_) | Value::Text(_));
     is_simple_value

@@ -1,4 +1,4 @@
-//! The vertical layout of a space-time diagram.
+//! The vertical layout of a space-time diagram. Each node's lane is a column, and the `Scene` is the part of the run that is shown.
 //!
 //! The y axis preserves the order of times but not their scale. Each instant starts below
 //! everything of the previous one, and is as tall as its labels require. Within an instant, an
@@ -26,7 +26,9 @@ pub(super) enum Event {
     Arrive(usize),
     SpanStart(usize),
     SpanEnd(usize),
+    /// A labelled local event on one lane.
     Mark(usize),
+    /// The violation of a checked property.
     Violation,
 }
 
@@ -34,7 +36,9 @@ pub(super) enum Event {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Phase {
     Arrivals,
+    /// The ends of spans.
     Ends,
+    /// Marks and the starts of spans.
     Notes,
     /// Messages that arrive at the instant at which they are sent, and the events that they cause.
     Chain,
@@ -47,6 +51,7 @@ pub(super) struct Layout {
     /// The events and their times, in reading order.
     pub events: Vec<(i64, Event)>,
     pub event_y: BTreeMap<Event, f64>,
+    /// The text box of each mark and span start.
     pub notes: BTreeMap<Event, Note>,
     /// Each distinct time, with the y coordinate at which it begins.
     pub instants: Vec<(i64, f64)>,

@@ -1,4 +1,4 @@
-//! Space-time diagrams.
+//! Space-time diagrams, which have one lane per node, arrows for messages, and marks for local events. A `JudgedRecording` is their input, with its consistency verdict.
 
 use crate::samples::{STALE_READ_HISTORY, election_recording, judged_in_microseconds};
 use crate::svg_helpers::{
@@ -32,6 +32,7 @@ fn cause_is_drawn_above_its_effect_within_one_step() {
         "At step 1, b: hears.",
         "At step 1, b sends Ping to a; it arrives at step 2.",
     ];
+    // A stop is a part of the drawing that takes keyboard focus.
     assert_eq!(drawing.stops.iter().map(|stop| &stop.sentence).collect::<Vec<_>>(), expected);
     let document = parse(&drawing);
     let [sender_mark, receiver_mark] =
@@ -73,8 +74,9 @@ fn short_recording_is_fully_shown_and_labelled_at_phone_width() {
 fn a_long_run_shows_a_window_up_to_the_violation() {
     let drawing = draw_at_width(&election_recording(5, 3000), Messages, 700);
     assert!(drawing.stops.len() < 130);
-    assert!(drawing.window.0 > 2900);
-    assert!(drawing.window.1 == 3000);
+    let (shown_from, shown_until) = drawing.window;
+    assert!(shown_from > 2900);
+    assert!(shown_until == 3000);
     assert_eq!(drawing.stops.last().unwrap().sentence, "Two nodes lead in one term.");
 }
 

@@ -1,4 +1,4 @@
-//! The clients, and as much of their history as linearizability depends on.
+//! The clients of the Paxos register model, and as much of their history as linearizability depends on. Each client writes its own index, and then reads.
 //!
 //! All writes are called at the start, so only reads have operations that must come before them.
 
@@ -11,9 +11,11 @@ type Counts = [u8; CLIENTS];
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Clients {
+    /// The number of completed operations of each client.
     answered: Counts,
     /// The value of `answered` when each client invoked its read.
     before_read: [Counts; CLIENTS],
+    /// The value that each client's read returned.
     read: [Option<Value>; CLIENTS],
 }
 

@@ -1,4 +1,4 @@
-//! `history/check`: is a list of calls and returns linearizable, and is it sequentially consistent?
+//! The JSON exercise `history/check`: is a list of calls and returns linearizable, and is it sequentially consistent?
 //!
 //! An event is `[client, "call", operation, argument]` or `[client, "ret", answer]`; `"fail"` and
 //! `"info"` complete a call as in Jepsen. In a key-value store the argument begins with the key:
@@ -54,7 +54,8 @@ fn history(model: Model, events: &[JsonInput]) -> Result<History, Problem> {
                     }
                     None => argument.value(),
                 };
-                let (key, argument) = split_key(model, verb.0, argument);
+                let (operation_kind, _name) = verb;
+                let (key, argument) = split_key(model, operation_kind, argument);
                 builder.add_call(
                     &client,
                     Call { verb, key, argument, position: SourcePosition { line, column: 0 } },

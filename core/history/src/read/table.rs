@@ -42,7 +42,7 @@ const OPERATION: usize = 1;
 const VALUE: usize = 3;
 const CALLED: usize = 4;
 const ANSWERED: usize = 5;
-const EXPECTED: &str = "client, operation, key, value, called, answered";
+/*>>EXPECTED_COLUMNS*/ const EXPECTED: &str = "client, operation, key, value, called, answered";
 /// Maximum number of decimal places in a time, which gives nanoseconds for times in seconds.
 /// Further digits are truncated.
 const DECIMALS_MAX: usize = 9;
@@ -181,6 +181,7 @@ struct RowFormat {
 
 struct Row {
     client: Cell,
+    /// The kind of operation, and its name.
     verb: (Verb, &'static str),
     key: Cell,
     value: Cell,
@@ -321,6 +322,7 @@ fn time(cell: &Cell, decimals: usize) -> Result<i64, Error> {
     })
 }
 
+/// Checks that no client's answered operations overlap.
 fn check_clients(operations: &[Operation], clients: &[Value]) -> Result<(), Error> {
     let mut last: Vec<Option<&Operation>> = vec![None; clients.len()];
     for operation in operations.iter().filter(|operation| operation.answered.is_some()) {

@@ -1,5 +1,4 @@
-//! The dependency edges between committed transactions, and the anomalies that can be detected
-//! without a cycle search.
+//! The dependency edges between committed transactions (write-write `Ww`, write-read `Wr`, read-write `Rw`), and the anomalies that can be detected without a cycle search. `Rr` only points to reads that disagree. Names such as `G1a` (aborted read) and `G1b` (intermediate read) are Adya's.
 
 use super::versions::{KeyVersions, Versions};
 use crate::verdict::Dependency::{self, Rr, Rw, Wr, Ww};
@@ -20,9 +19,12 @@ pub(super) struct Dependencies {
 
 /// One read of a committed transaction.
 struct Read<'a, 'h> {
+    /// The index of the reading transaction in the history.
     reader: usize,
+    /// The name of the key that was read.
     name: &'h Value,
     key: &'a KeyVersions<'h>,
+    /// The list items or the register value that the read returned. Empty for the initial value.
     seen: &'h [Value],
     /// Whether `seen` is a prefix of the list's known committed order, so that only its last item
     /// needs checking.
@@ -183,7 +185,7 @@ impl Dependencies {
             return;
         };
         let other_writer = match next.first().map(|next| key.writes[next]) {
-            // An append that no read returns is ordered after all appends that are read.
+            // `rank` is a write's position in the version order, if known. An append that no read returns is ordered after all appends that are read.
             Some(next) if next.rank.is_some() => key.writes[last]
                 .rank
                 .is_none_or(|rank| Some(rank) > next.rank)
@@ -214,8 +216,8 @@ impl Dependencies {
         };
         let writer = key.writes[version].writer;
         if *first_reads.entry(name).or_insert(version) != version && writer != reader {
-            self.add_anomaly(
-                Anomaly::GSingle,
+            // G-single is a cycle with exactly one read-write edge.
+            self.add_anomaly(Anomaly::GSingle,
                 vec![edge(reader, Rw, writer, name), edge(writer, Wr, reader, name)],
             );
         }

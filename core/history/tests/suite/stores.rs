@@ -1,4 +1,4 @@
-//! Tests of the store models, for cases that the exercises do not cover.
+//! Tests of the models of etcd and ZooKeeper, for cases that the exercises do not cover.
 
 use switchyard_history::Value;
 use switchyard_history::store::etcd::{Command, Etcd, Refusal, Request};
@@ -7,6 +7,7 @@ use switchyard_history::store::zookeeper::{self, Answer, Change, Mode, ZooKeeper
 #[test]
 fn a_watch_replays_from_its_revision_unless_that_is_compacted() {
     let mut store = Etcd::default();
+    // Returns each watch event as (watch ID, revision, whether the key exists).
     let mut apply = |command| {
         let events = store.apply(command)?.events;
         Ok(events
@@ -18,6 +19,7 @@ fn a_watch_replays_from_its_revision_unless_that_is_compacted() {
     for command in [put("a/1", None), put("b", None), Command::Grant(7), put("a/2", Some(7))] {
         assert_eq!(apply(command), Ok(vec![]));
     }
+    // `Watch` takes an ID, a key prefix and a start revision. 7 is the ID of a lease.
     assert_eq!(apply(Command::Watch(1, "a/".to_owned(), 2)), Ok(vec![(1, 2, true), (1, 4, true)]));
     assert_eq!(apply(Command::Revoke(7)), Ok(vec![(1, 5, false)]));
     assert_eq!(apply(Command::Compact(9)), Err(Refusal::FutureRevision));
@@ -49,6 +51,7 @@ fn a_watch_fires_once_and_the_next_read_has_the_newest_data() {
         Set("c".into(), Some(1)),
         Get,
     ];
+    // The commands come from session 0. The numbers in `Set` and `Data` are versions.
     let answers = commands.map(|command| tree.apply((0, "/config"), command, &mut events));
     assert_eq!(answers[4], Ok(Answer::Data("c".into(), 2)));
     assert_eq!(

@@ -58,6 +58,7 @@ impl Heading {
         self.normalised_name.char_indices().skip(2).take(WORD_MAX).find_map(split_unit_at)
     }
 
+    /// Returns whether the column holds a result that the simulation computes itself.
     pub fn is_result_column(&self) -> bool {
         RESULT_HEADINGS.contains(&self.normalised_name.as_str())
     }
@@ -65,7 +66,7 @@ impl Heading {
 
 /// An upper bound on the length of a column name, in characters.
 const WORD_MAX: usize = 40;
-/// The penalty added to the rank of a match in `FOREIGN_NAMES`.
+/// The penalty added to the rank of a match in `FOREIGN_NAMES` (other languages and abbreviations).
 const FOREIGN_PENALTY: usize = 50;
 /// The penalty added to the rank of a match that needs an affix removed.
 const AFFIX_PENALTY: usize = 100;
@@ -144,7 +145,7 @@ pub(super) struct Columns {
     /// The cell index and unit (in seconds or megabytes) of each column, indexed like
     /// [`KNOWN_COLUMNS`].
     positions: [Option<(usize, f64)>; KNOWN_COLUMNS.len()],
-    /// The burst columns, if the table has one column per burst.
+    /// The columns of CPU and I/O bursts, if the table has one column per burst.
     pub bursts: Vec<BurstColumn>,
     /// The number of columns in the header, including unnamed ones.
     pub width: usize,
@@ -166,8 +167,9 @@ impl Columns {
     pub fn from_header(row: &StringRecord, map: &ColumnMap) -> Self {
         let mut columns = Self::mapped(row, map);
         let mut ranks = [usize::MAX; KNOWN_COLUMNS.len()];
+        // The positions of columns headed by a letter from the literature on real-time scheduling.
         let mut symbols = [None; COLUMN_SYMBOLS.len()];
-        let mut with_d_suffix = Vec::new();
+        let mut columns_with_unit_d = Vec::new();
         if !columns.is_mapped("length") {
             columns.bursts = bursts::find_columns(row);
         }
@@ -187,7 +189,7 @@ impl Columns {
                     cell.starts_with(is_digit)
                 };
             let heading = Heading::parse(cell);
-            with_d_suffix.extend((heading.unit == "d").then_some(index));
+            columns_with_unit_d.extend((heading.unit == "d").then_some(index));
             let stem =
                 heading.normalised_name.strip_suffix('i').unwrap_or(&heading.normalised_name);
             if let Some(symbol) =
@@ -207,10 +209,10 @@ impl Columns {
         }
         // In `Deadline (D)` the letter is a symbol, unless lengths are in days too.
         if let Some((index, _)) =
-            columns.position_of("deadline").filter(|(index, _)| with_d_suffix.contains(index))
+            columns.position_of("deadline").filter(|(index, _)| columns_with_unit_d.contains(index))
             && columns
                 .position_of("length")
-                .is_none_or(|(index, _)| !with_d_suffix.contains(&index))
+                .is_none_or(|(index, _)| !columns_with_unit_d.contains(&index))
         {
             columns.set_position("deadline", Some((index, 1.0)));
         }

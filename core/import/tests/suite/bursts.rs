@@ -3,19 +3,20 @@
 use switchyard_import::table::{ColumnMap, read_with_columns};
 use switchyard_scenario::Bursts;
 
-/// Returns the bursts of the first job.
+/// Returns the bursts of the first job in the table `text`, with I/O in parentheses.
 fn first_job_bursts(text: &str) -> String {
     let mapped = read_with_columns(text, &ColumnMap::default()).unwrap();
     Bursts { work: mapped.table.tasks[0].work, io: mapped.additions.io_bursts(0, 0).to_vec() }
         .to_text(|time| time.to_string())
 }
 
+/// Returns the importer's remarks on what it guessed or left out.
 fn notes(text: &str) -> String {
     read_with_columns(text, &ColumnMap::default()).unwrap().table.notes.join("\n")
 }
 
 #[test]
-fn a_bare_burst_takes_the_unit_of_the_first_cpu_burst() {
+fn a_unitless_burst_takes_the_unit_of_the_first_cpu_burst() {
     for text in [
         "CPU Burst (ms),I/O (disk),CPU Burst (ms)\n3,4,2",
         "CPU,I/O (disk),CPU\n3 ms,4,2",
@@ -28,7 +29,7 @@ fn a_bare_burst_takes_the_unit_of_the_first_cpu_burst() {
 }
 
 #[test]
-fn other_bare_bursts_stay_seconds_with_a_note() {
+fn other_unitless_bursts_stay_seconds_with_a_note() {
     for (text, expected) in [
         ("Process,Burst\nP1,3 (500ms) 2", "3s (500ms) 2s"),
         ("Process,Burst\nP1,3ms (4) 2s", "3ms (4s) 2s"),
@@ -96,7 +97,7 @@ fn a_total_is_no_burst() {
 #[test]
 fn a_coincidental_sum_is_read_as_a_burst() {
     assert_eq!(first_job_bursts("CPU 1,I/O,CPU 2\n10,4,6"), "10s (4s) 6s");
-    let unlike = "Burst,I/O,CPU Time\n10,4,6\n1,2,5";
-    assert_eq!(first_job_bursts(unlike), "10s (4s) 6s");
-    assert!(notes(unlike).contains("if one is a total"));
+    let unlike_headings = "Burst,I/O,CPU Time\n10,4,6\n1,2,5";
+    assert_eq!(first_job_bursts(unlike_headings), "10s (4s) 6s");
+    assert!(notes(unlike_headings).contains("if one is a total"));
 }

@@ -2,16 +2,16 @@
 
 #![allow(clippy::unwrap_used)]
 
-mod bursts;
+mod bursts; // CPU and I/O bursts in tables of jobs.
 mod columns;
 mod compose;
-mod foreign;
+mod foreign; // Files of unsupported tools.
 mod graphs;
 mod importing;
 mod kubernetes;
 mod logs;
 mod manifests;
-mod spellings;
+mod spellings; // Encodings, line endings and other ways to write the same file.
 mod tables;
 mod tables_of_logs;
 mod units;

@@ -88,7 +88,7 @@ networks: {back: {}}
 
 #[test]
 fn a_compose_file_becomes_services() {
-    let Imported { scenario, ignored } = read("compose.yaml", COMPOSE);
+    let Imported { scenario, ignored: import_notes } = read("compose.yaml", COMPOSE);
     assert_eq!(scenario.title, "shop");
     let web = find_service(&scenario, "web");
     assert_eq!(web.image.name.as_str(), "nginx:1.25");
@@ -137,10 +137,10 @@ fn a_compose_file_becomes_services() {
         "debug belongs to a profile",
         "extra is not defined",
     ] {
-        assert!(ignored.iter().any(|line| line.contains(note)), "{note}: {ignored:?}");
+        assert!(import_notes.iter().any(|line| line.contains(note)), "{note}: {import_notes:?}");
     }
-    assert!(!ignored.iter().any(|line| line.contains("x-defaults")), "{ignored:?}");
-    assert!(scenario.notes.len() >= ignored.len());
+    assert!(!import_notes.iter().any(|line| line.contains("x-defaults")), "{import_notes:?}");
+    assert!(scenario.notes.len() >= import_notes.len());
     let view = run_to_end(&scenario.with(&[("nodes.0.labels", "{zone: a}")]).unwrap());
     assert_eq!(
         view.services.iter().map(|service| (service.ready, service.completed)).collect::<Vec<_>>(),
@@ -162,7 +162,7 @@ fn a_service_may_extend_another() {
   db: {image: db}
   cache: {image: redis}
 ";
-    let Imported { scenario, ignored } = read("compose.yaml", text);
+    let Imported { scenario, ignored: import_notes } = read("compose.yaml", text);
     let web = find_service(&scenario, "web");
     assert_eq!(web.image.name.as_str(), "y");
     assert_eq!(web.restart.policy, Some(RestartPolicy::Always));
@@ -181,7 +181,7 @@ fn a_service_may_extend_another() {
         "common.yml, which is not read",
         "cache has no healthcheck, so that of its image is assumed",
     ] {
-        assert!(ignored.iter().any(|line| line.contains(note)), "{note}: {ignored:?}");
+        assert!(import_notes.iter().any(|line| line.contains(note)), "{note}: {import_notes:?}");
     }
 }
 
@@ -321,7 +321,7 @@ metadata: {name: web}
 
 #[test]
 fn a_manifest_becomes_services_and_nodes() {
-    let Imported { scenario, ignored } = read("all.yaml", MANIFEST);
+    let Imported { scenario, ignored: import_notes } = read("all.yaml", MANIFEST);
     let [a, b] = &scenario.nodes[..] else { panic!("{:?}", scenario.nodes) };
     assert_eq!(a.name.as_deref(), Some("a"));
     assert_eq!(a.cpu, 8.0);
@@ -368,7 +368,7 @@ fn a_manifest_becomes_services_and_nodes() {
     assert_eq!(lone.affinity.node.required[0][0].values, ["a"]);
     assert_eq!(lone.restart.policy, Some(RestartPolicy::OnFailure));
     for note in ["the kind Service", "init containers of web", "2 containers of a pod of web"] {
-        assert!(ignored.iter().any(|line| line.contains(note)), "{note}: {ignored:?}");
+        assert!(import_notes.iter().any(|line| line.contains(note)), "{note}: {import_notes:?}");
     }
 }
 
@@ -517,8 +517,7 @@ fn an_unschedulable_pod_stays_pending_with_a_reason() {
     assert_eq!(rejected_nodes, 3);
 }
 
-/// A budget applies only within its namespace. A budget or affinity term without a selector matches
-/// no pods.
+/// A disruption budget applies only within its namespace. A budget or affinity term without a selector matches no pods.
 #[test]
 fn a_missing_selector_selects_nothing() {
     let deployment = |name: &str, namespace: &str, spec: &str| {
@@ -534,14 +533,14 @@ fn a_missing_selector_selects_nothing() {
         + "kind: PodDisruptionBudget\nmetadata: {name: none, namespace: other}\nspec: {minAvailable: 1}\n---\n"
         + "kind: PodDisruptionBudget\nmetadata: {name: all, namespace: third}\nspec: {minAvailable: 1, selector: {}}\n---\n"
         + "kind: Node\nmetadata: {name: only}\n";
-    let Imported { scenario, ignored } = read("k.yaml", &text);
+    let Imported { scenario, ignored: import_notes } = read("k.yaml", &text);
     let has_budget: Vec<_> =
         scenario.services.iter().map(|service| service.budget.is_some()).collect();
     assert_eq!(has_budget, [true, false, true]);
     assert_eq!(run_to_end(&scenario).services[2].ready, 2, "both on the one node");
     assert!(
-        ignored.iter().any(|line| line.contains("the budget none selects no pods")),
-        "{ignored:?}"
+        import_notes.iter().any(|line| line.contains("the budget none selects no pods")),
+        "{import_notes:?}"
     );
 }
 

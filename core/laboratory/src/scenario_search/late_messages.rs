@@ -16,16 +16,16 @@ const TIMEOUTS_MAX: u64 = 5;
 /// delays its messages.
 pub(crate) fn faults_with_late_messages(scenario: &Scenario, seed: u64) -> Vec<Step> {
     let mut steps = random_faults(scenario, seed);
-    let Some(plan) = scenario.control.as_ref().map(|control| control.build()) else { return steps };
-    let Some(params) = plan.params() else { return steps };
+    let Some(protocol) = scenario.control.as_ref().map(|control| control.build()) else { return steps };
+    let Some(params) = protocol.params() else { return steps };
     // A forced timeout is a clock that jumps, which no lease allows for.
     steps.retain(|step| !params.abilities().leases || !matches!(step.input, Input::Timeout(_)));
-    let [_, timeout] = params.patience();
+    let [_, max_election_timeout] = params.patience();
     let end = scenario.until.map_or(DEFAULT_FAULTS_END, |until| Time(until.0 / 2));
-    let nodes = scenario.condition_names().control;
+    let control_node_names = scenario.condition_names().control;
     let mut rng = Rng::stream(seed, "late messages");
     for _ in 0..PERIODS_MAX {
-        let [from, to] = [(); 2].map(|()| &nodes[rng.below(plan.nodes() as u64) as usize]);
+        let [from, to] = [(); 2].map(|()| &control_node_names[rng.below(protocol.nodes() as u64) as usize]);
         if from == to {
             continue;
         }
@@ -42,9 +42,9 @@ pub(crate) fn faults_with_late_messages(scenario: &Scenario, seed: u64) -> Vec<S
         let at = Time(rng.below(end.0 / 1_000 + 1) * 1_000);
         steps.push(Step {
             at,
-            input: impair(Duration(timeout.0.saturating_mul(1 + rng.below(TIMEOUTS_MAX)))),
+            input: impair(Duration(max_election_timeout.0.saturating_mul(1 + rng.below(TIMEOUTS_MAX)))),
         });
-        steps.push(Step { at: end.min(at + timeout), input: impair(Duration::ZERO) });
+        steps.push(Step { at: end.min(at + max_election_timeout), input: impair(Duration::ZERO) });
     }
     sort_by_key(&mut steps, |step| (step.at.0, 0));
     steps

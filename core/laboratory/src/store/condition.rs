@@ -1,5 +1,4 @@
-//! The conditions that a random search of a store can look for. A condition counts as false if its
-//! checker runs out of budget.
+//! The conditions that a search over random runs of a simulated key-value store can look for. A condition counts as false if its checker runs out of budget.
 //!
 //! A recipe is a coordination pattern, such as a lock, that each client runs for several rounds.
 
@@ -28,14 +27,14 @@ pub(super) enum Condition {
     StaleRead,
     LostWrite,
     TimedOut,
+    /// A lock holder's write was refused because of its stale fencing token.
     RefusedWrite,
     /// The safety property with this key is violated.
     Violation(&'static str),
 }
 
 impl Store {
-    /// Returns the conditions that apply to this store, as texts that [`Self::hunt`] accepts. The
-    /// first is the default.
+    /// Returns the conditions that apply to this store, as texts that the search [`Self::hunt`] accepts. The first is the default.
     pub fn conditions(&self) -> Vec<Text> {
         self.known_conditions().into_iter().map(|(_, label)| label).collect()
     }
@@ -123,6 +122,7 @@ impl Sim<'_> {
                 self.violates_model(level.checker_query(self.store.staleness, VERDICT_WORK_MAX))
             }
             Condition::StaleRead => {
+                // No read may lag by any version. `behind` would limit the lag in time.
                 let bound = StalenessBound { versions: Some(0), behind: None };
                 self.violates_model(Some(ConsistencyCheck {
                     consistency: Consistency::BoundedStaleness,
@@ -134,6 +134,7 @@ impl Sim<'_> {
             Condition::TimedOut => self.journal.timeout_count > 0,
             Condition::RefusedWrite => self.journal.refused_writes > 0,
             Condition::Violation(property) => {
+                // `promise` is the key of the violated property.
                 self.journal.violations.iter().any(|violation| violation.promise == property)
             }
         }
@@ -163,11 +164,9 @@ impl Sim<'_> {
         }
     }
 
-    /// Returns whether the run violates the consistency model in `question`. Session guarantees are
-    /// defined by the store's write order, which [`judge`] does not have. With write-back, the
-    /// version counters order only the writes of one key.
-    pub fn violates_model(&self, question: Option<ConsistencyCheck>) -> bool {
-        match question.zip(self.history()) {
+    /// Returns whether the run violates the consistency model in `check`. Session guarantees are defined by the store's write order, which the general checker [`judge`] does not have. With write-back, the version counters order only the writes of one key.
+    pub fn violates_model(&self, check: Option<ConsistencyCheck>) -> bool {
+        match check.zip(self.history()) {
             Some((
                 ConsistencyCheck { consistency: Consistency::Session(guarantees), work, .. },
                 history,
@@ -177,19 +176,18 @@ impl Sim<'_> {
                 let verdict =
                     session::check(&history, &self.write_order(&history), guarantees, work);
                 verdict.is_ok_and(|verdict| verdict.holds == Holds::No)
-                    && (is_write_order_total || self.history_violates_model(question))
+                    && (is_write_order_total || self.history_violates_model(check))
             }
-            Some((question, history)) => is_refuted(&history, &question),
+            Some((check, history)) => is_refuted(&history, &check),
             None => false,
         }
     }
 
-    /// Returns whether the history alone, without the store's write order, violates the model in
-    /// `question`.
-    pub fn history_violates_model(&self, question: Option<ConsistencyCheck>) -> bool {
-        question
+    /// Returns whether the history alone, without the store's write order, violates the model in `check`.
+    pub fn history_violates_model(&self, check: Option<ConsistencyCheck>) -> bool {
+        check
             .zip(self.history())
-            .is_some_and(|(question, history)| is_refuted(&history, &question))
+            .is_some_and(|(check, history)| is_refuted(&history, &check))
     }
 
     fn write_order(&self, history: &History) -> Vec<usize> {
@@ -208,6 +206,6 @@ impl Sim<'_> {
     }
 }
 
-fn is_refuted(history: &History, question: &ConsistencyCheck) -> bool {
-    judge(history, question).is_ok_and(|verdict| verdict.holds == Holds::No)
+fn is_refuted(history: &History, check: &ConsistencyCheck) -> bool {
+    judge(history, check).is_ok_and(|verdict| verdict.holds == Holds::No)
 }

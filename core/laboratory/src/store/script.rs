@@ -1,4 +1,4 @@
-//! Steps of the script: an operation of a client, or a fault.
+//! Steps of the script that drives a simulated key-value store: an operation of a client, or a fault.
 
 use super::ConsistencyLevel;
 use serde::{Deserialize, Serialize};
@@ -60,7 +60,7 @@ pub struct Step {
     /// Delays a link, one way.
     #[serde(default, skip_serializing_if = "is_default")]
     pub slow: Option<LinkDelay>,
-    /// Restores every cut or slow link.
+    /// Restores every cut or slow link. Written `heal: all`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub heal: Option<All>,
 }

@@ -1,4 +1,4 @@
-//! The event loop of a run: initialisation, the operations of the script, and the final reads.
+//! The event loop of a Maelstrom-style test of a user's nodes: initialisation, the operations of the script, and the final reads.
 //!
 //! The loop polls the nodes for output until its next event is due, and has no other notion of a
 //! clock.
@@ -33,7 +33,7 @@ pub(super) enum Event {
     Deliver(usize, Arc<str>),
     /// A second copy of a message arrives: its `id`, and its line.
     Duplicate(usize, Arc<str>),
-    /// A node's alarm fires.
+    /// The wake-up timer that a node has requested fires.
     Alarm,
     /// This client's request with this `msg_id` times out.
     Timeout(usize, u64),
@@ -75,6 +75,7 @@ pub(super) struct Host<'a> {
     pub latency: Sampler,
     /// The time at which each link was last used, and the number of earlier uses at that same time.
     pub link_usage: BTreeMap<u64, (Time, u64)>,
+    /// The key-value stores and the timestamp oracle that nodes can call.
     pub services: Services,
     /// The bytes of the messages that have not arrived yet.
     pub bytes_in_flight: usize,
@@ -82,9 +83,12 @@ pub(super) struct Host<'a> {
     pub workers: Vec<Worker>,
     /// The worker of each client that was ever opened.
     pub worker_of_client: Vec<usize>,
+    /// The groups of client workers that share a key in the `lin-kv` workload.
     pub key_groups: Vec<KeyGroup>,
     pub kafka_offsets: KafkaOffsets,
+    /// The keys in use, which replace the script's unresolved keys.
     keys: KeySlots,
+    /// The record of the test so far.
     pub run: Run,
 }
 
@@ -134,6 +138,7 @@ impl<'a> Host<'a> {
                 ended_at: Time::ZERO,
                 lag: None,
                 planned_call_count: script.calls.len(),
+                // Message patterns that suggest a bug in a node.
                 symptoms: BTreeMap::new(),
                 journal: Journal::default(),
                 invocations: Vec::new(),
@@ -268,8 +273,7 @@ impl<'a> Host<'a> {
         self.run.initialised_at = Some(self.now);
         for (index, fault) in self.script.faults.iter().enumerate() {
             self.schedule(self.absolute_time(fault.from), FIRST_RANK, Event::BeginFault(index));
-            // The last cut outlasts the open operations, as in Maelstrom: a node that waits for its
-            // end is not available.
+            // The last network partition outlasts the open operations, as in Maelstrom: a node that waits for its end is not available.
             if fault.until.0 < self.test.time_limit.0
                 || !matches!(fault.effect, FaultEffect::Cut(_))
             {

@@ -103,6 +103,7 @@ pub(super) fn quote_long_integers(line: &str) -> String {
     quoted
 }
 
+/// Returns whether `value` is null or a Kafka log: a list of `[offset, message]` pairs.
 fn is_log(value: &Value) -> bool {
     value.is_null() || is_list_of_tuples(value, 2, |entry| entry[0].is_i64())
 }

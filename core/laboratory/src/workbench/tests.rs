@@ -1,4 +1,4 @@
-//! Tests the workbench with in-memory nodes that broadcast by flooding, without retries.
+//! Tests the workbench (the Maelstrom-style tester of users' nodes) with in-memory nodes that broadcast by flooding, without retries.
 
 use super::journal::Delivery;
 use super::{
@@ -60,6 +60,7 @@ impl Nodes for FloodingNodes {
     }
 }
 
+/// Returns the first test of a Gossip Glomers challenge. Challenge 3 is broadcast.
 fn challenge(name: &str) -> TestSettings {
     Challenge::from_name(name).unwrap().tests().remove(0)
 }
@@ -77,11 +78,12 @@ fn the_messages_and_the_latency_of_flooding_follow_from_the_topology() {
     {
         let run =
             run(&TestSettings { topology, time_limit: Duration::from_secs(4), ..challenge("3d") });
-        // Each broadcast has 2 history entries: its invocation and its completion.
+        // Each broadcast has 2 history entries: its invocation and its completion. As in Jepsen, `f` names the operation.
         let values = run.history.iter().filter(|entry| entry.f == "broadcast").count() / 2;
         assert_eq!(run.journal.server_message_count(), values * (2 * links - 24));
         let report =
             switchyard_history::workload::check(run.test.workload, &run.history, &run.test.checks);
+        // A stable latency is the time, in ms, until a value is permanently visible.
         assert_eq!(report.stable_latencies.unwrap().max.div_ceil(100), diameter, "{topology:?}");
         let missed = run.judge().describe(Rules::Maelstrom).contains("is not below 600 ms");
         assert_eq!(missed, diameter > 6);
@@ -103,6 +105,7 @@ fn a_fault_that_loses_a_value_is_named_and_shrinks_to_1_fault_and_1_value() {
         };
         let large = run(&test);
         let mut trial = |script: &Script| test.run(script, &mut FloodingNodes::default());
+        // The strict rules add checks for faults that Maelstrom's miss.
         let (small, verdict) = shrink(large.clone(), large.judge(), Rules::Strict, &mut trial);
         assert!(
             verdict.describe(Rules::Strict).contains(expected),

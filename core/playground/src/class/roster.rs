@@ -1,5 +1,4 @@
-//! Identifies the students of a class, and the owner of the student ID embedded in a completion
-//! code.
+//! Identifies the students of a class, and the owner of the student ID embedded in a completion code (the proof that an exercise was solved).
 
 use super::id::{self, ParsedId, comparison_key};
 use super::matching::{find_possible_duplicates, group_by_key, match_rows};
@@ -23,12 +22,13 @@ pub enum Ownership {
 pub struct Roster {
     students: Vec<Student>,
     student_of_row: Vec<usize>,
+    /// For each student, the number of the first student who may be the same person.
     duplicate_groups: Vec<usize>,
     /// The students by everything that they may have entered as an id.
     owners: StudentIndex,
     /// The students by the ids in the codes that they handed in.
     claimants: StudentIndex,
-    /// The students who have only a rounded id, by that id.
+    /// The students who have only an id that a spreadsheet has rounded, by that id.
     rounded_ids: StudentIndex,
     /// The students by the id or mail address that they share with a classmate.
     shared_identifiers: StudentIndex,
@@ -36,7 +36,7 @@ pub struct Roster {
 }
 
 impl Roster {
-    /// Finds the students in `rows`, and adds every guess to `notes`.
+    /// Finds the students in `rows`, and adds every guess to the `notes` for the teacher.
     pub fn new(mut rows: Vec<RosterRow>, notes: &mut Notes) -> Self {
         let ids = ParsedId::parse_all(&rows.iter().map(|row| &*row.student.id).collect::<Vec<_>>());
         let rounded_ids: Vec<_> =
@@ -130,14 +130,14 @@ impl Roster {
         let mut merged_counts = vec![0; self.students.len()];
         for (row, &number) in rows.iter().zip(&self.student_of_row) {
             let student = &self.students[number];
-            let is_path = matches!(row.origin, IdentitySource::File | IdentitySource::Submission);
+            let is_identified_by_path = matches!(row.origin, IdentitySource::File | IdentitySource::Submission);
             if !student.moodle_participant.is_empty() {
                 notes.add(NoteKind::MoodleParticipant, "");
-            } else if is_path || row.origin == IdentitySource::NameList {
-                merged_counts[number] += if is_path { row.answer_count } else { 1 };
+            } else if is_identified_by_path || row.origin == IdentitySource::NameList {
+                merged_counts[number] += if is_identified_by_path { row.answer_count } else { 1 };
                 if merged_counts[number] > 1 {
                     notes.add(
-                        if is_path { NoteKind::MergedByPath } else { NoteKind::MergedByName },
+                        if is_identified_by_path { NoteKind::MergedByPath } else { NoteKind::MergedByName },
                         student.label(),
                     );
                 }
@@ -152,22 +152,21 @@ impl Roster {
         }
     }
 
-    /// Empties a part wherever several students have the same value, because a course system
-    /// imports grades by that value.
+    /// Empties a field wherever several students have the same value, because a course system imports grades by that value.
     fn remove_shared(
         &mut self,
-        part: fn(&mut Student) -> &mut String,
+        field: fn(&mut Student) -> &mut String,
         to_key: fn(&str) -> String,
         notes: &mut Notes,
     ) {
         let keys = self
             .students
             .iter_mut()
-            .map(|student| Some(to_key(part(student))).filter(|key| !key.is_empty()));
+            .map(|student| Some(to_key(field(student))).filter(|key| !key.is_empty()));
         for number in group_by_key(keys).into_iter().flatten() {
             let student = &mut self.students[number];
             student.name = student.label().to_owned();
-            let value = std::mem::take(part(student));
+            let value = std::mem::take(field(student));
             notes.add(NoteKind::SharedIdentifier, &format!("{} ({value})", student.name));
             self.shared_identifiers.insert(comparison_key(&value), number);
         }

@@ -65,8 +65,7 @@ impl JobSet {
             name: Some(job.name.clone()),
             arrival: job.arrival,
             work: job.burst,
-            // Negate the priority here instead of using the policy's `larger_first`, to match links
-            // from earlier releases.
+            // Negate the priority here instead of using the policy's `larger_first`, to match share links from earlier releases.
             priority: Some(
                 job.priority.map_or(LOWEST_PRIORITY, |priority| self.signed_priority(priority)),
             ),
@@ -150,10 +149,11 @@ impl JobSet {
             let (Some(&job), Some(end)) = (order.get(span.task.index()), span.end) else {
                 continue;
             };
+            let phase = span.stretch;
             let bar = GanttBar { job, start: span.start, end };
             match bars.last_mut() {
                 _ if end == span.start => {}
-                _ if span.stretch == TaskPhase::Io => io.push(bar),
+                _ if phase == TaskPhase::Io => io.push(bar),
                 Some(last) if last.job == job && last.end == span.start => last.end = end,
                 _ => bars.push(bar),
             }

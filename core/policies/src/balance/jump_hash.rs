@@ -17,6 +17,7 @@ use switchyard_base::policy::{Entry, ScoreUnit};
 
 const TRIES: u64 = 20;
 
+/// This balancer's entry in the table of policies.
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "jump_hash",
     name: "Jump consistent hash",

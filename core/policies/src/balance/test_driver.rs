@@ -105,6 +105,7 @@ pub(crate) fn request_with_work(work: u64) -> Request<'static> {
         key: Key::Task(task),
         region: RegionId(0),
         demand,
+        // The task is not part of a task graph.
         vertex: None,
         weight: 1,
     }

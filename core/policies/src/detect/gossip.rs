@@ -13,6 +13,7 @@ use super::{
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::policy::{Entry, Param, ScoreUnit};
 
+/// This failure detector's entry in the table of policies.
 pub(super) const ENTRY: Entry<Detector> = Entry {
     key: "gossip",
     name: "Gossip heartbeats",
@@ -21,8 +22,8 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
     measure: ScoreUnit::Duration,
     params: &[
         PERIOD,
-        Param::millis(
-            "fail",
+        // Key, minimum, default and help text.
+        Param::millis("fail",
             1,
             15_000,
             "How long a counter may stay unchanged: updates take about log n periods to spread.",
@@ -68,6 +69,7 @@ impl HeartbeatEntry {
 #[derive(Clone)]
 struct Gossip {
     fail_timeout: Duration,
+    /// Each member's table, which has a row for every member.
     tables: Vec<Vec<HeartbeatEntry>>,
     /// Each member's log of the failure verdicts that it later retracted.
     status_logs: Vec<StatusLog>,
@@ -107,6 +109,7 @@ impl Membership for Gossip {
             if !old.is_alive(cx.now, self.fail_timeout) && table[member].renewed_at > old.renewed_at
             {
                 status_log.record(member, old.renewed_at, Status::Suspect);
+                // `Confirm` is SWIM's name for a member confirmed dead.
                 status_log.record(member, old.renewed_at + self.fail_timeout, Status::Confirm);
                 status_log.record(member, cx.now, Status::Alive);
             }
@@ -114,6 +117,7 @@ impl Membership for Gossip {
     }
 
     fn suspicion(&self, member: usize, now: Time) -> f64 {
+        // `OBSERVER` is the member index of the control plane.
         let row = self.tables.get(OBSERVER).and_then(|table| table.get(member));
         row.map_or(0.0, |row| now.since(row.renewed_at).0 as f64 / self.fail_timeout.0 as f64)
     }

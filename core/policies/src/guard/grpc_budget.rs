@@ -7,6 +7,7 @@ use super::{Call, EndedAttempt, Gate, Permit, floor_with_tolerance};
 use switchyard_base::failure::Failure;
 use switchyard_base::policy::{Entry, Param, ScoreUnit, Values};
 
+/// This policy's entry in the table of gates, which permit or refuse each attempt of a call.
 pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     key: "grpc_budget",
     name: "Retry throttling (gRPC)",
@@ -14,8 +15,8 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     source: "gRPC: proposal A6, client retries",
     measure: ScoreUnit::Count,
     params: &[
-        Param::real(
-            "tokens",
+        // Key, minimum, maximum, default and help text.
+        Param::real("tokens",
             0.001,
             1e6,
             10.0,
@@ -30,7 +31,6 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
 #[derive(Clone)]
 pub struct Throttle {
     /// Tokens in the bucket, in thousandths, as are `max` and `ratio`.
-    /// The tokens left, in thousandths.
     pub tokens: u32,
     max: u32,
     ratio: u32,
@@ -59,6 +59,7 @@ impl Gate for Throttle {
         };
     }
 
+    /// Returns the tokens left and the size of the bucket, for display.
     fn gauge_reading(&self, _call: &Call) -> [f64; 2] {
         [self.tokens, self.max].map(|thousandths| f64::from(thousandths) / 1e3)
     }
@@ -70,6 +71,7 @@ mod tests {
 
     #[test]
     fn retries_need_more_than_half_of_the_bucket() {
+        // `f` fails, `r` is a failing retry, `o` succeeds, and `-` marks a refused call.
         assert_eq!(permit_pattern("grpc_budget", "frrrrrorr"), "frrrr-or-");
     }
 }

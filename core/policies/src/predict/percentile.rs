@@ -13,6 +13,7 @@ use switchyard_base::clock::{Duration, LONGEST_MICROS};
 use switchyard_base::order::{nearest_rank, sort};
 use switchyard_base::policy::{Entry, Param, ParamKind, ScoreUnit};
 
+/// This predictor's entry in the table of policies.
 pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
     key: "percentile",
     name: "Percentile of the recent",
@@ -57,6 +58,7 @@ struct Percentile {
     percent: u64,
     window: usize,
     initial: Duration,
+    /// The lengths of the latest tasks in each scope: a class, a tenant or all tasks.
     recent: PerScope<VecDeque<Duration>>,
 }
 

@@ -16,6 +16,7 @@ use switchyard_base::clock::{Duration, LONGEST_MICROS, Time};
 use switchyard_base::ids::TaskId;
 use switchyard_base::policy::{Entry, Param, ParamKind, ScoreUnit};
 
+/// This discipline's entry in the table of policies.
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "feedback",
     name: "Feedback",
@@ -55,6 +56,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
 
 #[derive(Clone)]
 struct Feedback {
+    /// The waiting tasks, in one queue per level.
     waiting: Levels,
     quantum: Duration,
     growth: u64,
@@ -69,6 +71,7 @@ impl Feedback {
 impl QueueDiscipline for Feedback {
     fn enqueue(&mut self, _now: Time, item: Item, reason: EnqueueReason) {
         let level = self.level_of(&item);
+        // The middle argument is the number of time slices spent on the level.
         match reason {
             EnqueueReason::Arrived => self.waiting.push_back(0, 0, item),
             EnqueueReason::Expired => {
@@ -120,6 +123,7 @@ mod tests {
     /// Stallings, table 9.5.
     #[test]
     fn schedule_matches_the_textbook_table() {
+        // Each job is `arrival,work`. `gantt` runs them and returns the Gantt chart as text.
         let jobs = "0,3 2,6 4,4 6,5 8,2";
         assert_eq!(
             gantt(r#"{"feedback": {"quantum": "1us"}}"#, jobs),

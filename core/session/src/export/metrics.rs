@@ -1,7 +1,6 @@
 //! Time series as CSV: a row for each metric and interval. Times in seconds.
 //!
-//! Each row has its own interval, because percentiles use longer intervals than the other metrics.
-//! The columns are `from,to,figure,value`.
+//! Each row has its own interval, because percentiles use longer intervals than the other metrics. The columns are `from,to,figure,value`, where `figure` is the metric's name.
 
 use super::io_error;
 use std::io::{self, Write};
@@ -60,10 +59,10 @@ impl<W: Write> Table<W> {
     fn write_rows(
         &mut self,
         name: &str,
-        width: Duration,
+        interval_length: Duration,
         values: impl Iterator<Item = Option<f64>>,
     ) -> io::Result<()> {
-        let interval_start = |index: usize| Time(width.0 * index as u64);
+        let interval_start = |index: usize| Time(interval_length.0 * index as u64);
         for (index, value) in values.enumerate() {
             let from = interval_start(index);
             let to = interval_start(index + 1).min(self.now);

@@ -1,10 +1,7 @@
 //! Counts the work that a run was offered and left undone, and finds the runs that leave too much
 //! undone to be compared fairly.
 //!
-//! Times are measured over finished tasks, so a run that drops or never finishes its hard tasks
-//! looks fast and cheap (survivorship bias). Such a run has a *shortfall*, and cannot win any
-//! metric that leaving work undone improves. Races, load sweeps, sweeps from plan files and the web
-//! page all use [`shortfalls`].
+//! Times are measured over finished tasks, so a run that drops or never finishes its hard tasks looks fast and cheap (survivorship bias). Such a run has a *shortfall*, and cannot win any metric that leaving work undone improves. Races (comparisons of policies on one scenario), load sweeps, sweeps from plan files and the web page all use [`shortfalls`].
 //!
 //! A run has a shortfall if it is stuck, or if it leaves a far larger fraction undone than another
 //! run. Tasks that are merely in flight at the end are not counted, up to the number that a stable
@@ -99,8 +96,10 @@ impl WorkCounts {
         let work = Self::all_in_flight(metrics, tally);
         // Requests that back off have no task, so only their clients show the stall.
         let is_unanswered = metrics.clients().is_some_and(|clients| {
+            // The last time series counts the timely answers.
             let answers = clients.trend.lines.last().map_or(&[][..], Vec::as_slice);
-            clients.calm < 1.0
+            let seconds_since_outage = clients.calm;
+            seconds_since_outage < 1.0
                 && clients.outage > 0.0
                 && answers
                     .iter()
@@ -178,6 +177,7 @@ fn task_counts(metrics: &Metrics, tally: &TaskCounts) -> [u64; 3] {
     let mut pending = tally.submitting + tally.waiting + tally.running;
     if let Some(batch) = &metrics.batch {
         offered = offered.saturating_sub(batch.copies.into());
+        // An `Expected` job has not arrived yet.
         for job in batch.jobs.iter().filter(|job| job.status != BatchStatus::Expected) {
             offered += later_stage_task_count(job);
             pending +=

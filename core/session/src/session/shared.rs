@@ -1,5 +1,4 @@
-//! The shareable part of a session: its branches, and intermediate hashes ("marks") of the current
-//! branch. The hashes let a recipient detect whether and where their replay diverges.
+//! The shareable part of a session: its branches (alternative timelines of one run), and intermediate hashes ("marks") of the current branch. The hashes let a recipient detect whether and where their replay diverges.
 
 use super::history::{BranchSpec, Position, SessionSpec};
 use super::tree::BranchId;
@@ -73,7 +72,7 @@ impl BranchTree {
 pub struct IntermediateHash {
     /// The sequence number of the last hashed event.
     pub seq: Seq,
-    /// The low 32 bits of the fingerprint.
+    /// The low 32 bits of the fingerprint, which is the running hash of the events.
     pub hash: u32,
 }
 

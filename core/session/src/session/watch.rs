@@ -79,6 +79,7 @@ impl Session {
                 condition.predicate.holds(&self.snapshot.world, EventCategories::default());
         }
         for _ in 0..steps {
+            // A branch is one timeline of the run. A second one may be kept in step for comparison.
             let branch = &mut self.branches[self.current];
             if branch.next_due(&mut self.snapshot).is_none_or(|due| due > to) {
                 self.advance(to, u64::MAX);

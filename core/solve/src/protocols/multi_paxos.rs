@@ -20,7 +20,7 @@ const ROLES: [(&str, Role); 3] =
 /// The maximum number of instances after the compacted prefix. Gaps also take memory.
 const INSTANCES_MAX: u64 = 10_000;
 
-/// The context needed to parse a case.
+/// The context needed to parse a case, which is one test vector in JSON.
 struct CaseReader {
     servers: ServerNumbers,
     /// The highest instance number that the case may use.
@@ -58,6 +58,7 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
         match event.text("type")? {
             "ElectionTimeout" => server.fire_timer(Timer::Failure),
             "HeartbeatTimeout" => server.fire_timer(Timer::Heartbeat),
+            // The default stamp gives the command no serial number, so it is not deduplicated.
             "ClientRequest" => server.propose(event.text("value")?, Stamp::default()),
             "Restart" => server.restart(),
             "Values" => {

@@ -29,16 +29,17 @@ const SERVERS_MAX: i64 = 1_000;
 /// The simulation step budget per job. Even processor sharing needs fewer.
 const STEPS_PER_JOB: u64 = 500;
 
+/// Simulates `station`, which was parsed from the exercise `case`.
 pub(super) fn measure(
     case: &JsonInput,
     station: &Station,
-    run: &JsonInput,
+    simulation_settings: &JsonInput,
 ) -> Result<Answer, Problem> {
-    let samples = run.integer("samples", 10, SAMPLES_MAX)? as u64;
-    let seed = read_seed(&run.field("seed", "a whole number from 0 up")?)?;
+    let samples = simulation_settings.integer("samples", 10, SAMPLES_MAX)? as u64;
+    let seed = read_seed(&simulation_settings.field("seed", "a whole number from 0 up")?)?;
     let plan = SimulationPlan { samples, seed };
     match station {
-        Station::Markov { arrival_rate, service_rate, servers, single } => {
+        Station::Markov { arrival_rate, service_rate, servers, single: is_single_server } => {
             if *servers > SERVERS_MAX {
                 return Err(case.problem_at(
                     "params.servers",
@@ -46,33 +47,33 @@ pub(super) fn measure(
                 ));
             }
             let service = ServiceDistribution::Exponential { mean: 1.0 / service_rate };
-            let meter = plan.run(case, &[(*arrival_rate, &service)], *servers as u16, "fcfs")?;
-            Ok(markov_metrics(&meter, *single))
+            let recorder = plan.run(case, &[(*arrival_rate, &service)], *servers as u16, "fcfs")?;
+            Ok(markov_metrics(&recorder, *is_single_server))
         }
         Station::General { arrival_rate, service, order } => {
             let simulate = |policy| plan.run(case, &[(*arrival_rate, service)], 1, policy);
             Ok(match order {
                 ServiceOrder::FirstCome => fcfs_metrics(&simulate("fcfs")?),
                 ServiceOrder::ProcessorSharing => {
-                    let meter = simulate("processor_sharing")?;
+                    let recorder = simulate("processor_sharing")?;
                     number_record([
-                        ("rho", meter.load()),
-                        ("W", meter.mean_time_in_system()),
-                        ("mean_slowdown", meter.slowdown()),
+                        ("rho", recorder.load()),
+                        ("W", recorder.mean_time_in_system()),
+                        ("mean_slowdown", recorder.slowdown()),
                     ])
                 }
                 ServiceOrder::ShortestRemaining => {
-                    let meter = simulate("srtf")?;
+                    let recorder = simulate("srtf")?;
                     let same_load = simulate("fcfs")?.mean_time_in_system();
                     number_record([
-                        ("rho", meter.load()),
-                        ("W", meter.mean_time_in_system()),
+                        ("rho", recorder.load()),
+                        ("W", recorder.mean_time_in_system()),
                         ("W_fcfs_same_load", same_load),
                     ])
                 }
                 ServiceOrder::ShortestJob => {
-                    let meter = simulate("sjf")?;
-                    number_record([("rho", meter.load()), ("W", meter.mean_time_in_system())])
+                    let recorder = simulate("sjf")?;
+                    number_record([("rho", recorder.load()), ("W", recorder.mean_time_in_system())])
                 }
             })
         }
@@ -80,9 +81,9 @@ pub(super) fn measure(
             let sources: Vec<_> =
                 classes.iter().map(|class| (class.arrival_rate, &class.service)).collect();
             let policy = if *preemptive { "priority_preemptive" } else { "priority" };
-            let meter = plan.run(case, &sources, 1, policy)?;
-            let times = (0..classes.len() as u16).map(|class| meter.class_means(ClassId(class)));
-            Ok(per_class_answer(meter.load(), &times.collect::<Vec<_>>()))
+            let recorder = plan.run(case, &sources, 1, policy)?;
+            let times = (0..classes.len() as u16).map(|class| recorder.class_means(ClassId(class)));
+            Ok(per_class_answer(recorder.load(), &times.collect::<Vec<_>>()))
         }
         Station::Bounded { .. } | Station::Unlimited { .. } => Err(case
             .problem_at("simulate", "this model is solved by formula alone: leave simulate out")),
@@ -135,13 +136,13 @@ impl SimulationPlan {
         };
         let mut world = World::new(&scenario)
             .map_err(|problem| case.problem_at("params", problem.to_string()))?;
-        let mut meter = Meter { jobs: Vec::with_capacity(self.samples as usize), scale, servers };
+        let mut recorder = Meter { jobs: Vec::with_capacity(self.samples as usize), scale, servers };
         if world.run_with_step_limit(
             Time::NEVER,
             self.samples.saturating_mul(STEPS_PER_JOB),
-            &mut meter,
+            &mut recorder,
         ) {
-            meter.without_warm_up(case)
+            recorder.without_warm_up(case)
         } else {
             Err(case.problem_at("simulate", "this takes too long to simulate"))
         }
@@ -253,7 +254,7 @@ impl Job {
 
 /// An event sink that records each job's arrival and end. It reports metrics in the case's time
 /// unit.
-struct Meter {
+/*>>JobRecorder*/ struct Meter {
     jobs: Vec<Job>,
     /// The simulated seconds per time unit of the case.
     scale: f64,
@@ -345,33 +346,33 @@ impl Meter {
 }
 
 /// Builds the metrics of M/M/c. `L` and `Lq` follow from Little's law over the measured jobs.
-fn markov_metrics(meter: &Meter, single: bool) -> Answer {
-    let rate = meter.arrival_rate();
-    let time = meter.mean_time_in_system();
-    let wait = meter.mean_wait();
+fn markov_metrics(recorder: &Meter, is_single_server: bool) -> Answer {
+    let rate = recorder.arrival_rate();
+    let time = recorder.mean_time_in_system();
+    let wait = recorder.mean_wait();
     let mut fields = vec![
-        ("rho", meter.load()),
+        ("rho", recorder.load()),
         ("L", rate * time),
         ("Lq", rate * wait),
         ("W", time),
         ("Wq", wait),
-        ("P_wait", meter.share_waiting()),
+        ("P_wait", recorder.share_waiting()),
     ];
-    if single {
+    if is_single_server {
         let percentiles = [("W_p50", 50), ("W_p95", 95), ("W_p99", 99)];
-        fields.extend(percentiles.map(|(key, percent)| (key, meter.percentile(percent))));
+        fields.extend(percentiles.map(|(key, percent)| (key, recorder.percentile(percent))));
     }
     number_record(fields)
 }
 
-fn fcfs_metrics(meter: &Meter) -> Answer {
-    let rate = meter.arrival_rate();
-    let time = meter.mean_time_in_system();
-    let wait = meter.mean_wait();
-    let work = meter.mean(|job| job.work.as_secs_f64());
-    let square = meter.mean(|job| job.work.as_secs_f64() * job.work.as_secs_f64());
+fn fcfs_metrics(recorder: &Meter) -> Answer {
+    let rate = recorder.arrival_rate();
+    let time = recorder.mean_time_in_system();
+    let wait = recorder.mean_wait();
+    let work = recorder.mean(|job| job.work.as_secs_f64());
+    let square = recorder.mean(|job| job.work.as_secs_f64() * job.work.as_secs_f64());
     number_record([
-        ("rho", meter.load()),
+        ("rho", recorder.load()),
         ("scv", square / (work * work) - 1.0),
         ("Wq", wait),
         ("W", time),

@@ -54,6 +54,7 @@ fn files(path: &str) -> Result<Vec<File>> {
 }
 
 fn read(path: &Path) -> Result<Vec<u8>> {
+    // Keep the command from also using this file as an output.
     guard::protect(path, FileRole::Input);
     read_bounded(std::fs::File::open(path).context("the file cannot be opened")?)
 }

@@ -12,7 +12,7 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 use switchyard::clock::Duration;
-use switchyard::lab::{Catch, LabInput};
+use switchyard::lab::{Counterexample, LabInput};
 
 /// The number of seeds that a thread claims at a time.
 const SEEDS_PER_BATCH: u64 = 16;
@@ -54,6 +54,7 @@ fn parse_duration(text: &str) -> Result<Duration, String> {
 
 impl Hunt {
     pub fn run(&self) -> Result<ExitCode> {
+        // The system to search, as read by the laboratory (the testing tools).
         let lab_input = self.source.open()?;
         let lab_input = if self.as_given { lab_input.with_fixed_parameters() } else { lab_input };
         let condition = condition_or_default(self.condition.as_deref(), &lab_input);
@@ -79,11 +80,13 @@ impl Hunt {
         };
         save_if_requested(self.output.as_deref(), &found.text)?;
         print_json_or_lines(self.json, &counterexample, || {
-            let Catch { seed, steps_before, steps, link, .. } = found;
+            let Counterexample { seed, steps_before, steps, link, .. } = found;
             let summary = format!(
                 "Found with seed {seed} in {seconds:.2} s, and shrunk from {steps_before} steps to {steps}."
             );
+            // The storyboard narrates the run in sentences. `en` is their English text.
             let step_lines = found.storyboard.iter().map(|sentence| format!("  {}", sentence.en));
+            // The link opens in one of the site's two applications.
             let page = if found.on_playground { "play" } else { "lab" };
             [summary, String::new()]
                 .into_iter()
@@ -109,7 +112,7 @@ impl Hunt {
         lab_input: &LabInput,
         condition: &str,
         stopwatch: &Stopwatch,
-    ) -> Result<(Option<Catch>, u64), String> {
+    ) -> Result<(Option<Counterexample>, u64), String> {
         let next_seed = AtomicU64::new(0);
         let seed_bound = AtomicU64::new(self.seed_limit());
         let tried = AtomicU64::new(0);

@@ -1,4 +1,4 @@
-//! The pending timers of the replica.
+//! The pending timers of a consensus replica.
 
 use std::collections::BTreeMap;
 use switchyard::clock::{Duration, Time};
@@ -29,7 +29,10 @@ impl Timers {
         let due = self
             .deadlines
             .iter()
-            .filter(|(timer, deadline)| **deadline <= now && filter(timer.alarm()));
+            .filter(|(timer, deadline)| {
+            let purpose = timer.alarm();
+            **deadline <= now && filter(purpose)
+            });
         let (&timer, _) = due.min_by_key(|(_, deadline)| **deadline)?;
         self.cancel(timer);
         Some(timer)

@@ -1,4 +1,4 @@
-//! A sweep's plan: its file format, and the scenarios that it expands to.
+//! A parameter sweep's plan: its file format, and the scenarios that it expands to. A setting is one combination of the varied values, and a trial runs one setting under one seed.
 
 use super::metric::Metric;
 use crate::cli::scripts::{self, ScriptFile};
@@ -26,11 +26,14 @@ struct Plan {
     #[serde(default)]
     title: String,
     scenario: String,
+    /// The overrides common to all settings, by field path.
     #[serde(default)]
     set: OrderedMap<Value>,
+    /// The values to try for each varied field, by field path.
     #[serde(default)]
     vary: OrderedMap<Value>,
     seeds: u32,
+    /// The metrics to compare.
     #[serde(default, alias = "metrics")]
     figures: Vec<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -42,18 +45,20 @@ struct Plan {
 }
 
 pub struct LoadedSweep {
+    /// The settings, metrics and seeds.
     pub design: SweepDesign,
     /// The base scenario as YAML, with the plan's common overrides applied.
     pub scenario_yaml: String,
     /// The run configuration of each setting, in the order of `design.settings`.
     pub configs: Vec<RunConfig>,
     pub metrics: Vec<Metric>,
+    /// Warnings for the user about the settings, which count as lanes of a comparison.
     pub notes: Vec<notes::LaneNote>,
     plan: Plan,
 }
 
 impl LoadedSweep {
-    /// Reads the plan in `file`. The `script_files` are applied before the plan's own overrides.
+    /// Reads the plan in `file`. The `script_files` are applied before the plan's own overrides. `columns` maps the headings if the scenario is a table of tasks.
     pub fn read(
         file: &Path,
         script_files: &[ScriptFile],
@@ -85,6 +90,7 @@ impl LoadedSweep {
         })? + "\n")
     }
 
+    /// Returns the hash that identifies the sweep's results.
     pub fn key(&self) -> String {
         self.design.results_hash(&self.scenario_yaml)
     }
@@ -253,8 +259,8 @@ fn config_for(base: &RunConfig, setting: &Setting) -> Result<RunConfig> {
     let mut policies = setting.clone();
     policies.sets.retain(|(path, _)| path.starts_with("policies."));
     if !scenario.script.is_empty() {
-        scenario.script =
-            race::lanes(scenario, &[policies.clone(), policies])?.swap_remove(0).scenario.script;
+        // A race (a comparison of policies) filters the script, but needs two lanes (competitors).
+        scenario.script = race::lanes(scenario, &[policies.clone(), policies])?.swap_remove(0).scenario.script;
     }
     Ok(config)
 }

@@ -1,5 +1,4 @@
-//! Runs a sweep as a Slurm job array. Each invocation takes the next step: it submits the array,
-//! reports that it is still running, or merges its results.
+//! Runs a parameter sweep as a Slurm job array. Its trials (one setting under one seed) are divided by seed into parts, one per array task. Each invocation takes the next step: it submits the array, reports that it is still running, or merges its results.
 //!
 //! Each part has a separate database, which is read only while no part is running, because SQLite's
 //! write-ahead log does not work across hosts.
@@ -48,7 +47,7 @@ pub(super) fn advance_job(
     let missing = (0..trials.all.len()).filter(|index| trials.all[*index].is_none());
     let parts: BTreeSet<_> = missing
         .map(|index| trials.replication_and_setting(index))
-        .map(|(replication, _)| replication % options.parts as usize + 1)
+        .map(|(seed_index, _)| seed_index % options.parts as usize + 1)
         .collect();
     let array = format_ranges(&parts);
     let partitioning = (sweep.design.seeds, options.parts);

@@ -5,7 +5,9 @@ use switchyard_base::clock::Time;
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Gauge {
     pub count: u32,
+    /// The time at which `count` was last set.
     since: Time,
+    /// The integral up to `since`.
     area: f64,
 }
 

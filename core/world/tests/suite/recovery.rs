@@ -31,6 +31,7 @@ fn final_view(text: &str) -> View {
     run(text).view()
 }
 
+/// Returns the longest outage, in seconds, seen by a probe client that writes to the leader periodically.
 fn longest_outage(text: &str) -> f64 {
     final_view(text).metrics.probe.unwrap().longest_outage
 }
@@ -105,7 +106,7 @@ fn a_restarted_backup_learns_the_commit_index_without_a_write() {
 }
 
 #[test]
-fn a_failover_under_compare_takes_the_earlier_of_two_fresh_timeouts() {
+fn failover_takes_the_earlier_of_two_fresh_timeouts() {
     let outage =
         |seed| longest_outage(&format!("seed: {seed}\n{}", include_str!("recovery/failover.yaml")));
     let mean = (1..=100).map(outage).sum::<f64>() / 100.0;
@@ -149,7 +150,8 @@ fn a_busy_disk_deposes_no_leader() {
             + "script: [{at: 0s, timeout: n1}]";
         // A primary serves alone in the first view, and with its backup in the second.
         let expected = if protocol == "primary_backup" { 2 } else { 1 };
-        assert_eq!(final_view(&text).control_tally.offices, expected, "{protocol}");
+        let leaders_elected = final_view(&text).control_tally.offices;
+        assert_eq!(leaders_elected, expected, "{protocol}");
     }
 }
 
@@ -159,7 +161,7 @@ fn a_busy_disk_causes_no_extra_snapshots() {
         .replace("sync:", "snapshot_entries: 500, sync:");
     let snapshots = count_events(
         &text,
-        |kind| matches!(kind, EventKind::Protocol { note } if note.key() == "Compacted"),
+        |kind| matches!(kind, EventKind::Protocol { note: protocol_event } if protocol_event.key() == "Compacted"),
     );
     let expected = 3 * (final_view(&text).control_tally.entries / 500);
     assert!(
@@ -364,7 +366,7 @@ fn progress_reports_a_leader_that_receives_no_messages() {
 }
 
 #[test]
-fn timeouts_that_are_too_short_get_a_note() {
+fn timeouts_that_are_too_short_get_a_warning() {
     let cases = [
         ("raft", "{fixed: 70ms}", None),
         ("raft", "{fixed: 80ms}", Some("takes 160ms, and has to take less than 150ms")),
@@ -383,13 +385,13 @@ fn timeouts_that_are_too_short_get_a_note() {
         ("{raft: {nodes: 1}}", "{fixed: 1s}", None),
     ];
     for (control, latency, expected) in cases {
-        let notes = parse(&format!(
+        let warnings = parse(&format!(
             "{{version: 1, until: 1s, nodes: [], control: {control}, network: {{latency: {latency}}}}}"
         ))
         .notes();
         match expected {
-            Some(fragment) => assert!(notes[0].reason.contains(fragment), "{control}: {notes:?}"),
-            None => assert_eq!(notes, [], "{control}"),
+            Some(fragment) => assert!(warnings[0].reason.contains(fragment), "{control}: {warnings:?}"),
+            None => assert_eq!(warnings, [], "{control}"),
         }
     }
 }

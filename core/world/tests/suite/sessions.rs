@@ -17,10 +17,10 @@ fn run(text: &str) -> (World, Trace) {
     (world, trace)
 }
 
-fn scenario(control: &str, script: &str) -> String {
+fn scenario(raft_params: &str, script: &str) -> String {
     format!(
         "version: 1
-control: {{raft: {{nodes: 3{control}}}}}
+control: {{raft: {{nodes: 3{raft_params}}}}}
 nodes: [{{count: 4}}]
 policies: {{detect: {{heartbeat: 100ms, timeout: 450ms}}}}
 network: {{latency: {{fixed: 5ms}}}}
@@ -40,30 +40,30 @@ type Repeat = (TaskId, u32, u32, u64);
 
 /// Returns how often each task was recorded, and all repeated submissions.
 fn submissions_and_repeats(trace: &Trace) -> (BTreeMap<TaskId, u32>, Vec<Repeat>) {
-    let mut times: BTreeMap<TaskId, u32> = BTreeMap::new();
+    let mut record_counts: BTreeMap<TaskId, u32> = BTreeMap::new();
     let mut repeats = Vec::new();
     for event in trace.iter() {
         match event.kind {
-            EventKind::TaskSubmitted { task } => *times.entry(task).or_default() += 1,
+            EventKind::TaskSubmitted { task } => *record_counts.entry(task).or_default() += 1,
             EventKind::SubmitRepeated { task, session, serial, index } => {
                 repeats.push((task, session, serial, index))
             }
             _ => {}
         }
     }
-    (times, repeats)
+    (record_counts, repeats)
 }
 
-/// The leader's answers are lost, so the gateway keeps repeating its requests.
+/// The leader's answers are lost, so the gateway, which submits the clients' tasks, keeps repeating its requests.
 #[test]
 fn repeated_submission_gets_the_original_answer() {
     let (world, trace) =
         run(&scenario("", "  - {at: 1s, cut: {from: n1, to: gateway}}\n  - {at: 3s, heal: all}\n"));
     assert_eq!(world.tally().completed, 70);
     assert_eq!(world.violation(), None);
-    let (times, repeats) = submissions_and_repeats(&trace);
-    assert!(times.len() == 70, "{times:?}");
-    assert!(times.values().all(|times| *times == 1), "{times:?}");
+    let (record_counts, repeats) = submissions_and_repeats(&trace);
+    assert!(record_counts.len() == 70, "{record_counts:?}");
+    assert!(record_counts.values().all(|count| *count == 1), "{record_counts:?}");
     assert!(repeats.len() > 20, "{}", repeats.len());
     let mut first = BTreeMap::new();
     for (task, session, serial, index) in repeats {
@@ -79,16 +79,15 @@ fn repeated_submission_gets_the_original_answer() {
     assert!(first.values().all(|(.., serial, index)| *serial <= 40 && *index > 1));
 }
 
-/// The leader crashes after recording a request and before answering it. The next leader answers
-/// from its own copy of the ledger.
+/// The leader crashes after recording a request and before answering it. The next leader answers from its own copy of the ledger (the replicated record of tasks and sessions).
 #[test]
 fn the_next_leader_knows_what_the_last_one_answered() {
     let script = "  - {at: 1s, cut: {from: n1, to: gateway}}\n  - {at: 1300ms, crash: n1}\n  - {at: 5s, restart: n1}\n";
     let (world, trace) = run(&scenario(", snapshot_entries: 20", script));
     assert_eq!(world.tally().completed, 70);
     assert_eq!(world.violation(), None);
-    let (times, repeats) = submissions_and_repeats(&trace);
-    assert!(times.values().all(|times| *times == 1), "{times:?}");
+    let (record_counts, repeats) = submissions_and_repeats(&trace);
+    assert!(record_counts.values().all(|count| *count == 1), "{record_counts:?}");
     let by_another = trace.iter().filter(|event| {
         matches!(event.kind, EventKind::SubmitRepeated { .. })
             && event.site != Site::Control(switchyard_base::ids::ReplicaId(0))
@@ -105,8 +104,8 @@ fn clients_whose_session_was_closed_open_another() {
     let (world, trace) = run(&scenario(", sessions: 1, snapshot_entries: 20", script));
     assert_eq!(world.tally().completed, 70);
     assert_eq!(world.violation(), None);
-    let (times, _) = submissions_and_repeats(&trace);
-    assert!(times.values().all(|times| *times == 1), "{times:?}");
+    let (record_counts, _) = submissions_and_repeats(&trace);
+    assert!(record_counts.values().all(|count| *count == 1), "{record_counts:?}");
     let opened =
         trace.iter().filter(|event| matches!(event.kind, EventKind::SessionOpened { .. })).count();
     let expired = |event: &&switchyard_trace::trace::Event| {

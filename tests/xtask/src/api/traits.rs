@@ -1,5 +1,4 @@
-//! Uses a trait from both sides: as a caller of all its methods, and as an implementor of only the
-//! required ones.
+//! Generates code for the API compatibility check from rustdoc's JSON. The code uses a trait from both sides: as a caller of all its methods, and as an implementor of only the required ones.
 
 use serde_json::Value;
 
@@ -9,7 +8,7 @@ use super::types::{TypeWriter, angle_brackets, has_placeholder};
 use super::{ApiUse, calls};
 
 pub fn uses(types: &TypeWriter, path: &str, item: Item) -> Vec<ApiUse> {
-    let inner = item.details();
+    let trait_json = item.details();
     let generics = Generics::new(types, item);
     let bound = format!("{path}{}", angle_brackets(&generics.arguments));
     let mut caller = generics.clone();
@@ -17,7 +16,7 @@ pub fn uses(types: &TypeWriter, path: &str, item: Item) -> Vec<ApiUse> {
     let mut uses = calls::member_uses(types, item, &caller, &format!("<This as {bound}>"), "This");
     // A second implementation would conflict with a blanket implementation.
     let is_blanket = |block: Item| block.details()["for"]["generic"].is_string();
-    if !item.children(&inner["implementations"]).any(is_blanket) {
+    if !item.children(&trait_json["implementations"]).any(is_blanket) {
         uses.push(ApiUse {
             subject: format!("impl {bound}"),
             source: implementation(types, &bound, item, generics),
@@ -37,10 +36,10 @@ fn implementation(
     item: Item,
     mut generics: Generics,
 ) -> Option<String> {
-    let inner = item.details();
+    let trait_json = item.details();
     let mut arguments = vec!["This".to_owned()];
     let mut members = Vec::new();
-    for member in item.children(&inner["items"]) {
+    for member in item.children(&trait_json["items"]) {
         let name = member.name();
         match member.kind_and_details() {
             ("function", function) if function["has_body"] == false => {
@@ -63,10 +62,11 @@ fn implementation(
         }
     }
     generics.parameters.extend_from_slice(&arguments);
-    generics.predicates.push(format!("Self: {}", types.bounds(item, &inner["bounds"])));
+    generics.predicates.push(format!("Self: {}", types.bounds(item, &trait_json["bounds"])));
     let pointers: String = arguments.iter().map(|name| format!("*const {name},")).collect();
     let header = generics.header("impl", &format!(" {bound} for Implementor<({pointers})>"))?;
     let source = format!("struct Implementor<T>(T); {header} {{ {} }}", members.join(" "));
+    // A `_` in place of a name would not compile in a signature.
     (!has_placeholder(&source)).then_some(source)
 }
 

@@ -42,7 +42,9 @@ const PARAM_LABELS: &[(&str, Text)] = &[
 
 /// The distribution of a workload source's service times or arrivals.
 pub struct DistributionForm<'a> {
+    /// The scenario that is being edited, seen as service tiers.
     system: &'a TieredSystem,
+    /// The dotted path of the distribution in the scenario.
     path: String,
     choices: &'static [Choice],
     /// The mean service time or interarrival time, in seconds.
@@ -70,6 +72,7 @@ impl<'a> DistributionForm<'a> {
         })
     }
 
+    /// Returns the current distribution's key and parameters.
     fn variant(&self) -> Option<(&'a String, &'a Value)> {
         self.system.value_at(&self.path)?.as_object()?.iter().next()
     }

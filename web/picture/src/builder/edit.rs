@@ -1,4 +1,4 @@
-//! The edits that the builder's controls apply to a scenario.
+//! The edits that the scenario builder's controls apply. The builder shows a scenario as service tiers that call one another.
 
 use super::fault::Fault;
 use super::goal::LatencyGoal;
@@ -19,6 +19,7 @@ pub enum Edit {
     Policy(Input),
     /// Sets the number of retries, using the current retry policy or a new one.
     Retries(usize, u32),
+    /// Replaces the calls that the source's requests make to other tiers.
     Calls(usize, Vec<Call>),
     /// Adds a tier that the source calls.
     AddDownstream(usize),
@@ -30,8 +31,7 @@ pub enum Edit {
     Autoscale(usize, bool),
     /// Removes the fault at an index, adds a fault, or both.
     Fault(Option<usize>, Option<Fault>),
-    /// Sets the goal from a statistic and its upper bound as typed. An empty bound removes the
-    /// goal.
+    /// Sets the latency goal from a statistic and its upper bound as typed. An empty bound removes the goal.
     Goal(String, String),
 }
 
@@ -84,6 +84,7 @@ impl Edit {
                 new.iter().for_each(|fault| fault.insert_into(script));
             }
             Self::Goal(statistic, max) => {
+                // `expect` holds the bounds that the run's metrics must meet.
                 config.scenario.expect.retain(|metric, _| {
                     system.goal.as_ref().is_none_or(|goal| goal.metric != *metric)
                 });

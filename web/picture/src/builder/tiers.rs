@@ -1,5 +1,4 @@
-//! Structural edits of a system: adding, removing and renaming tiers, and setting their calls and
-//! autoscalers.
+//! Structural edits in the scenario builder: adding, removing and renaming service tiers, and setting their calls and autoscalers. A tier serves the tasks of one or more workload sources, each named by its task class.
 
 use super::fault::Fault;
 use super::system::{TIER_LABEL, Tier, TieredSystem, is_builder_service};
@@ -18,6 +17,7 @@ const NEW_TIER_WORKERS: f64 = 4.0;
 pub(super) fn set_calls(config: &mut RunConfig, source: usize, calls: Vec<Call>) {
     config.edit_source(source, |source, additions| {
         source.calls = calls.first().map(|call| call.class.clone());
+        // Only a task that makes calls can occupy its worker while it waits for them.
         additions.holds_worker &= !calls.is_empty();
         additions.calls = if matches!(&calls[..], [only] if *only == Call::to(&only.class)) {
             Vec::new()
@@ -106,7 +106,7 @@ pub(super) fn add(config: &mut RunConfig, system: &TieredSystem, source: usize, 
     }
 }
 
-/// Swaps the settings for external requests between two sources.
+/// Swaps the settings for external requests, such as arrivals and think time, between two sources.
 fn swap_clients(a: &mut Source, b: &mut Source) {
     use std::mem::swap;
     swap(&mut a.arrivals, &mut b.arrivals);
@@ -228,12 +228,12 @@ pub(super) fn set_autoscaler(config: &mut RunConfig, tier: &Tier, is_on: bool) {
         }
         (None, Some(&source), Some(&group)) if is_on => {
             let quoted = |text: &str| serde_json::to_string(text).unwrap_or_default();
-            let served = config.edit_source(source, |_, added| added.served_by.take());
+            let existing_service = config.edit_source(source, |_, added| added.served_by.take());
             let scenario = &mut config.scenario;
             let class = quoted(&scenario.workload[source].class);
             let replicas = tier.workers.len();
-            let name = served.as_deref().map_or_else(|| class.clone(), quoted);
-            if served.is_none() {
+            let name = existing_service.as_deref().map_or_else(|| class.clone(), quoted);
+            if existing_service.is_none() {
                 let key = quoted(&add_tier_label(scenario, tier));
                 let cpu = scenario.nodes[group].cpu;
                 let text = format!(

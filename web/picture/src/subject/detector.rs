@@ -1,9 +1,9 @@
 //! The failure detection picture: which nodes monitor which, what each believes about one focused
 //! worker, and how quickly and how accurately it is declared dead. For a redundant service, whose
-//! spares react to such verdicts, the picture shows the units and the availability instead.
+//! spares react to such verdicts, the picture shows its units (machines) and the availability instead.
 
 mod model;
-mod lanes;
+mod lanes; // Timelines of opinions and verdicts, one row per node.
 mod traffic;
 mod circle;
 mod curve;
@@ -184,6 +184,7 @@ fn draw_title(svg: &mut SvgBuilder, area: Area, title: &str) -> Area {
     area.split_top(20.0, 0.0).1
 }
 
+/// Returns the knob: the one scenario setting that the user can adjust in this picture.
 fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let Some(redundancy) = scenario.redundancy else {
         let policy = scenario.policies.detector.as_ref()?;
@@ -241,6 +242,7 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     ))
 }
 
+/// Selects the metrics by which two finished runs are compared, the most relevant first.
 fn outcome(metrics: &MetricReader) -> Vec<Option<Metric>> {
     vec![
         metrics.by_key("availability_downtime"),

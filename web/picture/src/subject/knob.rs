@@ -48,8 +48,7 @@ impl KnobChoice {
         }
     }
 
-    /// Returns `scenario` with this value applied. Its `expect` and `lanes` sections referred to
-    /// the old value, so they are removed.
+    /// Returns `scenario` with this value applied. Its expected results (`expect`) and policies to compare (`lanes`) referred to the old value, so they are removed.
     ///
     /// # Errors
     /// Returns an error if the value is invalid for `scenario`.
@@ -122,6 +121,7 @@ impl Knob {
 
 /// Returns round values strictly between `low` and `high`.
 fn round_values_between(low: f64, high: f64, integers_only: bool) -> impl Iterator<Item = f64> {
+    // Round the step up to a round number, as for the top of a chart's axis.
     let step = ticks::axis_max((high - low).max(1e-9) / f64::from(STEPS)).max(if integers_only {
         1.0
     } else {

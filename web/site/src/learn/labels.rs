@@ -1,5 +1,4 @@
-//! The translated labels of figures, questions and exercises, and the display names of parameter
-//! values.
+//! The translated labels of the lessons' figures, questions and exercises, and the display names of parameter values.
 
 use super::marker::format_value;
 use super::run_cache::parse_time;
@@ -32,7 +31,7 @@ pub enum UiText {
     ExplanationHeading,
     /// The heading of an exercise.
     Exercise,
-    /// The label before a completion code.
+    /// The label before a completion code, which proves that an exercise was solved.
     CompletionCode,
 }
 

@@ -16,7 +16,7 @@ use switchyard_picture::text::Lang;
 const FIGURE_PLACEHOLDER: &str = "\u{e002}";
 /// The figure attributes that hold prose and so differ between languages.
 const TRANSLATED_ATTRIBUTES: [&str; 6] = ["says", "names", "label", "labels", "x-label", "y-label"];
-/// The largest integer allowed in prose without a `{{...}}` marker.
+/// The largest integer allowed in prose without a `{{...}}` marker, which inserts a computed number.
 const COUNT_MAX: u32 = 20;
 /// The number by which China's graduate entrance exam in computer science is known. It needs no
 /// marker.
@@ -105,10 +105,11 @@ struct LessonStructure {
 impl LessonStructure {
     fn parse(text: &str) -> Result<Self> {
         let text = formula::replace_formulas(text, |_, _| Ok("<math>".to_owned()))?;
-        let measured = marker::find_all(&text)
+        // `ink` and `glyph` markers only colour text or draw a symbol.
+        let numeric_markers = marker::find_all(&text)
             .into_iter()
             .filter(|marker| !marker.starts_with("ink ") && !marker.starts_with("glyph "));
-        let mut shared: Vec<_> = measured.map(|marker| format!("{{{{{marker}}}}}")).collect();
+        let mut shared: Vec<_> = numeric_markers.map(|marker| format!("{{{{{marker}}}}}")).collect();
         let mut figures = 0;
         let mut controls = 0;
         let mut questions = Vec::new();
@@ -117,7 +118,7 @@ impl LessonStructure {
             let Question {
                 id,
                 scenario,
-                overrides: set,
+                overrides,
                 at: asked_at,
                 views,
                 prompt,
@@ -130,7 +131,7 @@ impl LessonStructure {
                 choices.iter().map(|choice| [&choice.condition, &choice.overrides]).collect();
             shared.push(format!(
                 "the question {:?} {criteria:?}",
-                [&id, &scenario, &set, &asked_at, &views, &minimised, &maximised]
+                [&id, &scenario, &overrides, &asked_at, &views, &minimised, &maximised]
             ));
             questions.push((id, choices.len()));
             figure_text += &format!("{prompt}\n{explanation}\n");
@@ -140,7 +141,7 @@ impl LessonStructure {
             let Prediction {
                 id,
                 history,
-                preview_values: before,
+                preview_values,
                 values,
                 prompt,
                 choices,
@@ -149,7 +150,7 @@ impl LessonStructure {
             } = Prediction::parse(block)?;
             let criteria: Vec<_> =
                 choices.iter().map(|choice| [&choice.claims, &choice.values]).collect();
-            shared.push(format!("the prediction {id} {history} {before:?} {values} {criteria:?}"));
+            shared.push(format!("the prediction {id} {history} {preview_values:?} {values} {criteria:?}"));
             questions.push((id, choices.len()));
             figure_text += &format!("{prompt}\n{explanation}\n");
             Ok(FIGURE_PLACEHOLDER.to_owned())
@@ -164,6 +165,7 @@ impl LessonStructure {
                     .collect();
                 shared.push(format!("<{name} {untranslated:?}>"));
                 figures += 1;
+                // A figure's control changes a setting (`knob`) or the values of a `history`.
                 let has_attributes =
                     |names: [&str; 2]| names.iter().all(|name| !element.attribute(name).is_empty());
                 controls += usize::from(

@@ -16,7 +16,7 @@ use switchyard::consensus::Consensus;
 use switchyard::subject::PictureKind;
 use switchyard_picture::text::Lang;
 
-/// The information about a lesson that the reference needs.
+/// The information about a lesson that the policy reference needs.
 pub struct Lesson {
     /// The lesson's title in the book's language.
     pub title: String,
@@ -97,6 +97,7 @@ fn parse_lesson(chapter: &Chapter, runs: &RunCache) -> Result<Lesson> {
     replace_elements(&text, FIGURE_TAG, |element| {
         scenarios.push(element.attribute("scenario").to_owned());
         overrides.extend(parse_overrides(element.attribute("set"))?);
+        // The knob is the scenario setting that the reader can adjust in the figure.
         let knob_values = element.attribute("values").split('|').map(str::trim);
         overrides.extend(
             knob_values.map(|value| (element.attribute("knob").to_owned(), value.to_owned())),
@@ -110,6 +111,7 @@ fn parse_lesson(chapter: &Chapter, runs: &RunCache) -> Result<Lesson> {
         configs
             .insert(name, runs.config(&RunSpec { scenario: name.clone(), ..RunSpec::default() })?);
     }
+    // A local scenario is a file that comes with the lessons, and so is not built in.
     let replicated = configs
         .iter()
         .any(|(name, config)| config.scenario.control.is_some() && !runs.is_local(name));

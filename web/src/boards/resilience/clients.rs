@@ -1,4 +1,4 @@
-//! The clients' metrics and states.
+//! Renders the simulated clients' metrics and states.
 
 use super::{metric_tiles, table, time_axis_end};
 use crate::state::{Command, Scene};
@@ -13,7 +13,7 @@ use switchyard_picture::text::Text;
 use switchyard_picture::wording::incident::{circuit_text, failure_label_and_explanation};
 use yew::{Html, html};
 
-/// Maximum number of clients per class that get a dot on the stage.
+/// Maximum number of clients per task class that get a dot on the stage (the animated picture of the run).
 const DOTS_MAX: usize = 24;
 /// Maximum number of rows in the table of clients.
 const CLIENT_ROWS_MAX: usize = 128;
@@ -30,7 +30,7 @@ pub(super) struct Rates {
     pub answered: f64,
 }
 
-/// Returns the mean rates over the last two seconds, or over the last bucket if that is longer.
+/// Returns the mean rates over the last two seconds, or over the last bucket if that is longer. `trend` has one time series for each field of [`Rates`].
 pub(super) fn recent_rates(trend: &Trend) -> Rates {
     let buckets = (2 * MICROS_PER_SECOND / trend.width.0).max(1) as usize;
     let rate = |line: usize| {
@@ -55,8 +55,7 @@ pub(super) fn overview(scene: &Scene, metrics: &ClientMetrics) -> Html {
     html! { <div class="duo">{ metric_tiles(scene, key_metrics) }{ plot(scene, requests_chart(&metrics.trend, time_axis_end(scene)), None) }</div> }
 }
 
-/// Renders the retry amplification of each tier, or returns `None` unless there are several
-/// tiers.
+/// Renders the retry amplification of each service tier (`metrics.layers`), or returns `None` unless there are several tiers.
 pub(super) fn amplification_by_tier(scene: &Scene, metrics: &ClientMetrics) -> Option<Html> {
     let render_tier = |tier: &TierMetrics| html! { <span>{ format!("{} × {}", scene.frame.class_name(scene.ui.lang, tier.class), format_decimal(tier.amplification, 1)) }</span> };
     (metrics.layers.len() > 1).then(|| html! { <p class="row" data-testid="layers"><b>{ scene.translate(Text::Amplification) }</b>{ for metrics.layers.iter().map(render_tier) }</p> })
@@ -78,6 +77,7 @@ pub(super) fn failure_counts(scene: &Scene, metrics: &ClientMetrics) -> Html {
     }
 }
 
+/// Renders one table of the tiers, and one of the individual clients (`metrics.each`).
 pub(crate) fn tier_and_client_tables(scene: &Scene, metrics: &ClientMetrics) -> Html {
     let name = |class| scene.frame.class_name(scene.ui.lang, class);
     let render_tier = |tier: &TierMetrics| {
@@ -92,13 +92,13 @@ pub(crate) fn tier_and_client_tables(scene: &Scene, metrics: &ClientMetrics) -> 
     };
     let render_client = |client: &ClientView| {
         let circuit = client.circuit.map_or("–", |state| scene.translate(circuit_text(state)));
-        let limit = client.limit.map_or("–".to_owned(), |limit| limit.to_string());
+        let in_flight_limit = client.limit.map_or("–".to_owned(), |limit| limit.to_string());
         vec![
             format!("{} {}", name(client.class), client.number + 1),
             scene.translate(state_class_and_label(client).1).to_owned(),
             client.open.to_string(),
             circuit.to_owned(),
-            limit,
+            in_flight_limit,
         ]
     };
     html! {

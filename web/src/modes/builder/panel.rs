@@ -1,5 +1,4 @@
-//! The builder's side panel, shown as a sheet on a phone. It holds the controls of the selected
-//! part.
+//! The side panel of the scenario builder, shown as a sheet on a phone. It holds the controls of the selected part of the system: the clients, the control plane, a service tier or a fault.
 
 use super::controls::{Form, policy_rows};
 use super::{faults, tier};
@@ -58,12 +57,13 @@ pub(super) fn panel(scene: &Scene, state: &BuilderState) -> Html {
 
 fn clients(form: Form) -> Html {
     let Form { scene, system } = form;
-    let entries: Vec<_> =
+    // The workload sources at which requests enter the system.
+    let entry_sources: Vec<_> =
         system.entry_sources().filter(|source| system.arrival_rate(*source).is_some()).collect();
     let source = |source: &usize| {
         html! {
             <>
-                if entries.len() > 1 { <h4>{ &system.scenario().workload[*source].class }</h4> }
+                if entry_sources.len() > 1 { <h4>{ &system.scenario().workload[*source].class }</h4> }
                 { form.distribution_rows(Text::BuildArrivals, &format!("arrivals-{source}"), DistributionForm::arrivals(system, *source)) }
             </>
         }
@@ -76,7 +76,7 @@ fn clients(form: Form) -> Html {
     let title = |text: &str| Some(Edit::Set("title".to_owned(), serde_json::to_string(text).ok()?));
     html! {
         <>
-            <>{ for entries.iter().map(source) }</>
+            <>{ for entry_sources.iter().map(source) }</>
             { form.field(Text::BuildLength, "until", "") }
             { form.field(Text::BuildWarmUp, "warm_up", "0") }
             { form.field(Text::BuildSeed, "seed", "0") }
@@ -99,9 +99,10 @@ fn control_plane(form: Form) -> Html {
     let Some(policy) = form.system.scenario().control.as_ref().or(default_policy.as_ref()) else {
         return html! {};
     };
+    let visible_param_count = 1;
     html! {
         <>
-            { policy_rows(form, (Text::BuildProtocol, "control"), policy, 1, set) }
+            { policy_rows(form, (Text::BuildProtocol, "control"), policy, visible_param_count, set) }
             <div class="builder-verbs">{ for faults::leader_crash_edit(form).map(|edit| form.button(Text::BuildCrashControl, "build-crash-leader", edit)) }</div>
         </>
     }

@@ -8,7 +8,7 @@ use switchyard_picture::text::Text;
 use web_sys::HtmlInputElement;
 use yew::{Event, Html, InputEvent, TargetCast, html};
 
-/// Renders the settings that affect the jobs in `set` under any of `methods`.
+/// Renders the settings that affect the jobs in `set` under any of `methods`. `scene` holds the page's state and receives its commands.
 pub(super) fn settings(
     scene: &Scene,
     jobs: &JobTable,
@@ -19,7 +19,7 @@ pub(super) fn settings(
         methods.contains(&SchedulingMethod::Basic(discipline)) && discipline.applies_to(&set.jobs)
     };
     let settings = &jobs.settings;
-    let has_feedback = methods.contains(&SchedulingMethod::Feedback);
+    let has_multilevel_feedback = methods.contains(&SchedulingMethod::Feedback);
     html! {
         <div class="jobs-rules">
             if has(Discipline::RoundRobin) {
@@ -31,7 +31,7 @@ pub(super) fn settings(
                 { chooser(scene, "jobs-larger", [Text::JobsPriorityDirection, Text::JobsSmaller, Text::JobsLarger], settings.rules.larger_first,
                     JobsRequest::LargerFirst) }
             }
-            if has_feedback {
+            if has_multilevel_feedback {
                 { field(scene, jobs, SettingField::Levels) }
                 { chooser(scene, "jobs-back", [Text::JobsPreempted, Text::JobsKeepsPlace, Text::JobsGoesBack], settings.preempted_to_back,
                     JobsRequest::PreemptedToBack) }
@@ -47,7 +47,7 @@ pub(super) fn settings(
 }
 
 fn field(scene: &Scene, jobs: &JobTable, field: SettingField) -> Html {
-    let (id, label, expected) = match field {
+    let (id, label, error_text) = match field {
         SettingField::Quantum => ("jobs-quantum", Text::JobsQuantum, Text::JobsNoNumber),
         SettingField::Levels => ("jobs-levels", Text::JobsLevels, Text::JobsNoLevels),
         SettingField::ContextSwitch => ("jobs-switch", Text::JobsSwitch, Text::JobsNoNumber),
@@ -65,7 +65,7 @@ fn field(scene: &Scene, jobs: &JobTable, field: SettingField) -> Html {
             <span>{ scene.translate(label) }</span>
             <input type="text" inputmode={if field == SettingField::Levels { "text" } else { "decimal" }} autocomplete="off" data-testid={id}
                 aria-invalid={is_invalid.to_string()} value={text.clone()} {oninput} />
-            if is_invalid { <small class="bad">{ scene.translate(expected) }</small> }
+            if is_invalid { <small class="bad">{ scene.translate(error_text) }</small> }
         </label>
     }
 }

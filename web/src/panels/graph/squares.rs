@@ -1,6 +1,4 @@
-//! Draws a task graph that is too large for edges as columns of squares, grouped by level. Above
-//! `SQUARES_MAX` tasks, a square represents several tasks of a level and shows a running one, or
-//! else the least advanced.
+//! Draws a task graph that is too large for edges as columns of squares, grouped by level (depth in the graph). Above `SQUARES_MAX` tasks, a square represents several tasks of a level and shows a running one, or else the least advanced.
 
 use super::{Props, State, VertexStatus, available_size};
 use crate::state::{Command, SelectedItem};
@@ -30,6 +28,7 @@ pub(super) struct Squares {
     /// Vertex indices, sorted by level.
     order: Vec<usize>,
     cells: Vec<Cell>,
+    /// The side length of a square, in pixels.
     side: u32,
     width: u32,
     height: u32,
@@ -44,7 +43,7 @@ struct Cell {
 }
 
 impl Squares {
-    pub fn new(vertices: &[VertexView], narrow: bool) -> Self {
+    pub fn new(vertices: &[VertexView], is_narrow_screen: bool) -> Self {
         // The side of a square in pixels, which shrinks as the number of tasks grows.
         let side = match vertices.len() {
             ..=700 => 12,
@@ -52,7 +51,7 @@ impl Squares {
             2_001..=4_000 => 6,
             _ => 5,
         };
-        let (_, picture_height) = available_size(narrow);
+        let (_, picture_height) = available_size(is_narrow_screen);
         // Leave space for the list of running tasks below the squares.
         let available_height = picture_height - 44;
         let rows = (available_height / (side + GAP)).max(1) as usize;
@@ -126,8 +125,7 @@ impl Squares {
         }
     }
 
-    /// Returns the SVG path data of the squares, with one path per combination of state and class
-    /// colour.
+    /// Returns the SVG path data of the squares, with one path per combination of state and task class colour. `props.marks` holds the status of each vertex.
     fn paths(&self, props: &Props) -> BTreeMap<(State, u16), String> {
         let mut paths: BTreeMap<(State, u16), String> = BTreeMap::new();
         for cell in &self.cells {
@@ -143,18 +141,18 @@ impl Squares {
     }
 
     /// Returns the vertex that `cell` displays: a running task, or else the least advanced.
-    fn shown_task(&self, cell: &Cell, marks: &[VertexStatus]) -> usize {
+    fn shown_task(&self, cell: &Cell, statuses: &[VertexStatus]) -> usize {
         let vertices = &self.order[cell.range.clone()];
-        let running = vertices.iter().find(|index| marks[**index].state == State::Running);
-        *running.or_else(|| vertices.iter().min_by_key(|index| marks[**index].state)).unwrap_or(&0)
+        let running = vertices.iter().find(|index| statuses[**index].state == State::Running);
+        *running.or_else(|| vertices.iter().min_by_key(|index| statuses[**index].state)).unwrap_or(&0)
     }
 
     /// Returns the vertex displayed by the square at the given point.
-    fn vertex_at(&self, (x, y): (f64, f64), marks: &[VertexStatus]) -> Option<usize> {
+    fn vertex_at(&self, (x, y): (f64, f64), statuses: &[VertexStatus]) -> Option<usize> {
         let within =
             |at: f64, from: u32| at >= f64::from(from) && at < f64::from(from + self.side + GAP);
         let cell = self.cells.iter().find(|cell| within(x, cell.x) && within(y, cell.y))?;
-        Some(self.shown_task(cell, marks))
+        Some(self.shown_task(cell, statuses))
     }
 
     fn cell_of(&self, vertex: usize) -> Option<&Cell> {
@@ -166,12 +164,12 @@ impl Squares {
 /// Lists the running tasks as buttons, for keyboard and screen reader users.
 fn running(props: &Props) -> Html {
     let running_tasks =
-        || props.marks.iter().enumerate().filter(|(_, mark)| mark.state == State::Running);
+        || props.marks.iter().enumerate().filter(|(_, status)| status.state == State::Running);
     let omitted = running_tasks().count().saturating_sub(NAMED_MAX);
-    let button = |(index, mark): (usize, &VertexStatus)| {
-        let task = mark.task?;
+    let button = |(index, status): (usize, &VertexStatus)| {
+        let task = status.task?;
         let onclick = props.emit.reform(move |_| Command::Select(SelectedItem::Task(task)));
-        let node = props.node_name(mark).unwrap_or_default().to_owned();
+        let node = props.node_name(status).unwrap_or_default().to_owned();
         let name = props.model.vertices[index].name.clone();
         Some(
             html! { <li key={index}><button {onclick} class="pod">{ name }<small>{ node }</small></button></li> },
@@ -203,7 +201,7 @@ mod tests {
         levels.iter().map(vertex).collect()
     }
 
-    fn marks(states: &[State]) -> Vec<VertexStatus> {
+    /*>>vertex_statuses*/ fn marks(states: &[State]) -> Vec<VertexStatus> {
         states.iter().map(|state| VertexStatus { state: *state, task: None, node: None }).collect()
     }
 
@@ -215,10 +213,10 @@ mod tests {
         let at = |cell: usize| {
             (f64::from(squares.cells[cell].x) + 1.0, f64::from(squares.cells[cell].y) + 1.0)
         };
-        let marks = marks(&[State::Blocked; 4]);
-        let found: Vec<_> = (0..4).map(|cell| squares.vertex_at(at(cell), &marks)).collect();
+        let statuses = marks(&[State::Blocked; 4]);
+        let found: Vec<_> = (0..4).map(|cell| squares.vertex_at(at(cell), &statuses)).collect();
         assert_eq!(found, [Some(1), Some(0), Some(2), Some(3)]);
-        assert_eq!(squares.vertex_at((0.0, 0.0), &marks), None);
+        assert_eq!(squares.vertex_at((0.0, 0.0), &statuses), None);
         assert!(squares.cells[1].x == squares.cells[2].x);
         assert!(squares.cells[3].x > squares.cells[2].x + squares.side + GAP);
     }

@@ -1,6 +1,6 @@
-//! Strings for comparing and choosing consensus protocols, and for deliberately broken protocol
-//! rules.
+//! Strings for comparing and choosing consensus protocols, and for deliberately broken protocol rules. A lane is one protocol's run in a side-by-side comparison.
 
+// Each row is `Key: English, Chinese;`.
 texts! {
     Protocols: "Protocols", "共识协议";
     ProtocolsAction: "Choose or compare protocols", "选择或比较共识协议";

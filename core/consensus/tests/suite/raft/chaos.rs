@@ -23,9 +23,11 @@ const SPARE_REPLICAS: u64 = 2;
 
 enum Event {
     Deliver(Envelope),
+    /// A timer expires. The number is that of this event, which detects a replaced timer.
     Timer(ReplicaId, Timer, u64),
     Fault,
     Restart(ReplicaId),
+    /// A replica's disk completes its pending writes.
     Sync(ReplicaId),
     Heal,
     /// Cuts a new leader off from some replicas and crashes it soon after.
@@ -41,10 +43,10 @@ enum Fault {
     CrashLeader,
     SlowDisk,
     Isolate,
-    Split,
-    OneWay,
-    Change,
-    Transfer,
+    /*>>Partition*/ Split,
+    /*>>OneWayPartition*/ OneWay,
+    /*>>ChangeMembership*/ Change,
+    /*>>TransferLeadership*/ Transfer,
     Campaign,
     Snapshot,
     Read,
@@ -66,7 +68,9 @@ const FAULTS: [Fault; 11] = [
 
 #[derive(Default)]
 struct Client {
+    /// The number of the client's commands that have been applied.
     done: u32,
+    /// The replica that the client asks next.
     target: u8,
 }
 
@@ -88,9 +92,11 @@ pub struct Chaos {
     delay_per_mille: u64,
     disrupts_leaders: bool,
     clients: Vec<Client>,
+    /// Counts of the situations that the run has reached.
     pub coverage: Coverage,
 }
 
+/// Returns random Raft parameters. `rules` says which of Raft's rules are switched on.
 fn params(rng: &mut Rng, rules: Rules) -> Params {
     let mut flip = || rng.below(2) == 0;
     let one_by_one = flip();
@@ -270,7 +276,7 @@ impl Chaos {
         self.rng.below(1000) < per_mille
     }
 
-    /// Collects the messages, timer changes and notes that the replicas have produced.
+    /// Collects the messages, timer changes and notes (reasons for decisions) that the replicas have produced.
     fn collect_effects(&mut self) {
         let mut sent = std::mem::take(&mut self.cluster.network);
         for envelope in sent.drain(..) {
@@ -455,6 +461,7 @@ impl Chaos {
             return;
         }
         let target = id(self.clients[client as usize].target % ids.len() as u8);
+        // The stamp is the client's session and serial number, by which a retry is recognised.
         let answer =
             self.cluster.propose_as(target, Cluster::stamp(client, done + 1), command(done));
         let mut wait = 50 * MS + self.rng.below(100 * MS);

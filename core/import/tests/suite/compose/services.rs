@@ -1,4 +1,4 @@
-//! Settings of a service: image, health check, restart policy and dependencies.
+//! Importing the settings of a Compose service: image, health check, restart policy and dependencies. Notes tell the user what the import assumed or left out.
 
 use super::{assert_rejected, import_compose, import_files};
 use switchyard_base::clock::Duration;
@@ -6,7 +6,7 @@ use switchyard_scenario::{Condition, RestartPolicy, ServiceKind, Unhealthy};
 
 #[test]
 fn during_the_start_period_checks_are_made_every_5_s() {
-    let opened = import_compose(
+    let imported = import_compose(
         "services:
   db:
     image: postgres
@@ -16,12 +16,13 @@ fn during_the_start_period_checks_are_made_every_5_s() {
   web: {image: nginx, depends_on: {db: {condition: service_healthy}}}
 ",
     );
-    let check = |name: &str| opened.service(name).health.clone().unwrap();
+    let check = |name: &str| imported.service(name).health.clone().unwrap();
     assert_eq!(check("db").start_interval, Some(Duration::from_secs(5)));
     assert_eq!(check("slow").start_interval, None);
     assert_eq!(check("quick").start_interval, Some(Duration::from_secs(2)));
+    // An unhealthy container is only marked as not ready, and keeps running.
     assert_eq!(check("db").unhealthy, Unhealthy::Mark);
-    let ready: Vec<_> = opened
+    let ready: Vec<_> = imported
         .run_to_end(&[])
         .services
         .iter()
@@ -35,14 +36,14 @@ fn during_the_start_period_checks_are_made_every_5_s() {
 
 #[test]
 fn an_unhealthy_container_keeps_running() {
-    let opened = import_compose(
+    let imported = import_compose(
         "services:
   web: {image: nginx, restart: always, healthcheck: {test: curl, interval: 5s, timeout: 1s, retries: 2}}
 ",
     );
     let overrides =
         [("services.0.fails", "{after: {fixed: 20s}, how: hang, times: 1}"), ("until", "120s")];
-    let view = opened.run_to_end(&overrides);
+    let view = imported.run_to_end(&overrides);
     assert_eq!(view.services[0].ready, 0);
     assert_eq!(view.services[0].restarts, 0);
     assert_eq!(view.services[0].started, 1);
@@ -50,10 +51,10 @@ fn an_unhealthy_container_keeps_running() {
 
 #[test]
 fn zero_health_check_settings_mean_the_defaults() {
-    let opened = import_compose(
+    let imported = import_compose(
         "services: {web: {image: x, healthcheck: {test: x, interval: 0s, timeout: 0, retries: 0}}}",
     );
-    let check = opened.service("web").health.clone().unwrap();
+    let check = imported.service("web").health.clone().unwrap();
     assert_eq!(check.interval, Duration::from_secs(30));
     assert_eq!(check.timeout, Duration::from_secs(30));
     assert_eq!(check.retries, 3);
@@ -61,7 +62,7 @@ fn zero_health_check_settings_mean_the_defaults() {
 
 #[test]
 fn restart_policies_match_docker() {
-    let opened = import_compose(
+    let imported = import_compose(
         "services:
   a: {image: x}
   b: {image: x, restart: no}
@@ -90,20 +91,21 @@ fn restart_policies_match_docker() {
         (OnFailure, None),
         (Never, None),
     ];
-    let found: Vec<_> = opened.0.scenario.services.iter().map(|service| &service.restart).collect();
+    let found: Vec<_> = imported.0.scenario.services.iter().map(|service| &service.restart).collect();
     assert_eq!(
         found.iter().map(|restart| (restart.policy.unwrap(), restart.retries)).collect::<Vec<_>>(),
         expected
     );
     let waits = [1, 2, 3, 10, 11, 50].map(|failures| found[4].delay(failures).0 / 1_000);
     assert_eq!(waits, [100, 200, 400, 51_200, 60_000, 60_000], "in milliseconds");
-    assert_eq!(found[4].reset, Duration::from_secs(10));
+    let backoff_reset_after = found[4].reset;
+    assert_eq!(backoff_reset_after, Duration::from_secs(10));
 }
 
 #[test]
 fn a_failing_container_restarts_quickly() {
-    let opened = import_compose("services: {web: {image: x, restart: always}}");
-    let view = opened
+    let imported = import_compose("services: {web: {image: x, restart: always}}");
+    let view = imported
         .run_to_end(&[("services.0.fails", "{after: {fixed: 50ms}, times: 3}"), ("until", "6s")]);
     assert_eq!(view.services[0].ready, 1, "after 0.1, 0.2 and 0.4 s");
     assert_eq!(view.services[0].restarts, 3, "after 0.1, 0.2 and 0.4 s");
@@ -115,30 +117,30 @@ fn long_image_names_and_digests_are_accepted() {
     let image = format!(
         "registry.eu-central-1.example.org:5000/platform/team/some-service/with-a-long-name:2025.11.3@sha256:{digest}"
     );
-    let opened = import_compose(&format!(
+    let imported = import_compose(&format!(
         "services:\n  app:\n    image: {image}\n  db: {{image: 'postgres@sha256:{digest}'}}\n"
     ));
-    assert_eq!(opened.service("app").image.name, image);
-    opened.expect_final_containers(&[("app", 1), ("db", 1)]);
+    assert_eq!(imported.service("app").image.name, image);
+    imported.expect_final_containers(&[("app", 1), ("db", 1)]);
 }
 
 #[test]
 fn a_service_with_a_provider_has_no_image() {
-    let opened = import_compose(
+    let imported = import_compose(
         "services:
   db: {provider: {type: awesomecloud, options: {type: mysql}}}
   model: {provider: {type: model, options: {model: ai/small}}}
   app: {image: myapp, depends_on: {db: {condition: service_healthy}, model: {condition: service_started}}}
 ",
     );
-    opened.expect_note("db comes from a provider (awesomecloud)");
-    opened.expect_final_containers(&[("db", 1), ("model", 1), ("app", 1)]);
-    assert!(opened.run_to_end(&[]).services[2].time_to_ready < Some(5.0));
+    imported.expect_note("db comes from a provider (awesomecloud)");
+    imported.expect_final_containers(&[("db", 1), ("model", 1), ("app", 1)]);
+    assert!(imported.run_to_end(&[]).services[2].time_to_ready < Some(5.0));
 }
 
 #[test]
 fn a_service_name_may_have_the_extension_prefix() {
-    let opened = import_compose(
+    let imported = import_compose(
         "x-common: &common {restart: always}
 services:
   x-ray: {<<: *common, image: xray, x-note: mine, depends_on: [x-built]}
@@ -146,14 +148,14 @@ services:
   x-part: {restart: always}
 ",
     );
-    assert_eq!(opened.service_names(), ["x-ray", "x-built"]);
-    opened.expect_no_note("x-");
-    opened.expect_final_containers(&[("x-ray", 1), ("x-built", 1)]);
+    assert_eq!(imported.service_names(), ["x-ray", "x-built"]);
+    imported.expect_no_note("x-");
+    imported.expect_final_containers(&[("x-ray", 1), ("x-built", 1)]);
 }
 
 #[test]
 fn services_of_profiles_start_when_their_profile_is_active_or_another_needs_them() {
-    let opened = import_compose(
+    let imported = import_compose(
         "services:
   web: {image: web, depends_on: {db: {condition: service_started}, trace: {condition: service_started, required: false}}}
   db: {image: db, profiles: [data], depends_on: [disk]}
@@ -162,11 +164,11 @@ fn services_of_profiles_start_when_their_profile_is_active_or_another_needs_them
   admin: {image: admin, profiles: [debug, tools], depends_on: [db]}
 ",
     );
-    opened.expect_note("db belongs to a profile that is not active, and starts as web needs it");
-    opened.expect_note(
+    imported.expect_note("db belongs to a profile that is not active, and starts as web needs it");
+    imported.expect_note(
         "admin belongs to a profile that is not active (debug, tools), so it is not started",
     );
-    opened.expect_final_containers(&[
+    imported.expect_final_containers(&[
         ("web", 1),
         ("db", 1),
         ("disk", 1),
@@ -177,11 +179,11 @@ fn services_of_profiles_start_when_their_profile_is_active_or_another_needs_them
 
 #[test]
 fn where_every_service_has_a_profile_the_first_one_starts() {
-    let opened = import_compose(
+    let imported = import_compose(
         "services: {cpu: {image: x, profiles: [cpu]}, gpu: {image: x, profiles: [gpu]}}",
     );
-    opened.expect_note("every service belongs to a profile: those of \"cpu\" are started");
-    opened.expect_final_containers(&[("cpu", 1), ("gpu", 0)]);
+    imported.expect_note("every service belongs to a profile: those of \"cpu\" are started");
+    imported.expect_final_containers(&[("cpu", 1), ("gpu", 0)]);
 }
 
 #[test]
@@ -194,7 +196,7 @@ fn a_profile_without_a_name_is_active_where_no_other_is() {
 
 #[test]
 fn shared_volumes_and_networks_imply_dependencies() {
-    let opened = import_compose(
+    let imported = import_compose(
         "version: '2.1'
 services:
   web: {image: web, links: ['db:database', cache], volumes_from: ['files:ro', 'container:old'], volumes: [data]}
@@ -206,10 +208,10 @@ services:
   late: {image: late, links: [db], depends_on: {db: {condition: service_healthy}}}
 ",
     );
-    assert_eq!(opened.dependencies("web"), ["cache", "db", "files"]);
-    assert_eq!(opened.dependencies("proxy"), vec!["web"]);
-    assert_eq!(opened.dependencies("helper"), vec!["db", "web"]);
-    assert_eq!(opened.service("late").depends_on["db"], Condition::Healthy);
+    assert_eq!(imported.dependencies("web"), ["cache", "db", "files"]);
+    assert_eq!(imported.dependencies("proxy"), vec!["web"]);
+    assert_eq!(imported.dependencies("helper"), vec!["db", "web"]);
+    assert_eq!(imported.service("late").depends_on["db"], Condition::Healthy);
     assert_rejected(
         &[(
             "compose.yaml",
@@ -222,7 +224,7 @@ services:
 
 #[test]
 fn files_of_the_first_version_have_their_services_at_the_top() {
-    let opened = import_compose(
+    let imported = import_compose(
         "web:
   build: .
   ports: ['5000:5000']
@@ -231,13 +233,13 @@ redis:
   image: redis
 ",
     );
-    assert_eq!(opened.dependencies("web"), ["redis"]);
-    opened.expect_final_containers(&[("web", 1), ("redis", 1)]);
+    assert_eq!(imported.dependencies("web"), ["redis"]);
+    imported.expect_final_containers(&[("web", 1), ("redis", 1)]);
 }
 
 #[test]
 fn keys_unrelated_to_scheduling_are_accepted_with_a_note() {
-    let opened = import_compose(
+    let imported = import_compose(
         "services:
   web:
     image: web
@@ -261,19 +263,19 @@ volumes: {data: }
         "secrets of a service",
         "networks of the file",
     ] {
-        opened.expect_note(part);
+        imported.expect_note(part);
     }
-    opened.expect_final_containers(&[("web", 1)]);
+    imported.expect_final_containers(&[("web", 1)]);
 }
 
 #[test]
 fn a_service_awaited_to_complete_becomes_a_job() {
-    let opened = import_compose(
+    let imported = import_compose(
         "services:
   web: {image: web, depends_on: {migrate: {condition: service_completed_successfully}}}
   migrate: {image: web, command: migrate, restart: on-failure}
 ",
     );
-    assert_eq!(opened.service("migrate").kind, ServiceKind::Job);
-    opened.expect_final_containers(&[("web", 1), ("migrate", 1)]);
+    assert_eq!(imported.service("migrate").kind, ServiceKind::Job);
+    imported.expect_final_containers(&[("web", 1), ("migrate", 1)]);
 }

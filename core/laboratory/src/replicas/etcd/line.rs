@@ -8,8 +8,7 @@ use switchyard_consensus::{Index, ReplicaSet, Role, Term};
 /// same number of digits.
 const FIRST_TIME: usize = 1_000_000_000;
 
-/// The state of a replica in the specification, which has no pre-candidates and a durable commit
-/// index.
+/// The state of a replica in etcd's TLA+ specification of Raft, which has no pre-candidates and a durable commit index.
 #[derive(Clone, Copy, Default)]
 pub(super) struct ReplicaState {
     pub role: Role,
@@ -44,6 +43,7 @@ pub(super) struct Message {
 
 #[derive(Clone, Copy)]
 pub(super) enum Action {
+    /// An action without a message, by its event name in the trace.
     Local(&'static str),
     Send(Message),
     Receive(Message),

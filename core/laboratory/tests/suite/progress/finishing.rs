@@ -20,10 +20,12 @@ script: [{{at: 1s, crash: n1}}, {{at: 1s, crash: n2}}, {{at: {outage}s, restart:
 
 #[test]
 fn a_backlog_beyond_the_window_is_recorded_after_an_outage() {
+    // The gateway forwards clients' tasks to the leader. Its window limits the unconfirmed ones.
     for control in ["raft", "primary_backup"] {
         let tally = run(&backlog_scenario(control, [2, 5], 9_000)).tally();
         assert_eq!(tally.completed, 9_000, "{control}");
-        assert_eq!(tally.fenced, 0, "{control}");
+        let refused_as_stale = tally.fenced;
+        assert_eq!(refused_as_stale, 0, "{control}");
     }
 }
 
@@ -40,7 +42,8 @@ fn a_disk_that_falls_behind_commits_in_groups_and_its_leader_stays() {
 workload: [{arrivals: {poisson: {rate: 1000}}, service: {fixed: 1ms}, start: 1s, limit: 1000}]")
     .view();
     assert_eq!(view.tally.completed, 1_000);
-    assert_eq!(view.control_tally.offices, 1);
+    let leaders_elected = view.control_tally.offices;
+    assert_eq!(leaders_elected, 1);
 }
 
 #[test]
@@ -134,7 +137,8 @@ script: [{{at: 10s, crash: w1}}]"
         let progress = world.progress();
         assert_eq!(view.tally.completed, 30, "{detect}");
         assert!(view.control_tally.offices <= view.control_tally.term, "{detect}");
-        assert!(progress.renewals > 100, "{detect}");
+        let resumptions_after_lapse = progress.renewals;
+        assert!(resumptions_after_lapse > 100, "{detect}");
         let [second, third] = [1, 2].map(|index| view.workers[index].finished);
         assert!(second.abs_diff(third) <= 3, "{detect}: round robin goes on, {second} and {third}");
     }
@@ -171,18 +175,19 @@ fn a_container_that_was_taken_from_a_restarted_worker_does_not_stay_there() {
     let world =
         run("until: 8s\ncontrol: raft\nnodes: [{cpu: 2}]\nservices: [{name: web, replicas: 2, requests: {cpu: 1}}]
 script: [{at: 2s, crash: leader}, {at: 2s, crash: w1}, {at: 2010ms, restart: w1}, {at: 2010ms, drain: w1}]");
-    assert_eq!(world.view().workers[0].used[0], 0.0);
+    let [cpu_used, ..] = world.view().workers[0].used;
+    assert_eq!(cpu_used, 0.0);
 }
 
 #[test]
 fn no_placement_rule_waits_for_a_node_that_containers_fill() {
-    for entry in Place::TABLE {
+    for placement_rule in Place::TABLE {
         let world = run(&format!(
             "until: 1m\nnodes: [{{cpu: 2, speed: 4}}, {{cpu: 1}}]\nservices: [{{name: web, replicas: 1, requests: {{cpu: 2}}}}]
 policies: {{binding: late, place: {}}}\nworkload: [{{tasks: [{{name: a, work: 1s}}, {{name: b, work: 2s, after: [a]}}]}}]",
-            entry.key
+            placement_rule.key
         ));
-        assert_eq!(world.tally().completed, 2, "{}", entry.key);
+        assert_eq!(world.tally().completed, 2, "{}", placement_rule.key);
     }
 }
 
@@ -223,9 +228,7 @@ impl Sink for DownNodeCounter {
     }
 }
 
-/// The expected fingerprints come from a release that scanned all nodes for each task. That release
-/// kept one balancer state for all candidate sets, so multi-CPU tasks are tested only with
-/// balancers whose state does not depend on the candidate set.
+/// The expected fingerprints (hashes of all events) come from a release that scanned all nodes for each task. That release kept one balancer state for all candidate sets, so multi-CPU tasks are tested only with balancers whose state does not depend on the candidate set.
 #[test]
 fn large_cluster_placement_matches_a_full_scan() {
     let mut down_node_counter = DownNodeCounter::default();

@@ -16,8 +16,7 @@ const SEPARATORS: [char; 4] = ['\t', '|', ';', ','];
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum TimeUnit {
-    /// `9 ms` becomes 0.009. Homework needs this, because its sheets must be the same in every
-    /// version.
+    /// `9 ms` becomes 0.009. Generated homework sheets need this, because they must be the same in every version.
     Seconds,
     /// `9 ms` becomes 9 if all times have that unit. Otherwise they become seconds.
     AsWritten,
@@ -56,6 +55,7 @@ impl PastedTable {
         let mut rows = Vec::new();
         for (index, task) in table.tasks.iter().enumerate() {
             let mut job = Job::from_task(task);
+            // The table's tasks are all in workload source 0.
             let mut io = additions.io_bursts(0, index).to_vec();
             let io_times =
                 io.iter_mut().flat_map(|burst| [&mut burst.after.0, &mut burst.length.0]);
@@ -74,6 +74,7 @@ impl PastedTable {
     }
 
     fn without_header(text: &str) -> Self {
+        // Join each number and its unit (`9 ms`), so that the blank does not split the cell.
         let attach = |line: &str| {
             if line.contains(SEPARATORS) { line.to_owned() } else { attach_units(line) }
         };

@@ -83,7 +83,7 @@ batch:
 fn every_job_ends_and_every_task_ends_once() {
     let seeds = std::env::var("BATCH_SEEDS").map_or(32, |seeds| seeds.parse().unwrap());
     let mut preempted = 0;
-    let mut copies = 0;
+    let mut speculative_copies = 0;
     for seed in 0..seeds {
         let run = Run::to_end(&parse(&random_scenario_yaml(seed)));
         let tally = run.view.tally;
@@ -94,7 +94,8 @@ fn every_job_ends_and_every_task_ends_once() {
             "{}",
             random_scenario_yaml(seed)
         );
-        assert_eq!(run.view.central.length, 0, "seed {seed}");
+        let central_queue = &run.view.central;
+        assert_eq!(central_queue.length, 0, "seed {seed}");
         assert_eq!(tally.running, 0, "seed {seed}");
         assert!(tally.rejected <= run.batch().copies.into(), "seed {seed}");
         let mut ends = BTreeMap::new();
@@ -106,16 +107,17 @@ fn every_job_ends_and_every_task_ends_once() {
             }
         }
         preempted += run.batch().preempted;
-        copies += run.batch().copies;
+        speculative_copies += run.batch().copies;
     }
     assert!(preempted > 0);
-    assert!(copies > 0);
+    assert!(speculative_copies > 0);
 }
 
 #[test]
 fn cloned_world_gives_the_same_metrics_without_an_event_sink() {
     for seed in 0..3 {
         let mut world = World::new(&parse(&random_scenario_yaml(seed))).unwrap();
+        // `Fingerprint` is an event sink that hashes the events.
         world.run("5s".parse().unwrap(), &mut Fingerprint::default());
         let mut clone = world.clone();
         world.run(world.end_time(), &mut Fingerprint::default());

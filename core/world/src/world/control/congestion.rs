@@ -24,14 +24,12 @@ const OVERLOAD_WRITES: u64 = 16;
 const SLOW_DISK_BACKLOG: Duration = Duration(10_000_000);
 
 impl ControlPlane {
-    /// Returns the time at which a write issued now becomes durable. It queues behind
-    /// `held_batches` batches of effects, the last of which is due at `last_due`. A disk that has
-    /// fallen behind syncs the write together with that batch.
+    /// Returns the time at which a write issued now becomes durable. It queues behind `held_batches` batches of protocol output that wait for the disk, the last of which is due at `last_due`. A disk that has fallen behind syncs the write together with that batch.
     pub(super) fn durable_at(
         &self,
         last_due: Time,
         held_batches: usize,
-        sync: Duration,
+        sync_time: Duration,
         now: Time,
     ) -> Time {
         let backlog = last_due.since(now);
@@ -42,13 +40,13 @@ impl ControlPlane {
                 && backlog.0 <= time_for_writes(held_batches as u64)
         });
         let is_slowed =
-            backlog > SLOW_DISK_BACKLOG && backlog.0 > sync.0.saturating_mul(OVERLOAD_WRITES - 1);
-        if is_overloaded || is_slowed { last_due } else { last_due.max(now) + sync }
+            backlog > SLOW_DISK_BACKLOG && backlog.0 > sync_time.0.saturating_mul(OVERLOAD_WRITES - 1);
+        if is_overloaded || is_slowed { last_due } else { last_due.max(now) + sync_time }
     }
 
     /// Returns whether a leader has too many proposed entries that it has not applied yet.
-    pub fn is_congested(&self, control: ReplicaId) -> bool {
-        let Some(replica) = &self.nodes[control.index()].replica else { return false };
+    pub fn is_congested(&self, replica_id: ReplicaId) -> bool {
+        let Some(replica) = &self.nodes[replica_id.index()].replica else { return false };
         replica.process.as_ref().is_some_and(|process| {
             process.last_proposed().since(replica.applied) >= CONGESTION_ENTRIES
         })
@@ -59,7 +57,7 @@ impl ControlPlane {
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn should_drop_duplicate(
         &self,
-        control: ReplicaId,
+        replica_id: ReplicaId,
         command: &Command,
         tasks: &mut Tasks,
     ) -> bool {
@@ -70,10 +68,10 @@ impl ControlPlane {
             }
             _ => return false,
         };
-        let proposal = Some((self.serving_term(control), attempt));
+        let proposal = Some((self.serving_term(replica_id), attempt));
         let is_duplicate = tasks
             .get_mut(task)
             .is_some_and(|task| std::mem::replace(&mut task.last_proposal, proposal) == proposal);
-        is_duplicate && self.is_congested(control)
+        is_duplicate && self.is_congested(replica_id)
     }
 }

@@ -10,9 +10,11 @@ use switchyard_trace::trace::{MessageKind, ResilienceMessage};
 /// The payload of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::world) enum MessageBody {
+    /// A client's submission of a task.
     Submit {
         task: TaskId,
     },
+    /// The answer to a client's submission.
     Reply {
         task: TaskId,
     },
@@ -22,11 +24,13 @@ pub(in crate::world) enum MessageBody {
         term: u32,
         item: Item,
     },
+    /// An order to stop an attempt and send its task back.
     Recall {
         task: TaskId,
         attempt: u32,
         term: u32,
     },
+    /// A worker's report that an attempt has finished.
     Report {
         task: TaskId,
         attempt: u32,
@@ -34,6 +38,7 @@ pub(in crate::world) enum MessageBody {
         /// not the simulated nodes.
         corrupted: bool,
     },
+    /// An unfinished task that a worker sends back.
     Returned {
         task: TaskId,
         attempt: u32,
@@ -47,9 +52,10 @@ pub(in crate::world) enum MessageBody {
     Cancel {
         task: TaskId,
     },
-    /// The gateway's request to record a command.
+    /// The gateway's request to record a command in the control plane's log.
     CommandRequest {
         command: Command,
+        /// The client session and serial number, which distinguish a retry from a new command.
         stamp: Stamp,
     },
     /// Confirmation that a requested command was recorded.
@@ -68,6 +74,7 @@ pub(in crate::world) enum MessageBody {
     },
     /// Confirmation that a worker's start ([`Self::Hello`]) was recorded.
     Welcome {
+        /// Number of times that the worker has been started.
         boot: u32,
     },
     /// An order to run a container.
@@ -94,6 +101,7 @@ pub(in crate::world) enum MessageBody {
     /// Confirmation that a [`Self::ContainerState`] report was recorded or is obsolete.
     ContainerAck {
         container: ContainerId,
+        /// The sequence number of the confirmed report.
         serial: u32,
     },
     /// An announcement that the sender is the leader.
@@ -140,6 +148,7 @@ impl MessageBody {
             Self::Reply { .. } => MessageKind::Reply,
             Self::Order { .. } | Self::RunContainer { .. } => MessageKind::Order,
             Self::CommandRequest { command: Command::Submit { .. }, .. } => MessageKind::Submit,
+            // Any other command counts as an operator's change request.
             Self::CommandRequest { .. } => MessageKind::Operate,
             Self::Recorded { .. }
             | Self::Ack { .. }
@@ -168,7 +177,7 @@ impl MessageBody {
 
     /// Returns whether the sender repeats this message by itself, so that the network may drop it
     /// without retransmission.
-    pub fn is_resent_by_sender(&self, replicated: bool) -> bool {
+    pub fn is_resent_by_sender(&self, is_control_plane_replicated: bool) -> bool {
         match self {
             Self::Heartbeat { .. } => true,
             Self::Cancel { .. }
@@ -178,7 +187,7 @@ impl MessageBody {
             | Self::Recall { .. }
             | Self::RunContainer { .. }
             | Self::StopContainer { .. } => false,
-            _ => replicated,
+            _ => is_control_plane_replicated,
         }
     }
 

@@ -1,5 +1,4 @@
-//! Alerts: each rule is evaluated [`EVALUATIONS_PER_WINDOW`] times per window, fires when it has
-//! held for long enough, and then runs its steps.
+//! Alerts: each rule is evaluated [`EVALUATIONS_PER_WINDOW`] times per window (`rule.over`), fires when it has held for `rule.lasting`, and then runs its scripted steps (`rule.then`).
 
 use super::Resilience;
 use super::client_metrics::Counters;
@@ -22,8 +21,9 @@ const SHORT_WINDOW_EVALUATIONS: usize = EVALUATIONS_PER_WINDOW / 12;
 #[derive(Clone)]
 pub(super) struct Alarm {
     rule: Arc<AlarmRule>,
-    /// The counters at the last evaluations, the newest first.
+    /// The clients' request counters at the last evaluations, the newest first.
     history: VecDeque<Counters>,
+    /// The time since which the rule's condition has been true.
     holds_since: Option<Time>,
     pub view: AlarmView,
 }
@@ -39,15 +39,15 @@ impl Alarm {
         })
     }
 
-    fn value(&self, waiting: u64, down: usize) -> Option<f64> {
+    fn value(&self, waiting_tasks: u64, workers_down: usize) -> Option<f64> {
         let errors = |evaluations| {
             self.quotient(evaluations, |counters| {
                 [counters.failed, counters.failed + counters.answered]
             })
         };
         match self.rule.metric {
-            AlarmMetric::Waiting => Some(waiting as f64),
-            AlarmMetric::WorkersDown => Some(down as f64),
+            AlarmMetric::Waiting => Some(waiting_tasks as f64),
+            AlarmMetric::WorkersDown => Some(workers_down as f64),
             // A window that reaches back before the start would read too low.
             AlarmMetric::Goodput => Some(
                 (self.history[0].answered - self.history.get(EVALUATIONS_PER_WINDOW)?.answered)
@@ -74,6 +74,7 @@ impl Alarm {
 impl World {
     #[inline(never)]
     pub(in crate::world) fn evaluate_alarm(&mut self, index: u16, sink: &mut AnySink<'_>) {
+        // The ledger is the control plane's record of nodes and tasks.
         let records = (0..self.workers.len() as u16)
             .map(|node| self.control_plane.ledger().node(NodeId(node)));
         let down = records.filter(|node| node.down && !node.removed).count();

@@ -8,29 +8,28 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_policies::standby::markov::{AvailabilityChain, YEAR_MINUTES};
 
 impl RedundantUnits {
-    /// Returns the expected fraction of time that the service is down with `spares` spare units.
-    /// The Markov chain is exact. Takeovers and failures of whole domains are added as if they
-    /// never overlapped. Spares beyond the existing ones are assumed to be in the domains of the
-    /// first units.
+    /// Returns the expected fraction of time that the service is down with `spares` spare units (machines). The Markov chain is exact. Takeovers and outages of whole failure domains are added as if they never overlapped. Spares beyond the existing ones are assumed to be in the domains of the first units.
     fn unavailability(&self, spares: u32) -> f64 {
         let spec = &self.spec;
-        let takeover = self.spare.takeover.0 as f64;
-        let failure = (1.0 - spec.common_cause) / spec.mttf.0 as f64;
-        let repair = spec.repair.0 as f64;
+        let takeover_time = self.spare.takeover.0 as f64;
+        let failure_rate = (1.0 - spec.common_cause) / spec.mttf.0 as f64;
+        let repair_time = spec.repair.0 as f64;
         let chain = |spares| AvailabilityChain {
             needed: spec.needed,
             spares,
-            failure,
-            spare_failure: failure * self.spare.wear,
-            repair: 1.0 / repair,
+            failure: failure_rate,
+            // `wear` is an idle spare's failure rate relative to that of a serving unit.
+            spare_failure: failure_rate * self.spare.wear,
+            repair: 1.0 / repair_time,
             crews: spec.crews,
             fails_while_down: spec.fails_while_down,
         };
         let units = spec.needed + spares;
         let needed = f64::from(spec.needed);
         let mut availability = (1.0 - chain(spares).probability_more_down_than(spares))
-            * libm::exp(-needed * failure * takeover);
+            * libm::exp(-needed * failure_rate * takeover_time);
         for domain in &self.domains {
+            // The number of modelled units that `node`, one of `all` existing units, stands for.
             let copies = |node: &switchyard_base::ids::NodeId| {
                 units.saturating_sub(node.0.into()).div_ceil(self.all.len() as u32)
             };
@@ -43,8 +42,8 @@ impl RedundantUnits {
                 (f64::from(units_in_domain) * needed / f64::from(units)).min(1.0);
             if units_in_domain > 0 {
                 availability *= (1.0
-                    - (outage_probability * repair + serving_unit_hit_probability * takeover)
-                        / (domain.mttf + repair))
+                    - (outage_probability * repair_time + serving_unit_hit_probability * takeover_time)
+                        / (domain.mttf + repair_time))
                     .max(0.0);
             }
         }
@@ -74,6 +73,7 @@ impl RedundantUnits {
         AvailabilityMetrics {
             up: self.down_since.is_none(),
             measured: 1.0 - unavailability,
+            // The analytical prediction.
             formula: 1.0 - self.unavailability(spares),
             nines: (unavailability > 0.0).then(|| nines(unavailability)),
             downtime: unavailability * YEAR_MINUTES,

@@ -1,5 +1,4 @@
-//! Preemption from the central queue: running tasks are recalled to free capacity for one that
-//! ranks before them.
+//! Preemption from the central queue: running tasks are recalled from their workers to free capacity for one that ranks before them.
 
 use crate::view::TaskStatus;
 use crate::world::World;
@@ -17,10 +16,10 @@ impl World {
     /// recalled already.
     pub(in crate::world) fn preempt_for_head(
         &mut self,
-        control: ReplicaId,
+        replica_id: ReplicaId,
         sink: &mut AnySink<'_>,
     ) {
-        let dispatcher = self.control_plane.dispatcher_mut(control);
+        let dispatcher = self.control_plane.dispatcher_mut(replica_id);
         if !dispatcher.central_queue.preemptive()
             || dispatcher.dispatched.is_empty()
             || !dispatcher.recalled.is_empty()
@@ -31,39 +30,39 @@ impl World {
         let victims = dispatcher.victims(&head, self.timeline.now);
         let victims: Vec<_> = victims.iter().map(|index| dispatcher.dispatched[*index]).collect();
         dispatcher.has_preempted |= !victims.is_empty();
-        self.recall_all(control, &victims, sink);
+        self.recall_all(replica_id, &victims, sink);
     }
 
     /// Recalls the running tasks whose capacity the central queue reclaims for a tenant, each once.
     #[inline]
     pub(in crate::world) fn reclaim_for_tenants(
         &mut self,
-        control: ReplicaId,
+        replica_id: ReplicaId,
         sink: &mut AnySink<'_>,
     ) {
-        if !self.control_plane.dispatcher(control).dispatched.is_empty() {
-            self.recall_reclaimed(control, sink);
+        if !self.control_plane.dispatcher(replica_id).dispatched.is_empty() {
+            self.recall_reclaimed(replica_id, sink);
         }
     }
 
     #[inline(never)]
-    fn recall_reclaimed(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        let Dispatcher { central_queue, recalled, .. } = self.control_plane.dispatcher(control);
+    fn recall_reclaimed(&mut self, replica_id: ReplicaId, sink: &mut AnySink<'_>) {
+        let Dispatcher { central_queue, recalled, .. } = self.control_plane.dispatcher(replica_id);
         let victims =
-            central_queue.reclaimed().iter().filter(|held| !recalled.contains(&held.item.task));
-        self.recall_all(control, &victims.copied().collect::<Vec<_>>(), sink);
+            central_queue.reclaimed().iter().filter(|victim| !recalled.contains(&victim.item.task));
+        self.recall_all(replica_id, &victims.copied().collect::<Vec<_>>(), sink);
     }
 
-    /// Recalls all `victims` together, or none of them until all their assignments are recorded.
-    fn recall_all(&mut self, control: ReplicaId, victims: &[PlacedTask], sink: &mut AnySink<'_>) {
-        let node = &mut self.control_plane.nodes[control.index()];
-        if !victims.iter().all(|held| node.recallable_attempt(held.item.task, held.node).is_some())
+    /// Recalls all `victims` together, or none of them until all their assignments are recorded in the ledger (the control plane's record of tasks).
+    fn recall_all(&mut self, replica_id: ReplicaId, victims: &[PlacedTask], sink: &mut AnySink<'_>) {
+        let node = &mut self.control_plane.nodes[replica_id.index()];
+        if !victims.iter().all(|victim| node.recallable_attempt(victim.item.task, victim.node).is_some())
         {
             return;
         }
-        node.dispatcher.recalled.extend(victims.iter().map(|held| held.item.task));
+        node.dispatcher.recalled.extend(victims.iter().map(|victim| victim.item.task));
         for &PlacedTask { node, item: Item { task, attempt, .. }, .. } in victims {
-            self.send_recall(control, node, task, attempt, None, sink);
+            self.send_recall(replica_id, node, task, attempt, None, sink);
         }
     }
 
@@ -71,21 +70,21 @@ impl World {
     /// have been requeued.
     pub(in crate::world) fn recall_orphans(
         &mut self,
-        control: ReplicaId,
+        replica_id: ReplicaId,
         node: NodeId,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
         let orphans: Vec<_> =
-            self.control_plane.nodes[control.index()].ledger.orphans(node).collect();
+            self.control_plane.nodes[replica_id.index()].ledger.orphans(node).collect();
         for (task, attempt) in orphans {
-            self.send_recall(control, node, task, attempt, cause, sink);
+            self.send_recall(replica_id, node, task, attempt, cause, sink);
         }
     }
 
     pub(in crate::world) fn send_recall(
         &mut self,
-        control: ReplicaId,
+        replica_id: ReplicaId,
         node: NodeId,
         task: TaskId,
         attempt: u32,
@@ -93,8 +92,8 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let body =
-            MessageBody::Recall { task, attempt, term: self.control_plane.serving_term(control) };
-        self.send(Site::Control(control), Site::Worker(node), body, cause, sink);
+            MessageBody::Recall { task, attempt, term: self.control_plane.serving_term(replica_id) };
+        self.send(Site::Control(replica_id), Site::Worker(node), body, cause, sink);
     }
 }
 
@@ -164,26 +163,26 @@ impl Dispatcher {
 impl World {
     /// Rebuilds the list of dispatched tasks from the ledger after a change of discipline, if the
     /// new one inspects running tasks.
-    pub(in crate::world) fn rebuild_dispatched_list(&mut self, control: ReplicaId) {
-        self.control_plane.dispatcher_mut(control).dispatched.clear();
-        self.control_plane.dispatcher_mut(control).recalled.clear();
+    pub(in crate::world) fn rebuild_dispatched_list(&mut self, replica_id: ReplicaId) {
+        self.control_plane.dispatcher_mut(replica_id).dispatched.clear();
+        self.control_plane.dispatcher_mut(replica_id).recalled.clear();
         if !self.active_policies.is_late_binding()
-            || !self.control_plane.dispatcher(control).tracks_dispatched()
+            || !self.control_plane.dispatcher(replica_id).tracks_dispatched()
         {
             return;
         }
         for node in self.workers.ids() {
-            let held = self.control_plane.nodes[control.index()].ledger.assigned_to(node);
-            let held = held.filter_map(|(task, _)| {
-                self.control_plane.nodes[control.index()].queue_item(
+            let assigned_tasks = self.control_plane.nodes[replica_id.index()].ledger.assigned_to(node);
+            let assigned_tasks = assigned_tasks.filter_map(|(task, _)| {
+                self.control_plane.nodes[replica_id.index()].queue_item(
                     task,
                     &self.tasks,
                     self.timeline.now,
                 )
             });
             let dispatched: Vec<_> =
-                held.map(|item| PlacedTask { item, node, since: self.timeline.now }).collect();
-            self.control_plane.dispatcher_mut(control).dispatched.extend(dispatched);
+                assigned_tasks.map(|item| PlacedTask { item, node, since: self.timeline.now }).collect();
+            self.control_plane.dispatcher_mut(replica_id).dispatched.extend(dispatched);
         }
     }
 }

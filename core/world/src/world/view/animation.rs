@@ -1,5 +1,4 @@
-//! Animation state: the moving parts of the world, read for every frame, where building a whole
-//! view would cost more than the drawing.
+//! Animation state: the moving parts of the simulation, read for every frame, where building a whole view (a snapshot for display) would cost more than the drawing.
 
 use crate::view::{MAX_ITEMS_SHOWN, MessageView, TimerView};
 use crate::world::World;
@@ -44,8 +43,8 @@ impl World {
     pub fn current_term(&self, id: ReplicaId) -> u64 {
         let replica =
             self.control_plane.nodes.get(id.index()).and_then(|node| node.replica.as_deref());
-        let on_disk = replica.map_or(0, |replica| Process::stored(&replica.disk.storage).term.0);
-        on_disk.max(
+        let term_on_disk = replica.map_or(0, |replica| Process::stored(&replica.disk.storage).term.0);
+        term_on_disk.max(
             self.control_plane
                 .nodes
                 .get(id.index())
@@ -73,10 +72,10 @@ impl World {
 
     fn message_view(&self, flight: &InFlight) -> MessageView {
         let envelope = &flight.envelope;
-        let dead = self.network.is_dead(envelope.from, envelope.to);
+        let link_drops_everything = self.network.is_dead(envelope.from, envelope.to);
         let lost = flight.drops_before_delivery > 0
             || flight.drop_reason.is_some()
-            || dead
+            || link_drops_everything
             || !self.is_reachable(envelope.to);
         let task = envelope.body.task();
         MessageView {
@@ -88,6 +87,7 @@ impl World {
             what: envelope.body.kind(),
             task: task.and_then(|task| Some((task, self.tasks.class_of(task)?))),
             lost,
+            // Whether the message grants or refuses a request, if it answers one.
             granted: envelope.body.is_granted(),
         }
     }

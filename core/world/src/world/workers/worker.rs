@@ -1,13 +1,11 @@
-//! Workers: the machines on which servers and containers run, and their handling of messages from
-//! the control plane.
+//! Workers: the machines on which containers and servers (task queues with their processors) run, and their handling of messages from the control plane.
 //!
 //! Under early binding, tasks wait at the worker in the scenario's queue discipline. Under late
 //! binding, a worker is only assigned tasks that fit, and any that cannot start at once (because
 //! one message overtook another) wait in FCFS order. The time slice then comes from the central
 //! discipline, and an expired or recalled task goes back to the dispatcher.
 //!
-//! A worker knows nothing of the ledger. Each task carries an attempt number, which the worker
-//! repeats in its report. The ledger decides whether that attempt is still current.
+//! A worker knows nothing of the ledger, the control plane's record of all tasks. Each task carries an attempt number, which the worker repeats in its report. The ledger decides whether that attempt is still current.
 
 use crate::world::network::link::Envelope;
 use crate::world::network::message::{MessageBody, ReturnReason};
@@ -42,12 +40,14 @@ pub(in crate::world) struct Worker {
     /// The agent that runs the worker's containers.
     pub agent: Agent,
     pub region: RegionId,
+    /// The worker's relative weight in load balancing.
     pub weight: u32,
     /// Price per hour.
     pub price: f64,
     /// The server for plain tasks. It has the worker's whole capacity, from which containers
     /// reserve their resource requests.
     pub host_server: Server,
+    /// The servers of the containers that serve requests.
     pub replicas: Vec<ContainerServer>,
     /// The configured speed, without any slowdown.
     pub nominal_speed: Speed,
@@ -63,7 +63,7 @@ pub(in crate::world) struct Worker {
     pub removed: bool,
     /// Messages that arrived while the worker was frozen.
     pub inbox: Vec<Envelope>,
-    /// Whether the worker is in `Workers::undecided`.
+    /// Whether the worker is listed for the next scheduling pass, in which it decides what to run.
     pub needs_scheduling: bool,
     /// Requests that found no container. They are returned in the next scheduling pass. If they
     /// were returned at once, the dispatcher could send them again before it has handled the
@@ -79,6 +79,7 @@ pub(in crate::world) struct Worker {
     pub joined_at: Time,
     /// The time at which the worker was taken out of service.
     pub left_at: Option<Time>,
+    /// Number of tasks finished here.
     pub finished_count: u64,
 }
 
@@ -181,7 +182,7 @@ impl Worker {
 
     /// Returns the used and the available processor time until `at`, in thousandths of a processor
     /// times microseconds.
-    pub fn cpu_meters(&self, at: Time) -> [u128; 2] {
+    /*>>used_and_available_cpu_time*/ pub fn cpu_meters(&self, at: Time) -> [u128; 2] {
         let lifetime = self.left_at.map_or(at, |left| left.min(at)).since(self.joined_at).0;
         [
             self.host_server.busy_time_until(at),
@@ -189,7 +190,7 @@ impl Worker {
         ]
     }
 
-    /// Returns the worker's servers in slot order.
+    /// Returns the host server, followed by the containers' servers.
     pub fn servers(&self) -> impl Iterator<Item = &Server> + Clone {
         std::iter::once(&self.host_server)
             .chain(self.replicas.iter().map(|replica| &replica.server))
@@ -206,6 +207,7 @@ impl Worker {
         self.running().map(move |(server, running)| server.current_item(running, now))
     }
 
+    /// Returns the tasks that are blocked on I/O.
     pub fn blocked(&self) -> impl Iterator<Item = &BlockedTask> {
         self.servers().flat_map(|server| &server.blocked)
     }
@@ -266,6 +268,7 @@ impl World {
         }
     }
 
+    /// Starts or queues `item`, a task that the control plane has ordered this worker to run.
     #[inline]
     fn on_order(&mut self, node: NodeId, item: &Item, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let is_late_binding = self.active_policies.is_late_binding();
@@ -276,9 +279,11 @@ impl World {
             && worker.host_server.has_capacity(&item.demand)
             && !worker.lacks_capacity(item, &self.setup)
         {
+            // The order decides what runs, so the choice is among one candidate.
             self.start_task(id, item, DecisionReason { rule: Rule::Order, among: 1 }, cause, sink);
             return;
         }
+        // A request to a service runs in one of its containers. Runs with such services count as elastic.
         if self.extensions.is_elastic() && self.extensions.is_request(item.task, &self.tasks) {
             let Some(replica) = self.replica_for(node, item.task) else {
                 self.workers[node].refused_requests.push(*item);
@@ -290,6 +295,7 @@ impl World {
             return self.begin_io(id, *item, cause, sink);
         }
         self.enqueue_local(id, Item { queued: self.timeline.now, ..*item }, EnqueueReason::Arrived);
+        // Some disciplines periodically boost the priority of their tasks.
         self.workers.schedule_boost(id, &mut self.timeline);
         if sink.is_enabled {
             let length = self.workers[id].queue.len() as u32;
@@ -349,7 +355,7 @@ impl World {
     pub(in crate::world) fn return_to_dispatcher(
         &mut self,
         id: ServerId,
-        &Item { task, attempt, left, .. }: &Item,
+        &Item { task, attempt, left: work_left, .. }: &Item,
         reason: ReturnReason,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
@@ -359,7 +365,7 @@ impl World {
             .replica_at(id)
             .filter(|replica| replica.is_killed())
             .and_then(|_| self.control_plane.ledger().get(task));
-        let remaining = lost.map_or(left.get(), |record| record.remaining);
+        let remaining = lost.map_or(work_left.get(), |record| record.remaining);
         self.send_report(
             id.node,
             MessageBody::Returned { task, attempt, remaining, return_reason: reason },
@@ -375,8 +381,8 @@ impl World {
         if !worker.is_healthy() {
             return;
         }
-        if let Some(detection) = self.extensions.detection_mut() {
-            detection.messages += 1;
+        if let Some(failure_detection) = self.extensions.detection_mut() {
+            failure_detection.messages += 1;
         }
         self.control_plane.count_heartbeat(node);
         self.send(

@@ -22,10 +22,12 @@ const CAPTION_SECONDS: u64 = 3;
 /// The number of characters after which a caption is truncated.
 const CAPTION_CHARS_MAX: usize = 125;
 
+/// Returns the caption of the stage (the animated picture) for `frame`, a snapshot of the run.
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     if frame.view.over {
         return final_caption(frame, lang);
     }
+    // A pick is the balancer's choice of a worker for one task.
     let recent = RecentPicks::from_frame(frame);
     let is_fresh = |event: &&Event| {
         frame.view.now.since(event.at).0 <= frame.speed.simulated_micros(CAPTION_SECONDS)
@@ -73,6 +75,7 @@ pub fn truncate_caption(sentence: &str) -> String {
 /// Returns a sentence about work left unfinished at the end of the run, unless it was merely in
 /// progress.
 pub fn unfinished_caption(frame: &Frame, lang: Lang) -> Option<String> {
+    // Only the current run is examined, and not one shown beside it for comparison.
     let unfinished = (frame.side == StageSide::Current)
         .then(|| frame.session().world().progress().unfinished)??;
     (unfinished.stuck > 0 || unfinished.cause != Cause::InProgress)
@@ -93,6 +96,7 @@ fn policy_text(frame: &Frame, lang: Lang) -> String {
 
 fn event_caption(frame: &Frame, lang: Lang, event: &Event) -> String {
     match (&event.kind, &frame.view.metrics.resilience) {
+        // The rate of injected errors was changed.
         (EventKind::Resilience(incident), Some(resilience))
             if **incident == (ResilienceEvent::Reconfigured { part: ReconfiguredPart::Errors }) =>
         {

@@ -9,6 +9,7 @@ use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::subject::PictureKind;
 
+/// Returns a scenario whose control plane runs the consensus protocol `control`.
 fn scenario_with_control(control: &str) -> String {
     format!(
         "version: 1
@@ -20,8 +21,8 @@ script: [{{at: 500ms, lying_disk: {{node: n1, writes: 4}}}}, {{at: 1s, crash: n1
     )
 }
 
-fn frame_at(key: &str, millis: u64) -> Frame {
-    let mut player = test_support::player(key);
+fn frame_at(scenario_key: &str, millis: u64) -> Frame {
+    let mut player = test_support::player(scenario_key);
     player.seek(Time(millis * 1_000));
     player.frame()
 }
@@ -64,6 +65,7 @@ fn cells_and_commit_marks_match_the_view() {
             let session = frame.session();
             let drawn = RenderedPicture::render(frame, Lang::En, DESKTOP_SIZE);
             let logs = Logs::new(frame, &session);
+            // Each column is the first and last log index that it covers.
             let columns = columns::choose(&logs, 9);
             assert!(columns.len() <= 9);
             assert!(columns[0].0 == 1);
@@ -78,13 +80,13 @@ fn cells_and_commit_marks_match_the_view() {
                 let (commit, key) =
                     (row.node.replica.commit_index, format!("commit-{}", row.node.id.0));
                 assert_eq!(drawn.texts_of(&key), [format!("commit index {commit}")]);
-                let head = drawn
+                let column_heading = drawn
                     .texts
                     .iter()
                     .find(|(text, area, _)| area.y < 30.0 && *text == commit.to_string());
-                let x = drawn.items_with_prefix(&key)[0].1.0;
+                let (_, (x, _)) = drawn.items_with_prefix(&key)[0];
                 assert!(
-                    head.is_none_or(|(_, area, _)| (0.0..100.0).contains(&(x - area.right()))),
+                    column_heading.is_none_or(|(_, area, _)| (0.0..100.0).contains(&(x - area.right()))),
                     "{key} at {x}"
                 );
             }
@@ -136,6 +138,7 @@ fn damage_and_conflicts_are_drawn_until_they_are_repaired() {
 
 #[test]
 fn the_knob_changes_what_happens() {
+    // The knob is the scenario setting that a reader can adjust in the picture of the logs.
     for (key, choice, millis, caption) in [
         ("lying-disk", 0, 20_000, "The log is committed"),
         ("corrupt-disk", 2, 7_000, "Safety violated"),

@@ -17,7 +17,7 @@ use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 const BADGE_WIDTH: f64 = 58.0;
 const ROWS_MAX: usize = 8;
 
-/// Draws the verdict and the list of ballots in one card.
+/// Draws the verdict and the list of ballots of one `decree` (Paxos instance) in one card.
 pub fn draw_with_verdict(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
@@ -37,7 +37,7 @@ pub fn draw_alone(svg: &mut SvgBuilder, canvas: &Canvas, decree: &DecreeHistory,
 }
 
 pub fn draw_verdict(svg: &mut SvgBuilder, canvas: &Canvas, decree: &DecreeHistory, area: Area) {
-    let (colour, [text, note]) = captions::verdict(canvas.frame, canvas.lang, decree);
+    let (colour, [text, subtitle]) = captions::verdict(canvas.frame, canvas.lang, decree);
     let local_area = Area { x: 0.0, y: 0.0, ..area };
     keyed_group(svg, "verdict", (area.x, area.y), |svg| {
         let style = if colour == Colour::Text {
@@ -46,10 +46,10 @@ pub fn draw_verdict(svg: &mut SvgBuilder, canvas: &Canvas, decree: &DecreeHistor
             Style::fill(colour).fill_opacity(0.12).with_outline(colour, 1.5)
         };
         svg.rect(local_area.inset(1.0, 1.0), 8.0, style);
-        let has_note = local_area.height > 40.0;
+        let has_subtitle = local_area.height > 40.0;
         let (top, below) = local_area
             .inset(0.0, 0.1 * local_area.height)
-            .split_top(if has_note { 0.48 } else { 0.8 } * local_area.height, 0.0);
+            .split_top(if has_subtitle { 0.48 } else { 0.8 } * local_area.height, 0.0);
         let max_font_size =
             12.0 * (local_area.width - 16.0) / text_width(small_style().bold(), &text);
         draw_centred_label(
@@ -58,13 +58,13 @@ pub fn draw_verdict(svg: &mut SvgBuilder, canvas: &Canvas, decree: &DecreeHistor
             TextStyle::new((0.62 * top.height).min(max_font_size).max(12.0).floor(), colour).bold(),
             &[&text],
         );
-        draw_centred_label(svg, below, small_style(), &[&note]);
+        draw_centred_label(svg, below, small_style(), &[&subtitle]);
     });
 }
 
 fn draw_ballot_rows(svg: &mut SvgBuilder, canvas: &Canvas, decree: &DecreeHistory, area: Area) {
-    let nodes = &canvas.frame.view.control;
-    let marks = area.split_left(BADGE_WIDTH, 0.0).1;
+    let acceptors = &canvas.frame.view.control;
+    let votes_area = area.split_left(BADGE_WIDTH, 0.0).1;
     draw_label(
         svg,
         (area.x, area.y + 12.0),
@@ -72,17 +72,18 @@ fn draw_ballot_rows(svg: &mut SvgBuilder, canvas: &Canvas, decree: &DecreeHistor
         BADGE_WIDTH,
         canvas.translate(Text::PaxosBallots),
     );
+    // Each Paxos phase (promise, accept) has one column per acceptor.
     for (phase, text) in ACCEPTOR_FIELD_LABELS.into_iter().enumerate() {
-        let group = marks.cell(phase, [2, 1], GAP);
+        let group = votes_area.cell(phase, [2, 1], GAP);
         svg.text(
             group.middle().0,
             area.y + 12.0,
             heading_style().centred(),
             canvas.translate(text),
         );
-        for (index, node) in nodes.iter().enumerate() {
+        for (index, node) in acceptors.iter().enumerate() {
             let cell =
-                Area { y: area.y + 16.0, height: 14.0, ..group.cell(index, [nodes.len(), 1], 0.0) };
+                Area { y: area.y + 16.0, height: 14.0, ..group.cell(index, [acceptors.len(), 1], 0.0) };
             draw_centred_label(
                 svg,
                 cell,
@@ -127,7 +128,7 @@ fn draw_ballot_row(
     row: Area,
 ) {
     let colour = proposer_colour(attempt.proposer);
-    let nodes = &canvas.frame.view.control;
+    let acceptors = &canvas.frame.view.control;
     let is_chosen = attempt.chosen_at.is_some();
     svg.rect(
         row.inset(0.0, 2.0),
@@ -142,10 +143,10 @@ fn draw_ballot_row(
         TextStyle::new(14.0, Colour::OnTerm).bold(),
         &[&attempt.ballot.to_string()],
     );
-    let marks = Area::new(BADGE_WIDTH, row.height / 2.0 - 19.0, row.width - BADGE_WIDTH, 22.0);
+    let votes_area = Area::new(BADGE_WIDTH, row.height / 2.0 - 19.0, row.width - BADGE_WIDTH, 22.0);
     for phase in 0..2 {
-        for (index, node) in nodes.iter().enumerate() {
-            let cell = marks.cell(phase, [2, 1], GAP).cell(index, [nodes.len(), 1], 0.0);
+        for (index, node) in acceptors.iter().enumerate() {
+            let cell = votes_area.cell(phase, [2, 1], GAP).cell(index, [acceptors.len(), 1], 0.0);
             let (x, y) = cell.middle();
             let radius = (0.42 * cell.width).min(9.0);
             let scale_points = |points: &[(f64, f64)]| -> Vec<_> {
@@ -166,5 +167,5 @@ fn draw_ballot_row(
     }
     let style = if is_chosen { TextStyle::new(12.0, Colour::Good).bold() } else { small_style() };
     let outcome = captions::outcome_text(canvas.frame, canvas.lang, decree, attempt);
-    draw_label(svg, (BADGE_WIDTH + 4.0, marks.bottom() + 13.0), style, marks.width - 4.0, &outcome);
+    draw_label(svg, (BADGE_WIDTH + 4.0, votes_area.bottom() + 13.0), style, votes_area.width - 4.0, &outcome);
 }

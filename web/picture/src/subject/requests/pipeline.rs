@@ -1,6 +1,4 @@
-//! Draws the request pipeline of one tier from left to right. Policy cards are above the flows,
-//! and refusals and retries are below them. Guards and admission control appear as "gates",
-//! vertical bars across the flows.
+//! Draws the request pipeline of one service tier from left to right. Policy cards are above the flows, and refusals and retries are below them. Client-side guards (such as circuit breakers) and admission control appear as "gates", vertical bars across the flows.
 
 use super::model::{
     ADMISSION_GAUGE, FailureRates, GUARD_GAUGE, Model, RETRY_GAUGE, Tier, format_per_second,
@@ -112,9 +110,9 @@ impl<'a> Pipeline<'a> {
 
     /// Returns the thickness of a flow with this `rate`. All flows in the picture share one scale.
     fn thickness(&self, rate: f64) -> f64 {
-        let lane = self.flows.height / self.tier.streams.len().max(2) as f64 - 3.0;
+        let stream_height = self.flows.height / self.tier.streams.len().max(2) as f64 - 3.0;
         if rate > 1e-9 {
-            (lane * rate / self.model.full_rate).clamp(2.0, lane.max(2.0))
+            (stream_height * rate / self.model.full_rate).clamp(2.0, stream_height.max(2.0))
         } else {
             0.0
         }
@@ -128,6 +126,7 @@ impl<'a> Pipeline<'a> {
     /// Draws as many cards of active policies as fit. Returns the x coordinates of the guard and
     /// admission gates.
     fn draw_cards(&self, svg: &mut SvgBuilder) -> [f64; 2] {
+        // A gauge holds the live readings of one kind of policy: retry, guard or admission.
         let gauges = &self.tier.gauges;
         let mut gates = self.gate_positions();
         let x = if self.canvas.is_narrow() || self.flows.width >= 2.0 * CARD_WIDTH_MIN {
@@ -162,8 +161,7 @@ impl<'a> Pipeline<'a> {
         ]
     }
 
-    /// Draws a line that replaces the cards: the tier's name, and its first reading or else its
-    /// attempt limit. Returns the x coordinates of the gates.
+    /// Draws a line that replaces the cards: the tier's name, and its first gauge reading or else its attempt limit. Returns the x coordinates of the gates.
     fn draw_summary_line(&self, svg: &mut SvgBuilder) -> [f64; 2] {
         let tier = self.tier;
         let canvas = self.canvas;
@@ -197,7 +195,7 @@ impl<'a> Pipeline<'a> {
         self.gate_positions()
     }
 
-    /// Draws each stream, narrowing it at the gates that refuse part of it.
+    /// Draws each stream (first attempts, retries, or one task class), narrowing it at the gates that refuse part of it.
     fn draw_flows(&self, svg: &mut SvgBuilder, gates: [f64; 2]) {
         let streams = &self.tier.streams;
         let [guard_x, admission_x] = gates;

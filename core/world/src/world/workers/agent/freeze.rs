@@ -1,4 +1,4 @@
-//! Worker faults and containers: a crash kills them, and a pause suspends them.
+//! Worker faults and the containers that a worker's agent (its kubelet) hosts: a crash kills them, and a pause suspends them.
 
 use super::Phase;
 use crate::world::setup::Setup;
@@ -55,6 +55,7 @@ impl Workers {
         }
         for container in containers {
             let Some(hosted) = self.hosted_container(node, container) else { continue };
+            // Postpone the container's readiness, its planned failure and its health checks.
             let run = &mut hosted.run;
             for time in [&mut run.serves_at, &mut run.fails_at] {
                 *time = postpone(*time);
@@ -62,10 +63,10 @@ impl Workers {
             run.shift_checks(postpone);
             run.since = now;
             let phase = hosted.phase;
-            let due = postpone(hosted.due);
+            let phase_end = postpone(hosted.due);
             match phase {
                 Phase::Running => self.arm_container_timer(node, container, setup, timeline),
-                phase => self.set_phase(node, container, phase, due, timeline),
+                phase => self.set_phase(node, container, phase, phase_end, timeline),
             }
         }
     }
