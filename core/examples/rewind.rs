@@ -16,6 +16,7 @@ workload:
 
 fn mean_wait_at_end(session: &mut Session) -> f64 {
     session.seek(Time::NEVER);
+    // `all` covers the tasks of every class.
     session.view().metrics.all.wait.mean
 }
 
@@ -23,6 +24,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     let mut session = Session::from_config(RunConfig::parse(SCENARIO)?)?;
     let original_wait = mean_wait_at_end(&mut session);
     let original_branch = session.branch();
+    // A hash of all events so far.
     let original_fingerprint = session.fingerprint();
     assert_eq!(original_wait, 12.0);
 

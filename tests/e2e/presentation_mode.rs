@@ -50,9 +50,7 @@ async fn check_readable(page: &Page) -> Result<()> {
     Ok(())
 }
 
-/// Advances to the next cue and returns its caption. The second click skips the playback up to the
-/// cue. Both clicks happen in one JavaScript task, because a second click after arrival would
-/// advance to another cue.
+/// Advances to the next cue (a point at which the presentation stops) and returns its caption, which has the test ID `said`. The second click skips the playback up to the cue. Both clicks happen in one JavaScript task, because a second click after arrival would advance to another cue.
 async fn next_cue(page: &Page) -> Result<String> {
     let twice = "for (const _ of [1, 2]) document.querySelector('[data-testid=cue-on]').click()";
     page.client.execute(twice, vec![]).await?;
@@ -103,7 +101,7 @@ async fn a_remote_leads_from_the_question_to_the_answer() -> Result<()> {
         page.type_text("x").await?;
         page.expect_text("said", &["Who leads next?"]).await?;
 
-        // The link reopens in presentation mode.
+        // The link reopens in presentation mode. Its one input is the manual crash.
         let link = page.wait_for("the address", async || {
             let address = page.client.current_url().await?;
             let link = switchyard::link::decode(address.as_str());

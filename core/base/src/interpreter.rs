@@ -1,9 +1,7 @@
 //! The interface between scripted policies and the interpreter that runs them. Only plain data
 //! crosses it.
 //!
-//! A request passes the script's state to the interpreter, and the reply returns it with a list of
-//! the edits. The interpreter therefore holds no essential state, script state is cloned with the
-//! world, and the interpreter can be a separate, lazily loaded wasm program ([`remote`]).
+//! A request passes the script's state to the interpreter, and the reply returns it with a list of the edits. The interpreter therefore holds no essential state, script state is cloned with the simulation, and the interpreter can be a separate, lazily loaded wasm program ([`remote`]).
 
 mod error;
 mod state;
@@ -94,7 +92,7 @@ pub enum Reply {
 pub struct ScriptOutline {
     /// The script's functions, in source order.
     pub functions: Vec<Function>,
-    /// The script's parameters.
+    /// The script's parameters, which the web page shows as sliders.
     pub sliders: Vec<Slider>,
     /// Initial values of the top-level variables.
     pub state: Vec<ScriptValue>,
@@ -162,8 +160,7 @@ pub struct CallResult {
     pub state: State,
     /// The edits that the call made to the state, in order.
     pub edits: Vec<Edit>,
-    /// The parts of the state that a pure call read. Its result stays valid until an edit changes
-    /// one of them.
+    /// The hashes of the parts (cells) of the state that a pure call read. Its result stays valid until an edit changes one of them.
     pub reads: Vec<CellHash>,
     /// Lines written by `print` and `debug`.
     pub printed: Vec<String>,
@@ -215,6 +212,7 @@ impl PartialEq for ScriptValue {
 pub enum RecordKind {
     Task,
     Node,
+    /// The measurements that an autoscaling script receives.
     Metrics,
 }
 

@@ -33,6 +33,7 @@ impl IntOrPercent {
 
 #[derive(Clone, Copy, Debug)]
 pub(super) enum BudgetRule {
+    /// The budget sets neither `minAvailable` nor `maxUnavailable`.
     Neither,
     MinAvailable(IntOrPercent),
     MaxUnavailable(IntOrPercent),
@@ -103,6 +104,7 @@ impl Budget {
             .map_or(0, |(allowed, _)| (self.disruptions_allowed() - allowed).max(0));
     }
 
+    /// Returns the message that explains why this budget blocks the eviction of `pod`.
     fn refusal(&self, pod: &Pod) -> Sentence {
         let sentence =
             Phrase::BudgetBlocks.with(&[&self.name, &self.desired_healthy(), &self.healthy_pods]);

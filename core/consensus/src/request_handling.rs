@@ -18,12 +18,12 @@ pub(crate) struct CommitWaiters {
     /// A new leader's term and the last index that it inherited from earlier leaders, until that
     /// index is applied.
     inherited: Option<(Term, Index)>,
+    /// The waiting reads, each with the index of its no-op.
     reads: VecDeque<(RequestId, Index)>,
 }
 
 impl CommitWaiters {
-    /// Schedules [`super::Effect::Lead`] for `term`, to be emitted when everything up to `last` is
-    /// applied.
+    /// Schedules [`super::Effect::Lead`], the signal to start acting as the leader of `term`, to be emitted when everything up to `last` is applied.
     pub fn announce_leadership_after(&mut self, term: Term, last: Index) {
         self.inherited = Some((term, last));
     }
@@ -74,7 +74,7 @@ pub(super) trait Serve: Protocol {
     fn serve(
         &mut self,
         request: Request<Self::Command, Self::Snapshot>,
-        reads: Reads,
+        read_mode: Reads,
         out: &mut Outbox<Self>,
     ) {
         let Status { role, term, leader, .. } = self.status();
@@ -90,9 +90,8 @@ pub(super) trait Serve: Protocol {
         let entries = match request {
             Request::Propose(proposal) => {
                 out.respond(answer(proposal.id, index));
-                Entries::one(Entry {
-                    term,
-                    payload: Payload::Command { stamp: proposal.stamp, command: proposal.command },
+                // The stamp is the client's session and serial number, which identify a retry.
+                Entries::one(Entry { term, payload: Payload::Command { stamp: proposal.stamp, command: proposal.command },
                 })
             }
             Request::ProposeAll(proposals) => {
@@ -109,8 +108,8 @@ pub(super) trait Serve: Protocol {
                 out.respond(answer(id, index));
                 batch.into_entries(term)
             }
-            Request::Read(id) => return self.read(id, reads, out),
-            Request::ReadAs(id, reads) => return self.read(id, reads, out),
+            Request::Read(id) => return self.read(id, read_mode, out),
+            Request::ReadAs(id, read_mode) => return self.read(id, read_mode, out),
             Request::Change(id, _) | Request::Transfer { id, .. } => {
                 return out.respond(Response::Refused { id, reason: Refusal::Unsupported });
             }
@@ -123,12 +122,12 @@ pub(super) trait Serve: Protocol {
         }
     }
 
-    fn read(&mut self, id: RequestId, reads: Reads, out: &mut Outbox<Self>) {
+    fn read(&mut self, id: RequestId, read_mode: Reads, out: &mut Outbox<Self>) {
         let Status { role, term, leader, commit, .. } = self.status();
         let leased = role == Role::Leader
             && self.lease().is_some()
             && !self.commit_waiters().is_recovering();
-        if reads == Reads::Local || reads == Reads::Lease && leased {
+        if read_mode == Reads::Local || read_mode == Reads::Lease && leased {
             out.respond(Response::ReadAt { id, index: commit });
         } else if role != Role::Leader {
             out.respond(Response::NotLeader { id, leader });

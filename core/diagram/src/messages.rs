@@ -27,7 +27,9 @@ const TIME_FONT: Font = Font::plain(10.5);
 const SCREEN_HEIGHT: f64 = 600.0;
 
 struct Diagram<'r> {
+    /// The messages and events of the whole run.
     recording: &'r Recording,
+    /// The part of the recording that is shown. Its `window` is the (start, end) of the visible time.
     scene: Scene<'r>,
     columns: Columns,
     layout: Layout,
@@ -141,8 +143,7 @@ impl Diagram<'_> {
         }
     }
 
-    /// Draws the events and returns their keyboard focus stops in time order. Text boxes are drawn
-    /// over the arrows.
+    /// Draws the events and returns their keyboard focus stops in time order. Notes (the text boxes of marks and spans, coloured by their `tone` or severity) are drawn over the arrows.
     fn draw_stops(&self, canvas: &mut Canvas) -> Vec<Stop> {
         let mut events = Vec::new();
         let mut stops = Vec::new();
@@ -236,7 +237,8 @@ impl Diagram<'_> {
             }
             Event::SpanEnd(_) => None,
             Event::Violation => {
-                Some((None, self.recording.broken.as_ref()?.text.get(language).to_owned()))
+                let violation = self.recording.broken.as_ref()?;
+                Some((None, violation.text.get(language).to_owned()))
             }
         }
     }

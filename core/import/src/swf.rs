@@ -3,7 +3,7 @@
 //! A log has a header of comments (`; Key: value`), then one job per line as 18 numbers, with -1
 //! for unknown. Each job becomes a task. The submit time is its arrival, the run time its work, the
 //! allocated (or else requested) processors its CPU demand, and the user its tenant. If the log has
-//! 2 to 8 queues, they become the classes, named as in the header. Otherwise jobs are classed by
+//! 2 to 8 queues, they become the task classes (groups with their own metrics), named as in the header. Otherwise jobs are classed by
 //! size, so that the classes are always few and meaningful. The machine becomes one node with the
 //! header's number of processors, and jobs wait in one central queue. A job's requested time is its
 //! estimate; if the log has any, size-based policies use them.
@@ -82,7 +82,7 @@ pub(super) fn read(name: &str, lines: &mut dyn BufRead) -> Result<Imported, Scen
     Ok(Imported::new(scenario(name, header, jobs, &mut ignored), ignored))
 }
 
-/// Returns the jobs that can be simulated, and adds notes that count the others.
+/// Returns the jobs that can be simulated, and adds notes for the user to `ignored` that count the others.
 fn runnable_jobs(mut jobs: Vec<Job>, ignored: &mut Vec<Message>) -> Vec<Job> {
     let total = jobs.len();
     let mut note = |count: usize, description: Phrase| {
@@ -214,7 +214,7 @@ fn scenario(
     let title = [header_value(&header, "Computer"), header_value(&header, "Installation")];
     let title = title.into_iter().flatten().collect::<Vec<_>>().join(", ");
     let title = if title.is_empty() { name.to_owned() } else { title };
-    let predict =
+    let run_time_predictor =
         if jobs.iter().any(|job| job.requested_time.is_some()) { "estimate" } else { "exact" };
     Scenario {
         version: VERSION,
@@ -233,9 +233,10 @@ fn scenario(
         }],
         workload: sources(&header, &jobs, with_memory),
         policies: Policies {
+            // Jobs wait in the central queue.
             binding: Binding::Late,
             queue: Policy::new("fcfs").expect("the table has fcfs"),
-            predict: Policy::new(predict).expect("the table has both"),
+            predict: Policy::new(run_time_predictor).expect("the table has both"),
             ..Policies::default()
         },
         notes: header,
@@ -271,8 +272,7 @@ fn header_number(header: &[String], key: &str) -> Option<u32> {
     number.parse().ok().filter(|number| *number > 0)
 }
 
-/// Converts the jobs to tasks, with one source per class. Uses a single source if jobs of different
-/// classes are submitted at the same time, since ties keep their order only within a source.
+/// Converts the jobs to tasks, with one workload source per class. Uses a single source if jobs of different classes are submitted at the same time, since ties keep their order only within a source.
 fn sources(header: &[String], jobs: &[Job], with_memory: bool) -> Vec<Source> {
     let classes = Classes::from_log(header, jobs);
     let mut submits: Vec<_> =

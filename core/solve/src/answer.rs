@@ -19,6 +19,7 @@ pub(super) enum Answer {
     /// A JSON value that is written unchanged, such as an id from the input.
     Verbatim(Value),
     List(Vec<Answer>),
+    /// An object with fixed keys.
     Record(Vec<(&'static str, Answer)>),
     /// An object whose keys come from the input.
     Map(Vec<(String, Answer)>),
@@ -46,8 +47,7 @@ impl Answer {
         }
     }
 
-    /// Adds the field `notes` to a record or a map, unless `notes` is empty or the field already
-    /// exists.
+    /// Adds the field `notes` (warnings about input that has no effect) to a record or a map, unless `notes` is empty or the field already exists.
     pub(super) fn add_notes(&mut self, notes: &[Note]) {
         if notes.is_empty() || self.has_key("notes") {
             return;
@@ -65,7 +65,7 @@ impl Answer {
     }
 }
 
-/// Combines a case's answer or error with its `label`, which is its `id` or `name` field.
+/// Combines the answer or error of a case (one instance of an exercise) with its `label`, which is its `id` or `name` field.
 pub(super) fn with_case_label(
     label: Option<(&'static str, Value)>,
     answer: Result<Answer, Problem>,

@@ -8,6 +8,7 @@ use switchyard_scenario::{Binding, NodeSpec, Policies, Scenario, Source, TaskSpe
 /// Returns a scenario with `servers` servers of speed 1. A single server has a local queue, and
 /// several share a central one.
 pub(super) fn with_servers(servers: u16, queue: QueuePolicy, workload: Vec<Source>) -> Scenario {
+    // Early binding assigns a task to a server on arrival, and late binding when a server is free.
     let binding = if servers == 1 { Binding::Early } else { Binding::Late };
     Scenario {
         version: VERSION,
@@ -30,7 +31,7 @@ pub(super) fn with_multiprocessor(
     scenario
 }
 
-/// Returns a workload source without any tasks.
+/// Returns a workload source of the task class `class`, without any tasks.
 pub(super) fn empty_source(class: &str) -> Source {
     Source { class: class.to_owned(), ..Source::default() }
 }

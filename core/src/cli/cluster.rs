@@ -95,6 +95,7 @@ pub fn cluster(options: &Options) -> Result<ExitCode> {
             .try_for_each(|source| add_source(source, &mut files))?;
     }
     let snapshot = Snapshot::read(&files)?;
+    // Of the notes (warnings about the dump), the one about missing disruption budgets matters only if pods are evicted.
     let evicts = matches!(
         options.question,
         None | Some(Question::Drain(_) | Question::Upgrade(_) | Question::Repack)
@@ -137,14 +138,15 @@ pub fn cluster(options: &Options) -> Result<ExitCode> {
             let is_file = pod == "-"
                 || cluster::is_manifest_name(pod)
                 || fs::metadata(pod).is_ok_and(|metadata| !metadata.is_dir());
-            let fits = if is_file {
+            // An answer is unchecked if it depends on something that the dump lacks or that is not simulated.
+            let capacity = if is_file {
                 snapshot.capacity_for_manifest(&read_file(pod)?)
             } else {
                 snapshot.capacity_for_existing(pod)
             }?;
             (
-                format.render(&fits, tables::fits),
-                *at_least == 0 || fits.count >= *at_least && !fits.summary.is_unchecked(),
+                format.render(&capacity, tables::fits),
+                *at_least == 0 || capacity.count >= *at_least && !capacity.summary.is_unchecked(),
             )
         }
         Some(Question::Repack) => (format.render(&snapshot.repack(), tables::repack), true),
@@ -163,6 +165,7 @@ fn is_schedulable(explanation: &Explanation) -> bool {
     explanation.schedulable && !explanation.cause.is_unchecked()
 }
 
+/// Returns whether the change certainly causes no setbacks: pods that end up blocked, pending or lost.
 fn is_success(result: &WhatIf) -> bool {
     result.setbacks.is_empty() && !result.summary.iter().any(Sentence::is_unchecked)
 }
@@ -204,6 +207,7 @@ fn read_file(source: &str) -> Result<File> {
     let name = input::display_name(source);
     let mut bytes = Vec::new();
     if source != "-" {
+        // Keeps the command's output from overwriting this file.
         guard::protect(Path::new(source), FileRole::Input);
     }
     let max_bytes = DUMP_LIMIT as u64 + 1;

@@ -39,6 +39,7 @@ pub struct Options {
     percentiles: bool,
     #[command(flatten)]
     overrides: Overrides,
+    // The flags that say how to read the columns of an imported table.
     #[command(flatten)]
     columns: input::Columns,
     /// The output format
@@ -108,9 +109,11 @@ pub fn race(options: &Options) -> Result<ExitCode> {
         let message = "no lanes: expected --policy, --lane, or a link that was shared as a race";
         super::exit_with_usage("race", ErrorKind::MissingRequiredArgument, message);
     }
+    // Each output records the input and flags that produced it.
     let provenance = Provenance::new(&options.scenario, &options.overrides, Some(scenario))
         .with_columns(&options.columns);
     let lanes = race::lane_configs(config, &settings).with_context(name)?;
+    // Notes are warnings for the user, such as about a script that no lane uses.
     let scenarios = lanes.iter().map(|lane| &lane.config.scenario);
     loaded
         .notes

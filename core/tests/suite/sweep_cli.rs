@@ -1,4 +1,4 @@
-//! `switchyard sweep` and `switchyard merge`.
+//! `switchyard sweep` and `switchyard merge`. A sweep follows a plan file, and runs a trial for each seed and each setting (a combination of the varied values).
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
@@ -6,7 +6,7 @@
 use super::store_cli::TestFolder;
 use serde_json::{Value, json};
 
-const QUEUE: &str = "{version: 1, title: 'a <b> & c', seed: 18446744073709551610, nodes: [{}],
+/*>>QUEUE_SCENARIO*/ const QUEUE: &str = "{version: 1, title: 'a <b> & c', seed: 18446744073709551610, nodes: [{}],
   workload: [{arrivals: {poisson: {rate: 0.8}}, service: {exponential: {mean: 1s}}, limit: 30}]}";
 const POLICIES: &str = "vary: {queue: [fcfs, sjf]}";
 
@@ -21,8 +21,7 @@ fn write_plan(folder: &TestFolder, plan: &str) {
     folder.write("plan.yaml", &format!("{{version: 1, scenario: queue.yaml, {plan}}}"));
 }
 
-/// Runs a command and returns its JSON output without the notes, which belong to one invocation and
-/// are not stored.
+/// Runs a command and returns its JSON output without the notes (warnings), which belong to one invocation and are not stored.
 fn json_result(folder: &TestFolder, args: &str) -> Value {
     let mut result: Value =
         serde_json::from_str(&folder.run_ok(&format!("{args} --format json"))).unwrap();
@@ -188,11 +187,11 @@ fn unmet_expectation_fails_a_sweep_unless_expectations_are_ignored() {
 }
 
 #[test]
-fn plain_names_of_metrics_make_the_same_sweep_as_released_keys() {
+fn current_and_older_metric_names_give_the_same_sweep() {
     let folder = folder_with_plan("aliases", "seeds: 2, figures: [missed]");
-    let released = json_result(&folder, "sweep plan.yaml");
+    let with_older_names = json_result(&folder, "sweep plan.yaml");
     write_plan(&folder, "seeds: 2, metrics: [missed_deadlines]");
-    assert_eq!(json_result(&folder, "sweep plan.yaml")["comparisons"], released["comparisons"]);
+    assert_eq!(json_result(&folder, "sweep plan.yaml")["comparisons"], with_older_names["comparisons"]);
     assert!(folder.run_ok("sweep plan.yaml").contains("\nmissed_deadlines"));
     folder.assert_fails("show plan.db --sweep 2", "no such sweep");
 }
@@ -289,7 +288,7 @@ fn changing_seeds_or_parts_renames_kubernetes_objects_but_not_databases() {
 
 #[cfg(unix)]
 #[test]
-fn the_array_has_the_parts_that_are_missing_and_its_script_runs_them() {
+fn slurm_array_covers_the_missing_parts_and_its_script_runs_them() {
     let folder = folder_with_plan("it's an array", &format!("{POLICIES}, seeds: 8"));
     folder.run_ok("sweep plan.yaml --part 3/4 --store plan.db");
     let (_, _, stderr) = folder.run("sweep plan.yaml --on slurm --parts 4 --dry-run");

@@ -77,19 +77,18 @@ impl fmt::Display for ExpectationResult {
     }
 }
 
-/// Checks every expectation of `scenario` against `view` and `facts`, which usually describe the
-/// end of the run.
+/// Checks every expectation of `scenario` against `view` (the source of metrics) and `facts` (the state that conditions query), which usually describe the end of the run.
 pub fn check_expectations(
     scenario: &Scenario,
     view: &View,
     facts: &dyn Facts,
 ) -> Vec<ExpectationResult> {
-    let claim = |(name, bounds): (&String, &Bounds)| ExpectationResult {
+    let check_expectation = |(name, bounds): (&String, &Bounds)| ExpectationResult {
         name: name.clone(),
         bounds: *bounds,
         value: measured_value(view, facts, name),
     };
-    scenario.expect.iter().map(claim).collect()
+    scenario.expect.iter().map(check_expectation).collect()
 }
 
 /// The older name of [`check_expectations`].
@@ -168,6 +167,7 @@ pub fn metric_value(view: &View, name: &str) -> Option<f64> {
     let name = key.as_str();
     let (first, rest) = name.split_once('.').unwrap_or((name, ""));
     match first {
+        // A tally is a set of counters, here those of tasks.
         "tally" => number_at_path(&view.tally, rest),
         "control" => number_at_path(&view.control_tally, rest),
         "containers" => number_at_path(&view.container_tally, rest),
@@ -175,6 +175,7 @@ pub fn metric_value(view: &View, name: &str) -> Option<f64> {
             rest,
             view.services.iter().map(|service| (service.name.as_str(), service)),
         ),
+        // The metrics of one task class.
         "classes" => metric_by_name(
             rest,
             view.classes.iter().map(|class| (class.name.as_str(), &class.metrics)),
@@ -185,6 +186,7 @@ pub fn metric_value(view: &View, name: &str) -> Option<f64> {
         "clients" | "detector" | "healing" | "availability" => {
             number_at_path(&view.metrics.resilience, name)
         }
+        // `elastic` holds the metrics of autoscaling and of sharded data.
         "bill" | "pools" | "data" => number_at_path(&view.metrics.elastic, name),
         "batch" => number_at_path(&view.metrics.batch, rest),
         "jobs" => metric_by_name(
@@ -214,6 +216,7 @@ pub fn metric_value(view: &View, name: &str) -> Option<f64> {
                 .map(|alarm| (alarm.name.as_str(), alarm)),
         ),
         "layers" => {
+            // A layer is a tier of a call chain, named by its task class. Each of its workload sources has its own metrics.
             let (name, metric) = rest.rsplit_once('.')?;
             let sources = view
                 .metrics
@@ -278,12 +281,12 @@ mod tests {
             ("all.wait.max above 1", 1.0, 1.0, "all.wait.max above 1: true, expected true"),
             ("queue of w1", 1.0, 0.0, "queue of w1: 1, expected 0"),
         ] {
-            let claim = ExpectationResult {
+            let result = ExpectationResult {
                 name: name.to_owned(),
                 bounds: Bounds::exactly(bound),
                 value: Some(value),
             };
-            assert_eq!(claim.to_string(), expected);
+            assert_eq!(result.to_string(), expected);
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Writes a part of the site into a folder.
+//! Writes a part of the site into a folder. The site has two applications, the playground (the simulator) and the lab (the checkers), whose web workers run the engine program.
 
 use std::{
     fs,
@@ -50,6 +50,7 @@ fn main() -> Result<()> {
         Part::Site => {
             write_programs(root, &site, profile)?;
             licences::write_for_wasm(root, &site, &Program::ALL)?;
+            // The template for exporting a figure as one self-contained HTML file.
             single_file::write(root, &site, profile)?;
             offline::write(root, &site)?;
             if profile == Profile::Release { check_no_local_paths(root, &site) } else { Ok(()) }

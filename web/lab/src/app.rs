@@ -1,7 +1,6 @@
-//! The root component of the laboratory, which tracks the requested and the displayed view.
+//! The root component of the laboratory, the page that checks and draws histories and protocol experiments, and searches them for counterexamples. It tracks the requested and the displayed view.
 //!
-//! At most one render request is in flight. Changes in the meantime, such as window resizes, are
-//! merged into one follow-up request. If a source is rejected, the last picture stays.
+//! A web worker renders the source (the input), and at most one request is in flight. Changes in the meantime, such as window resizes, are merged into one follow-up request. If a source is rejected, the last picture stays.
 
 mod location;
 mod files;
@@ -29,7 +28,7 @@ pub enum InputOrigin {
     /// The page's URL, or the return from a search result to its scenario. Neither adds an entry to
     /// the browser's history.
     Address,
-    /// The list of built-ins. Errors in reading or saving a file are also given this origin.
+    /// The list of built-in examples. Errors in reading or saving a file are also given this origin.
     Chooser,
     /// A file. For a workbook with several sheets, `note` names the chosen one.
     File { name: String, note: Option<String> },
@@ -44,7 +43,9 @@ pub enum InputOrigin {
 struct ViewSettings {
     source: Source,
     origin: InputOrigin,
+    /// The display options from the URL's query string.
     query: Query,
+    /// The start and end of the time range to show.
     window: Option<(i64, i64)>,
 }
 
@@ -71,17 +72,21 @@ struct SearchTarget {
 pub enum Message {
     Open(Source, InputOrigin),
     OpenFile(File),
+    /// A file could not be read, for this reason.
     Unreadable(String),
     Navigated,
     SetQuery(Query),
     SetTimeWindow(Option<(i64, i64)>),
+    /// Sets the search condition, and whether the user typed it.
     SetCondition((String, bool)),
     Resized,
     ToggleLanguage,
     ToggleEditor,
     SaveFigure,
     SaveText,
+    /// The web worker has replied.
     Replied(Reply),
+    /// A message from the page that embeds the laboratory.
     FromHost(MessageEvent),
 }
 
@@ -90,6 +95,7 @@ pub struct Lab {
     language: Language,
     embedded: bool,
     editing: bool,
+    /// The built-in examples and consistency models, which the web worker reports when it is ready.
     catalogue: Catalogue,
     requested: ViewSettings,
     /// The render request in flight.

@@ -1,4 +1,4 @@
-//! Sharing: the link, the picture, the text, and the snippet for other pages.
+//! The share section of the page that checks and draws histories: a link to the view, its picture as SVG, the input's text, and a snippet that embeds it in other pages.
 
 use crate::browser;
 use switchyard_diagram::Language;
@@ -14,7 +14,7 @@ pub struct Props {
     pub snippet: Option<String>,
     /// Saves the picture, where there is one.
     pub save_figure: Option<Callback<MouseEvent>>,
-    /// Saves the text.
+    /// Saves the input's text.
     pub save_text: Callback<MouseEvent>,
     /// The language of the labels.
     pub language: Language,

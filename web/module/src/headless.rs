@@ -1,4 +1,4 @@
-//! Headless runs, which keep no history, and exercises.
+//! The JavaScript API for headless runs, which keep no history, and for textbook exercises.
 
 use crate::convert::{self, Limits, Options, parse_options, to_js};
 use crate::error::{JsException, record_call};
@@ -39,6 +39,7 @@ struct Outcome<'a> {
 struct RunOptions {
     seed: Option<u64>,
     until: Option<Time>,
+    /// Overrides of scenario fields, by path.
     set: BTreeMap<String, Value>,
     max_events: Option<u64>,
 }
@@ -49,13 +50,14 @@ pub fn declare_types(out: &mut crate::typescript::Declarations) {
     out.declare_output::<Outcome>();
 }
 
-/// Returns the `Outcome` for the current state of `world` as a JavaScript object.
+/// Returns the `Outcome` for the current state of `world` as a JavaScript object. `fingerprint` is the hash of the events so far.
 pub fn outcome_to_js(
     config: &RunConfig,
     view: &View,
     world: &World,
     fingerprint: Fingerprint,
 ) -> Result<JsValue, JsException> {
+    // Fails if an error in a scripted policy has stopped the run.
     world.check_scripts()?;
     let report = Report::new(&config.scenario, view, world, fingerprint);
     let progress = world.progress();
@@ -87,7 +89,8 @@ pub fn run(
     let config = convert::parse_scenario(&scenario, &Options { seed, until, set })?;
     let mut world = World::from_config(&config)?;
     let mut fingerprint = Fingerprint::default();
-    Limits { max_events }.run_within(0, |steps| {
+    let events_before = 0;
+    Limits { max_events }.run_within(events_before, |steps| {
         (world.run_with_step_limit(Time::NEVER, steps, &mut fingerprint), world.next_seq().0)
     });
     outcome_to_js(&config, &world.view(), &world, fingerprint)

@@ -13,7 +13,7 @@
 //! | --- | --- |
 //! | [`numbers`], [`text`], [`ticks`] | number formats; strings in both languages; the ticks of axes |
 //! | [`theme`], [`actions`], [`library`], [`caret`] | colour themes; user commands and their shortcuts; loading scenarios; the YAML field at the caret |
-//! | [`quorum`], [`speed`], [`term_history`], [`timeline`], [`cue`], [`violation_causes`], [`race`] | quorum checks; playback speed; roles, event density and presentation cues, read incrementally from the trace; the causes of a violation; side-by-side runs under different policies |
+//! | [`quorum`], [`speed`], [`term_history`], [`timeline`], [`cue`], [`violation_causes`], [`race`] | quorum checks; playback speed; roles, event density and cues (the points at which a presentation stops), read incrementally from the trace; the causes of a violation; side-by-side runs under different policies |
 //! | [`frame`], [`scan`], [`player`] | an immutable snapshot of a run; searches in its trace; playback of the session, which produces frames |
 //! | [`wording`] | events and states as sentences |
 //! | [`script`] | user-written policies: highlighting and editing their source, sample scenarios, and built-in policies to compare with |
@@ -25,7 +25,7 @@
 //! | [`panel`], [`embed_layout`], [`share`], [`embed`] | the table of panels; the parts of a figure; links; embedding |
 //! | [`worker`] | the messages between the page and its background worker |
 
-// Import the subset of the library without `solve` and `lab` under the name of the full library.
+// Import the subset of the simulator library without the exercise solvers (`solve`) and protocol experiments (`lab`) under the name of the full library.
 extern crate switchyard_playground as switchyard;
 
 pub mod numbers;

@@ -1,4 +1,4 @@
-//! The term history: each control node's role in each term, for the terms panel.
+//! The term history: each control node's role in each consensus term, for the page's panel of terms.
 //!
 //! The history is built from the trace event by event, so it covers both the past and the part of
 //! the future that is already simulated. Its size is bounded: events after the limit is reached are
@@ -43,11 +43,13 @@ impl TermHistory {
             return;
         }
         let previous = self.0.iter().rev().find(|span| span.node == node);
+        // Protocols other than Raft number their ballots or epochs in their own way.
         let ordinal = |period: Term| match &event.kind {
-            EventKind::Protocol { note } => note.numbering().ordinal(period),
+            EventKind::Protocol { note: decision } => decision.numbering().ordinal(period),
             _ => period.0,
         };
-        let ((period, term), role) = match event.kind.milestone() {
+        // A milestone is the protocol-independent meaning of a consensus event.
+        let ((period, term_ordinal), role) = match event.kind.milestone() {
             Some(DecisionKind::Became(role, period)) => ((period, ordinal(period)), Some(role)),
             None if matches!(event.kind, EventKind::ReplicaCrashed { .. }) => {
                 (previous.map(|span| (span.period, span.term_ordinal)).unwrap_or_default(), None)
@@ -60,7 +62,7 @@ impl TermHistory {
                 seq: event.seq,
                 from: event.at,
                 period,
-                term_ordinal: term,
+                term_ordinal,
                 role,
             });
         }

@@ -42,64 +42,66 @@ use vocabulary::Vocabulary;
 pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
     let task_name = |id: TaskId| frame.task_name(id);
     let node_name = |id: NodeId| frame.node_name(id);
-    let fill = |text: Text, values: &[&str]| lang.translate_with(text, values);
+    let fill_template = |text: Text, values: &[&str]| lang.translate_with(text, values);
     match event.kind {
         EventKind::TaskArrived { task, work, .. } => {
-            fill(Text::EventArrived, &[&task_name(task), &format_duration(work)])
+            fill_template(Text::EventArrived, &[&task_name(task), &format_duration(work)])
         }
-        EventKind::TaskSubmitted { task } => fill(Text::EventSubmitted, &[&task_name(task)]),
+        EventKind::TaskSubmitted { task } => fill_template(Text::EventSubmitted, &[&task_name(task)]),
         EventKind::TaskAssigned { task, node, attempt, .. } => {
-            fill(Text::EventAssigned, &[&task_name(task), &node_name(node), &attempt.to_string()])
+            fill_template(Text::EventAssigned, &[&task_name(task), &node_name(node), &attempt.to_string()])
         }
         EventKind::TaskHeldBack { task, unfinished: 1 } => {
-            fill(Text::EventHeldBackOne, &[&task_name(task)])
+            fill_template(Text::EventHeldBackOne, &[&task_name(task)])
         }
-        EventKind::TaskHeldBack { task, unfinished } => {
-            fill(Text::EventHeldBack, &[&task_name(task), &unfinished.to_string()])
+        EventKind::TaskHeldBack { task, unfinished: unfinished_dependencies } => {
+            fill_template(Text::EventHeldBack, &[&task_name(task), &unfinished_dependencies.to_string()])
         }
-        EventKind::TaskReleased { task } => fill(Text::EventReleased, &[&task_name(task)]),
+        EventKind::TaskReleased { task } => fill_template(Text::EventReleased, &[&task_name(task)]),
         EventKind::TaskQueued { task, length } => {
-            fill(Text::EventQueued, &[&task_name(task), &length.to_string()])
+            fill_template(Text::EventQueued, &[&task_name(task), &length.to_string()])
         }
-        EventKind::TaskStarted { task, node, remaining, .. } => fill(
+        EventKind::TaskStarted { task, node, remaining, .. } => fill_template(
             Text::EventStarted,
             &[&task_name(task), &node_name(node), &format_duration(remaining)],
         ),
-        EventKind::TaskPreempted { task, node, remaining, by: Some(by), .. } => fill(
+        EventKind::TaskPreempted { task, node, remaining, by: Some(by), .. } => fill_template(
             Text::EventPreemptedBy,
             &[&task_name(task), &node_name(node), &task_name(by), &format_duration(remaining)],
         ),
-        EventKind::TaskPreempted { task, node, remaining, by: None, .. } => fill(
+        EventKind::TaskPreempted { task, node, remaining, by: None, .. } => fill_template(
             Text::EventPreempted,
             &[&task_name(task), &node_name(node), &format_duration(remaining)],
         ),
-        EventKind::TaskBlocked { task, node, remaining, until, .. } => fill(
+        EventKind::TaskBlocked { task, node, remaining, until, .. } => fill_template(
             Text::EventBlocked,
             &[&task_name(task), &node_name(node), &format_time(until), &format_duration(remaining)],
         ),
-        EventKind::TaskUnblocked { task } => fill(Text::EventUnblocked, &[&task_name(task)]),
+        EventKind::TaskUnblocked { task } => fill_template(Text::EventUnblocked, &[&task_name(task)]),
         EventKind::Resilience(ref incident) => {
             incident::describe_incident(frame, lang, event.site, **incident)
         }
         EventKind::Disk(disk_event) => {
             disk::describe_disk_event(frame, lang, &site_name(frame, lang, event.site), disk_event)
         }
-        EventKind::QueueBoosted => fill(Text::EventBoosted, &[&site_name(frame, lang, event.site)]),
+        // A queue moved all its tasks to the highest priority level.
+        EventKind::QueueBoosted => fill_template(Text::EventBoosted, &[&site_name(frame, lang, event.site)]),
         EventKind::TaskFinished { task, node, .. } => {
-            fill(Text::EventFinished, &[&task_name(task), &node_name(node)])
+            fill_template(Text::EventFinished, &[&task_name(task), &node_name(node)])
         }
         EventKind::TaskCompleted { task, turnaround, late, .. } => {
             let text = if late { Text::EventCompletedLate } else { Text::EventCompleted };
-            fill(text, &[&task_name(task), &format_duration(turnaround)])
+            fill_template(text, &[&task_name(task), &format_duration(turnaround)])
         }
-        EventKind::TaskRequeued { task, attempt, reason } => fill(
+        EventKind::TaskRequeued { task, attempt, reason } => fill_template(
             Text::EventRequeued,
             &[&task_name(task), &attempt.to_string(), lang.translate(requeue_text(reason))],
         ),
         EventKind::TaskRejected { task, reason } => {
-            fill(Text::EventRejected, &[&task_name(task), lang.translate(reject_text(reason))])
+            fill_template(Text::EventRejected, &[&task_name(task), lang.translate(reject_text(reason))])
         }
-        EventKind::Fenced { node, attempt, current, what: message, .. } => fill(
+        // A message with an outdated attempt number was rejected.
+        EventKind::Fenced { node, attempt, current, what: message, .. } => fill_template(
             Text::EventFenced,
             &[
                 message_name(lang, message),
@@ -114,12 +116,12 @@ pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
             let to = site_name(frame, lang, to);
             match related_task {
                 Some(related_task) => {
-                    fill(Text::EventSentFor, &[message, &from, &to, &task_name(related_task)])
+                    fill_template(Text::EventSentFor, &[message, &from, &to, &task_name(related_task)])
                 }
-                None => fill(Text::EventSent, &[message, &from, &to]),
+                None => fill_template(Text::EventSent, &[message, &from, &to]),
             }
         }
-        EventKind::MessageDelivered { what: message, .. } => fill(
+        EventKind::MessageDelivered { what: message, .. } => fill_template(
             Text::EventDelivered,
             &[message_name(lang, message), &site_name(frame, lang, event.site)],
         ),
@@ -128,21 +130,22 @@ pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
                 DropReason::Lost => Text::DropLost,
                 DropReason::ReceiverDown => Text::DropDown,
                 DropReason::Cut => Text::DropCut,
+                // The user or the scenario removed the message.
                 DropReason::Taken => Text::DropManual,
                 DropReason::Full => Text::DropFull,
                 DropReason::Duplicate => Text::DropDuplicate,
             };
-            fill(Text::EventDropped, &[message_name(lang, message), lang.translate(reason)])
+            fill_template(Text::EventDropped, &[message_name(lang, message), lang.translate(reason)])
         }
         EventKind::PolicyChanged { family, index } => {
-            fill(Text::EventPolicy, &[policy_name_at(lang, family, index)])
+            fill_template(Text::EventPolicy, &[policy_name_at(lang, family, index)])
         }
         EventKind::NetworkCut { ways: 1 } => lang.translate(Text::EventNetworkCutOne).to_owned(),
         EventKind::NetworkCut { ways: link_count } => {
-            fill(Text::EventNetworkCut, &[&link_count.to_string()])
+            fill_template(Text::EventNetworkCut, &[&link_count.to_string()])
         }
         EventKind::NetworkHealed => lang.translate(Text::EventNetworkHealed).to_owned(),
-        EventKind::LinkImpaired { to } => fill(
+        EventKind::LinkImpaired { to } => fill_template(
             Text::EventImpaired,
             &[&site_name(frame, lang, event.site), &site_name(frame, lang, to)],
         ),
@@ -167,6 +170,7 @@ fn order_refused(
     subject: &str,
     periods: [u32; 2],
 ) -> String {
+    // Each protocol has its own word for a term, such as ballot or epoch.
     let vocabulary = Vocabulary::from_view(&frame.view, lang);
     let [old, new] = periods.map(|period| vocabulary.term_label(Term(period.into())));
     vocabulary.fill(
@@ -180,23 +184,23 @@ fn replica_sentence(frame: &Frame, lang: Lang, id: ReplicaId, kind: &EventKind) 
     let name = frame.replica_name(id);
     let vocabulary = Vocabulary::from_view(&frame.view, lang);
     match *kind {
-        EventKind::Protocol { ref note } => {
-            vocabulary::describe_protocol_decision(frame, lang, id, note)
+        EventKind::Protocol { note: ref decision } => {
+            vocabulary::describe_protocol_decision(frame, lang, id, decision)
         }
-        EventKind::Consensus { ref note } => raft::describe_raft_decision(frame, lang, id, note),
+        EventKind::Consensus { note: ref decision } => raft::describe_raft_decision(frame, lang, id, decision),
         EventKind::TookOffice { term, open: 0 } => vocabulary
             .fill(Text::EventLeadershipStarted, &[&name, &vocabulary.term_label(Term(term))]),
-        EventKind::TookOffice { term, open } => vocabulary.fill(
+        EventKind::TookOffice { term, open: unfinished_tasks } => vocabulary.fill(
             Text::EventLeadershipStartedWithTasks,
-            &[&name, &vocabulary.term_label(Term(term)), &open.to_string()],
+            &[&name, &vocabulary.term_label(Term(term)), &unfinished_tasks.to_string()],
         ),
         EventKind::LeftOffice { term } => vocabulary
             .fill(Text::EventLeadershipEnded, &[&name, &vocabulary.term_label(Term(term))]),
         EventKind::ReplicaCrashed { lost: 0 } => {
             lang.translate_with(Text::EventReplicaCrashed, &[&name])
         }
-        EventKind::ReplicaCrashed { lost } => {
-            lang.translate_with(Text::EventReplicaCrashedLost, &[&name, &lost.to_string()])
+        EventKind::ReplicaCrashed { lost: lost_writes } => {
+            lang.translate_with(Text::EventReplicaCrashedLost, &[&name, &lost_writes.to_string()])
         }
         EventKind::ReplicaRestarted => lang.translate_with(Text::EventReplicaRestarted, &[&name]),
         EventKind::ReplicaPaused => lang.translate_with(Text::EventPaused, &[&name]),
@@ -239,9 +243,9 @@ fn replica_sentence(frame: &Frame, lang: Lang, id: ReplicaId, kind: &EventKind) 
             ],
         ),
         EventKind::ReplicaAdded => lang.translate_with(Text::EventReplicaAdded, &[&name]),
-        EventKind::ReadAnswered { index, recorded } if index < recorded => lang.translate_with(
+        EventKind::ReadAnswered { index, recorded: latest_index } if index < latest_index => lang.translate_with(
             Text::EventReadStale,
-            &[&name, &index.to_string(), &recorded.to_string()],
+            &[&name, &index.to_string(), &latest_index.to_string()],
         ),
         EventKind::ReadAnswered { index, .. } => {
             lang.translate_with(Text::EventRead, &[&name, &index.to_string()])
@@ -265,8 +269,8 @@ fn node_sentence(frame: &Frame, lang: Lang, kind: &EventKind) -> String {
     match *kind {
         EventKind::NodeCrashed { node, lost: 0 } => describe(Text::EventCrashedNone, node),
         EventKind::NodeCrashed { node, lost: 1 } => describe(Text::EventCrashedOne, node),
-        EventKind::NodeCrashed { node, lost } => {
-            lang.translate_with(Text::EventCrashed, &[&frame.node_name(node), &lost.to_string()])
+        EventKind::NodeCrashed { node, lost: lost_tasks } => {
+            lang.translate_with(Text::EventCrashed, &[&frame.node_name(node), &lost_tasks.to_string()])
         }
         EventKind::NodeRestarted { node } => describe(Text::EventRestarted, node),
         EventKind::NodePaused { node } => describe(Text::EventPaused, node),
@@ -328,6 +332,7 @@ pub fn narrate(frame: &Frame, lang: Lang) -> Narration {
         );
     }
     let trace = frame.trace();
+    // A mark is a notable event on the timeline, and `view.next` is the sequence number of the next event.
     let last_mark = frame.timeline.last_mark_before(view.next);
     let max_age = caption_duration(frame);
     if let Some(event) = last_mark
@@ -353,7 +358,8 @@ pub fn narrate(frame: &Frame, lang: Lang) -> Narration {
     {
         return status_text(text);
     }
-    if !view.services.is_empty() && view.classes.is_empty() {
+    let has_task_classes = !view.classes.is_empty();
+    if !view.services.is_empty() && !has_task_classes {
         let tally = &view.container_tally;
         let [ready, desired] =
             [tally.ready + tally.completed, tally.desired].map(|count| count.to_string());
@@ -461,6 +467,7 @@ pub fn message_name(lang: Lang, message: MessageKind) -> &'static str {
         MessageKind::Ack => Text::MsgAck,
         MessageKind::Redirect => Text::MsgRedirect,
         MessageKind::Announce => Text::MsgAnnounce,
+        // An operator's request for a change.
         MessageKind::Operate => Text::MsgOperate,
         MessageKind::PreVote => Text::MsgPreVote,
         MessageKind::RequestVote => Text::MsgRequestVote,

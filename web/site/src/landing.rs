@@ -1,7 +1,6 @@
 //! The landing page in both languages, which introduces Switchyard through example runs.
 //!
-//! The text is in `static/landing/en.html` and `zh.html`, and uses the same figures and markers for
-//! measured values as the lessons.
+//! The text is in `static/landing/en.html` and `zh.html`. Like the lessons, it contains figures (embedded simulations) and markers (placeholders for values measured in a run).
 
 use crate::book::{self, contents};
 use crate::learn::chapter::FIGURE_TAG;
@@ -47,11 +46,13 @@ fn body(lang: Lang, folder: &str, runs: &RunCache) -> Result<String> {
         count += 1;
         figure::html(element, &format!("landing-f{count}"), runs, lang)
     })?;
+    // These elements show a history of client operations.
     let mut body = replace_elements(&body, history::TAG_NAME, |element| {
         history::html(element, "landing-history", lang)
     })?;
     let replacements = [
         ("fingerprint", fingerprint()?),
+        // The maximum number of configurations that can be compared side by side.
         ("lanes", LANE_COUNT_RANGE.end().to_string()),
         ("scenarios", builtin::SCENARIOS.len().to_string()),
         ("policies", reference::all_policies(lang).len().to_string()),

@@ -1,5 +1,4 @@
-//! The autoscaling dashboard, which shows cluster size, cost and data placement over time. It
-//! appears below the stage or at the top of the metrics panel.
+//! The autoscaling dashboard, which shows cluster size, cost and shard placement over time. It appears below the stage (the animated picture of the run) or at the top of the metrics panel.
 
 use super::resilience;
 use crate::state::Scene;
@@ -28,7 +27,7 @@ pub(crate) fn dashboard(scene: &Scene) -> Html {
     }
 }
 
-/// Renders the key metrics and the charts. Renders nothing for a run without autoscalers or data.
+/// Renders the key metrics and the charts. Renders nothing for a run without autoscalers or sharded data.
 pub(crate) fn dashboard_content(scene: &Scene) -> Html {
     let Some(view) = scene.frame.view.metrics.elastic.as_deref() else { return html! {} };
     let axis_end =
@@ -48,6 +47,7 @@ fn key_metrics(scene: &Scene, view: &ElasticView) -> Vec<(Text, String)> {
     let mut metrics = Vec::new();
     if let [first, others @ ..] = &view.autoscalers[..] {
         let replicas: u32 = view.autoscalers.iter().map(|scaler| u32::from(scaler.replicas)).sum();
+        // A reversal is a scaling step in the opposite direction to the previous one.
         let reversals: u32 = view.autoscalers.iter().map(|scaler| scaler.reversals).sum();
         metrics.extend([
             (Text::ScalingReplicas, replicas.to_string()),
@@ -65,17 +65,18 @@ fn key_metrics(scene: &Scene, view: &ElasticView) -> Vec<(Text, String)> {
         (Text::ScalingNodes, nodes.to_string()),
         (Text::ScalingBill, format_decimal(view.bill.total, 2)),
     ]);
-    if !run_view.classes.is_empty() {
+    let has_task_classes = !run_view.classes.is_empty();
+    if has_task_classes {
         metrics.push((
             Text::ScalingP99,
             run_view.metrics.p99().map_or("–".to_owned(), format_seconds),
         ));
     }
-    if let Some(data) = view.data {
-        metrics.push((Text::ScalingMoved, format!("{} %", format_percent(data.moved_share))));
+    if let Some(shard_metrics) = view.data {
+        metrics.push((Text::ScalingMoved, format!("{} %", format_percent(shard_metrics.moved_share))));
         metrics.extend([
-            (Text::ScalingLost, data.lost.to_string()),
-            (Text::ScalingFailedReads, data.failed_reads.to_string()),
+            (Text::ScalingLost, shard_metrics.lost.to_string()),
+            (Text::ScalingFailedReads, shard_metrics.failed_reads.to_string()),
         ]);
     }
     metrics
@@ -85,7 +86,7 @@ fn key_metrics(scene: &Scene, view: &ElasticView) -> Vec<(Text, String)> {
 fn charts(view: &ElasticView, axis_end: Time) -> Vec<MetricChart> {
     // The trend's lines are: 0 desired containers, 1 ready containers, 2 nodes in service, 3 the
     // bill, 4 data moved, 5 pending shard copies.
-    let line = |index: usize, style, name| MetricLine::new(style, name, &view.trend.lines[index]);
+    let line = |index: usize, line_style_index, name| MetricLine::new(line_style_index, name, &view.trend.lines[index]);
     let chart = |title, lines| MetricChart {
         target_buckets: 240.0,
         ..MetricChart::new(title, lines, view.trend.width, axis_end)
@@ -95,6 +96,7 @@ fn charts(view: &ElasticView, axis_end: Time) -> Vec<MetricChart> {
         let lines = vec![line(0, 1, Some(Text::ChartDesired)), line(1, 0, Some(Text::ChartReady))];
         charts.push(chart(Text::ChartContainers, lines));
     }
+    // `view.pools` is set if the run has node pools, and `view.data` if it has sharded data.
     for (is_shown, title, line_index) in [
         (view.pools.is_some() || view.data.is_some(), Text::ChartNodes, 2),
         (view.pools.is_some(), Text::ChartBill, 3),

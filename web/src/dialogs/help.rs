@@ -6,7 +6,7 @@ use switchyard_picture::actions::{ACTIONS, ActionGroup, shortcut_label};
 use switchyard_picture::text::Text;
 use yew::{Html, html};
 
-/// Renders the help dialog.
+/// Renders the help dialog from `scene`, the page's state.
 pub fn help_dialog(scene: &Scene) -> Html {
     let group = |group: ActionGroup, title: Text| {
         let listed = ACTIONS.iter().filter(|action| action.group == group);

@@ -17,6 +17,7 @@ const CONTAINERS_MAX: usize = 40;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
+    /// The page's state, whose `frame` is a snapshot of the run.
     pub scene: Scene,
     pub id: ContainerId,
 }
@@ -60,7 +61,7 @@ fn summary(scene: &Scene, container: &ContainerView) -> Html {
             format!("{} {}", format_trimmed(container.demand[resource], 2), scene.translate(name))
         })
         .collect();
-    // The style sheet has 8 class colours, `c-0` to `c-7`.
+    // Services reuse the style sheet's 8 colours for task classes, `c-0` to `c-7`.
     html! {
         <>
             <header class="subject">
@@ -72,6 +73,7 @@ fn summary(scene: &Scene, container: &ContainerView) -> Html {
                     { " · " }{ scene.translate(status_text(container.status)) }
                 </p>
             </header>
+            // The reasons for which placement ruled out nodes, each with the number of nodes.
             if !container.ruled_out.is_empty() {
                 <section>
                     <h3>{ scene.translate(Text::WhyPending) }</h3>
@@ -82,8 +84,8 @@ fn summary(scene: &Scene, container: &ContainerView) -> Html {
                 <h3>{ scene.translate(Text::State) }</h3>
                 <dl class="facts">
                     { property_row(scene.translate(Text::SinceRow), format_time(container.since)) }
-                    if let Some(due) = container.due {
-                        { property_row(scene.translate(Text::NextStepRow), format!("{} ({})", format_time(due), format_duration(due.since(now)))) }
+                    if let Some(next_transition) = container.due {
+                        { property_row(scene.translate(Text::NextStepRow), format!("{} ({})", format_time(next_transition), format_duration(next_transition.since(now)))) }
                     }
                     if let Some(reason) = container.stop { { property_row(scene.translate(Text::StopReasonRow), scene.translate(stop_reason_text(reason))) } }
                     if let Some(node) = container.node { { property_row(scene.translate(Text::Node), scene.frame.node_name(node)) } }

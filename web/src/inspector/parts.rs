@@ -1,4 +1,4 @@
-//! Shared components of the inspector: headings, property rows, action buttons and lists.
+//! Shared components of the inspector, the panel with the details of the selected object: headings, property rows, action buttons and lists.
 
 use crate::state::action::ActionContext;
 use crate::state::{Command, Scene, SelectedItem};
@@ -14,7 +14,7 @@ use yew::{Callback, Html, html};
 /// Maximum number of tasks in a list.
 const TASKS_MAX: usize = 12;
 
-/// Renders each reason for which nodes were ruled out, with the number of nodes.
+/// Renders each reason for which placement ruled out nodes, with the number of nodes.
 pub fn verdict_list(lang: Lang, ruled_out: &[(CandidateVerdict, u32)]) -> Html {
     html! {
         <ul class="reasons">
@@ -71,7 +71,7 @@ pub(super) fn node_actions(scene: &Scene, main: &[&'static str], secondary: Opti
     }
 }
 
-/// Renders the first few `tasks` of a total of `count`. Clicking a row selects that task.
+/// Renders the first few `tasks` of a total of `count`, each with a chip (a small symbol) in the colour of its task class. Clicking a row selects that task.
 pub(super) fn task_list(scene: &Scene, tasks: &[TaskView], count: usize) -> Html {
     if tasks.is_empty() {
         return html! { <p class="soft">{ scene.translate(Text::EmptyList) }</p> };

@@ -17,7 +17,7 @@ const PAUSE_MS: f64 = 2_500.0;
 /// The state used to choose which events to announce.
 #[derive(Default)]
 pub struct Announcer {
-    /// The ID of the run and the branch being announced.
+    /// The IDs of the run and of the branch (alternative continuation) being announced.
     run_key: (u32, Option<BranchId>),
     /// The first event that has not been processed yet.
     next: Seq,
@@ -88,7 +88,9 @@ impl Announcer {
 /// during playback.
 fn priority(kind: &EventKind) -> u8 {
     match kind {
+        // A safety property is violated.
         EventKind::Broken { .. } => 6,
+        // A new leader starts scheduling.
         EventKind::TookOffice { .. } => 5,
         EventKind::NodeCrashed { .. } | EventKind::ReplicaCrashed { .. } => 4,
         EventKind::NodeDown { .. }
@@ -142,6 +144,7 @@ mod tests {
         announced
     }
 
+    // `lost` and `open` are numbers of tasks: lost in the crash, and unfinished at the election.
     const CRASH: EventKind = EventKind::NodeCrashed { node: NodeId(1), lost: 0 };
     const LEADER_ELECTED: EventKind = EventKind::TookOffice { term: 2, open: 0 };
 

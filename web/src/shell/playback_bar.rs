@@ -1,5 +1,4 @@
-//! The transport bar, which has a fixed position and holds the playback controls: play, step,
-//! speed, the timeline with its playhead, branches and the clock.
+//! The transport bar, which has a fixed position and holds the playback controls: play, step, speed, the timeline with its playhead, branches (alternative continuations of the run) and the clock.
 
 use super::timeline_marks::timeline_marks;
 use crate::dialogs::branches::{branch_selector, branch_tree, seek_to_pointer_callback};
@@ -20,9 +19,9 @@ const COLUMNS: usize = 200;
 /// Maximum number of leadership periods drawn on the timeline.
 const LEADERS_MAX: usize = 200;
 
-/// Renders the transport bar. The current mode supplies an `overlay` for the timeline and
-/// `trailing` content to follow it.
+/// Renders the transport bar from `scene`, the page's state. The page's current mode supplies an `overlay` for the timeline and `trailing` content to follow it.
 pub fn playback_bar(scene: &Scene, [overlay, trailing]: [Html; 2]) -> Html {
+    // The snapshot of the run at the playhead.
     let frame = &scene.frame;
     html! {
         <footer class="transport" aria-label={scene.translate(Text::PlaybackControls)}>
@@ -35,7 +34,7 @@ pub fn playback_bar(scene: &Scene, [overlay, trailing]: [Html; 2]) -> Html {
             { branch_selector(scene) }
             { breakpoints_button(scene) }
             <output class="clock" id="clock" data-testid="time" aria-label={scene.translate(Text::Time)}>
-                // Filled in by `Painter`, which alone runs on every animation frame.
+                // Filled in by `Painter`, which updates the animated elements on every animation frame without a new render.
             </output>
             if frame.cannot_keep_up { <span class="behind" aria-hidden="true">{ "⌛" }</span> }
         </footer>
@@ -119,6 +118,7 @@ fn timeline(scene: &Scene) -> Html {
             { for frame.branches.iter().filter(|branch| branch.id == frame.branch).filter_map(|branch| branch.parent).map(|(_, at)| {
                 html! { <span class="fork" ~style={left_style(at)} aria-hidden="true"></span> }
             }) }
+            // The point at which this branch diverges from the one that it is compared with.
             if let Some(branch_point) = frame.compared.as_ref().and_then(|compared| compared.branch_point.as_ref()) {
                 <span class="parted-line" data-testid="parted-line" data-at={branch_point.at.0.to_string()} ~style={left_style(branch_point.at)} aria-hidden="true"></span>
             }

@@ -22,6 +22,7 @@ const FONT: Font = Font { size: 13.5, bold: true };
 
 /// Renders a symbol for each group of marks, with a label on whichever side has enough space.
 pub fn timeline_marks(scene: &Scene) -> Html {
+    // A frame is a snapshot of the run. `final_frame` is set once the run has been computed to its end.
     let frame = &scene.frame;
     let lang = scene.ui.lang;
     let width = browser::estimated_timeline_width();
@@ -30,11 +31,11 @@ pub fn timeline_marks(scene: &Scene) -> Html {
     let groups: Vec<_> =
         group_marks(latest_frame.timeline.marks(), timeline_end * MARK_PX / width).collect();
     let x = |group: &[TimelineMark]| (group[0].at.0 as f64 / timeline_end).min(1.0) * width;
-    let result = frame.final_frame.as_ref().map(|_| scene.translate(Text::MarkResult));
-    let result = result.filter(|text| {
+    let result_label = frame.final_frame.as_ref().map(|_| scene.translate(Text::MarkResult));
+    let result_label = result_label.filter(|text| {
         groups.last().is_none_or(|last| x(last) + FONT.width(text) + MARK_PX < width)
     });
-    let end = width - result.map_or(-MARK_PX / 2.0, |text| FONT.width(text));
+    let end = width - result_label.map_or(-MARK_PX / 2.0, |text| FONT.width(text));
     // The x coordinate at which the previous symbol or label ends.
     let mut occupied_until = -MARK_PX / 2.0;
     let mark = |(index, group): (usize, &&[TimelineMark])| {
@@ -72,7 +73,7 @@ pub fn timeline_marks(scene: &Scene) -> Html {
     html! {
         <div class="landmarks" data-testid="marks">
             <>{ for groups.iter().enumerate().map(mark) }</>
-            if let Some(text) = result { <span class="result" data-seek={frame.timeline_end.0.to_string()} aria-hidden="true">{ text }</span> }
+            if let Some(text) = result_label { <span class="result" data-seek={frame.timeline_end.0.to_string()} aria-hidden="true">{ text }</span> }
         </div>
     }
 }

@@ -1,5 +1,4 @@
-//! The topic-specific picture of a scenario, shown on the stage. Yew renders the container, and a
-//! [`PicturePainter`] draws into it on every animation frame.
+//! The topic-specific picture of a scenario, shown on the stage (the page's main area). Yew renders the container, and a [`PicturePainter`] draws into it on every animation frame.
 
 use super::roving_focus;
 use crate::browser;
@@ -79,6 +78,7 @@ pub struct PicturePainter {
     drawing: Option<Dom>,
     content: Vec<RenderedElement>,
     size: [f64; 2],
+    /// The wall-clock time of the last update of the screen reader description.
     described_ms: f64,
 }
 
@@ -103,7 +103,9 @@ impl PicturePainter {
             self.size = [bounds.width() / zoom, bounds.height() / zoom];
         }
         let canvas = Canvas::new(frame, ui.lang, self.size);
+        // Colours are written as CSS variables, so that they follow the theme.
         let mut svg = SvgBuilder::with_palette(Colour::variable);
+        // An embedded figure may show only the main part of the picture.
         let picture = picture.main_only_if(ui.embed.is_some_and(|embed| embed.main_only));
         let height = (picture.draw)(&mut svg, &canvas).max(canvas.area.height);
         let view_box = format!("0 0 {} {}", svg_number(canvas.area.width), svg_number(height));
@@ -141,9 +143,10 @@ fn annotate(elements: &mut [Element], chosen: SelectedItem, is_first: &mut bool)
         add("role", "button");
         add("data-member", "");
         add("tabindex", roving_focus::tabindex(std::mem::take(is_first)));
-        if let Some(subject) = selected(action) {
-            add("data-about", &data_about_token(subject).unwrap_or_default());
-            add("aria-pressed", if subject == chosen { "true" } else { "false" });
+        if let Some(item) = selected(action) {
+            // `data-about` identifies the item that the element stands for.
+            add("data-about", &data_about_token(item).unwrap_or_default());
+            add("aria-pressed", if item == chosen { "true" } else { "false" });
         }
         let text = visible_text(&mut element.children);
         if let Some((_, label)) =

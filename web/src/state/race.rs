@@ -13,7 +13,7 @@ pub struct Race {
     pub lane_choices: Vec<LaneChoice>,
     /// The selected tab.
     pub tab: RaceTab,
-    /// The parameters of the running or next sweep.
+    /// The parameters of the running or next sweep, which repeats the race under increasing load.
     pub sweep_plan: SweepPlan,
     /// The progress of the sweep.
     pub sweep: SweepStatus,
@@ -71,7 +71,7 @@ pub enum LaneRequest {
     Remove(usize),
     /// Changes a lane's policy to the one that the `Input` selects.
     Set(usize, Box<Input>),
-    /// Gives a lane the policies of the main run, including its script.
+    /// Gives a lane the policies of the run outside the race, including a policy that the user has scripted.
     Script(usize),
     /// Changes when a lane binds tasks to nodes.
     Bind(usize, Binding),

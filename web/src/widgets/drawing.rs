@@ -77,6 +77,7 @@ impl Component for Drawing {
             self.observer = browser::ResizeWatcher::new(&node, move || link.send_message(()));
         }
         if let Some(svg) = node.first_element_child().filter(|_| self.area.width > 0.0) {
+            // Colours are written as CSS variables, so that they follow the theme.
             let mut builder = SvgBuilder::with_palette(Colour::variable);
             (cx.props().draw)(&mut builder, self.area);
             self.content = reconcile_children(

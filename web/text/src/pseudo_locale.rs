@@ -1,6 +1,4 @@
-//! Pseudo-localisation for tests: English with accents, 40 % longer, in brackets. Text that
-//! bypasses the catalogue is recognisable by its plain letters, and layouts too tight for German or
-//! Finnish show truncated text.
+//! Pseudo-localisation for tests: English with accents, 40 % longer, in brackets. Text that bypasses the translation catalogue is recognisable by its plain letters, and layouts too tight for German or Finnish show truncated text.
 //!
 //! `localStorage["switchyard.lang"] = "x-pseudo"` switches it on when the page is loaded.
 
@@ -16,7 +14,7 @@ static IS_ENABLED: AtomicBool = AtomicBool::new(false);
 thread_local! {
     /// The cache of pseudo-localised strings. They are leaked, because the page's strings live as
     /// long as the page.
-    static STRETCHED: RefCell<BTreeMap<&'static str, &'static str>> = const { RefCell::new(BTreeMap::new()) };
+    static CACHE: RefCell<BTreeMap<&'static str, &'static str>> = const { RefCell::new(BTreeMap::new()) };
 }
 
 /// Enables pseudo-localisation if `tag` is [`TAG`], and disables it otherwise.
@@ -30,7 +28,7 @@ pub fn apply(text: &'static str) -> &'static str {
 }
 
 fn pseudo_localise_cached(text: &'static str) -> &'static str {
-    STRETCHED.with_borrow_mut(|cache| {
+    CACHE.with_borrow_mut(|cache| {
         *cache.entry(text).or_insert_with(|| String::leak(pseudo_localise(text)))
     })
 }

@@ -172,6 +172,7 @@ impl<'a> FitScorer<'a> {
     ) -> Self {
         let to_scored = |(name, weight): &(String, i64)| {
             let resource = scored_resource(cluster, template, name)?;
+            // `nonzero_requested` includes the default requests of containers that specify none.
             let requested = match resource {
                 CPU | MEMORY => template.demand.nonzero_requested[resource],
                 other => template.demand.other_request(other),

@@ -24,6 +24,7 @@ const ZONE: &str = "topology.kubernetes.io/zone";
 const HOSTNAME: &str = "kubernetes.io/hostname";
 const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 
+/// Builder methods for a Kubernetes object in JSON.
 trait Edit: Sized {
     /// Returns the object with `value` set at the key path `path`.
     fn with_field(self, path: &[&str], value: Value) -> Self;

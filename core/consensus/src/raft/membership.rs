@@ -49,8 +49,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         if self.membership_index > self.commit_index || self.membership.is_joint() {
             return Err(Refusal::ChangeInProgress);
         }
-        // Otherwise this change and one left over by an earlier leader could both commit, with
-        // disjoint majorities.
+        // The rule `change_after_commit` makes a leader commit in its own term first. Otherwise this change and one left over by an earlier leader could both commit, with disjoint majorities.
         if !self.committed_in_term() && self.params.rules.change_after_commit {
             return Err(Refusal::NothingCommittedInTerm);
         }
@@ -73,6 +72,7 @@ impl<C: Value, S: Value> Raft<C, S> {
                 next.learners = learners.difference(new_voters);
                 if new_voters != voters {
                     next.voters = new_voters;
+                    // The old voters keep their say until joint consensus ends.
                     next.outgoing = voters;
                 }
             }

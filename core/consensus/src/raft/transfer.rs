@@ -15,6 +15,7 @@ pub(super) struct Transfer {
 }
 
 impl<C: Value, S: Value> Raft<C, S> {
+    /// Handles a request to transfer leadership to `to`. Each decision is recorded for the trace as a [`Why`].
     pub(super) fn on_transfer(&mut self, id: RequestId, to: ReplicaId, out: &mut RaftOutbox<C, S>) {
         if self.role != Role::Leader {
             return out.respond(Response::NotLeader { id, leader: self.leader });
@@ -46,6 +47,7 @@ impl<C: Value, S: Value> Raft<C, S> {
             return;
         }
         transfer.sent_timeout_now = true;
+        // The target may now be elected before this leader's read lease expires.
         self.leadership.gave_up_lease = true;
         out.record_reason(Why::Transfer { to: peer.id, step: TransferStep::TimeoutNowSent });
         out.send(peer.id, Message::TimeoutNow { term: self.storage.current_term });

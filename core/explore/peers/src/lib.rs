@@ -44,6 +44,7 @@ where
     M::Action: Clone + PartialEq + Send + Sync + std::fmt::Debug,
 {
     if checker != "stateright" {
+        // `Borrowed` adapts a `stateright` model to our `Model` trait.
         return run_our_checker(&Borrowed::new(model), threads);
     }
     let done = model.checker().threads(threads).spawn_bfs().join();
@@ -55,6 +56,7 @@ where
 mod commit {
     include!(concat!(env!("OUT_DIR"), "/2pc.rs"));
 
+    /// Searches two-phase commit with `managers` resource managers (`rms`).
     pub fn search(checker: &str, managers: usize, threads: usize) -> u64 {
         super::check_stateright_model(checker, TwoPhaseSys { rms: 0..managers }, threads)
     }

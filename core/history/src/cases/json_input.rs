@@ -8,6 +8,7 @@ use serde_json::Value as Json;
 pub(super) struct JsonInput<'a> {
     pub(super) json: &'a Json,
     path: String,
+    /// A callback that receives each object and the key that is looked up in it.
     on_lookup: OnLookup<'a>,
 }
 
@@ -106,6 +107,7 @@ impl<'a> JsonInput<'a> {
         })
     }
 
+    /// Returns an error with `message`, located at this value's path.
     pub(super) fn problem(&self, message: impl Into<String>) -> Problem {
         Problem { path: self.path.clone(), message: message.into() }
     }

@@ -1,5 +1,4 @@
-//! The input to the search for an order: completed operations arranged in lanes, and operations
-//! without a response kept separately.
+//! The input to the search for a linearizable or sequentially consistent order of a history: completed operations arranged in lanes, and operations without a response kept separately.
 //!
 //! A lane is a chain of operations that every valid order respects, so only its first operation can
 //! come next. Without real-time constraints, each client has one lane. With them, an operation
@@ -21,8 +20,10 @@ pub(super) struct SearchItem {
     pub(super) operation: usize,
     /// The index of the operation's key in `SearchItems::states`.
     pub(super) key_index: usize,
+    /// The operation's precondition and its effect on the object's state.
     pub(super) rule: Rule,
     pub(super) is_read_only: bool,
+    /// The time of the invocation.
     pub(super) called: i64,
     /// The time after which any newly called operation must be ordered after this one.
     pub(super) deadline: i64,
@@ -49,8 +50,7 @@ pub(super) struct SearchItems {
 }
 
 impl SearchItems {
-    /// Builds the items for the operations at `indices`, which must be ascending and, under
-    /// real-time constraints, have a single key.
+    /// Builds the items for the operations at `indices`, which must be ascending and, under real-time constraints, have a single key. `automaton` numbers the objects' states and gives each operation's transition.
     pub(super) fn new<'h>(
         history: &'h History,
         indices: &[usize],

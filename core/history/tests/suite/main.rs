@@ -1,12 +1,12 @@
-//! All integration tests in one binary, because each additional binary costs link time.
+//! All integration tests of the consistency checkers for operation histories, in one binary, because each additional binary costs link time.
 
 mod random;
-mod cases;
-mod order;
+mod cases; // exercises given as JSON
+mod order; // linearizability and sequential consistency
 mod weak_models;
 mod transactions;
 mod registers;
-mod reading;
-mod describing;
+mod reading; // parsing of history files
+mod describing; // descriptions of verdicts
 mod stores;
 mod workloads;

@@ -23,6 +23,7 @@ pub(super) struct Files<'b> {
     bytes_left: usize,
     /// Whether an included file was not found.
     pub has_missing_file: bool,
+    /// The notes on parts of the files that the import ignores.
     pub ignored: ImportNotes,
 }
 
@@ -42,18 +43,18 @@ impl<'b> Files<'b> {
     pub fn load_text(
         &mut self,
         path: &str,
-        mark: SourcePosition,
+        position: SourcePosition,
     ) -> Result<Option<String>, ReadError> {
         let is_relative = !path.starts_with(['/', '\\', '~']) && !path.contains(':');
         let Some(bytes) = is_relative.then(|| (self.loader)(path)).flatten() else {
             return Ok(None);
         };
         let decoded = decode_file(&bytes).map_err(|error| {
-            ReadError::at(mark, message!("{}: {error}", "{}：{error}", truncate_for_message(path)))
+            ReadError::at(position, message!("{}: {error}", "{}：{error}", truncate_for_message(path)))
         })?;
         self.bytes_left = self.bytes_left.checked_sub(bytes.len()).ok_or_else(|| {
             ReadError::at(
-                mark,
+                position,
                 message!(
                     "the files named here have more than {} MB in all",
                     "这里列出的文件总共超过 {} MB",
@@ -64,13 +65,13 @@ impl<'b> Files<'b> {
         Ok(Some(decoded.into_owned()))
     }
 
-    /// Loads a YAML file, if it is available, and applies `repair_yaml` as for the root file.
+    /// Loads a YAML file, if it is available, and repairs copy-and-paste damage as for the root file.
     pub fn load_yaml(
         &mut self,
         path: &str,
-        mark: SourcePosition,
+        position: SourcePosition,
     ) -> Result<Option<String>, ReadError> {
-        Ok(self.load_text(path, mark)?.map(|text| repair_yaml(&text).into_owned()))
+        Ok(self.load_text(path, position)?.map(|text| repair_yaml(&text).into_owned()))
     }
 
     /// Parses the YAML documents of a file, and encodes the file's index in the position of each
@@ -84,9 +85,9 @@ impl<'b> Files<'b> {
             )));
         }
         self.names.push(path.to_owned());
-        let with_file_index = |mark: SourcePosition| SourcePosition {
-            line: mark.line + file * LINES_PER_FILE,
-            ..mark
+        let with_file_index = |position: SourcePosition| SourcePosition {
+            line: position.line + file * LINES_PER_FILE,
+            ..position
         };
         let mut documents = yaml::parse_documents(text).map_err(|error| {
             let ScenarioError { line, column, path, message } = error.into();
@@ -131,6 +132,7 @@ pub(super) fn is_same_file(left: SourcePosition, right: SourcePosition) -> bool 
     left.line / LINES_PER_FILE == right.line / LINES_PER_FILE
 }
 
+/// Applies `with_file_index` to every mark (source position) in `node`.
 fn renumber(node: &mut Node, with_file_index: &dyn Fn(SourcePosition) -> SourcePosition) {
     node.mark = with_file_index(node.mark);
     match &mut node.value {

@@ -19,6 +19,7 @@ pub struct LimitRangeItem {
     name: String,
     /// The entry's `type`: `Container`, `Pod` or `PersistentVolumeClaim`.
     kind: String,
+    /// The default requests and limits of a container.
     defaults: Container,
     min: Quantities,
     max: Quantities,

@@ -37,6 +37,7 @@ struct DisruptionBudget {
     pub name: String,
     pub namespace: String,
     pub labels: Option<Match>,
+    /// The budget's `minAvailable` or `maxUnavailable`.
     pub budget: Budget,
 }
 
@@ -54,9 +55,9 @@ struct Scaler {
 }
 
 impl WorkloadRules {
-    /// Records `object` if it is a budget, quota, autoscaler or admission object. Returns whether
-    /// it was one.
+    /// Records `object` if it is a budget, quota, autoscaler or admission object (such as a LimitRange). Returns whether it was one.
     pub fn try_add(&mut self, object: &Object, cx: &mut Context) -> Result<bool, ReadError> {
+        // The object's YAML tree.
         let node = object.node;
         match (object.kind.as_str(), object.group.as_str()) {
             ("PodDisruptionBudget", _) => {
@@ -91,7 +92,7 @@ impl WorkloadRules {
         Ok(true)
     }
 
-    /// Applies the autoscaler bounds, admission control and disruption budgets to `services`.
+    /// Applies the autoscaler bounds, admission control and disruption budgets to `services`, the imported workloads. Notes for the user about what is not simulated go to `cx.ignored`.
     pub fn apply(&mut self, services: &mut [NamespacedService], cx: &mut Context) {
         clamp_replicas(services, self, cx);
         creation::admit_replicas(services, &mut self.quotas, cx);
@@ -201,8 +202,8 @@ fn budget(spec: &Node, cx: &mut Context) -> Result<(Option<Match>, Budget), Read
     let min_available = read_optional(spec, "minAvailable", read_count_or_percent)?;
     let max_unavailable = read_optional(spec, "maxUnavailable", read_count_or_percent)?;
     if min_available.is_some() && max_unavailable.is_some() {
-        return Err(ReadError::at(
-            spec.mark,
+        let source_position = spec.mark;
+        return Err(ReadError::at(source_position,
             phrase!(
                 "minAvailable and maxUnavailable: expected one of them",
                 "minAvailable 和 maxUnavailable 只能写其中之一"

@@ -13,11 +13,12 @@ const TIMES: [&str; 8] =
 /// The index of `length` in [`TIMES`].
 const LENGTH: usize = 1;
 
-/// The units of all times that were recorded.
+/// The units of all times that were recorded, from which notes (warnings for the user) are made.
 #[derive(Default)]
 pub(super) struct UnitNotes {
     /// One entry for each of [`TIMES`].
     columns: [ColumnUnits; TIMES.len()],
+    /// Whether any row gives its length as CPU and I/O bursts.
     has_bursts: bool,
     /// The distinct units that bursts without a unit inherited from their job's first CPU burst.
     inherited: Vec<f64>,

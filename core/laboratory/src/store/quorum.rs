@@ -63,11 +63,13 @@ struct Round {
     key: String,
     /// The value to write, or `None` for a read.
     value: Option<u32>,
+    /// Whether the operation is in its store phase rather than its query phase.
     is_storing: bool,
     /// The participant indices of the nodes that have answered in this phase.
     answered: BTreeSet<usize>,
     /// The versions that each replica returned, updated when the replica is repaired.
     replies: Vec<(usize, Siblings)>,
+    /// The newest versions among the replies, or the version being written.
     newest: Siblings,
 }
 
@@ -82,6 +84,7 @@ impl QuorumState {
     }
 }
 
+// `Sim` simulates the store that `self.store` configures. `work_spent` counts its effort, which is limited.
 impl<'a> Sim<'a> {
     pub fn quorum(&self) -> &'a Quorum {
         self.store.quorum.as_ref().expect("only a store with quorums sends their messages")
@@ -193,6 +196,7 @@ impl<'a> Sim<'a> {
         if merge_versions(stored, versions, rule) {
             let value = read_value(stored);
             let home = home.map(|home| self.lane_names[home].clone());
+            // A mark is a labelled event in the run's diagram.
             self.record_mark(lane, Severity::Plain, || match home {
                 Some(home) => {
                     text!("keeps {key} = {value} for {home}", "替 {home} 暂存 {key} = {value}")
@@ -257,6 +261,7 @@ impl<'a> Sim<'a> {
         *context.0.entry(self.lane_names[client].clone()).or_default() += 1;
         let version =
             Version { value, stamp: (stamp, op), vector_clock: Arc::new(context.clone()) };
+        // The run's journal keeps each write's position in the store's write order.
         self.journal.write_ranks.insert((round.key.clone(), value), version.stamp);
         self.quorum_state.all_writes.push((round.key.clone(), version.clone()));
         round.newest = vec![version];

@@ -1,4 +1,4 @@
-//! Shrinking a counterexample: delta debugging over the steps of the script.
+//! Shrinking a counterexample of a simulated replicated store: delta debugging over the steps of its script, which are timed client operations and faults.
 //!
 //! Random operations are first turned into script steps. When no step can be removed under the same
 //! seed, the script without that step is tried with other seeds, since random delays can often have
@@ -14,8 +14,7 @@ use switchyard_base::clock::Time;
 use switchyard_base::order::Sort as _;
 use switchyard_base::rng::Rng;
 
-/// The total budget for shrinking, in the units of [`Sim::cost`]. Once it is spent, the smallest
-/// counterexample so far is the result.
+/// The total budget for shrinking, in units of simulation work ([`Sim::cost`]). Once it is spent, the smallest counterexample so far is the result.
 const BUDGET: u64 = 1_000_000;
 /// The budget for trying other seeds on a script with one step removed.
 const STEP_BUDGET: u64 = 4_000;
@@ -24,7 +23,7 @@ const FAULTS_BUDGET: u64 = 50_000;
 /// The maximum number of steps in a script for which other seeds are tried.
 const RESEEDED_STEPS_MAX: usize = 12;
 
-/// A store and a seed under which the condition holds.
+/// The configuration of a store, with its script, and a seed under which the searched-for condition holds.
 pub(super) struct Shrinker {
     pub store: Store,
     pub seed: u64,
@@ -63,6 +62,7 @@ impl Shrinker {
         holds
     }
 
+    /// Replaces the random operations with the script steps that a run records in its journal.
     fn script_random_operations(&mut self) {
         let mut sim = Sim::with_recording(&self.store, self.seed);
         sim.run_to(Time::NEVER);
@@ -151,6 +151,7 @@ fn close_gaps(store: &Store, seed: u64) -> Store {
             .script
             .iter_mut()
             .for_each(|step| step.at = Time(start + 1_000 * rng.below(16 << (seed / 2 % 4))));
+        // Each participant has a lane in the run's diagram, and the clients come first.
         let names = store.lane_names();
         for client in compacted.script.iter_mut().filter_map(|step| step.client.as_mut()) {
             client.clone_from(&names[rng.below(store.clients.count.into()) as usize]);

@@ -1,5 +1,4 @@
-//! The lock, election and semaphore recipes. Clients wait in a queue of items, each of which is
-//! deleted when its lease ends.
+//! The lock, election and semaphore recipes (coordination patterns on a store like ZooKeeper or etcd). Clients wait in a queue of items, each of which is deleted when its lease ends. In each round a client takes these steps, and then pauses for a think time:
 //!
 //! 1. Open a session, and renew it three times in each `ttl`.
 //! 2. Create an item that the session owns. Its create revision, or its sequence number, is the
@@ -128,7 +127,7 @@ impl Sim<'_> {
                     client,
                     Event::ClientTimer(ClientTimer::WriteTimeout(op), session),
                 );
-                // The resource is the last participant.
+                // The resource is the last participant. A participant's index is its lane in the run's diagram.
                 self.send(
                     client,
                     self.lane_names.len() - 1,
@@ -141,7 +140,7 @@ impl Sim<'_> {
         }
     }
 
-    /// Handles a write that reaches the resource which the lock protects.
+    /// Handles a write that reaches the resource which the lock protects. The result goes into the journal (the run's record), and into the diagram as a mark (a labelled event).
     pub fn on_resource_write(&mut self, (client, lane): (usize, usize), op: usize, token: u64) {
         let is_accepted = self.resource.write(token);
         let name = self.lane_names[client].clone();
@@ -199,6 +198,7 @@ impl Sim<'_> {
         if self.recipe().kind == RecipeKind::Election { "leader" } else { "lock" }
     }
 
+    /// Returns whether a holder stops once its lease may have expired by its own clock.
     fn steps_down(&self) -> bool {
         self.recipe().step_down && self.recipe().kind != RecipeKind::Lock
     }

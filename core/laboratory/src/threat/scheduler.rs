@@ -1,4 +1,4 @@
-//! The replicated state machine: tasks, workers, and the authorization of commands.
+//! The replicated state machine of a simulated scheduler under attack: tasks, workers, and the authorization of commands. Workers are identified by their index among all participants.
 
 use super::envelope::{Command, Refusal};
 use super::{Action, Defence, Policy, Role, ThreatScenario};
@@ -13,8 +13,11 @@ pub(super) enum LogEntry {
         command: Command,
         attack_step: Option<usize>,
     },
+    /// The worker with this index is suspected to have failed.
     Suspect(usize),
+    /// The worker with this index is no longer suspected.
     Trust(usize),
+    /// The task with this number has finished.
     Done(u32),
 }
 
@@ -25,7 +28,7 @@ pub(super) struct Scheduler {
     pub suspected: BTreeSet<usize>,
     drained: BTreeSet<usize>,
     policy: Policy,
-    /// The clients' sequence numbers that were used.
+    /// The (client, sequence number) pairs that were used.
     serials: BTreeSet<(usize, u64)>,
 }
 

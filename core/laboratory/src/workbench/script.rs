@@ -1,5 +1,4 @@
-//! A script: the operations and faults of one run. With the same test and nodes in virtual time, it
-//! gives the same run.
+//! A script: the operations and faults of one run of a Jepsen-style test. With the same test and nodes in virtual time, it gives the same run.
 
 use super::generator::{self, Call};
 use super::nemesis::{self, Fault, FaultEffect};
@@ -15,13 +14,12 @@ const VERSION: u32 = 1;
 #[non_exhaustive]
 pub struct Script {
     version: u32,
-    /// The seed for latencies, losses, services and the nodes' own random numbers.
+    /// The seed for message latencies and losses, the built-in services that nodes call, and the nodes' own random numbers.
     pub seed: u64,
     pub(super) faults: Vec<Fault>,
     /// The client calls. Invariant: sorted by time.
     pub(super) calls: Vec<Call>,
-    /// Whether the calls' keys are still placeholder slots for `KeySlots` to resolve. A finished
-    /// run's script, which is the one that is stored, has real keys.
+    /// Whether each call's key is still a placeholder, which the run replaces with a key that is in use at that time. A finished run's script, which is the one that is stored, has real keys.
     #[serde(skip)]
     pub(super) has_unresolved_keys: bool,
 }
@@ -58,6 +56,7 @@ impl Script {
                 "operations of this workload",
             ),
             (faults().all(has_nodes), "only nodes of this test"),
+            // A worker is one of the test's concurrent clients.
             (calls().all(|call| call.worker < Some(test.concurrency)), "only workers of this test"),
             (calls().is_sorted_by_key(|call| call.at), "calls in the order of time"),
             (calls().all(|call| call.at.0 < end), "calls within the time limit"),

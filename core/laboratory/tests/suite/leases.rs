@@ -1,4 +1,4 @@
-//! The model of time for leases, and the searches that use it.
+//! The model of time for leader leases, and the searches that use it: `explore` tries every interleaving, and `hunt` tries random ones for a range of seeds.
 
 use switchyard_diagram::{JudgedRecording, Language};
 use switchyard_laboratory::{Exploration, LabInput, SearchLimits};
@@ -6,8 +6,10 @@ use switchyard_laboratory::{Exploration, LabInput, SearchLimits};
 /// Raft with lease reads. The default lease of 120 ms and timeout of 150 ms allow a drift of one
 /// ninth.
 const RAFT: &str = "{raft: {reads: lease}}";
+/// The steps that elect n1. `talk` delivers all messages between the named replicas.
 const ELECTION: &str = "campaign n1, talk n1 n2 n3";
 
+/// Builds an experiment that runs `steps` under the protocol `control`. `at_most` bounds the searches and the clock drift.
 fn schedule(control: &str, steps: &str, at_most: &str) -> LabInput {
     LabInput::open(&format!(
         "{{version: 1, schedule: {{control: {control}, steps: [{steps}], at_most: {{{at_most}}}}}}}"
@@ -26,9 +28,11 @@ fn holds_lease(steps: &str, at_most: &str) -> bool {
         .recording()
         .unwrap()
         .unwrap();
+    // Marks are the labelled point events of a recorded run.
     recording.marks.iter().any(|mark| mark.text.en == "answers 0")
 }
 
+/// Explores from the state in which the schedule's steps end.
 fn explore(input: LabInput) -> Exploration {
     input.after_steps().explore(&SearchLimits::default(), &mut |_| true).unwrap()
 }
@@ -50,6 +54,7 @@ fn without_a_model_of_time_a_timeout_ends_every_lease() {
 
 #[test]
 fn rafts_lease_is_one_of_the_numbered_timers() {
+    // `timer n1 3` fires n1's third timer, not counting those for elections and heartbeats.
     assert!(holds_lease("timer n1 3", ""));
     assert!(!holds_lease("timer n1 2", ""));
 }
@@ -88,6 +93,7 @@ fn a_hunt_finds_the_stale_read_under_too_much_drift_and_names_the_cause() {
         .unwrap()
         .unwrap();
     assert!(is_violated(&found.link), "{found:?}");
+    // The storyboard narrates the counterexample, sentence by sentence.
     assert!(found.storyboard.last().unwrap().en.contains("a clock drifts further"), "{found:?}");
 }
 

@@ -1,10 +1,10 @@
-//! Homework: the sheets stay as they were handed out, are as difficult as the table, and show their
-//! working.
+//! Homework sheets, which are per-student variations of a teacher's table of jobs: they stay as they were handed out, are as difficult as the table, and their answers show the working.
 
 use serde_json::Value;
 use switchyard_playground::homework::{Homework, HomeworkOptions};
 use switchyard_playground::markup::Lang;
 
+/// One job per line: name, arrival, burst, priority and deadline.
 const TABLE: &str = "P1 0 8 3 20\nP2 1 4 1 9\nP3 2 9 4 30\nP4 4 5 2 14\nP5 7 2 5 25";
 
 fn options(table: &str, policies: &str, sheets: usize) -> HomeworkOptions {

@@ -27,8 +27,8 @@ fn five_jobs() -> Vec<Job> {
 }
 
 /// Returns the mean waiting, turnaround and response times.
-fn means(plan: &SchedulingProblem) -> [f64; 3] {
-    let schedule = plan.schedule().ok().flatten().expect("these jobs end soon");
+fn means(problem: &SchedulingProblem) -> [f64; 3] {
+    let schedule = problem.schedule().ok().flatten().expect("these jobs end soon");
     [
         schedule.mean(|job| job.waiting),
         schedule.mean(|job| job.turnaround),
@@ -45,12 +45,12 @@ fn mean_times_match_a_manual_calculation() {
     assert_eq!(means_under(Discipline::Sjf, rules), [8.2, 13.8, 8.2]);
     assert_eq!(means_under(Discipline::Srtf, rules), [6.6, 12.2, 4.4]);
     assert_eq!(means_under(Discipline::RoundRobin, rules), [14.6, 20.2, 4.6]);
-    assert_eq!(
-        means_under(Discipline::RoundRobin, SchedulingRules { arrival_first: false, ..rules })[2],
+    // Without `arrival_first`, a job that arrives as a quantum ends queues behind the preempted job.
+    assert_eq!(means_under(Discipline::RoundRobin, SchedulingRules { arrival_first: false, ..rules })[2],
         5.2
     );
     assert_eq!(means_under(Discipline::Priority, rules), [10.6, 16.2, 10.6]);
-    // The largest number first: after P1 come P5, P3, P4 and P2, which have waited 4, 8, 16 and 23.
+    // The largest priority number first: after P1 come P5, P3, P4 and P2, which have waited 4, 8, 16 and 23.
     assert_eq!(
         means_under(Discipline::Priority, SchedulingRules { larger_first: true, ..rules })[0],
         10.2
@@ -59,12 +59,12 @@ fn mean_times_match_a_manual_calculation() {
 
 #[test]
 fn the_bars_are_the_gantt_chart_of_the_book() {
-    let plan = SchedulingProblem {
+    let problem = SchedulingProblem {
         jobs: five_jobs(),
         discipline: Discipline::Srtf,
         rules: SchedulingRules::default(),
     };
-    let schedule = plan.schedule().unwrap().unwrap();
+    let schedule = problem.schedule().unwrap().unwrap();
     let bars: Vec<_> = schedule
         .bars
         .iter()
@@ -75,17 +75,17 @@ fn the_bars_are_the_gantt_chart_of_the_book() {
 
 #[test]
 fn results_are_in_table_order_regardless_of_arrival() {
-    let plan = SchedulingProblem {
+    let problem = SchedulingProblem {
         jobs: jobs(&[("late", 5, 1, None), ("early", 0, 3, None), ("twin", 0, 2, None)]),
         ..SchedulingProblem::default()
     };
-    let schedule = plan.schedule().unwrap().unwrap();
+    let schedule = problem.schedule().unwrap().unwrap();
     let ends: Vec<_> = schedule.times.iter().map(|times| times.end.0 / 1_000_000).collect();
     assert_eq!(ends, [6, 3, 5]);
 }
 
 #[test]
-fn plan_round_trips_through_a_scenario() {
+fn problem_round_trips_through_a_scenario() {
     for discipline in Discipline::ALL {
         for larger_first in [false, true] {
             let rules = SchedulingRules {
@@ -96,12 +96,12 @@ fn plan_round_trips_through_a_scenario() {
             let mut jobs = five_jobs();
             jobs[1].priority = None;
             jobs[2].deadline = Some(Time(20_000_000));
-            let plan = SchedulingProblem { jobs, discipline, rules };
-            let scenario = plan.scenario();
+            let problem = SchedulingProblem { jobs, discipline, rules };
+            let scenario = problem.scenario();
             assert_eq!(scenario.check(), Ok(()), "{discipline:?}");
             assert_eq!(
                 SchedulingProblem::from_scenario(&scenario, rules).as_ref(),
-                Some(&plan),
+                Some(&problem),
                 "{discipline:?}"
             );
         }
@@ -144,7 +144,7 @@ fn invalid_cells_are_reported_and_the_other_jobs_run() {
         row(["c", "1", "0", "", ""]),
         row(["", "", "", "", ""]),
     ];
-    let table::ParsedJobs { jobs, faults } = table::parse_jobs(&rows);
+    let table::ParsedJobs { jobs, faults: cell_errors } = table::parse_jobs(&rows);
     let names: Vec<_> = jobs
         .iter()
         .map(|(index, job)| (*index, job.name.as_str(), job.burst.0, job.priority))
@@ -156,7 +156,7 @@ fn invalid_cells_are_reported_and_the_other_jobs_run() {
         (1, Column::Deadline, CellError::TooEarly),
         (2, Column::Burst, CellError::NoBurst),
     ];
-    assert_eq!(faults, expected);
+    assert_eq!(cell_errors, expected);
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Units and devices in a pasted table of jobs.
+//! Time units and I/O devices in a pasted table of jobs.
 
 use switchyard_playground::jobs::table::{self, PastedTable, TimeUnit};
 
@@ -11,6 +11,7 @@ fn times_in_one_unit_keep_their_numbers() {
     ] {
         let pasted = PastedTable::read(text, TimeUnit::AsWritten);
         assert_eq!(pasted.to_text(), "P0\t0\t9\t\t\nP1\t1\t4 (2) 1.5\t\t\n", "{text}");
+        // The notes tell the user what was guessed or left out.
         assert!(pasted.notes[0].contains("the unit ms"), "{text}");
     }
 }
@@ -21,16 +22,17 @@ fn different_units_are_never_dropped() {
         PastedTable::read("Process Arrival Burst\nP0 1 s 9 ms", TimeUnit::AsWritten).rows[0][2],
         "0.009"
     );
-    assert_eq!(table::parse_jobs(&table::split_pasted_rows("P0 1 s 9 ms")).faults.len(), 2);
+    let cell_errors = table::parse_jobs(&table::split_pasted_rows("P0 1 s 9 ms")).faults;
+    assert_eq!(cell_errors.len(), 2);
 }
 
 #[test]
-fn the_released_reader_still_gives_seconds() {
+fn split_pasted_rows_converts_times_to_seconds() {
     assert_eq!(table::split_pasted_rows("Process,Burst (ms)\nP0,9")[0][2], "0.009");
 }
 
 #[test]
-fn typed_io_is_no_device() {
+fn the_word_io_in_a_burst_is_not_a_device_name() {
     let (_, io) = table::parse_jobs_with_io(&table::split_pasted_rows("P1 0 1 (I/O 10) 1"));
     assert_eq!(io[0][0].device, "");
 }

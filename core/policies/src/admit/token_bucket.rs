@@ -60,10 +60,12 @@ impl TokenBucket {
 }
 
 impl Admitter for TokenBucket {
+    /// Admits a request without delay if a token is available.
     fn admit(&mut self, arrival: &Arrival) -> Result<f64, Failure> {
         reject_if(self.take(arrival.now, 1.0).is_err(), Failure::RateLimited)
     }
 
+    /// Returns the current and the maximum number of tokens, for display.
     fn gauge_reading(&self, arrival: &Arrival) -> Option<[f64; 2]> {
         Some([self.tokens_at(arrival.now), self.burst])
     }
@@ -75,6 +77,7 @@ mod tests {
 
     #[test]
     fn fractional_refills_add_up_to_a_whole_token() {
+        // Each arrival is (time in ms, queue length, priority). In the pattern, `+` is admitted and `-` rejected.
         let arrivals: Vec<_> = (0..=10).map(|step| (step * 10, 0, 0)).collect();
         assert_eq!(
             admission_pattern("token_bucket: {rate: 10, burst: 1}", &arrivals),

@@ -47,8 +47,10 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
 
 #[derive(Clone)]
 pub(super) struct RingHashing {
+    /// The hash function for nodes and keys.
     hash: RingHash,
     minimum_ring_size: u64,
+    /// The nodes from which `ring` was built.
     members: MemberSnapshot,
     ring: Ring,
 }

@@ -118,6 +118,7 @@ impl Placer for Kube {
         best.map(|(_, node)| Placement { task: 0, node: node.id })
     }
 
+    /// Returns the kube-scheduler profile that scores nodes as this rule does.
     fn profile(&self) -> Option<Profile> {
         let weights = vec![
             (Plugin::NodeResourcesFit, self.fit_weight),

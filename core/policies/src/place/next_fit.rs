@@ -21,12 +21,14 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
 
 #[derive(Clone, Copy, Debug)]
 struct NextFit {
+    /// The order in which waiting tasks are tried.
     order: TaskOrder,
     /// Index of the node that took the last task.
     last_index: usize,
 }
 
 impl Placer for NextFit {
+    /// Returns how many waiting tasks are considered at once.
     fn window(&self) -> usize {
         self.order.window()
     }

@@ -33,6 +33,7 @@ pub(super) fn cheapest_plan(
     let mut tasks: Vec<usize> = (0..waiting.len())
         .filter(|task| usable.iter().any(|node| node.can_take(&waiting[*task])))
         .collect();
+    // `active` counts a node's unfinished tasks.
     let cost = |node: &NodeState| if node.active > 0 { 0 } else { cost(node) };
     let is_truncated = usable.len() > NODES_MAX;
     usable.order_by_key(|node| (cost(node), Reverse(node.free.cpu), node.id));
@@ -48,15 +49,16 @@ pub(super) fn cheapest_plan(
     while !tasks.is_empty() {
         let items: Vec<Vec<u64>> =
             tasks.iter().map(|task| amounts(&waiting[*task].demand)).collect();
-        let result = search(&bins, &items, &[], Budget(steps));
+        let conflicting_pairs = &[];
+        let result = search(&bins, &items, conflicting_pairs, Budget(steps));
         if let Some(best) = result.best {
             let assignment = canonicalize(&bins, &best.answer);
-            let pairs =
+            let task_node_pairs =
                 tasks.iter().zip(assignment).map(|(task, node)| (*task, usable[node].id)).collect();
-            // The search's bound does not cover the nodes that were cut off.
+            // The search's lower bound on the cost does not cover the nodes that were cut off.
             let bound = if is_truncated { 0 } else { result.bound.min(best.value) };
             return Some(Plan {
-                pairs,
+                pairs: task_node_pairs,
                 value: best.value,
                 bound,
                 is_optimal: result.proved && !is_truncated,

@@ -133,6 +133,7 @@ impl QueueDiscipline for Lottery {
         -(tickets(item) as i64)
     }
 
+    /// Sets the random stream from which tickets are drawn.
     fn set_chance(&mut self, rng: Rng) {
         self.rng = rng;
     }
@@ -141,7 +142,7 @@ impl QueueDiscipline for Lottery {
         Some(self.quantum)
     }
 
-    /// Returns `true`, so that every quantum consumes a draw.
+    /// Returns `true`: a task is requeued after its quantum even if no other waits, so that every quantum consumes a draw.
     fn requeues_alone(&self) -> bool {
         true
     }
@@ -167,11 +168,11 @@ mod tests {
     fn recorded_draws_name_the_winners() {
         let policy = r#"{"lottery": {"quantum": "1us", "draws": [651593, 788724, 93859, 28347, 835765, 432767, 762280,
             2106, 445387, 721540, 228762, 945271]}}"#;
-        let bars = run_to_completion(
+        let gantt_bars = run_to_completion(
             &mut *parse_policy(policy).build(),
             &weighted_items(&[(1, 84), (7, 25), (4, 44)]),
         );
-        assert_eq!(worker_harness::format_bars(&bars), "P3 0-1 P1 1-2 P2 2-3 P3 3-6 P2 6-12");
+        assert_eq!(worker_harness::format_bars(&gantt_bars), "P3 0-1 P1 1-2 P2 2-3 P3 3-6 P2 6-12");
     }
 
     #[test]

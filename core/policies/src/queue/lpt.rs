@@ -17,7 +17,10 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     source: "Graham: Bounds on Multiprocessing Timing Anomalies (1969)",
     measure: ScoreUnit::Longest,
     params: &[],
-    build: |_| KeyedQueue::boxed(|item| -(item.work.0 as i64), false),
+    build: |_| {
+    let is_preemptive = false;
+    KeyedQueue::boxed(|item| -(item.work.0 as i64), is_preemptive)
+    },
 };
 
 #[cfg(test)]
@@ -26,6 +29,7 @@ mod tests {
 
     #[test]
     fn the_longest_waiting_task_runs_to_its_end() {
+        // Each job is `arrival,work`.
         assert_eq!(gantt("lpt", "0,6 0,8 1,9 0,8"), "P2 0-8 P3 8-17 P4 17-25 P1 25-31");
     }
 }

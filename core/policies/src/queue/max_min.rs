@@ -6,7 +6,7 @@
 //! tenant can gain except at the cost of one that has no more. Tenants with small demands get what
 //! they want, and the others share the rest by weight. Only processors count, like time on whole
 //! machines in other systems; see dominant resource fairness for several resources. A tenant's
-//! weight is that of the first task in its queue. With `reclaim`, it is that of its latest arrival,
+//! weight is that of the first task in its queue. With `reclaim` (preemption of tenants above their share), it is that of its latest arrival,
 //! and each tenant's weighted share is guaranteed. Other minimum shares and hierarchies of tenants
 //! are not modelled.
 
@@ -44,6 +44,7 @@ mod tests {
     /// Returns how many of 12 processors each tenant holds at time 0. A tenant is given as (tasks,
     /// weight).
     fn processors_held(policy: &str, tenants: &[(usize, u32)]) -> Vec<usize> {
+        // A job is `arrival,work`, then `c` processors, `u` tenant and `w` weight.
         let demand = |(tenant, (tasks, weight)): (usize, &(usize, u32))| {
             vec![format!("0,9,c1,u{tenant},w{weight}"); *tasks]
         };

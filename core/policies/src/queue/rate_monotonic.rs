@@ -28,9 +28,9 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         kind: ParamKind::Choice { options: &["period", "deadline"], default: 0 },
     }],
     build: |values| {
+        let is_preemptive = true;
         KeyedQueue::boxed(
-            if values.by_key(ENTRY.params).choice("by") == 0 { period } else { relative_deadline },
-            true,
+            if values.by_key(ENTRY.params).choice("by") == 0 { period } else { relative_deadline }, is_preemptive,
         )
     },
 };
@@ -53,6 +53,7 @@ mod tests {
     #[test]
     fn a_shorter_period_takes_over_though_a_deadline_is_missed() {
         // Silberschatz, ch. 5: periods 50 and 80, bursts 25 and 35. P2 misses 80: it is done at 85.
+        // Each job is `arrival,work`, with `t` before its period and `d` before its deadline.
         let jobs = "0,25,t50 0,35,t80 50,25,t50 80,35,t80 100,25,t50";
         assert_eq!(
             gantt("rate_monotonic", jobs),

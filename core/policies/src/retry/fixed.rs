@@ -21,7 +21,7 @@ mod tests {
     use crate::retry::retry_delays_ms;
 
     #[test]
-    fn attempts_count_the_first() {
+    fn attempt_limit_includes_the_first_try() {
         assert_eq!(retry_delays_ms("fixed"), [100.0, 100.0]);
     }
 }

@@ -1,5 +1,4 @@
-//! The released versions of the exercises. A completion code is checked against the version that it
-//! was issued for.
+//! The released versions of the exercises. A completion code (a student's proof of a solution) is checked against the version that it was issued for.
 //!
 //! If an exercise or its built-in scenario is improved, its file in `static/learn/exercises/` gets
 //! the next `version`, and new codes name that version. The files of each released version stay in
@@ -29,6 +28,7 @@ macro_rules! released {
     };
 }
 
+// Each row has the version, the exercise's key and, optionally, the key of its built-in scenario.
 released! {
     1 "queues" "single-queue",
     1 "starvation" "starvation",
@@ -60,12 +60,12 @@ released! {
     2 "turns",
 }
 
-/// Returns every released version of every exercise.
+/// Returns every released version of every exercise. [`Rules`] is an exercise together with its further settings, such as the seeds that students are given.
 fn all() -> impl Iterator<Item = Rules> {
     RELEASED.iter().map(|(key, _, text, scenarios)| read(key, text, scenarios))
 }
 
-/// Returns the exercise that uses `scenario` with `additions`, preferring a current version.
+/// Returns the exercise that uses `scenario` with `additions` (the settings that [`Scenario`] has no field for), preferring a current version.
 pub(super) fn find_run(scenario: &Scenario, additions: &Additions) -> Option<Exercise> {
     let current = EXERCISES.iter().map(|(key, text)| read(key, text, builtin::SCENARIOS));
     current
@@ -104,11 +104,11 @@ mod tests {
     /// Formats everything that determines whether inputs solve `exercise`, which excludes the
     /// scenario's title and summary.
     fn describe(Rules { exercise, additions, .. }: &Rules) -> String {
-        let Exercise { may, inputs_max, reach, never, end, .. } = exercise;
+        let Exercise { may: allowed_inputs, inputs_max, reach: goals, never: forbidden_conditions, end: final_conditions, .. } = exercise;
         let scenario =
             Scenario { title: String::new(), summary: String::new(), ..exercise.scenario.clone() };
         format!(
-            "{may:?} {inputs_max} {reach:?} {never:?} {end:?} {additions:?}\n{}",
+            "{allowed_inputs:?} {inputs_max} {goals:?} {forbidden_conditions:?} {final_conditions:?} {additions:?}\n{}",
             scenario.to_yaml()
         )
     }

@@ -6,6 +6,7 @@ use switchyard_base::clock::{Duration, Time};
 pub(super) struct BusyTime {
     /// The busy time accumulated up to `since`.
     total: Duration,
+    /// The time of the latest start, stop or I/O.
     since: Time,
     /// The end of the task's latest I/O.
     io_end: Time,

@@ -66,6 +66,7 @@ fn services_start_when_their_dependency_conditions_are_met() {
     let expected = [("api", 9.0), ("db", 3.0), ("seed", 3.0), ("web", 10.0)];
     assert_eq!(starts, expected.map(|(name, at)| (name.to_owned(), at)).into());
     let view = world.view();
+    // A service's `wave` is its depth in the dependency order. It is `opened` once its dependencies are met.
     assert_eq!(view.services.iter().map(|service| service.wave).collect::<Vec<_>>(), [3, 2, 1, 0]);
     assert_eq!(view.services[2].completed, 1);
     assert!(view.services.iter().all(|service| service.opened));
@@ -103,6 +104,7 @@ fn everything_is_stopped_in_reverse_and_started_again() {
     let stopped: Vec<_> = trace
         .iter()
         .filter_map(|event| match event.kind {
+            // `Down` is the reason that `down: all` gives.
             EventKind::ContainerStopping { container, reason: StopReason::Down } => {
                 Some((event.at.as_secs_f64(), world.container_name(container).unwrap()))
             }
@@ -169,6 +171,7 @@ services:
         matches!(kind, EventKind::ContainerExited { exit: ExitReason::Completed, .. })
     });
     assert_eq!(done, [17.0]);
+    // `used` lists CPU, memory and disk.
     assert_eq!(world.view().workers[0].used, [0.0; 3], "nothing is held by what is over");
 }
 
@@ -436,8 +439,7 @@ script: [{at: 10s, crash: w1}, {at: 30s, restart: w1}]
     );
 }
 
-/// A node that was only paused still has containers that now run elsewhere, and is ordered to stop
-/// them.
+/// A node that was only paused still has containers that now run elsewhere, and is ordered to stop them (`ExitReason::Told`).
 #[test]
 fn resumed_node_stops_containers_that_moved_elsewhere() {
     let text = "
@@ -491,8 +493,8 @@ fn a_drain_is_blocked_when_nothing_may_be_taken_away() {
     let blocked: Vec<_> = trace
         .iter()
         .filter_map(|event| match event.kind {
-            EventKind::DrainBlocked { container, node, ready, must_stay } => {
-                Some((container, node, ready, must_stay))
+            EventKind::DrainBlocked { container, node, ready, must_stay: min_ready } => {
+                Some((container, node, ready, min_ready))
             }
             _ => None,
         })
@@ -608,7 +610,8 @@ fn an_update_goes_on_when_its_leader_crashes() {
         assert_eq!(web.ready, 10, "{at}");
         assert_eq!(web.updated, 10, "{at}");
         assert_eq!(view.services[1].completed, 4, "{at}");
-        assert!(view.control_tally.offices >= 2);
+        let leaders_elected = view.control_tally.offices;
+        assert!(leaders_elected >= 2);
         let used: f64 = view.workers.iter().map(|worker| worker.used[0]).sum();
         assert_eq!(used, 10.0, "{at}: nothing runs that should not");
     }
@@ -650,11 +653,13 @@ script:
                 .map(|container| container.demand[0])
                 .sum();
             assert_eq!(worker.used[0], held, "seed {seed}: what runs is what is recorded");
-            assert_eq!(worker.unacknowledged, 0);
+            let unacknowledged_reports = worker.unacknowledged;
+            assert_eq!(unacknowledged_reports, 0);
         }
         for event in trace.iter() {
             let label = match event.kind {
                 EventKind::ContainerDisplaced { .. } => "displaced",
+                // A new leader began to serve.
                 EventKind::TookOffice { .. } => "offices",
                 EventKind::ContainerStopping { reason: StopReason::Evicted, .. } => "evicted",
                 _ => continue,

@@ -28,6 +28,7 @@ pub(in super::super) fn generalized_assignment(case: &JsonInput) -> Result<Answe
         return Err(case
             .problem_at("capacity", format!("expected {agents} numbers, not {}", capacity.len())));
     }
+    // The search needs integers, so the numbers are read as multiples of a fixed-point unit.
     let value_unit = AmountUnit::for_amounts(values.iter().flatten());
     let size_unit = AmountUnit::for_amounts(load.iter().flatten().chain(&capacity));
     let values =
@@ -45,7 +46,7 @@ pub(in super::super) fn generalized_assignment(case: &JsonInput) -> Result<Answe
             .map(|row| row.iter().map(|&value| transform(value) as i64).collect())
             .collect()
     };
-    // The two searches each get half of the budget.
+    // The two searches each get half of `Budget::SECONDS`, a number of steps that takes a few seconds. A result counts only if it is proved optimal or infeasible.
     let budget = Budget(Budget::SECONDS.0 / 2);
     let best = |costs: &[Vec<i64>]| match search(costs, &load, &capacity, budget) {
         found if found.proved => Ok(found.best.map(|best| best.value)),

@@ -20,6 +20,7 @@ const PHASES: [(&str, Phase); 4] = [
 const ROLES: [(&str, Option<bool>); 3] =
     [("looking", None), ("following", Some(false)), ("leading", Some(true))];
 
+/// Solves a test vector: applies a case's events to one server, and returns its final state and the messages that it sent.
 pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
     let servers = ServerNumbers::from_voters(case)?;
     let initial = case.field("given", "an object")?;
@@ -49,8 +50,10 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
     for event in case.events("when")? {
         match event.text("type")? {
             "ClientRequest" => {
+                // `boot.storage` is the server's disk, from which it would restart.
                 let next = server.boot.storage.last_zxid.plus(server.boot.storage.current_epoch, 1);
-                server.propose(&zxid_json(next).to_string(), Stamp::default());
+                let no_client_session = Stamp::default();
+                server.propose(&zxid_json(next).to_string(), no_client_session);
             }
             "LeaderTimeout" => server.fire_timer(Timer::Failure),
             // Fire twice, because the first quorum check may still count followers heard from in
@@ -102,6 +105,7 @@ pub(crate) fn election(case: &JsonInput) -> ReadResult<Answer> {
         };
         cluster.servers[id.index()] = Server::new(id, &servers, Params::default(), disk);
     }
+    // `Failure` starts the election, and `Settle` makes a vote with a majority final.
     for timer in [Timer::Failure, Timer::Settle] {
         servers
             .all()

@@ -74,6 +74,7 @@ const RUN: HelpPage = HelpPage {
     ],
 };
 
+/// The page of `race`, which runs the same tasks under several policies.
 const RACE: HelpPage = page(
     "race",
     "manual/en/compare",
@@ -115,6 +116,7 @@ const SHOW: HelpPage = page(
 
 const MERGE: HelpPage = page("merge", "manual/en/sweep", &["merge plan.*-of-40.db --into plan.db"]);
 
+/// The page of `hunt`, which searches seeds for a run in which a condition holds.
 const HUNT: HelpPage = HelpPage {
     name: "hunt",
     chapter: "manual/en/hunt",
@@ -140,6 +142,7 @@ const EXPLORE: HelpPage = HelpPage {
     ],
 };
 
+/// The page of `futures`, which samples continuations of a run to estimate how likely a condition is.
 const FUTURES: HelpPage = page(
     "futures",
     "manual/en/searches",
@@ -244,6 +247,7 @@ const GRADE: HelpPage = HelpPage {
     ],
 };
 
+/// The page of `class`, which tabulates the results of a class of students.
 const CLASS: HelpPage = HelpPage {
     name: "class",
     chapter: "embed/guide/en/class",
@@ -251,6 +255,7 @@ const CLASS: HelpPage = HelpPage {
     exit_codes: &[(0, "the table was made, even if some codes are invalid")],
 };
 
+/// The page of `verify-code`, which checks a student's completion code for an exercise.
 const VERIFY_CODE: HelpPage = HelpPage {
     name: "verify-code",
     chapter: "embed/guide/en/exercises",

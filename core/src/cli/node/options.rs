@@ -1,4 +1,4 @@
-//! The flags of `switchyard node`, and the configuration that they describe.
+//! The flags of `switchyard node`, which runs one real consensus replica, and the configuration that they describe.
 
 use anyhow::{Context as _, Result, anyhow, ensure};
 use clap::Args;
@@ -27,6 +27,7 @@ pub struct Options {
 }
 
 pub struct Config {
+    /// The chosen consensus protocol with its settings.
     pub policy: ControlPolicy,
     pub params: AnyParams,
     pub data_dir: PathBuf,

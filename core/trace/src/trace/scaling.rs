@@ -54,8 +54,11 @@ pub use self::ScalingEvent as Adjustment;
 #[serde(rename_all = "snake_case")]
 #[allow(missing_docs)]
 pub enum ScaleBasis {
+    // The measured load.
     Metric,
+    // The predicted load.
     Forecast,
+    // A timetable in the scenario.
     Schedule,
 }
 

@@ -1,10 +1,7 @@
 //! Batch jobs: stages of tasks, gangs (tasks that must start together), queues with guaranteed
 //! shares, checkpoints and speculative copies.
 //!
-//! A job's tasks are ordinary tasks in the ledger and on workers, but they wait in a `BatchLedger`
-//! instead of the central queue, and use the capacity that the central queue leaves. A new leader
-//! rebuilds its `BatchLedger` from the replicated ledger. As a simplification, job progress,
-//! checkpoints and the progress of running tasks are visible everywhere at once.
+//! A job's tasks are ordinary tasks in the ledger (the control plane's replicated state) and on workers, but they wait in a `BatchLedger` instead of the central queue, and use the capacity that the central queue leaves. A new leader rebuilds its `BatchLedger` from the replicated ledger. As a simplification, job progress, checkpoints and the progress of running tasks are visible everywhere at once.
 //!
 //! | module | holds |
 //! | --- | --- |
@@ -122,6 +119,7 @@ struct BatchTask {
     stage: usize,
     /// The index of the task within its stage.
     index: usize,
+    /// Whether the task is a speculative copy of another.
     is_copy: bool,
     /// The work saved by the task's last checkpoint.
     checkpointed_work: Duration,
@@ -165,6 +163,7 @@ impl Batch {
             timeline.set_timer_at(job.arrival, Timer::BeginStage(index));
         }
         if spec.speculate {
+            // `late` configures LATE, the algorithm that picks the stragglers to copy.
             timeline.set_timer_at(Time::ZERO + spec.late.every, Timer::Speculate);
         }
         Ok(Self {
@@ -185,8 +184,8 @@ impl World {
     #[inline(never)]
     pub(super) fn on_reschedule(&mut self) {
         self.batch.expect_jobs_mut().wake_timer = TimerId::NONE;
-        if let Some(control) = self.control_plane.serving_control() {
-            self.control_plane.dispatcher_mut(control).needs_decision = true;
+        if let Some(leader) = self.control_plane.serving_control() {
+            self.control_plane.dispatcher_mut(leader).needs_decision = true;
         }
     }
 }

@@ -4,7 +4,7 @@
 //! | --- | --- |
 //! | `services` | the desired state, by service and version |
 //! | `orchestrate` | the controller, which compares desired and actual state to decide the next change |
-//! | `apply` | container commands of the ledger, and their orders to workers |
+//! | `apply` | container commands of the replicated state machine, and the resulting orders to workers |
 //! | `eviction` | containers of lost workers |
 
 pub(super) mod services;

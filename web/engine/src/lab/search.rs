@@ -1,5 +1,4 @@
-//! Runs the core's searches and converts their progress and results for the page. The page cancels
-//! a search by terminating its worker.
+//! Runs the simulator's searches for counterexamples and converts their progress and results for the lab page. The page cancels a search by terminating its web worker.
 
 use std::ops::Range;
 use switchyard::lab::{self, LabInput};
@@ -13,12 +12,13 @@ pub fn hunt(
     seeds: Range<u64>,
     report: &mut dyn FnMut(Reply),
 ) -> Result<Option<Counterexample>, String> {
-    let found = input.hunt(condition, seeds, &mut |tried| {
-        report(Reply::Tried(tried));
+    let found = input.hunt(condition, seeds, &mut |seeds_tried| {
+        report(Reply::Tried(seeds_tried));
         true
     })?;
+    // The counterexample is shrunk: `steps_before` is its length before shrinking, `storyboard` narrates it, and `on_playground` says whether the playground page can show it.
     Ok(found.map(
-        |lab::Catch {
+        |lab::Counterexample {
              seed, steps_before, steps, text, link, on_playground, storyboard, ..
          }| {
             Counterexample {

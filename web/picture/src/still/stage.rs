@@ -1,8 +1,7 @@
 //! Draws the stage (the diagram of the cluster) at one time: the gateway, the control plane, the
 //! workers, and the messages in flight.
 //!
-//! The live page leaves positions to its style sheet, whereas this module computes them. Message
-//! tracks, icons and card contents are shared with the page.
+//! The live page leaves positions to its style sheet, whereas this module computes them. Tracks (the paths that messages follow), icons and card contents are shared with the page.
 
 use super::legend::{self, Legend, Symbol, add_to_legend, draw_class_symbol};
 use super::text_fit::truncate;
@@ -44,6 +43,7 @@ struct CardGrid {
     columns: usize,
     width: f64,
     height: f64,
+    /// The number of items that fit on one card.
     space: CardLimits,
 }
 
@@ -58,6 +58,7 @@ pub fn draw_stage(
     let view = &frame.view;
     let workers: Vec<&WorkerView> =
         view.workers.iter().filter(|worker| worker.health != Health::Removed).collect();
+    // `view.control` lists the replicated control nodes, which are drawn as a ring, and `view.classes` the task classes.
     let control_only =
         !view.control.is_empty() && view.workers.is_empty() && view.classes.is_empty();
     let mut legend = Legend::new();
@@ -67,11 +68,11 @@ pub fn draw_stage(
         svg.path(&layout.static_tracks_path(), Style::line(Colour::Link, 1.2));
         draw_clients_and_gateway(svg, frame, lang, &layout);
     }
-    let hub = ring_area(&layout);
+    let ring_bounds = ring_area(&layout);
     if view.control.is_empty() {
         ring::draw_unreplicated(svg, frame, lang, layout.control_plane)
     } else {
-        ring::draw_links_and_centre(svg, frame, lang, hub, &mut legend)
+        ring::draw_links_and_centre(svg, frame, lang, ring_bounds, &mut legend)
     }
     if !control_only && view.binding == Binding::Late {
         draw_central_queue(svg, frame, lang, &layout, &mut legend);
@@ -82,7 +83,7 @@ pub fn draw_stage(
         draw_worker_cards(svg, frame, lang, &layout, &workers, &mut legend)
     }
     if !view.control.is_empty() {
-        ring::draw_nodes(svg, frame, lang, hub, &mut legend);
+        ring::draw_nodes(svg, frame, lang, ring_bounds, &mut legend);
     }
     for message in &view.messages {
         draw_message_in_flight(svg, view, &layout, message);
@@ -247,6 +248,7 @@ fn card_grid(
 ) -> CardGrid {
     let mut space = if count < FEW_WORKERS { CardLimits::LARGE } else { CardLimits::SMALL };
     if view.binding == Binding::Late {
+        // Tasks wait in the central queue, so cards need no slots for them.
         space.slots = 0;
     }
     if count > MANY_WORKERS {
@@ -264,7 +266,8 @@ fn card_grid(
     } else if count < FEW_WORKERS {
         1
     } else {
-        column_counts(count).0
+        let (best_column_count, _) = column_counts(count);
+        best_column_count
     };
     let columns = preferred_columns.min(max_columns).max(1);
     let rows = count.div_ceil(columns).max(1) as f64;
@@ -491,12 +494,12 @@ pub fn draw_message_in_flight(
             colour,
         );
     }
-    let hue = colour_source_of(message, view);
+    let colour_source = colour_source_of(message, view);
     let granted = message.granted;
     legend::draw_message_symbol(
         svg,
         message.what,
-        hue,
+        colour_source,
         message.lost,
         granted,
         [position.x, position.y],

@@ -1,5 +1,4 @@
-//! The caption of the whole-cluster picture. An election is narrated step by step: the timeout, the
-//! votes and the new leader.
+//! The caption of the stage, the animated picture of the whole cluster. An election is narrated step by step: the timeout, the votes and the new leader.
 //!
 //! An event is reported only while it is consistent with the current state. After that, the caption
 //! comes from [`status`].
@@ -26,7 +25,7 @@ const EVENT_WINDOW: usize = 20_000;
 /// events.
 const RESULT_SECONDS: u64 = 4;
 
-/// Returns the caption for `frame`.
+/// Returns the caption for `frame`, a snapshot of the run.
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     if frame.view.over {
         return end_caption(frame, lang);
@@ -36,7 +35,8 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     } else {
         worker_caption(frame, lang)
     };
-    if frame.view.broken.is_some() { with_violation(frame, lang, caption) } else { caption }
+    let is_safety_violated = frame.view.broken.is_some();
+    if is_safety_violated { with_violation(frame, lang, caption) } else { caption }
 }
 
 /// Adds a safety violation to `caption`. A recent violation replaces the caption, and an older one
@@ -75,6 +75,7 @@ fn worker_caption(frame: &Frame, lang: Lang) -> StageCaption {
 /// in progress. A worker's event also yields to a fresh election result. Otherwise the caption
 /// describes the leadership.
 fn control_plane_caption(frame: &Frame, lang: Lang) -> StageCaption {
+    // `view.next` is the sequence number of the next event, so nothing has happened yet.
     if frame.view.next == Seq(0) {
         return StageCaption { text: narrate(frame, lang).text, detail: String::new() };
     }
@@ -116,8 +117,8 @@ fn is_notable(event: &Event) -> bool {
         | EventKind::ReadRefused { .. }
         | EventKind::OrderRefused { .. } => true,
         EventKind::Disk(_) => true,
-        EventKind::Consensus { note } => {
-            matches!(**note, Why::MembershipCommitted { .. } | Why::SnapshotInstalled { .. })
+        EventKind::Consensus { note: decision } => {
+            matches!(**decision, Why::MembershipCommitted { .. } | Why::SnapshotInstalled { .. })
         }
         other => timeline_mark_kind(other).is_some_and(|mark| mark != MarkKind::Elected),
     }
@@ -170,13 +171,14 @@ pub fn election_caption(frame: &Frame, lang: Lang) -> Option<StageCaption> {
             text: lang.translate_with(Text::CaptionCrashed, &[&node.name]),
             detail: describe_crash_effect(frame, lang),
         },
-        EventKind::Consensus { ref note } => match **note {
+        EventKind::Consensus { note: ref decision } => match **decision {
             Why::BecameLeader { granted, voters, .. } => {
                 elected_caption(frame, lang, event, [granted, voters])
             }
             _ => candidate_caption(frame, lang, node, event),
         },
         _ => {
+            // An event has a milestone if it is a consensus decision with a protocol-independent meaning.
             let last = since()
                 .take_while(|_| frame.leader().is_none())
                 .find(|later| later.kind.milestone().is_some());
@@ -244,8 +246,8 @@ fn elected_caption(
 fn candidate_caption(frame: &Frame, lang: Lang, node: &ControlView, event: &Event) -> StageCaption {
     let trace = frame.trace();
     let past = || trace.until(frame.view.next).rev().take(EVENT_WINDOW);
-    let is_transfer_target = matches!(&event.kind, EventKind::Consensus { note }
-        if matches!(**note, Why::BecameCandidate { campaign: Campaign::Transfer, .. }));
+    let is_transfer_target = matches!(&event.kind, EventKind::Consensus { note: decision }
+        if matches!(**decision, Why::BecameCandidate { campaign: Campaign::Transfer, .. }));
     // Blame a silent leader only if the silence lasted at least half a timeout, since timeouts
     // usually vary by a factor of two. A shorter silence means that the timer was fired early.
     let timeout = node.election.map_or(Duration::ZERO, |timer| timer.due.since(timer.set));
@@ -306,8 +308,8 @@ fn latest_vote_refusal<'a>(
     node: ReplicaId,
 ) -> Option<&'a Event> {
     past.find(|event| match &event.kind {
-        EventKind::Consensus { note } => {
-            matches!(**note, Why::Voted { candidate, granted: false, .. } if candidate == node)
+        EventKind::Consensus { note: decision } => {
+            matches!(**decision, Why::Voted { candidate, granted: false, .. } if candidate == node)
         }
         _ => false,
     })
@@ -318,8 +320,8 @@ fn latest_vote_refusal<'a>(
 fn counted_voters<'a>(past: impl Iterator<Item = &'a Event>, node: ReplicaId) -> Vec<ReplicaId> {
     let mut voters = Vec::new();
     for event in past.filter(|event| event.site == Site::Control(node)) {
-        let EventKind::Consensus { note } = &event.kind else { continue };
-        match **note {
+        let EventKind::Consensus { note: decision } = &event.kind else { continue };
+        match **decision {
             Why::VoteCounted { from, granted: true, pre_vote: false, .. } if from != node => {
                 voters.push(from)
             }
@@ -340,8 +342,7 @@ fn leader_silence<'a>(past: impl Iterator<Item = &'a Event>, node: ReplicaId) ->
     let mut campaign_start = None;
     for event in past.filter(|event| event.site == Site::Control(node)) {
         match (&event.kind, event.kind.milestone()) {
-            // A heartbeat without new information produces no consensus note, only a delivery
-            // event.
+            // A heartbeat without new information produces no consensus event, only a delivery event.
             (EventKind::MessageDelivered { what: message, .. }, _)
                 if FROM_LEADERS.contains(message) =>
             {

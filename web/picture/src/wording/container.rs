@@ -15,69 +15,70 @@ pub fn describe_container_event(frame: &Frame, lang: Lang, kind: &EventKind) -> 
     let container_name = |id: ContainerId| frame.container_name(id);
     let node_name = |id: NodeId| frame.node_name(id);
     let service_name = |id: ServiceId| frame.service_name(id);
-    let fill = |text: Text, values: &[&str]| lang.translate_with(text, values);
+    let fill_template = |text: Text, values: &[&str]| lang.translate_with(text, values);
     Some(match *kind {
-        EventKind::ContainerCreated { container, service, version, .. } => fill(
+        EventKind::ContainerCreated { container, service, version, .. } => fill_template(
             Text::EventContainerCreated,
             &[&container_name(container), &service_name(service), &version.to_string()],
         ),
-        EventKind::ContainerPlaced { container, node, attempt, .. } => fill(
+        EventKind::ContainerPlaced { container, node, attempt, .. } => fill_template(
             Text::EventContainerPlaced,
             &[&container_name(container), &node_name(node), &attempt.to_string()],
         ),
         EventKind::ContainerUnplaced { container, .. } => {
-            fill(Text::EventContainerUnplaced, &[&container_name(container)])
+            fill_template(Text::EventContainerUnplaced, &[&container_name(container)])
         }
-        EventKind::ContainerPulling { container, node, due } => fill(
+        EventKind::ContainerPulling { container, node, due } => fill_template(
             Text::EventContainerPulling,
             &[&node_name(node), &container_name(container), &format_time(due)],
         ),
         EventKind::ContainerStarted { container, node, restarts: 0 } => {
-            fill(Text::EventContainerStarted, &[&container_name(container), &node_name(node)])
+            fill_template(Text::EventContainerStarted, &[&container_name(container), &node_name(node)])
         }
-        EventKind::ContainerStarted { container, node, restarts } => fill(
+        EventKind::ContainerStarted { container, node, restarts } => fill_template(
             Text::EventContainerRestarted,
             &[&container_name(container), &node_name(node), &restarts.to_string()],
         ),
         EventKind::ContainerHealthy { container, .. } => {
-            fill(Text::EventContainerHealthy, &[&container_name(container)])
+            fill_template(Text::EventContainerHealthy, &[&container_name(container)])
         }
         EventKind::HealthCheckFailed { container, failures: 0, .. } => {
-            fill(Text::EventCheckFailedInStartPeriod, &[&container_name(container)])
+            fill_template(Text::EventCheckFailedInStartPeriod, &[&container_name(container)])
         }
-        EventKind::HealthCheckFailed { container, failures, retries, .. } => fill(
+        EventKind::HealthCheckFailed { container, failures, retries, .. } => fill_template(
             Text::EventCheckFailed,
             &[&container_name(container), &failures.to_string(), &retries.to_string()],
         ),
         EventKind::ContainerUnhealthy { container, node } => {
-            fill(Text::EventContainerUnhealthy, &[&container_name(container), &node_name(node)])
+            fill_template(Text::EventContainerUnhealthy, &[&container_name(container), &node_name(node)])
         }
         EventKind::ContainerUnready { container, node } => {
-            fill(Text::EventContainerUnready, &[&container_name(container), &node_name(node)])
+            fill_template(Text::EventContainerUnready, &[&container_name(container), &node_name(node)])
         }
         EventKind::ContainerExited { container, node, exit } => {
             let text = match exit {
                 ExitReason::Completed => Text::EventExitCompleted,
                 ExitReason::Error => Text::EventExitError,
                 ExitReason::Unhealthy => Text::EventExitUnhealthy,
+                // The container was ordered to stop.
                 ExitReason::Told => Text::EventExitRequested,
             };
-            fill(text, &[&container_name(container), &node_name(node)])
+            fill_template(text, &[&container_name(container), &node_name(node)])
         }
-        EventKind::ContainerBackedOff { container, failures, delay, .. } => fill(
+        EventKind::ContainerBackedOff { container, failures, delay, .. } => fill_template(
             Text::EventBackedOff,
             &[&container_name(container), &failures.to_string(), &format_duration(delay)],
         ),
-        EventKind::ContainerGivenUp { container, restarts, .. } => fill(
+        EventKind::ContainerGivenUp { container, restarts, .. } => fill_template(
             Text::EventRestartLimitReached,
             &[&container_name(container), &restarts.to_string()],
         ),
-        EventKind::ContainerStopping { container, reason } => fill(
+        EventKind::ContainerStopping { container, reason } => fill_template(
             Text::EventContainerStopping,
             &[&container_name(container), lang.translate(stop_reason_text(reason))],
         ),
         EventKind::ContainerRemoved { container } => {
-            fill(Text::EventContainerRemoved, &[&container_name(container)])
+            fill_template(Text::EventContainerRemoved, &[&container_name(container)])
         }
         EventKind::ContainerDisplaced { container, node, reason, .. } => {
             let reason = match reason {
@@ -85,49 +86,51 @@ pub fn describe_container_event(frame: &Frame, lang: Lang, kind: &EventKind) -> 
                 DisplacementReason::NodeRemoved => Text::RequeueRemoved,
                 DisplacementReason::NodeRestarted => Text::RequeueRestarted,
             };
-            fill(
+            fill_template(
                 Text::EventContainerDisplaced,
                 &[&container_name(container), &node_name(node), lang.translate(reason)],
             )
         }
-        EventKind::ContainerOrderRefused { container, node, term, current, .. } => {
+        // The node refused an order from the leader of an outdated term.
+        EventKind::ContainerOrderRefused { container, node, term, current: current_term, .. } => {
             super::order_refused(
                 frame,
                 lang,
                 node,
                 MessageKind::Order,
                 &container_name(container),
-                [term, current],
+                [term, current_term],
             )
         }
-        EventKind::ServiceScaled { service, replicas } => fill(
+        EventKind::ServiceScaled { service, replicas } => fill_template(
             Text::EventServiceScaled,
             &[&service_name(service), &super::format_replicas(lang, replicas.into())],
         ),
         EventKind::ServiceUpdated { service, version } => {
-            fill(Text::EventServiceUpdated, &[&service_name(service), &version.to_string()])
+            fill_template(Text::EventServiceUpdated, &[&service_name(service), &version.to_string()])
         }
+        // A service has settled when all its containers are at `version` and ready or, for a job, completed.
         EventKind::ServiceSettled { service, version } => {
             let is_job =
                 frame.service(service).is_some_and(|service| service.kind == ServiceKind::Job);
             let text = if is_job { Text::EventServiceCompleted } else { Text::EventServiceSettled };
-            fill(text, &[&service_name(service), &version.to_string()])
+            fill_template(text, &[&service_name(service), &version.to_string()])
         }
         EventKind::ServiceFailed { service, failures } => {
-            fill(Text::EventServiceFailed, &[&service_name(service), &failures.to_string()])
+            fill_template(Text::EventServiceFailed, &[&service_name(service), &failures.to_string()])
         }
-        EventKind::NodeDraining { node } => fill(Text::EventDraining, &[&node_name(node)]),
-        EventKind::DrainBlocked { container, node, ready, must_stay } => fill(
+        EventKind::NodeDraining { node } => fill_template(Text::EventDraining, &[&node_name(node)]),
+        EventKind::DrainBlocked { container, node, ready, must_stay: min_ready } => fill_template(
             Text::EventDrainBlocked,
             &[
                 &container_name(container),
                 &node_name(node),
                 &ready.to_string(),
-                &must_stay.to_string(),
+                &min_ready.to_string(),
             ],
         ),
-        EventKind::NodeDrained { node } => fill(Text::EventDrained, &[&node_name(node)]),
-        EventKind::NodeUncordoned { node } => fill(Text::EventUncordoned, &[&node_name(node)]),
+        EventKind::NodeDrained { node } => fill_template(Text::EventDrained, &[&node_name(node)]),
+        EventKind::NodeUncordoned { node } => fill_template(Text::EventUncordoned, &[&node_name(node)]),
         EventKind::ServicesSwitched { up: true } => {
             lang.translate(Text::EventServicesUp).to_owned()
         }
@@ -143,6 +146,7 @@ pub fn stop_reason_text(reason: StopReason) -> Text {
     match reason {
         StopReason::Scaled => Text::StopScaled,
         StopReason::Updated => Text::StopUpdated,
+        // All services are being shut down.
         StopReason::Down => Text::StopDown,
         StopReason::Evicted => Text::StopEvicted,
         StopReason::Preempted => Text::StopPreempted,
@@ -171,6 +175,7 @@ pub fn status_text(status: ContainerStatus) -> Text {
 pub fn verdict_text(verdict: CandidateVerdict) -> Text {
     match verdict {
         CandidateVerdict::Chosen | CandidateVerdict::Passed => Text::Chosen,
+        // A placement search either proved its plan optimal or did not.
         CandidateVerdict::Proved => Text::SearchProved,
         CandidateVerdict::Unproved => Text::SearchUnproved,
         CandidateVerdict::Down => Text::RuledOutDown,

@@ -1,4 +1,4 @@
-//! The cards of the gallery, topic by topic.
+//! The cards of the site's gallery, topic by topic. Each opens a scenario in the playground (the simulator's page) or an experiment in the laboratory (the checkers' page).
 
 use super::related::{Link, RelatedPages};
 use super::thumbnail;
@@ -41,6 +41,7 @@ pub struct Card {
     headline: String,
     /// Additional text for the site search.
     summary: String,
+    /// Links to pages on the same subject.
     pub related: Vec<Link>,
 }
 

@@ -1,4 +1,4 @@
-//! The rows of the builder's side panel. Each has a label and a control that edits the scenario.
+//! The rows of the side panel of the builder, the editor for a multi-tier system. Each has a label and a control that edits the scenario.
 
 use crate::browser;
 use crate::inspector::policies::{PolicyTable, param_control, with_param};
@@ -15,6 +15,7 @@ use yew::{Callback, Event, Html, TargetCast, html};
 /// The shared context for rendering a panel's rows.
 #[derive(Clone, Copy)]
 pub(super) struct Form<'a> {
+    /// The page's state, and the callback (`emit`) that receives commands.
     pub(super) scene: &'a Scene,
     pub(super) system: &'a TieredSystem,
 }
@@ -110,8 +111,7 @@ impl Form<'_> {
             let chosen = browser::selected_value(&event)?;
             edits.iter().find(|(value, _)| *value == chosen)?.1.clone()
         });
-        // The browser remembers the picked option, so new keys recreate the options after each
-        // rerun and each rejected edit.
+        // The browser remembers the picked option, so new keys recreate the options after each rerun and each rejected edit, which shows an error banner.
         let key_prefix = format!("{}{}", self.scene.frame.run_id, self.scene.ui.banner.is_some());
         html! {
             <select data-testid={id.to_owned()} {onchange}>
@@ -139,13 +139,13 @@ impl Form<'_> {
         self,
         label: Text,
         id: &str,
-        shape: Option<DistributionForm>,
+        distribution: Option<DistributionForm>,
     ) -> Html {
-        let (Some(shape), lang) = (shape, self.scene.ui.lang) else { return html! {} };
+        let (Some(distribution), lang) = (distribution, self.scene.ui.lang) else { return html! {} };
         let param = |(label, path, text): (&str, String, String)| {
             row(label, self.path_input(&path, text, ("", "")))
         };
-        html! { <>{ self.row(label, self.select(id, &shape.choices(lang))) }<>{ for shape.params(lang).into_iter().map(param) }</></> }
+        html! { <>{ self.row(label, self.select(id, &distribution.choices(lang))) }<>{ for distribution.params(lang).into_iter().map(param) }</></> }
     }
 }
 
@@ -153,8 +153,7 @@ fn row(label: &str, control: Html) -> Html {
     html! { <label class="builder-row"><span>{ label }</span>{ control }</label> }
 }
 
-/// Renders the selector for a policy of the family `F`, and its parameters. All but the first
-/// `visible_count` parameters are collapsed.
+/// Renders the selector for a policy of the family `F` (such as queue disciplines), and its parameters. All but the first `visible_count` parameters are collapsed.
 pub(super) fn policy_rows<F: Family>(
     form: Form,
     (label, id): (Text, &str),

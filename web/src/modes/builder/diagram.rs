@@ -1,5 +1,4 @@
-//! The builder's diagram: the clients, a card for each tier with its current queues and workers,
-//! and wires for the calls between them.
+//! The diagram of the builder, the editor for a multi-tier system: the clients, a card for each tier with its current queues and workers, and wires for the calls between them.
 
 use super::controls::Form;
 use crate::browser;
@@ -26,6 +25,7 @@ const WIDE_COLUMNS_MAX: usize = 2;
 
 #[derive(Clone, Copy)]
 struct Diagram<'a> {
+    /// The page's state (`scene`) and the system being edited.
     form: Form<'a>,
     selected: SystemPart,
     load: &'a TierLoad,
@@ -66,16 +66,18 @@ impl Diagram<'_> {
 
     fn clients(self) -> Html {
         let Form { scene, system } = self.form;
+        // A source is an entry of the scenario's workload, given by index. Requests enter the system at the entry sources.
         let rate: f64 =
             system.entry_sources().filter_map(|source| system.arrival_rate(source)).sum();
-        let shape =
+        let arrival_distribution =
             system.entry_sources().find_map(|source| DistributionForm::arrivals(system, source));
-        let listed = system.listed_task_counts.iter().sum::<usize>();
+        // The tasks that the scenario lists one by one instead of generating them.
+        let listed_tasks = system.listed_task_counts.iter().sum::<usize>();
         html! {
             <div class="builder-card builder-clients">
                 { self.title(SystemPart::Clients, "build-clients".to_owned(), scene.translate(Text::BuildClients)) }
-                if let Some(shape) = shape { <b>{ format_load(rate) }</b><small>{ shape.name(scene.ui.lang) }</small> }
-                if listed > 0 { <small>{ scene.fill(Text::BuildTaskCount, &[&listed.to_string()]) }</small> }
+                if let Some(arrival_distribution) = arrival_distribution { <b>{ format_load(rate) }</b><small>{ arrival_distribution.name(scene.ui.lang) }</small> }
+                if listed_tasks > 0 { <small>{ scene.fill(Text::BuildTaskCount, &[&listed_tasks.to_string()]) }</small> }
             </div>
         }
     }
@@ -103,6 +105,7 @@ impl Diagram<'_> {
         };
         let slot = |slot: &Slot| match *slot {
             Slot::Tier(index) => self.tier(index, is_expanded),
+            // A wire that passes through this column.
             Slot::Passing(weight) => {
                 html! { <div class="builder-passing" ~style={wire_width(weight)}></div> }
             }
@@ -158,18 +161,20 @@ impl Diagram<'_> {
         let utilisation = self.load.utilisations[index];
         let is_bottleneck = self.load.bottleneck() == Some(index);
         let first_source = tier.sources.first().copied();
+        // Whether a task keeps its worker while it waits for downstream calls.
         let holds_worker = first_source.is_some_and(|source| system.holds_worker(source));
-        let service = first_source
+        let service_time = first_source
             .filter(|_| tier.sources.len() == 1)
             .and_then(|source| system.scenario().workload[source].service.as_ref());
-        let central = if tier.uses_all_workers { view.central.length } else { 0 };
-        let waiting = central + replicas.iter().map(|worker| worker.queue.length).sum::<usize>();
+        let central_queue_length = if tier.uses_all_workers { view.central.length } else { 0 };
+        let waiting = central_queue_length + replicas.iter().map(|worker| worker.queue.length).sum::<usize>();
         let is_off = |worker: &WorkerView| {
             tier.autoscaler.is_some()
                 && view.containers.iter().all(|container| container.node != Some(worker.id))
         };
+        let makes_calls = first_source.is_some_and(|source| !system.graph.stages[source].is_empty());
         html! {
-            <div class={classes!("builder-slot", first_source.is_some_and(|source| !system.graph.stages[source].is_empty()).then_some("calling"))}>
+            <div class={classes!("builder-slot", makes_calls.then_some("calling"))}>
                 <div class={classes!("builder-card", is_bottleneck.then_some("limiting"))} data-testid={format!("tier-{}", tier.name)}>
                     <div class="builder-head">
                         { self.title(SystemPart::Tier(index), format!("select-{}", tier.name), &tier.name) }
@@ -189,7 +194,7 @@ impl Diagram<'_> {
                         } else if holds_worker {
                             <small class="builder-dots"><i class="held"></i>{ scene.translate(Text::BuildBlockedOnCall) }</small>
                         }
-                        if let Some(service) = service { <small class="builder-each">{ scene.fill(Text::BuildTimePerRequest, &[&format_duration(service.mean())]) }</small> }
+                        if let Some(service_time) = service_time { <small class="builder-each">{ scene.fill(Text::BuildTimePerRequest, &[&format_duration(service_time.mean())]) }</small> }
                     </div>
                     { for first_source.map(|source| self.add_button(Text::BuildAddDownstream, source, Edit::AddDownstream(source))) }
                 </div>

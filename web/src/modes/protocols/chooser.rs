@@ -24,13 +24,13 @@ pub struct ProtocolChooser {
 pub enum Toggle {
     /// Adds or removes the protocol with this key.
     Protocol(&'static str),
-    /// Selects a deliberate mistake for the protocol with this key. Mistakes are numbered from 1,
-    /// and 0 means none.
+    /// Selects a deliberate mistake (the rule to break) for the protocol with this key. Mistakes are numbered from 1, and 0 means none.
     Mistake(&'static str, usize),
 }
 
 impl Component for ProtocolChooser {
     type Message = Toggle;
+    /// The page's state, whose `frame` is a snapshot of the current run.
     type Properties = Scene;
 
     fn create(cx: &Context<Self>) -> Self {
@@ -43,6 +43,7 @@ impl Component for ProtocolChooser {
             .into_iter()
             .chain(session.scenario().compared_protocols())
         {
+            // A profile describes a protocol, including the rules that can be broken.
             if profile(control.key()).is_some()
                 && chosen.iter().all(|existing| existing.key() != control.key())
             {
@@ -79,6 +80,7 @@ impl Component for ProtocolChooser {
             let scenario = Scenario { title: title(&chosen, lang), ..scenario };
             Command::StartScenario(Box::new(frame.session().config().with_scenario(scenario)), None)
         });
+        // A comparison runs each protocol in its own lane, so `LANES_MAX` limits the choice.
         let count = self.chosen.len();
         html! {
             <Modal scene={scene.clone()} title={Text::Protocols} name="protocols-sheet">

@@ -1,5 +1,4 @@
-//! The charts of a load sweep: mean and 99th percentile turnaround against offered load, with a
-//! line for each lane and a marker where the winner changes. A table below repeats the numbers.
+//! The charts of a load sweep: mean and 99th percentile turnaround against offered load (`rho`), with a line for each lane (one of the compared configurations) and a marker at each crossing, where the winner changes. A table below repeats the numbers.
 
 use super::lane::letter_class;
 use crate::state::Scene;
@@ -18,7 +17,7 @@ use yew::{Html, classes, html};
 pub(super) fn curves(scene: &Scene, curves: &Curves, load_max: f64) -> Html {
     html! {
         <>
-            <div class="curves">{ for TURNAROUND_STATISTICS.map(|measure| chart(scene, curves, measure, load_max)) }</div>
+            <div class="curves">{ for TURNAROUND_STATISTICS.map(|statistic| chart(scene, curves, statistic, load_max)) }</div>
             { for (0..curves.lanes.len()).filter_map(|lane| shortfall_note(scene, curves, lane)) }
             <details class="numbers-table"><summary>{ scene.translate(Text::SweepNumbers) }</summary>{ table(scene, curves) }</details>
         </>
@@ -37,18 +36,18 @@ fn shortfall_note(scene: &Scene, curves: &Curves, lane: usize) -> Option<Html> {
     Some(html! { <p class="bad" data-testid={format!("sweep-undone-{lane}")}>{ message }</p> })
 }
 
-fn title(measure: TurnaroundStatistic) -> Text {
-    match measure {
+fn title(statistic: TurnaroundStatistic) -> Text {
+    match statistic {
         TurnaroundStatistic::Mean => Text::SweepMean,
         TurnaroundStatistic::P99 => Text::SweepP99,
     }
 }
 
-fn chart(scene: &Scene, curves: &Curves, measure: TurnaroundStatistic, load_max: f64) -> Html {
-    let crossings = curves.crossings(measure);
-    let sentences = describe_curves(scene, curves, measure, &crossings);
+fn chart(scene: &Scene, curves: &Curves, statistic: TurnaroundStatistic, load_max: f64) -> Html {
+    let crossings = curves.crossings(statistic);
+    let sentences = describe_curves(scene, curves, statistic, &crossings);
     let curves = curves.clone();
-    let [title, x_name] = [title(measure), Text::LoadAxis].map(|text| scene.translate(text));
+    let [title, x_name] = [title(statistic), Text::LoadAxis].map(|text| scene.translate(text));
     let drawing =
         drawing(Some(format!("{title}: {}", sentences.join(" "))), None, move |svg, area| {
             let names: Vec<_> =
@@ -56,7 +55,7 @@ fn chart(scene: &Scene, curves: &Curves, measure: TurnaroundStatistic, load_max:
             let series: Vec<_> = names
                 .iter()
                 .enumerate()
-                .map(|(lane, name)| line(&curves, measure, lane, name))
+                .map(|(lane, name)| line(&curves, statistic, lane, name))
                 .collect();
             let top = axis_max(
                 series
@@ -72,8 +71,9 @@ fn chart(scene: &Scene, curves: &Curves, measure: TurnaroundStatistic, load_max:
                 LineChart { x_name, ..LineChart::new(title, &series, span, top, format_seconds) }
                     .draw(svg, area);
             (0..names.len())
-                .for_each(|lane| draw_confidence_band(svg, scale, &curves, measure, lane));
+                .for_each(|lane| draw_confidence_band(svg, scale, &curves, statistic, lane));
             for crossing in &crossings {
+                // A crossing is clear if it is more than statistical noise.
                 let style = if crossing.clear {
                     Style::line(Colour::Text, 1.6)
                 } else {
@@ -93,9 +93,9 @@ fn chart(scene: &Scene, curves: &Curves, measure: TurnaroundStatistic, load_max:
             }
         });
     html! {
-        <figure class="curve" data-testid={format!("sweep-{}", measure.key())}>
+        <figure class="curve" data-testid={format!("sweep-{}", statistic.key())}>
             { drawing }
-            <ul class="told" data-testid={format!("crossings-{}", measure.key())}>{ for sentences.iter().map(|line| html! { <li>{ line }</li> }) }</ul>
+            <ul class="told" data-testid={format!("crossings-{}", statistic.key())}>{ for sentences.iter().map(|line| html! { <li>{ line }</li> }) }</ul>
         </figure>
     }
 }
@@ -103,13 +103,14 @@ fn chart(scene: &Scene, curves: &Curves, measure: TurnaroundStatistic, load_max:
 /// Returns the series for `lane`, with the colour of its badge and a distinct dash pattern.
 fn line<'a>(
     curves: &Curves,
-    measure: TurnaroundStatistic,
+    statistic: TurnaroundStatistic,
     lane: usize,
     name: &'a str,
 ) -> Series<'a, f64> {
     const DASHES: [&str; 6] = ["", "8 3", "2 3", "10 3 2 3", "16 4", "5 2 1 2 1 2"];
     let mean =
-        |point: &LoadPoint| Some((point.rho, point.lanes.get(lane)?.estimate(measure)?.mean));
+        |point: &LoadPoint| Some((point.rho, point.lanes.get(lane)?.estimate(statistic)?.mean));
+    // Lanes reuse the palette of consensus terms.
     let style =
         Style::line(Colour::for_term(lane as u64 + 1), 2.2).dash(DASHES[lane % DASHES.len()]);
     Series::new(name, curves.points.iter().filter_map(mean).collect(), style)
@@ -120,7 +121,7 @@ fn draw_confidence_band(
     svg: &mut SvgBuilder,
     scale: Scale<f64>,
     curves: &Curves,
-    measure: TurnaroundStatistic,
+    statistic: TurnaroundStatistic,
     lane: usize,
 ) {
     // `side` is 0 for the interval's lower bound and 1 for its upper bound.
@@ -128,7 +129,7 @@ fn draw_confidence_band(
         move |point: &LoadPoint| {
             Some((
                 scale.x(point.rho),
-                scale.y(point.lanes.get(lane)?.estimate(measure)?.interval?[side]),
+                scale.y(point.lanes.get(lane)?.estimate(statistic)?.interval?[side]),
             ))
         }
     };
@@ -156,13 +157,13 @@ fn axis_max(max: f64) -> f64 {
 fn describe_curves(
     scene: &Scene,
     curves: &Curves,
-    measure: TurnaroundStatistic,
+    statistic: TurnaroundStatistic,
     crossings: &[Crossing],
 ) -> Vec<String> {
     let name = |lane: usize| lane_letter(lane).to_string();
     if crossings.is_empty() {
-        let winner = curves.significant_winners(measure).into_iter().flatten().next();
-        return match (winner.map(name), curves.are_winners_significant(measure)) {
+        let winner = curves.significant_winners(statistic).into_iter().flatten().next();
+        return match (winner.map(name), curves.are_winners_significant(statistic)) {
             (None, true) => Vec::new(),
             (None, false) => vec![scene.translate(Text::SweepNever).to_owned()],
             (Some(winner), true) => vec![scene.fill(Text::SweepAlways, &[&winner])],
@@ -180,13 +181,13 @@ fn describe_curves(
 }
 
 fn table(scene: &Scene, curves: &Curves) -> Html {
-    let winners = TURNAROUND_STATISTICS.map(|measure| curves.significant_winners(measure));
+    let winners = TURNAROUND_STATISTICS.map(|statistic| curves.significant_winners(statistic));
     let cell = |point_index: usize,
                 point: &LoadPoint,
                 lane: usize,
-                measure: TurnaroundStatistic| {
-        let estimate = point.lanes.get(lane).and_then(|cell| cell.estimate(measure));
-        let best = winners[measure as usize][point_index] == Some(lane);
+                statistic: TurnaroundStatistic| {
+        let estimate = point.lanes.get(lane).and_then(|cell| cell.estimate(statistic));
+        let best = winners[statistic as usize][point_index] == Some(lane);
         let is_disqualified = point.shortfalls().get(lane).is_some_and(Option::is_some);
         html! {
             <td class={classes!(best.then_some("best"), is_disqualified.then_some("barred"))}>{ estimate.map_or("–".to_owned(), |estimate| format_seconds(estimate.mean)) }
@@ -198,13 +199,13 @@ fn table(scene: &Scene, curves: &Curves) -> Html {
         <div class="wide"><table>
             <thead>
                 <tr><th scope="col" rowspan="2">{ "ρ" }</th>
-                    { for TURNAROUND_STATISTICS.map(|measure| html! { <th scope="colgroup" colspan={curves.lanes.len().to_string()}>{ scene.translate(title(measure)) }</th> }) }</tr>
+                    { for TURNAROUND_STATISTICS.map(|statistic| html! { <th scope="colgroup" colspan={curves.lanes.len().to_string()}>{ scene.translate(title(statistic)) }</th> }) }</tr>
                 <tr>{ for TURNAROUND_STATISTICS.iter().flat_map(|_| 0..curves.lanes.len()).map(|lane| html! { <th scope="col"><span class={letter_class(lane)}>{ lane_letter(lane) }</span></th> }) }</tr>
             </thead>
             <tbody>
                 { for curves.points.iter().enumerate().map(|(point_index, point)| html! {
                     <tr><th scope="row">{ format_trimmed(point.rho, 4) }</th>
-                        { for TURNAROUND_STATISTICS.iter().flat_map(|measure| (0..curves.lanes.len()).map(|lane| cell(point_index, point, lane, *measure))) }</tr>
+                        { for TURNAROUND_STATISTICS.iter().flat_map(|statistic| (0..curves.lanes.len()).map(|lane| cell(point_index, point, lane, *statistic))) }</tr>
                 }) }
             </tbody>
         </table></div>

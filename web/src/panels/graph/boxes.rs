@@ -8,7 +8,7 @@ use switchyard_picture::layout::layers::{GraphItem, LayerSizes, LayeredLayout, P
 use switchyard_picture::text;
 use yew::{Html, KeyboardEvent, classes, html};
 
-/// Sizes for a horizontal layout of boxes with task and node names.
+/// Sizes for a horizontal layout of boxes with task and node names. `cell` is the size of a box, `lane` the room for an edge that crosses a layer, and `rows` the boxes per layer in a graph without dependencies.
 const NAMED: LayerSizes =
     LayerSizes { cell: (152, 28), layer_gap: 34, gap: 5, lane: 10, rows: 4, is_vertical: false };
 /// Sizes for a vertical layout, whose narrower boxes omit the node name.
@@ -28,9 +28,11 @@ const NODE_NAME_MAX: usize = 6;
 /// The computed layout of the boxes and edges.
 pub(super) struct Boxes {
     layers: LayeredLayout,
+    /// The width and height of a box.
     cell: (u32, u32),
+    /// Whether the boxes show task names.
     named: bool,
-    /// Whether each edge is on the critical path, in the order of `layers.lines()`.
+    /// Whether each edge is on the critical path, in the order of `layers.edges()`.
     critical: Vec<bool>,
 }
 
@@ -62,6 +64,7 @@ impl Boxes {
         Self { layers, cell, named, critical }
     }
 
+    /// Renders the graph. `props.marks` holds the current status of each vertex, and `props.chosen` the selected one.
     pub fn draw(&self, props: &Props) -> Html {
         let tab_stop = props.chosen.unwrap_or(0);
         html! {
@@ -91,8 +94,8 @@ impl Boxes {
     fn vertex(&self, props: &Props, index: usize, tab_stop: usize) -> Html {
         let Some(Position { x, y }) = self.layers.position(index) else { return html! {} };
         let vertex = &props.model.vertices[index];
-        let mark = &props.marks[index];
-        let (state, ..) = mark.state.appearance();
+        let status = &props.marks[index];
+        let (state, ..) = status.state.appearance();
         let chosen = props.chosen == Some(index);
         let class = classes!(
             "vertex",
@@ -112,13 +115,13 @@ impl Boxes {
                 data-state={state} transform={format!("translate({x} {y})")} onclick={select} onkeydown={self.key_handler(props, index)}>
                 <title aria-hidden="true">{ label }</title>
                 <rect class="back" width={self.cell.0.to_string()} height={self.cell.1.to_string()} rx="6" />
-                { self.box_contents(props, index, mark) }
+                { self.box_contents(props, index, status) }
             </g>
         }
     }
 
-    fn box_contents(&self, props: &Props, index: usize, mark: &VertexStatus) -> Html {
-        let (_, symbol, _) = mark.state.appearance();
+    fn box_contents(&self, props: &Props, index: usize, status: &VertexStatus) -> Html {
+        let (_, symbol, _) = status.state.appearance();
         let (width, height) = self.cell;
         if !self.named {
             return html! { <text class="tick" x={(width / 2).to_string()} y={(height / 2 + 4).to_string()} aria-hidden="true">{ symbol }</text> };
@@ -128,7 +131,7 @@ impl Boxes {
             <>
                 <text class="tick" x="13" y={baseline.clone()} aria-hidden="true">{ symbol }</text>
                 <text class="name" x="24" y={baseline.clone()}>{ truncate_middle(&props.model.vertices[index].name, TASK_NAME_MAX) }</text>{ " " }
-                if let Some(node) = props.node_name(mark).filter(|_| width > NAMED_VERTICAL.cell.0) {
+                if let Some(node) = props.node_name(status).filter(|_| width > NAMED_VERTICAL.cell.0) {
                     <text class="node" x={(width - 8).to_string()} y={baseline}>{ truncate_middle(node, NODE_NAME_MAX) }</text>
                 }
             </>

@@ -1,7 +1,8 @@
 //! Strings for the replicated control plane: its ring diagram, panels, user actions and events.
 
+// Each row is `Key: "English", "Chinese";`.
 texts! {
-    // The worker map, the charts, the panel controls and the space-time diagram.
+    // The worker map, the charts, the panel controls and the space-time diagram, which has a lane for each node.
     Log: "Log", "日志";
     Terms: "Terms", "任期";
     WorkerMapLabel: "A map of {0} workers. Arrows go from one to the next, Enter looks at it.", "{0} 个工作节点的地图。方向键逐个移动，回车查看。";

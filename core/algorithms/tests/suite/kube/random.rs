@@ -29,7 +29,9 @@ pub enum Action {
     Place(Box<PodTemplate>, i64),
     /// Removal of the bound pod at this index, modulo the number of pods.
     End(usize),
+    /// Marks the bound pod at this index, modulo the number of pods, as terminating.
     Terminate(usize),
+    /// Sets the labels of a namespace.
     Namespace(String, Option<Labels>),
 }
 
@@ -68,15 +70,15 @@ impl Action {
 /// A seeded generator of random actions.
 pub struct ActionGenerator {
     rng: Rng,
-    shape: PodFeatures,
-    nodes: u32,
+    /*>>features*/ shape: PodFeatures,
+    /*>>nodes_added*/ nodes: u32,
     templates: Vec<PodTemplate>,
 }
 
 impl ActionGenerator {
-    pub fn new(seed: u64, shape: PodFeatures) -> Self {
+    pub fn new(seed: u64, features: PodFeatures) -> Self {
         let mut generator =
-            Self { rng: Rng::stream(seed, "kube"), shape, nodes: 0, templates: Vec::new() };
+            Self { rng: Rng::stream(seed, "kube"), shape: features, nodes: 0, templates: Vec::new() };
         generator.templates = (0..6).map(|_| generator.pod()).collect();
         generator
     }
@@ -110,10 +112,12 @@ impl ActionGenerator {
         Action::Add(self.node(self.nodes - 1))
     }
 
+    /// Returns a random number in `0..n`.
     fn below(&mut self, n: u32) -> u32 {
         self.rng.below(u64::from(n)) as u32
     }
 
+    /// Returns the result of `make` one time in three.
     fn maybe<T>(&mut self, make: impl FnOnce(&mut Self) -> T) -> Option<T> {
         (self.below(3) == 0).then(|| make(self))
     }

@@ -67,6 +67,7 @@ proptest! {
 
     #[test]
     fn job_shop_agrees_with_brute_force((machines, jobs) in shops()) {
+        // `Budget::SECONDS` allows a few seconds' worth of search steps.
         let found = solve(machines, &jobs, Budget::SECONDS);
         let best = found.optimum().unwrap();
         let expected = brute_force(&jobs, &mut vec![0; jobs.len()], &mut vec![0; jobs.len()], &mut vec![0; machines]);
@@ -100,8 +101,7 @@ proptest! {
     }
 }
 
-/// The machines have more operations than the exact search supports, so only the machine load bound
-/// can prove optimality.
+/// The machines have more operations than the solver's exhaustive search supports, so only the lower bound from the busiest machine's load can prove optimality.
 #[test]
 fn job_shop_too_large_for_exact_search_is_still_scheduled() {
     let job = |number: usize| {

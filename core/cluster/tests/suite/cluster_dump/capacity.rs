@@ -9,9 +9,9 @@ use switchyard_cluster::Phrase;
 #[test]
 fn cpu_is_stranded_where_memory_runs_out() {
     let snapshot = cluster(&[node("n1", 8, 4), node("n2", 2, 16), pod("db-1", "n1", 1_000, 1_024)]);
-    let fits = snapshot.capacity_for_manifest(&file(pod("new-1", "", 1_000, 1_024))).unwrap();
-    assert_eq!(fits.summary.text, "5 more fit, on 2 nodes.");
-    let stranded: Vec<_> = fits.stranded.iter().map(|entry| entry.summary.text.as_str()).collect();
+    let capacity = snapshot.capacity_for_manifest(&file(pod("new-1", "", 1_000, 1_024))).unwrap();
+    assert_eq!(capacity.summary.text, "5 more fit, on 2 nodes.");
+    let stranded: Vec<_> = capacity.stranded.iter().map(|entry| entry.summary.text.as_str()).collect();
     assert_eq!(
         stranded,
         ["4 cpu on 1 node without enough memory", "14Gi memory on 1 node without enough cpu"]
@@ -25,11 +25,12 @@ fn limit_ranges_and_quotas_apply_to_a_new_pod() {
         object("LimitRange", "usual").spec("limits", json!([{"defaultRequest": {"cpu": "500m"}}])),
         object("ResourceQuota", "team").spec("hard", json!({"requests.cpu": 3})),
     ];
-    let fits = cluster(&items)
+    let capacity = cluster(&items)
         .capacity_for_manifest(&file("kind: Pod\nmetadata: {name: bare}\nspec: {containers: [{}]}"))
         .unwrap();
-    assert_eq!(fits.count, 6);
-    assert_eq!(fits.room, 16);
+    assert_eq!(capacity.count, 6);
+    let count_ignoring_quotas = capacity.room;
+    assert_eq!(count_ignoring_quotas, 16);
 }
 
 #[test]
@@ -44,6 +45,7 @@ fn repack_frees_the_least_used_drainable_node() {
     assert_eq!(repack.summary.text, summary);
     assert_eq!(repack.freed[0].node.as_str(), "n2");
     assert_eq!(repack.freed[0].moves[0].to.as_str(), "n1");
+    // `kept` lists the nodes that could not be emptied.
     assert_eq!(repack.kept[0].node.as_str(), "n3");
     assert_eq!(repack.kept[0].cause.phrase, Phrase::BudgetBlocks);
 }
@@ -51,6 +53,7 @@ fn repack_frees_the_least_used_drainable_node() {
 /// A random cluster, with the data that the property tests need. Nodes are named `n0`, `n1`, ...,
 /// and apps `app0`, `app1`, ...
 struct RandomCluster {
+    /// The Kubernetes objects of the dump.
     items: Vec<Value>,
     /// The millicores and mebibytes that each node has free.
     free: Vec<[i64; 2]>,
@@ -140,7 +143,7 @@ fn fits_count_equals_repeated_placement() {
             (2, pod) => pod.spread_by_zone("new"),
             (_, pod) => pod.spec("nodeSelector", json!({ZONE: "z1"})),
         };
-        let fits = cluster(&items).capacity_for_manifest(&file(new_pod(0, ""))).unwrap();
+        let capacity = cluster(&items).capacity_for_manifest(&file(new_pod(0, ""))).unwrap();
         // Each placement is written into the dump, which is read anew.
         let mut placed = 0;
         while let Some(node_name) = cluster(&[&items[..], &[new_pod(999, "")]].concat())
@@ -151,7 +154,7 @@ fn fits_count_equals_repeated_placement() {
             items.push(new_pod(placed, &node_name));
             placed += 1;
         }
-        assert_eq!(fits.count, placed, "seed {seed}");
+        assert_eq!(capacity.count, placed, "seed {seed}");
         total += placed;
     }
     assert!(total > 150, "{total}");
@@ -167,6 +170,7 @@ fn no_move_of_a_repacking_breaks_a_budget_or_overfills_a_node() {
             random_cluster(&mut Rng::stream(seed, "repack"));
         let repack = cluster(&items).repack();
         let mut now = 0;
+        // A moved pod stops serving at the time `down`, and serves again at `ready`.
         for step in repack.freed.iter().flat_map(|freed| &freed.moves) {
             let index = number(&step.pod);
             let to = number(&step.to);

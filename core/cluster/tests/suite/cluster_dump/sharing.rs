@@ -1,4 +1,4 @@
-//! Shared clusters: the fields and names that a link holds.
+//! Cluster dumps that are shared as links: the fields and names that a link holds.
 
 use super::{Edit, REQUIRED, ZONE, budget, file, list_file, node, object, pod};
 use serde_json::{Value, json};
@@ -59,8 +59,7 @@ pub fn anonymize(original: &File) -> File {
     file(export_for_sharing(std::slice::from_ref(original), NameHandling::Anonymous).unwrap())
 }
 
-/// Returns the query results for every pending pod, node and workload without any names: nodes
-/// appear as indices, and sentences as their phrases.
+/// Returns the query results for every pending pod, node and workload without any names: nodes appear as indices, and sentences as their phrases (message templates).
 pub fn query_results(dump: &File) -> Vec<String> {
     let snapshot = Snapshot::read(std::slice::from_ref(dump)).unwrap();
     let overview = snapshot.overview();
@@ -73,9 +72,9 @@ pub fn query_results(dump: &File) -> Vec<String> {
             .iter()
             .map(|remedy| (remedy.change.phrase, remedy.node.as_ref().map(node_index)))
             .collect();
-        let remaining: Vec<_> = explanation.rows.iter().map(|row| row.left).collect();
+        let nodes_left_per_filter: Vec<_> = explanation.rows.iter().map(|row| row.left).collect();
         results.push(format!(
-            "{:?} {:?} {remaining:?} {remedies:?}",
+            "{:?} {:?} {nodes_left_per_filter:?} {remedies:?}",
             explanation.cause.phrase,
             explanation.node.as_ref().map(node_index)
         ));
@@ -91,6 +90,7 @@ pub fn query_results(dump: &File) -> Vec<String> {
             .iter()
             .map(|pod_move| (node_index(&pod_move.to), pod_move.ready))
             .collect();
+        // A setback is a group of pods that end up blocked, pending or lost for one cause.
         let setbacks: Vec<(Phrase, usize)> = result
             .setbacks
             .iter()
@@ -98,17 +98,18 @@ pub fn query_results(dump: &File) -> Vec<String> {
             .collect();
         results.push(format!("{moves:?} {setbacks:?} {:?}", result.ready));
     }
-    for fits in overview
+    // `room` is the count without quotas. A summary is unchecked if it depends on something that the dump lacks or that is not simulated.
+    for capacity in overview
         .workloads
         .iter()
         .map(|workload| snapshot.capacity_for_existing(&workload.name).unwrap())
     {
         results.push(format!(
             "{:?} {} {} {}",
-            fits.summary.phrase,
-            fits.count,
-            fits.room,
-            fits.summary.is_unchecked()
+            capacity.summary.phrase,
+            capacity.count,
+            capacity.room,
+            capacity.summary.is_unchecked()
         ));
     }
     results.push(snapshot.repack().summary.text);

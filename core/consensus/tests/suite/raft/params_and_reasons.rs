@@ -1,5 +1,4 @@
-//! Tests of Raft's parameters, the reasons that it reports for its decisions, and the messages that
-//! it avoids.
+//! Tests of Raft's parameters, the reasons that it reports for its decisions (which the test cluster collects in `notes`), and the messages that it avoids.
 
 use crate::raft::cluster::{Cluster, Message, entries, id, replica_set};
 use crate::raft::combinations::{
@@ -78,13 +77,15 @@ fn a_new_entry_does_not_skip_those_that_a_follower_was_never_sent() {
     let mut cluster = cluster_with_leader(Params::without_extensions());
     commit_without_replica_2(&mut cluster, 2);
     let matched = vec![(id(1), Index(1)), (id(2), Index(1))];
+    // Recreate the leader with these match indices and commit index 3.
     cluster.preset(id(0), PresetRole::Leader { matched, next: Vec::new() }, 3);
     cluster.propose(id(0), 9);
     assert_eq!(take_append(&mut cluster, 2), (1, 3));
 }
 
 #[test]
-fn a_heartbeat_repeats_a_lost_probe_unless_a_mistake_needs_it_empty() {
+fn a_heartbeat_repeats_a_lost_probe_unless_an_injected_bug_needs_it_empty() {
+    // Without the rule `only_matched_commit`, a follower may commit beyond the last entry of an append.
     for (rules, count) in [(Rules::ALL, 1), (Rules { only_matched_commit: false, ..Rules::ALL }, 0)]
     {
         let mut cluster = Cluster::new(3, Params { rules, ..Params::without_extensions() });
@@ -153,6 +154,7 @@ fn a_joint_configuration_is_reported_as_committed_once() {
 #[test]
 fn an_election_passes_its_milestones() {
     let cluster = cluster_with_leader(Params::default());
+    // A milestone is the protocol-independent meaning of a decision. A vote binds the voter, and a pre-vote does not.
     let milestones: Vec<_> = cluster.notes.iter().map(|(_, reason)| reason.milestone()).collect();
     for expected in [
         DecisionKind::Became(Role::PreCandidate, Term(0)),
@@ -165,6 +167,7 @@ fn an_election_passes_its_milestones() {
 
 #[test]
 fn only_some_reasons_explain_what_follows_them() {
+    // `leads_on` says whether a decision causes the effects that follow it.
     assert!(Why::BecamePreCandidate { term: Term(1) }.leads_on());
     assert!(!Why::LeaseEnded { round: 1 }.leads_on());
 }
@@ -195,8 +198,8 @@ fn params_report_the_abilities_of_raft() {
     let expected = Capabilities {
         membership: true,
         transfer: true,
-        logs: true,
-        corruption: true,
+        // Replicas can start from given logs, and corrupted entries can be repaired.
+        logs: true, corruption: true,
         ..Capabilities::default()
     };
     assert_eq!(Params::default().abilities(), expected);

@@ -57,5 +57,6 @@ fn finding([x, y]: [&Value; 2], calls: [&Call; 3]) -> Finding {
          and #{y} on {}, and line {reader} then read #{x} from the one and #{y} from the other",
         calls[2].node(),
     );
+    // Maelstrom's own rules miss this anomaly, so it counts only under the strict ones.
     Finding::new("G0", sentence, calls.map(|call| call.end_index)).with_rules(Rules::Strict)
 }

@@ -1,4 +1,4 @@
-//! The CPU and I/O bursts of one row, and the unit of those that are bare numbers.
+//! The CPU and I/O bursts of one row in an imported table of jobs, and the unit of those that are bare numbers.
 
 use super::{EXPECTED_TIME, Row, is_placeholder};
 use crate::table::devices::parse_burst_list;

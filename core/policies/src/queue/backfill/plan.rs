@@ -33,7 +33,7 @@ pub(super) struct Plan {
     pub max_freed: Option<Amounts>,
 }
 
-/// Amounts large enough for any task.
+/// Amounts of CPU, memory and disk that are large enough for any task.
 const UNLIMITED_AMOUNTS: Amounts = [u32::MAX as i64 - 1; 3];
 
 /// A running task.
@@ -42,6 +42,7 @@ struct RunningTask {
     task: TaskId,
     node: NodeId,
     end: Time,
+    /// The resources that the task occupies.
     need: Amounts,
 }
 
@@ -65,13 +66,14 @@ impl Plan {
                 .map(|machine| AvailabilityProfile::new(machine.node, machine.speed, now, [0; 3]))
                 .collect();
         }
-        let mut held = Vec::with_capacity(cluster.held.len());
+        // `cluster.held` lists the tasks that run on a machine or are in transit to one.
+        let mut running_tasks = Vec::with_capacity(cluster.held.len());
         for running in cluster.held {
             let Some(index) = self.index_of(running.node) else { continue };
             let need = running.item.demand.amounts();
             (0..3).for_each(|resource| capacities[index][resource] += need[resource]);
             let end = running.since + self.profiles[index].time_for(running.item.remaining);
-            held.push(RunningTask {
+            running_tasks.push(RunningTask {
                 task: running.item.task,
                 node: running.node,
                 end: end.max(now + Duration(1)),
@@ -81,12 +83,12 @@ impl Plan {
         self.now = now;
         if !same_machines || capacities != self.capacities {
             self.capacities = capacities;
-            self.running = held;
+            self.running = running_tasks;
             self.reset();
             return false;
         }
         self.profiles.iter_mut().for_each(|profile| profile.advance(now));
-        self.sync_running(held);
+        self.sync_running(running_tasks);
         true
     }
 
@@ -95,16 +97,15 @@ impl Plan {
         for (profile, capacity) in self.profiles.iter_mut().zip(&self.capacities) {
             *profile = AvailabilityProfile::new(profile.node, profile.speed, self.now, *capacity);
         }
-        for held in self.running.clone() {
-            self.reserve(held.node, self.now, held.end, &held.need);
+        for task in self.running.clone() {
+            self.reserve(task.node, self.now, task.end, &task.need);
         }
         self.max_freed = Some(UNLIMITED_AMOUNTS);
     }
 
-    /// Updates the plan from the previous pass's running tasks to `held`. The tasks are mostly in
-    /// the same order.
-    fn sync_running(&mut self, held: Vec<RunningTask>) {
-        let previous = std::mem::replace(&mut self.running, held);
+    /// Updates the plan from the previous pass's running tasks to `running_tasks`. The tasks are mostly in the same order.
+    fn sync_running(&mut self, running_tasks: Vec<RunningTask>) {
+        let previous = std::mem::replace(&mut self.running, running_tasks);
         let mut previous = previous.into_iter().peekable();
         for index in 0..self.running.len() {
             let running = self.running[index];
@@ -149,6 +150,7 @@ impl Plan {
         self.profiles.iter().any(AvailabilityProfile::is_overcommitted)
     }
 
+    /// Returns the predicted end of the queued task `item` if it starts in `slot`.
     fn end(&self, slot: ReservedSlot, item: &Item) -> Option<Time> {
         Some(slot.start + self.profiles[self.index_of(slot.node)?].time_for(item.remaining))
     }

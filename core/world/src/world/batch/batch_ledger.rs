@@ -21,6 +21,7 @@ use switchyard_trace::trace::{AnySink, EventKind, JobEvent, RejectReason, Site};
 const RECALL_RETRY_DELAY: Duration = Duration::SECOND;
 const MAX_RECALL_SENDS: u8 = 3;
 
+/// One control node's accounting of all batch jobs.
 #[derive(Clone, Default)]
 pub(super) struct BatchLedger {
     /// The state of each job, indexed by job. Empty until the first use.
@@ -32,7 +33,7 @@ pub(super) struct BatchLedger {
 
 #[derive(Clone, Default)]
 pub(super) struct JobLedger {
-    /// The waiting tasks, each with its index in the stage.
+    /// The waiting tasks, each with its index in its stage. A job runs its stages one after another.
     pub waiting: VecDeque<(TaskId, usize)>,
     pub assignments: Vec<Assignment>,
     /// The total resources of `assignments`.
@@ -47,8 +48,10 @@ pub(super) struct JobLedger {
 pub(super) struct Assignment {
     pub task: TaskId,
     pub node: NodeId,
+    /// The resources that the task reserves on `node`.
     pub need: Resources,
     pub stage: usize,
+    /// Whether the task is a speculative copy of another.
     pub is_copy: bool,
     pub since: Time,
     pub expected_end: Time,
@@ -57,6 +60,7 @@ pub(super) struct Assignment {
 
 #[derive(Clone, Copy)]
 pub(super) struct Recall {
+    /// The sequence number of the trace event that caused the recall.
     cause: Option<Seq>,
     send_count: u8,
     due: Time,
@@ -184,14 +188,14 @@ impl Batch {
         }
     }
 
+    /// Returns the batch ledger of the control node that currently schedules.
     pub(super) fn serving_ledger(&self, control_plane: &ControlPlane) -> Option<&BatchLedger> {
         self.ledgers.get(control_plane.serving_control()?.index())
     }
 }
 
 impl World {
-    /// Queues a batch task that has just been recorded or has come back from a worker. Rejects it
-    /// if it is cancelled.
+    /// Queues a batch task whose submission has just been recorded or that has come back from a worker. Rejects it if it is cancelled.
     #[inline(never)]
     pub(in crate::world) fn queue_batch_task(
         &mut self,

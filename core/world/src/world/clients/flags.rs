@@ -1,13 +1,12 @@
-//! The flags that extensions set on tasks.
+//! The flags that extensions (optional parts of the simulation, such as sharded data or resilience) set on tasks.
 //!
-//! The flags belong to no single extension. The read of a lost shard drops its task in a run
-//! without resilience, and a healing rule that an input adds sees the earlier losses of a task.
+//! The flags belong to no single extension. The read of a lost shard drops its task in a run without resilience, and a self-healing rule that is added during a run sees how often a task lost its worker before.
 
 use crate::world::clients::source::Tasks;
 use switchyard_base::failure::Failure;
 use switchyard_base::ids::{NodeId, Seq, TaskId};
 
-/// Per-task state that is kept outside the ledger.
+/// Per-task state that is kept outside the control plane's replicated state.
 #[derive(Clone, Copy, Debug, Default)]
 pub(in crate::world) struct TaskFlags {
     /// The reason why the task was dropped, and the event that reported it.

@@ -27,28 +27,28 @@ use switchyard_scenario::{Disks, Input, MembershipMethod, Scenario, Step};
 use switchyard_trace::check::LogChecker;
 use switchyard_trace::trace::AnySink;
 
-/// A running replica of the protocol.
+/// A running replica of the protocol. The state machine that it replicates is the [`Ledger`], the scheduler's record of tasks and workers.
 pub(in crate::world) type Process = AnyReplica<Command, Arc<Ledger>>;
 pub(in crate::world) type Effect = switchyard_consensus::Effect<Process>;
 pub(in crate::world) type Message = AnyMessage<Command, Arc<Ledger>>;
 pub(in crate::world) type Storage = AnyStorage<Command, Arc<Ledger>>;
 pub(in crate::world) type Write = AnyWrite<Command, Arc<Ledger>>;
 
-/// The state that a world has only if its control plane is replicated.
+/// The state that a simulation has only if its control plane is replicated.
 #[derive(Clone)]
 pub(in crate::world) struct ReplicatedPlane {
     pub params: AnyParams,
     pub protocol: ProtocolView,
-    /// The client that measures the control plane, in a scenario with `compare`.
+    /// The client that measures the control plane, in a scenario that compares protocols (`compare`).
     pub probe: Option<Box<Probe>>,
     /// The configured time for a disk to make a write durable.
     pub sync_time: Duration,
+    /// The scenario's disk settings, such as checksums.
     pub disks: Option<Disks>,
-    /// The disk corruption counters, except `down` and `broken`, which are computed on demand.
+    /// The disk corruption counters, except `down` (nodes stopped by corruption) and `broken` (safety violations), which are computed on demand.
     pub disk_counts: DiskMetrics,
     pub seed: u64,
-    /// Whether the script starts the first campaign, so that the drawn timeouts do not choose the
-    /// first leader.
+    /// Whether the scenario's script starts the first campaign, so that the random timeouts do not choose the first leader.
     pub is_first_leader_nominated: bool,
     /// The members at the start.
     pub initial_membership: Membership,
@@ -63,6 +63,7 @@ pub(in crate::world) struct ReplicatedPlane {
     /// The checker of safety invariants, which runs after every step of every replica.
     pub checker: LogChecker,
     pub packets: crate::world::network::datagram::Packets,
+    /// The gateway through which clients submit tasks.
     pub gateway: crate::world::clients::gateway::Gateway,
     /// The replicas that were recovering when availability was last counted.
     pub recovering: ReplicaSet,
@@ -71,7 +72,7 @@ pub(in crate::world) struct ReplicatedPlane {
     /// The last recorded log index at the time that each read was requested, indexed by read.
     pub read_indices: Vec<Index>,
     pub failovers: Box<crate::world::failover::Failovers>,
-    /// The outgoing reports, indexed by worker.
+    /// The workers' outgoing reports to the leader, indexed by worker.
     pub outboxes: Vec<crate::world::workers::reports::ReportOutbox>,
 }
 
@@ -90,13 +91,14 @@ impl World {
         let seed = scenario.seed;
         let regions = &scenario.network.control;
         let voters = ReplicaSet::first_n(nodes as usize);
-        let gateway = crate::world::clients::gateway::Gateway::new(
-            self.setup.classes.len(),
+        let task_class_count = self.setup.classes.len();
+        let gateway = crate::world::clients::gateway::Gateway::new(task_class_count,
             sessions as usize,
         );
         let mut initial_ledger = self.control_plane.nodes[0].ledger.clone();
         initial_ledger.reset_sessions(sessions as usize, gateway.session_ids());
         let initial_ledger = Arc::new(initial_ledger);
+        // `patience` is the range of the election timeout.
         let [min_election_timeout, _] = params.patience();
         let nominates = |step: &Step| {
             matches!(step.input, Input::Timeout(_)) && step.at.0 < min_election_timeout.0
@@ -138,6 +140,7 @@ impl World {
             ],
         };
         self.control_plane.replicated = Some(Box::new(plane));
+        // Compared protocols get the same random draws for their messages.
         self.network.common_seed = scenario.compare.as_ref().map(|_| seed);
         self.control_plane.schedule_probe(&mut self.timeline);
         self.control_plane.dispatcher_mut(ReplicaId(0)).cancel_liveness_timers(&mut self.timeline);
@@ -150,7 +153,7 @@ impl World {
         }
         self.control_plane.write_logs(&scenario.logs);
         for control in voters.iter() {
-            // A first start only sets timers, and may note that it happened.
+            // A first start only sets timers, and may record on disk that it happened. No notes (explanations of decisions, for the trace) are needed.
             let mut out = Outbox::without_notes();
             self.control_plane.load_replica(control, &mut out);
             for effect in out.drain() {
@@ -238,8 +241,8 @@ impl ControlPlane {
             storage: replica.disk.storage.clone(),
         };
         let process = replica.process.insert(Process::start(boot, out));
-        if let Some(mistake) = plane.protocol.mistake {
-            process.break_rule(mistake);
+        if let Some(injected_bug) = plane.protocol.mistake {
+            process.break_rule(injected_bug);
         }
     }
 }

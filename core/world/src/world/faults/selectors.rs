@@ -1,5 +1,4 @@
-//! Selectors in inputs: the input applies to each selected worker in the order in which they
-//! joined, and then to control nodes.
+//! Selectors in inputs. An input is an action on a run, such as a crash, and a selector names several nodes at once, for example by a label. The input applies to each selected worker in the order in which they joined, and then to control nodes.
 
 use crate::world::World;
 use crate::world::control::node::Replica;
@@ -89,6 +88,7 @@ impl World {
     /// selector is returned as it is.
     fn selected_names(&self, text: &str, input: &Input) -> Result<Vec<String>, String> {
         let Some(selector) = self.selector(text) else { return Ok(vec![text.to_owned()]) };
+        // Control nodes are selected only for faults that apply to them in the same way as to workers.
         let controls = self
             .control_plane
             .selected_controls(selector, &self.setup)
@@ -107,7 +107,7 @@ impl World {
 }
 
 impl ControlPlane {
-    fn selected_controls(&self, selector: Selector, setup: &Setup) -> impl Iterator<Item = String> {
+    /*>>selected_control_nodes*/ fn selected_controls(&self, selector: Selector, setup: &Setup) -> impl Iterator<Item = String> {
         let replicas = self.nodes.iter().filter_map(|node| node.replica.as_deref());
         let region = |replica: &Replica| {
             Some(setup.regions[replica.region.index()].as_str()).filter(|name| !name.is_empty())

@@ -1,10 +1,6 @@
-//! The server's side of an attempt: admission at the gateway, the choice of workers, deadlines and
-//! errors at a worker, the reply.
+//! The server's side of an attempt (one try of a client's request, which runs as a task): admission at the gateway, the choice of workers, deadlines and errors at a worker, the reply.
 //!
-//! A dropped task is marked in its `TaskFlags`, and the dispatcher rejects it the next time it
-//! handles it. So every task ends in the ledger, and its reply follows from that record. Flags are
-//! visible everywhere at once, whereas the messages that return a task and the reply cross the
-//! network.
+//! A dropped task is marked in its `TaskFlags`, and the dispatcher rejects it the next time it handles it. So every task ends in the ledger (the control plane's replicated state), and its reply follows from that record. Flags are visible everywhere at once, whereas the messages that return a task and the reply cross the network.
 
 use super::client_groups::DrawPurpose;
 use super::client_metrics::TrendLine;
@@ -71,6 +67,7 @@ impl World {
     /// Returns the backlog that a task of `class` finds on `workers`. An empty slice means all
     /// workers.
     pub(super) fn backlog_of(&self, class: ClassId, workers: &[NodeId]) -> u32 {
+        // A worker's host server runs the tasks that are not in a container.
         let waiting = |&node: &NodeId| {
             self.workers[node].host_server.queue.len() + self.workers[node].inbox.len()
         };
@@ -82,6 +79,7 @@ impl World {
                 self.tally().waiting as u32
             }
             [] => {
+                // Blocked tasks wait for I/O. The shown dispatcher is that of the latest serving leader, if there is one.
                 let in_io = self.workers.iter().flat_map(|worker| worker.blocked()).count()
                     + self.control_plane.shown_dispatcher().blocked.len();
                 (self.tally().waiting as u32).saturating_sub(
@@ -155,6 +153,7 @@ impl World {
         let queue = self.backlog(task);
         let priority = self.tasks.get(task).map_or(0, |task| task.attributes.priority);
         let state = self.extensions.expect_resilience_mut();
+        // Each tier of the call graph has its own admission rules.
         let depth = state.clients.client_group_mut(client).spec.depth;
         state.admission_rules[depth].iter_mut().try_fold(0.0, |delay: f64, (rule_index, rule)| {
             let arrival = Arrival { now: self.timeline.now, queue, priority, draw: rng.next_f64() };
@@ -292,6 +291,7 @@ impl World {
             let rate = errors.nodes.get(&*self.workers[node].name).copied().unwrap_or(default_rate);
             let fails = attempt.rng_for(DrawPurpose::Error).next_f64() < rate
                 || errors.overload.is_some_and(|queue_limit| queue_length >= queue_limit as usize);
+            // A fast failure happens before the work is done instead of after it.
             if fails && errors.fast {
                 return Err((Failure::Error, None));
             }
@@ -331,11 +331,11 @@ impl World {
         let started = self.workers[id].running[index].start_event;
         let cause =
             self.drop_task(Site::Worker(node), task, (Failure::Deadline, None), started, sink);
+        // `Rule::Order` marks a stop that no queue policy decided.
         self.stop_task(id, index, None, Rule::Order, ReturnReason::Dropped, cause, sink);
     }
 
-    /// Reports to the client and the healing rules that `worker` has completed `task`, or that the
-    /// task was rejected if `worker` is `None`.
+    /// Reports to the client and the self-healing rules that `worker` has completed `task`, or that the task was rejected if `worker` is `None`.
     pub(in crate::world) fn record_task_outcome(
         &mut self,
         task: TaskId,
@@ -353,12 +353,12 @@ impl World {
             .then(|| self.tasks.drop_reason(task).map_or(Failure::Shed, |(reason, _)| reason));
         let clients = self.extensions.expect_clients_mut();
         let mut failure = refusal;
-        let mut awaited = true;
+        let mut is_client_waiting = true;
         if let Some(attempt) =
             clients.attempts.get_mut(task).filter(|attempt| attempt.stage == AttemptStage::Open)
         {
             failure = refusal.or(attempt.failure);
-            awaited = attempt.awaited;
+            is_client_waiting = attempt.awaited;
             attempt.stage = AttemptStage::Recorded;
             attempt.failure = failure;
             attempt.work_done += worked;
@@ -369,7 +369,7 @@ impl World {
                 clients.stats.add_to_trend(self.timeline.now, TrendLine::Served);
             }
         }
-        if awaited && matches!(failure, None | Some(Failure::Error)) {
+        if is_client_waiting && matches!(failure, None | Some(Failure::Error)) {
             self.signal_answer(task, failure.is_none(), cause, sink);
         }
     }

@@ -24,6 +24,7 @@ pub fn draw(
     area: Area,
 ) -> ((f64, f64), Area) {
     let frame = canvas.frame;
+    // With late binding, tasks wait in a central queue until a worker is free.
     let is_late_binding = canvas.frame.view.binding == Binding::Late;
     let box_height = if area.height < 400.0 { 44.0 } else { 68.0 };
     let (band, rest) =
@@ -80,8 +81,7 @@ pub fn draw(
     ((balancer_box.middle().0, balancer_box.bottom()), rest)
 }
 
-/// Draws the balancer's box with the name of the current policy, or of the canary policy if that
-/// made the decision shown.
+/// Draws the balancer's box with the name of the current policy, or of the canary policy (one being tried on a share of the tasks) if that made the decision shown.
 fn draw_balancer(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: Area) {
     let current_key = canvas.frame.view.balance_policy.key;
     let decided =

@@ -1,5 +1,4 @@
-//! Draws a task graph from left to right, with its critical path. A graph that is too large for its
-//! area is summarised as a column for each level.
+//! Draws a task graph from left to right, with its critical path. A graph that is too large for its area is summarised as a column for each level (depth in the dependency order).
 
 use super::model::{JobModel, Vertex};
 use super::tile::{TileState, draw_title};
@@ -89,7 +88,8 @@ pub fn draw(svg: &mut SvgBuilder, model: &JobModel, vertices: &[Vertex], area: A
 }
 
 fn state((_, progress): &Vertex) -> TileState {
-    TileState::from_status(progress.status, progress.running, progress.free)
+    let are_dependencies_met = progress.free;
+    TileState::from_status(progress.status, progress.running, are_dependencies_met)
 }
 
 /// Returns a layout that fills `area` and the size of one box, or `None` if the graph is too large
@@ -169,8 +169,7 @@ fn draw_task_box(svg: &mut SvgBuilder, model: &JobModel, vertex: &Vertex, area: 
     );
 }
 
-/// Draws a column for each level or group of levels, with a height proportional to its number of
-/// tasks. Finished tasks are stacked below running ones.
+/// Draws a column for each level or group of levels, with a height proportional to its number of tasks. Finished tasks are stacked below running ones, and all others are drawn as held (waiting for dependencies).
 fn draw_level_summary(svg: &mut SvgBuilder, vertices: &[Vertex], area: Area) {
     let count = vertices.iter().map(|(vertex, _)| vertex.level as usize + 1).max().unwrap_or(1);
     let columns = count.min((area.width / 12.0) as usize).max(1);

@@ -45,6 +45,7 @@ pub fn field_areas(card: Area) -> [Area; 2] {
     [0, 1].map(|index| right.cell(index, [1, 2], 3.0 + 0.3 * margin))
 }
 
+/// Draws the acceptor on the control node `node`. `decree` holds the ballots cast to choose a value.
 pub fn draw_acceptor(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
@@ -268,7 +269,7 @@ fn progress_labels(
         let text = if node.health == Health::Crashed { Text::Crashed } else { Text::PaxosDone };
         return [canvas.translate(text).to_owned(), String::new(), String::new()];
     }
-    // Only a candidate for the lock exposes which replies it has received.
+    // Only a proposer that campaigns for leadership exposes which replies it has received.
     let agreed = if node.replica.role == Role::Candidate {
         node.replica.votes.granted
     } else {
@@ -283,6 +284,7 @@ fn progress_labels(
             &[&received, &needed],
         ),
     };
+    // The next ballot starts when the node's election timer fires.
     let retry = node.election.map(|timer| {
         // Round up to whole milliseconds.
         let mut remaining = timer.due.since(canvas.frame.view.now);

@@ -1,4 +1,4 @@
-//! Gauges: the name and state of a tier's retry policy, guards and admission rules.
+//! Gauges: the name and state of a service tier's retry policy, guards (client-side protections such as circuit breakers and retry budgets) and admission rules.
 
 use crate::frame::Frame;
 use crate::numbers::{format_seconds, format_trimmed};
@@ -23,6 +23,7 @@ pub struct Gauge {
     pub readings: Vec<Reading>,
 }
 
+/// The current level of one policy, such as the tokens left in a bucket.
 pub struct Reading {
     pub text: String,
     /// The current value and its maximum.
@@ -31,6 +32,7 @@ pub struct Reading {
     pub is_tokens: bool,
     /// The threshold at which the policy acts, if that is neither zero nor the maximum.
     pub threshold: Option<f64>,
+    /// The state of the circuit, if the policy is a circuit breaker.
     pub circuit: Option<Circuit>,
     pub colour: Colour,
 }
@@ -177,6 +179,7 @@ fn admission_reading(
                 frame.view.workers.iter().filter(|worker| {
                     source.nodes().is_empty() || source.nodes().contains(&worker.id)
                 });
+            // The oldest task is at the head of a server's queue or of the central queue.
             let heads = servers
                 .map(|worker| &worker.queue)
                 .chain([&frame.view.central])
