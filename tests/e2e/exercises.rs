@@ -205,7 +205,7 @@ async fn solve(
                 .filter(|all| !all.is_empty()))
         })
         .await?;
-    ensure!(before.iter().all(|mark| mark == "open"), "before anything was done: {before:?}");
+    ensure!(before.iter().all(|state| state == "open"), "before anything was done: {before:?}");
     // Pause, so that consecutive steps happen at the same simulated time.
     let playing =
         format!("{FIGURE_PRELUDE} return inner.querySelector('.page').dataset.playing === 'true'");
@@ -215,17 +215,17 @@ async fn solve(
     for step in solution {
         perform_step(page, pointer, step).await.with_context(|| format!("at {step}"))?;
     }
-    let marks: Vec<String> = page.evaluate(&goals, vec![]).await?;
+    let goal_states: Vec<String> = page.evaluate(&goals, vec![]).await?;
     ensure!(
-        marks.last().is_some_and(|mark| mark == "open"),
-        "the end is still to be seen: {marks:?}"
+        goal_states.last().is_some_and(|state| state == "open"),
+        "the end is still to be seen: {goal_states:?}"
     );
     pointer.press(page, "task-finish", 0.5).await?;
     let code = wait_for_completion_code(page).await?;
     let solved = exercise::verify(&code).map_err(|refused| anyhow::anyhow!("{code}: {refused}"))?;
     ensure!(solved.exercise.key == key, "{code}");
     let after: Vec<String> = page.evaluate(&goals, vec![]).await?;
-    ensure!(after.iter().all(|mark| mark == "reached"), "solved, and {after:?}");
+    ensure!(after.iter().all(|state| state == "reached"), "solved, and {after:?}");
     // Both the lesson and the playground record the solution in the lesson's stored progress.
     if page_kind != PageKind::Figure {
         let read_storage = "return JSON.parse(localStorage.getItem('switchyard.learn') ?? '{}')";

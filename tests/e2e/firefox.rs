@@ -47,6 +47,7 @@ async fn in_firefox_the_leader_is_crashed_and_a_link_leads_to_the_same_moment() 
 async fn run_checks(page: &Page) -> Result<()> {
     page.open("").await?;
     let first = wait_for_leader(page, None).await?;
+    // The headline's button crashes the leader.
     page.click("lead-do").await?;
     let second = wait_for_leader(page, Some(&first)).await?;
     page.expect_text("lead", &[&second.name, "no task was lost"]).await?;
@@ -57,6 +58,7 @@ async fn run_checks(page: &Page) -> Result<()> {
     page.open_at("leader-crash", Time(12_000_000)).await?;
     let mut native = Session::new(builtin::scenario("leader-crash").context("it is built in")?)?;
     native.seek(Time(12_000_000));
+    // A fingerprint is a hash of all events so far.
     let shown = displayed_fingerprint(page).await?;
     let native = native.fingerprint().to_string();
     ensure!(shown == native, "Firefox comes to {shown}, natively it is {native}");

@@ -72,10 +72,10 @@ async fn practice_reports_the_first_wrong_slot_and_accepts_the_right_chart() -> 
         page.click("practice-io").await?;
         page.expect_text("practice-table", &["(disk"]).await?;
         let method = SchedulingMethod::Basic(Discipline::Srtf);
-        let (reading, io) = parse_jobs_with_io(&generate_table(1, true, method));
-        let jobs = reading.jobs.into_iter().map(|(_, job)| job).collect();
+        let (parsed_table, io_bursts) = parse_jobs_with_io(&generate_table(1, true, method));
+        let jobs = parsed_table.jobs.into_iter().map(|(_, job)| job).collect();
         let solution =
-            JobSet { jobs, io, settings: Settings::from_link_value("") }.solve(method)?;
+            JobSet { jobs, io: io_bursts, settings: Settings::from_link_value("") }.solve(method)?;
         let slots = solution
             .as_ref()
             .and_then(GanttSlots::from_solution)

@@ -137,6 +137,7 @@ async fn every_stop_of_the_tab_key_has_a_name_and_can_be_seen() -> Result<()> {
             if visited.first() == Some(&focus.id) {
                 break;
             }
+            // `seen` is whether the focus ring is visible.
             ensure!(focus.seen && !focus.name.is_empty(), "{focus:?} after {visited:?}");
             visited.push(focus.id);
         }
@@ -171,7 +172,7 @@ async fn closing_a_dialog_restores_the_focus() -> Result<()> {
         page.press(&[Key::Tab, Key::Enter]).await?;
         let node = page.focus().await?.context("a node has the focus")?;
         ensure!(node.id.starts_with("control-"), "{node:?}");
-        for (key, sheet) in [
+        for (key, dialog_id) in [
             ("?", "help-sheet"),
             ("b", "stops-sheet"),
             ("p", "branches-sheet"),
@@ -179,9 +180,9 @@ async fn closing_a_dialog_restores_the_focus() -> Result<()> {
             ("j", "saved-sheet"),
         ] {
             page.type_text(key).await?;
-            page.find(sheet).await?;
+            page.find(dialog_id).await?;
             page.press(&[Key::Escape]).await?;
-            page.wait_for("no sheet", async || Ok(page.text(sheet).await?.is_none().then_some(())))
+            page.wait_for("no sheet", async || Ok(page.text(dialog_id).await?.is_none().then_some(())))
                 .await?;
             page.expect_focus(&node.id).await?;
         }

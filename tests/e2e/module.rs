@@ -10,7 +10,7 @@ use std::{
 };
 use switchyard::script::{Role, Script};
 use switchyard::{builtin, clock::Time, trace::Fingerprint, world::World};
-use switchyard_bundle::module::FOLDER;
+use switchyard_bundle::module::FOLDER as MODULE_FOLDER;
 use xtask::{scope::report_if_missing, site, step::find_on_path, tools};
 
 use crate::accessibility::{axe_source, check_accessibility};
@@ -44,6 +44,7 @@ async fn runs_in_a_page_are_those_of_the_command_line() -> Result<()> {
         for key in RUNS {
             let mut world = World::new(&builtin::scenario(key).context("it comes with the program")?)
                 .map_err(|problem| anyhow::anyhow!("{key}: {problem:?}"))?;
+            // A hash of all events of the run.
             let mut fingerprint = Fingerprint::default();
             world.run(Time::NEVER, &mut fingerprint);
             let native = json!([fingerprint.to_string(), world.next_seq().0, true]);
@@ -67,6 +68,7 @@ async fn scripts_in_a_page_run_and_stop_as_on_the_command_line() -> Result<()> {
     switchyard_script::install();
     with_page_under("module_scripts", "switchyard/", async |page| {
         page.client.goto(&format!("{}{EXAMPLE}", page.address)).await?;
+        // An example script for a queue discipline.
         let shuffle = Role::Queue
             .examples()
             .find(|example| example.key == "shuffle")
@@ -82,7 +84,7 @@ async fn scripts_in_a_page_run_and_stop_as_on_the_command_line() -> Result<()> {
             let mut world = World::new(&scenario)?;
             let mut fingerprint = Fingerprint::default();
             world.run(Time::NEVER, &mut fingerprint);
-            let halt = world.script_fault().map(ToString::to_string);
+            let script_error = world.script_fault().map(ToString::to_string);
             let code = format!(
                 "const text = {}, session = new module.Session(text); let thrown = null;
                  for (const at of [100, 1, 100]) session.seek(at);
@@ -90,7 +92,7 @@ async fn scripts_in_a_page_run_and_stop_as_on_the_command_line() -> Result<()> {
                  return [session.fingerprint, session.scriptError ?? null, thrown];",
                 json!(scenario.to_yaml())
             );
-            let native = json!([fingerprint.to_string(), halt, halt]);
+            let native = json!([fingerprint.to_string(), script_error, script_error]);
             let in_page = run_with_module(page, &code).await?;
             ensure!(native == in_page, "{native} natively, and {in_page} in the page");
         }
@@ -245,7 +247,7 @@ async fn press(page: &Page, id: &str) -> Result<()> {
 
 /// Returns the folder of the built module.
 fn module_folder() -> Result<PathBuf> {
-    let folder = site::dist_dir(&workspace_root()?).join(FOLDER);
+    let folder = site::dist_dir(&workspace_root()?).join(MODULE_FOLDER);
     ensure!(
         folder.join("node.js").is_file(),
         "there is no module to test: `cargo xtask build` makes it"

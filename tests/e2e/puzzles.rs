@@ -1,4 +1,4 @@
-//! The laboratory in a lesson: a picture is stepped through, and a puzzle is solved by mouse.
+//! Tests a lesson on consistency: a diagram is stepped through, and a multiple-choice puzzle is solved by mouse.
 
 use anyhow::{Result, ensure};
 use fantoccini::Locator;
@@ -19,15 +19,15 @@ async fn a_picture_steps_and_a_puzzle_is_solved_by_mouse() -> Result<()> {
 
         page.client.execute("location.hash = 'exercise'", Vec::new()).await?;
         page.wait_for_js("the puzzle to be unfolded", "one('.puzzle').checkVisibility()").await?;
-        let shown = "return document.querySelector('.puzzle .code code').textContent";
+        let read_completion_code = "return document.querySelector('.puzzle .code code').textContent";
         for option in ["[name=quorums-choice0][value='1']", "[name=quorums-choice1][value='2']"] {
             ensure!(
-                page.evaluate::<String>(shown, Vec::new()).await?.is_empty(),
+                page.evaluate::<String>(read_completion_code, Vec::new()).await?.is_empty(),
                 "there is a code before {option}"
             );
             page.client.find(Locator::Css(option)).await?.click().await?;
         }
-        let code = page.evaluate::<String>(shown, Vec::new()).await?;
+        let code = page.evaluate::<String>(read_completion_code, Vec::new()).await?;
         ensure!(puzzle::verify(&code) == Ok("quorums"), "{code:?}");
         Ok(())
     })

@@ -1,5 +1,6 @@
 //! Views that replace the stage (the animated drawing of the system) or appear next to it.
 
+// One workload under several sets of policies.
 pub mod race;
 pub mod compare;
 pub mod protocols;
@@ -8,4 +9,5 @@ pub mod cluster;
 pub mod exercise;
 pub mod script;
 pub mod builder;
+// Presentation mode.
 pub mod present;

@@ -4,9 +4,11 @@
 mod direction;
 mod selection;
 mod layout;
+// One workload under several sets of policies.
 pub mod race;
 pub mod jobs;
 pub mod practice;
+// A scenario's one adjustable parameter.
 pub mod knob;
 pub mod cluster;
 pub mod column_mapping;
@@ -15,9 +17,12 @@ pub mod draft;
 pub mod exercise;
 pub mod script;
 pub mod builder;
+// Presentation mode.
 pub mod present;
 pub mod saved;
+// Prompts that offer to restore or export a run.
 pub mod offer;
+// The positions of the tiles in the map of workers.
 pub mod tiles;
 mod mode;
 mod ui;
@@ -31,6 +36,7 @@ pub use direction::Direction;
 pub use layout::Layout;
 pub use mode::{Mode, Overlay};
 pub use scene::{Scene, filter_callback};
+// `data-about` is the HTML attribute that lists the entities that an element concerns.
 pub use selection::{
     SelectedItem, Selection, data_about_for_event, data_about_for_log_entry, data_about_token,
     parse_data_about_token,

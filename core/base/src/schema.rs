@@ -57,6 +57,7 @@ impl JsonSchema for policy::Value {
     }
 }
 
+// A family is one kind of policy, such as balancers, and `F::TABLE` lists its built-in policies.
 impl<F: Family> JsonSchema for Policy<F> {
     fn schema_name() -> Cow<'static, str> {
         format!("{}_policy", F::NAME).into()
@@ -67,6 +68,7 @@ impl<F: Family> JsonSchema for Policy<F> {
         let bare = json!({"description": "Policy key alone: all parameters have their defaults.", "enum": keys});
         let full = F::TABLE.iter().map(|entry| with_params(entry, generator));
         let mut forms: Vec<_> = std::iter::once(bare).chain(full).collect();
+        // Only a family that accepts user scripts has an entry at this index.
         if let Some(Entry { key, name, summary, .. }) = F::entry_at(policy::script::INDEX) {
             forms.push(json!({
                 "title": name,

@@ -112,6 +112,7 @@ pub fn export_for_sharing(files: &[File], names: NameHandling) -> Result<String,
             writer.write_separator();
             // The items of a NodeList or a PodList have no `kind` field.
             writer.out += &format!("\n{{\"kind\":\"{}\"", object.kind);
+            // `object.node` is the object's parsed document, and `OBJECT_SHAPE` lists the fields to keep.
             writer.fields(object.node, OBJECT_SHAPE, &["kind", "apiVersion", "items"]);
         }
         Ok(writer.out + "\n]}\n")
@@ -284,6 +285,7 @@ struct Writer {
 }
 
 impl Writer {
+    /// Writes the document node `node`. `shape` is its kind of data: `Shape::Plain` (a number, a timestamp or a keyword) is never anonymised.
     fn value(&mut self, node: &Node, shape: Shape) {
         match (&node.value, shape) {
             (Value::List(items), _) => {
@@ -321,6 +323,7 @@ impl Writer {
     fn fields(&mut self, map: &Node, shape: Shape, except: &[&str]) {
         let pairs = map_entries(map).unwrap_or_default();
         for pair in pairs.iter().filter(|pair| !except.contains(&&*pair.key)) {
+            // `Shape::Text` is free text, which may contain names anywhere.
             let inner = shape
                 .field(&pair.key)
                 .filter(|inner| !matches!(inner, Shape::Text) || self.aliases.is_none());

@@ -11,7 +11,7 @@ use switchyard_text::{translate, truncate_with_ellipsis};
 
 /// The number of points above which a curve is thinned out for drawing.
 const POINTS_MAX: usize = 200;
-/// The maximum number of causes listed for one point.
+/// The maximum number of causes (events since the previous point) listed for one point.
 const CAUSES_MAX: usize = 6;
 /// The y coordinate of a probability of 100%.
 const TOP: f64 = 28.0;
@@ -231,6 +231,7 @@ fn is_certain(estimate: &FailureEstimate) -> bool {
     estimate.samples > 0 && estimate.hits >= estimate.samples
 }
 
-fn hit_rate(estimate: &FailureEstimate) -> f64 {
+/// Returns the share of the sampled continuations that fail, which `hits` counts.
+/*>>failure_rate*/ fn hit_rate(estimate: &FailureEstimate) -> f64 {
     f64::from(estimate.hits.min(estimate.samples)) / f64::from(estimate.samples.max(1))
 }

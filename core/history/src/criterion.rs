@@ -69,15 +69,15 @@ impl Criterion {
         }
     }
 
-    /// Checks a history against this model, within the bounds of `question`.
+    /// Checks a history against this model, within the work budget of `check`.
     ///
     /// # Errors
     /// Returns an error if the model is not defined for an operation. The error points to the first
     /// such operation.
-    pub fn judge(self, history: &History, question: &ConsistencyCheck) -> Result<Verdict, Error> {
+    pub fn judge(self, history: &History, check: &ConsistencyCheck) -> Result<Verdict, Error> {
         match self {
-            Self::ReadUncommitted => transactions::read_uncommitted(history, question.work),
-            _ => judge(history, &ConsistencyCheck { consistency: self.consistency(), ..*question }),
+            Self::ReadUncommitted => transactions::read_uncommitted(history, check.work),
+            _ => judge(history, &ConsistencyCheck { consistency: self.consistency(), ..*check }),
         }
     }
 }

@@ -30,10 +30,10 @@ pub fn describe_as(
     adjective: &str,
     verdict: &Verdict,
 ) -> Vec<String> {
-    let mut pairs = history.operations.windows(2).map(|pair| (pair[0].place, pair[1].place));
+    let mut adjacent_positions = history.operations.windows(2).map(|pair| (pair[0].place, pair[1].place));
     let describer = Describer {
         history,
-        shares_lines: pairs.any(|(current, next)| current.line == next.line && current != next),
+        shares_lines: adjacent_positions.any(|(current, next)| current.line == next.line && current != next),
     };
     let capitalized: String = adjective
         .chars()
@@ -41,6 +41,7 @@ pub fn describe_as(
         .flat_map(char::to_uppercase)
         .chain(adjective.chars().skip(1))
         .collect();
+    // `misfit` is the operation that no valid order can include.
     let mut lines = vec![match (verdict.holds, &verdict.misfit) {
         (Holds::Yes, _) => format!("{capitalized}."),
         (Holds::Unknown, _) => format!("Unknown whether the history is {adjective}."),

@@ -1,4 +1,4 @@
-//! Experiments (the laboratory's scenarios), as files and as shareable links.
+//! Experiments, as files and as shareable links. They are the scenarios of the laboratory, which checks the correctness of distributed systems.
 //!
 //! A link is `x1.` followed by the base64url encoding of zlib-compressed text. The text may be any
 //! input that the laboratory can open.
@@ -33,10 +33,10 @@ pub struct Experiment {
     /// A description in one or two sentences.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub summary: String,
-    /// The random seed of a store or a threat.
+    /// The random seed of a `store` or `threat` experiment.
     #[serde(default, skip_serializing_if = "is_default")]
     pub seed: u64,
-    /// A store with its clients.
+    /// A replicated key-value store with its clients.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub store: Option<Store>,
     /// A consensus protocol's replicas, driven by an explicit sequence of steps.

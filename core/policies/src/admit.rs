@@ -1,9 +1,7 @@
 //! Admission control: rate limits and load shedding, by which a server rejects some requests so
 //! that it can serve the rest.
 //!
-//! A rule is consulted when an attempt reaches the gateway, and again when a worker dequeues it.
-//! Each tier of a service chain has its own rules, shared by all its clients. A rejection costs no
-//! work and is answered at once.
+//! A rule is consulted when an attempt (one try of a request) reaches the gateway, and again when a worker dequeues it. Each tier of a service chain has its own rules, shared by all its clients. A rejection costs no work and is answered at once.
 
 mod queue_length;
 pub(crate) mod token_bucket;
@@ -99,6 +97,7 @@ dyn_clone::clone_trait_object!(Admitter);
 #[derive(Clone, Debug, PartialEq)]
 pub struct Admit;
 
+// Other crates may add rules with `Policy::custom`.
 impl Extensible for Admit {}
 
 impl Family for Admit {

@@ -37,6 +37,7 @@ pub use examples::Example;
 pub use names::{Name, ScriptIdentifier};
 pub use role::Role;
 pub use switchyard_base::interpreter::{Fault, ScriptError, Slider};
+// `INDEX` and `KEY` are the table index and the name that every scripted policy has.
 pub use switchyard_base::policy::script::{INDEX, KEY, Script};
 pub use unused::unused_definitions;
 
@@ -66,7 +67,7 @@ fn to_millionths(number: f64) -> i64 {
     libm::round(number * SCALE) as i64
 }
 
-/// Compiles a script, and returns its parameters.
+/// Compiles a script, and returns the parameters that it declares, which the page shows as sliders.
 ///
 /// # Errors
 /// Returns an error if the script has a fault that can be found without a run. Only the first is
@@ -119,7 +120,7 @@ pub struct PrintedLine {
     pub at: Time,
 }
 
-/// Returns the table entry of a family's scripted policy.
+/// Returns the entry that stands for a script in the table of a policy family, such as the balancers.
 const fn scripted_entry<T: ?Sized>(summary: &'static str) -> Entry<T> {
     Entry {
         key: KEY,

@@ -54,6 +54,7 @@ pub use calls::Call;
 pub use calls::{CallGraph, CallStage};
 #[doc(hidden)]
 pub use check::ResilienceContext;
+// The short constants, such as `NODES`, are older names of the `…_MAX` limits.
 pub use check::{
     CONTAINERS, DATA_NODES, DATA_NODES_MAX, LISTED_TASKS_MAX, NODES, Problem,
     SCENARIO_CONTAINERS_MAX, SCENARIO_NODES_MAX, SCENARIO_SERVICES_MAX, SCENARIO_STEPS_MAX,
@@ -62,16 +63,19 @@ pub use check::{
 pub use compare::Compare;
 pub use config::{Additions, IoBurst, RunConfig, SourceAdditions, TaskAdditions};
 pub use disks::Disks;
+// Autoscaling and sharded `Data`. `Horizontal`, `Pace` and `Scheduled` are older names of `HorizontalScaling`, `ScalingBehaviour` and `ScheduledMinimum`.
 pub use elastic::{
     Autoscale, Data, Horizontal, HorizontalScaling, NodeScaling, Pace, PacePolicy, PaceSelect,
     Pool, Predictive, ScaleMetric, ScalingBehaviour, Scheduled, ScheduledMinimum, Spot,
 };
 pub use faults::{FaultRates, Faults};
+// Script steps, and the keywords that name their targets. `ChangeWay` and `ReadWay` are older names of `MembershipMethod` and `ControlReadMode`.
 pub use input::{
     ALL, ALL_PEERS, All, CLIENT, CLIENT_PREFIX, CONTROL, ChangeWay, ControlReadMode, DirectedLink,
     FOLLOWER, GATEWAY, Impair, Input, LEADER, MembershipMethod, OTHER_CONTROL_NODES, OTHERS,
     ReadWay, Rollout, SINGLE_CONTROL_NODE, Slow, Step,
 };
+// The `…FIGURES` constants are older names of the `…METRICS` lists.
 pub use metric::{
     BATCH_FIGURES, BATCH_METRICS, DISK_FIGURES, DISK_METRICS, ELASTIC_FIGURES, ELASTIC_METRICS,
     FIGURES, RESILIENCE_FIGURES, RESILIENCE_METRICS, RUN_METRICS,
@@ -289,6 +293,7 @@ pub struct Scenario {
     pub batch: Option<Shared<Batch>>,
     /// Lanes of the scenario's race, at most 6, each written as for `switchyard race --lane`:
     /// `as-is`, `queue=lifo`. Default: none.
+    // A race runs the same workload under several sets of policies, one in each lane.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub lanes: Vec<String>,
     /// Expectations, checked when the run ends: a map from a metric name, or a condition such as

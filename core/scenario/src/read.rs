@@ -216,7 +216,7 @@ impl RunConfig {
 /// The keys that the caller accepts: only those of `Scenario`, or all those of `RunConfig`.
 #[derive(Clone, Copy, PartialEq)]
 enum AcceptedKeys {
-    Released,
+    /*>>ScenarioOnly*/ Released,
     All,
 }
 
@@ -226,6 +226,7 @@ fn apply_overrides(
     keys: AcceptedKeys,
 ) -> Result<RunConfig, ScenarioError> {
     let to_error = |Problem { path, message }| ScenarioError { line: 0, column: 0, path, message };
+    // The additions hold the keys that `Scenario` lacks. Each must still belong to its own task source.
     config.additions.check_owners(&config.scenario).map_err(to_error)?;
     // Set the task lists aside if possible, so that they skip the round trip through JSON.
     let keeps_tasks = overrides.iter().all(|(path, _)| !path.starts_with("workload"));
@@ -286,6 +287,7 @@ fn read_with<'a>(
         set_at_path(root, path, value)?;
     }
     migrate(root)?;
+    // Take out the keys that only `RunConfig` has.
     let added = ADDED_KEYS.split(root);
     let scenario = Scenario::deserialize(NodeDeserializer(root)).map_err(|error| {
         let added_keys = ADDED_KEYS.keys_at(&error.path());

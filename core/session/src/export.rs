@@ -11,13 +11,17 @@ mod cell;
 pub(crate) mod control;
 pub mod database;
 pub mod document;
+// The number of nodes that passed each filter of a container's placement.
 pub mod funnels;
 pub mod gantt;
+// Task lifecycles.
 pub mod lives;
 pub mod metrics;
 pub mod ndjson;
+// The results of one workload under several sets of policies.
 pub mod race;
 mod disks;
+// Autoscalers, sharded data and node costs.
 mod elastic;
 mod resilience;
 mod services;
@@ -78,7 +82,7 @@ pub struct Report<'a> {
 }
 
 impl<'a> Report<'a> {
-    /// Creates a report of the state in `view`.
+    /// Creates a report of the state in `view`. `facts` answers the queries that conditions in expectations make about that state.
     pub fn new(
         scenario: &'a Scenario,
         view: &'a View,

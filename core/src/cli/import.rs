@@ -18,8 +18,10 @@ pub struct Options {
     /// detected unless it stands first: swf, csv (also for xlsx), compose, kubernetes, wfcommons,
     /// dot (arrows mean "runs before") or dependencies (DOT whose arrows mean "depends on")
     #[arg(required = true, value_name = "FILE")]
+    // The optional format name, followed by the files.
     words: Vec<String>,
     #[command(flatten)]
+    // The options that say how to read the columns of a table.
     columns: input::Columns,
     /// Write the scenario to this file [default: standard output]
     #[arg(short, long, value_name = "FILE")]
@@ -28,6 +30,7 @@ pub struct Options {
 
 pub fn import(options: &Options) -> Result<ExitCode> {
     let (format, files) = split_format(input::expand_patterns(&options.words));
+    // `ignored` lists what the import left out. The notes are remarks for the user.
     let ImportedConfig { config, ignored } = match (format, &files[..]) {
         (Some(_), [file]) if !Path::new(file).is_dir() => options.columns.import(format, file)?,
         _ => options

@@ -54,9 +54,7 @@ pub fn test(options: &Options) -> ExitCode {
     }))
 }
 
-/// Returns the tests to run and the `--replay` script, if any. A script brings its own faults, so
-/// only one of a challenge's tests is kept: the last if the script has faults, and otherwise the
-/// first, which has the thresholds.
+/// Returns the tests to run and the `--replay` script (a run's operations, faults and seed), if any. A script brings its own faults, so only one test of a Gossip Glomers challenge is kept: the last if the script has faults, and otherwise the first, which has the thresholds.
 fn select_tests(options: &Options) -> Result<(Vec<TestSettings>, Option<Script>)> {
     let mut tests = options.tests()?;
     let Some(file) = &options.replay else { return Ok((tests, None)) };
@@ -118,7 +116,7 @@ fn run_all(
         let folder = first.take().map_or_else(create, Ok)?;
         let seed = options.seed.wrapping_add(offset);
         let code = match (options.hunt, script) {
-            (Some(count), _) => session.search_seeds(test, count.get(), &folder)?,
+            (Some(seed_count), _) => session.search_seeds(test, seed_count.get(), &folder)?,
             (None, Some(script)) => session.run_single(test, script, &folder)?,
             (None, None) => session.run_single(test, &Script::generate(test, seed), &folder)?,
         };
@@ -126,6 +124,7 @@ fn run_all(
             return Ok(code);
         }
     }
+    // Warn if the program cannot handle two lines that arrive in one read.
     session.runner.check_line_splitting(&tests[0])?.into_iter().for_each(output::print_note);
     let is_one_seed = options.hunt.is_none() && script.is_none() && options.test_count.get() == 1;
     if is_one_seed && tests.iter().any(|test| !test.nemeses.is_empty()) {
@@ -285,6 +284,7 @@ impl Session<'_> {
             report[name] = json!({"holds": holds(rules), "sentence": verdict.describe(rules)});
         }
         report["hints"] = json!(verdict.hints);
+        // The facts are sentences with the run's counts and latencies.
         report["facts"] = json!(verdict.facts);
         self.reports.push(report);
         let verdicts_differ = holds(Rules::Maelstrom) != holds(Rules::Strict);

@@ -7,6 +7,7 @@ use super::store_cli::{ENDLESS_SCENARIO, TestFolder, wait_until};
 use serde_json::{Value, json};
 use std::io::Read as _;
 
+/// The plan of a parameter sweep: two queue disciplines with two seeds each.
 const PLAN: &str = "{version: 1, title: two, scenario: convoy-fcfs, set: {expect: {}}, vary: {queue: [fcfs, sjf]}, seeds: 2}";
 
 /// Returns a folder whose `a.db` holds two runs and a sweep.

@@ -17,7 +17,9 @@ impl Entry for Command {
 /// A cluster of OmniPaxos.
 pub struct OmniPaxosCluster {
     replicas: Vec<OmniPaxos<Command, MemoryStorage<Command>>>,
+    /// The messages to deliver in the current round.
     now: Vec<Message<Command>>,
+    /// The messages to deliver in the next round.
     next: Vec<Message<Command>>,
     leader: usize,
 }
@@ -80,9 +82,9 @@ impl Cluster for OmniPaxosCluster {
         self.collect_outgoing();
         while self.deliver_round() {}
         let pid = replica as u64 + 1;
-        let (leader, accepts) =
+        let (leader, is_in_accept_phase) =
             self.replicas[replica].get_current_leader().expect("it was elected");
         assert!(leader == pid, "nobody else campaigns");
-        assert!(accepts, "nobody else campaigns");
+        assert!(is_in_accept_phase, "nobody else campaigns");
     }
 }

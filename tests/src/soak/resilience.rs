@@ -35,6 +35,7 @@ const DETECTORS: &str = "{fixed_timeout: {heartbeat: 200ms, timeout: 1s}}|{phi_a
 /// Returns the scenario for `seed`.
 pub fn scenario(seed: u64) -> Scenario {
     let mut rng = Rng::stream(seed, NAME);
+    // A `Trial` is a consensus protocol under test. Half of the seeds get none.
     let protocol = Trial::all().nth(rng.below(2 * Trial::all().count() as u64) as usize);
     let control = protocol
         .map_or("none".to_owned(), |trial| trial.control_yaml(&[("nodes", "3"), ("disk", "true")]));
@@ -118,6 +119,7 @@ struct Auditor {
     tasks: BTreeSet<TaskId>,
     requests: BTreeMap<RequestId, Time>,
     error: Option<String>,
+    /// The failure reasons and healing actions that occurred, for the coverage report.
     goals_reached: BTreeSet<&'static str>,
 }
 
@@ -132,6 +134,7 @@ impl Sink for Auditor {
             (EventKind::TaskCompleted { task, .. } | EventKind::TaskRejected { task, .. }, _) => {
                 self.tasks.remove(task)
             }
+            // An invariant was violated.
             (EventKind::Broken { .. }, _) => false,
             (_, Some(ResilienceEvent::RequestStarted { request, .. })) => {
                 self.requests.insert(request, event.at).is_none()

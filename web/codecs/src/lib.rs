@@ -9,9 +9,10 @@ mod table;
 mod zip;
 
 pub use self::gif::Gif;
+// `table_notes` returns remarks for the user on how a table of jobs was read.
 pub use self::table::{Sheet, read_sheet, table_notes};
 pub use self::zip::Zip;
-use switchyard_import::ForeignFile;
+use switchyard_import::UnsupportedFormat;
 use switchyard_text::{Language, select_language};
 use wasm_bindgen::prelude::{JsError, wasm_bindgen};
 
@@ -27,10 +28,9 @@ pub fn archive_max() -> usize {
     switchyard_office::ARCHIVE_BYTES_MAX
 }
 
-/// Extracts the text from an export of a learning management system: a table in any encoding, a
-/// workbook, or an archive of submissions.
+/// Extracts the text from a school class's export from a learning management system: a table in any encoding, a workbook, or an archive of submissions.
 #[wasm_bindgen(js_name = classText)]
 pub fn class_text(bytes: &[u8]) -> Result<String, JsError> {
-    ForeignFile::refuse(bytes)?;
+    UnsupportedFormat::reject_if_detected(bytes)?;
     switchyard_office::class_text(bytes).map_err(|error| JsError::new(&format!("{error:#}")))
 }

@@ -27,7 +27,7 @@ pub struct Props {
 pub enum Message {
     /// The button was pressed, which starts or cancels the sampling.
     Pressed,
-    /// The worker's reply.
+    /// The reply of the web worker that samples.
     Replied(Reply),
 }
 

@@ -1,4 +1,4 @@
-//! The laboratory's page, `lab/` on the site.
+//! The page of the laboratory, `lab/` on the site, which draws runs of distributed systems and searches them for violations.
 //!
 //! Simulating, checking and drawing all happen in web workers (`web/engine`), so this program is
 //! small and searches never block rendering.
@@ -8,9 +8,9 @@
 //! | [`protocol`], `connection` | requests and replies; the connection to a web worker |
 //! | `address` | the URL, and the snippet for other pages |
 //! | `app` | the state of the page, and its frame |
-//! | `picture`, `time_window`, `pager` | a drawing with its stops; zoom and pan; paging |
+//! | `picture`, `time_window`, `pager` | a drawing with its keyboard focus stops; zoom and pan; paging |
 //! | `editor`, `share` | the text editor; links, downloads and the embedding snippet |
-//! | `hunt`, `explore`, `futures` | the three searches |
+//! | `hunt`, `explore`, `futures` | the search over random seeds; the model checker; probabilities from sampled continuations |
 //! | `host` | messages to and from the page around an embedded figure |
 //! | `controls`, `browser` | shared fields, and the browser's interfaces |
 

@@ -37,19 +37,21 @@ pub enum MarkKind {
     Change,
 }
 
-/// Density and marks of one branch.
+/// The event density and marks of one branch (an alternative history of a run).
 #[derive(Clone, Debug, PartialEq)]
 pub struct Timeline {
     /// The version of the branch that this data describes, from
     /// [`switchyard::session::Session::revision`].
     revision: u64,
+    /// The sequence number of the first event that has not been read.
     next_seq: Seq,
     /// The width of a bucket in microseconds. Invariant: a power of two.
     bucket_width: u64,
+    /// The number of events in each bucket.
     counts: Vec<u32>,
     marks: Vec<TimelineMark>,
     term_history: TermHistory,
-    /// The class of each of the first tasks, and when it arrives.
+    /// The task class and arrival time of each of the first tasks.
     arrivals: Vec<(ClassId, Time)>,
 }
 
@@ -64,7 +66,7 @@ pub struct TimelineMark {
     pub kind: MarkKind,
     /// The affected worker node, if any.
     pub node: Option<NodeId>,
-    /// The site at which the event occurred.
+    /// The participant (client, gateway, control node or worker) at which the event occurred.
     pub site: Site,
     /// The mark's label, in which `{0}` is the node's name.
     pub label: Text,

@@ -25,6 +25,7 @@ pub fn category_text(kind: EventCategory) -> Text {
         EventCategory::Election => Text::JumpTargetElection,
         EventCategory::LeaderChange => Text::JumpTargetLeaderChange,
         EventCategory::Commit => Text::JumpTargetCommit,
+        // A message is lost, or a task is rejected.
         EventCategory::Drop => Text::JumpTargetDrop,
         EventCategory::Completion => Text::JumpTargetCompletion,
         EventCategory::DeadlineMiss => Text::JumpTargetDeadlineMiss,
@@ -33,7 +34,7 @@ pub fn category_text(kind: EventCategory) -> Text {
     }
 }
 
-/// Renders the breakpoints dialog.
+/// Renders the breakpoints dialog from the page's state, `scene`.
 #[component]
 pub fn BreakpointsDialog(scene: &Scene) -> Html {
     let field = use_node_ref();

@@ -26,7 +26,7 @@ const OVERSCAN: usize = 6;
 /// newest events.
 const HEIGHT_MAX: usize = 8_000_000;
 
-/// Renders the event list panel.
+/// Renders the event list panel from the page's state, `scene`.
 pub fn panel(scene: &Scene) -> Html {
     html! { <Events key="events" ..scene.clone() /> }
 }
@@ -62,10 +62,11 @@ impl Kind {
             EventKind::MessageSent { .. }
             | EventKind::MessageDelivered { .. }
             | EventKind::MessageDropped { .. } => Self::Messages,
+            // Autoscaling (`Elastic`) and batch job events are nested in `ResilienceEvent`.
             EventKind::Resilience(incident)
-                if let ResilienceEvent::Elastic(adjustment) = **incident =>
+                if let ResilienceEvent::Elastic(scaling_event) = **incident =>
             {
-                match adjustment {
+                match scaling_event {
                     ScalingEvent::ReplicasDecided { .. } => Self::Containers,
                     ScalingEvent::ReadMisdirected { .. } => Self::Tasks,
                     _ => Self::Nodes,
@@ -114,7 +115,7 @@ enum Scope {
     Anywhere,
     /// Events about the current selection.
     Selected(Selection),
-    /// Events that happened at the given site or, for a worker, that affected it.
+    /// Events that happened at the given site (a client, the gateway or a node) or, for a worker, that affected it.
     At(Site),
 }
 
@@ -134,6 +135,7 @@ impl Scope {
     fn matches(self, event: &Event) -> bool {
         match self {
             Self::Anywhere => true,
+            // `data-about` is the HTML attribute that lists an event and the entities that it concerns.
             Self::Selected(selection) => selection.matches_about(&data_about_for_event(event)),
             Self::At(Site::Worker(node)) => timeline::affected_worker(event) == Some(node),
             Self::At(site) => event.site == site,
@@ -146,6 +148,7 @@ fn scopes(scene: &Scene) -> Vec<(Scope, String)> {
     let frame = &scene.frame;
     let lang = scene.ui.lang;
     let view = &frame.view;
+    // Each task class has one client.
     let clients = view.classes.iter().map(|class| Site::Client(class.id));
     let gateway = [Site::Gateway].into_iter().filter(|_| !view.classes.is_empty());
     let control = view.control.iter().map(|node| Site::Control(node.id));
@@ -177,14 +180,17 @@ pub enum Msg {
     Query(String),
     Kind(usize),
     Scope(String),
+    /// Toggles automatic scrolling to the current event.
     Follow,
     Scrolled,
+    /// The visible range changed after rendering, so the list must render again.
     Drawn,
 }
 
 /// The event list component.
 pub struct Events {
     filter: Filter,
+    /// The events found so far that match `filter`.
     scan: EventScan,
     list: NodeRef,
     /// Line height in pixels.

@@ -1,7 +1,6 @@
 //! The metrics panel: totals so far, over time, by node and by class of tasks.
 //!
-//! The charts cover the furthest time reached on this branch. After rewinding, the part after the
-//! current time is dimmed.
+//! The charts cover the furthest time reached on this branch (one alternative history of the run). After rewinding, the part after the current time is dimmed.
 
 mod histogram;
 
@@ -22,7 +21,7 @@ use yew::{Component, Context, Html, html};
 /// Maximum number of nodes that get a utilisation bar.
 const NODES_MAX: usize = 96;
 
-/// Renders the metrics panel.
+/// Renders the metrics panel from the page's state, `scene`.
 pub fn panel(scene: &Scene) -> Html {
     html! { <Metrics key="metrics" ..scene.clone() /> }
 }
@@ -64,10 +63,12 @@ fn metrics(scene: &Scene, series: &Series, until: Time) -> Html {
     let metrics = &view.metrics;
     let axis_end = ticks::timeline_end(until).min(scene.frame.timeline_end);
     let key_metric = |name: Text, value: String| html! { <div><dt>{ glossary_term(scene, name) }</dt><dd>{ value }</dd></div> };
+    let has_deadlines = metrics.all.due > 0;
     let reserves = scene.frame.session().scenario().reserves_cpu();
     html! {
         <div class="metrics" tabindex="0">
             { batch::dashboard_content(scene) }
+            // Autoscaling and sharded data.
             { elastic::dashboard_content(scene) }
             <dl class="bigs">
                 { key_metric(Text::Throughput, format_rate(metrics.throughput)) }
@@ -77,9 +78,10 @@ fn metrics(scene: &Scene, series: &Series, until: Time) -> Html {
                 { key_metric(if reserves { Text::ReservedShort } else { Text::Utilisation }, format!("{} %", format_percent(metrics.utilisation))) }
                 { key_metric(Text::MeanInSystem, format_decimal(metrics.mean_in_system, 2)) }
                 { key_metric(Text::Fairness, format_decimal(metrics.all.fairness, 2)) }
+                // Jain's fairness index of the nodes' utilisation.
                 { key_metric(Text::BalanceMetric, format_decimal(metrics.balance, 2)) }
                 { key_metric(Text::Makespan, format_seconds(metrics.makespan)) }
-                if metrics.all.due > 0 {
+                if has_deadlines {
                     { key_metric(Text::Missed, metrics.missed.to_string()) }
                     { key_metric(Text::MaxLateness, format_signed(metrics.all.max_lateness)) }
                 }

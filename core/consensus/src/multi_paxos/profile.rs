@@ -9,28 +9,46 @@ use switchyard_base::ids::ReplicaId;
 /// The human-readable description of Multi-Paxos.
 pub const PROFILE: Profile = Profile {
     numbering: Numbering::Ballots,
+    // This protocol's column in the table that compares protocols.
     rosetta: [
+        // Term or equivalent.
         "ballot",
+        // Leader role.
         "proposer",
+        // Other roles.
         "acceptor",
+        // Log position.
         "instance",
+        // Election message.
         "Prepare, once for all instances",
+        // Who may lead.
         "any node",
+        // Uncommitted entries after failover.
         "adopted one by one; holes become no-ops",
+        // Replication message.
         "Accept",
+        // Committed.
         "chosen up to",
+        // Messages per command.
         "2 (n − 1)",
+        // Round trips per command.
         "1, to a majority",
+        // Disk writes per command per replica.
         "1",
+        // Messages for a new leader.
         "2 (n − 1), and the open instances",
+        // Disk writes for a new leader.
         "1",
     ],
+    // The labels of the three phases of a failover.
     failover: ["promises", "promises", "open instances"],
+    // The extra invariant to check: no replica holds data from a ballot above its promise.
     promises: &[Invariant::PeriodOrder],
     mistakes: MISTAKES,
     reasons: REASONS,
 };
 
+// Each row: variant, key, the invariants that the bug can violate, and its description. Rows in braces have no variant.
 mistakes! {
     NoAdoption "no_adoption" [LeaderCompleteness, StateMachineSafety] "What if a new leader preferred its own values to those of the highest ballot?";
     CommitAnyBallot "commit_any_ballot" [StateMachineSafety] "What if Commit also counted for values of older ballots?";
@@ -40,6 +58,7 @@ mistakes! {
     }
 }
 
+// Each row: a reason with its fields => its protocol-independent kind, and its sentence. `binds` is whether the answer binds the voter.
 reasons! { "MultiPaxosWhy":
     Started { ballot: Ballot } => Became(Role::Follower, ballot.0),
         "{node} starts as an acceptor; its disk has the promise of ballot {ballot}";

@@ -9,28 +9,46 @@ use switchyard_base::ids::ReplicaId;
 /// The human-readable description of Paxos.
 pub const PROFILE: Profile = Profile {
     numbering: Numbering::Ballots,
+    // This protocol's column in the table that compares protocols.
     rosetta: [
+        // Term or equivalent.
         "lock",
+        // Leader role.
         "lock holder",
+        // Other roles.
         "acceptor",
+        // Log position.
         "decree",
+        // Election message.
         "Prepare, with itself as the value",
+        // Who may lead.
         "any node",
+        // Uncommitted entries after failover.
         "adopted in a new ballot",
+        // Replication message.
         "Prepare, Accept, Chosen",
+        // Committed.
         "chosen up to",
+        // Messages per command.
         "5 (n − 1)",
+        // Round trips per command.
         "2, to a majority",
+        // Disk writes per command per replica.
         "2",
+        // Messages for a new leader.
         "5 (n − 1)",
+        // Disk writes for a new leader.
         "2",
     ],
+    // The labels of the three phases of a failover.
     failover: ["decree", "decree", "first write"],
+    // The extra invariant to check: no replica holds data from a ballot above its promise.
     promises: &[Invariant::PeriodOrder],
     mistakes: MISTAKES,
     reasons: REASONS,
 };
 
+// Each row: variant, key, the invariants that the bug can violate, and its description. Rows in braces have no variant.
 mistakes! {
     PromiseForgotten "promise_forgotten" [StateMachineSafety, LeaderCompleteness] "What if the promise were not on disk?";
     OwnValue "own_value" [StateMachineSafety, LeaderCompleteness] "What if a proposer kept its own value?";
@@ -41,6 +59,7 @@ mistakes! {
     }
 }
 
+// Each row: a reason with its fields => its protocol-independent kind, and its sentence. `binds` is whether the answer binds the voter.
 reasons! { "PaxosWhy":
     Started { lock: Ballot } => Became(Role::Follower, lock.0),
         "{node} starts as an acceptor; the last lock on its disk is {lock}";

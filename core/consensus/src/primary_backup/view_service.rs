@@ -23,10 +23,10 @@ pub struct ViewService {
 }
 
 impl ViewService {
-    /// Records a ping, and returns whether its sender may still have been waiting for its first
-    /// state.
+    /// Records a ping, and returns whether its sender may still have been waiting for its first state. `synced_view` is the latest view whose state the sender has, or 0 if it has none.
     fn is_joining(&mut self, server: ReplicaId, synced_view: Term, ping: u64) -> bool {
         let last = std::mem::take(&mut self.last_pings[server.index()]);
+        // The bits above `PING_BITS` count the server's earlier starts.
         let has_restarted = last > 0 && (ping <= last || ping >> PING_BITS != last >> PING_BITS);
         if synced_view > Term(0) || has_restarted || !self.joining.contains(server) {
             self.joining = self.joining.without(server);
@@ -98,6 +98,7 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         out.set_timer(Timer::Tick, Duration::ZERO, Duration::ZERO);
     }
 
+    /// Returns whether the view is acknowledged, or a deliberate bug (a `Mistake`) skips that check.
     fn can_change_view(&self) -> bool {
         self.is_view_acked() || self.params.mistake == Some(Mistake::ViewUnacked)
     }

@@ -171,6 +171,7 @@ impl<C, S> Message<C, S> {
 }
 
 impl<C: Value, S: Value> PeerMessage for Message<C, S> {
+    /// The name and protocol-independent purpose of each kind: `Ask` seeks support for a leader, `Beat` is a heartbeat, and `State` is a state transfer.
     const KINDS: &'static [(&'static str, MessagePurpose)] = &[
         ("pre_vote", MessagePurpose::Ask),
         ("request_vote", MessagePurpose::Ask),
@@ -202,6 +203,7 @@ impl<C: Value, S: Value> PeerMessage for Message<C, S> {
         }
     }
 
+    /// Returns whether this reply grants its request, or `None` if it is not a reply.
     fn grants(&self) -> Option<bool> {
         match self {
             Self::RequestVoteReply { granted, .. } => Some(*granted),
@@ -236,6 +238,7 @@ pub enum Timer {
 }
 
 impl ProtocolTimer for Timer {
+    /// Returns the timer's protocol-independent purpose.
     fn alarm(&self) -> TimerPurpose {
         match self {
             Self::Election => TimerPurpose::Election,

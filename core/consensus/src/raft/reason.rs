@@ -190,6 +190,7 @@ pub enum Why {
 }
 
 impl Reason for Why {
+    /// Returns the protocol-independent meaning of the decision.
     fn milestone(&self) -> DecisionKind {
         match *self {
             Self::BecameFollower { term, .. } => DecisionKind::Became(Role::Follower, term),
@@ -201,6 +202,7 @@ impl Reason for Why {
             Self::BecameLeader { term, .. } => DecisionKind::Became(Role::Leader, term),
             Self::CannotCampaign { .. } => DecisionKind::Barred,
             Self::Voted { granted, campaign, .. } => {
+                // Only a granted vote in a real election binds the voter.
                 DecisionKind::Voted { binds: granted && campaign != Campaign::PreVote }
             }
             Self::CommitAdvanced { .. } => DecisionKind::Committed,
@@ -208,6 +210,7 @@ impl Reason for Why {
         }
     }
 
+    /// Returns whether this decision causes the effects that follow it in the same handler.
     fn leads_on(&self) -> bool {
         matches!(
             self,

@@ -46,6 +46,7 @@ impl<C: Value, S: Value> Zab<C, S> {
         // proposals.
         if (epoch, history.last) > (self.current_epoch, self.last_zxid) {
             out.record_reason(Why::TookHistory { epoch, zxid: history.last });
+            // A `Mistake` is a deliberate bug that a scenario can enable.
             let history = if self.params.mistake == Some(Mistake::NoTruncation) {
                 self.extended_history(history)
             } else {

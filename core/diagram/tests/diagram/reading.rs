@@ -7,6 +7,7 @@ use switchyard_diagram::{
 
 /// Formats each message as `from@sent>to@arrived`.
 fn messages(recording: &Recording) -> Vec<String> {
+    // A lane is the line of one host or service in the diagram.
     let name = |lane: usize| &recording.lanes[lane];
     let arrows = recording.messages.iter();
     arrows
@@ -27,6 +28,7 @@ fn only_direct_messages_follow_from_vector_clocks() {
     let recording = read(GOVECTOR).unwrap();
     let expected = ["client@2>proxy@3", "proxy@3>server@4", "server@5>proxy@6", "proxy@6>client@7"];
     assert_eq!(messages(&recording), expected);
+    // A mark is a single event on a lane.
     assert_eq!(recording.marks.last().unwrap().text.en, "INFO Received reply");
 }
 
@@ -211,6 +213,7 @@ fn the_pages_of_a_long_recording_show_all_of_it() {
         let judged = JudgedRecording::new(read(&text).unwrap(), None).unwrap();
         let options = Options { view, ..Options::default() };
         let pages = judged.pages(&options);
+        // A drawing has one keyboard focus stop for each event that it shows.
         let stops = pages.iter().flat_map(|page| {
             judged.draw(&Options { window: Some(*page), ..options.clone() }).stops
         });

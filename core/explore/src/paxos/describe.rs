@@ -5,10 +5,12 @@ use super::{Ballot, Envelope, Message, Paxos, Proposal, SERVERS, State, Value};
 use crate::{Describe, Model, StepDescription};
 
 impl Describe for Paxos {
+    /// Returns the node names, one for each lane of a sequence diagram.
     fn lanes(&self) -> Vec<String> {
         (0..SERVERS + self.client_count()).map(node_name).collect()
     }
 
+    /// Describes the delivery of the message `step` in the state `before`.
     fn tell(&self, before: &State, step: &Envelope) -> StepDescription {
         let label = label(step.message);
         // Two nodes exchange at most one message of each kind in each direction.
@@ -35,6 +37,7 @@ impl Describe for Paxos {
     }
 }
 
+/// Describes the recipient's change of state, in English and in Chinese.
 fn describe_change(before: &State, step: &Envelope, after: &State) -> Option<(String, String)> {
     let bilingual = |english: &str, chinese: &str, object: String| {
         (format!("{english} {object}"), format!("{chinese} {object}"))

@@ -59,6 +59,7 @@ fn every_format_gives_the_same_operations() {
 
 #[test]
 fn times_are_read_as_programs_print_them() {
+    // `expected` holds the two times as fixed-point integers, and their number of decimal places.
     for (called, answered, expected) in [
         ("5e-05", "0.0021", (5, 210, 5)),
         ("1.5E+3", "2e3", (1_500, 2_000, 0)),
@@ -203,8 +204,8 @@ fn a_damaged_file_gets_a_verdict_or_an_error_without_control_characters() {
 
 fn verdict_headline(text: &str) -> String {
     let history = read(text).expect("the text is a history");
-    let question = ConsistencyCheck::default_for(&history);
-    describe(&history, question.consistency, &judge(&history, &question).expect("it can be judged"))
+    let check = ConsistencyCheck::default_for(&history);
+    describe(&history, check.consistency, &judge(&history, &check).expect("it can be judged"))
         .remove(0)
 }
 

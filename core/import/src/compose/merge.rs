@@ -62,6 +62,7 @@ fn tag<'n, 'a>(node: &'n Node<'a>) -> Option<&'n Pair<'a>> {
 pub(super) fn strip_merge_tags(node: &mut Node) {
     if let Some(Pair { key, node: inner, .. }) = tag(node) {
         *node = match key.as_ref() {
+            // A node's `mark` is its position in the source text.
             "!reset" => Node { mark: node.mark, value: Value::Null },
             _ => inner.clone(),
         };

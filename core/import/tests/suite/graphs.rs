@@ -17,6 +17,7 @@ fn format_tasks(imported: &Imported) -> String {
     tasks.map(task).collect::<Vec<_>>().join("; ")
 }
 
+/// Asserts the tasks imported from `text`, and returns the importer's notes for the user.
 #[track_caller]
 fn assert_tasks(text: &str, expected: &str) -> Vec<String> {
     let imported =

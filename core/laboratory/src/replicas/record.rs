@@ -42,13 +42,13 @@ struct Recorder<'a> {
     cause: Option<usize>,
 }
 
-/// Replays `steps` on `replicas`, which must have event recording enabled. A step that is not
-/// enabled is skipped and noted in the recording's `facts`.
+/// Replays `steps` on `replicas`, which must have event recording enabled. A step that is not enabled is skipped and noted in the recording's `facts`, its general statements about the run.
 pub(crate) fn record_steps(
     mut replicas: Replicas,
     control: &ControlPolicy,
     steps: &[Step],
 ) -> Recording {
+    // The diagram has one lane for each replica.
     let lanes = replicas.replica_set().iter().map(replica_name).collect();
     let recording = Recording { scale: TimeScale::Steps, lanes, ..Recording::default() };
     let mut recorder = Recorder { control, recording, operations: Vec::new(), at: 0, cause: None };
@@ -116,9 +116,9 @@ fn format_log(control: &ControlPolicy, node: &Node) -> String {
             _ => term,
         }
     };
-    let Status { base, last, .. } = node.replica.status();
-    let snapshot = (base > Index::ZERO).then(|| format!("≤{base}"));
-    snapshot.into_iter().chain((base.0 + 1..=last.0).map(entry)).collect::<Vec<_>>().join(", ")
+    let Status { base: snapshot_index, last, .. } = node.replica.status();
+    let snapshot = (snapshot_index > Index::ZERO).then(|| format!("≤{snapshot_index}"));
+    snapshot.into_iter().chain((snapshot_index.0 + 1..=last.0).map(entry)).collect::<Vec<_>>().join(", ")
 }
 
 impl Recorder<'_> {
@@ -190,6 +190,7 @@ impl Recorder<'_> {
         }
     }
 
+    /// Adds a labelled event to the lane of replica `id`.
     fn mark(&mut self, id: ReplicaId, text: Text, severity: Severity) {
         self.recording.marks.push(Mark { lane: id.index(), at: self.at, text, tone: severity });
         self.recording.causes.push(self.cause);

@@ -1,4 +1,4 @@
-//! Validation of a store, and the bounds that keep a run short.
+//! Validation of the settings of a simulated key-value store, and the bounds that keep a run short.
 //!
 //! A recipe is a coordination pattern, such as a lock, that each client runs for several rounds.
 
@@ -110,6 +110,7 @@ impl Store {
             self.consistency == ConsistencyLevel::Linearizable,
             "consistency: expected linearizable with a recipe",
         )?;
+        // `promise` is the consistency level that the history is checked against.
         require(self.promise.is_none(), "promise: expected none with a recipe, which has its own")?;
         check_range("clients.count", self.clients.count, 2..=CLIENTS_MAX)?;
         check_range("recipe.rounds", recipe.rounds, 1..=ROUNDS_MAX)?;
@@ -137,6 +138,7 @@ impl Store {
             step.action_count() == 1,
             ": expected one operation or one fault, such as write: {x: 1} or crash: n1",
         )?;
+        // `via` names the node that serves a read.
         let reads_a_log = step.read.is_some() && self.quorum.is_none();
         require(
             step.via.is_none() || reads_a_log,

@@ -6,8 +6,6 @@
 //!
 //! A lane is the index of a participant (clients first, then nodes). Background traffic, such as
 //! heartbeats, is left out of recordings.
-//!
-//! A recipe is a coordination pattern, such as a lock, that each client runs for several rounds.
 
 use super::network::Packet;
 use super::server::AcceptedCall;
@@ -57,13 +55,14 @@ pub(super) struct Node {
 
 impl Node {
     pub fn new(store: &Store) -> Self {
-        let style = store.recipe.as_ref().map_or(DataModel::Etcd, |recipe| recipe.style);
+        // The recipe is the coordination pattern that clients run, such as a lock.
+        let data_model = store.recipe.as_ref().map_or(DataModel::Etcd, |recipe| recipe.style);
         Self {
             replica: None,
             storage: AnyStorage::default(),
             pending_effects: VecDeque::new(),
             synced_at: Time::ZERO,
-            state_machine: Arc::new(StateMachine::new(style)),
+            state_machine: Arc::new(StateMachine::new(data_model)),
             applied_index: Index::ZERO,
             led_term: None,
             accepted_calls: BTreeMap::new(),
@@ -102,15 +101,16 @@ impl Sim<'_> {
         let fresh = Node::new(self.store);
         let storage = std::mem::replace(self.node_mut(lane), fresh).storage;
         let membership = Membership::from_voters(ReplicaSet::first_n(nodes.into()));
+        // Notes are the reasons for a replica's decisions, which are not needed here.
         let mut out = Outbox::without_notes();
         let mut replica = Replica::start(
             StartupConfig { id, params, membership, storage: storage.clone() },
             &mut out,
         );
-        if let Some(mistake) =
+        if let Some(injected_bug) =
             self.store.control.as_ref().and_then(|control| control.injected_bug())
         {
-            replica.break_rule(mistake);
+            replica.break_rule(injected_bug);
         }
         let node = self.node_mut(lane);
         node.replica = Some(replica);
@@ -183,11 +183,12 @@ impl Sim<'_> {
         });
     }
 
-    pub fn on_timer(&mut self, lane: usize, timer: AnyTimer, number: u64) {
+    pub fn on_timer(&mut self, lane: usize, timer: AnyTimer, timer_seq: u64) {
         // A timer that expired during a pause may have been reset by a message that was queued
         // before it.
-        if self.events.is_timer_current(lane, timer, number) {
-            self.call_handler(lane, timer.alarm() != TimerPurpose::Election, |replica, out| {
+        if self.events.is_timer_current(lane, timer, timer_seq) {
+            let purpose = timer.alarm();
+            self.call_handler(lane, purpose != TimerPurpose::Election, |replica, out| {
                 replica.on_timer(timer, out)
             });
         }

@@ -1,7 +1,5 @@
 //! The server side of a store node: proposals, reads that wait for a revision, and lease expiry.
 //! `lane` is the node's index among all participants.
-//!
-//! A recipe is a coordination pattern, such as a lock, that each client runs for several rounds.
 
 use super::call::ReadTarget;
 use super::host::Proposal;
@@ -138,6 +136,7 @@ impl Sim<'_> {
         match command {
             Command::Data(op) if reply.succeeded => {
                 for (key, value) in op.writes() {
+                    // The log index orders the writes. Only a quorum store uses the second number.
                     self.journal.write_ranks.insert((key.clone(), value), (index.0, 0));
                     self.record_mark(lane, Severity::Plain, || store_label(key, &int_value(value)));
                 }
@@ -188,6 +187,7 @@ impl Sim<'_> {
     }
 
     fn schedule_lease_expiry(&mut self, lane: usize, session: Session) {
+        // The recipe (the coordination pattern that clients run, such as a lock) sets the lease's TTL.
         if let Some((recipe, renewal)) =
             self.store.recipe.as_ref().zip(self.node(lane).state_machine.sessions.get(&session))
         {
@@ -203,6 +203,7 @@ impl Sim<'_> {
             self.apply_entry(lane, self.node(lane).applied_index.next(), Some(&command));
             return self.answer_reads(lane);
         }
+        // The default stamp has no client session or serial number, so retries are not deduplicated.
         let proposal =
             consensus::Proposal { id: RequestId(request_id), stamp: Stamp::default(), command };
         self.call_handler(lane, is_background, |replica, out| {

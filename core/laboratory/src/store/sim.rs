@@ -51,6 +51,7 @@ pub(super) enum Event {
     QuorumTimeout(usize),
     /// A quorum operation times out.
     Deadline(usize),
+    /// A node sends the writes that it holds for other replicas (hinted handoff).
     Handoff,
     /// The client request with this ID is sent again.
     Retry(u64),
@@ -58,7 +59,9 @@ pub(super) enum Event {
     Timeout(u64),
     /// A protocol timer fires. The integer is the event's sequence number.
     Timer(AnyTimer, u64),
+    /// A node's disk sync completes.
     Synced,
+    /// A periodic timer, at which the leader logs a timestamp for bounded-staleness reads.
     Tick,
     /// The TTL of the session's renewal with this number is over. The leader ends the session
     /// unless it has been renewed since.
@@ -71,6 +74,7 @@ pub(super) enum Event {
 pub(super) enum DrawPurpose {
     Latency,
     Timer,
+    /// A client's think time between operations.
     Think,
     Operation,
     Replica,
@@ -91,7 +95,8 @@ pub(super) struct Sim<'a> {
     pub seed: u64,
     pub now: Time,
     pub lane_names: Arc<[String]>,
-    pub protocol_plan: ControlPlaneConfig,
+    /// The consensus protocol and its parameters.
+    /*>>protocol_config*/ pub protocol_plan: ControlPlaneConfig,
     pub latency: Sampler,
     pub think_sampler: Sampler,
     pub keys: KeySampler,
@@ -112,11 +117,14 @@ pub(super) struct Sim<'a> {
     pub nodes: Vec<Node>,
     /// The entry that was first applied at each log index, on any node.
     pub chosen_entries: BTreeMap<Index, Option<Arc<Proposal>>>,
+    /// The client requests in progress, by request ID.
     pub calls: BTreeMap<u64, Call>,
     pub last_request_id: u64,
-    /// Each client's progress through the coordination recipe. Empty if there is no recipe.
+    /// Each client's progress through the recipe (a coordination pattern, such as a lock). Empty if there is none.
     pub recipe_clients: Vec<RecipeClient>,
+    /// The resource that a lock protects: `Fenced` checks fencing tokens, and `Trusting` accepts every write.
     pub resource: Resource,
+    /// The record of the run: its operation history and, optionally, its diagram.
     pub journal: Journal,
     /// The time since which the clients and the script have had nothing left to do.
     pub idle_since: Option<Time>,
@@ -244,6 +252,7 @@ impl<'a> Sim<'a> {
     }
 
     pub fn handle_event(&mut self, lane: usize, event: Event) {
+        // `alarm` returns a timer's purpose. Leases expire even during a pause.
         let fires_while_paused =
             matches!(event, Event::Timer(timer, _) if timer.alarm() == TimerPurpose::Expiry);
         match event {

@@ -1,4 +1,4 @@
-//! A finished run, and the diagnostics that need only its recorded messages.
+//! A finished Maelstrom-style test of a user's program, and the diagnostics that need only its recorded messages.
 
 use super::journal::{Address, Journal};
 use super::{Abort, Script, TestSettings, format_seconds};
@@ -29,6 +29,7 @@ pub struct Run {
     pub(super) planned_call_count: usize,
     /// A description of the first occurrence of each symptom.
     pub(super) symptoms: BTreeMap<Symptom, String>,
+    /// All messages, in the order of sending.
     pub(super) journal: Journal,
     /// The history index of the invocation of each call in `script`.
     pub(super) invocations: Vec<usize>,
@@ -52,7 +53,9 @@ pub struct MachineLag {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Symptom {
     MessageStorm,
+    /// An answer's `in_reply_to` is not the `msg_id` of a request.
     NoReplyId,
+    /// An answer's `msg_id` is not an integer.
     WrongMessageId,
     UnknownRequest,
     StaleRead,

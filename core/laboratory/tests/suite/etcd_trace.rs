@@ -1,4 +1,4 @@
-//! The export of schedules for etcd's trace specification.
+//! Tests the export of schedules (explicit sequences of Raft steps) for etcd's trace specification.
 
 mod checker;
 
@@ -59,7 +59,7 @@ fn sorting_as_text_from_the_third_field_keeps_the_order() {
 }
 
 #[test]
-fn the_export_does_not_hide_mistakes() {
+fn the_export_does_not_hide_injected_bugs() {
     for (name, action) in [
         ("raft-commit-old-term", "Commit"),
         ("raft-duplicate-vote-counted", "BecomeLeader"),

@@ -1,5 +1,4 @@
-//! Tests the laboratory through `LabInput`: random searches, exhaustive explorations, probability
-//! estimates, files and links.
+//! Tests the laboratory through `LabInput` (an experiment, a scenario or an imported history): random searches, exhaustive explorations, probability estimates, files and links.
 
 use serde_json::Value;
 use switchyard_base::policy::Family as _;
@@ -23,6 +22,7 @@ fn violated_property(text: &str) -> Option<&'static str> {
     violation.or((holds == Some(false)).then_some("linearizability"))
 }
 
+/// Tries seeds until a run meets `condition` (the default one if empty), and shrinks that run.
 fn hunt(input: &LabInput, condition: &str, seeds: u64) -> Option<Counterexample> {
     input.hunt(condition, 0..seeds, &mut |_| true).unwrap()
 }
@@ -64,6 +64,7 @@ fn hunt_finds_each_injected_bug_and_shrinks_it_to_at_most_the_published_length()
             [Some(property); 2],
             "{name}"
         );
+        // The storyboard describes each step, and ends with the verdict.
         assert_eq!(counterexample.storyboard.len(), counterexample.steps + 1);
         let protocol = name.split('-').next().unwrap();
         let fixed = LabInput::open_with(
@@ -227,6 +228,7 @@ fn hunt_finds_raft_stalls_only_without_the_fix() {
         let condition = open(name).about().conditions.remove(0).en;
         let counterexample = hunt(&open(name), &condition, 100).unwrap();
         assert!(counterexample.steps <= 3, "{name}: {counterexample:?}");
+        // The run is a scheduler scenario, which the playground page can show.
         assert!(counterexample.on_playground, "{name}: {counterexample:?}");
         assert_eq!(
             hunt(&LabInput::open_with(name, remedy).unwrap(), &condition, counterexample.seed + 10),
@@ -337,6 +339,7 @@ fn estimated_probability_is_low_before_the_fault_and_high_after_it() {
         open(text).estimate_probabilities("time > 2s and on leader change", 10).unwrap();
     let (before, after): (Vec<_>, Vec<_>) =
         curve.iter().partition(|estimate| estimate.at < 2_000_000);
+    // `hits` counts the sampled continuations in which the condition came true.
     assert!(before.iter().all(|estimate| estimate.hits == 0), "{curve:?}");
     assert!(before.len() > 10, "{curve:?}");
     assert!(after[0].hits >= 8, "{curve:?}");

@@ -236,6 +236,7 @@ impl Balancer for Bandit {
             rng: &mut *cx.rng,
             distance: cx.distance,
             kilometres: cx.kilometres,
+            // The arm's own candidate scores are not recorded.
             why: None,
         };
         let node = self.balancers[arm].pick(&mut arm_cx, request, nodes)?;

@@ -199,6 +199,7 @@ mod tests {
             for (node, millis) in [(0, 300), (1, 100), (2, 50)] {
                 driver.finished(NodeId(node), Some(Duration::from_millis(millis)));
             }
+            // `pick_names` returns the chosen nodes as letters: node 0 is `a`.
             assert_eq!(driver.pick_names(&nodes, 1), "c");
             nodes[2].active = 2; // 3 × 50 above 100
             assert_eq!(driver.pick_names(&nodes, 1), "b");

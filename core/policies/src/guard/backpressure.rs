@@ -10,6 +10,7 @@ use switchyard_base::clock::Duration;
 use switchyard_base::failure::Failure;
 use switchyard_base::policy::{Entry, Param, ScoreUnit};
 
+/// The policy's catalogue entry. A `Gate` decides whether a client may send an attempt.
 pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     key: "backpressure",
     name: "Backpressure",
@@ -35,6 +36,7 @@ struct Credits {
 impl Gate for Credits {
     fn permit(&mut self, call: &Call) -> Permit {
         let is_exhausted = call.unanswered >= self.credits;
+        // `call.held` counts the requests that wait at the client ahead of this one.
         if is_exhausted && call.held < self.buffer {
             Permit::Wait(Duration::LONGEST)
         } else {
@@ -46,6 +48,7 @@ impl Gate for Credits {
         Some(self.credits)
     }
 
+    /// Returns the credits in use and their total, for display.
     fn gauge_reading(&self, call: &Call) -> [f64; 2] {
         [call.unanswered, self.credits].map(f64::from)
     }

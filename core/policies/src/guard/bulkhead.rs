@@ -9,6 +9,7 @@ use switchyard_base::clock::Duration;
 use switchyard_base::failure::Failure;
 use switchyard_base::policy::{Entry, Param, ScoreUnit};
 
+/// The policy's catalogue entry. A `Gate` decides whether a client may send an attempt.
 pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     key: "bulkhead",
     name: "Bulkhead",

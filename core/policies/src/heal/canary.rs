@@ -50,6 +50,7 @@ struct Canary {
 }
 
 impl Healer for Canary {
+    /// Starts a trial when a change of balancer is requested, counts its answers, and decides when its end is due.
     fn on(&mut self, cx: &mut Context, signal: Signal) {
         match signal {
             Signal::Change => {
@@ -84,6 +85,7 @@ impl Healer for Canary {
         }
     }
 
+    /// Returns the time at which this rule needs [`Signal::Due`].
     fn next(&self) -> Option<Time> {
         self.trial_end
     }

@@ -83,6 +83,7 @@ pub(super) fn check(scenario: &Scenario) -> CheckResult {
             }
         }
     }
+    // Ordering the services by their dependencies fails if those form a cycle.
     match scenario.start_waves() {
         Ok(_) => Ok(()),
         Err((index, message)) => Err(Problem::new("depends_on", Message::verbatim(message))
@@ -120,6 +121,7 @@ pub(super) fn service_named<'s>(
     found.ok_or_else(|| Problem::new(path, unknown_service_message(scenario, name)))
 }
 
+/// Checks a rolling update: its service, its new image, and the failures injected into it (`fails`).
 pub(super) fn check_rollout(scenario: &Scenario, rollout: &Rollout) -> CheckResult {
     service_named(scenario, "service", &rollout.service)?;
     rollout.image.check().map_err(|problem| problem.within("image"))?;
@@ -183,6 +185,7 @@ impl ServiceSpec {
         ];
         for (path, check) in checks {
             at_path(path, check.as_ref().map(Health::check))?;
+            // `Unhealthy::Mark` only marks a failing container, without restarting it.
             if ["startup", "liveness"].contains(&path)
                 && check.as_ref().is_some_and(|check| check.unhealthy == Unhealthy::Mark)
             {

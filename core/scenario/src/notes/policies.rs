@@ -1,4 +1,4 @@
-//! Notes on policies that have no effect, and on parameters that their policy does not read.
+//! Notes (warnings to a scenario's author) on policies that have no effect, and on parameters that their policy does not read.
 
 use super::{Context, NO_TASKS_REASON, Note};
 use crate::steps::StepPath;
@@ -158,7 +158,7 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     }
 }
 
-/// A policy of any family, with the scenario path that activates it.
+/// A policy of any family (`queue`, `balance` and so on), with the scenario path that activates it.
 pub(super) struct PolicyUse<'a> {
     pub path: String,
     pub family: &'static str,

@@ -74,6 +74,7 @@ fn dependencies_must_exist_and_be_satisfiable() {
     );
 }
 
+/// Services start in waves: each comes one wave after the last of its dependencies.
 #[test]
 fn waves_follow_the_longest_dependency_chain() {
     let scenario = parse_services(&[
@@ -184,6 +185,7 @@ fn script_steps_must_name_existing_services_and_nodes() {
 
 #[test]
 fn update_and_budget_percentages_round_as_in_kubernetes() {
+    // `bounds` returns the maximum surge and the maximum number of unavailable containers.
     assert_eq!(UpdateStrategy::default().bounds(10), (3, 2), "25 % up and 25 % down");
     assert_eq!(
         UpdateStrategy { surge: Portion::Count(0), unavailable: Portion::Percent(25) }.bounds(3),

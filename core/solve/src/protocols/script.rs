@@ -116,6 +116,7 @@ fn run<P: Protocol<Command = String>>(
         } else {
             let command = step.text("propose")?;
             let id = servers.read_id_field(&step, "by")?;
+            // The default stamp has no client session or serial number.
             cluster.step_server(id, |server| server.propose(command, Stamp::default()));
             cluster.deliver_among(servers.read_replica_set(&step, "reaches")?.with(id));
         }

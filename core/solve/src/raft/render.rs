@@ -1,4 +1,4 @@
-//! Converts a Raft server's state and messages to an `Answer`.
+//! Converts a Raft server's state and messages to an `Answer`, the JSON-like result of an exercise.
 
 use super::{Message, RaftHarness};
 use crate::answer::Answer;

@@ -70,6 +70,7 @@ impl Host {
             membership,
             storage: disk.storage().clone(),
         };
+        // Notes are the reasons for the replica's decisions, which only a traced run needs.
         let mut outbox = Outbox::without_notes();
         let mut replica = Replica::start(start_config, &mut outbox);
         if let Some(injected_bug) = config.policy.injected_bug() {
@@ -114,7 +115,7 @@ impl Host {
     /// [`Self::flush`], so that a heartbeat in the same batch can still reset it.
     pub fn advance_clock(&mut self, now: Time) {
         self.now = self.now.max(now);
-        self.fire_timers(|alarm| alarm != TimerPurpose::Election);
+        self.fire_timers(|purpose| purpose != TimerPurpose::Election);
     }
 
     pub fn submit(&mut self, requester: Requester, operation: Operation) {
@@ -130,6 +131,7 @@ impl Host {
             }
             Ok(id) => {
                 let command = Command { proposer: self.id, id, operation };
+                // The default stamp has no client session or serial number.
                 self.request(Request::Propose(Proposal { id, stamp: Stamp::default(), command }));
             }
             Err(requester) => self.answer(

@@ -177,7 +177,8 @@ fn job_backoff_limit_counts_failures_of_all_containers() {
         let view = world.view();
         assert!(view.services[0].gave_up, "{limit}: {:?}", view.containers);
         assert!(view.containers.is_empty(), "{limit}: {:?}", view.containers);
-        assert_eq!(view.workers[0].used[0], 0.0);
+        let [used_cpu, ..] = view.workers[0].used;
+        assert_eq!(used_cpu, 0.0);
     }
     let (world, _) = run(
         "kind: job, replicas: 2, work: 10s, backoff_limit: 3, fails: {after: {fixed: 1s}, times: 1}",

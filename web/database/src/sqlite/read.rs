@@ -57,6 +57,7 @@ impl<'a> Reader<'a> {
             Self { file, wal_pages: wal::committed_pages(log, page_size), page_size, usable };
         let header = reader.page(1)?;
         let count = u32_at(header, PAGE_COUNT_OFFSET)?;
+        // The header's page count is valid only if its change counter equals its "version-valid-for" number.
         if count > 0
             && u32_at(header, CHANGE_COUNTER_OFFSET) == u32_at(header, VALID_FOR_OFFSET)
             && reader.wal_pages.is_empty()

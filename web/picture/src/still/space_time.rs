@@ -39,6 +39,7 @@ struct SpaceTimeDiagram<'a> {
     rows: ParticipantRows,
     window: Window,
     intervals: Vec<Interval>,
+    /// The workload class of each task, which determines its colour.
     classes: TaskClasses,
     lane_height: f64,
     left: f64,
@@ -57,8 +58,8 @@ pub fn draw(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 
     };
     // A static picture has no tooltips, so zoom in until the messages can be distinguished.
     let span_indexes = (0..=default_zoom_index(session.trace())).rev();
-    let readable = span_indexes.map(read_window).find(|(_, marks)| marks.lines.len() <= LINES_MAX);
-    let (window, marks) = readable.unwrap_or_else(|| read_window(0));
+    let readable = span_indexes.map(read_window).find(|(_, contents)| contents.lines.len() <= LINES_MAX);
+    let (window, contents) = readable.unwrap_or_else(|| read_window(0));
     let mut classes = TaskClasses::default();
     classes.update(frame);
     let lane_height = (420.0 / rows.participants.len().max(1) as f64).clamp(14.0, 34.0);
@@ -78,8 +79,8 @@ pub fn draw(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 
     for interval in &picture.intervals {
         picture.draw_interval(svg, lang, interval, &mut legend);
     }
-    picture.draw_messages(svg, lang, &marks.lines, &mut legend);
-    for dot in marks.dots.iter().filter(|dot| dot.at >= window.from && dot.at <= now) {
+    picture.draw_messages(svg, lang, &contents.lines, &mut legend);
+    for dot in contents.dots.iter().filter(|dot| dot.at >= window.from && dot.at <= now) {
         picture.draw_event(svg, dot);
     }
     let bottom = TOP + lane_height * picture.rows.participants.len() as f64;
@@ -228,15 +229,15 @@ impl SpaceTimeDiagram<'_> {
                 opacity_percent: opacity,
                 is_dashed: dashed,
             },
-            data,
+            path_data,
         ) in &strokes
         {
             let style =
                 Style::line(*colour, f64::from(*width) / 4.0).opacity(f64::from(*opacity) / 100.0);
-            svg.path(data, if *dashed { style.dash("4 3") } else { style });
+            svg.path(path_data, if *dashed { style.dash("4 3") } else { style });
         }
-        for (colour, data) in &heads {
-            svg.path(data, Style::fill(*colour));
+        for (colour, path_data) in &heads {
+            svg.path(path_data, Style::fill(*colour));
         }
         for at in &lost {
             legend::draw_cross(svg, *at, 3.6, 2.0);
@@ -316,8 +317,8 @@ impl SpaceTimeDiagram<'_> {
                 Style::fill(class.map_or(Colour::Text, |class| Colour::for_class(class.0))),
             ),
             EventEmphasis::Elected => {
-                let data = "M-6 4L-7 -4L-3 0L0 -6L3 0L7 -4L6 4Z";
-                svg.transformed(x, y, 1.0, |svg| svg.path(data, Style::fill(Colour::Text)));
+                let path_data = "M-6 4L-7 -4L-3 0L0 -6L3 0L7 -4L6 4Z";
+                svg.transformed(x, y, 1.0, |svg| svg.path(path_data, Style::fill(Colour::Text)));
             }
             EventEmphasis::Fault => legend::draw_cross(svg, [x, y], 4.5, 2.75),
             EventEmphasis::Recovery => {

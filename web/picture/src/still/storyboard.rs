@@ -20,7 +20,7 @@ use switchyard_diagram::svg::{Colour, ColourScheme, Style, SvgBuilder, TextStyle
 
 const MARGIN: f64 = 20.0;
 const GAP: f64 = 18.0;
-/// The width at which each diagram is laid out before it is scaled down.
+/// The width at which each cluster diagram (the stage) is laid out before it is scaled down.
 const STAGE_WIDTH: f64 = 780.0;
 /// The height of a panel's caption.
 const CAPTION_HEIGHT: f64 = 56.0;
@@ -31,8 +31,10 @@ const PER_KIND_MAX: usize = 32;
 /// a turning point.
 fn event_rank(event: &EventKind) -> Option<usize> {
     Some(match event {
+        // An invariant was violated.
         EventKind::Broken { .. } => 0,
         EventKind::ReplicaCrashed { .. } => 1,
+        // `milestone` classifies a replica's decision independently of the protocol.
         EventKind::Consensus { .. } | EventKind::Protocol { .. } => match event.milestone() {
             Some(DecisionKind::Became(Role::Leader, _)) => FIRST_ELECTION_RANK,
             Some(DecisionKind::Became(Role::Candidate, _)) => 7,

@@ -24,11 +24,11 @@ pub const PICTURE: Picture = Picture {
     caption: captions::caption,
     describe: captions::describe,
     knob,
+    // The metrics by which two finished runs are compared.
     outcome: control_plane_outcome,
 };
 
-/// Returns the picture's adjustable setting: that of a disk fault if there is one; otherwise a log
-/// repair rule if the scenario gives initial logs; otherwise the snapshot interval.
+/// Returns the picture's knob (its one adjustable setting): that of a disk fault if there is one; otherwise a log repair rule if the scenario gives initial logs; otherwise the snapshot interval.
 fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let control = scenario.control.as_ref()?;
     let disk_knob =
@@ -107,11 +107,11 @@ fn checksums_knob(current: ChecksumPolicy, lang: Lang) -> Knob {
 /// leader crashes, so other scenarios get the speed of backtracking.
 fn repair_knob(scenario: &Scenario, control: &ControlPolicy, lang: Lang) -> Option<Knob> {
     const COMMIT_OLD_TERM: &str = "commit_old_term";
-    if let Some(mistake) = control.injected_bug().filter(|mistake| *mistake != COMMIT_OLD_TERM) {
-        return Some(super::paxos::deliberate_bug_knob(control.key(), mistake, lang));
+    if let Some(bug) = control.injected_bug().filter(|bug| *bug != COMMIT_OLD_TERM) {
+        return Some(super::paxos::deliberate_bug_knob(control.key(), bug, lang));
     }
-    let plan = (!scenario.logs.is_empty()).then(|| control.build())?;
-    let ControlPlaneConfig::Replicas { params: AnyParams::Raft(params), .. } = *plan else {
+    let control_config = (!scenario.logs.is_empty()).then(|| control.build())?;
+    let ControlPlaneConfig::Replicas { params: AnyParams::Raft(params), .. } = *control_config else {
         return None;
     };
     Some(if scenario.script.iter().any(|step| matches!(step.input, Input::Crash(_))) {

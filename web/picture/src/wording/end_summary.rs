@@ -19,10 +19,9 @@ use switchyard::view::View;
 /// Sentences about a violation or stuck work count towards it, but are never cut.
 const FINDINGS_MAX: usize = 2;
 
-/// Returns the caption for the end of a run.
+/// Returns the caption that the stage (the animated picture of the run) shows at the end.
 pub fn end_caption(frame: &Frame, lang: Lang) -> StageCaption {
-    // The session's progress describes only the shown branch. Other frames share the session but
-    // have their own views.
+    // The session's progress describes only the run being played. The frames of runs shown beside it share the session but have their own views.
     let unfinished = (frame.side == StageSide::Current)
         .then(|| frame.session().world().progress().unfinished)
         .flatten();
@@ -77,7 +76,7 @@ fn findings(frame: &Frame, lang: Lang) -> Vec<String> {
         .unwrap_or_default();
     let counted = [
         (control.stale_reads, Text::EndStaleOne, Text::EndStale),
-        // Workers refuse the orders of a deposed leader.
+        // `refused` counts the orders of deposed leaders that workers refused.
         (control.refused, Text::EndStaleOrdersOne, Text::EndStaleOrders),
         (disks.wrong_results, Text::EndWrongOne, Text::EndWrong),
         (disks.discarded_results, Text::EndDiscardedOne, Text::EndDiscarded),
@@ -137,10 +136,11 @@ fn describe_containers(view: &View, lang: Lang) -> Option<String> {
 /// Describes the current leader, the number of leaders elected and the time without a leader.
 fn describe_elections(frame: &Frame, lang: Lang) -> String {
     let tally = &frame.view.control_tally;
-    let text = if tally.offices == 1 { Text::EndLeaderCountOne } else { Text::EndLeaderCount };
+    let leaders_elected = tally.offices;
+    let text = if leaders_elected == 1 { Text::EndLeaderCountOne } else { Text::EndLeaderCount };
     let history = lang.translate_with(
         text,
-        &[&tally.offices.to_string(), &format_duration(Duration(tally.leaderless_us))],
+        &[&leaders_elected.to_string(), &format_duration(Duration(tally.leaderless_us))],
     );
     join_sentences(lang, &[describe_leadership(frame, lang), history])
 }

@@ -1,7 +1,6 @@
 //! Questions about a Kubernetes cluster, and their answers.
 //!
-//! Unlike other jobs, these leave state in the worker: the loaded cluster. The page asks one
-//! question at a time.
+//! Unlike the web worker's other jobs, these leave state in it: the loaded cluster. The page asks one question at a time.
 
 use serde::{Deserialize, Serialize};
 use switchyard::cluster::{

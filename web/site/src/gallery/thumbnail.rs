@@ -18,8 +18,8 @@ use switchyard_places::SiteSection;
 /// Drawing width of a scenario's picture, in CSS pixels.
 const WIDTH: u32 = 760;
 /// Drawing width of the whole cluster, which needs two columns of workers, in CSS pixels.
-const STAGE_WIDTH: u32 = 960;
-/// Drawing width of the laboratory's diagrams, in CSS pixels.
+/*>>CLUSTER_WIDTH*/ const STAGE_WIDTH: u32 = 960;
+/// Drawing width of the diagrams in the laboratory (the page for experiments), in CSS pixels.
 const DIAGRAM_WIDTH: u32 = 480;
 /// Number of threads that draw thumbnails.
 const THREADS: usize = 4;
@@ -100,6 +100,7 @@ fn draw_scenario(config: RunConfig) -> Result<[String; 2]> {
     let width = if Picture::for_scenario(&config.scenario).is_some() { WIDTH } else { STAGE_WIDTH };
     let mut player = Player::new(config).map_err(Error::msg)?;
     let request = |lang| FigureOptions {
+        // The picture for the scenario's topic, or else the whole cluster.
         kind: FigureKind::Subject,
         lang,
         width,
@@ -110,9 +111,9 @@ fn draw_scenario(config: RunConfig) -> Result<[String; 2]> {
 }
 
 fn draw_experiment(name: &str) -> Result<[String; 2]> {
-    let subject = LabInput::open(name).map_err(Error::msg)?;
-    let Some(recording) = subject.recording().map_err(Error::msg)? else {
-        return draw_scenario(RunConfig::parse(&subject.about().text)?);
+    let experiment = LabInput::open(name).map_err(Error::msg)?;
+    let Some(recording) = experiment.recording().map_err(Error::msg)? else {
+        return draw_scenario(RunConfig::parse(&experiment.about().text)?);
     };
     let view = if recording.history.is_some() { View::Operations } else { View::Messages };
     let judged =

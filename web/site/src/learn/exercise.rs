@@ -26,8 +26,7 @@ fn load_assignment(key: &str) -> Result<Assignment> {
     Assignment::parse(&text).map_err(Error::msg)
 }
 
-/// Replays the exercise of a lesson with its scripted solution, and with no input. For a puzzle,
-/// evaluates every combination of its options instead.
+/// Replays the exercise of a lesson with its scripted solution, and with no input. For a puzzle (an exercise that is solved by choosing options), evaluates every combination instead.
 ///
 /// # Errors
 /// Returns an error if the exercise is incomplete, its solution does not solve it, or doing nothing
@@ -39,6 +38,7 @@ pub fn check(key: &str) -> Result<()> {
     let assignment = load_assignment(key)?;
     let file = assignment.file();
     let exercise = assignment.exercise();
+    // A goal's `say` is the description shown to the student.
     let mut texts = [&file.title, &file.task]
         .into_iter()
         .chain(&file.hints)
@@ -86,8 +86,7 @@ impl ExerciseSpec {
     }
 }
 
-/// Returns an exercise's HTML section: a figure that shows `task` until started, a link to `page`,
-/// and a slot for the completion code.
+/// Returns an exercise's HTML section: a figure that shows `task` until started and then the pictures named in `views`, a link to `page`, and a slot for the completion code.
 pub(super) fn exercise_box(key: &str, views: &str, task: &str, page: &str, lang: Lang) -> String {
     format!(
         "<section class=\"exercise\" id=\"exercise\" data-exercise=\"{key}\"><p class=\"kind\">{}</p>\

@@ -131,7 +131,7 @@ impl FieldPageWriter {
             describe_type(schema, self.lang),
             self.description_html(key, description_without_default(field))?,
             self.values(key, schema)?,
-            // Escape braces, since `{{` would be parsed as a marker.
+            // Escape braces, since `{{` would start a template marker in the chapter.
             escape_xml(value).replace('{', "&#123;"),
             translate("run in", "运行示例"),
         ))
@@ -146,8 +146,7 @@ impl FieldPageWriter {
         Ok(if items.is_empty() { items } else { format!("<ul class=\"values\">{items}</ul>") })
     }
 
-    /// Renders a family's policies, each with its default parameters and a link to its reference
-    /// page.
+    /// Renders the policies of a family (such as all balancers), each with its default parameters and a link to its reference page.
     fn policies(&self, family: &str) -> String {
         let intro = self.lang.pick("A policy's key alone, or a map from the key to parameters. The examples show every parameter with its default; \
             the policy's page explains them.",

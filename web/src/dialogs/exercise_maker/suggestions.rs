@@ -23,13 +23,14 @@ pub fn applicable_inputs(names: &ValidNames<'_>) -> Vec<&'static str> {
 pub fn conditions(names: &ValidNames<'_>) -> Vec<GoalRow> {
     let row = |kind, when: &str, text, name: &str| {
         let mut goal = Goal::new(when, "");
+        // `say` is the description shown to the student.
         goal.say = fill_bilingual(text, name);
         GoalRow { kind, goal }
     };
     let mut rows = Vec::new();
     if !names.control.is_empty() {
         rows.extend([
-            // Every run begins without a leader.
+            // Every run begins without a leader, so require an earlier one: `offices` counts elected leaders.
             row(
                 GoalKind::Reach,
                 "no leader and control.offices >= 1",

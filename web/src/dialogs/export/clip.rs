@@ -31,6 +31,7 @@ const DEFAULT_SECS: u32 = 10;
 
 #[derive(PartialEq, Properties)]
 pub struct Props {
+    /// The page's state, including the run to export.
     pub scene: Scene,
     /// The export request for the figure that the dialog shows.
     pub request: ExportRequest,
@@ -56,6 +57,7 @@ struct ClipJob {
     name: String,
     frame_count: u32,
     frames: Array,
+    /// The number of frames encoded so far.
     encoded: f64,
     /// The worker that draws the frames, or `None` once all are drawn.
     worker: Option<BackgroundWorker>,
@@ -98,7 +100,7 @@ impl Component for ClipExport {
             Msg::Save(_) if self.job.is_some() => return false,
             Msg::Save(extension) => self.error = self.begin(cx, extension).err(),
             Msg::Cancel => self.job = None,
-            Msg::FromWorker(WorkerMessage::Written(frame)) => self.on_frame(cx, &frame),
+            Msg::FromWorker(WorkerMessage::Written(frame_svg)) => self.on_frame(cx, &frame_svg),
             Msg::FromWorker(WorkerMessage::Failed(error)) => {
                 self.job = None;
                 self.error = Some(error.into());
@@ -169,17 +171,17 @@ impl ClipExport {
         );
         let count = self.length_secs * FRAME_RATE;
         let job = WorkerJob::Frames {
-            request: request,
+            request,
             times_us: frame_times(self.from, self.to, count),
         };
-        let background = Some(BackgroundWorker::start(&job, &cx.link().callback(Msg::FromWorker))?);
+        let worker = Some(BackgroundWorker::start(&job, &cx.link().callback(Msg::FromWorker))?);
         self.job = Some(ClipJob {
             extension,
             name,
             frame_count: count,
             frames: Array::new(),
             encoded: 0.0,
-            worker: background,
+            worker,
             alive: Rc::new(()),
         });
         Ok(())

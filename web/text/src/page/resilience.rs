@@ -1,8 +1,10 @@
 //! Strings for clients, failure detection, healing, alarms and availability.
 
 texts! {
+    // Key: English, Chinese.
     Resilience: "Resilience", "容错";
     ResilienceNone: "This run has no clients, failure detector metrics or spares. Choose some under Resilience in the details.", "本次运行没有等待答复的客户端、检测器指标或备机。可以在详情的“容错”一栏里选用。";
+    // A family is a group of interchangeable policies.
     RetryFamily: "Retry", "重试";
     GuardFamily: "Client guards", "客户端防护";
     AdmitFamily: "Admission control", "准入控制";
@@ -64,6 +66,7 @@ texts! {
     HeadlineStorm: "The stall is over, the outage is not: retries keep it going.", "停顿早已结束，故障却被重试拖着不走。";
     HeadlineFailing: "The server works again, and requests still fail.", "服务器已经恢复工作，请求却还在失败。";
     HeadlineRecovered: "Answers come in time again, after {0} of outage.", "答复又能按时到达了，中断共 {0}。";
+    // Results of comparing policies side by side, each in its own lane.
     VerdictFewestFailures: "Fewest failed requests: {0}, against {1} in the worst lane.", "失败的请求最少：{0} 个；最差的赛道有 {1} 个。";
     VerdictQuickest: "Quickest to detect: {0}, against {1}. See what it costs in false alarms.", "发现得最快：{0}，最慢的要 {1}。再看看它误报了多少。";
     VerdictDowntime: "Least downtime: {0} minutes per year, against {1}.", "停机最少：每年 {0} 分钟，最多的有 {1} 分钟。";
@@ -135,6 +138,7 @@ texts! {
     EventHealTrial: "the new balancer is tried on {0} % of the tasks", "新的负载均衡算法先在 {0}% 的任务上试用";
     EventHealPromote: "the new balancer is promoted: {0} per task, against {1}", "新算法全量启用：平均每个任务 {0}，原算法 {1}";
     EventHealRollBack: "the new balancer is rolled back: {0} per task, against {1}", "新算法被回滚：平均每个任务 {0}，原算法 {1}";
+    // Each cause of a failed request has a short label (`Fail…`) and an explanation (`Why…`).
     FailBreakerOpen: "breaker open", "熔断";
     WhyBreakerOpen: "the client's own circuit breaker is open, so nothing was sent", "客户端自己的熔断器处于断开状态，请求没有发出";
     FailBudgetSpent: "budget spent", "预算用尽";

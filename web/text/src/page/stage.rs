@@ -1,4 +1,4 @@
-//! Strings for the stage (the main picture), its headline and its caption.
+//! Strings for the stage (the main picture), its headline and its caption. Each entry has a key, the English text and the Chinese text.
 
 texts! {
     // The stage.
@@ -8,6 +8,7 @@ texts! {
     Workers: "Workers", "工作节点";
     Gateway: "gateway", "网关";
     GatewayThroughput: "{0} done", "完成 {0}";
+    // The control plane's record of tasks.
     Ledger: "Ledger", "账本";
     RecordedShort: "tasks recorded", "个任务已记录";
     CentralQueue: "{0} wait here", "{0} 个在此等待";

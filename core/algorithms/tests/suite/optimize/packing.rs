@@ -101,6 +101,7 @@ proptest! {
     #[test]
     fn bin_packing_agrees_with_brute_force((capacity, items) in capacity_and_items(1, 9)) {
         let expected = brute_force_bins(&items, &mut Vec::new(), &capacity);
+        // `Budget::SECONDS` allows as many search steps as take a few seconds.
         let found = bin_packing::search(capacity[0], &scalar_sizes(&items), Budget::SECONDS).unwrap();
         let best = found.optimum().unwrap();
         prop_assert_eq!(best.value, expected as i64);

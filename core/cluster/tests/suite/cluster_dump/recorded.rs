@@ -58,6 +58,7 @@ fn answers_are_those_of_a_real_control_plane() {
 /// ties randomly, so any node with the best score is accepted.
 fn assert_placed(name: &str, explanation: &Explanation, scores: &Value) {
     let scores = scores.as_object().unwrap();
+    // A bar is a group of nodes, and `passed` is the number of filter rows that they pass.
     let bars = explanation.zones.iter().flat_map(|zone| &zone.bars);
     let mut feasible: Vec<_> = bars
         .filter(|bar| bar.passed >= explanation.rows.len())
@@ -110,6 +111,7 @@ fn assert_pending(name: &str, explanation: &Explanation, real: &Value) {
 }
 
 fn rejected_node_count(explanation: &Explanation, phrase: Phrase) -> usize {
+    // `row.left` is the number of nodes that remain after the row's filter.
     let before =
         std::iter::once(explanation.nodes).chain(explanation.rows.iter().map(|row| row.left));
     before

@@ -103,12 +103,14 @@ fn report_is_printable_and_parsable_for_arbitrary_values() {
         }
         for (name, workload) in Workload::ALL {
             let report = check(workload, &history, &Options::default());
+            // `strict` is the verdict under stricter rules than Maelstrom's.
             assert_eq!(report.strict == Holds::Yes, name == "echo" && shift == 0, "{name}");
             assert!(
                 report.findings.iter().all(|finding| !finding.sentence.contains(char::is_control)),
                 "{name}"
             );
-            let text = results_edn(&report.results([]));
+            let extra_parts = [];
+            let text = results_edn(&report.results(extra_parts));
             assert!(Value::read(&text).is_ok(), "{name}");
             assert!(!text.contains(['\u{1b}', '\u{9b}']), "{name}");
         }

@@ -118,8 +118,10 @@ fn read_repair_updates_a_replica_that_missed_a_write() {
         parse_store(&format!("{{quorum: {{n: 3, r: 2, w: 2, read_repair: {repairs}}}, promise: eventual, script: {script}}}"))
             .run(1)
     };
+    // `broken` is the run's violation, and its `promise` names the violated guarantee.
     assert_eq!(run(false).broken.map(|violation| violation.promise), Some("eventual"));
     assert!(run(true).broken.is_none());
+    // Marks are the labelled events in the run's diagram.
     assert!(marks_containing(&run(true), "stores").contains(&"n3 stores x = 1".to_owned()));
 }
 
@@ -146,6 +148,7 @@ fn version_vectors_lose_no_write_where_clocks_do() {
             "{{quorum: {{n: 3, r: 2, w: 2, versions: {versions}, ahead: {{A: 50ms}}}}, clients: {{operations: 20}}}}"
         ))
     };
+    // `hunt` tries the seeds in order, and shrinks the first counterexample.
     assert_eq!(hunt(&store_with("vectors"), "a write was lost", 0..30), None);
     assert_eq!(hunt(&store_with("last_writer_wins"), "a write was lost", 0..30).unwrap().steps, 2);
 }

@@ -54,6 +54,7 @@ fn expected_stall_reports_its_cause_and_no_liveness_violation() {
             .progress()
             .unfinished
             .unwrap_or_else(|| panic!("{extra_yaml}"));
+        // `stuck` counts the stuck tasks, and `broken` is whether liveness is violated.
         let found =
             (unfinished.cause, unfinished.stuck, unfinished.since.0 / 1_000_000, unfinished.broken);
         assert_eq!(found, (cause, 1, since, false), "{extra_yaml}");
@@ -112,6 +113,7 @@ script: [{at: 5s, crash: follower}, {at: 6s, crash: follower}]");
     assert_eq!(world.now(), Time(20_000_000));
 }
 
+/// A hunt injects random faults for each seed in a range, in search of a run that meets a condition.
 #[test]
 fn a_hunt_finds_no_stall_in_a_healthy_system() {
     let text = format!("version: 1\n{ONE_TASK_SCENARIO}control: raft");

@@ -2,7 +2,7 @@
 
 use super::{distribution, duration, real, text};
 use proptest::collection::{btree_map, vec};
-use proptest::option::of;
+use proptest::option;
 use proptest::prelude::*;
 use proptest::sample::select;
 use std::collections::BTreeMap;
@@ -32,7 +32,7 @@ pub fn taint() -> impl Strategy<Value = Taint> {
 
 fn toleration() -> impl Strategy<Value = Toleration> {
     let operator = select(vec![TolerationOperator::Equal, TolerationOperator::Exists]);
-    (text(), operator, text(), of(effect())).prop_map(|(key, operator, value, effect)| Toleration {
+    (text(), operator, text(), option::of(effect())).prop_map(|(key, operator, value, effect)| Toleration {
         key,
         operator,
         value,
@@ -89,7 +89,7 @@ fn spread() -> BoxedStrategy<Spread> {
     let affinity = select(vec![NodeAffinityPolicy::Honor, NodeAffinityPolicy::Ignore]);
     let taints = select(vec![NodeTaintsPolicy::Honor, NodeTaintsPolicy::Ignore]);
     let nodes = (vec(text(), 0..2), affinity, taints, any::<bool>());
-    (any::<u16>(), text(), of(label_selector()), unsatisfied, of(any::<u16>()), nodes)
+    (any::<u16>(), text(), option::of(label_selector()), unsatisfied, option::of(any::<u16>()), nodes)
         .prop_map(|(max_skew, topology, labels, unsatisfied, min_domains, nodes)| {
             let (match_label_keys, node_affinity_policy, node_taints_policy, optional) = nodes;
             Spread {
@@ -116,19 +116,19 @@ fn image() -> impl Strategy<Value = Image> {
 }
 
 fn failure_spec() -> impl Strategy<Value = Fails> {
-    (distribution(), select(vec![Failure::Exit, Failure::Hang]), of(any::<u32>()))
+    (distribution(), select(vec![Failure::Exit, Failure::Hang]), option::of(any::<u32>()))
         .prop_map(|(after, failure, times)| Fails { after, how: failure, times })
 }
 
 fn amounts() -> impl Strategy<Value = Amounts> {
-    ([of(real()), of(real()), of(real())], extended_resources())
+    ([option::of(real()), option::of(real()), option::of(real())], extended_resources())
         .prop_map(|([cpu, memory, disk], extended)| Amounts { cpu, memory, disk, extended })
 }
 
 fn restart() -> BoxedStrategy<Restart> {
     let policy =
         select(vec![RestartPolicy::Always, RestartPolicy::OnFailure, RestartPolicy::Never]);
-    (of(policy), of(duration()), duration(), duration(), duration(), of(any::<u32>()))
+    (option::of(policy), option::of(duration()), duration(), duration(), duration(), option::of(any::<u32>()))
         .prop_map(|(policy, first, backoff, max, reset, retries)| Restart {
             policy,
             first,
@@ -141,7 +141,7 @@ fn restart() -> BoxedStrategy<Restart> {
 }
 
 fn health() -> BoxedStrategy<Health> {
-    let times = (duration(), duration(), duration(), of(duration()), of(duration()));
+    let times = (duration(), duration(), duration(), option::of(duration()), option::of(duration()));
     let unhealthy = select(vec![Unhealthy::Restart, Unhealthy::Mark]);
     (times, any::<u32>(), any::<u32>(), unhealthy)
         .prop_map(|(times, retries, successes, unhealthy)| {
@@ -166,16 +166,16 @@ pub fn service() -> impl Strategy<Value = ServiceSpec> {
     let kind = select(vec![ServiceKind::Service, ServiceKind::Job, ServiceKind::Daemon]);
     let names = (text(), kind, image(), btree_map(text(), conditions, 0..3), labels());
     let counts =
-        (any::<u16>(), of(any::<u16>()), of(duration()), any::<bool>(), duration(), duration());
+        (any::<u16>(), option::of(any::<u16>()), option::of(duration()), any::<bool>(), duration(), duration());
     let update = (portion(), portion())
         .prop_map(|(surge, unavailable)| UpdateStrategy { surge, unavailable });
-    let budget = (of(portion()), of(portion()));
+    let budget = (option::of(portion()), option::of(portion()));
     let budget = budget
         .prop_map(|(min_available, max_unavailable)| Budget { min_available, max_unavailable });
-    let checks = [of(health()), of(health()), of(health()), of(health())];
+    let checks = [option::of(health()), option::of(health()), option::of(health()), option::of(health())];
     let delay = prop_oneof![Just(EvictionDelay::Never), duration().prop_map(EvictionDelay::After)];
-    let loss = (delay, any::<bool>(), vec(text(), 0..2), of(any::<u32>()));
-    let lifecycle = (checks, of(failure_spec()), restart(), update, of(budget), any::<i32>(), loss);
+    let scheduling = (delay, any::<bool>(), vec(text(), 0..2), option::of(any::<u32>()));
+    let lifecycle = (checks, option::of(failure_spec()), restart(), update, option::of(budget), any::<i32>(), scheduling);
     let placement =
         (amounts(), amounts(), labels(), affinity(), vec(toleration(), 0..2), vec(spread(), 0..2))
             .boxed();
@@ -190,9 +190,9 @@ pub fn service() -> impl Strategy<Value = ServiceSpec> {
             update,
             budget,
             priority,
-            loss,
+            scheduling,
         ) = lifecycle;
-        let (eviction_delay, preempts, placed_on, backoff_limit) = loss;
+        let (eviction_delay, preempts, placed_on, backoff_limit) = scheduling;
         let (requests, limits, node_selector, affinity, tolerations, spread) = placement;
         ServiceSpec {
             name,
@@ -231,11 +231,12 @@ pub fn service() -> impl Strategy<Value = ServiceSpec> {
 
 pub fn input() -> impl Strategy<Value = Input> {
     prop_oneof![
-        (text(), image(), of(failure_spec()))
+        (text(), image(), option::of(failure_spec()))
             .prop_map(|(service, image, fails)| Input::Update(Rollout { service, image, fails })),
         (text(), any::<u16>()).prop_map(|(service, replicas)| Input::Scale { service, replicas }),
         text().prop_map(Input::Drain),
         text().prop_map(Input::Uncordon),
+        // Stop and start all services.
         Just(Input::Down(All::All)),
         Just(Input::Up(All::All)),
     ]

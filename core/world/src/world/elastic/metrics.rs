@@ -1,4 +1,4 @@
-//! The bill, the time series and the view of autoscalers, node pools and shards.
+//! The cost of nodes (the bill), the time series (the trend) and the view of autoscalers, node pools and shards, whose state is in `Elastic`.
 
 use super::Elastic;
 use super::horizontal::Scaler;
@@ -50,20 +50,21 @@ impl ShardStore {
 }
 
 impl Elastic {
+    /// Appends a sample to each time series. `ledger` is the control plane's record of the cluster.
     #[inline(never)]
     pub fn sample_trend(&mut self, ledger: &Ledger, workers: &Workers, timeline: &mut Timeline) {
         let target_replicas: f64 =
             self.scalers.iter().map(|scaler| f64::from(scaler.desired_replicas(ledger))).sum();
         let ready: usize = self.scalers.iter().map(|scaler| scaler.endpoints.ready().count()).sum();
         let nodes = workers.iter().filter(|worker| !worker.removed).count();
-        let data = self.store.as_ref().map(ShardStore::view).unwrap_or_default();
+        let shard_metrics = self.store.as_ref().map(ShardStore::view).unwrap_or_default();
         let values = [
             target_replicas,
             ready as f64,
             nodes as f64,
             self.bill(workers, timeline.now).total,
-            data.moved,
-            data.pending.into(),
+            shard_metrics.moved,
+            shard_metrics.pending.into(),
         ];
         let Trend { width, lines } = &mut self.trend;
         if lines[0].len() as u64 == 2 * SAMPLES {

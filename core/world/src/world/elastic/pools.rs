@@ -41,6 +41,7 @@ pub(super) struct Pools {
 pub(super) struct PoolNode {
     pub node: NodeId,
     pub pool: usize,
+    /// The time since which every scale-down check has found the node unneeded.
     pub unneeded: UnneededSince,
     /// The drain in progress, if the node is to be removed.
     pub retiring: Option<Retiring>,
@@ -62,6 +63,7 @@ pub(super) struct NodeOrder {
     pub due: Time,
     /// The nodes to retire once the new node has joined.
     replaces: Vec<NodeId>,
+    /// The event that announced the order.
     cause: Option<Seq>,
 }
 
@@ -85,8 +87,10 @@ impl Pools {
 impl World {
     #[inline(never)]
     pub(in crate::world) fn scale_nodes(&mut self, sink: &mut AnySink<'_>) {
+        // The `Elastic` extension is the state of autoscalers, node pools and shards.
         let spec = self.extensions.expect_elastic().spec.clone();
         self.timeline.set_timer_after(spec.nodes.every, Timer::ScaleNodes);
+        // Scaling needs an active control node, and sequence numbers for the requests that it makes.
         let Some(control) = self
             .control_plane
             .serving_control()
@@ -112,6 +116,7 @@ impl World {
         }
         for (index, pool) in spec.pools.iter().enumerate() {
             let is_spare = |member: &&PoolNode| {
+                // The ledger is the control plane's record of nodes, tasks and containers.
                 let record = self.control_plane.ledger().node(member.node);
                 let is_open = member.retiring.is_none() && !record.down && !record.cordoned;
                 member.pool == index
@@ -168,6 +173,7 @@ impl World {
                 .is_none_or(|store| store.shard_read_by(*task, &self.tasks, &self.keys).is_none())
                 && !self.extensions.is_request(*task, &self.tasks)
         };
+        // Parked tasks wait at the dispatcher because no node is eligible for them.
         let parked =
             node.dispatcher.parked().filter(needs_node).filter_map(|task| self.tasks.get(task));
         parked.for_each(|task| add(None, task.attributes.demand));

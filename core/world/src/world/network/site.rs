@@ -18,6 +18,7 @@ impl World {
         if let Ok(node) = self.workers.node_by_name(name) {
             return Ok(Site::Worker(node));
         }
+        // Each task class has one client, which is named after it.
         let class_index = |name| self.setup.classes.iter().position(|class| class == name);
         match name.strip_prefix(CLIENT_PREFIX).and_then(class_index) {
             Some(index) => Ok(Site::Client(ClassId(index as u16))),

@@ -12,10 +12,12 @@ use switchyard::trace::{EventKind, Site};
 /// The maximum number of bars for running tasks.
 const BARS_MAX: usize = 600;
 
-/// The class of each task in the part of the trace that has been read.
+/// The workload class of each task in the part of the trace that has been read.
 #[derive(Default)]
 pub struct TaskClasses {
+    /// The IDs of the run and of its branch (an alternative history) that were read.
     cache_key: Option<(u32, BranchId)>,
+    /// The sequence number of the first unread event.
     next: Seq,
     pub by_task: Vec<ClassId>,
 }
@@ -39,8 +41,7 @@ impl TaskClasses {
     }
 }
 
-/// Returns the intervals of all lanes. They cover one extra window length on each side of `window`,
-/// because time advances before they are recomputed.
+/// Returns the intervals of all rows. They cover one extra window length on each side of `window`, because time advances before they are recomputed.
 pub fn intervals(frame: &Frame, rows: &ParticipantRows, window: Window) -> Vec<Interval> {
     let session = frame.session();
     let from = Time(window.from.0.saturating_sub(window.span.0));
@@ -72,9 +73,9 @@ pub fn intervals(frame: &Frame, rows: &ParticipantRows, window: Window) -> Vec<I
             Participant::Clients | Participant::Gateway => {}
         }
     }
-    let spans = session.spans();
-    let started_count = spans.partition_point(|span| span.start <= to);
-    for span in spans[..started_count]
+    let task_spans = session.spans();
+    let started_count = task_spans.partition_point(|span| span.start <= to);
+    for span in task_spans[..started_count]
         .iter()
         .rev()
         .filter(|span| span.end.is_none_or(|end| end >= from))
@@ -93,7 +94,7 @@ pub fn intervals(frame: &Frame, rows: &ParticipantRows, window: Window) -> Vec<I
     intervals
 }
 
-/// A time interval in one lane of the diagram.
+/// A time interval in one row of the diagram.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Interval {
     pub row: usize,
@@ -102,7 +103,7 @@ pub struct Interval {
     pub state: NodeActivity,
 }
 
-/// The state of a lane's node during an [`Interval`].
+/// The state of a row's node during an [`Interval`].
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum NodeActivity {
     /// A control node's term and role.
@@ -116,11 +117,11 @@ pub enum NodeActivity {
 /// Returns the sender's term at the time that the message `line` was sent. Messages between control
 /// nodes are coloured by this term.
 pub fn sender_term(intervals: &[Interval], line: &MessageLine) -> Option<u64> {
-    let (row, _) = line.rows;
+    let (sender_row, _) = line.rows;
     let (sent, _) = line.times;
     intervals.iter().find_map(|interval| match interval.state {
         NodeActivity::Role(term, _)
-            if interval.row == row && interval.from <= sent && sent <= interval.to =>
+            if interval.row == sender_row && interval.from <= sent && sent <= interval.to =>
         {
             Some(term)
         }

@@ -27,6 +27,7 @@ pub enum JobStructure<'a> {
 #[derive(Clone, Copy)]
 pub struct RunningTask<'a> {
     pub task: &'a TaskView,
+    /// The task's position in its job, and whether it is a speculative copy.
     pub job_task: JobTask,
     pub node: NodeId,
     /// The projected end time, if nothing changes.
@@ -81,9 +82,9 @@ impl<'a> JobModel<'a> {
         } else {
             (2.0 * work / tasks.len() as f64) as u64
         });
-        let listed: usize =
+        let listed_task_count: usize =
             session.scenario().workload.iter().map(|source| source.tasks.len()).sum();
-        let mut total = view.tally.arrived.max(listed as u64);
+        let mut total = view.tally.arrived.max(listed_task_count as u64);
         let mut done = view.tally.completed;
         if let JobStructure::Stages(batch) = structure {
             let stages = batch.jobs.iter().flat_map(|job| &job.stages);

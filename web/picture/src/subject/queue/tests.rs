@@ -10,6 +10,7 @@ use switchyard::clock::Time;
 use switchyard::subject::PictureKind;
 use switchyard::trace::EventKind;
 
+/// Returns the state of the scenario `key` at `seconds`.
 fn frame_at(key: &str, seconds: f64) -> Frame {
     let mut player = player(key);
     player.seek(Time::NEVER);
@@ -134,7 +135,7 @@ fn shares_and_misses_are_those_of_the_run() {
 }
 
 #[test]
-fn listed_io_bursts_get_a_lane_before_they_start() {
+fn listed_io_bursts_are_detected_before_they_start() {
     let tasks = "{version: 1, nodes: [{}], workload: [{tasks: [{work: 5s, io_bursts: [{after: 3s, length: 2s}]}]}]}";
     assert!(super::model::Model::from_frame(&frame_at(tasks, 1.0), Lang::En).has_io);
 }
@@ -155,6 +156,7 @@ fn captions_describe_the_last_event_and_the_result() {
     );
 }
 
+/// The knob is the one setting that the user can change beside the picture.
 #[test]
 fn the_knob_changes_the_result() {
     for key in [

@@ -56,6 +56,7 @@ pub fn draw_clients(
     let title = caller.map_or(&count, |caller| &caller.name);
     let value_style =
         TextStyle::new(if area.height < 80.0 { 13.0 } else { 24.0 }, Colour::Text).bold();
+    // `each` lists individual clients, each with its task class and its number of `open` requests.
     let all_clients =
         canvas.frame.view.metrics.clients().into_iter().flat_map(|metrics| &metrics.each);
     let tier_clients: Vec<_> =
@@ -102,6 +103,7 @@ pub fn draw_queue(svg: &mut SvgBuilder, tier: &Tier, area: Area) {
     let [columns, rows] = grid(side);
     let width = side - (side / 6.0).max(1.5);
     let top = inner.y + (inner.height - rows as f64 * side + side - width) / 2.0;
+    // A stream is a flow with its own colour: first attempts, retries, or one task class. An abandoned attempt has none.
     let mut paths = vec![String::new(); tier.streams.len() + 1];
     let mut slashes = String::new();
     let length = svg_number(width);

@@ -16,7 +16,7 @@ use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 /// The maximum number of items that are drawn as labelled tiles rather than dots.
 const TILES_MAX: usize = 24;
 
-/// Draws the items by owner as a grid, for methods that have no hash ring.
+/// Draws the items by owner as a grid, for methods that have no hash ring. `recent` holds the load balancer's latest routing decisions.
 pub fn draw_owner_grid(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
@@ -136,6 +136,7 @@ fn draw_tiles(
                 style.with_outline(node_colour(item.to), 1.0)
             },
         );
+        // `item.to` is the current owner, and `item.from` the previous one.
         let to = canvas.frame.node_name(item.to);
         let size = (tile.height / 4.0).min(tile.width / 5.0).clamp(11.0, 26.0);
         let moved = if item.has_moved() {

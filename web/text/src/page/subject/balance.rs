@@ -1,4 +1,4 @@
-//! The picture `balance`.
+//! Strings for the picture of load balancing. Each entry has a key, the English text and the Chinese text.
 
 texts! {
     // The drawing.
@@ -69,7 +69,7 @@ texts! {
     BalanceEndFailed: "{0} of {1} requests failed; ejections: {2}.", "{1} 个请求中有 {0} 个失败，共摘除节点 {2} 次。";
     BalanceEndBusy: "The busiest worker, {0}, was busy {1} % of the time; {2} was busy {3} %.", "最忙的 {0} 利用率为 {1}%，最闲的 {2} 为 {3}%。";
 
-    // The knob.
+    // The knob: the one setting that the user can change beside the picture.
     BalanceKnobChoices: "Workers sampled per task", "每个任务比较几个节点";
     BalanceKnobEjected: "Most workers ejected at once", "同时最多摘除的节点";
     BalanceKnobGap: "Gap between queues that moves tasks", "队列相差多少时迁移";
