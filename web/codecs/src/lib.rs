@@ -9,6 +9,7 @@ mod table;
 mod zip;
 
 pub use self::gif::Gif;
+// `table_notes` returns remarks for the user on how a table of jobs was read.
 pub use self::table::{Sheet, read_sheet, table_notes};
 pub use self::zip::Zip;
 use switchyard_import::UnsupportedFormat;
@@ -27,8 +28,7 @@ pub fn archive_max() -> usize {
     switchyard_office::ARCHIVE_BYTES_MAX
 }
 
-/// Extracts the text from an export of a learning management system: a table in any encoding, a
-/// workbook, or an archive of submissions.
+/// Extracts the text from a school class's export from a learning management system: a table in any encoding, a workbook, or an archive of submissions.
 #[wasm_bindgen(js_name = classText)]
 pub fn class_text(bytes: &[u8]) -> Result<String, JsError> {
     UnsupportedFormat::reject_if_detected(bytes)?;
