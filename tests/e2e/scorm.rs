@@ -16,7 +16,7 @@ use crate::accessibility::{axe_source, check_accessibility};
 use crate::clip::CAPTURE_DOWNLOAD;
 use crate::harness::{Page, scratch_dir, with_page, workspace_root};
 
-const GUIDE: &str = "embed/guide/en/scorm.html";
+/*>>SCORM_GUIDE_PAGE*/ const GUIDE: &str = "embed/guide/en/scorm.html";
 
 /// A custom exercise that [`solve_queues_exercise`] also solves.
 const CUSTOM_EXERCISE: &str =

@@ -173,7 +173,7 @@ fn check_picture_renders(scenario: Scenario) {
             let description =
                 (picture.caption)(&frame, lang).text + &(picture.describe)(&frame, lang).concat();
             assert!(
-                !builder.finish(size, Colour::Stage, "en", "", &description).contains("NaN"),
+                !builder.finish(size, Colour::StageBackground, "en", "", &description).contains("NaN"),
                 "{description}"
             );
         }

@@ -79,7 +79,7 @@ pub fn cluster_diagram(scene: &Scene) -> Html {
             .map(|id| scene.frame.replica_name(*id))
             .collect::<Vec<_>>()
             .join(" ");
-        Some(scene.fill(Text::CutFrom, &[&names]))
+        Some(scene.fill(Text::CutOffFromNodes, &[&names]))
     };
     // A lesson on consensus alone: control nodes, but no workers and no task classes.
     let is_consensus_only =
@@ -194,7 +194,7 @@ fn central_queue(scene: &Scene, queue: &QueueView) -> Html {
     let pending =
         || containers.iter().filter(|container| container.status == ContainerStatus::Pending);
     let label = match queue.length + pending().count() {
-        0 => scene.translate(Text::NoneWaitsHere).to_owned(),
+        0 => scene.translate(Text::CentralQueueEmpty).to_owned(),
         count => scene.fill(Text::CentralQueue, &[&count.to_string()]),
     };
     html! {

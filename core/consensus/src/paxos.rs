@@ -76,7 +76,7 @@ pub struct Paxos<C, S> {
     group: ReplicaGroup,
     params: Params,
     /// Whether the deliberate bug (mistake) `any_value` is enabled, with which a proposer adopts any accepted value, whatever its ballot.
-    adopts_any: bool,
+/*>>adopts_any_accepted_value*/     adopts_any: bool,
     /// The log of chosen values. Invariant: every entry is applied.
     chosen: LogExecutor<C, S>,
     /// The index up to which `chosen` is on disk.

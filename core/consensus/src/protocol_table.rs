@@ -144,7 +144,7 @@ pub(super) const NONE: Entry<ControlPlaneConfig> = Entry {
     name: "No replication",
     summary: "One control node that never fails; what it decides is recorded at once.",
     source: "",
-    measure: ScoreUnit::Count,
+    measure: ScoreUnit::Count, // Unused: the policy scores no candidates.
     params: &[],
     build: |_| Box::new(ControlPlaneConfig::None),
 };

@@ -85,12 +85,12 @@ impl Axis {
             // `canvas.label` draws the text only if its place is free, and returns whether it did.
             if x - half_width >= next_free_x
                 && label != previous_label
-                && canvas.label(&[(x, y + 13.0)], font, Colour::Soft, &label)
+                && canvas.label(&[(x, y + 13.0)], font, Colour::MutedText, &label)
             {
                 previous_label = label;
                 next_free_x =
                     x.max(half_width) + half_width + if self.is_linear() { 8.0 } else { 28.0 };
-                canvas.polyline(&[(x, y), (x, y + 4.0)], Style::line(Colour::Strong, 1.0));
+                canvas.polyline(&[(x, y), (x, y + 4.0)], Style::line(Colour::StrongLine, 1.0));
             }
         }
     }

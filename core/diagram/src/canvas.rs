@@ -40,13 +40,13 @@ Theme::Page => Colour::variable,
             Theme::Dark => ColourScheme::Dark.palette(),
             // Colours distinguish the values, so they are kept in print too.
             Theme::Print => |colour| match colour {
-                Colour::Ground | Colour::Text | Colour::Soft | Colour::Line => {
+                Colour::PageBackground | Colour::Text | Colour::MutedText | Colour::Line => {
                     colour.hex(ColourScheme::Print)
                 }
                 _ => colour.hex(ColourScheme::Light),
             },
         };
-        let background = if theme == Theme::Page { Colour::Panel } else { Colour::Ground };
+        let background = if theme == Theme::Page { Colour::Panel } else { Colour::PageBackground };
         Self { svg: SvgBuilder::with_palette(paint), background, width, occupied: Vec::new() }
     }
 

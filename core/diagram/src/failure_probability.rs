@@ -59,7 +59,7 @@ pub fn draw_failure_probability(
     for (y, label) in [(TOP, "100%"), (f64::midpoint(TOP, BOTTOM), "50%"), (BOTTOM, "0%")] {
         let font = Font::plain(11.5);
         canvas.polyline(&[(axis.left, y), (axis.right, y)], Style::line(Colour::Line, 1.0));
-        canvas.text((axis.left - 8.0 - font.width(label), y), font, Colour::Soft, label);
+        canvas.text((axis.left - 8.0 - font.width(label), y), font, Colour::MutedText, label);
     }
     let stride = curve.len().div_ceil(POINTS_MAX);
     let is_shown = |index: usize| {
@@ -133,7 +133,7 @@ fn draw_turning_point(
         canvas.rect(
             Area::new(x, TOP, axis.right - x, BOTTOM - TOP),
             0.0,
-            Style::fill(Colour::BadWash),
+            Style::fill(Colour::BadTint),
         );
     }
     canvas.polyline(&[(x, TOP - 10.0), (x, BOTTOM + 8.0)], Style::line(Colour::Bad, 2.5));

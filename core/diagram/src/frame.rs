@@ -30,7 +30,7 @@ impl Picture {
     pub fn empty(options: &Options, sentence: &str) -> Self {
         let mut canvas = new_canvas(options);
         let height =
-            draw_paragraph(&mut canvas, (0.0, 12.0), Font::plain(13.0), Colour::Soft, sentence)
+            draw_paragraph(&mut canvas, (0.0, 12.0), Font::plain(13.0), Colour::MutedText, sentence)
                 + 12.0;
         Self {
             canvas,
@@ -69,7 +69,7 @@ pub(crate) fn into_drawing(picture: Picture, caption: &Caption, options: &Option
             &mut canvas,
             (0.0, y + 2.0),
             Font::plain(13.5),
-            Colour::Soft,
+            Colour::MutedText,
             &caption.summary,
         ) + 12.0;
         let height = draw_footer(
@@ -83,7 +83,7 @@ pub(crate) fn into_drawing(picture: Picture, caption: &Caption, options: &Option
         background.rect(
             Area::new(0.0, 0.0, width, height.ceil()),
             0.0,
-            Style::fill(Colour::Ground),
+            Style::fill(Colour::PageBackground),
         );
         let reasons = caption
             .reasons
@@ -155,7 +155,7 @@ fn draw_footer(
     draw_rule(canvas, y);
     let facts = language.join_sentences(caption.facts.iter().take(ITEMS_MAX).cloned());
     y = draw_paragraph(canvas, (0.0, y + 9.0), Font::plain(12.0), Colour::Text, &facts);
-    draw_paragraph(canvas, (0.0, y + 2.0), Font::plain(12.0), Colour::Soft, legend)
+    draw_paragraph(canvas, (0.0, y + 2.0), Font::plain(12.0), Colour::MutedText, legend)
 }
 
 /// Draws wrapped text from the top-left corner `(x, y)` to the right edge, and returns the y

@@ -132,14 +132,14 @@ impl Diagram<'_> {
             {
                 let end = if has_grid_lines { canvas.width } else { self.columns.left };
                 canvas.polyline(&[(0.0, y), (end, y)], Style::line(Colour::Line, 1.0));
-                canvas.text((0.0, y + 8.0), TIME_FONT, Colour::Soft, &tick);
+                canvas.text((0.0, y + 8.0), TIME_FONT, Colour::MutedText, &tick);
                 previous_tick = tick;
                 next_free_y = y + if has_grid_lines { 13.0 } else { 44.0 };
             }
         }
         for column in 0..self.columns.count {
             let x = self.columns.x(column);
-            canvas.polyline(&[(x, top), (x, self.layout.bottom)], Style::line(Colour::Strong, 1.0));
+            canvas.polyline(&[(x, top), (x, self.layout.bottom)], Style::line(Colour::StrongLine, 1.0));
         }
     }
 

@@ -260,7 +260,7 @@ fn draw_guide_lines(
         if layout.points.len() <= FEW_POINTS
             || bars::changes_state(judged.labels.operation(bar.operation))
         {
-            let style = Style::line(Colour::Strong, 1.0)
+            let style = Style::line(Colour::StrongLine, 1.0)
                 .dash("2 3")
                 .opacity(if layout.points.len() <= FEW_POINTS { 1.0 } else { 0.5 });
             canvas.polyline(&[(point.x, bar.area.bottom()), (point.x, layout.bottom + 2.0)], style);

@@ -179,7 +179,7 @@ impl Operation {
         }
     }
 
-    pub(crate) fn was_refused(&self) -> bool {
+/*>>returned_false*/     pub(crate) fn was_refused(&self) -> bool {
         self.outcome == Outcome::Ok(Value::Flag(false))
     }
 

@@ -68,7 +68,7 @@ const NAMESPACE_LABEL: &str = "kubernetes.io/metadata.name";
 /// The default maximum number of pods on a node.
 const DEFAULT_POD_CAPACITY: u32 = 110;
 /// The maximum length of a list of labels, values or images in a scenario.
-const ENTRIES_MAX: usize = 200;
+/*>>SCENARIO_LIST_LEN_MAX*/ const ENTRIES_MAX: usize = 200;
 /// The minimum length of a run. It is long enough to replace the pods of a node that is lost early.
 const RUN_LENGTH_MIN: Duration = Duration::from_secs(600);
 

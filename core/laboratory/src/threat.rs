@@ -160,11 +160,11 @@ impl ThreatScenario {
         0..self.clients.len()
     }
 
-    fn control_lanes(&self) -> Range<usize> {
+/*>>control_node_indices*/     fn control_lanes(&self) -> Range<usize> {
         self.clients.len()..self.clients.len() + usize::from(self.control_nodes)
     }
 
-    fn worker_lanes(&self) -> Range<usize> {
+/*>>worker_indices*/     fn worker_lanes(&self) -> Range<usize> {
         self.control_lanes().end..self.control_lanes().end + usize::from(self.workers)
     }
 }

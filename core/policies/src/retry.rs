@@ -89,7 +89,7 @@ const ATTEMPTS: Param = Param::integer(
 );
 const BASE_DELAY: Param = Param::millis("base", 0, 100, "Base delay of the first retry.");
 const DELAY_CAP: Param = Param::millis("cap", 0, 20_000, "Maximum delay.");
-const BACKOFF: &[Param] = &[
+/*>>BACKOFF_PARAMS*/ const BACKOFF: &[Param] = &[
     ATTEMPTS,
     BASE_DELAY,
     DELAY_CAP,

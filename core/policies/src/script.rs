@@ -72,7 +72,7 @@ fn to_millionths(number: f64) -> i64 {
 /// # Errors
 /// Returns an error if the script has a fault that can be found without a run. Only the first is
 /// reported.
-pub fn compile_sliders(role: Role, script: &Script) -> Result<Vec<Slider>, ScriptError> {
+/*>>compile_and_list_params*/ pub fn compile_sliders(role: Role, script: &Script) -> Result<Vec<Slider>, ScriptError> {
     runner::compile(role, script).map(|outline| outline.sliders)
 }
 

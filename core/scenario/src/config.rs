@@ -50,7 +50,7 @@ pub struct RunConfig {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
-pub struct Additions {
+/*>>AddedScenarioKeys*/ pub struct Additions {
     /// Time lost on each context switch, under a queue discipline that does not set its own.
     /// Default 0.
     #[serde(default, skip_serializing_if = "is_default")]

@@ -142,6 +142,6 @@ fn list_answer<T>(items: impl IntoIterator<Item = T>, answer: impl FnMut(T) -> A
     Answer::List(items.into_iter().map(answer).collect())
 }
 
-fn record_answer<const N: usize>(fields: [(&'static str, Answer); N]) -> SolveResult {
+/*>>object_answer*/ fn record_answer<const N: usize>(fields: [(&'static str, Answer); N]) -> SolveResult {
     Ok(Answer::Record(fields.into()))
 }

@@ -3,9 +3,11 @@
 //! Rustdoc and editors show each doc comment alone, so one that opens with a pronoun, a question
 //! word or a preposition leaves the reader to guess what it is about.
 
-use std::{fs, path::Path};
+use std::path::Path;
 
 use anyhow::{Result, ensure};
+
+use crate::source_search::search_rust_files;
 
 const UNCLEAR_OPENINGS: [&str; 23] = [
     "What",
@@ -34,39 +36,18 @@ const UNCLEAR_OPENINGS: [&str; 23] = [
 ];
 /// The derives that turn doc comments into help texts, which stand beside the name of their flag.
 const HELP_DERIVES: [&str; 4] = ["Args", "Parser", "Subcommand", "ValueEnum"];
-/// The folders with build products, and with files that are kept as they were released.
-const SKIPPED_FOLDERS: [&str; 3] = ["target", "node_modules", "released"];
 
 /// Checks the Rust files in and below `folders`.
 ///
 /// # Errors
 /// Lists each doc comment with an unclear opening, with its file and line.
 pub fn check(folders: &[impl AsRef<Path>]) -> Result<()> {
-    let mut findings = Vec::new();
-    for folder in folders {
-        search(folder.as_ref(), &mut findings)?;
-    }
-    findings.sort();
+    let findings = search_rust_files(folders, unclear_comments)?;
     ensure!(
         findings.is_empty(),
         "begin these doc comments with a noun or a verb, as static/manual/en/style.md shows:\n{}",
         findings.join("\n")
     );
-    Ok(())
-}
-
-fn search(folder: &Path, findings: &mut Vec<String>) -> Result<()> {
-    for entry in fs::read_dir(folder)? {
-        let entry = entry?;
-        let path = entry.path();
-        if entry.file_type()?.is_dir() && !SKIPPED_FOLDERS.iter().any(|name| path.ends_with(name)) {
-            search(&path, findings)?;
-        } else if path.extension().is_some_and(|extension| extension == "rs") {
-            for (number, text) in unclear_comments(&fs::read_to_string(&path)?) {
-                findings.push(format!("{}:{number}: {text}", path.display()));
-            }
-        }
-    }
     Ok(())
 }
 

@@ -7,6 +7,7 @@ use anyhow::Result;
 use crate::{
     checks::Checks,
     doc_comments,
+untranslated,
     programs::{Program, target_dir},
     tools::{self, WASM_TARGET},
     workspace::Workspace,
@@ -35,6 +36,7 @@ pub fn lint(root: &Path, name: Option<&str>, all: bool) -> bool {
     Checks::run(root, all, |checks| {
         let folders = ["core", "tests", "web"].map(|folder| root.join(folder));
         checks.step("the openings of doc comments", || doc_comments::check(&folders));
+checks.step("the translations of errors", || untranslated::check(root));
         if let Some(name) = name {
             let workspace = Workspace::read(root)?;
             let package = workspace.find_package(name)?;

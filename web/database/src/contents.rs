@@ -17,7 +17,7 @@ pub enum ReadFailure {
     /// The file has no tables. They may be in its write-ahead log.
     Empty,
     /// The database belongs to another application.
-    Foreign,
+/*>>OtherApplication*/     Foreign,
     /// The file has the given format version, which is above [`DatabaseContents::VERSION`].
     Newer(i32),
     /// The file is truncated, or has malformed pages or rows.
@@ -87,7 +87,7 @@ pub struct Sweep {
     /// Number of stored trials.
     pub trials: usize,
     /// Number of trials in which an expectation of the scenario was not met.
-    pub unmet_trials: usize,
+/*>>trials_failing_expectations*/     pub unmet_trials: usize,
     /// One comparison per metric, in the design's order. Empty until the sweep has been concluded.
     pub comparisons: Vec<Comparison>,
     /// The fraction of work left undone by each setting that leaves too much undone to be compared fairly, by setting name.

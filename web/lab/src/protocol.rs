@@ -71,7 +71,7 @@ pub enum Reply {
     /// The number of seeds of the current range tried so far.
     Tried(u64),
     /// The result of searching a range of seeds.
-    Hunted(Option<Counterexample>),
+/*>>RangeSearched*/     Hunted(Option<Counterexample>),
     /// The progress of an exploration, with its properties still empty.
     Exploring(Exploration),
     /// The result of an exploration.
@@ -82,7 +82,7 @@ pub enum Reply {
     Refused(String),
     /// The browser's error message for a worker that failed to load or has crashed. The page
     /// creates this reply itself.
-    Lost(String),
+/*>>WorkerLost*/     Lost(String),
 }
 
 /// The built-in examples and consistency models that the user can choose from.

@@ -91,7 +91,7 @@ impl From<ActionRejected> for JsException {
 ///
 /// # Errors
 /// Returns an error if the module has panicked before.
-pub fn record_call(call: String) -> Result<(), JsException> {
+/*>>record_call_for_panic_report*/ pub fn record_call(call: String) -> Result<(), JsException> {
     if POISONED.get() {
         return Err(JsException::new(
             "BrokenError",

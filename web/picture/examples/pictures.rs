@@ -50,12 +50,12 @@ fn main() -> Result<(), Box<dyn Error>> {
                 svg.text(
                     16.0,
                     height + 38.0,
-                    TextStyle::new(13.0, Colour::Soft),
+                    TextStyle::new(13.0, Colour::MutedText),
                     &format!("{key}: {}", caption.text),
                 );
                 let document = svg.finish(
                     [canvas.area.width + 32.0, height + 50.0],
-                    Colour::Stage,
+                    Colour::StageBackground,
                     lang.tag(),
                     &key,
                     "",

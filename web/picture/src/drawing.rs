@@ -10,12 +10,12 @@ const SIZE_MIN: f64 = 11.0;
 
 /// Returns the style for small text.
 pub fn small_style() -> TextStyle {
-    TextStyle::new(12.0, Colour::Soft)
+    TextStyle::new(12.0, Colour::MutedText)
 }
 
 /// Returns the style for the heading of a section of a picture.
 pub fn heading_style() -> TextStyle {
-    TextStyle::new(13.0, Colour::Soft).bold()
+    TextStyle::new(13.0, Colour::MutedText).bold()
 }
 
 /// Returns the style for the name of an object, such as a node.
@@ -25,7 +25,7 @@ pub fn name_style() -> TextStyle {
 
 /// Returns the dashed outline for something that does not exist yet.
 pub fn pending_style() -> Style {
-    Style::line(Colour::Strong, 1.0).dash("4 3")
+    Style::line(Colour::StrongLine, 1.0).dash("4 3")
 }
 
 /// Returns the width of `text` in `style`.
@@ -103,7 +103,7 @@ pub fn draw_straight_arrow(svg: &mut SvgBuilder, from: (f64, f64), to: (f64, f64
 
 /// Draws a short text on a rounded, coloured background centred on `middle`, and returns its area.
 pub fn draw_pill(svg: &mut SvgBuilder, middle: (f64, f64), colour: Colour, text: &str) -> Area {
-    let style = TextStyle::new(12.0, Colour::OnClass).bold();
+    let style = TextStyle::new(12.0, Colour::TextOnFill).bold();
     let area = Area::centred_at(middle, text_width(style, text) + 16.0, 22.0);
     svg.rect(area, 11.0, Style::fill(colour));
     draw_centred_label(svg, area, style, &[text]);

@@ -85,7 +85,7 @@ pub fn worker_count_of(scenario: &Scenario) -> Option<u16> {
 
 /// Returns the number of workers if `scenario` is the default scenario, possibly scaled to another
 /// size.
-pub fn default_worker_count(scenario: &Scenario) -> Option<u16> {
+/*>>worker_count_if_default_scenario*/ pub fn default_worker_count(scenario: &Scenario) -> Option<u16> {
     let workers = worker_count_of(scenario)?;
     let default = builtin(0)?;
     (default.title == scenario.title

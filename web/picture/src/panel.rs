@@ -59,7 +59,7 @@ macro_rules! tabs {
             }
 
             /// Returns the kind of static figure for an embed that shows only this panel.
-            pub fn still(self) -> FigureKind {
+/*>>static_figure_kind*/             pub fn still(self) -> FigureKind {
                 match self { $(Self::$name => FigureKind::$figure_kind,)* }
             }
         }

@@ -53,7 +53,7 @@ pub enum FigureKind {
     /// The cluster diagram at each key event of the run.
     Storyboard,
     /// The picture specific to the scenario's topic, such as a hash ring, or the cluster diagram if the topic is the whole cluster.
-    Subject,
+/*>>TopicPicture*/     Subject,
 }
 
 impl FigureKind {
@@ -206,7 +206,7 @@ pub fn draw(player: &mut Player, at: Time, request: &FigureOptions) -> String {
         bottom
     };
     let background = if matches!(request.kind, FigureKind::Stage | FigureKind::Subject) {
-        Colour::Stage
+        Colour::StageBackground
     } else {
         Colour::Panel
     };
@@ -310,7 +310,7 @@ fn draw_caption(
         y += 20.0;
     }
     for line in wrap(sentence, 13.0, max_width, 3) {
-        svg.text(MARGIN, y, TextStyle::new(13.0, Colour::Soft), &line);
+        svg.text(MARGIN, y, TextStyle::new(13.0, Colour::MutedText), &line);
         y += 18.0;
     }
     if let Some(link) = link {

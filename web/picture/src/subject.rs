@@ -49,7 +49,7 @@ pub struct Picture {
     /// would otherwise be illegible.
     pub draw: fn(&mut SvgBuilder, &Canvas) -> f64,
     /// Draws only the picture's main part, with which a lesson begins, and returns its height.
-    pub main: fn(&mut SvgBuilder, &Canvas) -> f64,
+/*>>draw_main_part*/     pub main: fn(&mut SvgBuilder, &Canvas) -> f64,
     /// The display height for the main part alone, in CSS pixels.
     pub main_height: u32,
     /// Returns the caption under the stage (the area that shows the picture): what has just happened or, at the end of the run, its result and key metric.
@@ -59,7 +59,7 @@ pub struct Picture {
     /// Returns the control for the scenario's most important setting.
     pub knob: fn(&Scenario, Lang) -> Option<Knob>,
     /// Selects the metrics by which two finished runs are compared, the most relevant first.
-    outcome: fn(&MetricReader) -> Vec<Option<Metric>>,
+/*>>outcome_metrics*/     outcome: fn(&MetricReader) -> Vec<Option<Metric>>,
 }
 
 impl Picture {

@@ -24,7 +24,7 @@ pub struct RoleSpan {
     /// The start time.
     pub from: Time,
     /// The term, ballot, epoch or view.
-    pub period: Term,
+/*>>term*/     pub period: Term,
     /// The ordinal number of `period`, which determines its colour.
     pub term_ordinal: u64,
     /// The role; `None` while the node is down.

@@ -128,11 +128,11 @@ pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
         EventKind::MessageDropped { what: message, reason, .. } => {
             let reason = match reason {
                 DropReason::Lost => Text::DropLost,
-                DropReason::ReceiverDown => Text::DropDown,
+                DropReason::ReceiverDown => Text::DropReceiverDown,
                 DropReason::Cut => Text::DropCut,
                 // The user or the scenario removed the message.
                 DropReason::Taken => Text::DropManual,
-                DropReason::Full => Text::DropFull,
+                DropReason::Full => Text::DropTooManyMessages,
                 DropReason::Duplicate => Text::DropDuplicate,
             };
             fill_template(Text::EventDropped, &[message_name(lang, message), lang.translate(reason)])
@@ -479,7 +479,7 @@ pub fn message_name(lang: Lang, message: MessageKind) -> &'static str {
         MessageKind::TimeoutNow => Text::MsgTimeoutNow,
         MessageKind::ReadIndex => Text::MsgReadIndex,
         MessageKind::ReadIndexReply => Text::MsgReadIndexReply,
-        MessageKind::Expired => Text::MsgExpired,
+        MessageKind::Expired => Text::MsgSessionExpired,
         MessageKind::Protocol(name) => return name.name(),
     })
 }

@@ -72,7 +72,7 @@ pub enum WorkerMessage {
     /// The final curves of a sweep.
     Done(Curves),
     /// A trial and its outcome.
-    Tried(MinimumSearchTrial, MinimumSearchOutcome),
+/*>>TrialFinished*/     Tried(MinimumSearchTrial, MinimumSearchOutcome),
     /// The content of an export, or the answer to a [`WorkerRequest`].
     Written(String),
     /// The error message of a failed job.

@@ -100,7 +100,7 @@ self.set_race_open(false);
             .apply(config, &system)
             .and_then(|config| self.rerun_from_start(config, None).map_err(OpenError::from));
         if let Err(error) = rerun {
-            let title = self.ui.lang.translate(Text::BuildRefused).to_owned();
+            let title = self.ui.lang.translate(Text::BuildEditRefused).to_owned();
             self.ui_mut().banner = Some(Banner::error(title, describe_error(self.ui.lang, &error)));
             return;
         }

@@ -75,7 +75,7 @@ impl App {
                 if !self.player.play_to_cue(reduce_motion, || {
                     browser::now_ms() - start_ms > CUE_SEARCH_LIMIT_MS
                 }) {
-                    self.show_toast(cx, self.ui.lang.translate(Text::NothingLeft).to_owned());
+                    self.show_toast(cx, self.ui.lang.translate(Text::NoMoreEvents).to_owned());
                 }
             }
         }

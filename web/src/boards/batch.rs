@@ -110,7 +110,7 @@ fn stage_progress_bar(scene: &Scene, stage: &BatchStageView, is_named: bool, hel
     let mut status_parts =
         vec![scene.fill(Text::StageDone, &[&done.to_string(), &tasks.to_string()])];
     for (text, count) in [
-        (Text::StageRunning, running),
+        (Text::RunningTaskCount, running),
         (Text::StageFetching, fetching),
         (Text::StageCopies, copies),
     ] {

@@ -73,9 +73,9 @@ fn key_metrics(scene: &Scene, view: &ElasticView) -> Vec<(Text, String)> {
         ));
     }
     if let Some(shard_metrics) = view.data {
-        metrics.push((Text::ScalingMoved, format!("{} %", format_percent(shard_metrics.moved_share))));
+        metrics.push((Text::ScalingDataMoved, format!("{} %", format_percent(shard_metrics.moved_share))));
         metrics.extend([
-            (Text::ScalingLost, shard_metrics.lost.to_string()),
+            (Text::ScalingShardsLost, shard_metrics.lost.to_string()),
             (Text::ScalingFailedReads, shard_metrics.failed_reads.to_string()),
         ]);
     }
@@ -100,8 +100,8 @@ fn charts(view: &ElasticView, axis_end: Time) -> Vec<MetricChart> {
     for (is_shown, title, line_index) in [
         (view.pools.is_some() || view.data.is_some(), Text::ChartNodes, 2),
         (view.pools.is_some(), Text::ChartBill, 3),
-        (view.data.is_some(), Text::ChartMoved, 4),
-        (view.data.is_some(), Text::ChartCopies, 5),
+        (view.data.is_some(), Text::ChartDataMoved, 4),
+        (view.data.is_some(), Text::ChartPendingShardCopies, 5),
     ] {
         if is_shown {
             let y_max =

@@ -194,7 +194,7 @@ fn branch_row(scene: &Scene, branch: &BranchView) -> Html {
         })
     };
     let button = |key: &str, text: Text, command: Command, is_disabled: bool| {
-        let label = scene.fill(Text::BranchSummary, &[&name, scene.translate(text)]);
+        let label = scene.fill(Text::BranchButtonLabel, &[&name, scene.translate(text)]);
         let onclick = if is_disabled { Callback::noop() } else { scene.command_callback(command) };
         html! {
             <button class="plain boxed" data-testid={format!("{key}-{}", id.0)} aria-label={label} aria-disabled={is_disabled.to_string()} {onclick}>

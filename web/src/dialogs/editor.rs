@@ -138,7 +138,7 @@ impl Component for ScenarioEditor {
                     <p class={if bad_line.is_some() || status != scene.translate(Text::Valid) { "bad" } else { "good" }} role="status"
                         data-testid="editor-error">{ &status }</p>
                     <p>{ for error_field }{ field_link(scene, &self.field, "caret-field") }</p>
-                    <span class="soft">{ scene.translate(if self.is_draft_saved { Text::EditorHint } else { Text::EditorNotKept }) }</span>
+                    <span class="soft">{ scene.translate(if self.is_draft_saved { Text::EditorHint } else { Text::EditorDraftNotSaved }) }</span>
                     <button class="plain" data-testid="editor-discard" disabled={self.text == self.original}
                         onclick={cx.link().callback(|_| Msg::Discard)}>{ scene.translate(Text::EditorDiscard) }</button>
                     <button class="plain main" data-testid="apply" disabled={status != scene.translate(Text::Valid)} onclick={apply}>

@@ -212,7 +212,7 @@ impl ExerciseMaker {
                 ("solved", status(Text::MakeSolved, Text::MakeCodeSolved))
             }
             Ok((_, Solvability::NoKnownSolution)) => {
-                ("untried", status(Text::MakeUntried, Text::MakeCodeUntried))
+                ("untried", status(Text::MakeNoKnownSolution, Text::MakeCodeNoKnownSolution))
             }
             Ok((assignment, Solvability::Answer(correct_choice, at))) => {
                 let choice = assignment.file().choices[*correct_choice].description(scene.ui.lang.tag());
@@ -247,8 +247,8 @@ impl ExerciseMaker {
                 { handout(Text::MakeLink, "make-link", link) }
                 { handout(Text::MakeEmbed, "make-frame", self.iframe_snippet(assignment)) }
                 { handout(Text::MakeFile, "make-yaml", self.yaml()) }
-                <button class="plain boxed" data-testid="make-save" onclick={cx.link().callback(|_| Msg::Save)}>{ scene.fill(Text::EmbedDialogSave, &[FILE]) }</button>
-                if self.draft.code.is_some() { <p class="soft">{ scene.translate(Text::MakeCodeKeep) }</p> }
+                <button class="plain boxed" data-testid="make-save" onclick={cx.link().callback(|_| Msg::Save)}>{ scene.fill(Text::SaveNamedFile, &[FILE]) }</button>
+                if self.draft.code.is_some() { <p class="soft">{ scene.translate(Text::MakeKeepFileHint) }</p> }
                 else if !self.draft.is_prediction { <p class="soft">{ scene.fill(Text::MakeKeepLinkHint, &[assignment.name()]) }</p> }
             </>
         }

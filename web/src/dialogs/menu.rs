@@ -54,9 +54,9 @@ pub fn menu_dialog(scene: &Scene) -> Html {
                 <li><button class="plain" data-testid="theme" onclick={close_and_send(scene, Command::SetTheme(ui.theme.next()))}>
                     { icon("theme") }<span>{ theme }</span></button></li>
                 <li><button class="plain" data-testid="ease" aria-pressed={ui.layout.auto_slowdown.to_string()} onclick={close_and_send(scene, Command::SetLayout(auto_slowdown))}>
-                    { icon("slower") }<span>{ scene.translate(Text::SlowElections) }</span>{ if ui.layout.auto_slowdown { "✓" } else { "" } }</button></li>
+                    { icon("slower") }<span>{ scene.translate(Text::SlowDownForElections) }</span>{ if ui.layout.auto_slowdown { "✓" } else { "" } }</button></li>
                 <li><button class="plain" data-testid="cluster-first" aria-pressed={ui.layout.prefers_cluster_view.to_string()} onclick={close_and_send(scene, Command::SetLayout(cluster_first))}>
-                    { icon("protocols") }<span>{ scene.translate(Text::AlwaysCluster) }</span>{ if ui.layout.prefers_cluster_view { "✓" } else { "" } }</button></li>
+                    { icon("protocols") }<span>{ scene.translate(Text::StartWithWholeCluster) }</span>{ if ui.layout.prefers_cluster_view { "✓" } else { "" } }</button></li>
             </ul>
         </Modal>
     }

@@ -181,7 +181,7 @@ impl Component for Palette {
                 <ul class="entries" id="entries" role="listbox" aria-label={scene.translate(Text::Palette)}>
                     { for self.entries.iter().enumerate().map(|(index, entry)| self.entry(cx, index, entry)) }
                 </ul>
-                <p class="soft" role="status">{ scene.ui.lang.translate_count(self.entries.len() as u64, Text::PaletteOne, Text::PaletteCount) }</p>
+                <p class="soft" role="status">{ scene.ui.lang.translate_count(self.entries.len() as u64, Text::PaletteOneResult, Text::PaletteCount) }</p>
             </Modal>
         }
     }

@@ -315,7 +315,7 @@ impl SavedRunsDialog {
         let action_button = |key: &str, text: Text, msg: fn(String) -> Msg| {
             let id = id.clone();
             // The rows reuse the generic labels of the branch dialog: "{0}: {1}", "Name of {0}" and "Delete".
-            let label = scene.fill(Text::BranchSummary, &[&name, scene.translate(text)]);
+            let label = scene.fill(Text::BranchButtonLabel, &[&name, scene.translate(text)]);
             html! {
                 <button class="plain boxed" data-testid={format!("{key}-run")} aria-label={label} onclick={link.callback(move |_| msg(id.clone()))}>
                     { scene.translate(text) }</button>
@@ -347,7 +347,7 @@ impl SavedRunsDialog {
                     <time datetime={iso}>{ scene.fill(if is_saved { Text::SavedWhen } else { Text::UnsavedLeftAt }, &[&local_time]) }</time>
                 </p>
                 <span class="branch-verbs">
-                    <button class="plain boxed" data-testid="open-run" aria-label={scene.fill(Text::BranchSummary, &[&name, scene.translate(open)])}
+                    <button class="plain boxed" data-testid="open-run" aria-label={scene.fill(Text::BranchButtonLabel, &[&name, scene.translate(open)])}
                         onclick={scene.command_callback(fetch)}>{ scene.translate(open) }</button>
                     if is_saved {
                         { action_button("export", Text::SaveFileShort, |id| Msg::Export(Some(id))) }

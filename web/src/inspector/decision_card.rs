@@ -155,7 +155,7 @@ fn candidate_table(
 fn caption(lang: Lang, score_kind: ScoreKind, candidates: &[DecisionCandidate]) -> String {
     let score_name = lang.translate(score_kind.name());
     if candidates.iter().any(|candidate| candidate.who == CandidateId::Bound) {
-        lang.translate_with(Text::OfPlan, &[score_name])
+        lang.translate_with(Text::ScoreOfPlan, &[score_name])
     } else {
         score_name.to_owned()
     }

@@ -56,7 +56,7 @@ static ERROR_RATE_PARAM: Param =
 static CLIENT_PARAMS: [(Text, Param); 4] = [
     (Text::AttemptTimeout, param("timeout", DURATION)),
     (Text::RequestDeadline, param("deadline", DURATION)),
-    (Text::Propagate, param("propagate", FLAG)),
+    (Text::DeadlinePropagation, param("propagate", FLAG)),
     (Text::CancelAbandoned, param("cancel", FLAG)),
 ];
 

@@ -137,9 +137,9 @@ impl Scale {
         // Both axes are logarithmic.
         let series = [
             (Text::MessageRateAll, MessageCost::total as fn(&MessageCost) -> f64, Colour::Text, ""),
-            (Text::MessageRateHeartbeats, |cost| cost.heartbeats, Colour::Class7, "2 3"),
-            (Text::MessageRateTasks, |cost| cost.tasks, Colour::Class1, "6 2"),
-            (Text::MessageRateConsensus, |cost| cost.consensus, Colour::Term0, "8 2 2 2"),
+            (Text::MessageRateHeartbeats, |cost| cost.heartbeats, Colour::Slate, "2 3"),
+            (Text::MessageRateTasks, |cost| cost.tasks, Colour::Orange, "6 2"),
+            (Text::MessageRateConsensus, |cost| cost.consensus, Colour::Blue, "8 2 2 2"),
         ];
         let series = series.map(|(name, messages, colour, dash)| {
             let points = self

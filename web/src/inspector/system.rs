@@ -299,7 +299,7 @@ fn task_counts_section(scene: &Scene) -> Html {
                     <div key={key}><dt>{ scene.translate(name) }</dt><dd data-testid={format!("tally-{key}")}>{ count }</dd></div>
                 }) }
                 if !scene.frame.view.control.is_empty() {
-                    <div><dt>{ scene.translate(Text::Unavailable) }</dt><dd data-testid="unavailable">{ numbers::format_duration(unavailable) }</dd></div>
+                    <div><dt>{ scene.translate(Text::TimeUnableToCommit) }</dt><dd data-testid="unavailable">{ numbers::format_duration(unavailable) }</dd></div>
                 }
             </dl>
         </section>

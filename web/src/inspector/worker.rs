@@ -127,7 +127,7 @@ let speed_share_per_task = worker.part;
                 { property_row(scene.translate(Text::Weight), worker.weight.to_string()) }
                 if !worker.taints.is_empty() { { property_row(scene.translate(Text::TaintsRow), worker.taints.join(", ")) } }
                 if !worker.region_name.is_empty() { { property_row(scene.translate(Text::Region), worker.region_name.clone()) } }
-                { property_row(scene.translate(Text::Finished), worker.finished.to_string()) }
+                { property_row(scene.translate(Text::FinishedHere), worker.finished.to_string()) }
                 if worker.results > 0 { { property_row(scene.translate(Text::ResultsOnDisk), worker.results.to_string()) } }
                 if worker.results_corrupted > 0 {
                     { property_row(scene.translate(Text::CorruptedResults), worker.results_corrupted.to_string()) }

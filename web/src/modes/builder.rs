@@ -48,7 +48,7 @@ pub fn builder(scene: &Scene, state: &BuilderState) -> Html {
                     <div class="builder-tabs">
                         { tab(false, "build-diagram", scene.translate(Text::BuildDiagram)) }{ tab(true, "build-yaml", "YAML") }
                     </div>
-                    <button class="plain" data-testid="build-close" onclick={scene.command_callback(Command::Build(BuildRequest::Close))}>{ scene.translate(Text::BuildWatch) }</button>
+                    <button class="plain" data-testid="build-close" onclick={scene.command_callback(Command::Build(BuildRequest::Close))}>{ scene.translate(Text::BuildWatchRun) }</button>
                 </header>
                 if state.shows_yaml {
                     <div class="builder-yaml"><ScenarioEditor key={format!("{}/{}", state.run_id, state.inputs.len())} ..scene.clone() /></div>

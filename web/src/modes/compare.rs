@@ -136,7 +136,7 @@ fn branch_view(scene: &Scene, compared: &ComparedBranch, name: &str) -> Html {
     let tally = &view.tally;
     let counts = [tally.completed, tally.running, tally.waiting + tally.submitting]
         .map(|count| count.to_string());
-    let label = scene.fill(Text::CompareColumn, &[name, &counts[0], &counts[1], &counts[2]]);
+    let label = scene.fill(Text::CompareBranchSummary, &[name, &counts[0], &counts[1], &counts[2]]);
     html! {
         <section class="future-column" data-testid={format!("column-{}", ["a", "b"][index])} data-now={view.now.0.to_string()} aria-label={label}>
             <h3>{ side_badge(index) }<span class="future-name">{ name }</span>
@@ -179,7 +179,7 @@ fn branch_timeline(scene: &Scene, compared: &ComparedBranch) -> Html {
 fn differences(scene: &Scene, names: &[String; 2]) -> Html {
     let diff = &scene.frame.branch_differences;
     if diff.is_empty() {
-        return html! { <p class="soft" data-testid="no-difference">{ scene.translate(Text::CompareNone) }</p> };
+        return html! { <p class="soft" data-testid="no-difference">{ scene.translate(Text::CompareNoDifference) }</p> };
     }
     let control = diff.control.iter().map(|id| scene.frame.replica_name(*id));
     let nodes = control

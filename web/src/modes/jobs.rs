@@ -240,10 +240,10 @@ fn comparison_table(
 /// Returns the error message for an invalid cell.
 fn cell_error_message(lang: Lang, fault: CellError) -> &'static str {
     lang.translate(match fault {
-        CellError::NoNumber => Text::JobsNoNumber,
+        CellError::NoNumber => Text::JobsInvalidNumber,
         CellError::NoBurst => Text::JobsNoBurst,
         CellError::NotWhole => Text::JobsNotWhole,
-        CellError::TooEarly => Text::JobsTooEarly,
+        CellError::TooEarly => Text::JobsDeadlineTooEarly,
     })
 }
 

@@ -198,7 +198,7 @@ fn decision_caption(scene: &Scene, event: &Event) -> StageCaption {
     let name = wording::site_name(frame, lang, event.site);
     match &event.kind {
         EventKind::Consensus { .. } | EventKind::Protocol { .. } => StageCaption {
-            text: lang.translate_with(Text::CaptionLeadsAlone, &[&name]),
+            text: lang.translate_with(Text::CaptionNodeLeads, &[&name]),
             detail: match format_voters(frame, lang, event) {
                 voters if voters.is_empty() => wording::task_summary(frame, lang),
                 voters => lang.translate_with(Text::CaptionWon, &[&voters]),

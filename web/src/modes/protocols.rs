@@ -119,7 +119,7 @@ fn primary_action(scene: &Scene) -> (String, Option<Command>) {
         Some(node) if is_down(&node) => act(Text::HeadlineRestartNode, &node.name, Input::Restart),
         Some(node) => act(Text::HeadlineCrashWorker, &node.name, Input::Crash),
         None => {
-            let (label, command) = act(Text::HeadlineCrash, LEADER, Input::Crash);
+            let (label, command) = act(Text::CrashLeaderButton, LEADER, Input::Crash);
             (
                 label,
                 command

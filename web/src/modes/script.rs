@@ -211,7 +211,7 @@ fn download_button(scene: &Scene, state: &EditorState) -> Html {
             .as_ref()
             .map_or(state.role.key(), |active_exercise| active_exercise.assignment.name())
     );
-    let label = scene.fill(Text::EmbedDialogSave, &[&name]);
+    let label = scene.fill(Text::SaveNamedFile, &[&name]);
     let source = Rc::clone(&state.source);
     let emit = scene.emit.clone();
     let onclick = move |_| {

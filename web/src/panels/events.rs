@@ -52,7 +52,7 @@ impl Kind {
         (Self::Messages, Text::KindMessages),
         (Self::Nodes, Text::KindNodes),
         (Self::Policies, Text::KindPolicies),
-        (Self::Containers, Text::KindContainers),
+        (Self::Containers, Text::EventFilterContainers),
         (Self::Control, Text::KindControl),
         (Self::Resilience, Text::Resilience),
     ];

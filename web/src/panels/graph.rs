@@ -64,7 +64,7 @@ impl State {
         match self {
             Self::Blocked => ("held", "", Text::GraphAwaitingDependencies),
             Self::Ready => ("ready", "○", Text::GraphReady),
-            Self::Running => ("runs", "▶", Text::GraphRuns),
+            Self::Running => ("runs", "▶", Text::GraphRunning),
             Self::Done => ("done", "✓", Text::GraphDone),
             Self::Rejected => ("rejected", "✕", Text::StatusRejected),
         }
@@ -212,7 +212,7 @@ impl Props {
         let (_, _, state_label) = status.state.appearance();
         let state = self.lang.translate(state_label);
         match self.node_name(status) {
-            Some(node) => self.lang.translate_with(Text::GraphLabelOn, &[name, state, node]),
+            Some(node) => self.lang.translate_with(Text::GraphLabelWithNode, &[name, state, node]),
             None => self.lang.translate_with(Text::GraphLabel, &[name, state]),
         }
     }

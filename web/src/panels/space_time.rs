@@ -74,7 +74,7 @@ pub struct SpaceTime {
     colours: Option<(Theme, Lang, Colours)>,
     rows: ParticipantRows,
     /// The events and messages in the visible time window.
-    marks: DiagramContents,
+/*>>contents*/     marks: DiagramContents,
     /// The intervals in which a participant was in some state, drawn behind the events.
     intervals: Vec<Interval>,
     classes: TaskClasses,

@@ -49,7 +49,7 @@ if scene.frame.playing || scene.frame.at_end() || !(awaits_leader || is_before_f
             return headline;
         }
         // Playback is paused at the start or before a leader is elected, so offer to play.
-        let label = if awaits_leader { Text::HeadlineRunOn } else { Text::HeadlineRun };
+        let label = if awaits_leader { Text::HeadlineContinueRun } else { Text::HeadlineRun };
         Self {
             suggested_action: Some((scene.translate(label).to_owned(), Some(Command::Play(true)))),
             ..headline
@@ -127,7 +127,7 @@ if scene.frame.playing || scene.frame.at_end() || !(awaits_leader || is_before_f
         match (frame.leader(), down.first()) {
             (leader, None) => Self {
                 message: scenario_headline_text(scene),
-                suggested_action: crash(leader, Text::HeadlineCrash),
+                suggested_action: crash(leader, Text::CrashLeaderButton),
             },
             (Some(leader), Some(first)) => {
                 let text = if frame.view.classes.is_empty() {

@@ -247,7 +247,7 @@ fn to_end(context: &ActionContext) -> Result<Command, String> {
 }
 
 fn step(context: &ActionContext) -> Result<Command, String> {
-    if context.frame.at_end() { unavailable(context, Text::NothingLeft) } else { Ok(Command::Step) }
+    if context.frame.at_end() { unavailable(context, Text::NoMoreEvents) } else { Ok(Command::Step) }
 }
 
 fn step_back(context: &ActionContext) -> Result<Command, String> {
@@ -275,7 +275,7 @@ fn jump_back(context: &ActionContext) -> Result<Command, String> {
 
 fn jump_forward(context: &ActionContext) -> Result<Command, String> {
     if context.frame.at_end() {
-        return unavailable(context, Text::NothingLeft);
+        return unavailable(context, Text::NoMoreEvents);
     }
     Ok(Command::Seek(
         Time(context.frame.view.now.0 + jump_distance(context.frame)).min(context.frame.view.until),

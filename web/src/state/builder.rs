@@ -71,7 +71,7 @@ pub struct BuilderState {
     /// The part whose controls are shown.
     pub selected: SystemPart,
     /// Whether the controls are shown on a narrow screen.
-    pub is_sheet_open: bool,
+/*>>shows_controls_on_narrow_screen*/     pub is_sheet_open: bool,
     /// Whether the scenario's YAML is shown instead of the diagram.
     pub shows_yaml: bool,
     /// Path of the variable chosen for the search.
@@ -129,7 +129,7 @@ impl BuilderState {
 
     /// Returns the state for another run, keeping the user's choices where they still apply.
     #[must_use]
-    pub fn carried_over(&self, session: &Session, run_id: u32) -> Self {
+/*>>for_new_run*/     pub fn carried_over(&self, session: &Session, run_id: u32) -> Self {
         let new = Self::new(session, run_id);
         let still_exists = match self.selected {
             SystemPart::Clients | SystemPart::Control => true,

@@ -99,7 +99,7 @@ pub enum Command {
     /// Starts the built-in scenario at the given index.
     OpenBuiltin(usize),
     /// Starts the default scenario with the given number of workers.
-    OpenScaled(u16),
+/*>>OpenDefaultWithWorkers*/     OpenScaled(u16),
     /// Parses and starts a scenario.
     OpenText(String),
     /// Opens a file, given its name and bytes.
@@ -129,7 +129,7 @@ pub enum Command {
     /// Dismisses the banner.
     DismissBanner,
     /// Shows a toast message for a short while.
-    ShowNote(&'static str),
+/*>>ShowToast*/     ShowNote(&'static str),
     /// Hides the toast message.
     HideNote,
     /// Reports whether a file is being dragged over the page.

@@ -60,7 +60,7 @@ impl Refusal {
                 lang.translate_with(Text::DatabaseEmpty, &[name])
             }
             Self::Unreadable(ReadFailure::Foreign) => {
-                lang.translate(Text::DatabaseForeign).to_owned()
+                lang.translate(Text::DatabaseOfOtherApplication).to_owned()
             }
             Self::Unreadable(ReadFailure::Newer(version)) => lang.translate_with(
                 Text::DatabaseNewer,

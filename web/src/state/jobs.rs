@@ -74,7 +74,7 @@ pub enum JobsRequest {
     /// Whether an arriving job is queued ahead of a job preempted at the same time.
     ArrivalFirst(bool),
     /// Whether the larger priority goes first.
-    LargerFirst(bool),
+/*>>LargerPriorityFirst*/     LargerFirst(bool),
     /// Whether SJF and SRTF compare the next CPU burst.
     NextBurst(bool),
     /// Whether a preempted job goes to the back.

@@ -72,9 +72,9 @@ pub enum LaneRequest {
     /// Changes a lane's policy to the one that the `Input` selects.
     Set(usize, Box<Input>),
     /// Gives a lane the policies of the run outside the race, including a policy that the user has scripted.
-    Script(usize),
+/*>>UseMainPolicies*/     Script(usize),
     /// Changes when a lane binds tasks to nodes.
-    Bind(usize, Binding),
+/*>>SetBinding*/     Bind(usize, Binding),
 }
 
 /// A request about the sweep.

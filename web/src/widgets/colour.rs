@@ -9,7 +9,7 @@ use web_sys::CssStyleDeclaration;
 pub struct Colours {
     pub text: String,
     /// The colour of secondary text.
-    pub soft: String,
+/*>>muted_text*/     pub soft: String,
     pub line: String,
     pub panel: String,
     pub accent: String,
@@ -52,7 +52,7 @@ impl Colours {
     }
 
     /// Returns the colour of a task class.
-    pub fn class(&self, class: u16) -> &str {
+/*>>task_class*/     pub fn class(&self, class: u16) -> &str {
         self.classes.get(usize::from(class % 8)).map_or("", String::as_str)
     }
 

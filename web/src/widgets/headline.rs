@@ -46,7 +46,7 @@ fn sentence(scene: &Scene, message: String) -> Html {
         }
         _ => [
             scene.fill(Text::KnobComparing, &[&setting]),
-            scene.fill(Text::KnobAgainst, &[&baseline_setting]),
+            scene.fill(Text::KnobComparedWithBaseline, &[&baseline_setting]),
         ],
     };
     html! { <p data-testid="lead" class="compared">{ message }<small data-testid="lead-more">{ detail }</small></p> }
@@ -80,7 +80,7 @@ pub(crate) fn race_suggestion(scene: &Scene) -> Option<(String, Option<Command>)
 /// instead.
 pub fn scenario_headline_text(scene: &Scene) -> String {
     if has_manual_policy_change(&scene.frame) {
-        return scene.fill(Text::PolicyByHand, &[&scene.ui.title(&scene.frame)]);
+        return scene.fill(Text::PolicyChangedByUser, &[&scene.ui.title(&scene.frame)]);
     }
     if let Some(headline) = builtin_key(scene).and_then(|key| scenario_headline(scene.ui.lang, key))
     {

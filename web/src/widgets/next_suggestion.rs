@@ -7,7 +7,7 @@ use switchyard_picture::text::{Text, scenario_title};
 use yew::{Html, html};
 
 /// Renders the button for the suggestion, if there is one.
-pub fn next_button(scene: &Scene) -> Html {
+/*>>next_suggestion_button*/ pub fn next_button(scene: &Scene) -> Html {
     // The knob is offered only with the scenario's topic-specific visualisation (picture).
     let knob = scene
         .knob_comparison

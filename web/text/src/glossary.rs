@@ -117,7 +117,7 @@ const DEFINITIONS: &[Definition] = &[
             Text::TurnaroundRow,
             Text::MeanTurnaround,
             Text::CompareTurnaroundMean,
-            Text::SweepMean,
+            Text::MeanTurnaroundTitle,
         ],
         "= the moment when the result is recorded − arrival",
         "= 结果记入账本的时刻 − 到达时刻",

@@ -46,7 +46,7 @@ struct Shop {
     /// Whether each operation is the first of its job.
     is_first: Vec<bool>,
     /// Whether each operation is the last of its job.
-    is_last: Vec<bool>,
+/*>>is_last_in_job*/     is_last: Vec<bool>,
     /// The operations of each machine, excluding those with time 0.
     by_machine: Vec<Vec<usize>>,
 }

@@ -18,7 +18,7 @@ pub const ENTRY: Entry<ControlPlaneConfig> = Entry {
     name: "Multi-Paxos",
     summary: "Any replica may lead once a majority has promised its ballot; each log entry is chosen separately.",
     source: "Lamport, Paxos Made Simple (2001), section 3; Chandra, Griesemer and Redstone, Paxos Made Live (2007)",
-    measure: ScoreUnit::Count,
+    measure: ScoreUnit::Count, // Unused: the policy scores no candidates.
     params: PARAMS,
     build: |values| {
         let values = values.by_key(PARAMS);

@@ -51,7 +51,7 @@ pub struct Decree<V> {
     mistake: Option<Mistake>,
     /// Whether the deliberate bug `any_value` is enabled, which keeps the first value that a
     /// promise reports.
-    pub(super) adopts_any: bool,
+/*>>adopts_any_accepted_value*/     pub(super) adopts_any: bool,
     pub acceptor: Acceptor<V>,
     /// The highest ballot seen in any message.
     highest_seen: Ballot,

@@ -16,7 +16,7 @@ pub const ENTRY: Entry<ControlPlaneConfig> = Entry {
     name: "Paxos",
     summary: "Two phases choose one value: first who gets the lock, then each batch of the holder's commands.",
     source: "Lamport, Paxos Made Simple (2001), section 2",
-    measure: ScoreUnit::Count,
+    measure: ScoreUnit::Count, // Unused: the policy scores no candidates.
     params: PARAMS,
     build: |values| {
         let values = values.by_key(PARAMS);

@@ -16,7 +16,7 @@ pub const ENTRY: Entry<ControlPlaneConfig> = Entry {
     name: "Primary-backup",
     summary: "A view service gives one server a lease; what every backup has stored is recorded.",
     source: "Gray and Cheriton, Leases (1989); Lin and others, PacificA (2008)",
-    measure: ScoreUnit::Count,
+    measure: ScoreUnit::Count, // Unused: the policy scores no candidates.
     params: PARAMS,
     build: |values| {
         let values = values.by_key(PARAMS);

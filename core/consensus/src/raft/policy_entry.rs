@@ -23,7 +23,7 @@ pub const ENTRY: Entry<ControlPlaneConfig> = Entry {
     name: "Raft",
     summary: "Replicas elect a leader each term; what a majority has stored is recorded.",
     source: "Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm (2014); Ongaro's dissertation (2014)",
-    measure: ScoreUnit::Count,
+    measure: ScoreUnit::Count, // Unused: the policy scores no candidates.
     params: PARAMS,
     build: |values| Box::new(plan(values)),
 };

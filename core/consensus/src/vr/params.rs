@@ -16,7 +16,7 @@ pub const ENTRY: Entry<ControlPlaneConfig> = Entry {
     name: "Viewstamped Replication",
     summary: "Replicas take turns as primary and keep the log in memory; one that restarts recovers it from a majority.",
     source: "Liskov and Cowling, Viewstamped Replication Revisited (2012)",
-    measure: ScoreUnit::Count,
+    measure: ScoreUnit::Count, // Unused: the policy scores no candidates.
     params: PARAMS,
     build: |values| {
         let values = values.by_key(PARAMS);

@@ -19,7 +19,7 @@ pub const ENTRY: Entry<ControlPlaneConfig> = Entry {
     name: "Zab",
     summary: "A new leader first gives a majority the best history, whole; its own changes follow in their order.",
     source: "Junqueira, Reed and Serafini, Zab: High-performance broadcast for primary-backup systems (2011)",
-    measure: ScoreUnit::Count,
+    measure: ScoreUnit::Count, // Unused: the policy scores no candidates.
     params: PARAMS,
     build: |values| {
         let values = values.by_key(PARAMS);

@@ -36,7 +36,7 @@ pub(super) fn arrows(scene: &Scene, layout: &Layout, columns: Columns) -> Vec<Ar
         let kind = message.label.split([' ', '(']).next().unwrap_or_default();
         let kind_index = kinds.iter().position(|existing| *existing == kind);
         let colour = if kind.is_empty() {
-            Colour::Soft
+            Colour::MutedText
         } else {
             Colour::categorical(kind_index.unwrap_or(kinds.len()))
         };

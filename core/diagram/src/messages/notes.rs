@@ -58,9 +58,9 @@ pub(super) fn lay_out(
 pub(super) fn draw(canvas: &mut Canvas, note: &Note, severity: Severity, radius: f64) {
     let (fill, text_colour) = match severity {
         Severity::Plain => (Colour::Panel, Colour::Text),
-        Severity::Good => (Colour::Good, Colour::OnClass),
+        Severity::Good => (Colour::Good, Colour::TextOnFill),
         Severity::Fault => (Colour::Panel, Colour::for_severity(severity)),
-        Severity::Bad => (Colour::BadWash, Colour::Bad),
+        Severity::Bad => (Colour::BadTint, Colour::Bad),
     };
     if let Some(x) = note.anchor_x {
         canvas.circle(
@@ -90,7 +90,7 @@ pub(super) fn draw(canvas: &mut Canvas, note: &Note, severity: Severity, radius:
 
 pub(super) fn with_severity_outline(style: Style, severity: Severity) -> Style {
     match severity {
-        Severity::Plain => style.with_outline(Colour::Strong, 1.0),
+        Severity::Plain => style.with_outline(Colour::StrongLine, 1.0),
         Severity::Good => style.with_outline(Colour::Good, 1.0),
         Severity::Fault => style.with_outline(Colour::for_severity(severity), 1.4).dash("4 2"),
         Severity::Bad => style.with_outline(Colour::Bad, 2.5),

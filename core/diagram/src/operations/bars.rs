@@ -135,28 +135,28 @@ pub(super) fn draw(
     let stroke_width = if area.width < 12.0 { 1.2 } else { 1.8 };
     let (style, text_colour) = match kind {
         BarKind::Mutating => {
-            (Style::fill(colour).with_outline(colour, stroke_width), Colour::OnClass)
+            (Style::fill(colour).with_outline(colour, stroke_width), Colour::TextOnFill)
         }
         BarKind::ReadOnly => (background.with_outline(colour, stroke_width), Colour::Text),
         BarKind::Pending => (
             background
                 .with_outline(
-                    if bar.order_position.is_some() { colour } else { Colour::Strong },
+                    if bar.order_position.is_some() { colour } else { Colour::StrongLine },
                     1.4,
                 )
                 .dash("4 3"),
-            Colour::Soft,
+            Colour::MutedText,
         ),
-        BarKind::Failed => (background.with_outline(Colour::Strong, 1.0), Colour::Soft),
+        BarKind::Failed => (background.with_outline(Colour::StrongLine, 1.0), Colour::MutedText),
         BarKind::Culprit => {
-            (Style::fill(Colour::BadWash).with_outline(Colour::Bad, 3.0), Colour::Bad)
+            (Style::fill(Colour::BadTint).with_outline(Colour::Bad, 3.0), Colour::Bad)
         }
     };
     canvas.rect(area, (area.width / 4.0).min(3.0), style);
     if kind == BarKind::Failed {
         canvas.polyline(
             &[(area.x, area.bottom()), (area.right(), area.y)],
-            Style::line(Colour::Strong, 1.0),
+            Style::line(Colour::StrongLine, 1.0),
         );
     }
     let (x, y) = label_area(scene, bar).middle();

@@ -23,7 +23,7 @@ pub(crate) struct HistoryIndex {
     pub culprits: Vec<usize>,
     /// The other operations that the caption mentions.
     pub witnesses: BTreeSet<usize>,
-    pub links: Vec<Link>,
+/*>>precedence_arrows*/     pub links: Vec<Link>,
 }
 
 /// An arrow: `from` has to come before `to`.
@@ -125,10 +125,10 @@ fn colours(history: &History) -> Vec<Colour> {
     for operation in &history.operations {
         let values = keys
             .entry(&operation.key)
-            .or_insert_with(|| [(history.initial_value(&operation.key), Colour::Class7)].into());
+            .or_insert_with(|| [(history.initial_value(&operation.key), Colour::Slate)].into());
         let next = Colour::categorical(values.len() - 1);
         colours.push(
-            value(operation).map_or(Colour::Class7, |value| *values.entry(value).or_insert(next)),
+            value(operation).map_or(Colour::Slate, |value| *values.entry(value).or_insert(next)),
         );
     }
     colours

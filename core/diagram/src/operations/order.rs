@@ -124,7 +124,7 @@ pub(super) fn value_band(
         ],
     };
     let mut state = history.initial_state(key);
-    let mut colour = Colour::Class7;
+    let mut colour = Colour::Slate;
     let first_visible = order.partition_point(|(_, at)| *at < scene.window.0);
     for &(operation, _) in &order[..first_visible] {
         history.model.apply(&mut state, &history.operations[operation]);
@@ -179,7 +179,7 @@ pub(super) fn draw_band(canvas: &mut Canvas, band: &[BandSegment], name: &str, a
             .iter()
             .find(|label| !label.is_empty() && font.width(label) + 3.0 <= area.width)
         {
-            canvas.centred_text(area.middle(), font, Colour::OnClass, label);
+            canvas.centred_text(area.middle(), font, Colour::TextOnFill, label);
         }
     }
 }

@@ -293,7 +293,7 @@ mod tests {
     #[test]
     fn hatching_stays_within_its_box() {
         let mut svg = SvgBuilder::new(ColourScheme::Light);
-        svg.hatch([10.0, 20.0, 30.0, 8.0], 5.0, Style::line(Colour::Soft, 1.0));
+        svg.hatch([10.0, 20.0, 30.0, 8.0], 5.0, Style::line(Colour::MutedText, 1.0));
         let data = svg.elements[0].attribute("d").unwrap_or_default();
         let numbers: Vec<f64> =
             data.split(['M', 'L', ' ']).filter_map(|part| part.parse().ok()).collect();

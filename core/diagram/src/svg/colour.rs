@@ -149,12 +149,12 @@ impl Colour {
     /// Returns the colour of a consensus term, cycling through six colours. Term 0 is grey.
     pub fn for_term(term: u64) -> Self {
         const TERMS: [Colour; 6] = [
-            Colour::Term0,
-            Colour::Term1,
-            Colour::Term2,
-            Colour::Term3,
-            Colour::Term4,
-            Colour::Term5,
+            Colour::Blue,
+            Colour::Rose,
+            Colour::Green,
+            Colour::Amber,
+            Colour::Azure,
+            Colour::Magenta,
         ];
         match term {
             0 => Self::Strong,
@@ -165,14 +165,14 @@ impl Colour {
     /// Returns the colour of a task class.
     pub fn for_class(class: u16) -> Self {
         const CLASSES: [Colour; 8] = [
-            Colour::Class0,
-            Colour::Class1,
-            Colour::Class2,
-            Colour::Class3,
-            Colour::Class4,
-            Colour::Class5,
-            Colour::Class6,
-            Colour::Class7,
+            Colour::Indigo,
+            Colour::Orange,
+            Colour::Crimson,
+            Colour::Teal,
+            Colour::Olive,
+            Colour::Violet,
+            Colour::Brown,
+            Colour::Slate,
         ];
         CLASSES[usize::from(class % 8)]
     }
@@ -190,7 +190,7 @@ mod tests {
         let (_, dark) = rest.split_once(":root[data-theme=\"dark\"]").unwrap();
         // `Wash`, the shading that shows how busy a node's card is, must be white in print, so it
         // has no variable in the page's style sheet.
-        for colour in Colour::ALL.iter().filter(|colour| **colour != Colour::Wash) {
+        for colour in Colour::ALL.iter().filter(|colour| **colour != Colour::Tint) {
             for (part, colour_scheme) in [(light, ColourScheme::Light), (dark, ColourScheme::Dark)]
             {
                 let line = format!("--{}: {};", colour.token(), colour.hex(colour_scheme));

@@ -13,7 +13,7 @@ use std::rc::Rc;
 pub(super) enum Rule {
     Set(State),
     /// A transition from the first state to the second. For a read, both states are the same.
-    Swap(State, State),
+/*>>Transition*/     Swap(State, State),
     /// A failed compare-and-set: the state must differ from this one, and is unchanged.
     IsNot(State),
     /// An append, with an index into `Automaton::suffixes`.

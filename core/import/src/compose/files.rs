@@ -24,7 +24,7 @@ pub(super) struct Files<'b> {
     /// Whether an included file was not found.
     pub has_missing_file: bool,
     /// The notes on parts of the files that the import ignores.
-    pub ignored: ImportNotes,
+/*>>notes*/     pub ignored: ImportNotes,
 }
 
 impl<'b> Files<'b> {

@@ -66,7 +66,7 @@ impl Variables {
 
     /// Takes over the failed lookups and the byte count of `other`, which began as a clone of
     /// `self`.
-    pub fn merge_lookups(&mut self, other: Self) {
+/*>>merge_failed_lookups*/     pub fn merge_lookups(&mut self, other: Self) {
         self.expanded_bytes = other.expanded_bytes;
         self.unset.extend(other.unset);
         self.required.extend(other.required);

@@ -32,7 +32,7 @@ pub enum PodStage {
 pub struct AdmittedPod {
     pub template: PodTemplate,
     /// The amounts that the pod counts against resource quotas.
-    pub charge: QuotaCharge,
+/*>>quota_charge*/     pub charge: QuotaCharge,
     /// The kind and name of each class that the pod refers to and that cannot be checked, because
     /// the files do not list the classes of that kind.
     pub unknown_classes: Vec<(&'static str, String)>,

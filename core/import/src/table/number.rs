@@ -30,7 +30,7 @@ pub(super) struct NumberFormat {
 
 impl NumberFormat {
     /// The initial format, before any cell has been examined.
-    pub const UNCLEAR: Self = Self {
+/*>>UNDETECTED*/     pub const UNCLEAR: Self = Self {
         comma: SeparatorRole::Unclear,
         point: SeparatorRole::Unclear,
         date_order: DateOrder::Unclear,

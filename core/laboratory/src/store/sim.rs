@@ -110,7 +110,7 @@ pub(super) struct Sim<'a> {
     /// The number of random operations still to be generated.
     pub random_operations_left: u32,
     /// The last value generated for a write.
-    pub last_drawn_value: u32,
+/*>>last_generated_value*/     pub last_drawn_value: u32,
     pub steps_left: usize,
     pub quorum_state: QuorumState,
     /// The nodes of a log-based store. Empty for a quorum store.

@@ -22,7 +22,7 @@ pub(super) const SUSPICION_TIMEOUT: u64 = 300_000;
 /// The number of events after which a run is cut short, which its report mentions.
 const EVENTS_MAX: u64 = 10_000;
 
-pub(super) struct Sim<'a> {
+/*>>AttackSimulation*/ pub(super) struct Sim<'a> {
     pub threat: &'a ThreatScenario,
     seed: u64,
     /// The current time. All times in this simulation are in microseconds.

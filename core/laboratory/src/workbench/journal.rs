@@ -71,7 +71,7 @@ pub(super) struct SentMessage {
     pub is_between_servers: bool,
     pub delivery: Delivery,
     /// The message's JSON text, or `None` if it was not kept.
-    pub line: Option<Arc<str>>,
+/*>>json_line*/     pub line: Option<Arc<str>>,
 }
 
 impl SentMessage {

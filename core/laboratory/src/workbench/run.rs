@@ -24,7 +24,7 @@ pub struct Run {
     /// The time at which the run ended.
     pub ended_at: Time,
     /// The delays caused by the machine, or `None` in virtual time.
-    pub lag: Option<MachineLag>,
+/*>>machine_lag*/     pub lag: Option<MachineLag>,
     /// The number of calls in the original script, some of which may have found no free worker.
     pub(super) planned_call_count: usize,
     /// A description of the first occurrence of each symptom.

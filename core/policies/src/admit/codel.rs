@@ -12,7 +12,7 @@ pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
     name: "Controlled delay (CoDel)",
     summary: "Drops from the head of the queue at a rising rate while the wait exceeds a target: removes standing queues, tolerates bursts.",
     source: "RFC 8289: Controlled Delay Active Queue Management",
-    measure: ScoreUnit::Duration,
+    measure: ScoreUnit::Duration, // Unused: the policy scores no candidates.
     params: &[
         Param::millis("target", 0, 5, "Acceptable waiting time."),
         Param::millis("interval", 1, 100, "How long the wait may stay above the target."),

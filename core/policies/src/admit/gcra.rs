@@ -14,7 +14,7 @@ pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
     name: "Generic cell rate algorithm",
     summary: "Rejects attempts too far ahead of an even schedule: equivalent to a token bucket, but stores only one timestamp.",
     source: "ITU-T I.371",
-    measure: ScoreUnit::Time,
+    measure: ScoreUnit::Time, // Unused: the policy scores no candidates.
     params: &[
         Param::millis("interval", 0, 10, "The gap between attempts in the long run."),
         Param::millis("tolerance", 0, 0, "How far ahead of the schedule an attempt may be."),

@@ -13,7 +13,7 @@ pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
     name: "Leaky bucket",
     summary: "Holds attempts back and lets them through evenly: the workers see no burst, and the clients see a delay.",
     source: "Turner: New Directions in Communications (1986)",
-    measure: ScoreUnit::Count,
+    measure: ScoreUnit::Count, // Unused: the policy scores no candidates.
     params: &[
         RATE_PARAM,
         Param::integer("queue", 0, 1_000_000, 10, "Maximum number of delayed attempts."),

@@ -13,7 +13,7 @@ pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
     name: "Shedding by priority",
     summary: "Rejects the least important work first as the queue grows, and keeps a small reserve for it.",
     source: "Beyer et al.: Site Reliability Engineering, ch. 21",
-    measure: ScoreUnit::Priority,
+    measure: ScoreUnit::Priority, // Unused: the policy scores no candidates.
     params: &[
         Param::integer(
             "limit",

@@ -12,7 +12,7 @@ pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
     name: "Short queue",
     summary: "Rejects arrivals when the queue is full: admitted requests are answered soon, and bursts are cut off.",
     source: "Beyer et al.: Site Reliability Engineering, ch. 22",
-    measure: ScoreUnit::Count,
+    measure: ScoreUnit::Count, // Unused: the policy scores no candidates.
     params: &[Param::integer("limit", 1, 1_000_000, 20, "Maximum queue length.")],
     build: |values| Box::new(TailDrop(values.by_key(ENTRY.params).count("limit"))),
 };

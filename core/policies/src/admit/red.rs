@@ -13,7 +13,7 @@ pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
     name: "Random early detection",
     summary: "Rejects a growing share of arrivals as the average queue grows: short bursts pass, lasting overload does not.",
     source: "Floyd, Jacobson: Random Early Detection Gateways for Congestion Avoidance (1993)",
-    measure: ScoreUnit::Ratio,
+    measure: ScoreUnit::Ratio, // Unused: the policy scores no candidates.
     params: &[
         Param::real("weight", 0.0, 1.0, 0.002, "Weight of the current length in the average."),
         Param::real("min", 0.0, 1e9, 5.0, "Average queue length below which none are rejected."),

@@ -13,7 +13,7 @@ pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
     name: "Token bucket",
     summary: "Admits a steady rate plus a burst, and rejects the rest: unused tokens accumulate up to the bucket size.",
     source: "Tanenbaum, Wetherall: Computer Networks, section 5.4",
-    measure: ScoreUnit::Count,
+    measure: ScoreUnit::Count, // Unused: the policy scores no candidates.
     params: &[RATE_PARAM, Param::real("burst", 0.0, 1e9, 10.0, "Tokens that the bucket holds.")],
     build: |values| Box::new(TokenBucket::new(values)),
 };

@@ -14,7 +14,7 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
     name: "Adaptive timeout (Chen)",
     summary: "Expects each heartbeat by the sender's schedule and the mean delay, plus a fixed margin: detection time is bounded.",
     source: "Chen, Toueg, Aguilera: On the Quality of Service of Failure Detectors (2002)",
-    measure: ScoreUnit::Duration,
+    measure: ScoreUnit::Duration, // Unused: the policy scores no candidates.
     params: &[HEARTBEAT, Param::millis("margin", 0, 500, "How late a heartbeat may be."), WINDOW],
     build: |values| {
         let values = values.by_key(ENTRY.params);

@@ -13,7 +13,7 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
     name: "Fixed timeout",
     summary: "Declares a worker dead after a fixed silence: a short one mistakes delays for crashes, a long one detects crashes late.",
     source: "Kubernetes: node heartbeats",
-    measure: ScoreUnit::Duration,
+    measure: ScoreUnit::Duration, // Unused: the policy scores no candidates.
     params: &[
         HEARTBEAT,
         Param::millis("timeout", 1, 3_000, "Silence after which a worker is declared dead."),

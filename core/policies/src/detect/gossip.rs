@@ -19,7 +19,7 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
     name: "Gossip heartbeats",
     summary: "Spreads heartbeat counters from worker to worker: 1 message per period and no critical link, but each message holds the whole table.",
     source: "van Renesse, Minsky, Hayden: A Gossip-Style Failure Detection Service (1998)",
-    measure: ScoreUnit::Duration,
+    measure: ScoreUnit::Duration, // Unused: the policy scores no candidates.
     params: &[
         PERIOD,
         // Key, minimum, default and help text.

@@ -17,7 +17,7 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
     name: "Phi accrual",
     summary: "Learns the distribution of heartbeat intervals and declares a worker dead when its silence is too unlikely: adapts to network jitter.",
     source: "Hayashibara, Défago, Yared, Katayama: The φ Accrual Failure Detector (2004)",
-    measure: ScoreUnit::Ratio,
+    measure: ScoreUnit::Ratio, // Unused: the policy scores no candidates.
     params: &[
         HEARTBEAT,
         Param::choice("formula", FORMULAS, "Formula used for φ."),
@@ -46,7 +46,7 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
 };
 
 /// The names of the formulas for φ in scenario files.
-pub const FORMULAS: &[&str] = &["akka", "exact_normal", "cassandra"];
+/*>>PHI_FORMULA_NAMES*/ pub const FORMULAS: &[&str] = &["akka", "exact_normal", "cassandra"];
 const AKKA: usize = 0;
 /*>>EXACT_NORMAL*/ const EXACT: usize = 1;
 const CASSANDRA: usize = 2;

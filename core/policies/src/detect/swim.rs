@@ -24,7 +24,7 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
     name: "SWIM",
     summary: "Workers ping each other, directly and then indirectly, before suspecting: the load per node is constant, and one bad link causes no false positive.",
     source: "Das, Gupta, Motivala: SWIM (2002)",
-    measure: ScoreUnit::Duration,
+    measure: ScoreUnit::Duration, // Unused: the policy scores no candidates.
     params: &[
         PERIOD,
         Param::integer("indirect", 0, 16, 3, "How many others are asked to ping a silent member."),

@@ -15,7 +15,7 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     name: "Adaptive concurrency (AIMD)",
     summary: "Raises the concurrency limit by 1 on success and cuts it on a failed or slow call: finds the capacity by overshooting it.",
     source: "Netflix: concurrency-limits, AIMDLimit",
-    measure: ScoreUnit::Count,
+    measure: ScoreUnit::Count, // Unused: the policy scores no candidates.
     params: &[
         Param::integer("initial", 1, 1_000_000, 20, "Initial limit."),
         Param::integer("min", 1, 1_000_000, 20, "Minimum limit."),

@@ -16,7 +16,7 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     name: "Backpressure",
     summary: "Sends only as fast as answers come back: a slow layer slows all before it, and requests wait where no work was spent on them yet.",
     source: "Reactive Streams: demand",
-    measure: ScoreUnit::Count,
+    measure: ScoreUnit::Count, // Unused: the policy scores no candidates.
     params: &[
         Param::integer("credits", 1, 1_000_000, 16, "Maximum number of unanswered attempts."),
         Param::integer("buffer", 0, 1_000_000, 256, "Maximum requests waiting for a credit."),

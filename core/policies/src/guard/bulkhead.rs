@@ -15,7 +15,7 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     name: "Bulkhead",
     summary: "Gives each client a fixed number of calls in flight: one greedy client cannot fill the queue that all of them share.",
     source: "resilience4j: Bulkhead",
-    measure: ScoreUnit::Count,
+    measure: ScoreUnit::Count, // Unused: the policy scores no candidates.
     params: &[
         Param::integer("calls", 1, 1_000_000, 25, "Maximum attempts in flight."),
         Param::millis("wait", 0, 0, "Maximum wait for a free slot: a long wait makes it a queue."),

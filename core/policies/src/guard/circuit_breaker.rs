@@ -18,7 +18,7 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     name: "Circuit breaker",
     summary: "Stops calling for a while when too many recent calls failed or were slow: the server gets a rest, and every request in that time fails.",
     source: "resilience4j: CircuitBreaker",
-    measure: ScoreUnit::Count,
+    measure: ScoreUnit::Count, // Unused: the policy scores no candidates.
     params: &[
         Param::choice("window", &["count", "time"], "Whether the window holds calls or seconds."),
         // The numbers are the minimum, the maximum (except for `millis`) and the default.

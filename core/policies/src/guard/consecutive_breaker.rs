@@ -15,7 +15,7 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     name: "Breaker on consecutive failures",
     summary: "Stops calling after several failures in a row: quick when a service is gone, blind when it fails every other call.",
     source: "gobreaker (Sony)",
-    measure: ScoreUnit::Count,
+    measure: ScoreUnit::Count, // Unused: the policy scores no candidates.
     params: &[
         Param::integer("failures", 0, 1_000_000, 5, "More failures in a row than this open it."),
         Param::millis("wait", 0, 60_000, "How long it stays open."),

@@ -12,7 +12,7 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     name: "Retry budget (Envoy)",
     summary: "Lets retries be a share of the calls in flight: needs no history, and holds slow failures back better than fast ones.",
     source: "Envoy: circuit breakers, retry_budget",
-    measure: ScoreUnit::Count,
+    measure: ScoreUnit::Count, // Unused: the policy scores no candidates.
     params: &[
         Param::real(
             "percent",

@@ -17,7 +17,7 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     name: "Retry budget (Finagle)",
     summary: "Allows retries for a share of the recent requests: a few failures are all retried, and an outage adds only that share to the load.",
     source: "Finagle: RetryBudget",
-    measure: ScoreUnit::Count,
+    measure: ScoreUnit::Count, // Unused: the policy scores no candidates.
     params: &[
         Param::real("share", 0.0, 1_000.0, 0.2, "Retries allowed per request."),
         Param::real("reserve", 0.0, 1e6, 10.0, "Retries per second that are always allowed."),

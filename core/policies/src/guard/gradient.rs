@@ -16,7 +16,7 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     name: "Adaptive concurrency (gradient)",
     summary: "Lowers the concurrency limit as responses get slower than those of an idle server: acts before anything fails.",
     source: "Envoy: adaptive concurrency filter",
-    measure: ScoreUnit::Count,
+    measure: ScoreUnit::Count, // Unused: the policy scores no candidates.
     params: &[
         Param::integer("initial", 1, 1_000_000, 3, "Initial limit."),
         Param::integer("min", 1, 1_000_000, 3, "Minimum limit."),

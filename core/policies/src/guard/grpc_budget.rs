@@ -13,7 +13,7 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     name: "Retry throttling (gRPC)",
     summary: "Stops retrying after a few failures, until many successes have made up for them: an outage adds almost no load.",
     source: "gRPC: proposal A6, client retries",
-    measure: ScoreUnit::Count,
+    measure: ScoreUnit::Count, // Unused: the policy scores no candidates.
     params: &[
         // Key, minimum, maximum, default and help text.
         Param::real("tokens",

@@ -15,7 +15,7 @@ pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     name: "Canary",
     summary: "Tries a new balancer on a share of the tasks and rolls back if they do worse: a bad change harms few tasks, briefly.",
     source: "Beyer et al.: The Site Reliability Workbook, ch. 16",
-    measure: ScoreUnit::Duration,
+    measure: ScoreUnit::Duration, // Unused: the policy scores no candidates.
     params: &[
         Param::integer("percent", 1, 99, 10, "Percentage of tasks that the new balancer places."),
         Param::millis("length", 1, 30_000, "How long the trial lasts."),

@@ -18,7 +18,7 @@ pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     name: "Outlier ejection by errors in a row",
     summary: "Ejects a worker after several consecutive errors or slow responses: finds workers that are unhealthy but not dead.",
     source: "Envoy: outlier detection",
-    measure: ScoreUnit::Count,
+    measure: ScoreUnit::Count, // Unused: the policy scores no candidates.
     params: &[
         SWEEP_INTERVAL,
         BASE_EJECTION_TIME,

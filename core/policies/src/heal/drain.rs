@@ -13,7 +13,7 @@ pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     name: "Drain before failure",
     summary: "Empties a worker when its failure is predicted: the crash then takes no work with it.",
     source: "Kubernetes: safely drain a node",
-    measure: ScoreUnit::Count,
+    measure: ScoreUnit::Count, // Unused: the policy scores no candidates.
     params: &[Param::integer("nodes", 1, 10_000, 1, "Maximum workers drained at once.")],
     build: |values| {
         Box::new(Drain {

@@ -13,7 +13,7 @@ pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     name: "Migrate tasks",
     summary: "Moves a few tasks at a time off the worker with the longest queue: corrects imbalance caused by a slow worker.",
     source: "Eager, Lazowska, Zahorjan: Adaptive Load Sharing in Homogeneous Distributed Systems (1986)",
-    measure: ScoreUnit::Count,
+    measure: ScoreUnit::Count, // Unused: the policy scores no candidates.
     params: &[
         Param::millis("interval", 1, 1_000, "How often the workers are compared."),
         Param::integer(

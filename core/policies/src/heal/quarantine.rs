@@ -13,7 +13,7 @@ pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     name: "Quarantine",
     summary: "Stops requeueing a task that keeps crashing workers: one request fails instead of the whole cluster.",
     source: "Dean, Ghemawat: MapReduce (2004), section 4.6",
-    measure: ScoreUnit::Count,
+    measure: ScoreUnit::Count, // Unused: the policy scores no candidates.
     params: &[Param::integer("strikes", 1, 1_000, 2, "Workers lost before a task is quarantined.")],
     build: |values| Box::new(Quarantine(values.by_key(ENTRY.params).count("strikes"))),
 };

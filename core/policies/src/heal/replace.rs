@@ -16,7 +16,7 @@ pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     name: "Replace the node",
     summary: "Swaps a worker that stays down for a new one: slower than a restart, and works when the machine itself is at fault.",
     source: "Cluster API: MachineHealthCheck",
-    measure: ScoreUnit::Duration,
+    measure: ScoreUnit::Duration, // Unused: the policy scores no candidates.
     params: &[
         Param::millis("after", 1, 60_000, "Downtime before the replacement joins."),
         Param::integer("machines", 0, 10_000, 3, "Maximum replacements per run."),

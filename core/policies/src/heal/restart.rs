@@ -16,7 +16,7 @@ pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     name: "Restart with backoff",
     summary: "Restarts a worker that was declared dead, doubling the wait each time: fixes transient faults and slows crash loops.",
     source: "Kubernetes: CrashLoopBackOff; Erlang/OTP: restart intensity",
-    measure: ScoreUnit::Duration,
+    measure: ScoreUnit::Duration, // Unused: the policy scores no candidates.
     params: &[
         Param::millis("base", 1, 10_000, "The wait before a worker's first restart."),
         Param::millis("cap", 1, 300_000, "Maximum wait."),

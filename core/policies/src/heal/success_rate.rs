@@ -20,7 +20,7 @@ pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     name: "Outlier ejection by success rate",
     summary: "Ejects a worker that fails far more often than its peers: finds scattered errors, but needs many responses.",
     source: "Envoy: outlier detection",
-    measure: ScoreUnit::Ratio,
+    measure: ScoreUnit::Ratio, // Unused: the policy scores no candidates.
     params: &[
         SWEEP_INTERVAL,
         BASE_EJECTION_TIME,

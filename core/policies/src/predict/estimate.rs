@@ -15,7 +15,7 @@ pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
     name: "Owner's estimate",
     summary: "Predicts the owner's estimate, which is often too long and so leaves gaps in the schedule.",
     source: "Mu'alem, Feitelson: Utilization, Predictability, Workloads, and User Runtime Estimates in Scheduling the IBM SP2 with Backfilling (2001)",
-    measure: ScoreUnit::Duration,
+    measure: ScoreUnit::Duration, // Unused: the policy scores no candidates.
     params: &[Param {
         key: "factor",
         help: "Multiplier of the owner's estimate: above 1 leaves more room for backfilling.",

@@ -13,7 +13,7 @@ pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
     name: "Exact",
     summary: "Knows how much work each task is, as textbooks assume: the best that any prediction can do.",
     source: "Silberschatz, Galvin, Gagne: Operating System Concepts, ch. 5",
-    measure: ScoreUnit::Duration,
+    measure: ScoreUnit::Duration, // Unused: the policy scores no candidates.
     params: &[],
     build: |_| Box::new(Exact),
 };

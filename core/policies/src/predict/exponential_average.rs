@@ -16,7 +16,7 @@ pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
     name: "Exponential average",
     summary: "Predicts an average of recent tasks of the class, the newest weighted most: follows slow changes, but ignores the task itself.",
     source: "Silberschatz, Galvin, Gagne: Operating System Concepts, ch. 5",
-    measure: ScoreUnit::Duration,
+    measure: ScoreUnit::Duration, // Unused: the policy scores no candidates.
     params: &[
         Param {
             key: "alpha",

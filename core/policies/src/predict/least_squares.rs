@@ -22,7 +22,7 @@ pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
     name: "Recursive least squares",
     summary: "Fits the work of tasks to their resource needs and estimates: corrects owners who always overestimate.",
     source: "Haykin: Adaptive Filter Theory, ch. 10",
-    measure: ScoreUnit::Duration,
+    measure: ScoreUnit::Duration, // Unused: the policy scores no candidates.
     params: &[
         Param {
             key: "forgetting",

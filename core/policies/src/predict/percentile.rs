@@ -19,7 +19,7 @@ pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
     name: "Percentile of the recent",
     summary: "Predicts the 90th percentile of recent tasks of the class: rarely too short, and too long for most.",
     source: "Rzadca et al.: Autopilot: Workload Autoscaling at Google (2020), sec. 3.2",
-    measure: ScoreUnit::Duration,
+    measure: ScoreUnit::Duration, // Unused: the policy scores no candidates.
     params: &[
         Param {
             key: "percent",

@@ -12,7 +12,7 @@ pub(super) const ENTRY: Entry<Schedule> = Entry {
     name: "Decorrelated jitter",
     summary: "Draws each delay at random, up to 3 times the previous one: clients drift further apart with every retry.",
     source: BROOKER_CITATION,
-    measure: ScoreUnit::Duration,
+    measure: ScoreUnit::Duration, // Unused: the policy scores no candidates.
     params: &[ATTEMPTS, BASE_DELAY, DELAY_CAP],
     build: |values| {
         Schedule::backoff(values.by_key(ENTRY.params), |&Schedule { base, cap, .. }, retry| {

@@ -11,7 +11,7 @@ pub(super) const ENTRY: Entry<Schedule> = Entry {
     name: "Equal jitter",
     summary: "Waits half of the exponential delay plus a random part: never retries at once, but spreads less than full jitter.",
     source: BROOKER_CITATION,
-    measure: ScoreUnit::Duration,
+    measure: ScoreUnit::Duration, // Unused: the policy scores no candidates.
     params: BACKOFF,
     build: |values| {
         Schedule::backoff(values.by_key(ENTRY.params), |schedule, retry| {

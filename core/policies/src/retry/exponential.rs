@@ -11,7 +11,7 @@ pub(super) const ENTRY: Entry<Schedule> = Entry {
     name: "Exponential backoff",
     summary: "Waits longer before each retry: few attempts outlast a long outage, but clients that failed together return together.",
     source: BROOKER_CITATION,
-    measure: ScoreUnit::Duration,
+    measure: ScoreUnit::Duration, // Unused: the policy scores no candidates.
     params: BACKOFF,
     build: |values| Schedule::backoff(values.by_key(ENTRY.params), Schedule::capped_delay),
 };

@@ -11,7 +11,7 @@ pub(super) const ENTRY: Entry<Schedule> = Entry {
     name: "Fixed delay",
     summary: "Retries after the same delay each time: hides a transient failure, and multiplies the load during a lasting one.",
     source: "Bronson, Aghayev, Charapko, Zhu: Metastable Failures in Distributed Systems (2021)",
-    measure: ScoreUnit::Duration,
+    measure: ScoreUnit::Duration, // Unused: the policy scores no candidates.
     params: &[ATTEMPTS, BASE_DELAY],
     build: |values| Schedule::backoff(values.by_key(ENTRY.params), |schedule, _| schedule.base),
 };

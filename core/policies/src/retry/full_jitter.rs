@@ -11,7 +11,7 @@ pub(super) const ENTRY: Entry<Schedule> = Entry {
     name: "Full jitter",
     summary: "Waits a random time up to the exponential delay: breaks up a thundering herd, but removes no load.",
     source: BROOKER_CITATION,
-    measure: ScoreUnit::Duration,
+    measure: ScoreUnit::Duration, // Unused: the policy scores no candidates.
     params: BACKOFF,
     build: |values| {
         Schedule::backoff(values.by_key(ENTRY.params), |schedule, retry| {

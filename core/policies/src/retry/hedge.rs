@@ -12,7 +12,7 @@ pub(super) const ENTRY: Entry<Schedule> = Entry {
     name: "Hedged requests",
     summary: "Sends a copy to another worker when the answer is late: a few more attempts cut the tail, unless all workers are slow.",
     source: "Dean, Barroso: The Tail at Scale (2013)",
-    measure: ScoreUnit::Duration,
+    measure: ScoreUnit::Duration, // Unused: the policy scores no candidates.
     params: &[
         // The numbers are the minimum, the maximum (except for `millis`) and the default.
         Param::integer(

@@ -11,7 +11,7 @@ pub(super) const ENTRY: Entry<Schedule> = Entry {
     name: "No retry",
     summary: "Makes one attempt: every failure reaches the caller, and none adds load.",
     source: "Birrell, Nelson: Implementing Remote Procedure Calls (1984)",
-    measure: ScoreUnit::Duration,
+    measure: ScoreUnit::Duration, // Unused: the policy scores no candidates.
     params: &[],
     build: |_| Box::new(Schedule::SINGLE_ATTEMPT),
 };

@@ -11,7 +11,7 @@ pub(super) const ENTRY: Entry<Spare> = Entry {
     name: "Active-active",
     summary: "Lets every unit serve: needs no failover, and the spare capacity shortens the queues.",
     source: TRIVEDI_CITATION,
-    measure: ScoreUnit::Duration,
+    measure: ScoreUnit::Duration, // Unused: the policy scores no candidates.
     params: &[],
     build: |_| Box::new(Spare { serves: true, ..Spare::default() }),
 };

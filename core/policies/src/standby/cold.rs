@@ -11,7 +11,7 @@ pub(super) const ENTRY: Entry<Spare> = Entry {
     name: "Cold standby",
     summary: "Keeps spares switched off: cheap and free of wear, but failover is slow and loses the writes since the last backup.",
     source: TRIVEDI_CITATION,
-    measure: ScoreUnit::Duration,
+    measure: ScoreUnit::Duration, // Unused: the policy scores no candidates.
     params: &[
         takeover_param(600_000),
         Param::millis("backup", 0, 3_600_000, "The time between two backups."),

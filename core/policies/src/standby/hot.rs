@@ -12,7 +12,7 @@ pub(super) const ENTRY: Entry<Spare> = Entry {
     name: "Hot standby (active failover)",
     summary: "Keeps spares in step with the primary: they take over once the failure is noticed and lose nothing, at the full price.",
     source: TRIVEDI_CITATION,
-    measure: ScoreUnit::Duration,
+    measure: ScoreUnit::Duration, // Unused: the policy scores no candidates.
     params: &[takeover_param(3_000)],
     build: |values| {
         Box::new(Spare {

@@ -11,7 +11,7 @@ pub(super) const ENTRY: Entry<Spare> = Entry {
     name: "Warm standby",
     summary: "Keeps spares running a little behind: they take over soon, and lack the last few writes.",
     source: TRIVEDI_CITATION,
-    measure: ScoreUnit::Duration,
+    measure: ScoreUnit::Duration, // Unused: the policy scores no candidates.
     params: &[
         takeover_param(30_000),
         Param::millis("lag", 0, 5_000, "Replication lag of a spare."),

@@ -8,7 +8,7 @@ use switchyard_text::count_with_noun;
 use switchyard_world::progress::Progress;
 use switchyard_world::view::{ControlCounts, ProbeMetrics, Stat, View};
 
-pub(super) fn write_mistake(out: &mut String, scenario: &Scenario) -> Result {
+/*>>write_injected_bug*/ pub(super) fn write_mistake(out: &mut String, scenario: &Scenario) -> Result {
     let injected = scenario
         .control
         .as_ref()

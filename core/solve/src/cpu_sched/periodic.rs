@@ -105,7 +105,7 @@ pub(super) fn solve(
 }
 
 /// Adds a warning if an entry of `jobs` has a period by which it would be released again before `end`.
-pub(super) fn note_missing_releases(case: &JsonInput, end: Time) -> Result<(), Problem> {
+/*>>warn_of_unlisted_periodic_releases*/ pub(super) fn note_missing_releases(case: &JsonInput, end: Time) -> Result<(), Problem> {
     for job in case.list("jobs")? {
         let Some(period) = job.optional_field("period")? else { continue };
         let arrival = Time::ZERO + read_ticks(&job.field("arrival", "a number of ticks")?)?;

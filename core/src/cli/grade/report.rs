@@ -65,7 +65,7 @@ pub struct GradedSubmission {
     pub name: String,
     pub student: Student,
     /// The test results, or the reason why the submission could not be read.
-    pub work: Result<GradedWork, String>,
+/*>>graded_work*/     pub work: Result<GradedWork, String>,
 }
 
 impl GradedSubmission {

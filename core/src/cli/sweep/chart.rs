@@ -24,7 +24,7 @@ pub fn svg(result: &SweepResult) -> String {
     let subtitle = report::provenance_line(result);
     let mut builder = SvgBuilder::with_palette(ColourScheme::Light.palette());
     builder.text(MARGIN, 28.0, TextStyle::new(16.0, Colour::Text).bold(), title);
-    builder.text(MARGIN, 48.0, TextStyle::new(FONT_SIZE, Colour::Soft), &subtitle);
+    builder.text(MARGIN, 48.0, TextStyle::new(FONT_SIZE, Colour::MutedText), &subtitle);
     let mut top = 2.0 * ROW_HEIGHT;
     for comparison in &result.comparisons {
         top += 1.5 * ROW_HEIGHT;
@@ -59,14 +59,14 @@ fn draw_panel(builder: &mut SvgBuilder, comparison: &Comparison, left: f64) {
     let bottom = ROW_HEIGHT * (comparison.rows.len() as f64 + 0.5);
     for (tick, label) in axis.ticks() {
         builder.line([x(*tick), 10.0, x(*tick), bottom], Style::line(Colour::Line, 1.0));
-        builder.text(x(*tick), bottom + 14.0, TextStyle::new(11.0, Colour::Soft).centred(), label);
+        builder.text(x(*tick), bottom + 14.0, TextStyle::new(11.0, Colour::MutedText).centred(), label);
     }
     for (index, row) in comparison.rows.iter().enumerate() {
         let y = ROW_HEIGHT * (index + 1) as f64;
         let colour = match comparison.winner {
             Some(winner) if winner == row.setting => Colour::Good,
             _ if row.leaves_work_undone || !row.gaps.is_empty() => Colour::Bad,
-            _ => Colour::Class7,
+            _ => Colour::Slate,
         };
         builder.text(MARGIN, y + 4.0, text_style, row.setting);
         let [mean, low, high] = mean_and_bounds(row.estimate)

@@ -92,7 +92,7 @@ fn expectation_lines(
 }
 
 /// Returns a sentence for each setting that leaves too much work undone.
-pub fn shortfall_notes(result: &SweepResult) -> Vec<String> {
+/*>>unfinished_work_warnings*/ pub fn shortfall_notes(result: &SweepResult) -> Vec<String> {
     let describe = |(setting, share): (&str, f64)| {
         format!(
             "{setting} leaves {:.1} % of its work undone, so it cannot win on times or cost.",

@@ -99,7 +99,7 @@ pub struct Row<'a> {
     /// The counts of seeds with an infinite or missing value. Any such seed disqualifies the
     /// setting on this metric.
     #[serde(skip_serializing_if = "UnusableSeeds::is_empty")]
-    pub gaps: UnusableSeeds,
+/*>>unusable_seeds*/     pub gaps: UnusableSeeds,
 }
 
 /// The rule for stopping a sweep early. It is evaluated at fixed seed counts, each about 10 % above

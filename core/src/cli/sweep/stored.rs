@@ -63,7 +63,7 @@ pub fn format_sweeps(db: &Connection) -> Result<String> {
 
 /// Prints a note for each stored sweep that differs from `design` only in the program version. Its
 /// trials are not reused, because results may differ between versions.
-pub(super) fn note_other_versions(
+/*>>warn_of_other_program_versions*/ pub(super) fn note_other_versions(
     db: &Connection,
     design: &SweepDesign,
     scenario: &str,

@@ -53,7 +53,7 @@ pub(super) struct Elastic {
     /// The endpoints of the services that serve a task class but have no autoscaler.
     fixed_endpoints: Vec<Endpoints>,
     pools: pools::Pools,
-    store: Option<ShardStore>,
+/*>>shard_store*/     store: Option<ShardStore>,
     /// Time series over the whole run.
     trend: Trend,
 }
@@ -169,7 +169,7 @@ impl Extensions {
 
 impl Timeline {
     /// Emits the event for a controller's decision.
-    fn emit_control_adjustment(
+/*>>emit_scaling_event*/     fn emit_control_adjustment(
         &mut self,
         sink: &mut AnySink<'_>,
         cause: Option<Seq>,

@@ -26,7 +26,7 @@ pub(super) struct Statistics {
     usage: Usage,
     /// The next time at which a bucket of `usage` or a one-second interval of the client metrics
     /// ends.
-    pub next_meter_reading: Time,
+/*>>next_usage_sample_at*/     pub next_meter_reading: Time,
     latency_percentiles: TailLatencies,
     pub by_class: Vec<ClassStats>,
     /// The number of completed tasks and the sum of their slowdowns in thousandths, indexed by

@@ -94,7 +94,7 @@ impl Timeline {
         self.count_event()
     }
 
-    pub fn emit_incident(
+/*>>emit_resilience_event*/     pub fn emit_incident(
         &mut self,
         sink: &mut AnySink<'_>,
         site: Site,

@@ -28,7 +28,7 @@ pub struct Events {
     pub requests_answered: u64,
     pub requests_failed: u64,
     /// The per-task table that the simulator exports.
-    pub table: Table,
+/*>>task_table*/     pub table: Table,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]

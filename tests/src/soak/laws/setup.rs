@@ -45,7 +45,7 @@ pub struct Setup {
     pub clients: &'static str,
     pub admission: &'static str,
     /// The failure detector.
-    pub detect: &'static str,
+/*>>failure_detector*/     pub detect: &'static str,
     /// Extra top-level sections of the scenario.
     pub sections: &'static str,
     /// The timed faults and policy changes.

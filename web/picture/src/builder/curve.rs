@@ -43,14 +43,14 @@ pub fn draw_capacity_curve(
             (f64::from(*value), plotted_value(trials.estimate().map(|estimate| estimate.mean)))
         })
         .collect();
-    let series = [Series::new("", points, Style::line(Colour::Soft, 1.5))];
+    let series = [Series::new("", points, Style::line(Colour::MutedText, 1.5))];
     // Drop tick labels that are within about 44 px of the previous one.
     let step = (f64::from(high - low + 1) * 44.0 / area.width).ceil();
     let mut ticks: Vec<_> =
         findings.trials.iter().map(|(value, _)| (f64::from(*value), value.to_string())).collect();
     ticks.dedup_by(|(later, _), (previous, _)| *later - *previous < step);
     let title = lang.translate_with(
-        Text::BuildCurve,
+        Text::BuildCurveTitle,
         &[LatencyGoal::statistic_name(lang, goal.statistic()), &variable.label(lang)],
     );
     let y_ticks = vec![(0.0, "0".to_owned()), (y_max, String::new())];

@@ -64,7 +64,7 @@ pub fn format_latency(lang: Lang, seconds: f64) -> String {
     if seconds.is_finite() {
         format_seconds(seconds)
     } else {
-        lang.translate(Text::BuildTooManyFail).to_owned()
+        lang.translate(Text::BuildTooManyRequestsFail).to_owned()
     }
 }
 

@@ -157,7 +157,7 @@ pub fn headline(system: &TieredSystem, load: &TierLoad, lang: Lang) -> String {
     } else if utilisation < BOTTLENECK_UTILISATION {
         Text::BuildHasHeadroom
     } else if tier.autoscaler.is_none() && utilisation * replicas >= replicas - 1.0 {
-        Text::BuildNoCapacity
+        Text::BuildNoRoomForCrash
     } else {
         Text::BuildBottleneckAt
     };

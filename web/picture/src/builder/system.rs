@@ -56,7 +56,7 @@ pub struct CapacityVariable {
     /// The name of the node group that the setting belongs to.
     pub group: String,
     /// Whether the setting is the number of replicas rather than the number of workers per replica.
-    pub is_replicas: bool,
+/*>>is_replica_count*/     pub is_replicas: bool,
 }
 
 #[derive(Debug)]

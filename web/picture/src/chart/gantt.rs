@@ -237,7 +237,7 @@ impl Gantt<'_> {
         }
         bars.finish(svg);
         let (_, part_end) = part;
-        let colour = if part_end == Time::NEVER { Colour::Text } else { Colour::OnClass };
+        let colour = if part_end == Time::NEVER { Colour::Text } else { Colour::TextOnFill };
         svg.with_parent(Element::new("g").with("class", "span-names"), |svg| {
             captions.iter().for_each(|(area, text)| caption_bar(svg, *area, colour, &[text]));
         });

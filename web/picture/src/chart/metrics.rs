@@ -103,8 +103,8 @@ impl MetricChart {
         let solid = Style::line(Colour::Accent, 2.0);
         let styles = [
             solid,
-            solid.with_outline(Colour::Class1, 1.8).dash("5 2"),
-            solid.with_outline(Colour::Class2, 1.8).dash("2 2"),
+            solid.with_outline(Colour::Orange, 1.8).dash("5 2"),
+            solid.with_outline(Colour::Crimson, 1.8).dash("2 2"),
         ];
         let series = |line: &MetricLine| {
             let points = bucket_points(
@@ -168,7 +168,7 @@ pub fn metrics_charts(series: &view::Series, axis_end: Time) -> [MetricChart; 4]
     };
     let done = vec![done.per_second(series.width)];
     [
-        chart(Text::OverTime, tasks),
+        chart(Text::TasksOverTime, tasks),
         MetricChart {
             bucket_width: latency.width,
             format: format_seconds,
@@ -212,7 +212,7 @@ pub fn requests_chart(trend: &Trend, axis_end: Time) -> MetricChart {
     // The trend's lines count requests (0), attempts (1), served attempts (2) and timely answers
     // (3).
     let lines =
-        vec![line(1, Text::Attempts, 1), line(2, Text::Served, 2), line(0, Text::InTime, 3)];
+        vec![line(1, Text::Attempts, 1), line(2, Text::Served, 2), line(0, Text::AnsweredInTime, 3)];
     MetricChart {
         target_buckets: 20.0,
         ..MetricChart::new(Text::PerSecond, lines, trend.width, axis_end)

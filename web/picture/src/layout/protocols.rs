@@ -73,7 +73,7 @@ fn probe_metrics(lane: &Frame) -> ProbeMetrics {
 }
 
 /// Returns the display name of each lane. Lanes with the same protocol also get a letter.
-pub fn lane_names(lanes: &[Frame], lang: Lang) -> Vec<String> {
+/*>>protocol_names*/ pub fn lane_names(lanes: &[Frame], lang: Lang) -> Vec<String> {
     let key = |lane: &Frame| lane.view.protocol.map_or("", |protocol| protocol.key);
     let name = |(index, lane)| {
         let entry = Consensus::TABLE.iter().find(|entry| entry.key == key(lane));
@@ -147,8 +147,8 @@ pub fn availability_cell(lane: &Frame, lang: Lang) -> Cell {
         (Some(violation), _) => {
             bad(Text::LaneViolation, lang.translate(invariant_text(violation.invariant)))
         }
-        _ if probe.unavailable => bad(Text::LaneSilent, &outage),
-        (_, Some(waited)) => bad(Text::LaneSilent, &format_short_time(waited.as_secs_f64())),
+        _ if probe.unavailable => bad(Text::LaneNotAnswering, &outage),
+        (_, Some(waited)) => bad(Text::LaneNotAnswering, &format_short_time(waited.as_secs_f64())),
         _ if !has_probe(lane) => Cell::default(),
         _ if probe.answered == 0 => text_cell(lang.translate(Text::LaneStarts)),
         _ if probe.failover.is_some() => {
@@ -173,7 +173,7 @@ pub fn failover_phases(lane: &Frame, lang: Lang) -> Vec<FailoverPhase> {
         Some((phase, translate_protocol_phrase(lang, profile.failover[phase - 1]), at?))
     });
     let begins: Vec<_> =
-        [(0, lang.translate(Text::Silence), fault)].into_iter().chain(later).collect();
+        [(0, lang.translate(Text::FailoverUndetectedPhase), fault)].into_iter().chain(later).collect();
     let ends = begins.iter().skip(1).map(|(.., at)| *at).chain([answered.unwrap_or(lane.view.now)]);
     begins
         .iter()

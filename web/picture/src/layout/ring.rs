@@ -169,7 +169,7 @@ pub fn centre_label(frame: &Frame, lang: Lang) -> Option<[String; 3]> {
         (Some(leader), _) => lang.translate_with(Text::RingLeads, &[&leader.name]),
         // Only a protocol with its own terminology has `details`. Its votes are not counted here.
         (None, Some(candidate)) if candidate.details.is_some() => {
-            lang.translate_with(Text::RingTakingOver, &[&candidate.name])
+            lang.translate_with(Text::NodeTakingOver, &[&candidate.name])
         }
         (None, Some(candidate)) => {
             let votes = &candidate.replica.votes;
@@ -180,7 +180,7 @@ pub fn centre_label(frame: &Frame, lang: Lang) -> Option<[String; 3]> {
                 &[&candidate.name, &granted.to_string(), &needed.to_string()],
             )
         }
-        (None, None) => lang.translate(Text::RingNoLeader).to_owned(),
+        (None, None) => lang.translate(Text::NoLeader).to_owned(),
     };
     Some([
         vocabulary.fill(Text::TermNumber, &[&vocabulary.term_label(term)]),

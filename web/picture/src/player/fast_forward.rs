@@ -76,7 +76,7 @@ impl Highlights {
 fn turning_point(marks: &[TimelineMark]) -> Option<Time> {
     let is_turning_point = |mark: &&TimelineMark| match mark.kind {
         MarkKind::Crash | MarkKind::Down => true,
-        MarkKind::Change => mark.label != Text::MarkStage && mark.at > Time::ZERO,
+        MarkKind::Change => mark.label != Text::MarkJobStageBegins && mark.at > Time::ZERO,
         MarkKind::Recovered | MarkKind::Elected => false,
     };
     marks.iter().find(is_turning_point).map(|mark| mark.at)
@@ -153,7 +153,7 @@ player.set_playback_options(adapts_speed, timeline_grows, is_presenting);
     fn key_events_play_at_the_chosen_speed() {
         let key_events = [
             ("sessions-ketama", Text::MarkLeaves),
-            ("mapreduce", Text::MarkCopy),
+            ("mapreduce", Text::MarkSpeculativeCopy),
             ("detect-swim", Text::MarkCrashes),
         ];
         for (key, name) in key_events {

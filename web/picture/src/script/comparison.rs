@@ -116,7 +116,7 @@ const REPLICAS: &[ComparisonMetric] = &[
 
 impl ComparisonMetric {
     /// Returns the metric's `expect` key for `scenario`.
-    pub fn expect_key(&self, scenario: &Scenario) -> String {
+/*>>expectation_key*/     pub fn expect_key(&self, scenario: &Scenario) -> String {
         let scaled = scenario.autoscale.as_ref().and_then(|autoscale| autoscale.services.first());
         self.metric.replace('*', scaled.map_or("", |scaled| &scaled.service))
     }

@@ -41,7 +41,7 @@ pub fn describe_test_result(lang: Lang, verdict: &TestVerdict) -> String {
         (Some(min), None) => lang.translate_with(Text::CodeAtLeast, &[&min]),
         (None, max) => lang.translate_with(Text::CodeAtMost, &[max.as_deref().unwrap_or("–")]),
     };
-    lang.translate_with(Text::CodeValue, &[value.as_deref().unwrap_or("–"), &bound])
+    lang.translate_with(Text::CodeMeasuredAndRequired, &[value.as_deref().unwrap_or("–"), &bound])
 }
 
 impl Row {
@@ -98,7 +98,7 @@ impl PolicyComparison {
         }
         if let Some(work) = self.unfinished_work(script_row) {
             return Some(lang.translate_with(
-                Text::BenchmarkUndone,
+                Text::BenchmarkUnfinishedWork,
                 &[&format_trimmed(work.undone, 0), &format_trimmed(work.offered, 0)],
             ));
         }

@@ -27,13 +27,13 @@ pub fn draw_worker_card(
         svg.rect(
             [x, y, width, height],
             12.0,
-            Style::fill(Colour::Wash).fill_opacity(f64::from(model.busy_percent) * 0.002),
+            Style::fill(Colour::Tint).fill_opacity(f64::from(model.busy_percent) * 0.002),
         );
     }
     let inner = [x + 3.0, y + 3.0, width - 6.0, height - 6.0];
     match model.health {
         Health::Crashed => {
-            svg.hatch(inner, 12.0, Style::line(Colour::Strong, 4.0).opacity(0.16));
+            svg.hatch(inner, 12.0, Style::line(Colour::StrongLine, 4.0).opacity(0.16));
             add_to_legend(legend, lang, Symbol::Hatched, Text::Crashed);
         }
         Health::Paused => {
@@ -41,7 +41,7 @@ pub fn draw_worker_card(
             while left < x + width - 8.0 {
                 svg.line(
                     [left, y + 3.0, left, y + height - 3.0],
-                    Style::line(Colour::Strong, 4.0).opacity(0.16),
+                    Style::line(Colour::StrongLine, 4.0).opacity(0.16),
                 );
                 left += 14.0;
             }
@@ -55,14 +55,14 @@ pub fn draw_worker_card(
                     x + 10.0 + column * 12.0,
                     y + 10.0 + row * 12.0,
                     1.5,
-                    Style::fill(Colour::Strong).opacity(0.3),
+                    Style::fill(Colour::StrongLine).opacity(0.3),
                 );
             }
         }
         _ => {}
     }
     let edge = if is_unavailable {
-        Style::line(Colour::Strong, 1.0).dash("4 3")
+        Style::line(Colour::StrongLine, 1.0).dash("4 3")
     } else {
         Style::line(Colour::Line, 1.0)
     };
@@ -121,7 +121,7 @@ pub fn draw_worker_card(
 fn draw_gauges(svg: &mut SvgBuilder, model: &WorkerModel, [x, y, width]: [f64; 3], opacity: f64) {
     for (index, used) in model.used_percent.iter().flatten().enumerate() {
         let top = y + index as f64 * 8.0;
-        let colour = if index == 0 { Colour::Soft } else { Colour::Strong };
+        let colour = if index == 0 { Colour::MutedText } else { Colour::StrongLine };
         svg.rect([x, top, width, 4.0], 2.0, Style::fill(Colour::Line).opacity(opacity));
         let filled_width = width * f64::from((*used).min(100)) / 100.0;
         if filled_width >= 1.0 {
@@ -168,7 +168,7 @@ fn draw_header(
     let style = if is_unavailable {
         TextStyle::new(12.0, Colour::Bad).bold()
     } else {
-        TextStyle::new(12.0, Colour::Soft)
+        TextStyle::new(12.0, Colour::MutedText)
     };
     let end = if model.unreachable_label.is_some() { right - 18.0 } else { right };
     svg.text(end, baseline, style.right_aligned(), &truncate(&state, 12.0, state_width));
@@ -197,7 +197,7 @@ fn draw_progress_bars(
         svg.rect(
             [x, y, width, height],
             4.0,
-            Style::line(Colour::Strong, 1.0).dash("3 3").opacity(0.4 * opacity),
+            Style::line(Colour::StrongLine, 1.0).dash("3 3").opacity(0.4 * opacity),
         );
         return;
     }
@@ -259,12 +259,12 @@ fn draw_progress_bars(
         svg.rect(
             [x - 5.5, y - 5.5, 11.0, 11.0],
             3.0,
-            Style::line(Colour::Strong, 1.0).opacity(0.35 * opacity),
+            Style::line(Colour::StrongLine, 1.0).opacity(0.35 * opacity),
         );
     }
     if hidden_count > 0 && overflows {
         let text = lang.translate_with(Text::MoreTasks, &[&hidden_count.to_string()]);
-        svg.text(x + index as f64 * 17.0, y + 4.0, TextStyle::new(11.0, Colour::Soft), &text);
+        svg.text(x + index as f64 * 17.0, y + 4.0, TextStyle::new(11.0, Colour::MutedText), &text);
     }
 }
 
@@ -278,8 +278,8 @@ pub fn draw_waiting_task(
     legend: &mut Legend,
 ) {
     if waiting.wait_level == TaskChip::ABANDONED {
-        svg.line([x - 5.0, y + 5.0, x + 5.0, y - 5.0], Style::line(Colour::Strong, 1.5));
-        return svg.rect([x - 5.5, y - 5.5, 11.0, 11.0], 3.0, Style::line(Colour::Strong, 1.5));
+        svg.line([x - 5.0, y + 5.0, x + 5.0, y - 5.0], Style::line(Colour::StrongLine, 1.5));
+        return svg.rect([x - 5.5, y - 5.5, 11.0, 11.0], 3.0, Style::line(Colour::StrongLine, 1.5));
     }
     if waiting.wait_level > 0 {
         let (padding, line_width) = if waiting.wait_level > 1 { (2.4, 2.2) } else { (2.0, 1.0) };
@@ -316,7 +316,7 @@ pub fn draw_waiting_task(
         model.container_count.unwrap_or(0).saturating_sub(capacity.min(model.containers.len()));
     if hidden_count > 0 {
         let text = lang.translate_with(Text::MoreTasks, &[&hidden_count.to_string()]);
-        svg.text(x + capacity as f64 * 17.0, y + 10.0, TextStyle::new(11.0, Colour::Soft), &text);
+        svg.text(x + capacity as f64 * 17.0, y + 10.0, TextStyle::new(11.0, Colour::MutedText), &text);
     }
 }
 
@@ -344,6 +344,6 @@ pub fn draw_waiting_task(
     let hidden_count = count.saturating_sub(shown.min(model.containers.len()));
     if hidden_count > 0 {
         let text = lang.translate_with(Text::MoreTasks, &[&hidden_count.to_string()]);
-        svg.text(x, y + shown as f64 * 17.0 + 10.2, TextStyle::new(11.0, Colour::Soft), &text);
+        svg.text(x, y + shown as f64 * 17.0 + 10.2, TextStyle::new(11.0, Colour::MutedText), &text);
     }
 }

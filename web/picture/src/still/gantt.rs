@@ -21,7 +21,7 @@ pub fn draw(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 
         svg.text(
             MARGIN,
             TOP + 20.0,
-            TextStyle::new(13.0, Colour::Soft),
+            TextStyle::new(13.0, Colour::MutedText),
             lang.translate(Text::NoSpans),
         );
         return TOP + 40.0;

@@ -56,14 +56,14 @@ pub fn draw_message_symbol(
     let colour = match hue {
         ColourSource::Term(term) => Colour::for_term(term),
         ColourSource::Class(class) => Colour::for_class(class),
-        ColourSource::None => Colour::Soft,
+        ColourSource::None => Colour::MutedText,
     };
     let shape = shape_css_classes(kind);
     let extra_radius = if shape.contains("vote") { 0.5 } else { 0.0 };
     let (radius, style) = match shape.split(' ').next() {
         Some("request") => (5.0 + extra_radius, Style::fill(colour).with_outline(background, 1.5)),
         Some("heartbeat") => {
-            let colour = if matches!(hue, ColourSource::Term(_)) { colour } else { Colour::Strong };
+            let colour = if matches!(hue, ColourSource::Term(_)) { colour } else { Colour::StrongLine };
             (2.5, Style::fill(background).with_outline(colour, 1.2))
         }
         _ if shape.contains("small") => (3.5, Style::fill(background).with_outline(colour, 2.0)),
@@ -156,7 +156,7 @@ pub fn draw_legend(
         svg.text(
             left + x + 20.0,
             top + y + ROW_HEIGHT / 2.0 + 4.2,
-            TextStyle::new(FONT_SIZE, Colour::Soft),
+            TextStyle::new(FONT_SIZE, Colour::MutedText),
             label,
         );
         x += entry_width + 16.0;
@@ -189,7 +189,7 @@ fn draw_symbol(svg: &mut SvgBuilder, symbol: &Symbol, [x, y]: [f64; 2], backgrou
         }
         Symbol::Applied(term) => {
             svg.rect(cell, 3.0, Style::fill(Colour::for_term(term)));
-            svg.line([x - 4.0, y + 3.0, x + 4.0, y + 3.0], Style::line(Colour::OnTerm, 2.0));
+            svg.line([x - 4.0, y + 3.0, x + 4.0, y + 3.0], Style::line(Colour::TextOnTerm, 2.0));
         }
         Symbol::Crown(term) => {
             let data = "M-6 5l-1-9 4 3.5 3-6 3 6 4-3.5-1 9z";
@@ -197,8 +197,8 @@ fn draw_symbol(svg: &mut SvgBuilder, symbol: &Symbol, [x, y]: [f64; 2], backgrou
         }
         Symbol::Candidate(term) => {
             svg.circle(x, y, 7.0, Style::fill(Colour::for_term(term)));
-            svg.circle(x - 2.6, y, 2.0, Style::fill(Colour::OnTerm));
-            svg.circle(x + 2.6, y, 1.7, Style::line(Colour::OnTerm, 0.9).dash("1.5 1"));
+            svg.circle(x - 2.6, y, 2.0, Style::fill(Colour::TextOnTerm));
+            svg.circle(x + 2.6, y, 1.7, Style::line(Colour::TextOnTerm, 0.9).dash("1.5 1"));
         }
         Symbol::Timer(term) => {
             let data = "M0 -6A6 6 0 1 1 -6 0";
@@ -207,8 +207,8 @@ fn draw_symbol(svg: &mut SvgBuilder, symbol: &Symbol, [x, y]: [f64; 2], backgrou
             });
         }
         Symbol::Hatched => {
-            svg.rect(cell, 3.0, Style::line(Colour::Strong, 1.0).dash("3 2"));
-            svg.hatch([x - 6.0, y - 5.0, 12.0, 10.0], 4.0, Style::line(Colour::Strong, 1.0));
+            svg.rect(cell, 3.0, Style::line(Colour::StrongLine, 1.0).dash("3 2"));
+            svg.hatch([x - 6.0, y - 5.0, 12.0, 10.0], 4.0, Style::line(Colour::StrongLine, 1.0));
         }
         Symbol::Cut => {
             svg.line([x - 7.0, y, x + 7.0, y], Style::line(Colour::Bad, 2.4).dash("4 2"))

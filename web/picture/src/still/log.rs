@@ -20,7 +20,7 @@ const ROW_HEIGHT: f64 = 30.0;
 pub fn draw(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 {
     let nodes = &frame.view.control;
     if nodes.is_empty() {
-        svg.text(MARGIN, TOP, TextStyle::new(13.0, Colour::Soft), lang.translate(Text::NoLog));
+        svg.text(MARGIN, TOP, TextStyle::new(13.0, Colour::MutedText), lang.translate(Text::NoLog));
         return TOP + 16.0;
     }
     let columns = (((width - 2.0 * MARGIN - NAMES_WIDTH) / COLUMN_WIDTH) as u64).max(1);
@@ -31,13 +31,13 @@ pub fn draw(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 
     // The consensus protocol's own terminology and way of numbering terms.
     let vocabulary = Vocabulary::from_view(&frame.view, lang);
     let mut legend = Legend::new();
-    svg.text(MARGIN, TOP - 12.0, TextStyle::new(11.0, Colour::Soft), lang.translate(Text::Node));
+    svg.text(MARGIN, TOP - 12.0, TextStyle::new(11.0, Colour::MutedText), lang.translate(Text::Node));
     for column in 0..columns {
         let x = MARGIN + NAMES_WIDTH + column as f64 * COLUMN_WIDTH + COLUMN_WIDTH / 2.0;
         svg.text(
             x,
             TOP - 12.0,
-            TextStyle::new(11.0, Colour::Soft).centred(),
+            TextStyle::new(11.0, Colour::MutedText).centred(),
             &(start + column).to_string(),
         );
     }
@@ -60,11 +60,11 @@ pub fn draw(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 
                 let [x, y] = [left + cell_width - 2.0, top + 2.0];
                 svg.circle(x, y, 4.6, Style::fill(Colour::Panel));
                 svg.circle(x, y, 3.2, Style::fill(Colour::Text));
-                add_to_legend(&mut legend, lang, Symbol::Glyph("●"), Text::FigureMatch);
+                add_to_legend(&mut legend, lang, Symbol::Glyph("●"), Text::LegendMatchIndex);
             }
             if !drawn && peer_progress.is_some_and(|peer| peer.next_index.0 == index) {
                 draw_next_index_arrow(svg, rect);
-                add_to_legend(&mut legend, lang, Symbol::Glyph("↑"), Text::FigureNext);
+                add_to_legend(&mut legend, lang, Symbol::Glyph("↑"), Text::LegendNextIndex);
             }
         }
     }
@@ -99,7 +99,7 @@ fn draw_node_name(
         svg.circle(MARGIN + 7.0, middle, 5.0, style)
     }
     let text_style =
-        TextStyle::new(13.0, if is_crashed { Colour::Soft } else { Colour::Text }).bold();
+        TextStyle::new(13.0, if is_crashed { Colour::MutedText } else { Colour::Text }).bold();
     svg.text(
         MARGIN + 22.0,
         middle + 4.6,
@@ -124,7 +124,7 @@ fn draw_cell(
     match log_cell_at(node, vocabulary, index) {
         // An index without an entry in the middle of a log.
 LogCell::Hole => {
-            svg.circle(x + width / 2.0, y + height / 2.0, 4.0, Style::line(Colour::Soft, 1.2))
+            svg.circle(x + width / 2.0, y + height / 2.0, 4.0, Style::line(Colour::MutedText, 1.2))
         }
         LogCell::Empty => return false,
         LogCell::Snapshot { term } => {
@@ -145,7 +145,7 @@ LogCell::Hole => {
                 Style::fill(colour)
             };
             svg.rect(rect, 6.0, style.opacity(opacity));
-            let foreground = if is_uncommitted { Colour::Text } else { Colour::OnTerm };
+            let foreground = if is_uncommitted { Colour::Text } else { Colour::TextOnTerm };
             let text_style = TextStyle::new(12.5, foreground).bold().centred();
             svg.text(x + width / 2.0, y + height / 2.0 + 4.4, text_style, &text);
             if index <= replica.last_applied.0 {
@@ -165,6 +165,6 @@ LogCell::Hole => {
 fn draw_next_index_arrow(svg: &mut SvgBuilder, [x, y, width, height]: [f64; 4]) {
     let data = "M0 6V-6M-4 -2L0 -6L4 -2";
     svg.transformed(x + width / 2.0, y + height / 2.0, 1.0, |svg| {
-        svg.path(data, Style::line(Colour::Soft, 1.6))
+        svg.path(data, Style::line(Colour::MutedText, 1.6))
     });
 }

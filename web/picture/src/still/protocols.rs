@@ -48,7 +48,7 @@ pub fn draw(svg: &mut SvgBuilder, run: &Frame, lang: Lang, width: f64) -> f64 {
             svg,
             [MARGIN, y],
             label_width,
-            TextStyle::new(12.0, Colour::Soft),
+            TextStyle::new(12.0, Colour::MutedText),
             row.label,
         );
         for (index, cell) in row.cells.iter().enumerate() {
@@ -71,7 +71,7 @@ pub fn draw(svg: &mut SvgBuilder, run: &Frame, lang: Lang, width: f64) -> f64 {
         svg,
         [MARGIN, y],
         width - 2.0 * MARGIN,
-        TextStyle::new(12.0, Colour::Soft),
+        TextStyle::new(12.0, Colour::MutedText),
         &protocols::conditions_text(run, lang),
     )
 }

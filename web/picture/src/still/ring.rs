@@ -69,13 +69,13 @@ pub fn draw_links_and_centre(
         let [x2, y2] = ring_position(b, count);
         let (ab, ba) = (is_cut(a, b), is_cut(b, a));
         let style = match (ab, ba) {
-            (false, false) => Style::line(Colour::Link, 1.0),
+            (false, false) => Style::line(Colour::NetworkLink, 1.0),
             (true, true) => Style::line(Colour::Bad, 2.0).dash("5 8"),
             _ => Style::line(Colour::Bad, 2.0).dash("16 7"),
         };
         svg.line(to_pixels([x1, y1, x2, y2]), style);
         if ab || ba {
-            add_to_legend(legend, lang, Symbol::Cut, Text::FigureCut);
+            add_to_legend(legend, lang, Symbol::Cut, Text::FigureCutLink);
         }
         if ab != ba {
             // The arrow points in the direction that still works.
@@ -93,18 +93,18 @@ pub fn draw_links_and_centre(
         for part in parts {
             svg.line(to_pixels(part), Style::line(Colour::Bad, 1.1 * unit).dash("13 7"));
         }
-        add_to_legend(legend, lang, Symbol::Cut, Text::FigureCut);
+        add_to_legend(legend, lang, Symbol::Cut, Text::FigureCutLink);
     }
     let Some([term, status, committed]) = centre_label(frame, lang) else { return };
     // A small ring has no space for the line with the number of committed entries.
     let lines = [(&status, 6.0), (&committed, 24.0)];
     for (line, dy) in &lines[..if area.width < 260.0 { 1 } else { 2 }] {
         let width = plain_text_width(line, 12.0);
-        svg.rect([x - width / 2.0, y + dy - 2.0, width, 17.0], 6.0, Style::fill(Colour::Stage));
-        svg.text(x, y + dy + 11.0, TextStyle::new(12.0, Colour::Soft).centred(), line);
+        svg.rect([x - width / 2.0, y + dy - 2.0, width, 17.0], 6.0, Style::fill(Colour::StageBackground));
+        svg.text(x, y + dy + 11.0, TextStyle::new(12.0, Colour::MutedText).centred(), line);
     }
     let width = plain_text_width(&term, 20.0);
-    svg.rect([x - width / 2.0, y - 22.0, width, 22.0], 6.0, Style::fill(Colour::Stage));
+    svg.rect([x - width / 2.0, y - 22.0, width, 22.0], 6.0, Style::fill(Colour::StageBackground));
     svg.text(x, y - 6.0, TextStyle::new(20.0, Colour::Text).bold().centred(), &term);
 }
 
@@ -188,7 +188,7 @@ fn draw_node_icon(
     let shape = model.shape_class();
     let is_leader = model.role == Role::Leader && model.health != Health::Crashed;
     let crashed = model.health == Health::Crashed;
-    svg.circle(40.0, 40.0, 40.0, Style::fill(Colour::Stage));
+    svg.circle(40.0, 40.0, 40.0, Style::fill(Colour::StageBackground));
     let rim = Style::line(if is_leader && !model.leased { colour } else { Colour::Line }, 4.0);
     let rim = match shape {
         "leader stale" => rim.dash("4 6"),
@@ -205,7 +205,7 @@ fn draw_node_icon(
     }
     let (body, pale) = match (shape, model.health) {
         (_, Health::Crashed) => {
-            (Style::fill(Colour::Line).with_outline(Colour::Strong, 1.2).dash("4 3"), true)
+            (Style::fill(Colour::Line).with_outline(Colour::StrongLine, 1.2).dash("4 3"), true)
         }
         (_, Health::Paused) => {
             (Style::fill(colour).fill_opacity(0.5).with_outline(colour, 2.0).dash("9 5"), true)
@@ -221,7 +221,7 @@ fn draw_node_icon(
         "learner" => svg.rect([15.0, 15.0, 50.0, 50.0], 12.0, body),
         _ => svg.circle(40.0, 40.0, 29.0, body),
     }
-    let foreground = if pale { Colour::Text } else { Colour::OnTerm };
+    let foreground = if pale { Colour::Text } else { Colour::TextOnTerm };
     for vote in &model.ballots {
         let [x, y] = vote_marker_position(vote, index, count);
         match vote.kind {
@@ -238,7 +238,7 @@ fn draw_node_icon(
         }
     }
     let size = if shape.starts_with("candidate") { 15.0 } else { 19.0 };
-    let foreground = if crashed { Colour::Soft } else { foreground };
+    let foreground = if crashed { Colour::MutedText } else { foreground };
     svg.text(
         40.0,
         40.0 + size * 0.36,
@@ -247,11 +247,11 @@ fn draw_node_icon(
     );
     if is_leader {
         svg.transformed(0.0, -13.0, 1.0, |svg| {
-            svg.path(CROWN_PATH, Style::line(Colour::Stage, 3.0));
+            svg.path(CROWN_PATH, Style::line(Colour::StageBackground, 3.0));
             svg.path(
                 CROWN_PATH,
                 if model.stale {
-                    Style::fill(Colour::Stage).with_outline(colour, 1.6)
+                    Style::fill(Colour::StageBackground).with_outline(colour, 1.6)
                 } else {
                     Style::fill(colour)
                 },
@@ -259,7 +259,7 @@ fn draw_node_icon(
         });
     }
     if crashed {
-        svg.circle(64.0, 16.0, 10.0, Style::fill(Colour::Stage).with_outline(Colour::Bad, 2.0));
+        svg.circle(64.0, 16.0, 10.0, Style::fill(Colour::StageBackground).with_outline(Colour::Bad, 2.0));
         legend::draw_cross(svg, [64.0, 16.0], 4.0, 2.4);
     }
 }
@@ -288,7 +288,7 @@ fn draw_node_name(
     let status = condition.map_or(model.role_label, |text| lang.translate(text));
     let status_style = match model.health {
         Health::Crashed => TextStyle::new(11.0, Colour::Bad).bold(),
-        _ => TextStyle::new(11.0, Colour::Soft),
+        _ => TextStyle::new(11.0, Colour::MutedText),
     };
     let name_style = TextStyle::new(13.0, Colour::Text).bold();
     let middle = rect.middle();
@@ -318,7 +318,7 @@ pub fn draw_unreplicated(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, rect: 
         middle.x,
         middle.y,
         rect.width / 2.0 + 6.5,
-        Style::fill(Colour::Stage).with_outline(Colour::Line, 1.0),
+        Style::fill(Colour::StageBackground).with_outline(Colour::Line, 1.0),
     );
     svg.circle(
         middle.x,
@@ -329,7 +329,7 @@ pub fn draw_unreplicated(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, rect: 
     svg.text(
         middle.x,
         middle.y - 18.0,
-        TextStyle::new(12.0, Colour::Soft).bold().centred(),
+        TextStyle::new(12.0, Colour::MutedText).bold().centred(),
         lang.translate(Text::Ledger),
     );
     let size = if count.chars().count() > 7 { 19.0 } else { 26.0 };
@@ -337,7 +337,7 @@ pub fn draw_unreplicated(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, rect: 
     svg.text(
         middle.x,
         middle.y + 27.0,
-        TextStyle::new(11.5, Colour::Soft).centred(),
+        TextStyle::new(11.5, Colour::MutedText).centred(),
         lang.translate(label),
     );
 }

@@ -114,7 +114,7 @@ impl SpaceTimeDiagram<'_> {
             let x = self.x(at);
             svg.line([x, TOP, x, bottom], Style::line(Colour::Line, 1.0));
             let x = x.clamp(self.left + 14.0, self.right - 14.0);
-            svg.text(x, TOP - 10.0, TextStyle::new(11.0, Colour::Soft).centred(), &label);
+            svg.text(x, TOP - 10.0, TextStyle::new(11.0, Colour::MutedText).centred(), &label);
         }
         let is_unreplicated = self.frame.view.control.is_empty();
         for (row, owner) in self.rows.participants.iter().enumerate() {
@@ -279,7 +279,7 @@ impl SpaceTimeDiagram<'_> {
                 | MessageKind::AppendReply,
                 _,
             ) => Stroke {
-                colour: Colour::Soft,
+                colour: Colour::MutedText,
                 width_quarter_pixels: 3,
                 opacity_percent: 40,
                 is_dashed: line.lost,
@@ -292,7 +292,7 @@ impl SpaceTimeDiagram<'_> {
             },
             (_, None) => {
                 let colour = backdrop::sender_term(&self.intervals, line)
-                    .map_or(Colour::Soft, Colour::for_term);
+                    .map_or(Colour::MutedText, Colour::for_term);
                 Stroke {
                     colour,
                     width_quarter_pixels: 5,
@@ -308,7 +308,7 @@ impl SpaceTimeDiagram<'_> {
         let class = dot.task.and_then(|task| self.classes.by_task.get(task.index()));
         match dot.emphasis {
             EventEmphasis::Light => {
-                svg.circle(x, y, 1.3, Style::fill(Colour::Soft).fill_opacity(0.5))
+                svg.circle(x, y, 1.3, Style::fill(Colour::MutedText).fill_opacity(0.5))
             }
             EventEmphasis::Plain => svg.circle(
                 x,

@@ -65,7 +65,7 @@ pub fn draw_stage(
     let (layout, bottom) = lay_out(view, &workers, width, control_only);
     if !control_only {
         draw_headings(svg, lang, &layout, width);
-        svg.path(&layout.static_tracks_path(), Style::line(Colour::Link, 1.2));
+        svg.path(&layout.static_tracks_path(), Style::line(Colour::NetworkLink, 1.2));
         draw_clients_and_gateway(svg, frame, lang, &layout);
     }
     let ring_bounds = ring_area(&layout);
@@ -104,7 +104,7 @@ pub fn draw_stage(
             &full_legend,
             [MARGIN, bottom + 14.0],
             width - 2.0 * MARGIN,
-            Colour::Stage,
+            Colour::StageBackground,
         )
 }
 
@@ -282,7 +282,7 @@ fn card_grid(
 }
 
 fn draw_headings(svg: &mut SvgBuilder, lang: Lang, layout: &StageLayout, width: f64) {
-    let style = TextStyle::new(12.0, Colour::Soft).bold().centred();
+    let style = TextStyle::new(12.0, Colour::MutedText).bold().centred();
     if layout.rects.contains_key(&Site::Gateway) {
         svg.text(MARGIN + SOURCES_WIDTH / 2.0, 28.0, style, lang.translate(Text::Arrivals));
     }
@@ -294,7 +294,7 @@ fn draw_headings(svg: &mut SvgBuilder, lang: Lang, layout: &StageLayout, width: 
             svg.text(
                 MARGIN,
                 y,
-                TextStyle::new(12.0, Colour::Soft).bold(),
+                TextStyle::new(12.0, Colour::MutedText).bold(),
                 lang.translate(Text::Workers),
             )
         } else {
@@ -308,12 +308,12 @@ fn draw_clients_and_gateway(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, lay
     let view = &frame.view;
     for class in view.classes.iter().take(CLIENTS_MAX) {
         let Some(rect) = layout.rects.get(&Site::Client(class.id)) else { continue };
-        svg.rect([rect.x, rect.y, rect.width, rect.height], 0.0, Style::fill(Colour::Stage));
+        svg.rect([rect.x, rect.y, rect.width, rect.height], 0.0, Style::fill(Colour::StageBackground));
         draw_class_symbol(svg, class.id.0, [rect.x + 10.0, rect.y + 10.0], 12.0, Style::fill);
         svg.text(
             rect.x + 24.0,
             rect.y + 14.2,
-            TextStyle::new(12.0, Colour::Soft),
+            TextStyle::new(12.0, Colour::MutedText),
             &truncate(&frame.class_name(lang, class.id), 12.0, rect.width - 24.0),
         );
     }
@@ -338,7 +338,7 @@ fn draw_clients_and_gateway(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, lay
         svg.text(
             x,
             y,
-            TextStyle::new(12.0, Colour::Soft).centred(),
+            TextStyle::new(12.0, Colour::MutedText).centred(),
             &truncate(line, 12.0, rect.width - 12.0),
         );
     }
@@ -362,7 +362,7 @@ fn draw_worker_cards(
         let site = Site::Worker(worker.id);
         let unreachable_label = unreachable.get(&site).map(|ids| {
             let names: Vec<String> = ids.iter().map(|id| frame.replica_name(*id)).collect();
-            lang.translate_with(Text::CutFrom, &[&names.join(" ")])
+            lang.translate_with(Text::CutOffFromNodes, &[&names.join(" ")])
         });
         if let Some(rect) = layout.rects.get(&site) {
             card::draw_worker_card(
@@ -393,10 +393,10 @@ fn draw_heat_map(svg: &mut SvgBuilder, layout: &StageLayout, workers: &[&WorkerV
     for (tile, worker) in map.tiles.iter().zip(workers) {
         let (colour, opacity) = match LoadLevel::from_worker(worker) {
             LoadLevel::Down => (Colour::Bad, 0.85),
-            LoadLevel::Idle => (Colour::Soft, 0.18),
+            LoadLevel::Idle => (Colour::MutedText, 0.18),
             LoadLevel::Busy => (Colour::Accent, 0.42),
-            LoadLevel::Warm => (Colour::Class1, 0.75),
-            LoadLevel::Hot => (Colour::Class1, 1.0),
+            LoadLevel::Warm => (Colour::Orange, 0.75),
+            LoadLevel::Hot => (Colour::Orange, 1.0),
         };
         let side = tile.side();
         let rect = [grid.x + 8.0 + tile.x, grid.y + 8.0 + tile.y, side, side];
@@ -407,7 +407,7 @@ fn draw_heat_map(svg: &mut SvgBuilder, layout: &StageLayout, workers: &[&WorkerV
         );
     }
     for (name, x, y) in &map.region_labels {
-        svg.text(grid.x + 8.0 + x, grid.y + 8.0 + y, TextStyle::new(11.0, Colour::Soft), name);
+        svg.text(grid.x + 8.0 + x, grid.y + 8.0 + y, TextStyle::new(11.0, Colour::MutedText), name);
     }
 }
 
@@ -440,7 +440,7 @@ fn draw_central_queue(
         svg.rect(
             [x - 86.0, y - 12.0, 172.0, 28.0 + shown.len().div_ceil(10) as f64 * 17.0],
             0.0,
-            Style::fill(Colour::Stage),
+            Style::fill(Colour::StageBackground),
         );
     }
     for (index, task) in shown.iter().enumerate() {
@@ -457,11 +457,11 @@ fn draw_central_queue(
         );
     }
     let label = match queue.length {
-        0 => lang.translate(Text::NoneWaitsHere).to_owned(),
+        0 => lang.translate(Text::CentralQueueEmpty).to_owned(),
         count => lang.translate_with(Text::CentralQueue, &[&count.to_string()]),
     };
     let y = y + shown.len().div_ceil(10) as f64 * 17.0 + 8.0;
-    svg.text(x, y, TextStyle::new(11.5, Colour::Soft).centred(), &label);
+    svg.text(x, y, TextStyle::new(11.5, Colour::MutedText).centred(), &label);
 }
 
 /// Draws a message at its current position, with an arrow for its direction.
@@ -484,7 +484,7 @@ pub fn draw_message_in_flight(
         let colour = match colour_source_of(message, view) {
             message::ColourSource::Term(term) => Colour::for_term(term),
             message::ColourSource::Class(class) => Colour::for_class(class),
-            message::ColourSource::None => Colour::Soft,
+            message::ColourSource::None => Colour::MutedText,
         };
         ring::draw_arrowhead(
             svg,
@@ -503,7 +503,7 @@ pub fn draw_message_in_flight(
         message.lost,
         granted,
         [position.x, position.y],
-        Colour::Stage,
+        Colour::StageBackground,
     );
 }
 

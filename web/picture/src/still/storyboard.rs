@@ -147,7 +147,7 @@ pub fn draw(
             svg.rect(
                 [x, top, panel_width, height],
                 10.0,
-                Style::fill(Colour::Stage).with_outline(Colour::Line, 1.0),
+                Style::fill(Colour::StageBackground).with_outline(Colour::Line, 1.0),
             );
             svg.transformed(x, top, scale, |svg| {
                 draw_stage(svg, frame, lang, STAGE_WIDTH, false);
@@ -166,7 +166,7 @@ pub fn draw(
                 svg.text(
                     x + 96.0,
                     y + line as f64 * 16.0,
-                    TextStyle::new(12.0, Colour::Soft),
+                    TextStyle::new(12.0, Colour::MutedText),
                     text,
                 );
             }

@@ -101,6 +101,6 @@ fn outcome(metrics: &MetricReader) -> Vec<Option<Metric>> {
         metrics.p99_latency(),
         bill.map(|bill| (Text::MetricBill, format_value(Unit::Money, bill))),
         Some((Text::MetricRestarts, view.container_tally.restarts.to_string())),
-        time_to_ready.map(|seconds| (Text::MetricReady, format_seconds(seconds))),
+        time_to_ready.map(|seconds| (Text::MetricTimeToReady, format_seconds(seconds))),
     ]
 }

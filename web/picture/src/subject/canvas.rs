@@ -57,7 +57,7 @@ impl<'a> Canvas<'a> {
     }
 
     /// Translates `text` and fills its placeholders with `values`.
-    pub(super) fn fill(&self, text: Text, values: &[&str]) -> String {
+/*>>translate_with*/     pub(super) fn fill(&self, text: Text, values: &[&str]) -> String {
         self.lang.translate_with(text, values)
     }
 }
@@ -65,7 +65,7 @@ impl<'a> Canvas<'a> {
 /// Returns the line style for the baseline run: wide and pale, so that it shows even under a line
 /// with the same values.
 pub(super) fn baseline_style() -> Style {
-    Style::line(Colour::Soft, 4.0).opacity(0.45)
+    Style::line(Colour::MutedText, 4.0).opacity(0.45)
 }
 
 /// The effect of clicking a part of a picture.

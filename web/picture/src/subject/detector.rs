@@ -119,7 +119,7 @@ fn draw_redundancy(svg: &mut SvgBuilder, canvas: &Canvas, counts: &AvailabilityM
             counts.outages.to_string(),
             if counts.outages > 0 { Colour::Bad } else { Colour::Text },
         ),
-        (Text::AvailabilityFormula, share(counts.formula), Colour::Soft),
+        (Text::AvailabilityFormula, share(counts.formula), Colour::MutedText),
     ];
     let area = canvas.area;
     if area.width >= 1_000.0 && area.height >= 480.0 {

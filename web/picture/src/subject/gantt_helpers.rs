@@ -109,7 +109,7 @@ pub fn draw_time_labels(
             .iter()
             .all(|(other, other_half)| (middle - other).abs() >= half + other_half + 3.0)
         {
-            svg.line([x, y, x, y + 4.0], Style::line(Colour::Strong, 1.0));
+            svg.line([x, y, x, y + 4.0], Style::line(Colour::StrongLine, 1.0));
             svg.text(middle, y + 16.0, style.centred(), text);
             placed.push((middle, half));
         }

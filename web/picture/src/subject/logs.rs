@@ -35,7 +35,7 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         scenario.script.iter().enumerate().find_map(|(index, step)| match &step.input {
             Input::LyingDisk { node, writes } => {
                 let path = format!("script.{index}.lying_disk.writes");
-                let label = lang.translate_with(Text::LogsKnobLies, &[node]);
+                let label = lang.translate_with(Text::LogsKnobFakedWrites, &[node]);
                 Some(count_knob(
                     &label,
                     &path,
@@ -117,7 +117,7 @@ fn repair_knob(scenario: &Scenario, control: &ControlPolicy, lang: Lang) -> Opti
     Some(if scenario.script.iter().any(|step| matches!(step.input, Input::Crash(_))) {
         let options = [("none", Text::LogsKnobNo), (COMMIT_OLD_TERM, Text::LogsKnobYes)];
         choice_knob(
-            Text::LogsKnobCounting,
+            Text::LogsKnobCommitOldTerms,
             "control.raft.mistake",
             control.injected_bug().unwrap_or("none"),
             &options,

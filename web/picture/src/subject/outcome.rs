@@ -102,14 +102,14 @@ impl FinalMetrics {
         let (label, value) =
             self.comparable_metrics(earlier).next().expect("undone work is always measured");
         let unchanged_text =
-            || lang.translate_with(Text::KnobSame, &[setting, &format_metric(*label, value)]);
-        let baseline_text = || lang.translate_with(Text::KnobAgainst, &[earlier_setting]);
+            || lang.translate_with(Text::MetricUnchanged, &[setting, &format_metric(*label, value)]);
+        let baseline_text = || lang.translate_with(Text::KnobComparedWithBaseline, &[earlier_setting]);
         [
             differences.first().map_or_else(unchanged_text, |first| {
-                describe_change(Text::KnobDiffers, setting, first)
+                describe_change(Text::MetricChanged, setting, first)
             }),
             differences.get(1).map_or_else(baseline_text, |second| {
-                describe_change(Text::KnobSecondMetric, earlier_setting, second)
+                describe_change(Text::SecondMetricChanged, earlier_setting, second)
             }),
         ]
     }

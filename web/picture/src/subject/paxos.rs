@@ -111,7 +111,7 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let choice = |wait: f64| {
         let wait = Duration(wait as u64);
         let label = lang.translate_with(
-            if wait.is_zero() { Text::PaxosKnobNone } else { Text::PaxosKnobUpTo },
+            if wait.is_zero() { Text::PaxosKnobNoWait } else { Text::PaxosKnobWaitUpTo },
             &[&format_duration(wait)],
         );
         KnobChoice::new(
@@ -133,7 +133,7 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
 pub(super) fn deliberate_bug_knob(protocol: &str, bug: &str, lang: Lang) -> Knob {
     Knob::categorical(lang.translate(Text::PaxosKnobRule), bug, &["none", bug], |key| {
         let label =
-            lang.translate(if key == "none" { Text::PaxosKnobKept } else { Text::PaxosKnobBroken });
+            lang.translate(if key == "none" { Text::PaxosKnobRuleKept } else { Text::PaxosKnobRuleBroken });
         KnobChoice::new(label, &format!("control.{protocol}.mistake"), key)
     })
 }

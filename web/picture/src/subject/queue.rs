@@ -56,13 +56,13 @@ fn outcome(metrics: &MetricReader) -> Vec<Option<Metric>> {
     let has_deadlines = view.metrics.all.due > 0;
 let has_priorities = view.queue_policy.key == "priority";
     vec![
-        metrics.labelled(Text::MetricMissed, "missed").filter(|_| has_deadlines),
+        metrics.labelled(Text::MetricMissedDeadlines, "missed").filter(|_| has_deadlines),
         // Priorities can starve a task, which the longest wait shows best.
         metrics.longest_wait().filter(|_| has_priorities),
         metrics.by_key("wait_mean"),
         metrics.labelled(Text::MetricResponse, "response_mean"),
         metrics.longest_wait().filter(|_| !has_priorities),
-        metrics.task_time(Text::MetricWeighted, view.metrics.all.weighted_turnaround),
+        metrics.task_time(Text::MetricWeightedTurnaround, view.metrics.all.weighted_turnaround),
         Some((Text::MetricPreemptions, view.tally.preempted.to_string())),
     ]
 }

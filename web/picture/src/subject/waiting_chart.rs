@@ -21,7 +21,7 @@ let bucket_micros = series.width.0;
             .collect()
     };
     let end = canvas.axis_end();
-    let current = Series::new("", points(canvas.frame), Style::line(Colour::Class0, 1.5));
+    let current = Series::new("", points(canvas.frame), Style::line(Colour::Indigo, 1.5));
     let lines: Vec<_> = canvas.baseline_series(end, points).into_iter().chain([current]).collect();
     let top = ticks::axis_max(Series::peak(&lines, 2.0));
     LineChart::new(canvas.translate(title), &lines, (Time::ZERO, end), top, |count| {

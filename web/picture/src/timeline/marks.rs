@@ -23,7 +23,7 @@ pub fn for_event(kind: &EventKind) -> Option<(MarkKind, Text)> {
         // The disk starts to report writes as durable that are not.
         EventKind::DiskLies { writes: 1.. } => (Down, Text::MarkDiskLies),
         EventKind::TookOffice { .. } => (Elected, Text::MarkLeads),
-        EventKind::NodeDown { .. } => (Down, Text::MarkDetected),
+        EventKind::NodeDown { .. } => (Down, Text::MarkDeclaredDead),
         EventKind::NodeRestarted { .. } | EventKind::ReplicaRestarted => {
             (Recovered, Text::MarkRestarts)
         }
@@ -94,9 +94,9 @@ fn for_job_event(event: &JobEvent) -> Option<(MarkKind, Text)> {
         JobEvent::GangStopped { .. } | JobEvent::JobEnded { failed: true, .. } => {
             (Down, Text::MarkJobStops)
         }
-        JobEvent::StageBegan { .. } => (Change, Text::MarkStage),
+        JobEvent::StageBegan { .. } => (Change, Text::MarkJobStageBegins),
         JobEvent::ShareReclaimed { .. } => (Change, Text::MarkPreemption),
-        JobEvent::CopyLaunched { .. } => (Change, Text::MarkCopy),
+        JobEvent::CopyLaunched { .. } => (Change, Text::MarkSpeculativeCopy),
         JobEvent::JobEnded { .. } => (Change, Text::MarkJobDone),
         _ => return None,
     })

@@ -233,7 +233,7 @@ fn elected_caption(
     let name = super::site_name(frame, lang, event.site);
     let voters_for = format_voters(frame, lang, event);
     let text = if voters_for.is_empty() {
-        lang.translate_with(Text::CaptionLeadsAlone, &[&name])
+        lang.translate_with(Text::CaptionNodeLeads, &[&name])
     } else {
         lang.translate_with(Text::CaptionLeads, &[&name, &voters_for])
     };

@@ -125,7 +125,7 @@ impl RuleText {
                 or_default(Self::from_policy::<Queue>(lang, index, Text::ScriptKey))
             }
             Rule::Balance(index) => {
-                or_default(Self::from_policy::<Balance>(lang, index, Text::ScriptActive))
+                or_default(Self::from_policy::<Balance>(lang, index, Text::ScriptUnfinishedTasks))
             }
             Rule::Place(index) => {
                 or_default(Self::from_policy::<Place>(lang, index, Text::ScriptScore))

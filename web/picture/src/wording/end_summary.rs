@@ -78,7 +78,7 @@ fn findings(frame: &Frame, lang: Lang) -> Vec<String> {
         (control.stale_reads, Text::EndStaleOne, Text::EndStale),
         // `refused` counts the orders of deposed leaders that workers refused.
         (control.refused, Text::EndStaleOrdersOne, Text::EndStaleOrders),
-        (disks.wrong_results, Text::EndWrongOne, Text::EndWrong),
+        (disks.wrong_results, Text::EndWrongResultsOne, Text::EndWrongResults),
         (disks.discarded_results, Text::EndDiscardedOne, Text::EndDiscarded),
         (disks.repaired, Text::EndRepairedOne, Text::EndRepaired),
         (healing.quarantines, Text::EndQuarantinedOne, Text::EndQuarantined),
@@ -122,7 +122,7 @@ fn describe_containers(view: &View, lang: Lang) -> Option<String> {
         view.services.iter().filter_map(|service| Some((service.time_to_ready?, &service.name)));
     match ready.max_by(|(left_secs, _), (right_secs, _)| left_secs.total_cmp(right_secs)) {
         Some((time_to_ready, name)) if tally.present == 0 => {
-            Some(lang.translate_with(Text::EndStopped, &[name, &format_seconds(time_to_ready)]))
+            Some(lang.translate_with(Text::EndContainersStopped, &[name, &format_seconds(time_to_ready)]))
         }
         _ if view.services.is_empty() => None,
         _ => Some(fill_text(

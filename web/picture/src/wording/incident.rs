@@ -199,7 +199,7 @@ pub(super) fn message_text(message: ResilienceMessage) -> Text {
 /// Returns the label of the resilience setting that was changed during the run.
 fn part_text(part: ReconfiguredPart) -> Text {
     match part {
-        ReconfiguredPart::Client => Text::OneClient,
+        ReconfiguredPart::Client => Text::ClientSingular,
         ReconfiguredPart::Retry => Text::RetryFamily,
         ReconfiguredPart::Guard => Text::GuardFamily,
         ReconfiguredPart::Admit => Text::AdmitFamily,

@@ -43,7 +43,7 @@ pub const ELASTIC_METRICS: [(&str, Text); 6] = [
     // Changes between scaling up and scaling down.
     ("elastic_reversals", Text::ScalingReversals),
     // The amount of shard data copied between nodes.
-    ("elastic_moved", Text::ScalingMoved),
+    ("elastic_moved", Text::ScalingDataMoved),
     ("elastic_imbalance", Text::ScalingImbalance),
 ];
 /// The metrics shown for runs whose scenario has `disks`.

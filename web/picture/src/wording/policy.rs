@@ -26,7 +26,7 @@ pub fn policy_name_of_input(lang: Lang, input: &Input) -> String {
 let propagates_deadlines = client.propagate;
             vec![
                 lang.translate(if propagates_deadlines {
-                    Text::Propagate
+                    Text::DeadlinePropagation
                 } else {
                     Text::NotPropagated
                 })

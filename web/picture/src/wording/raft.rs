@@ -167,13 +167,13 @@ fn refusal_text(reason: Refusal) -> Text {
     match reason {
         Refusal::Transferring => Text::RefusalTransferring,
         Refusal::ChangeInProgress => Text::RefusalChange,
-        Refusal::NothingCommittedInTerm => Text::RefusalTerm,
+        Refusal::NothingCommittedInTerm => Text::RefusalNothingCommittedInTerm,
         Refusal::NoVoters => Text::RefusalVoters,
         Refusal::NoChange => Text::RefusalNoChange,
         Refusal::NotCaughtUp => Text::RefusalBehind,
         Refusal::NotAVoter => Text::RefusalNoVoter,
         Refusal::Busy => Text::RefusalBusy,
-        Refusal::LeadershipLost => Text::RefusalLost,
+        Refusal::LeadershipLost => Text::RefusalLeadershipLost,
         Refusal::Unsupported => Text::RefusalUnsupported,
     }
 }

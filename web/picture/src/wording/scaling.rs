@@ -31,15 +31,15 @@ pub(super) fn sentence(
                 ScaleBasis::Schedule => fill(Text::BySchedule, &[&recommended]),
             };
             let limit_note = match limit {
-                Some(ScaleLimit::Window) => lang.translate(Text::HeldByWindow),
-                Some(ScaleLimit::Policy) => lang.translate(Text::HeldByPolicy),
-                Some(ScaleLimit::Bounds) => lang.translate(Text::HeldByBounds),
+                Some(ScaleLimit::Window) => lang.translate(Text::LimitedByStabilisationWindow),
+                Some(ScaleLimit::Policy) => lang.translate(Text::LimitedByScalingPolicy),
+                Some(ScaleLimit::Bounds) => lang.translate(Text::LimitedByReplicaBounds),
                 None => "",
             };
             let replicas = format_replicas(lang, to.into());
             if from == to {
                 fill(
-                    Text::EventReplicasHeld,
+                    Text::EventReplicasUnchanged,
                     &[&frame.service_name(service), &replicas, &reason, &limit_note],
                 )
             } else {
@@ -64,7 +64,7 @@ pub(super) fn sentence(
             };
             fill(text, &[&node_name(node)])
         }
-        ScalingEvent::NodeKept { node } => fill(Text::EventNodeKept, &[&node_name(node)]),
+        ScalingEvent::NodeKept { node } => fill(Text::EventNodeDrainTimedOut, &[&node_name(node)]),
         ScalingEvent::RebalancePlanned { nodes, copies } => {
             let nodes = lang.translate_count(nodes.into(), Text::NodeCountOne, Text::NodeCount);
             let replicas = lang.translate_count(

@@ -134,7 +134,7 @@ pub fn describe_protocol_decision(
 }
 
 /// Returns the "What if ...?" question that describes the run's mistake (a protocol rule that it deliberately breaks), if any.
-pub fn broken_rule_question(view: &View, lang: Lang) -> Option<&'static str> {
+/*>>injected_bug_description*/ pub fn broken_rule_question(view: &View, lang: Lang) -> Option<&'static str> {
     question_for_rule(view, lang, view.protocol?.mistake?)
 }
 

@@ -18,19 +18,19 @@ pub enum ClusterQuestion {
     /// Loads the cluster from the files sent with the request.
     ReadFiles,
     /// Asks why the named pod is pending.
-    Why(String),
+/*>>WhyPending*/     Why(String),
     /// Asks for the consequences of a change.
     WhatIf(Change),
     /// Asks how many more pods of the named workload fit.
-    FitsLike(String),
+/*>>CapacityForWorkload*/     FitsLike(String),
     /// Asks how many copies of the pod in the given manifest fit.
-    Fits(String),
+/*>>CapacityForManifest*/     Fits(String),
     /// Asks which nodes can be emptied.
     Repack,
     /// Asks for the URL fragment of a link to the cluster.
     Link(NameHandling),
     /// Asks for the cluster as the text of a file.
-    List(NameHandling),
+/*>>ExportFile*/     List(NameHandling),
 }
 
 /// The worker's answer to a [`ClusterQuestion`].
@@ -39,17 +39,17 @@ pub enum ClusterAnswer {
     /// An overview of the cluster that was loaded.
     Read(Overview),
     /// The explanation of why a pod is pending.
-    Why(Box<Explanation>),
+/*>>WhyPending*/     Why(Box<Explanation>),
     /// The consequences of a change.
     WhatIf(WhatIf),
     /// The number of additional pods that fit.
-    Fits(CapacityReport),
+/*>>Capacity*/     Fits(CapacityReport),
     /// The nodes that can be emptied.
     Repack(Repack),
     /// The URL fragment, or `None` if the cluster is too large for a link.
     Link(Option<String>),
     /// The cluster as the text of a file.
-    List(String),
+/*>>ExportFile*/     List(String),
     /// The reason why the question could not be answered.
     Refused(QueryFailure),
 }

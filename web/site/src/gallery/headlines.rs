@@ -24,7 +24,7 @@ pub fn by_scenario_key(lang: Lang) -> Result<BTreeMap<&'static str, Vec<&'static
             key,
             [headline]
                 .into_iter()
-                .chain(shows_control_nodes.then(|| lang.translate(Text::HeadlineCrash)))
+                .chain(shows_control_nodes.then(|| lang.translate(Text::CrashLeaderButton)))
                 .collect(),
         ))
     };

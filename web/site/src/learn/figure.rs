@@ -98,7 +98,7 @@ if view == "funnel" {
 }
 
 /// Wraps a wide and a narrow image, of which the style sheet shows one.
-pub(super) fn responsive_stills([wide, narrow]: [String; 2]) -> String {
+/*>>responsive_images*/ pub(super) fn responsive_stills([wide, narrow]: [String; 2]) -> String {
     // A blank line would end the HTML in Markdown.
     format!("<div class=\"still broad\">{wide}</div><div class=\"still narrow\">{narrow}</div>")
         .replace('\n', " ")

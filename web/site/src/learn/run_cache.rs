@@ -46,7 +46,7 @@ impl RunCache {
     ///
     /// # Errors
     /// Returns an error if the folder cannot be read.
-    pub fn local_names(&self) -> Result<Vec<String>> {
+/*>>local_scenario_names*/     pub fn local_names(&self) -> Result<Vec<String>> {
         // A book that uses only built-in scenarios has no folder.
         if !self.folder.is_dir() {
             return Ok(Vec::new());

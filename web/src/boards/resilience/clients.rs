@@ -103,8 +103,8 @@ pub(crate) fn tier_and_client_tables(scene: &Scene, metrics: &ClientMetrics) -> 
     };
     html! {
         <div class="tables">
-            { table(scene, &[Text::Layer, Text::Requests, Text::InTime, Text::FailedShort, Text::OpenRequests, Text::Amplification], metrics.layers.iter().map(render_tier).collect()) }
-            { table(scene, &[Text::OneClient, Text::ClientState, Text::OpenRequests, Text::Breaker, Text::InFlightLimit], metrics.each.iter().take(CLIENT_ROWS_MAX).map(render_client).collect()) }
+            { table(scene, &[Text::Layer, Text::Requests, Text::AnsweredInTime, Text::FailedShort, Text::OpenRequests, Text::Amplification], metrics.layers.iter().map(render_tier).collect()) }
+            { table(scene, &[Text::ClientSingular, Text::ClientState, Text::OpenRequests, Text::Breaker, Text::InFlightLimit], metrics.each.iter().take(CLIENT_ROWS_MAX).map(render_client).collect()) }
         </div>
     }
 }

@@ -72,7 +72,7 @@ pub(super) fn healing_counts(scene: &Scene, metrics: &HealingMetrics) -> Html {
         Text::HealDrains,
         Text::HealPromotions,
         Text::HealRollbacks,
-        Text::HealWithheld,
+        Text::HealWithheldByBudget,
     ];
     let performed =
         metrics.named_counts().into_iter().zip(labels).filter(|((_, count), _)| *count > 0);

@@ -37,7 +37,7 @@ pub fn chart(scene: &Scene, sweep: &Sweep, Comparison { metric, rows }: &Compari
     };
     let label = metric_label(metric).filter(|label| !metric.contains(scene.translate(*label)));
     let reserved = (sweep.utilisation_counts_reserved && metric == "utilisation")
-        .then_some(Text::DatabaseReserved);
+        .then_some(Text::DatabaseReservedCountsAsUsed);
     let annotations =
         [label, (unit == Unit::Seconds).then_some(Text::DatabaseSeconds), reserved, direction_hint];
     // Some metrics look better if a run leaves work unfinished.
@@ -75,7 +75,7 @@ fn table(
                     <th scope="col">{ scene.translate(Text::DatabaseSettingHead) }</th>
                     <td class="db-plot" aria-hidden="true"></td>
                     <th scope="col">{ scene.translate(Text::DatabaseMean) }</th>
-                    <th scope="col">{ scene.fill(Text::DatabaseAgainst, &[&baseline]) }</th>
+                    <th scope="col">{ scene.fill(Text::DatabaseAgainstBaseline, &[&baseline]) }</th>
                     <th scope="col">{ scene.translate(Text::SweepSeeds) }</th>
                 </tr>
             </thead>
@@ -111,9 +111,9 @@ fn table_row(scene: &Scene, row: &EstimateRow, axis: &Axis, shortfall: Option<f6
             <td class="soft">
                 { format_estimate(row.difference) }
                 if let Some(share) = shortfall {
-                    <small class="bad">{ scene.fill(Text::DatabaseUndone, &[&format_trimmed(share * 100.0, 1)]) }</small>
+                    <small class="bad">{ scene.fill(Text::DatabaseUnfinishedWorkShare, &[&format_trimmed(share * 100.0, 1)]) }</small>
                 } else if row.difference.is_some_and(|difference| !difference.is_significant()) {
-                    <small>{ scene.translate(Text::DatabaseNoise) }</small>
+                    <small>{ scene.translate(Text::DatabaseNotSignificant) }</small>
                 }
             </td>
             <td class="soft">{ row.seeds }</td>

@@ -76,7 +76,7 @@ impl Component for DatabaseDialog {
                 <Stylesheet text={include_str!("style.css")} />
                 <p class="db-name soft">{ &*database.name }</p>
                 if runs.is_empty() && sweeps.is_empty() {
-                    <p class="soft saved-none">{ scene.translate(Text::DatabaseNothing) }</p>
+                    <p class="soft saved-none">{ scene.translate(Text::DatabaseHasNoEntries) }</p>
                 }
                 if may_be_incomplete && !database.has_wal {
                     <p class="db-hint" data-testid="database-log">{ scene.fill(Text::DatabaseWalHint, &[&database.name]) }</p>
@@ -120,7 +120,7 @@ impl DatabaseDialog {
                     <span class="db-facts">
                         <span>{ scene.ui.lang.translate_count(design.settings.len() as u64, Text::DatabaseSetting, Text::DatabaseSettings) }</span>
                         <span>{ trials }</span>
-                        if sweep.unmet_trials > 0 { <span class="bad">{ scene.fill(Text::DatabaseTrialsUnmet, &[&sweep.unmet_trials.to_string()]) }</span> }
+                        if sweep.unmet_trials > 0 { <span class="bad">{ scene.fill(Text::DatabaseTrialsFailingExpectations, &[&sweep.unmet_trials.to_string()]) }</span> }
                         <span>{ scene.fill(Text::DatabaseVersion, &[&truncate(&design.version)]) }</span>
                     </span>
                     <span class="db-verb">{ icon(if is_expanded { "up" } else { "down" }) }</span>

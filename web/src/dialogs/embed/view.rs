@@ -148,14 +148,14 @@ impl EmbedDialog {
                     { labelled_select(scene, Text::EmbedDialogPictureSource, "embed-picture", &location_options, location.key(), on_location) }
                     if location == PictureLocation::File {
                         <button class="plain boxed" data-testid="save-picture" disabled={lacks_picture} onclick={link.callback(|_| Msg::SavePicture)}>
-                            { scene.fill(Text::EmbedDialogSave, &[PICTURE_FILE]) }
+                            { scene.fill(Text::SaveNamedFile, &[PICTURE_FILE]) }
                         </button>
                     }
                 }
                 if self.needs_separate_run_file() {
-                    <p class="bad" role="status">{ scene.fill(Text::EmbedDialogLong, &[&self.run_link().len().to_string(), &share::FRAGMENT_LENGTH_MAX.to_string()]) }</p>
+                    <p class="bad" role="status">{ scene.fill(Text::EmbedDialogLinkTooLong, &[&self.run_link().len().to_string(), &share::FRAGMENT_LENGTH_MAX.to_string()]) }</p>
                     <button class="plain boxed" data-testid="save-run" onclick={link.callback(|_| Msg::SaveRun)}>
-                        { scene.fill(Text::EmbedDialogSave, &[RUN_FILE]) }
+                        { scene.fill(Text::SaveNamedFile, &[RUN_FILE]) }
                     </button>
                 }
             </>
@@ -187,7 +187,7 @@ impl EmbedDialog {
         let width = |width: Option<u32>| {
             let pressed = self.width == width;
             let label = width.map_or_else(
-                || scene.translate(Text::EmbedDialogFull).to_owned(),
+                || scene.translate(Text::EmbedDialogFullWidth).to_owned(),
                 |width| width.to_string(),
             );
             html! {

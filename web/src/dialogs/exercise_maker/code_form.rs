@@ -74,7 +74,7 @@ pub fn fields(cx: &Context<ExerciseMaker>, code: &CodeExercise, roles: &[Role]) 
                 <textarea class="maker-start" rows="5" spellcheck="false" data-testid="make-start" value={code.starter_code.clone()}
                     onchange={text_callback(cx, edit_code(|code, text| code.starter_code = text))} /></label>
             <fieldset>
-                <legend>{ scene.translate(Text::CodeTestsOnce) }</legend>
+                <legend>{ scene.translate(Text::CodeTestsSingleSeed) }</legend>
                 <ol class="maker-lines">{ for code.bounds.iter().enumerate().map(|(index, bound)| test_row(cx, code, index, bound)) }</ol>
                 <div class="maker-offers">
                     <button class="plain boxed" id="make-test" data-testid="make-test" onclick={add}>{ scene.translate(Text::MakeAddTest) }</button>

@@ -25,7 +25,7 @@ pub(super) fn goal(scene: &Scene, state: &BuilderState) -> Html {
                 { curve(scene, search, goal, variable) }
                 <div class="builder-answer" role="status" data-testid="build-answer">{ answer(scene, search, goal, variable) }</div>
             } else {
-                <p class="builder-hint">{ scene.fill(Text::BuildFindHint, &[&SEARCH_SEED_COUNT.to_string()]) }{ " " }{ counts_failures.then(|| scene.translate(Text::BuildFailedCount)) }</p>
+                <p class="builder-hint">{ scene.fill(Text::BuildFindHint, &[&SEARCH_SEED_COUNT.to_string()]) }{ " " }{ counts_failures.then(|| scene.translate(Text::BuildFailuresCountAsSlow)) }</p>
             }
         </section>
     }
@@ -61,7 +61,7 @@ fn verdict(scene: &Scene, state: &BuilderState) -> Html {
         (None, _) if scene.frame.is_looking_ahead => {
             ("soft", scene.translate(Text::BuildComputing).to_owned())
         }
-        (None, _) => ("soft", scene.translate(Text::BuildTooLong).to_owned()),
+        (None, _) => ("soft", scene.translate(Text::BuildRunTooLong).to_owned()),
         (Some(None), _) => ("soft", scene.translate(Text::BuildNotMeasured).to_owned()),
         (Some(Some(value)), None) => ("", format!("p99: {}", format_latency(lang, value))),
         (Some(Some(value)), Some(goal)) if value <= goal.max => {
@@ -75,8 +75,8 @@ fn verdict(scene: &Scene, state: &BuilderState) -> Html {
         let median = format_latency(lang, outcome.median?);
         Some(match outcome.failed_fraction {
             Some(failed) => scene
-                .fill(Text::BuildWholeRunFailed, &[&median, &format_trimmed(failed * 100.0, 2)]),
-            None => scene.fill(Text::BuildWholeRun, &[&median]),
+                .fill(Text::BuildMedianAndFailedShare, &[&median, &format_trimmed(failed * 100.0, 2)]),
+            None => scene.fill(Text::BuildMedian, &[&median]),
         })
     });
     html! { <p class="builder-verdict" role="status"><b {class} data-testid="build-verdict">{ message }</b><small>{ details }</small></p> }

@@ -77,7 +77,7 @@ fn clients(form: Form) -> Html {
     html! {
         <>
             <>{ for entry_sources.iter().map(source) }</>
-            { form.field(Text::BuildLength, "until", "") }
+            { form.field(Text::BuildRunLength, "until", "") }
             { form.field(Text::BuildWarmUp, "warm_up", "0") }
             { form.field(Text::BuildSeed, "seed", "0") }
             { form.row(Text::BuildName, form.input("title", system.scenario().title.clone(), "", Box::new(title))) }

@@ -91,8 +91,8 @@ fn autoscaling(form: Form, index: usize, tier: &Tier) -> Html {
         <>
             { form.switch(Text::BuildAutoscale, "autoscale", is_on, Edit::Autoscale(index, !is_on)) }
             if let Some(scaler) = tier.autoscaler {
-                { form.field(Text::BuildTarget, &format!("autoscale.services.{scaler}.target"), "70") }
-                { form.field(Text::BuildAtLeast, &format!("autoscale.services.{scaler}.min"), "1") }
+                { form.field(Text::BuildAutoscaleTarget, &format!("autoscale.services.{scaler}.target"), "70") }
+                { form.field(Text::BuildMinReplicas, &format!("autoscale.services.{scaler}.min"), "1") }
                 <small>{ form.scene.translate(Text::BuildAutoscaleHint) }</small>
             }
         </>

@@ -17,7 +17,7 @@ pub struct ViewContext<'a> {
     pub overview: &'a Overview,
     /// The user's current selections, including the number of rows to show.
     pub choices: &'a Choices,
-    pub choose: &'a Callback<Choice>,
+/*>>on_choice*/     pub choose: &'a Callback<Choice>,
 }
 
 pub fn translate_sentence(lang: Lang, sentence: &Sentence) -> String {

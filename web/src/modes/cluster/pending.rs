@@ -55,7 +55,7 @@ pub fn body(cx: &ViewContext, explanation: &Explanation) -> Html {
                 }
             </div>
             if let Some(message) = &explanation.message {
-                <p class="kube-describe"><strong>{ cx.translate(Text::ClusterDescribe) }</strong>{ " " }<code lang="en">{ message }</code></p>
+                <p class="kube-describe"><strong>{ cx.translate(Text::ClusterKubectlDescribe) }</strong>{ " " }<code lang="en">{ message }</code></p>
             }
         </>
     }

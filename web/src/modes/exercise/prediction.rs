@@ -96,7 +96,7 @@ impl Component for Prediction {
                         if self.is_revealed {
                             <p data-testid="guess-answer"><strong>{ verdict.unwrap_or_default() }</strong>{ " " }{ answer.unwrap_or_default() }</p>
                         } else if !exercise.inputs.is_empty() {
-                            <p class="bad">{ scene.translate(Text::PredictionChanged) }</p>
+                            <p class="bad">{ scene.translate(Text::PredictionRunWasChanged) }</p>
                         }
                     </div>
                     if self.guess.is_some() && !self.is_revealed {

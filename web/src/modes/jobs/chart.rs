@@ -201,7 +201,7 @@ fn bars(
                 draw_centred_label(svg, run, small_style(), &[&format!("I/O {length}"), "I/O"]);
             } else {
                 bars.add(svg, run, Style::fill(colour));
-                caption_bar(svg, run, Colour::OnClass, &[&length]);
+                caption_bar(svg, run, Colour::TextOnFill, &[&length]);
             }
             idle_from = end;
         }
@@ -231,7 +231,7 @@ pub(super) fn strip(job_set: &JobSet, row_indices: &[usize], schedule: &Schedule
         for (times, colour, name) in &runs {
             let run = bar_area(scale, scale.area, *times);
             bars.add(svg, run, Style::fill(*colour));
-            caption_bar(svg, run, Colour::OnClass, &[name]);
+            caption_bar(svg, run, Colour::TextOnFill, &[name]);
         }
         bars.finish(svg);
         let mut times: Vec<_> = runs.iter().flat_map(|((start, end), ..)| [*start, *end]).collect();

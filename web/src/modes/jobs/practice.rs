@@ -50,7 +50,7 @@ pub(super) fn practice(scene: &Scene, jobs: &JobTable, practice: &Practice) -> H
             if let Some(slots) = &practice.slots {
                 { answer_form(scene, &job_set, jobs, practice, slots) }
             } else {
-                <p class="jobs-none" role="status">{ scene.translate(Text::PracticeTooMany) }</p>
+                <p class="jobs-none" role="status">{ scene.translate(Text::PracticeTooManySlots) }</p>
             }
         </>
     }
@@ -148,7 +148,7 @@ fn answer_form(
                     if let Some(slot) = first_mistake {
                         { explanation(scene, job_set, method, slots.start_time(slot), slots.jobs[slot], answer_at(slot).flatten()) }
                     } else {
-                        <p><strong>{ scene.translate(if is_solved { Text::PracticeRight } else { Text::PracticeSoFar }) }</strong></p>
+                        <p><strong>{ scene.translate(if is_solved { Text::PracticeRight } else { Text::PracticeRightSoFar }) }</strong></p>
                     }
                 }
             </div>

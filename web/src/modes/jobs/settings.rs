@@ -48,9 +48,9 @@ pub(super) fn settings(
 
 fn field(scene: &Scene, jobs: &JobTable, field: SettingField) -> Html {
     let (id, label, error_text) = match field {
-        SettingField::Quantum => ("jobs-quantum", Text::JobsQuantum, Text::JobsNoNumber),
-        SettingField::Levels => ("jobs-levels", Text::JobsLevels, Text::JobsNoLevels),
-        SettingField::ContextSwitch => ("jobs-switch", Text::JobsSwitch, Text::JobsNoNumber),
+        SettingField::Quantum => ("jobs-quantum", Text::JobsQuantum, Text::JobsInvalidNumber),
+        SettingField::Levels => ("jobs-levels", Text::JobsLevels, Text::JobsInvalidLevels),
+        SettingField::ContextSwitch => ("jobs-switch", Text::JobsContextSwitch, Text::JobsInvalidNumber),
     };
     let oninput = filter_callback(&scene.emit, move |event: InputEvent| {
         Some(Command::Jobs(JobsRequest::Set(

@@ -44,7 +44,7 @@ pub(super) fn chart(lane: &LaneSnapshot, axes: &SharedAxes) -> Html {
     let waiting = bucket_points(series.waiting.iter().copied().map(f64::from), series.width);
     let waiting = waiting.into_iter().map(|(at, value)| (at.min(now), value)).collect();
     let queue = Series {
-        fill: Some(Style::fill(Colour::Soft).fill_opacity(0.45)),
+        fill: Some(Style::fill(Colour::MutedText).fill_opacity(0.45)),
         ..Series::stepped("", waiting, Style::default())
     };
     drawing(None, Some(height + QUEUE_CHART_HEIGHT), move |svg, area| {

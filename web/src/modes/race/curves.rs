@@ -30,7 +30,7 @@ fn shortfall_note(scene: &Scene, curves: &Curves, lane: usize) -> Option<Html> {
     let (first, _) = loads.first()?;
     let max = loads.iter().map(|(_, work)| work.share_undone()).fold(0.0, f64::max);
     let message = scene.fill(
-        Text::SweepUndone,
+        Text::SweepWorkUnfinished,
         &[&lane_letter(lane).to_string(), &format_percent(max), &format_trimmed(*first, 4)],
     );
     Some(html! { <p class="bad" data-testid={format!("sweep-undone-{lane}")}>{ message }</p> })
@@ -38,7 +38,7 @@ fn shortfall_note(scene: &Scene, curves: &Curves, lane: usize) -> Option<Html> {
 
 fn title(statistic: TurnaroundStatistic) -> Text {
     match statistic {
-        TurnaroundStatistic::Mean => Text::SweepMean,
+        TurnaroundStatistic::Mean => Text::MeanTurnaroundTitle,
         TurnaroundStatistic::P99 => Text::SweepP99,
     }
 }
@@ -77,7 +77,7 @@ fn chart(scene: &Scene, curves: &Curves, statistic: TurnaroundStatistic, load_ma
                 let style = if crossing.clear {
                     Style::line(Colour::Text, 1.6)
                 } else {
-                    Style::line(Colour::Soft, 1.2).dash("3 3")
+                    Style::line(Colour::MutedText, 1.2).dash("3 3")
                 };
                 scale.draw_vertical_line(svg, crossing.rho, style);
                 if crossing.clear {
@@ -86,7 +86,7 @@ fn chart(scene: &Scene, curves: &Curves, statistic: TurnaroundStatistic, load_ma
                     svg.haloed_text(
                         at,
                         TextStyle::new(12.0, Colour::Text).bold().right_aligned(),
-                        Colour::Ground,
+                        Colour::PageBackground,
                         &text,
                     );
                 }
@@ -165,9 +165,9 @@ fn describe_curves(
         let winner = curves.significant_winners(statistic).into_iter().flatten().next();
         return match (winner.map(name), curves.are_winners_significant(statistic)) {
             (None, true) => Vec::new(),
-            (None, false) => vec![scene.translate(Text::SweepNever).to_owned()],
-            (Some(winner), true) => vec![scene.fill(Text::SweepAlways, &[&winner])],
-            (Some(winner), false) => vec![scene.fill(Text::SweepSometimes, &[&winner])],
+            (None, false) => vec![scene.translate(Text::SweepNoClearWinner).to_owned()],
+            (Some(winner), true) => vec![scene.fill(Text::SweepBestAtEveryLoad, &[&winner])],
+            (Some(winner), false) => vec![scene.fill(Text::SweepBestAtSomeLoads, &[&winner])],
         };
     }
     let sentence = |crossing: &Crossing| {
@@ -191,7 +191,7 @@ fn table(scene: &Scene, curves: &Curves) -> Html {
         let is_disqualified = point.shortfalls().get(lane).is_some_and(Option::is_some);
         html! {
             <td class={classes!(best.then_some("best"), is_disqualified.then_some("barred"))}>{ estimate.map_or("–".to_owned(), |estimate| format_seconds(estimate.mean)) }
-                if best { <span class="unseen">{ scene.translate(Text::BestOfLanes) }</span> }
+                if best { <span class="unseen">{ scene.translate(Text::BestOfCompared) }</span> }
                 if is_disqualified { <span class="unseen">{ scene.translate(Text::Disqualified) }</span> }</td>
         }
     };

@@ -65,7 +65,7 @@ pub(super) fn chart(
     let verdict = if !steps.is_empty() {
         Text::VerdictFrontier
     } else if shortfalls.iter().all(Option::is_some) {
-        Text::VerdictAllUndone
+        Text::VerdictAllLeaveWorkUndone
     } else {
         Text::VerdictNone
     };

@@ -21,13 +21,13 @@ const VERDICTS: [(&str, Text); 11] = [
     ("detector_time", Text::VerdictQuickest),
     ("availability_downtime", Text::VerdictDowntime),
     ("clients_p99", Text::VerdictTail),
-    ("elastic_moved", Text::VerdictMoved),
-    ("elastic_reversals", Text::VerdictReversals),
-    ("batch_starved", Text::VerdictStarved),
+    ("elastic_moved", Text::VerdictLeastDataMoved),
+    ("elastic_reversals", Text::VerdictFewestScalingReversals),
+    ("batch_starved", Text::VerdictFairShareWait),
     ("batch_done", Text::VerdictJobsDone),
-    ("batch_turnaround", Text::VerdictJobs),
+    ("batch_turnaround", Text::VerdictJobTurnaround),
     ("disks_broken", Text::VerdictFewestViolations),
-    ("disks_wrong_results", Text::VerdictResults),
+    ("disks_wrong_results", Text::VerdictFewestWrongResults),
 ];
 
 /// Relative increase from which a difference is shown as a factor instead of a percentage.
@@ -138,7 +138,7 @@ pub(super) fn lane_metrics(scene: &Scene, index: usize, table: &[MetricRow]) -> 
                         <dt>{ glossary_term(scene, row.label) }</dt>
                         <dd>
                             { row.values.get(index).copied().flatten().map_or("–".to_owned(), |value| format_value(row.unit, value)) }
-                            if best { <span class="unseen">{ scene.translate(Text::BestOfLanes) }</span> }
+                            if best { <span class="unseen">{ scene.translate(Text::BestOfCompared) }</span> }
                             if is_disqualified { <span class="unseen">{ scene.translate(Text::Disqualified) }</span> }
                             if let Some(change) = relative_change(row, index) { <small>{ change }</small> }
                         </dd>
@@ -191,7 +191,7 @@ fn shortfall_verdict(scene: &Scene, shortfalls: &[Option<WorkCounts>]) -> Option
     let (worst_lane, share) = shares.max_by(|(_, left), (_, right)| left.total_cmp(right))?;
     let winners = || (0..shortfalls.len()).filter(|index| shortfalls[*index].is_none());
     let text = match winners().count() {
-        0 => Text::VerdictAllUndone,
+        0 => Text::VerdictAllLeaveWorkUndone,
         1 => Text::VerdictUndone,
         _ => Text::VerdictUndoneTie,
     };

@@ -118,7 +118,7 @@ fn table(scene: &Scene, rivals: &PolicyComparison) -> Html {
             html! {
                 <td class={classes!("rival-value", is_best.then_some("good"))} data-testid={format!("rival-{index}-{column}")}>
                     { row.value(column).map_or_else(|| placeholder.to_owned(), |value| format_value(metric, value)) }
-                    if is_best { <span class="unseen">{ scene.translate(Text::BestOfLanes) }</span> }
+                    if is_best { <span class="unseen">{ scene.translate(Text::BestOfCompared) }</span> }
                 </td>
             }
         };

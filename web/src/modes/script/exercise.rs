@@ -91,7 +91,7 @@ impl Component for Tests {
         let Props { scene, exercise, script } = cx.props();
         let file = exercise.assignment.file();
         let title = match exercise.assignment.coding().map_or(0, |code_rules| code_rules.seeds().len()) {
-            1 => scene.translate(Text::CodeTestsOnce).to_owned(),
+            1 => scene.translate(Text::CodeTestsSingleSeed).to_owned(),
             seeds => scene.fill(Text::CodeTests, &[&seeds.to_string()]),
         };
         // Blurring the editor on mouse-down would clear the results and move the button away before
@@ -163,7 +163,7 @@ fn test_row(scene: &Scene, test: &Test, verdict: Option<&TestVerdict>) -> Html {
                 { " " }<span class="soft">{ describe_test_result(scene.ui.lang, verdict) }</span>
                 if !verdict.passed {
                     { " " }<button class="link" data-testid="show-seed" onclick={scene.command_callback(Command::Script(ScriptRequest::ShowSeed(verdict.seed)))}>
-                        { scene.fill(Text::CodeShow, &[&verdict.seed.to_string()]) }</button>
+                        { scene.fill(Text::CodeShowSeed, &[&verdict.seed.to_string()]) }</button>
                 }
             }
         </li>

@@ -78,7 +78,7 @@ pub fn reference_table(scene: &Scene, role: Role, sliders: &[Slider]) -> Html {
                 <thead><tr>
                     <th scope="col">{ scene.translate(Text::ScriptNames) }</th>
                     <th scope="col"><span class="unseen">{ scene.translate(Text::ScriptMeaning) }</span></th>
-                    <th scope="col">{ scene.translate(Text::ScriptNow) }</th>
+                    <th scope="col">{ scene.translate(Text::ScriptCurrentValue) }</th>
                 </tr></thead>
                 <tbody>{ for declared.chain(variables).chain(optional) }{ row("const a = param(5, 0, 9);", scene.translate(Text::ScriptParam), None) }</tbody>
             </table>

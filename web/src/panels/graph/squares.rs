@@ -176,7 +176,7 @@ fn running(props: &Props) -> Html {
         )
     };
     html! {
-        <ul class="graph-running" aria-label={props.lang.translate(Text::GraphRuns)}>
+        <ul class="graph-running" aria-label={props.lang.translate(Text::GraphRunning)}>
             { for running_tasks().take(NAMED_MAX).filter_map(button) }
             if omitted > 0 { <li class="soft">{ props.lang.translate_with(Text::AndMore, &[&omitted.to_string()]) }</li> }
         </ul>

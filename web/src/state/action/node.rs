@@ -107,7 +107,7 @@ pub(super) fn crash_leader(context: &ActionContext) -> Result<Command, String> {
     let leader = context
         .frame
         .leader()
-        .ok_or_else(|| context.lang.translate(Text::RingNoLeader).to_owned())?;
+        .ok_or_else(|| context.lang.translate(Text::NoLeader).to_owned())?;
     // Protocols that run side by side each have their own leader, so use the `LEADER` alias.
     allowed_command(
         context,
@@ -158,7 +158,7 @@ pub(super) fn selected_worker<'a>(context: &ActionContext<'a>) -> Result<&'a Wor
     worker.ok_or_else(|| context.lang.translate(Text::SelectWorkerFirst).to_owned())
 }
 
-pub(super) fn allowed_command(context: &ActionContext, input: Input) -> Result<Command, String> {
+/*>>command_if_allowed*/ pub(super) fn allowed_command(context: &ActionContext, input: Input) -> Result<Command, String> {
     input_command(context.frame, context.lang, input)
 }
 
@@ -201,7 +201,7 @@ pub(super) fn joint_change(
     let leader = context
         .frame
         .leader()
-        .ok_or_else(|| context.lang.translate(Text::RingNoLeader).to_owned())?;
+        .ok_or_else(|| context.lang.translate(Text::NoLeader).to_owned())?;
     let before = leader.replica.membership.voters;
     let after = change(before, node);
     if before == after {

@@ -67,7 +67,7 @@ pub fn serialise_list(runs: &[(SavedRun, String)]) -> String {
 }
 
 /// Returns whether `bytes` look like a list of runs.
-pub fn is_list(bytes: &[u8]) -> bool {
+/*>>is_saved_run_list*/ pub fn is_list(bytes: &[u8]) -> bool {
     let head = import::decode_file(&bytes[..bytes.len().min(200)]).unwrap_or_default();
     head.trim_start()
         .strip_prefix('{')

@@ -18,15 +18,15 @@ texts! {
     JobDone: "done after {0}", "已完成，用时 {0}";
     JobFailed: "failed", "已失败";
     StageDone: "{0} of {1} done", "完成 {0}/{1}";
-    StageRunning: "{0} running", "运行 {0}";
+    RunningTaskCount: "{0} running", "运行 {0}";
     StageFetching: "{0} fetching", "取数 {0}";
     StageCopies: "{0} with a copy", "副本 {0}";
     QueueShare: "{0} %, guaranteed {1} %", "占用 {0}%，保底 {1}%";
     LivenessViolated: "Liveness violated: no active fault explains this.", "活性被违反：没有未结束的故障可以解释这一点。";
     // The result of comparing several settings.
     VerdictJobsDone: "Most jobs done: {1}, against {0}.", "完成的作业最多：{1} 个，最少的只有 {0} 个。";
-    VerdictStarved: "Shortest wait for a guaranteed share: {0}, against {1}.", "等待保底份额的时间最短：{0}，最长的是 {1}。";
-    VerdictJobs: "Shortest mean turnaround of jobs: {0}, against {1}.", "作业平均周转时间最短：{0}，最长的是 {1}。";
+    VerdictFairShareWait: "Shortest wait for a guaranteed share: {0}, against {1}.", "等待保底份额的时间最短：{0}，最长的是 {1}。";
+    VerdictJobTurnaround: "Shortest mean turnaround of jobs: {0}, against {1}.", "作业平均周转时间最短：{0}，最长的是 {1}。";
     // Descriptions of events.
     EventJobArrived: "Job “{0}” arrives; tasks in its first stage: {1}", "作业“{0}”到达，第一阶段有 {1} 个任务";
     EventStageBegan: "Job {0} starts stage {1}; tasks: {2}", "作业 {0} 进入阶段 {1}，共 {2} 个任务";

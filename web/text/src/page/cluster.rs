@@ -37,7 +37,7 @@ texts! {
     ClusterInZone: "{0} in {1}", "{1} 的 {0} 个";
     ClusterRemedies: "Any one of these fixes it, smallest change first", "任选一项即可，改动小的在前";
     ClusterNewNode: "new node", "新节点";
-    ClusterDescribe: "kubectl describe says:", "kubectl describe 的说法：";
+    ClusterKubectlDescribe: "kubectl describe says:", "kubectl describe 的说法：";
     // What-if questions.
     ClusterChange: "Change", "变更";
     ClusterDrain: "Drain", "排空";

@@ -91,12 +91,12 @@ texts! {
     GraphLevels: "levels", "层";
     GraphAwaitingDependencies: "waiting for others", "等待其他任务";
     GraphReady: "ready", "就绪";
-    GraphRuns: "running", "运行中";
+    GraphRunning: "running", "运行中";
     GraphDone: "done", "已完成";
     GraphCritical: "critical path, {0} of work", "关键路径，共 {0} 的工作量";
     // A task's name {0}, its state {1} and its node {2}.
 GraphLabel: "{0}: {1}", "{0}：{1}";
-    GraphLabelOn: "{0} {2}: {1}", "{0} {2}：{1}";
+    GraphLabelWithNode: "{0} {2}: {1}", "{0} {2}：{1}";
     Containers: "Containers", "容器";
     NoServices: "This run has no containers.", "本次运行没有容器。";
     ServicesHint: "Boxes are services in the order in which they start. Arrow keys go from box to box, a click or Enter shows details.", "方框是按启动次序排列的服务：方向键逐个移动，点击或按回车查看详情。";
@@ -150,7 +150,7 @@ StartWaveRow: "wave", "启动批次";
     ContainersDesired: "desired", "期望";
     ContainersDisplaced: "moved from lost nodes", "因节点失联移走";
     ContainersEvicted: "evicted by drains", "因排空驱逐";
-    KindContainers: "containers", "容器";
+    EventFilterContainers: "containers", "容器";
     Opening: "Opening {0}…", "正在打开 {0}…";
     Opened: "{0} was opened.", "已打开 {0}。";
     OpenedWithNotes: "{0} was opened. This was assumed or not used:", "已打开 {0}。读取时的假设和未使用的内容如下：";

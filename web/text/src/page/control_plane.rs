@@ -60,7 +60,7 @@ texts! {
     TermNumber: "Term {0}", "任期 {0}";
     RingLeads: "{0} leads", "{0} 是领导者";
     RingVotes: "{0} has {1} of {2} votes", "{0} 已得 {1} 票，需 {2} 票";
-    RingNoLeader: "no leader", "没有领导者";
+    NoLeader: "no leader", "没有领导者";
     RingCommitted: "{0} entries committed", "已提交 {0} 个条目";
     RingCommittedOne: "1 entry committed", "已提交 1 个条目";
     ReplicaLabel: ", term {0}, {1}", "，任期 {0}，{1}";
@@ -148,7 +148,7 @@ texts! {
     EventNetworkCut: "the network is partitioned: {0} one-way links are down", "网络分区：{0} 条单向链路中断";
     EventNetworkHealed: "the network has healed", "网络已恢复";
     DropCut: "the connection is cut", "网络被切断";
-    DropFull: "too many messages are in flight or unread", "途中或待读的消息过多";
+    DropTooManyMessages: "too many messages are in flight or unread", "途中或待读的消息过多";
     DropDuplicate: "it is a duplicate", "此前已送达";
     DropManual: "it was removed by hand", "被手动丢弃";
     MsgAck: "acknowledgement", "确认";
@@ -164,7 +164,7 @@ texts! {
     MsgSnapshotReply: "snapshot reply", "快照应答";
     MsgTimeoutNow: "order to start an election", "立即发起选举的指令";
     MsgReadIndex: "read index request", "读索引请求";
-    MsgExpired: "closed session", "会话已关闭";
+    MsgSessionExpired: "closed session", "会话已关闭";
     MsgReadIndexReply: "read index", "读索引应答";
     RuleInherited: "inherited from an earlier leader", "沿用前任领导者的决定";
 

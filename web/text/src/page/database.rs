@@ -5,7 +5,7 @@ texts! {
     BackToDatabase: "Back to the database", "返回数据库";
     DatabaseRuns: "Runs", "运行";
     DatabaseSweeps: "Sweeps", "参数扫描";
-    DatabaseNothing: "It holds no run and no sweep.", "其中没有运行，也没有参数扫描。";
+    DatabaseHasNoEntries: "It holds no run and no sweep.", "其中没有运行，也没有参数扫描。";
     DatabaseWalHint: "The latest results may still be in {0}-wal. If that file exists, open the two together.", "最新的结果可能仍在 {0}-wal 中。如果该文件存在，请同时打开这两个文件。";
     DatabaseUnlisted: "Older entries not listed: {0}. The command line shows all.", "另有 {0} 条较早的记录未列出，可用命令行查看全部。";
     DatabaseFinished: "finished at {0}", "于 {0} 结束";
@@ -17,7 +17,7 @@ texts! {
     DatabaseSetting: "{0} setting", "{0} 组设置";
     DatabaseSettings: "{0} settings", "{0} 组设置";
     DatabaseTrials: "trials: {0} of {1}", "已试验 {0} 次，计划 {1} 次";
-    DatabaseTrialsUnmet: "expectations not met in {0} of them", "其中 {0} 次不符合预期";
+    DatabaseTrialsFailingExpectations: "expectations not met in {0} of them", "其中 {0} 次不符合预期";
     DatabaseVersion: "version {0}", "版本 {0}";
 
     // A sweep's charts.
@@ -32,10 +32,10 @@ texts! {
     DatabaseHigherIsBetter: "higher is better", "越大越好";
     DatabaseSettingHead: "setting", "设置";
     DatabaseMean: "mean", "均值";
-    DatabaseAgainst: "against {0}", "与 {0} 之差";
-    DatabaseUndone: "cannot win: {0} % of its work is undone", "有 {0}% 的工作未完成，不参与评比";
-    DatabaseReserved: "what containers reserve counts as used", "容器预留的部分也计为已用";
-    DatabaseNoise: "within the noise", "在随机波动之内";
+    DatabaseAgainstBaseline: "against {0}", "与 {0} 之差";
+    DatabaseUnfinishedWorkShare: "cannot win: {0} % of its work is undone", "有 {0}% 的工作未完成，不参与评比";
+    DatabaseReservedCountsAsUsed: "what containers reserve counts as used", "容器预留的部分也计为已用";
+    DatabaseNotSignificant: "within the noise", "在随机波动之内";
 
     // A stored run that is opened. Its fingerprint is the hash of its events.
     DatabaseRun: "Run {0} of {1}", "{1} 中的运行 {0}";
@@ -46,7 +46,7 @@ texts! {
 
     // Errors when opening or saving a file.
     DatabaseEmpty: "It has no tables. If there is a file {0}-wal, they are in it: open the two together.", "其中没有数据表。如果存在文件 {0}-wal，数据就在那里，请同时打开这两个文件。";
-    DatabaseForeign: "It is the database of another program.", "这是其他程序的数据库。";
+    DatabaseOfOtherApplication: "It is the database of another program.", "这是其他程序的数据库。";
     DatabaseNewer: "Its format has version {0}, and this page reads up to {1}. Use a newer Switchyard.", "其格式版本为 {0}，此页面最高支持版本 {1}。请使用更新的 Switchyard。";
     DatabaseDamaged: "It is damaged or cut short. If there is a file {0}-wal, open the two together.", "文件已损坏或不完整。如果存在文件 {0}-wal，请同时打开这两个文件。";
     DatabaseWalOnly: "It is only the write-ahead log of a database. Open it together with {0}.", "这只是数据库的预写日志，请与 {0} 一起打开。";

@@ -25,7 +25,7 @@ texts! {
     ResultsOnDisk: "results on disk", "磁盘上的结果";
     CorruptedResults: "corrupted results", "损坏的结果";
     VerdictFewestViolations: "Fewest safety violations: {0}, against {1} in the worst lane.", "违反安全性的次数最少：{0} 次；最差的赛道有 {1} 次。";
-    VerdictResults: "Fewest wrong results: {0}, against {1} in the worst lane.", "错误的结果最少：{0} 个；最差的赛道有 {1} 个。";
+    VerdictFewestWrongResults: "Fewest wrong results: {0}, against {1} in the worst lane.", "错误的结果最少：{0} 个；最差的赛道有 {1} 个。";
     DisksSafetyViolations: "safety violations", "违反安全性";
     DisksDown: "nodes kept down", "未能启动的节点";
     DisksTruncated: "entries truncated", "截断的条目";

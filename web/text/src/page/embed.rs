@@ -63,14 +63,14 @@ texts! {
     EmbedDialogSite: "from this site, of the scenario as a whole", "来自本站，展示整个场景";
     EmbedDialogInline: "inside the snippet, {0}", "在代码中，{0}";
     EmbedDialogFile: "a file beside the page", "网页旁的文件";
-    EmbedDialogSave: "Save {0}", "保存 {0}";
-    EmbedDialogLong: "This run takes {0} characters, more than the {1} that a page should hold. Save it beside the page.", "此运行长达 {0} 个字符，超过网页宜容纳的 {1} 个。请存为网页旁的文件。";
+    SaveNamedFile: "Save {0}", "保存 {0}";
+    EmbedDialogLinkTooLong: "This run takes {0} characters, more than the {1} that a page should hold. Save it beside the page.", "此运行长达 {0} 个字符，超过网页宜容纳的 {1} 个。请存为网页旁的文件。";
     EmbedDialogOffline: "Offline use", "离线使用";
     EmbedDialogOfflineDescription: "One file with the figure and its program in it. It opens on any computer, also from a memory stick.", "一个文件，含图及其程序。可在任何地方打开，也可从 U 盘打开。";
     EmbedDialogSaveAll: "Save as one HTML file", "存为单个 HTML 文件";
     EmbedDialogPreview: "Preview", "预览";
     EmbedDialogWidth: "Width of the preview", "预览宽度";
-    EmbedDialogFull: "Full", "全宽";
+    EmbedDialogFullWidth: "Full", "全宽";
     EmbedDialogRun: "Start", "启动";
     EmbedDialogWithoutScript: "The figure's script does not run on this page. Start it in a frame", "此图的脚本未在本页运行。在框架中启动";
     EmbedDialogStop: "Stop", "停止";

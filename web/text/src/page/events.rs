@@ -47,7 +47,7 @@ texts! {
     RejectNoNodeFits: "no node is large enough", "没有节点放得下它";
     RejectDependency: "a dependency was rejected", "它所等待的任务被拒绝";
     DropLost: "the network lost it", "网络丢包";
-    DropDown: "the receiver is down", "接收方宕机";
+    DropReceiverDown: "the receiver is down", "接收方宕机";
     // Kinds of messages. An order tells a worker to run a task, and a recall takes the task back.
     MsgSubmit: "submission", "提交";
     MsgReply: "reply", "应答";
@@ -112,13 +112,13 @@ texts! {
     WhyRequestRefused: "{0} refuses a request: {1}", "{0} 拒绝一个请求：{1}";
     RefusalTransferring: "it is transferring leadership", "它正在移交领导权";
     RefusalChange: "another membership change is not committed yet", "另一次成员变更尚未提交";
-    RefusalTerm: "it has committed nothing in its own term yet", "它在本任期还没有提交过条目";
+    RefusalNothingCommittedInTerm: "it has committed nothing in its own term yet", "它在本任期还没有提交过条目";
     RefusalVoters: "no member would have a vote", "这样就没有投票成员了";
     RefusalNoChange: "that changes nothing", "这不会带来任何变化";
     RefusalBehind: "that learner is too far behind", "该学习者缺少太多条目";
     RefusalNoVoter: "there is no such voter", "没有这样的投票成员";
     RefusalBusy: "too many requests are pending", "等待的请求过多";
-    RefusalLost: "it is no longer the leader", "它已不再是领导者";
+    RefusalLeadershipLost: "it is no longer the leader", "它已不再是领导者";
     RefusalUnsupported: "its protocol does not support this", "它的协议不支持这项操作";
     WhyQuorumChecked: "{0} has heard from {1} of {2} voters since its last check", "{0} 自上次检查以来收到 {2} 个投票成员中 {1} 个的消息";
     WhyLeaseEnded: "the lease of {0} ends", "{0} 的租约到期";

@@ -35,7 +35,7 @@ texts! {
     MakeNeedsChoices: "Add at least 2 choices.", "请至少添加 2 个选项。";
     MakeSolvedWithoutActions: "Doing nothing solves this exercise. Add a goal, or leave out the scripted inputs.", "什么都不做也能完成这个练习。请添加目标，或去掉脚本中的操作。";
     MakeSolved: "Your actions solve it, and doing nothing does not.", "你的操作能完成它，什么都不做则不能。";
-    MakeUntried: "Doing nothing does not solve it. Try it to see that it can be solved.", "什么都不做不能完成它。请试做一遍，确认它有解。";
+    MakeNoKnownSolution: "Doing nothing does not solve it. Try it to see that it can be solved.", "什么都不做不能完成它。请试做一遍，确认它有解。";
     MakeAnswer: "The run's answer: {0}, at {1}.", "运行给出的答案：{0}，发生在 {1}。";
     MakeTry: "Try it", "试做";
     MakeLink: "Link for students", "给学生的链接";
@@ -61,8 +61,8 @@ texts! {
     MakeCodeTrivial: "A script with no idea in it passes every test: {0}. Tighten a bound, or make the load harder.", "一个毫无思路的脚本也能通过全部测试：{0}。请收紧上限，或加重负载。";
     MakeStarterScriptPasses: "The script that students begin with passes already. Tighten a bound.", "初始脚本已经能通过全部测试。请收紧上限。";
     MakeCodeSolved: "Your script passes and the students' first one does not. Yours is not part of the exercise.", "你的脚本能通过，初始脚本不能。练习中不包含你的脚本。";
-    MakeCodeUntried: "The students' first script does not pass. Try the exercise to see that it can be solved.", "初始脚本不能通过。请试做一遍，确认它有解。";
-    MakeCodeKeep: "Keep the file: switchyard grade checks the scripts that students hand in against it.", "请保存文件：用 switchyard grade 批改学生提交的脚本时要用到。";
+    MakeCodeNoKnownSolution: "The students' first script does not pass. Try the exercise to see that it can be solved.", "初始脚本不能通过。请试做一遍，确认它有解。";
+    MakeKeepFileHint: "Keep the file: switchyard grade checks the scripts that students hand in against it.", "请保存文件：用 switchyard grade 批改学生提交的脚本时要用到。";
 
     // Conditions that the form offers.
     SuggestedConditionNoLeader: "The cluster loses its leader", "集群失去领导者";
@@ -84,5 +84,5 @@ texts! {
     PredictionRight: "Right.", "答对了。";
     PredictionWrong: "Not this time.", "没有答对。";
     PredictionAnswer: "At {0}: {1}", "在 {0}：{1}";
-    PredictionChanged: "You changed the run, so the answer may be another. Start over.", "你改变了这次运行，答案可能不同。请重新开始。";
+    PredictionRunWasChanged: "You changed the run, so the answer may be another. Start over.", "你改变了这次运行，答案可能不同。请重新开始。";
 }

@@ -7,7 +7,7 @@ texts! {
     AllFields: "scenario fields", "场景字段";
     EditorDiscard: "Discard changes", "放弃修改";
     EditorHint: "The run goes on until you apply. Applying starts it again from the beginning.", "应用之前，当前运行不受影响；应用后从头开始运行。";
-    EditorNotKept: "The browser cannot keep this text: apply it or copy it before you close the editor.", "浏览器无法保存这段文本，关闭编辑器前请先应用或复制。";
+    EditorDraftNotSaved: "The browser cannot keep this text: apply it or copy it before you close the editor.", "浏览器无法保存这段文本，关闭编辑器前请先应用或复制。";
     Apply: "Apply", "应用";
     Cancel: "Cancel", "取消";
     Valid: "Valid.", "有效。";
@@ -114,14 +114,14 @@ texts! {
     DataShiviz: "Log for ShiViz", "ShiViz 日志";
     Storyboard: "Storyboard", "分镜";
     FigureOpenIn: "Open this run: {0}", "打开这次运行：{0}";
-    FigureCut: "cut", "断开";
+    FigureCutLink: "cut", "断开";
     FigureLost: "lost", "丢失";
     FigureLostRun: "lost with its node", "随节点丢失";
     FigureCommitted: "committed", "已提交";
     FigureApplied: "applied", "已应用";
     FigureUncommitted: "not known to be committed", "尚未确认提交";
     FigureSnapshot: "in the snapshot", "已在快照中";
-    FigureMatch: "agrees with the leader up to here", "到此与领导者一致";
-    FigureNext: "what the leader sends next", "领导者下一个要发送的条目";
+    LegendMatchIndex: "agrees with the leader up to here", "到此与领导者一致";
+    LegendNextIndex: "what the leader sends next", "领导者下一个要发送的条目";
     LogAltText: "the log of {0} reaches entry {1}, committed up to {2}", "{0} 的日志到第 {1} 条，已提交到第 {2} 条";
 }

@@ -21,7 +21,7 @@ texts! {
     Completed: "completed", "完成";
     Cancelled: "cancelled", "取消";
     Rejected: "rejected", "拒绝";
-    Unavailable: "unable to commit", "无法提交的时长";
+    TimeUnableToCommit: "unable to commit", "无法提交的时长";
     Requeued: "requeued", "重新分配";
     Fenced: "stale results", "过期结果";
     KeysRemapped: "keys remapped", "重新映射的键";
@@ -45,7 +45,7 @@ texts! {
     SpeedRow: "speed", "速度";
     Weight: "weight", "权重";
     Utilisation: "utilisation", "利用率";
-    Finished: "finished here", "在此完成";
+    FinishedHere: "finished here", "在此完成";
     RunningNow: "Running", "正在运行";
     WaitingHere: "Waiting here", "在此等待";
     DoingIo: "Doing I/O", "正在进行 I/O";
@@ -116,7 +116,7 @@ texts! {
     RuledOutTooSmall: "too small for it", "容量不够";
     // The result of a policy that searches for an optimal placement plan.
     SearchBound: "best possible", "可能的最优值";
-    OfPlan: "{0} of the plan", "整个方案的{0}";
+    ScoreOfPlan: "{0} of the plan", "整个方案的{0}";
     SearchProved: "proved optimal", "已证明：没有更好的方案";
     SearchUnproved: "not proved", "未证明";
     SearchGap: "not proved: the plan may be {0} from the best", "未证明：方案与最优最多相差 {0}";

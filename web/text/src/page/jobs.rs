@@ -12,10 +12,10 @@ texts! {
     JobsClear: "Clear the table", "清空表格";
     JobsPasteHint: "Or paste the rows. A burst of 3 (2) 4 has 2 of I/O in the middle; (disk 2) queues for a device.", "也可以粘贴整张表。运行时间写成 3 (2) 4 表示中间做 2 的 I/O；写成 (磁盘 2) 则要排队使用设备。";
     JobsNone: "Give a job a burst, and its chart appears here.", "填入运行时间后，这里会出现甘特图。";
-    JobsNoNumber: "expected a number such as 3 or 2.5", "应为数字，例如 3 或 2.5";
+    JobsInvalidNumber: "expected a number such as 3 or 2.5", "应为数字，例如 3 或 2.5";
     JobsNoBurst: "the burst must be greater than 0", "运行时间必须大于 0";
     JobsNotWhole: "expected a whole number", "应为整数";
-    JobsTooEarly: "the deadline has to be after the arrival", "截止时间必须晚于到达时间";
+    JobsDeadlineTooEarly: "the deadline has to be after the arrival", "截止时间必须晚于到达时间";
     JobsQuantumTooSmall: "The quantum is too small for these jobs: choose a larger one.", "时间片对这些作业来说太小，请改大一些。";
     JobsQuantum: "Quantum of round robin", "时间片轮转的时间片";
     JobsQuantumOf: "quantum {0}", "时间片 {0}";
@@ -65,14 +65,14 @@ texts! {
     JobsMlfqLong: "multilevel feedback queue", "多级反馈队列";
     JobsLevels: "Quanta of MLFQ's levels", "多级反馈队列的各级时间片";
     JobsLevelsOf: "levels {0}", "各级 {0}";
-    JobsNoLevels: "expected up to 8 levels, each a quantum, FCFS or SJF", "最多 8 级，每级写时间片、FCFS 或 SJF";
+    JobsInvalidLevels: "expected up to 8 levels, each a quantum, FCFS or SJF", "最多 8 级，每级写时间片、FCFS 或 SJF";
     JobsPreempted: "A preempted job", "被抢占的作业";
     JobsKeepsPlace: "keeps its place", "留在队首";
     JobsGoesBack: "goes to the back (408)", "排到队尾（408）";
     JobsSjfBasis: "SJF and SRTF go", "SJF 和 SRTF";
     JobsByWholeJob: "by the whole job", "按整个作业";
     JobsByNextBurst: "by the next burst", "按下一段 CPU 时间";
-    JobsSwitch: "A context switch takes", "切换开销";
+    JobsContextSwitch: "A context switch takes", "切换开销";
     JobsIoRules: "A job whose I/O ends queues after one that arrives at that moment. Time in a device's queue counts as I/O.", "I/O 结束的作业排在同一时刻到达的作业之后。等待设备的时间计入 I/O。";
     JobsWaitingIoFormula: "turnaround − CPU − I/O", "周转 − 运行 − I/O";
     // Practice, in which the student draws the schedule by hand.
@@ -82,7 +82,7 @@ texts! {
     PracticeMethod: "Discipline", "调度算法";
     PracticeWithIo: "With I/O on a disk", "包含磁盘 I/O";
     PracticeTask: "Which job has the CPU in each slot?", "每个时间格里，哪个作业占用 CPU？";
-    PracticeTooMany: "This chart has too many slots to draw by hand: choose rounder numbers.", "时间格太多，不适合手画，请改用更整的数。";
+    PracticeTooManySlots: "This chart has too many slots to draw by hand: choose rounder numbers.", "时间格太多，不适合手画，请改用更整的数。";
     PracticeIdle: "none", "无";
     PracticeErase: "Erase", "擦除";
     PracticeKeys: "Or click the chart and type 1 to 4, 0 for none, and Enter to check.", "也可以点一下图，再按 1 到 4 填写，按 0 表示无，按回车检查。";
@@ -91,7 +91,7 @@ texts! {
     JobsRestore: "Back to my table", "回到我的作业表";
     PracticeSolution: "Show the solution", "查看答案";
     PracticeRight: "All slots are right.", "全部正确。";
-    PracticeSoFar: "Nothing is wrong so far. Fill in the rest.", "已填的部分没有错，请继续填写。";
+    PracticeRightSoFar: "Nothing is wrong so far. Fill in the rest.", "已填的部分没有错，请继续填写。";
     PracticeRuns: "At {0}, {1} runs.", "时刻 {0}，运行的是 {1}。";
     PracticeSwitches: "At {0}, the CPU is switching to {1}, and no job runs.", "时刻 {0}，CPU 正在切换到 {1}，没有作业运行。";
     PracticeNoneRuns: "At {0}, no job is ready.", "时刻 {0}，没有就绪的作业。";

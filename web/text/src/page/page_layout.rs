@@ -62,7 +62,7 @@ texts! {
     ShowPalette: "Command palette", "命令面板";
     Palette: "Commands", "命令面板";
     PaletteHint: "Type an action, node, panel or scenario", "输入操作、节点、面板或场景";
-    PaletteOne: "1 entry", "1 项";
+    PaletteOneResult: "1 entry", "1 项";
     PaletteCount: "{0} entries", "{0} 项";
     PaletteKindAction: "do", "操作";
     PaletteKindPanel: "panel", "面板";

@@ -31,7 +31,7 @@ texts! {
     MaxLateness: "max lateness", "最大延迟";
     PredictionError: "prediction error", "预测误差";
     AllClasses: "all", "全部";
-    OverTime: "Tasks over time", "任务数随时间的变化";
+    TasksOverTime: "Tasks over time", "任务数随时间的变化";
     DoneOverTime: "Done per second", "每秒完成数";
     BusyNodes: "Utilisation per node", "各节点利用率";
     ChartLabel: "{0}: now {1}, most {2}", "{0}：当前 {1}，最高 {2}";

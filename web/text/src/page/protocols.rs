@@ -20,11 +20,11 @@ texts! {
     LanesRecoveredTogether: "All answer again, after {0}.", "全部恢复服务，都用了 {0}。";
     LaneAnswers: "answers", "正常服务";
     LaneAnswersAgain: "back after {0}", "中断 {0} 后恢复";
-    LaneSilent: "no answer for {0}", "已中断 {0}";
+    LaneNotAnswering: "no answer for {0}", "已中断 {0}";
     LaneStarts: "starting", "正在启动";
     LaneViolation: "violated: {0}", "违反：{0}";
     OpenLaneAlone: "Look closer at {0} alone", "单独细看 {0}";
-    Silence: "silence", "无人察觉";
+    FailoverUndetectedPhase: "silence", "无人察觉";
     Terminology: "Terminology", "术语对照";
     WhatItCosts: "What it costs", "代价";
     MoreRows: "More differences", "更多差别";
@@ -41,7 +41,7 @@ texts! {
     Timers: "Timers and disks: {0}.", "计时器与磁盘：{0}。";
     LogLegendPlain: "Colour: term. Dashed: not known to be committed. Line: applied. ○ a hole. Hatched: in the snapshot.", "颜色：任期。虚线：尚未确认提交。横线：已应用。○ 空洞。斜纹：已在快照中。";
     Lease: "lease left", "租约剩余";
-    RingTakingOver: "{0} is taking over", "{0} 正在接任";
+    NodeTakingOver: "{0} is taking over", "{0} 正在接任";
     CaptionCrashedOther: "It was not the leader.", "它不是领导者。";
     InvariantTermOrder: "term order", "任期顺序";
     InvariantLease: "one lease at a time", "同时只有一份租约";

@@ -43,8 +43,8 @@ texts! {
     Disqualified: "cannot win: work is left undone", "有工作未完成，不参与评比";
     VerdictUndone: "is ahead: lane {0} leaves {1} % of its work undone.", "领先：赛道 {0} 有 {1}% 的工作未完成。";
     VerdictUndoneTie: "are ahead: lane {0} leaves {1} % of its work undone.", "并列领先：赛道 {0} 有 {1}% 的工作未完成。";
-    VerdictAllUndone: "No lane is ahead: each leaves work undone.", "各赛道都有工作未完成，没有领先者。";
-    BestOfLanes: "best", "最佳";
+    VerdictAllLeaveWorkUndone: "No lane is ahead: each leaves work undone.", "各赛道都有工作未完成，没有领先者。";
+    BestOfCompared: "best", "最佳";
     Verdict: "is ahead: its mean turnaround is {0}, {1} % less than the {3} of lane {2}.", "目前最快：平均周转时间 {0}，比赛道 {2} 的 {3} 缩短了 {1}%。";
     VerdictTie: "are ahead: a mean turnaround of {0} each, {1} % less than lane {2} with {3}.", "并列最快：平均周转时间均为 {0}，比赛道 {2} 的 {3} 缩短了 {1}%。";
     VerdictNone: "No task is done yet.", "尚无任务完成。";
@@ -57,14 +57,14 @@ texts! {
     SweepProgress: "Progress of the sweep", "扫描进度";
     SweepHint: "Each lane runs at each load, with the same tasks and once for each seed, in the background. In the scenario as written the load ρ is {0}: the work that arrives, divided by the work that the nodes can do.", "每条赛道在每个负载下用同样的任务、对每个种子各运行一次，在后台进行。场景原来的负载 ρ 为 {0}，即到达的工作量与节点处理能力之比。";
     SweepFailed: "The sweep failed: {0}", "扫描失败：{0}";
-    SweepMean: "Mean turnaround", "平均周转时间";
+    MeanTurnaroundTitle: "Mean turnaround", "平均周转时间";
     SweepP99: "Turnaround, p99", "周转时间 p99";
-    SweepAlways: "{0} is best at every load.", "在各个负载下，{0} 都最好。";
-    SweepSometimes: "{0} is best at some loads; at the others the difference is within noise.", "{0} 在部分负载下最好；其余负载下，差异在随机波动之内。";
-    SweepNever: "At every load the difference is within noise.", "在各个负载下，差异都在随机波动之内。";
+    SweepBestAtEveryLoad: "{0} is best at every load.", "在各个负载下，{0} 都最好。";
+    SweepBestAtSomeLoads: "{0} is best at some loads; at the others the difference is within noise.", "{0} 在部分负载下最好；其余负载下，差异在随机波动之内。";
+    SweepNoClearWinner: "At every load the difference is within noise.", "在各个负载下，差异都在随机波动之内。";
     SweepCrossing: "From ρ ≈ {0} on, {1} is better than {2}.", "从 ρ ≈ {0} 起，{1} 优于 {2}。";
     SweepCrossingUnsure: "The curves of {2} and {1} cross at ρ ≈ {0}, but the difference there may be noise.", "{2} 与 {1} 的曲线在 ρ ≈ {0} 处相交，但此处的差异可能只是随机波动。";
-    SweepUndone: "{0} leaves up to {1} % of its work undone, first at ρ = {2}. It cannot win where it does.", "{0} 最多有 {1}% 的工作未完成（最早出现在 ρ = {2}），在这些负载下不参与评比。";
+    SweepWorkUnfinished: "{0} leaves up to {1} % of its work undone, first at ρ = {2}. It cannot win where it does.", "{0} 最多有 {1}% 的工作未完成（最早出现在 ρ = {2}），在这些负载下不参与评比。";
     SweepNumbers: "As a table", "数值";
     LoadAxis: "offered load ρ", "负载 ρ";
 }

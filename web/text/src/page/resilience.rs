@@ -15,7 +15,7 @@ texts! {
     AddPolicy: "Add another…", "再加一个…";
     AttemptTimeout: "Timeout of an attempt (0: none)", "单次尝试的超时（0 为不限）";
     RequestDeadline: "Deadline of a request (0: none)", "整个请求的时限（0 为不限）";
-    Propagate: "Deadline propagation", "向下传递截止时间";
+    DeadlinePropagation: "Deadline propagation", "向下传递截止时间";
     NotPropagated: "No propagation", "不传递截止时间";
     CancelAbandoned: "Cancel on timeout", "超时后取消";
     ErrorRate: "Error rate", "错误率";
@@ -24,7 +24,7 @@ texts! {
 
     Attempts: "attempts", "尝试";
     Served: "served", "已处理";
-    InTime: "answered in time", "按时答复";
+    AnsweredInTime: "answered in time", "按时答复";
     PerSecond: "Per second", "每秒";
     RequestRateNow: "requests /s", "每秒请求";
     ThroughputNow: "throughput /s", "每秒吞吐量";
@@ -38,7 +38,7 @@ texts! {
     NoneYet: "none so far", "暂无";
     Layer: "Layer", "层";
     Requests: "requests", "请求";
-    OneClient: "Client", "客户端";
+    ClientSingular: "Client", "客户端";
     ClientState: "state", "状态";
     OpenRequests: "open", "未结";
     Breaker: "breaker", "熔断器";
@@ -84,7 +84,7 @@ texts! {
     HealDrains: "drained", "排空";
     HealPromotions: "promoted", "全量启用";
     HealRollbacks: "rolled back", "回滚";
-    HealWithheld: "held back by a budget", "因预算未执行";
+    HealWithheldByBudget: "held back by a budget", "因预算未执行";
     Alarms: "Alerts", "告警";
     AlarmQuiet: "inactive", "正常";
     AlarmPending: "pending", "待触发";

@@ -11,7 +11,7 @@ texts! {
     ScriptKey: "key", "键值";
     ScriptGivesUp: "until the script gives up", "直到脚本放弃为止";
     ScriptScore: "score", "得分";
-    ScriptActive: "unfinished tasks", "未完成的任务数";
+    ScriptUnfinishedTasks: "unfinished tasks", "未完成的任务数";
     ScriptEditorUnavailable: "The editor needs the whole playground.", "编辑器只能在完整的演练场中使用。";
     ScriptAtLine: "Line {0}: {1}", "第 {0} 行：{1}";
     ScriptHalted: "The script stopped the run at {0}. {1}", "脚本出错，运行停在 {0}。{1}";
@@ -39,7 +39,7 @@ texts! {
     ScriptFix: "Fix it", "改正";
     ScriptNames: "You can use", "可用的名字";
     ScriptMeaning: "Meaning", "含义";
-    ScriptNow: "now", "当前值";
+    ScriptCurrentValue: "now", "当前值";
     ScriptParam: "makes a slider: default, min, max", "声明滑块：默认值、最小值、最大值";
     ScriptPreemptive: "true lets a smaller key interrupt", "返回 true 则键值更小的任务可以抢占";
     ScriptQuantum: "seconds of its time slice", "时间片长度（秒）";
@@ -71,7 +71,7 @@ texts! {
     BenchmarkSeparator: "; ", "；";
     BenchmarkHalts: "Your policy does not reach the end of the run. {0}", "你的策略没能运行到最后。{0}";
     BenchmarkTooLong: "This run is too long to compare here. A race follows it as it plays.", "这次运行太长，无法在这里对比。可以用竞赛边运行边比较。";
-    BenchmarkUndone: "Your policy leaves {0} of {1} undone, so its figures cover only the rest.", "共 {1} 个任务，你的策略有 {0} 个没有完成，各项指标只统计了其余部分。";
+    BenchmarkUnfinishedWork: "Your policy leaves {0} of {1} undone, so its figures cover only the rest.", "共 {1} 个任务，你的策略有 {0} 个没有完成，各项指标只统计了其余部分。";
     BenchmarkUnfinishedShort: "{0} undone", "{0} 个未完成";
     BenchmarkRace: "Race them", "同场竞赛";
 
@@ -79,12 +79,12 @@ texts! {
     CodeRun: "Run the tests", "运行测试";
     CodeRunning: "Testing…", "正在测试…";
     CodeTests: "Tests, each on {0} seeds", "测试（每项使用 {0} 个随机种子）";
-    CodeTestsOnce: "Tests", "测试";
+    CodeTestsSingleSeed: "Tests", "测试";
     CodeAtMost: "at most {0}", "至多 {0}";
     CodeAtLeast: "at least {0}", "至少 {0}";
     CodeBetween: "from {0} to {1}", "在 {0} 到 {1} 之间";
-    CodeValue: "Measured {0}, required {1}.", "实测 {0}，要求{1}";
-    CodeShow: "Show seed {0}", "查看种子 {0} 的运行";
+    CodeMeasuredAndRequired: "Measured {0}, required {1}.", "实测 {0}，要求{1}";
+    CodeShowSeed: "Show seed {0}", "查看种子 {0} 的运行";
     CodePassed: "{0} of {1} tests pass.", "{1} 项测试通过了 {0} 项。";
     CodeSolved: "Solved: every test passes. Hand in the script or the link.", "已完成：全部测试通过。请提交脚本或链接。";
     CodeCopy: "Copy the script", "复制脚本";

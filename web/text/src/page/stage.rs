@@ -12,7 +12,7 @@ texts! {
     Ledger: "Ledger", "账本";
     RecordedShort: "tasks recorded", "个任务已记录";
     CentralQueue: "{0} wait here", "{0} 个在此等待";
-    NoneWaitsHere: "no task waits here", "没有任务等待";
+    CentralQueueEmpty: "no task waits here", "没有任务等待";
     Idle: "idle", "空闲";
     Slow: "slow", "变慢";
     Paused: "paused", "暂停";
@@ -35,7 +35,7 @@ texts! {
     WaitsLong: "waits long", "等待较久";
     Granted: "granted", "同意";
     Refused: "refused", "拒绝";
-    CutFrom: "cut off from {0}", "与 {0} 网络不通";
+    CutOffFromNodes: "cut off from {0}", "与 {0} 网络不通";
 
     // Narration.
     NarrateTaskCounts: "Running {0}, waiting {1}, done {2}.", "运行 {0} 个，等待 {1} 个，已完成 {2} 个。";
@@ -49,7 +49,7 @@ texts! {
 
     // The headline above the stage, the caption below it, and the menu.
     HeadlineCustomScenario: "Your own scenario", "自定义场景";
-    HeadlineCrash: "Crash the leader", "让领导者宕机";
+    CrashLeaderButton: "Crash the leader", "让领导者宕机";
     HeadlineCrashToo: "Crash {0} too", "让 {0} 也宕机";
     HeadlineNoLeader: "The network is partitioned, and no node leads. Who leads next?", "网络出现分区，目前没有领导者。下一个领导者会是谁？";
     HeadlineLeaderCrashed: "The leader has crashed. Who leads next?", "领导者已宕机。下一个领导者会是谁？";
@@ -58,7 +58,7 @@ texts! {
     HeadlineNoQuorum: "{0} of {1} nodes are up. Electing a leader takes {2}.", "{1} 个节点中只有 {0} 个在运行，至少要有 {2} 个才能选出领导者。";
     HeadlineRun: "Start the run", "开始运行";
     HeadlineResume: "Continue", "继续运行";
-    HeadlineRunOn: "Run on and see", "继续运行，看结果";
+    HeadlineContinueRun: "Run on and see", "继续运行，看结果";
     HeadlineRestartNode: "Restart {0}", "重启 {0}";
     HeadlineWorkerDown: "{0} has crashed. Its tasks go to the other workers.", "{0} 已宕机，它的任务由其他工作节点接手。";
     HeadlineWorkerDownUndetected: "{0} has crashed. Without a failure detector its tasks wait until it is back.", "{0} 已宕机。没有故障检测器，它的任务只能等它重启。";
@@ -75,7 +75,7 @@ texts! {
     CaptionVotesNeeded: "It needs {0} votes, its own among them.", "它需要 {0} 票，包括它自己的一票。";
     CaptionVotesGranted: "{0} said yes. It needs {1} votes, its own among them.", "{0} 同意。它需要 {1} 票，包括它自己的一票。";
     CaptionLeads: "{0} leads: {1} voted for it.", "{0} 成为领导者：{1} 投票给它。";
-    CaptionLeadsAlone: "{0} leads.", "{0} 成为领导者。";
+    CaptionNodeLeads: "{0} leads.", "{0} 成为领导者。";
     CaptionWon: "{0} voted for it.", "{0} 投票给它。";
     CaptionMajority: "With its own, that is {0} of {1} votes. ", "加上它自己的一票，共 {1} 票中的 {0} 票。";
     CaptionCounts: "Tasks: {0} arrived, {1} done, {2} running, {3} waiting.", "共到达 {0} 个任务：完成 {1} 个，运行 {2} 个，等待 {3} 个。";
@@ -85,7 +85,7 @@ texts! {
     LessDetail: "Less detail", "收起细节";
     Menu: "Menu", "菜单";
     SlowedDown: "slowed down", "已放慢";
-    SlowElections: "Slow down for elections", "选举时放慢";
+    SlowDownForElections: "Slow down for elections", "选举时放慢";
 
     // The current status.
     ControlStatusLeads: "{0} leads in term {1}.", "{0} 是任期 {1} 的领导者。";
@@ -115,8 +115,8 @@ texts! {
     EndStale: "{0} reads returned stale data.", "{0} 次读取返回了陈旧数据。";
     EndStaleOrdersOne: "Workers refused {0} order of a deposed leader.", "工作节点拒绝了旧领导者的 {0} 条指令。";
     EndStaleOrders: "Workers refused {0} orders of a deposed leader.", "工作节点拒绝了旧领导者的 {0} 条指令。";
-    EndWrongOne: "{0} corrupted result was recorded as correct.", "{0} 个损坏的结果被当作正确的记录下来。";
-    EndWrong: "{0} corrupted results were recorded as correct.", "{0} 个损坏的结果被当作正确的记录下来。";
+    EndWrongResultsOne: "{0} corrupted result was recorded as correct.", "{0} 个损坏的结果被当作正确的记录下来。";
+    EndWrongResults: "{0} corrupted results were recorded as correct.", "{0} 个损坏的结果被当作正确的记录下来。";
     EndDiscardedOne: "{0} corrupted result failed its checksum and was discarded.", "{0} 个损坏的结果校验失败，已被丢弃。";
     EndDiscarded: "{0} corrupted results failed their checksums and were discarded.", "{0} 个损坏的结果校验失败，已被丢弃。";
     EndRepairedOne: "{0} corrupted entry was repaired from a peer.", "{0} 个损坏的条目已从其他节点修复。";
@@ -132,5 +132,5 @@ texts! {
     EndEvictedOne: "Drains evicted {0} container.", "排空共驱逐了 {0} 个容器。";
     EndEvicted: "Drains evicted {0} containers.", "排空共驱逐了 {0} 个容器。";
     EndAvailable: "The service was up {0} % of the time; outages: {1}.", "服务的可用率为 {0}%，共中断 {1} 次。";
-    EndStopped: "All containers have stopped. {0} was the last service to become ready, after {1}.", "所有容器都已停止。最后就绪的服务是 {0}，用时 {1}。";
+    EndContainersStopped: "All containers have stopped. {0} was the last service to become ready, after {1}.", "所有容器都已停止。最后就绪的服务是 {0}，用时 {1}。";
 }

@@ -54,7 +54,7 @@ pub struct Cluster {
     pub timer_changes: Vec<TimerChange>,
     pub answers: Vec<(ReplicaId, Response)>,
     /// The decisions that the replicas reported, with their reasons.
-    pub notes: Vec<(ReplicaId, Why)>,
+/*>>decision_reasons*/     pub notes: Vec<(ReplicaId, Why)>,
     /// The replica and term of each `Effect::Lead`, which announces that a new leader is ready to serve.
     pub ready_leaders: Vec<(ReplicaId, Term)>,
     pub checker: Checker,
@@ -153,7 +153,7 @@ impl Cluster {
         self.replica(id).view()
     }
 
-    pub fn machine(&self, id: ReplicaId) -> &StateMachine {
+/*>>state_machine*/     pub fn machine(&self, id: ReplicaId) -> &StateMachine {
         &self.nodes[id.index()].machine
     }
 

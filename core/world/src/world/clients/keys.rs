@@ -98,7 +98,7 @@ impl KeyTable {
 
 impl World {
     /// Counts a moved key if task `id` is assigned to a different node than the previous task with its key. A task class with its own service or nodes is tracked as a separate tier.
-    pub(in crate::world) fn count_remapping(&mut self, id: TaskId, node: NodeId) {
+/*>>count_key_remapping*/     pub(in crate::world) fn count_remapping(&mut self, id: TaskId, node: NodeId) {
         let Some(task) = self.tasks.get(id) else { return };
         // A request is a task that a service's container serves. `source_workers` is empty unless the task's source is restricted to some workers.
         let tier = if self.extensions.is_request(id, &self.tasks)

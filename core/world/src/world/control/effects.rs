@@ -261,7 +261,7 @@ impl World {
 
     /// Performs the held effects whose writes have become durable.
     #[inline(never)]
-    pub(in crate::world) fn on_synced(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+/*>>on_disk_synced*/     pub(in crate::world) fn on_synced(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let is_ready = |world: &Self| {
             world.control_plane.nodes[control.index()]
                 .replica

@@ -31,8 +31,8 @@ use switchyard_trace::trace::{AnySink, RetirementReason, ScalingEvent};
 pub(super) struct Pools {
     /// Every node that a pool has had.
     pub members: Vec<PoolNode>,
-    pub orders: Vec<NodeOrder>,
-    pub last_add: Option<Time>,
+/*>>pending_node_orders*/     pub orders: Vec<NodeOrder>,
+/*>>last_scale_up*/     pub last_add: Option<Time>,
     pub metrics: PoolMetrics,
     rng: Rng,
 }

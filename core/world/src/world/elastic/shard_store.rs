@@ -69,7 +69,7 @@ pub(in crate::world) struct ShardStore {
     pub misdirected_reads: Vec<(u32, NodeId)>,
     /// Whether moves must be replanned because copies may be missing, although the members are
     /// unchanged.
-    pub must_plan: bool,
+/*>>must_replan_moves*/     pub must_plan: bool,
     /// The event that reported the last plan of shard moves.
     pub plan_event: Option<Seq>,
     pub metrics: ShardMetrics,

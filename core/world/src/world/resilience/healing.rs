@@ -136,7 +136,7 @@ loads.extend(
     }
 
     /// Signals the outcome of `task` to the healing rules, if the task has a worker.
-    pub(super) fn signal_answer(
+/*>>signal_outcome_to_healing_rules*/     pub(super) fn signal_answer(
         &mut self,
         task: TaskId,
         ok: bool,

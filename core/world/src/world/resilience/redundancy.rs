@@ -280,7 +280,7 @@ impl World {
 
     /// Takes failed units out of service and lets spares take over. Then notes whether the service
     /// is up.
-    pub(in crate::world) fn assign_unit_roles(
+/*>>fail_over_to_spares*/     pub(in crate::world) fn assign_unit_roles(
         &mut self,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,

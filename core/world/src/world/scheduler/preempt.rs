@@ -68,7 +68,7 @@ impl World {
 
     /// Recalls the attempts that a node was running when it was declared dead, since those tasks
     /// have been requeued.
-    pub(in crate::world) fn recall_orphans(
+/*>>recall_orphaned_attempts*/     pub(in crate::world) fn recall_orphans(
         &mut self,
         replica_id: ReplicaId,
         node: NodeId,

@@ -141,7 +141,7 @@ impl World {
     /// Records processor usage and client outages up to `now`. It must be called before any state
     /// changes at `now`.
     #[cold]
-    pub(in crate::world) fn read_meters(&mut self, now: Time) {
+/*>>sample_usage_and_outages*/     pub(in crate::world) fn read_meters(&mut self, now: Time) {
         let second_end = self.update_outages(now);
         self.stats.record_usage(now, &self.workers, &self.setup);
         self.stats.next_meter_reading = self.stats.next_meter_reading.min(second_end);

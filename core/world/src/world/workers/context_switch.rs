@@ -26,11 +26,11 @@ pub(in crate::world) struct ContextSwitch {
 impl Server {
     /// Returns the index of the context switch to the task `item`, if one is in progress.
     #[inline]
-    pub fn switch_index(&self, item: &Item) -> Option<usize> {
+/*>>context_switch_index*/     pub fn switch_index(&self, item: &Item) -> Option<usize> {
         self.switches.iter().position(|switch| switch.to == (item.task, item.attempt))
     }
 
-    pub(super) fn take_switch(&mut self, item: &Item) -> Option<ContextSwitch> {
+/*>>take_context_switch*/     pub(super) fn take_switch(&mut self, item: &Item) -> Option<ContextSwitch> {
         let index = self.switch_index(item)?;
         self.switching_cpu -= item.demand.cpu;
         Some(self.switches.swap_remove(index))

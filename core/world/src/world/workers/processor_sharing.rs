@@ -73,7 +73,7 @@ impl Server {
 
     /// Returns whether the server is not suspended and has a task whose end, stop or I/O completion
     /// is scheduled.
-    pub fn has_pending_stop(&self) -> bool {
+/*>>has_scheduled_task_event*/     pub fn has_pending_stop(&self) -> bool {
         let shared = self.processor_share.iter().map(|share| share.timer);
         let mut timers = self.running.iter().map(|running| running.timer).chain(shared);
         !self.is_suspended
@@ -148,7 +148,7 @@ impl Server {
     /// Brings [`SharingState::served`] up to `now`. Call it before anything changes the rate of
     /// service.
     #[inline]
-    pub fn update_served(&mut self, now: Time) {
+/*>>accrue_shared_service*/     pub fn update_served(&mut self, now: Time) {
         if let Some(share) = &self.processor_share {
             let served = self.served(share, now);
             if let Some(share) = &mut self.processor_share {

@@ -72,7 +72,7 @@ pub(in crate::world) struct RunningTask {
     /// The remaining time slice as of `since`.
     pub slice: Option<Duration>,
     /// The work that will remain at the task's next I/O, or zero if it runs to its end.
-    pub left_at_io: Duration,
+/*>>work_left_at_next_io*/     pub left_at_io: Duration,
     /// The cumulative service per task at which this task is done, under processor sharing.
     pub service_goal: u128,
     pub timer: TimerId,

@@ -58,7 +58,7 @@ pub(in crate::world) struct Worker {
     /// Identifier of the queues' random streams: the number of policy choices when the worker's own
     /// queue was created. A replica's queue is created later, with its first request, and must not
     /// depend on the choices since.
-    pub queue_stream: usize,
+/*>>queue_rng_stream*/     pub queue_stream: usize,
     pub paused: bool,
     pub removed: bool,
     /// Messages that arrived while the worker was frozen.

@@ -180,8 +180,8 @@ let next_event = frame.view.next;
     };
     let describe_event = |event: &Event| {
         let (text, node) = match &event.kind {
-            EventKind::NodeAdded { node } => (Text::AutoscaleJoined, node),
-            EventKind::NodeRemoved { node } => (Text::AutoscaleLeft, node),
+            EventKind::NodeAdded { node } => (Text::AutoscaleNodeJoined, node),
+            EventKind::NodeRemoved { node } => (Text::AutoscaleNodeLeft, node),
             EventKind::Resilience(incident) => {
                 let ResilienceEvent::Elastic(adjustment) = &**incident else { return None };
                 if let ScalingEvent::ReplacementOrdered { replaces, .. } = adjustment {
@@ -255,7 +255,7 @@ fn failure_caption(model: &AutoscaleModel) -> Option<StageCaption> {
         containers().find(|it| it.status == ContainerStatus::Ready && it.failed_checks > 0)
     {
         let summary =
-            fill_text(model, Text::AutoscaleChecks, &[&shorten(&hung.name), &hung.failed_checks]);
+            fill_text(model, Text::AutoscaleHealthChecksFailed, &[&shorten(&hung.name), &hung.failed_checks]);
         return Some(StageCaption { text: summary, detail: steady_text(model) });
     }
     let (failed, due) = containers()
@@ -278,7 +278,7 @@ fn scaling_caption(model: &AutoscaleModel) -> Option<StageCaption> {
     let Some(decision) = decision else {
         let summary = fill_text(
             model,
-            Text::AutoscaleNotYet,
+            Text::AutoscaleNotYetMeasured,
             &[&service.ready, &service.desired, &format_delay(spec.every)],
         );
         return Some(StageCaption { text: summary, detail: cost_text(model) });
@@ -287,7 +287,7 @@ fn scaling_caption(model: &AutoscaleModel) -> Option<StageCaption> {
     let text = match to.cmp(&from) {
         std::cmp::Ordering::Greater => Text::AutoscaleUp,
         std::cmp::Ordering::Less => Text::AutoscaleDown,
-        std::cmp::Ordering::Equal => Text::AutoscaleKeeps,
+        std::cmp::Ordering::Equal => Text::AutoscaleKeepsReplicas,
     };
     let (_, measured_value) = decision.measured();
     let [value, target] =

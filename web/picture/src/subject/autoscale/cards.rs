@@ -104,14 +104,14 @@ fn pool_cards(model: &AutoscaleModel, elastic: &ElasticView) -> Vec<Card> {
         .iter()
         .map(|(_, due)| *due)
         .min()
-        .map(|due| lang.translate_with(Text::AutoscaleNext, &[&model.countdown(due)]));
+        .map(|due| lang.translate_with(Text::AutoscaleNextNodeJoins, &[&model.countdown(due)]));
     let unit = lang.translate_with(Text::AutoscaleContainersUnit, &[&tally.desired.to_string()]);
     let pending = if tally.pending > 0 { Colour::Bad } else { Colour::Text };
     vec![
-        Card::new(lang.translate(Text::AutoscalePriceTitle), model.price_label(), Colour::Class1),
+        Card::new(lang.translate(Text::AutoscalePriceTitle), model.price_label(), Colour::Orange),
         Card {
             note: removed_note,
-            ..Card::new(lang.translate(Text::ChartNodes), model.nodes().count(), Colour::Class0)
+            ..Card::new(lang.translate(Text::ChartNodes), model.nodes().count(), Colour::Indigo)
         },
         Card {
             unit,
@@ -199,7 +199,7 @@ fn draw_loop(svg: &mut SvgBuilder, model: &AutoscaleModel, scaler: Scaler, area:
     let load = Card::new(
         &title(0, Text::AutoscaleLoad),
         load.map_or(UNKNOWN.to_owned(), |(_, load)| format_decimal(*load, 1)),
-        Colour::Class1,
+        Colour::Orange,
     );
     let note = lang.translate_with(
         Text::AutoscaleRequests,
@@ -253,8 +253,8 @@ pub fn deviation_reason(
     let (recommended, basis) = decision.recommended();
     let spec = scaler.spec;
     Some(match (decision.limit(), basis) {
-        (Some(ScaleLimit::Window), _) => lang.translate(Text::AutoscaleByWindow).to_owned(),
-        (Some(ScaleLimit::Policy), _) => lang.translate(Text::AutoscaleByPolicy).to_owned(),
+        (Some(ScaleLimit::Window), _) => lang.translate(Text::AutoscaleHeldByStabilisation).to_owned(),
+        (Some(ScaleLimit::Policy), _) => lang.translate(Text::AutoscaleHeldByStepLimit).to_owned(),
         (Some(ScaleLimit::Bounds), _) => lang.translate_with(
             Text::AutoscaleByBounds,
             &[&spec.min.to_string(), &spec.max.to_string()],
@@ -314,7 +314,7 @@ fn metric_label(lang: Lang, scaler: Scaler) -> (String, Colour) {
             scaler.format_metric(lang, value),
             if value > scaler.spec.target { Colour::Bad } else { Colour::Text },
         ),
-        _ => (UNKNOWN.to_owned(), Colour::Soft),
+        _ => (UNKNOWN.to_owned(), Colour::MutedText),
     }
 }
 
@@ -339,7 +339,7 @@ fn draw_measure(svg: &mut SvgBuilder, lang: Lang, scaler: Scaler, area: Area, ti
     svg.rect(
         Area { width: bar_width(value.min(target)), ..gauge },
         3.0,
-        Style::fill(Colour::Class1),
+        Style::fill(Colour::Orange),
     );
     let x = gauge.x + bar_width(target);
     svg.line([x, gauge.y - 4.0, x, gauge.bottom() + 4.0], Style::line(Colour::Accent, 2.5));
@@ -394,7 +394,7 @@ fn draw_formula(
     svg.rect(
         area.inset(0.5, 0.5),
         10.0,
-        Style::fill(Colour::AccentWash).with_outline(Colour::Accent, 1.0),
+        Style::fill(Colour::AccentTint).with_outline(Colour::Accent, 1.0),
     );
     let lang = model.lang;
     let inner = area.inset(if title.is_some() { GAP } else { 8.0 }, 0.0);
@@ -442,7 +442,7 @@ fn draw_formula(
         .map(|decision| decision.measured())
         .map_or(UNKNOWN.to_owned(), |(count, _)| count.to_string());
     let terms = [
-        (count, lang.translate(Text::AutoscaleCounted), Colour::Text, "×"),
+        (count, lang.translate(Text::AutoscaleContainersCounted), Colour::Text, "×"),
         (value, lang.translate(metric_name(scaler)), colour, "÷"),
         (
             scaler.format_metric(lang, scaler.spec.target),
@@ -469,10 +469,10 @@ fn draw_formula(
             draw_centred_label(
                 svg,
                 Area::centred_at((cell.right(), cell.middle().1), 20.0, 20.0),
-                TextStyle::new(15.0, Colour::Soft),
+                TextStyle::new(15.0, Colour::MutedText),
                 &[sign],
             );
-            let style = TextStyle::new(if inner.width < 380.0 { 11.0 } else { 12.0 }, Colour::Soft)
+            let style = TextStyle::new(if inner.width < 380.0 { 11.0 } else { 12.0 }, Colour::MutedText)
                 .centred();
             draw_label(
                 svg,

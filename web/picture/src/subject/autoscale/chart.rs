@@ -62,7 +62,7 @@ pub fn draw(
     });
     let line = |(name, points, style)| Series {
         is_stepped: name != Text::AutoscaleLoadLine,
-        fill: (name == Text::ChartReady).then(|| Style::fill(Colour::Class0).fill_opacity(0.1)),
+        fill: (name == Text::ChartReady).then(|| Style::fill(Colour::Indigo).fill_opacity(0.1)),
         ..Series::new(lang.translate(name), points, style)
     };
     let lines: Vec<_> = baseline.into_iter().chain(named_lines.into_iter().map(line)).collect();
@@ -72,7 +72,7 @@ pub fn draw(
         format_trimmed(it, 1)
     })
     .draw(svg, inner);
-    scale.draw_vertical_line(svg, model.frame.view.now, Style::line(Colour::Strong, 1.0));
+    scale.draw_vertical_line(svg, model.frame.view.now, Style::line(Colour::StrongLine, 1.0));
 }
 
 /// Returns the points of trend line `line`, followed by its `current_value`.
@@ -112,13 +112,13 @@ fn container_lines(model: &AutoscaleModel, elastic: &ElasticView) -> Vec<(Text, 
     );
     let mut lines = vec![
         (Text::ChartDesired, desired, Style::line(Colour::Text, 1.5).dash("5 3")),
-        (Text::ChartReady, ready, Style::line(Colour::Class0, 2.5)),
+        (Text::ChartReady, ready, Style::line(Colour::Indigo, 2.5)),
     ];
     if elastic.autoscalers.len() == 1 {
         lines.push((
             Text::AutoscaleLoadLine,
             model.world.scaling_loads(0).to_vec(),
-            Style::line(Colour::Class1, 2.5),
+            Style::line(Colour::Orange, 2.5),
         ));
     }
     lines
@@ -139,8 +139,8 @@ fn node_lines(model: &AutoscaleModel, elastic: &ElasticView) -> Vec<(Text, Point
         .collect();
     let nodes = samples_until_now(model, elastic, NODES, model.nodes().count() as f64);
     vec![
-        (Text::AutoscaleNodesLine, nodes, Style::line(Colour::Class0, 1.5).dash("5 3")),
-        (Text::AutoscalePriceLine, price, Style::line(Colour::Class1, 2.5)),
+        (Text::AutoscaleNodesLine, nodes, Style::line(Colour::Indigo, 1.5).dash("5 3")),
+        (Text::AutoscalePriceLine, price, Style::line(Colour::Orange, 2.5)),
     ]
 }
 

@@ -84,7 +84,7 @@ fn scaler_knob(spec: &HorizontalScaling, lang: Lang) -> Knob {
             knob(Text::AutoscaleKnobLookahead, "predict.lead", predict.lead, &presets)
         }
         None if !spec.warm_up.is_zero() => knob(
-            Text::AutoscaleKnobIgnore,
+            Text::AutoscaleKnobInitializationPeriod,
             "initialization",
             spec.initialization,
             &[0.0, 30.0, 60.0, 90.0, 120.0],

@@ -179,7 +179,7 @@ pub fn draw(svg: &mut SvgBuilder, model: &AutoscaleModel, area: Area) {
     let scale = Scale::new(plot, (lifetimes.from, model.axis_end()));
     svg.line(
         [plot.x, plot.bottom(), plot.right(), plot.bottom()],
-        Style::line(Colour::Strong, 1.0),
+        Style::line(Colour::StrongLine, 1.0),
     );
     scale.draw_default_axis(svg);
     for (index, lane) in lifetimes.lanes.iter().enumerate().filter(|_| left > 0.0) {

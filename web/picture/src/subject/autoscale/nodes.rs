@@ -150,7 +150,7 @@ fn groups<'a>(model: &AutoscaleModel<'a>) -> Vec<Group<'a>> {
         let progress =
             1.0 - due.since(model.frame.view.now).0 as f64 / pool.startup.0.max(1) as f64;
         let countdown =
-            Some((progress, lang.translate_with(Text::AutoscaleToGo, &[&model.countdown(due)])));
+            Some((progress, lang.translate_with(Text::AutoscaleTimeRemaining, &[&model.countdown(due)])));
         groups.push(Group {
             countdown,
             ..empty_group(
@@ -173,20 +173,20 @@ fn node_note_and_style(
     let text = match (node.health, retiring) {
         (Health::Crashed, _) => Text::Crashed,
         (Health::Paused, _) => Text::Paused,
-        (_, Some(RetirementReason::SpotNotice)) => Text::AutoscaleNotice,
+        (_, Some(RetirementReason::SpotNotice)) => Text::AutoscaleSpotNotice,
         _ if node.cordoned || retiring.is_some() => Text::AutoscaleDraining,
         _ => {
             // Prices are shown only in runs that have `elastic`, the state of autoscaling and billing.
             let price = model.elastic.map(|_| model.format_hourly(node.price));
             return (
                 price.unwrap_or_default(),
-                Style::fill(Colour::Panel).with_outline(Colour::Strong, 1.0),
+                Style::fill(Colour::Panel).with_outline(Colour::StrongLine, 1.0),
             );
         }
     };
     (
         model.lang.translate(text).to_owned(),
-        Style::fill(Colour::BadWash).with_outline(Colour::Bad, 1.5),
+        Style::fill(Colour::BadTint).with_outline(Colour::Bad, 1.5),
     )
 }
 
@@ -265,7 +265,7 @@ fn draw_ungrouped(svg: &mut SvgBuilder, model: &AutoscaleModel, area: Area) {
         svg.rect(
             area.inset(0.5, 0.5),
             9.0,
-            Style::fill(Colour::Panel).with_outline(Colour::Strong, 1.0),
+            Style::fill(Colour::Panel).with_outline(Colour::StrongLine, 1.0),
         );
         draw_label(
             svg,
@@ -279,7 +279,7 @@ fn draw_ungrouped(svg: &mut SvgBuilder, model: &AutoscaleModel, area: Area) {
     let max_tiles = TILES_MAX.min((area.width / 17.0) as usize * (area.height / 17.0) as usize);
     if all_containers.len() > max_tiles {
         let overflow_label = lang.translate_with(
-            Text::PictureMore,
+            Text::PictureOmittedCount,
             &[&(all_containers.len() - max_tiles * 3 / 4).to_string()],
         );
         draw_label(
@@ -312,7 +312,7 @@ fn appearance(
 ) -> (Text, &'static str, Style, Colour) {
     let version_colour = service_version_colour(container.service, container.version);
     let pale = Style::fill(version_colour).fill_opacity(0.15).with_outline(version_colour, 1.5);
-    let bad = Style::fill(Colour::BadWash).with_outline(Colour::Bad, 1.5);
+    let bad = Style::fill(Colour::BadTint).with_outline(Colour::Bad, 1.5);
     match container.status {
         ContainerStatus::Pending => (Text::AutoscalePending, "?", bad.dash("4 3"), Colour::Bad),
         ContainerStatus::Placed | ContainerStatus::Pulling | ContainerStatus::Started => {
@@ -322,16 +322,16 @@ fn appearance(
             (Text::AutoscaleFailing, "!", bad, Colour::Bad)
         }
         ContainerStatus::Ready if model.is_warming(container) => {
-            (Text::AutoscaleWarming, "~", Style::fill(Colour::Class1), Colour::OnClass)
+            (Text::AutoscaleWarming, "~", Style::fill(Colour::Orange), Colour::TextOnFill)
         }
         ContainerStatus::Ready => {
-            (Text::ContainerStateReady, "", Style::fill(version_colour), Colour::OnClass)
+            (Text::ContainerStateReady, "", Style::fill(version_colour), Colour::TextOnFill)
         }
         ContainerStatus::BackingOff => (Text::AutoscaleBackingOff, "×", bad, Colour::Bad),
         status @ (ContainerStatus::Stopping | ContainerStatus::Completed) => (
             status_text(status),
             "–",
-            Style::fill(Colour::Line).with_outline(Colour::Strong, 1.0),
+            Style::fill(Colour::Line).with_outline(Colour::StrongLine, 1.0),
             Colour::Text,
         ),
         status => (status_text(status), "×", bad, Colour::Bad),

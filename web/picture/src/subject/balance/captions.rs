@@ -117,7 +117,7 @@ fn worker_state_text(frame: &Frame, lang: Lang, recent: &RecentPicks) -> String 
         names.extend(
             Some(matching.count())
                 .filter(|omitted| *omitted > 0)
-                .map(|omitted| fill(Text::PictureMore, &[&omitted])),
+                .map(|omitted| fill(Text::PictureOmittedCount, &[&omitted])),
         );
         Some(lang.join_with_and(&names)).filter(|list| !list.is_empty())
     };

@@ -130,7 +130,7 @@ pub fn draw_latency_histogram(svg: &mut SvgBuilder, canvas: &Canvas, area: Area)
             svg.rect(
                 cell.split_top(cell.height * (1.0 - share / max_share) - 1.0, 0.0).1,
                 1.0,
-                Style::fill(Colour::Class0),
+                Style::fill(Colour::Indigo),
             );
         }
     }
@@ -139,7 +139,7 @@ pub fn draw_latency_histogram(svg: &mut SvgBuilder, canvas: &Canvas, area: Area)
     }
     svg.line(
         [chart.x, chart.bottom(), chart.right(), chart.bottom()],
-        Style::line(Colour::Strong, 1.0),
+        Style::line(Colour::StrongLine, 1.0),
     );
     let minor_ticks = [3e-3, 0.03, 0.3, 3.0, 30.0]
         .into_iter()
@@ -152,7 +152,7 @@ pub fn draw_latency_histogram(svg: &mut SvgBuilder, canvas: &Canvas, area: Area)
             svg.text(
                 x(tick),
                 chart.bottom() + 15.0,
-                TextStyle::new(11.0, Colour::Soft).centred(),
+                TextStyle::new(11.0, Colour::MutedText).centred(),
                 &text,
             );
         }
@@ -219,7 +219,7 @@ pub fn draw_decision_history(
     } else if recent.count(is_highlighted) == 0 {
         ""
     } else {
-        canvas.translate(if is_canary_run { Text::BalanceCanaryLegend } else { Text::BalanceMoved })
+        canvas.translate(if is_canary_run { Text::BalanceCanaryLegend } else { Text::BalanceMovedTaskLegend })
     };
     let area = draw_title_row(svg, area, heading_style(), canvas.translate(title), note);
     let rows: Vec<_> = recent.picks.iter().map(row_of).collect();
@@ -238,7 +238,7 @@ pub fn draw_decision_history(
             svg.rect(
                 Area::centred_at((x, y), pitch + 0.5, mark_height * 1.8),
                 1.0,
-                Style::fill(Colour::Class1),
+                Style::fill(Colour::Orange),
             );
         } else {
             svg.rect(
@@ -259,7 +259,7 @@ fn draw_history_rows(
     names: &[&str],
     rows: &[Option<usize>],
 ) -> (Area, f64) {
-    let style = TextStyle::new(11.0, Colour::Soft);
+    let style = TextStyle::new(11.0, Colour::MutedText);
     let row_height = area.height / names.len().max(1) as f64;
     let left =
         names.iter().map(|name| text_width(style, name)).fold(0.0, f64::max).min(area.width * 0.66);

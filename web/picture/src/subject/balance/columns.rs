@@ -141,7 +141,7 @@ pub fn draw(
             - 4.0;
         if rank.is_some() {
             let style = if rank == Some(0) {
-                Style::fill(Colour::AccentWash).with_outline(Colour::Accent, 1.5)
+                Style::fill(Colour::AccentTint).with_outline(Colour::Accent, 1.5)
             } else {
                 pending_style()
             };
@@ -184,7 +184,7 @@ fn draw_omitted_count(svg: &mut SvgBuilder, canvas: &Canvas, area: Area, drawn: 
     if present <= drawn {
         return area;
     }
-    let text = canvas.fill(Text::PictureMore, &[&(present - drawn).to_string()]);
+    let text = canvas.fill(Text::PictureOmittedCount, &[&(present - drawn).to_string()]);
     svg.text(area.right(), area.bottom() - 3.0, small_style().right_aligned(), &text);
     Area { height: area.height - LINE_HEIGHT, ..area }
 }
@@ -199,8 +199,8 @@ fn draw_route(
 ) {
     let style = match rank {
         Some(0) => Style::line(Colour::Accent, 3.0),
-        Some(_) => Style::line(Colour::Soft, 1.5).dash("4 3"),
-        None => Style::line(Colour::Strong, 1.0).opacity(0.3),
+        Some(_) => Style::line(Colour::MutedText, 1.5).dash("4 3"),
+        None => Style::line(Colour::StrongLine, 1.0).opacity(0.3),
     };
     if let Some(from) = source {
         let half = (from.1 + straight) / 2.0;
@@ -254,7 +254,7 @@ fn draw_score(
         .chain(shifted)
         .find(|area| !occupied.iter().any(|other| other.overlaps(*area)))
     {
-        let colour = if rank == 0 { Colour::Accent } else { Colour::Soft };
+        let colour = if rank == 0 { Colour::Accent } else { Colour::MutedText };
         keyed_group(svg, &format!("score-{rank}"), (0.0, 0.0), |svg| {
             occupied.push(draw_pill(svg, area.middle(), colour, &text))
         });
@@ -333,12 +333,12 @@ fn notes(canvas: &Canvas, worker: &WorkerView) -> Vec<(Colour, [String; 2])> {
         || view.workers.iter().any(|other| other.nominal_speed != worker.nominal_speed)
     {
         let speed = format_trimmed(worker.speed, 2) + "×";
-        let colour = if worker.health == Health::Slow { Colour::Bad } else { Colour::Soft };
+        let colour = if worker.health == Health::Slow { Colour::Bad } else { Colour::MutedText };
         notes.push((colour, [canvas.fill(Text::BalanceSpeed, &[&speed]), speed]));
     }
     if view.workers.iter().any(|other| other.weight != worker.weight) {
         notes.push((
-            Colour::Soft,
+            Colour::MutedText,
             [canvas.fill(Text::BalanceWeight, &[&worker.weight.to_string()]), String::new()],
         ));
     }
@@ -407,9 +407,9 @@ impl ColumnLayout {
         let area = Area::new(-self.width / 2.0, self.queue_bottom, self.width, self.worker_height);
         let is_absent = unavailable_reason(canvas.frame, worker).is_some();
         let style = if is_absent || worker.health == Health::Slow {
-            Style::fill(Colour::BadWash).with_outline(Colour::Bad, 1.5)
+            Style::fill(Colour::BadTint).with_outline(Colour::Bad, 1.5)
         } else {
-            Style::fill(Colour::Panel).with_outline(Colour::Strong, 1.0)
+            Style::fill(Colour::Panel).with_outline(Colour::StrongLine, 1.0)
         };
         let margin = self.width.min(self.worker_height) / 8.0;
         svg.rect(area, margin + 1.0, style);
@@ -440,7 +440,7 @@ impl ColumnLayout {
             draw_centred_label(
                 svg,
                 area,
-                TextStyle::new(11.0, Colour::Soft),
+                TextStyle::new(11.0, Colour::MutedText),
                 &[canvas.translate(Text::Idle)],
             );
         }

@@ -42,7 +42,7 @@ pub fn draw(
     let y = balancer_box.middle().1;
     if is_late_binding {
         draw_central_queue(svg, canvas, recent, left_area);
-        draw_straight_arrow(svg, (left_area.right(), y), (balancer_box.x - 2.0, y), Colour::Strong);
+        draw_straight_arrow(svg, (left_area.right(), y), (balancer_box.x - 2.0, y), Colour::StrongLine);
     } else {
         let max_width = left_area.width + 18.0;
         let style = TextStyle::new(box_height / 3.4 + 1.0, Colour::Text).bold();
@@ -60,7 +60,7 @@ pub fn draw(
             max_width,
             &format_rate(recent.arrival_rate),
         );
-        draw_straight_arrow(svg, (band.x, y), (balancer_box.x - 2.0, y), Colour::Strong);
+        draw_straight_arrow(svg, (band.x, y), (balancer_box.x - 2.0, y), Colour::StrongLine);
     }
     if let Some(pick) = recent.shown_pick(frame).filter(|_| !is_late_binding) {
         let comparison = PickExplanation::new(frame, canvas.lang, pick).comparison;
@@ -94,12 +94,12 @@ fn draw_balancer(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, ar
         }
         None => balancer_name(canvas.lang, current_key).to_owned(),
     };
-    svg.rect(area, 10.0, Style::fill(Colour::Panel).with_outline(Colour::Strong, 1.0));
+    svg.rect(area, 10.0, Style::fill(Colour::Panel).with_outline(Colour::StrongLine, 1.0));
     let (x, y) = area.middle();
     let is_large = area.height > 50.0;
     let [title_size, subtitle_size] =
         if is_large { [17.0, 13.0] } else { [if area.width < 125.0 { 11.0 } else { 13.0 }, 11.0] };
-    let colour = if canary.is_some() { Colour::Class1 } else { Colour::Soft };
+    let colour = if canary.is_some() { Colour::Orange } else { Colour::MutedText };
     draw_label(
         svg,
         (x, y - 3.0),
@@ -129,7 +129,7 @@ fn draw_central_queue(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPick
         svg.text(area.right(), area.y + 14.0, small_style().right_aligned(), &arrivals);
     }
     let tray = area.split_top(22.0, 0.0).1.inset(0.5, 0.5);
-    svg.rect(tray, 10.0, Style::fill(Colour::Panel).with_outline(Colour::Strong, 1.0));
+    svg.rect(tray, 10.0, Style::fill(Colour::Panel).with_outline(Colour::StrongLine, 1.0));
     let inner = tray.inset(7.0, 7.0);
     let grid = [16, 4];
     let [columns, rows] = grid;

@@ -79,7 +79,7 @@ fn heal_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let rules = &scenario.policies.heal;
     rules.0.iter().enumerate().find_map(|(index, rule)| {
         let (label, param, presets): (_, _, &[f64]) = match rule.key() {
-            "migrate" => (Text::BalanceKnobGap, "gap", &[2.0, 4.0, 8.0, 16.0]),
+            "migrate" => (Text::BalanceKnobMigrationGap, "gap", &[2.0, 4.0, 8.0, 16.0]),
             "canary" => (Text::BalanceKnobCanaryShare, "percent", &[5.0, 20.0, 50.0, 90.0]),
             _ => (Text::BalanceKnobEjected, "max_percent", &[0.0, 20.0, 50.0, 100.0]),
         };

@@ -144,12 +144,12 @@ impl<'a> RegionMap<'a> {
                 {
                     svg.line(
                         [start.0, start.1, end.0, end.1],
-                        Style::line(Colour::Strong, 1.0).dash("4 3"),
+                        Style::line(Colour::StrongLine, 1.0).dash("4 3"),
                     );
                     labels.push(LabelRequest {
                         anchor: midpoint,
                         gap: 3.0,
-                        lines: vec![(TextStyle::new(11.0, Colour::Soft), latency)],
+                        lines: vec![(TextStyle::new(11.0, Colour::MutedText), latency)],
                         region: None,
                     });
                 }
@@ -204,11 +204,11 @@ impl<'a> RegionMap<'a> {
         if !region.workers.is_empty() {
             let style = TextStyle::new(
                 11.0,
-                if available_workers < region.workers.len() { Colour::Bad } else { Colour::Soft },
+                if available_workers < region.workers.len() { Colour::Bad } else { Colour::MutedText },
             );
             lines.push((
                 style,
-                canvas.fill(Text::BalanceUp, &[&available_workers.to_string(), &region.workers.len().to_string()]),
+                canvas.fill(Text::BalanceWorkersUp, &[&available_workers.to_string(), &region.workers.len().to_string()]),
             ));
         }
         lines
@@ -262,7 +262,7 @@ impl<'a> RegionMap<'a> {
 
 impl Region<'_> {
     fn colour(&self) -> Colour {
-        self.classes.first().map_or(Colour::Strong, |class| Colour::for_class(class.0))
+        self.classes.first().map_or(Colour::StrongLine, |class| Colour::for_class(class.0))
     }
 
     /// Draws the region as a disc with its workers. The outline thickens with `local_share`, the
@@ -275,7 +275,7 @@ impl Region<'_> {
         radius: f64,
         local_share: f64,
     ) {
-        let fill = if self.workers.is_empty() { self.colour() } else { Colour::Stage };
+        let fill = if self.workers.is_empty() { self.colour() } else { Colour::StageBackground };
         svg.circle(
             x,
             y,
@@ -292,7 +292,7 @@ impl Region<'_> {
         {
             let cell = grid.cell(index, [columns, rows], cell_size / 6.0);
             if unavailable_reason(frame, worker).is_some() {
-                svg.rect(cell, 2.0, Style::fill(Colour::BadWash).with_outline(Colour::Bad, 1.0));
+                svg.rect(cell, 2.0, Style::fill(Colour::BadTint).with_outline(Colour::Bad, 1.0));
                 svg.hatch(cell, 5.0, Style::line(Colour::Bad, 1.0));
             } else {
                 let colour = worker
@@ -302,7 +302,7 @@ impl Region<'_> {
                 svg.rect(
                     cell,
                     2.0,
-                    Style::fill(colour).fill_opacity(0.6).with_outline(Colour::Strong, 1.0),
+                    Style::fill(colour).fill_opacity(0.6).with_outline(Colour::StrongLine, 1.0),
                 );
             }
         }

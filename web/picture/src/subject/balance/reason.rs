@@ -48,7 +48,7 @@ impl PickExplanation {
         }
         match key {
             _ if frame.view.binding == Binding::Late => {
-                simple_reason(Text::BalanceRoutedFree, lang.translate(Text::BalanceFree), "")
+                simple_reason(Text::BalanceRoutedFreeCapacity, lang.translate(Text::BalanceFree), "")
             }
             "round_robin" => {
                 simple_reason(Text::BalanceRoutedTurn, lang.translate(Text::BalanceTurn), "")
@@ -122,11 +122,11 @@ fn comparison_texts(frame: &Frame, key: &str) -> Option<ComparisonTexts> {
             if is_weighted() {
                 (Text::BalanceRoutedLoad, Some(Text::BalancePerWeight), ratio)
             } else {
-                (Text::BalanceRoutedFewer, Some(Text::BalanceActiveTasks), ratio)
+                (Text::BalanceRoutedFewestTasks, Some(Text::BalanceActiveTasks), ratio)
             }
         }
-        "greedy" => (Text::BalanceRoutedSooner, None, time),
-        "peak_ewma" => (Text::BalanceRoutedQuicker, None, time),
+        "greedy" => (Text::BalanceRoutedEarliestFinish, None, time),
+        "peak_ewma" => (Text::BalanceRoutedLowestLatency, None, time),
         "geo" => (Text::BalanceRoutedNearer, None, time),
         "geoproximity" => (Text::BalanceRoutedNearer, None, |_, km| format!("{km} km")),
         "smooth_weighted_round_robin" => {

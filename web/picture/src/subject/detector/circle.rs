@@ -75,7 +75,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: 
             (area.x, area.y + 11.0),
             small_style(),
             70.0,
-            &canvas.fill(Text::PictureMore, &[&omitted.to_string()]),
+            &canvas.fill(Text::PictureOmittedCount, &[&omitted.to_string()]),
         );
     }
 }
@@ -122,18 +122,18 @@ impl Circle<'_> {
             self.model.drawn_workers.iter().filter(|_| method == DetectionMethod::Heartbeats)
         {
             let [from, to] = self.segment([Some(worker.id), None]);
-            let style = Style::line(Colour::Strong, 1.2);
+            let style = Style::line(Colour::StrongLine, 1.2);
             svg.line(
                 [from.0, from.1, to.0, to.1],
                 if is_down(worker) { style.dash("2 5") } else { style },
             );
-            svg.arrowhead(from, to, if is_down(worker) { Colour::Line } else { Colour::Strong });
+            svg.arrowhead(from, to, if is_down(worker) { Colour::Line } else { Colour::StrongLine });
         }
         for message in messages.iter().rev().take(200) {
             let [from, to] = self.segment([message.from, message.to]);
             if message.is_periodic() && now < message.sent + self.model.period {
                 let colour =
-                    if method == DetectionMethod::Gossip { Colour::Accent } else { Colour::Strong };
+                    if method == DetectionMethod::Gossip { Colour::Accent } else { Colour::StrongLine };
                 svg.line(
                     [from.0, from.1, to.0, to.1],
                     Style::line(colour, 1.5).opacity(if method == DetectionMethod::Gossip {
@@ -151,7 +151,7 @@ impl Circle<'_> {
                     now.since(message.sent).0 as f64 / message.due.since(message.sent).0 as f64,
                 );
                 match method {
-                    DetectionMethod::Heartbeats => draw_heart(svg, at, Style::fill(Colour::Term1)),
+                    DetectionMethod::Heartbeats => draw_heart(svg, at, Style::fill(Colour::Rose)),
                     _ => svg.circle(at.0, at.1, 4.5, Style::fill(Colour::Accent)),
                 }
             }
@@ -182,7 +182,7 @@ impl Circle<'_> {
         let is_small = self.radius < 24.0;
         let is_unanswered = !steps[1].is_empty();
         let first = if is_unanswered && !is_small {
-            Text::DetectorStepSilent
+            Text::DetectorStepUnansweredPing
         } else {
             Text::DetectorStepPing
         };
@@ -263,13 +263,13 @@ impl Circle<'_> {
             match (opinion.counter(), StateStyle::from_status(opinion.status(), self.model.method))
             {
                 (Some(count), state_style) if opinion.status() != Status::Confirm => (
-                    canvas.fill(Text::DetectorCount, &[&count.to_string()]),
+                    canvas.fill(Text::DetectorHeartbeatCounter, &[&count.to_string()]),
                     if opinion.timeout_fraction() < 0.4 { ALIVE } else { state_style },
                 ),
                 (_, state_style) => (canvas.translate(state_style.label).to_owned(), state_style),
             };
         let long_label = canvas.fill(
-            Text::RequestsLabelAndValue,
+            Text::LabelAndValue,
             &[&Font::bold(12.0).truncate(&focus.name, 30.0), &short_label],
         );
         Some((
@@ -317,9 +317,9 @@ impl Circle<'_> {
                 Style::fill(Colour::Line).with_outline(Colour::Bad, 1.5).dash("4 3")
             }
             Some(worker) if worker.id == self.model.focused_worker.id => {
-                Style::fill(Colour::AccentWash).with_outline(Colour::Accent, 1.5)
+                Style::fill(Colour::AccentTint).with_outline(Colour::Accent, 1.5)
             }
-            _ => Style::fill(Colour::Panel).with_outline(Colour::Strong, 1.2),
+            _ => Style::fill(Colour::Panel).with_outline(Colour::StrongLine, 1.2),
         };
         let draw = |svg: &mut SvgBuilder| {
             svg.rect(disc, radius, style);

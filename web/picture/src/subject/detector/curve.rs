@@ -110,12 +110,12 @@ fn draw_heartbeats(
     let now = canvas.frame.view.now;
     let last = heartbeats.last().copied().unwrap_or(now);
     for at in heartbeats.into_iter().filter(|at| *at > scale.span.0) {
-        draw_heart(svg, (scale.x(at), y), Style::fill(Colour::Term1));
+        draw_heart(svg, (scale.x(at), y), Style::fill(Colour::Rose));
     }
     let missed = (1..40).map(|count| last + model.periods(count));
     for at in missed.take_while(|at| *at + Duration(model.period.0 / 2) < now && *at < scale.span.1)
     {
-        draw_heart(svg, (scale.x(at), y), Style::line(Colour::Strong, 1.0));
+        draw_heart(svg, (scale.x(at), y), Style::line(Colour::StrongLine, 1.0));
     }
     Scale { area: Area { height: scale.area.height + 18.0, ..scale.area }, ..scale }
         .draw_default_axis(svg);

@@ -29,12 +29,12 @@ pub struct StateStyle {
 pub const ALIVE: StateStyle =
     StateStyle { label: Text::DetectorAlive, colour: Colour::Good, is_solid: false };
 pub const SUSPECT: StateStyle =
-    StateStyle { label: Text::DetectorSuspect, colour: Colour::Class1, is_solid: false };
+    StateStyle { label: Text::DetectorSuspect, colour: Colour::Orange, is_solid: false };
 pub const DEAD: StateStyle =
     StateStyle { label: Text::DetectorDead, colour: Colour::Text, is_solid: true };
 /// The style of a suspect under gossip, which only means that no newer heartbeat is known.
 const NO_NEWS: StateStyle =
-    StateStyle { label: Text::DetectorNoNews, colour: Colour::Class1, is_solid: false };
+    StateStyle { label: Text::DetectorNoNews, colour: Colour::Orange, is_solid: false };
 const UNDETECTED: StateStyle =
     StateStyle { label: Text::DetectorUndetected, colour: Colour::Bad, is_solid: false };
 const FALSE_ALARM: StateStyle =

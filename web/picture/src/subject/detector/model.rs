@@ -34,7 +34,7 @@ pub struct DetectorModel<'a> {
     pub drawn_workers: Vec<&'a WorkerView>,
     /// Crashes and pauses.
     pub faults: Vec<Fault>,
-    pub verdicts: Vec<Verdict>,
+/*>>death_verdicts*/     pub verdicts: Vec<Verdict>,
 }
 
 /// An interval during which the detector considered a worker dead.

@@ -64,7 +64,7 @@ pub fn state_label(state: UnitState) -> Text {
         UnitState::TakingOver => Text::DetectorTakingOver,
         UnitState::Spare => Text::Spare,
         UnitState::InRepair => Text::DetectorInRepair,
-        UnitState::AwaitsRepair => Text::DetectorNoCrew,
+        UnitState::AwaitsRepair => Text::DetectorAwaitsRepair,
         // The unit is down from a failure that hit several units at once.
 UnitState::CommonCause => Text::DetectorCommonCause,
         _ => Text::Crashed,
@@ -89,7 +89,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
         let style = if unit.state == UnitState::Serving {
             Style::line(Colour::Good, 2.5)
         } else {
-            Style::line(Colour::Term3, 2.0).dash("5 4")
+            Style::line(Colour::Amber, 2.0).dash("5 4")
         };
         svg.curve([from, (from.0, below.y), (x, from.1), (x, below.y)], style);
         svg.line([x, below.y, x, tile.y], style);
@@ -113,7 +113,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     svg.rect(
         service,
         10.0,
-        Style::fill(if is_up { Colour::Panel } else { Colour::BadWash }).with_outline(colour, 2.0),
+        Style::fill(if is_up { Colour::Panel } else { Colour::BadTint }).with_outline(colour, 2.0),
     );
     let (upper, lower) = service
         .inset(0.0, if is_small { 2.0 } else { 7.0 })
@@ -178,7 +178,7 @@ fn zone_box(svg: &mut SvgBuilder, canvas: &Canvas, zone: &str, area: Area) -> Ar
     svg.rect(
         area.inset(0.5, 0.5),
         10.0,
-        Style::fill(Colour::Line).fill_opacity(0.4).with_outline(Colour::Strong, 1.0),
+        Style::fill(Colour::Line).fill_opacity(0.4).with_outline(Colour::StrongLine, 1.0),
     );
     let inner = area.inset(if area.width < 140.0 { 4.0 } else { 8.0 }, 6.0);
     let title = canvas.fill(Text::DetectorZone, &[zone]);
@@ -198,12 +198,12 @@ fn draw_unit(svg: &mut SvgBuilder, canvas: &Canvas, unit: &Unit, area: Area) {
             (Colour::Good, Style::fill(Colour::Panel).with_outline(Colour::Good, 2.0))
         }
         UnitState::TakingOver => {
-            (Colour::Term3, Style::fill(Colour::Panel).with_outline(Colour::Term3, 2.0).dash("5 4"))
+            (Colour::Amber, Style::fill(Colour::Panel).with_outline(Colour::Amber, 2.0).dash("5 4"))
         }
         UnitState::Spare => {
-            (Colour::Soft, Style::fill(Colour::Stage).with_outline(Colour::Strong, 1.0).dash("4 3"))
+            (Colour::MutedText, Style::fill(Colour::StageBackground).with_outline(Colour::StrongLine, 1.0).dash("4 3"))
         }
-        _ => (Colour::Bad, Style::fill(Colour::BadWash).with_outline(Colour::Bad, 1.5)),
+        _ => (Colour::Bad, Style::fill(Colour::BadTint).with_outline(Colour::Bad, 1.5)),
     };
     svg.rect(area.inset(1.0, 1.0), 8.0, style);
     // Draw a server rack with as many shelves as fit. Its lamps are lit while the unit serves.
@@ -306,7 +306,7 @@ fn draw_day_axis(svg: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
     for day in (from.0.div_ceil(step * DAY)..=to.0 / (step * DAY)).map(|count| count * step) {
         let x = scale.x(Time(day * DAY));
         let text = canvas.fill(Text::DetectorDay, &[&day.to_string()]);
-        svg.line([x, area.bottom(), x, area.bottom() + 4.0], Style::line(Colour::Strong, 1.0));
+        svg.line([x, area.bottom(), x, area.bottom() + 4.0], Style::line(Colour::StrongLine, 1.0));
         if x + text_width(small_style(), &text) / 2.0 <= area.right() + 10.0 {
             svg.text(x, area.bottom() + 17.0, small_style().centred(), &text);
         }
@@ -320,7 +320,7 @@ pub fn draw_spare_options(
     metrics: &AvailabilityMetrics,
     area: Area,
 ) {
-    let body = draw_title(svg, area, canvas.translate(Text::DetectorOptions));
+    let body = draw_title(svg, area, canvas.translate(Text::DetectorAvailabilityBySpares));
     let max_nines = metrics.options.iter().map(|option| option.nines).fold(1.0, f64::max);
     let needed = canvas.frame.session().scenario().redundancy.map_or(0, |it| it.needed);
     let current_spares = all_units(canvas.frame).len().saturating_sub(needed as usize);
@@ -347,7 +347,7 @@ pub fn draw_spare_options(
             format_trimmed(option.nines, 1),
             format_trimmed(option.downtime, u32::from(option.downtime < 100.0)),
         ];
-        let text = canvas.fill(Text::DetectorOption, &[&values[0], &values[1]]);
+        let text = canvas.fill(Text::DetectorNinesAndDowntime, &[&values[0], &values[1]]);
         draw_label(svg, (bar.right() + 8.0, y), text_style, row.right() - bar.right() - 8.0, &text);
     }
 }

@@ -36,7 +36,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let summary = match (model.stragglers.first(), latest_ranked_event(frame, caption_priority)) {
         (Some(straggler), _) => describe_straggler(&model, straggler),
         (None, Some(event)) => describe_event(&model, &event),
-        (None, None) => lang.translate(Text::JobNotYet).to_owned(),
+        (None, None) => lang.translate(Text::JobNoTasksYet).to_owned(),
     };
     StageCaption {
         text: summary,
@@ -172,7 +172,7 @@ fn explain_makespan(model: &JobModel) -> String {
     };
     let duration = duration_label(last.end.unwrap_or(Time::ZERO).since(last.start));
     lang.translate_with(
-        Text::JobLast,
+        Text::JobLastToFinish,
         &[
             &truncate_name(&frame.task_name(last.task)),
             &truncate_name(&frame.node_name(last.node)),

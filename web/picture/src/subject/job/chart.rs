@@ -64,7 +64,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &JobModel, area: Area)
         let [top, bottom] =
             [offsets[node], offsets[node + 1]].map(|lane| body.y + pitch * lane as f64);
         svg.line([body.x, bottom, body.right(), bottom], Style::line(Colour::Line, 1.0));
-        let colour = if matches!(worker.health, Health::Up) { Colour::Soft } else { Colour::Bad };
+        let colour = if matches!(worker.health, Health::Up) { Colour::MutedText } else { Colour::Bad };
         let text_style = TextStyle::new((bottom - top).clamp(11.0, 13.0), colour).bold();
         draw_label(
             svg,
@@ -250,7 +250,7 @@ fn draw_bars(
         caption_bar(
             svg,
             area,
-            if is_running { Colour::OnClass } else { Colour::Text },
+            if is_running { Colour::TextOnFill } else { Colour::Text },
             &texts.each_ref().map(String::as_str),
         );
         if let Some(end) = session.world().projected_end(bar.node, bar.task).filter(|_| is_running)
@@ -302,7 +302,7 @@ fn bar_colour_and_labels(model: &JobModel, bar: &Span) -> (Colour, [String; 2]) 
     }
     let work = session.task(bar.task).map(|detail| detail.task.work).unwrap_or_default();
     (
-        if work >= model.long_threshold { Colour::Class1 } else { Colour::Accent },
+        if work >= model.long_threshold { Colour::Orange } else { Colour::Accent },
         [format!("{name} · {}", duration_label(work)), duration_label(work)],
     )
 }

@@ -22,7 +22,7 @@ const LANE_HEIGHT: u32 = 6;
 
 pub fn draw(svg: &mut SvgBuilder, model: &JobModel, vertices: &[Vertex], area: Area) {
     let critical = model.lang.translate_with(
-        Text::JobCritical,
+        Text::JobCriticalPath,
         &[&duration_label(JobModel::critical_path_work(vertices))],
     );
     let done = model
@@ -50,7 +50,7 @@ pub fn draw(svg: &mut SvgBuilder, model: &JobModel, vertices: &[Vertex], area: A
             let style = if is_critical {
                 Style::line(Colour::Bad, 2.5)
             } else {
-                Style::line(Colour::Link, 1.0)
+                Style::line(Colour::NetworkLink, 1.0)
             };
             svg.path(
                 &line.path,

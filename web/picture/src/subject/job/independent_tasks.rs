@@ -31,7 +31,7 @@ pub fn draw(svg: &mut SvgBuilder, model: &JobModel, area: Area) {
     let columns = columns(model);
     let title =
         lang.translate_with(Text::JobBag, &[&model.done.to_string(), &model.total.to_string()]);
-    let area = draw_title(svg, area, &title, (lang.translate(Text::JobBagLegend), Colour::Soft));
+    let area = draw_title(svg, area, &title, (lang.translate(Text::JobBagLegend), Colour::MutedText));
     let bags: Vec<_> = columns.chunk_by(|a, b| a.arrival == b.arrival).collect();
     let gap = if bags.len() <= 8 { 0.02 * area.width } else { 0.0 };
     let pitch =
@@ -57,7 +57,7 @@ pub fn draw(svg: &mut SvgBuilder, model: &JobModel, area: Area) {
                     svg,
                     column_area,
                     if column.work >= model.long_threshold {
-                        Colour::Class1
+                        Colour::Orange
                     } else {
                         Colour::Accent
                     },

@@ -65,7 +65,7 @@ fn draw_pipeline(svg: &mut SvgBuilder, model: &JobModel, job: &BatchJobView, are
                 let bend = (from + to) / 2.0;
                 svg.curve(
                     [(from, edge), (bend, edge), (bend, y), (to, y)],
-                    Style::line(Colour::Link, 1.0).opacity(0.7),
+                    Style::line(Colour::NetworkLink, 1.0).opacity(0.7),
                 );
             };
             draw_link(stage_area.right() + 2.0, barrier.x);

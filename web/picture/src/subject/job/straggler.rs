@@ -15,7 +15,7 @@ pub fn draw(svg: &mut SvgBuilder, model: &JobModel, straggler: &Straggler, mut a
     let lang = model.lang;
     if area.height >= 54.0 {
         let title = lang.translate_with(
-            if straggler.copy.is_some() { Text::JobRace } else { Text::JobStraggler },
+            if straggler.copy.is_some() { Text::JobOriginalVersusCopy } else { Text::JobStraggler },
             &[&straggler.original.task.name],
         );
         draw_label(
@@ -38,7 +38,7 @@ pub fn draw(svg: &mut SvgBuilder, model: &JobModel, straggler: &Straggler, mut a
             draw_label(
                 svg,
                 position,
-                TextStyle::new(12.0, Colour::Soft),
+                TextStyle::new(12.0, Colour::MutedText),
                 area.width,
                 lang.translate(Text::JobNoCopy),
             );
@@ -55,7 +55,7 @@ pub fn draw(svg: &mut SvgBuilder, model: &JobModel, straggler: &Straggler, mut a
             let filled = draw_progress_bar(svg, bar, colour, running_task.progress());
             let text = format!("{} %", format_percent(running_task.progress()));
             let (label_area, colour) = if running_task.progress() >= 0.5 {
-                (filled, Colour::OnClass)
+                (filled, Colour::TextOnFill)
             } else {
                 (bar.split_left(filled.width, 0.0).1, Colour::Text)
             };

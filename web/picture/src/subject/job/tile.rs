@@ -10,7 +10,7 @@ use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TileState {
     /// The task has not arrived, or is waiting for its dependencies.
-    Held,
+/*>>NotReady*/     Held,
     Ready,
     Running,
     Done,
@@ -32,7 +32,7 @@ impl TileState {
         match self {
             Self::Held => Text::GraphAwaitingDependencies,
             Self::Ready => Text::GraphReady,
-            Self::Running => Text::GraphRuns,
+            Self::Running => Text::GraphRunning,
             Self::Done => Text::GraphDone,
             Self::Rejected => Text::JobFailed,
         }
@@ -51,15 +51,15 @@ impl TileState {
         };
         svg.rect(area, radius, style);
         if self == Self::Rejected {
-            svg.hatch(area, 6.0, Style::line(Colour::Strong, 1.0));
+            svg.hatch(area, 6.0, Style::line(Colour::StrongLine, 1.0));
         }
-        if self == Self::Running { Colour::OnClass } else { Colour::Text }
+        if self == Self::Running { Colour::TextOnFill } else { Colour::Text }
     }
 }
 
 /// Returns the colour of a job's stage, whose tasks have the task class `class`. Reds and greens are reserved for stragglers and their speculative copies.
 pub fn stage_colour(class: ClassId) -> Colour {
-    [Colour::Accent, Colour::Class5, Colour::Class7][class.index() % 3]
+    [Colour::Accent, Colour::Violet, Colour::Slate][class.index() % 3]
 }
 
 /// Draws a title at the left of `area`, and a note at the right if it fits. Returns the area below.

@@ -58,7 +58,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
             .flatten();
         let detail = unfinished.map(|unfinished| unfinished_sentence(lang, &unfinished)).or(detail);
         return StageCaption {
-            text: with_counts(Text::LogsEnd),
+            text: with_counts(Text::LogsFinalSummary),
             detail: detail.unwrap_or_default(),
         };
     }
@@ -73,7 +73,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     StageCaption {
         text: summary,
         detail: detail.unwrap_or_else(|| {
-            with_counts(if commit == 0 { Text::LogsRule } else { Text::LogsReplicatedCount })
+            with_counts(if commit == 0 { Text::LogsLeaderOverwritesRule } else { Text::LogsReplicatedCount })
         }),
     }
 }
@@ -217,10 +217,10 @@ pub fn log_status_note(frame: &Frame, lang: Lang, logs: &Logs, row: &Row) -> (Co
             Some(with_number(Text::LogsDiskLostWrites, node.disk_forgot.into()))
         }
         None if row.durable < row.reported_durable => Some(lang.translate_with(
-            Text::LogsCached,
+            Text::LogsOnlyInDiskCache,
             &[&range_label(lang, row.durable + 1, row.reported_durable)],
         )),
-        None if node.disk_misread > 0 => Some(with_number(Text::LogsMisread, 0)),
+        None if node.disk_misread > 0 => Some(with_number(Text::LogsAcceptedCorruptEntry, 0)),
         None if node.disk_truncated > 0 => {
             Some(with_number(Text::LogsTruncated, node.disk_truncated))
         }
@@ -257,11 +257,11 @@ pub fn log_status_note(frame: &Frame, lang: Lang, logs: &Logs, row: &Row) -> (Co
                 &[&index.to_string(), &frame.replica_name(from)],
             ),
         ),
-        (.., Some(_), _) if !row.is_down() => (Colour::Soft, with_number(Text::LogsFollows, 0)),
+        (.., Some(_), _) if !row.is_down() => (Colour::MutedText, with_number(Text::LogsMatchesLeader, 0)),
         _ => (
-            Colour::Soft,
+            Colour::MutedText,
             with_number(
-                if row.last_index == 0 { Text::LogsEmpty } else { Text::LogsEnds },
+                if row.last_index == 0 { Text::LogsEmpty } else { Text::LogsEndsAtIndex },
                 row.last_index,
             ),
         ),

@@ -123,7 +123,7 @@ fn draw_background(svg: &mut SvgBuilder, table: &Table, row: &Row, store: Storag
     let canvas = table.canvas;
     let node = row.node;
     if store != StorageKind::Memory {
-        svg.rect(area, 7.0, Style::fill(Colour::Strong).fill_opacity(0.14));
+        svg.rect(area, 7.0, Style::fill(Colour::StrongLine).fill_opacity(0.14));
     }
     if store != StorageKind::Both {
         let may_fake_durability = node.disk_lies > 0;
@@ -148,8 +148,8 @@ fn draw_background(svg: &mut SvgBuilder, table: &Table, row: &Row, store: Storag
 fn draw_snapshot(svg: &mut SvgBuilder, table: &Table, row: &Row, store: StorageKind, block: Area) {
     let Some((last, _)) = row.node.replica.snapshot else { return };
     let (opacity, foreground) =
-        if store == StorageKind::Memory { (0.16, Colour::Text) } else { (1.0, Colour::OnClass) };
-    svg.rect(block, 5.0, Style::fill(Colour::Class7).fill_opacity(opacity));
+        if store == StorageKind::Memory { (0.16, Colour::Text) } else { (1.0, Colour::TextOnFill) };
+    svg.rect(block, 5.0, Style::fill(Colour::Slate).fill_opacity(opacity));
     let long_label = table.canvas.fill(Text::LogsSnapshotTo, &[&last.to_string()]);
     draw_centred_label(
         svg,
@@ -189,7 +189,7 @@ fn draw_entry(
     let mark_radius = (0.22 * cell_area.height).min(0.25 * cell_area.width);
     let (style, foreground, term) = match cell {
         EntryState::InMemory(term) => (Style::fill(colour).fill_opacity(0.18), Colour::Text, term),
-        EntryState::Stored(term) => (Style::fill(colour), Colour::OnTerm, term),
+        EntryState::Stored(term) => (Style::fill(colour), Colour::TextOnTerm, term),
         EntryState::Unsynced(term) | EntryState::Cached(term) => {
             (Style::fill(Colour::Panel).with_outline(colour, 1.5).dash("4 3"), colour, term)
         }
@@ -199,7 +199,7 @@ fn draw_entry(
             term,
         ),
         EntryState::Corrupt => {
-            svg.rect(cell_area, 5.0, Style::fill(Colour::BadWash).with_outline(colour, 2.0));
+            svg.rect(cell_area, 5.0, Style::fill(Colour::BadTint).with_outline(colour, 2.0));
             let crack = [
                 (x + mark_radius, cell_area.y),
                 (x - mark_radius, y - mark_radius / 2.0),
@@ -212,7 +212,7 @@ fn draw_entry(
             svg.rect(
                 cell_area,
                 5.0,
-                Style::fill(Colour::BadWash).with_outline(colour, 1.5).dash("4 3"),
+                Style::fill(Colour::BadTint).with_outline(colour, 1.5).dash("4 3"),
             );
             let cross = [
                 (x - mark_radius, y - mark_radius),

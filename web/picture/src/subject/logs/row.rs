@@ -99,7 +99,7 @@ fn draw_node_label(svg: &mut SvgBuilder, table: &Table, row: &Row, label_area: A
         svg.transformed(x, y - radius - 1.0, (radius / 20.0).max(0.6), draw);
     }
     let term = vocabulary.term_label(node.replica.current_term);
-    let term_style = TextStyle::new(if is_large { 17.0 } else { 12.0 }, Colour::OnTerm).bold();
+    let term_style = TextStyle::new(if is_large { 17.0 } else { 12.0 }, Colour::TextOnTerm).bold();
     draw_centred_label(
         svg,
         Area::centred_at((x, y + if is_large { 7.0 } else { 0.0 }), 2.0 * radius + 2.0, 20.0),
@@ -110,7 +110,7 @@ fn draw_node_label(svg: &mut SvgBuilder, table: &Table, row: &Row, label_area: A
         draw_centred_label(
             svg,
             Area::centred_at((x, y - 10.0), 48.0, 12.0),
-            TextStyle::new(11.0, Colour::OnTerm),
+            TextStyle::new(11.0, Colour::TextOnTerm),
             &[&vocabulary.translate(Text::LogsTerm)],
         );
     }

@@ -83,7 +83,7 @@ impl Table<'_> {
                 8.0,
                 Style::fill(Colour::Bad).fill_opacity(0.11),
             );
-            let text = if self.logs.has_lost_commits { Text::LogsLost } else { Text::LogsViolated };
+            let text = if self.logs.has_lost_commits { Text::LogsCommitsLost } else { Text::LogsViolated };
             let text = canvas.fill(text, &[&captions::range_label(canvas.lang, first, last)]);
             let style = TextStyle::new(13.0, Colour::Bad).bold();
             let label_width = text_width(style, &text);
@@ -162,7 +162,7 @@ impl Table<'_> {
                 continue;
             }
             let row = self.row_area(row_index);
-            let text = canvas.translate(Text::LogsCut);
+            let text = canvas.translate(Text::LogsPartition);
             let mut end = canvas.area.width;
             if end >= 900.0 && row.height > 70.0 {
                 svg.text(end, row.bottom() + 4.0, style.right_aligned(), text);
@@ -204,8 +204,8 @@ impl Table<'_> {
             let [start, end] = [from, to].map(|id| self.row_area(id.index()).middle().1);
             let y = start + (end - start) * progress.clamp(0.05, 1.0);
             svg.line([x, start, x, y], Style::line(colour, 2.0));
-            svg.circle(x, y, 9.0, Style::fill(colour).with_outline(Colour::Stage, 1.5));
-            svg.arrowhead((x, start), (x, y + 5.0 * (end - start).signum()), Colour::OnTerm);
+            svg.circle(x, y, 9.0, Style::fill(colour).with_outline(Colour::StageBackground, 1.5));
+            svg.arrowhead((x, start), (x, y + 5.0 * (end - start).signum()), Colour::TextOnTerm);
         }
     }
 }

@@ -177,7 +177,7 @@ fn team_rows(model: &Model) -> Vec<Row> {
         colour: specs
             .iter()
             .position(|job| job.queue.as_ref() == Some(&queue.name))
-            .map_or(Colour::Strong, job_colour),
+            .map_or(Colour::StrongLine, job_colour),
         fraction: queue.share,
         mark: Some(queue.guaranteed),
     };
@@ -198,7 +198,7 @@ pub fn draw(svg: &mut SvgBuilder, bars: &Bars, area: Area) {
     let shown_count = bars.rows.len().min(((body.height + 1.0) / 16.0) as usize);
     let overflow_note = bars
         .lang
-        .translate_with(Text::PictureMore, &[&(bars.rows.len() - shown_count).to_string()]);
+        .translate_with(Text::PictureOmittedCount, &[&(bars.rows.len() - shown_count).to_string()]);
     let legend = if shown_count < bars.rows.len() { &overflow_note } else { bars.legend };
     draw_label(svg, (head.x, head.y + 12.0), heading_style(), head.width, bars.title);
     if text_width(heading_style(), bars.title) + text_width(small_style(), legend) + 6.0

@@ -94,7 +94,7 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
 
 fn draw_heading(svg: &mut SvgBuilder, model: &Model, area: Area, omitted: usize) {
     let overflow_note = if omitted > 0 {
-        model.lang.translate_with(Text::PictureMore, &[&omitted.to_string()])
+        model.lang.translate_with(Text::PictureOmittedCount, &[&omitted.to_string()])
     } else {
         String::new()
     };
@@ -104,7 +104,7 @@ fn draw_heading(svg: &mut SvgBuilder, model: &Model, area: Area, omitted: usize)
     let axes = if text_width(heading_style(), axes) <= max_width {
         axes
     } else {
-        model.lang.translate(Text::PackingWidth)
+        model.lang.translate(Text::PackingWidthIsMemory)
     };
 
     let title = if model.has_memory { axes } else { model.lang.translate(Text::PackingProcessors) };
@@ -120,7 +120,7 @@ fn draw_axis(svg: &mut SvgBuilder, max_processors: f64, area: Area) {
         let fraction = step as f64 / steps as f64;
         let right = area.right();
         let y = area.bottom() - area.height * fraction;
-        svg.line([right - 5.0, y, right - 1.0, y], Style::line(Colour::Strong, 1.0));
+        svg.line([right - 5.0, y, right - 1.0, y], Style::line(Colour::StrongLine, 1.0));
         draw_label(
             svg,
             (right - 8.0, y + 3.0),
@@ -173,7 +173,7 @@ impl Bin<'_> {
     fn draw_walls(&self, svg: &mut SvgBuilder) {
         let walls = self.area.inset(-1.5, -0.5);
         let is_down = self.node.health == Health::Crashed;
-        svg.rect(walls, 0.0, Style::fill(if is_down { Colour::BadWash } else { Colour::Panel }));
+        svg.rect(walls, 0.0, Style::fill(if is_down { Colour::BadTint } else { Colour::Panel }));
         let left = walls.x;
         let right = walls.right();
         let bottom = walls.bottom() + 1.0;
@@ -284,7 +284,7 @@ impl Bin<'_> {
             svg.rect(
                 self.block_area(below, rest),
                 0.0,
-                Style::fill(Colour::Strong).fill_opacity(0.6),
+                Style::fill(Colour::StrongLine).fill_opacity(0.6),
             );
         }
     }
@@ -299,7 +299,7 @@ impl Bin<'_> {
             );
         }
         svg.rect(block.inset(margin, margin), 3.0, Style::fill(colour));
-        let large = TextStyle::new(14.0, Colour::OnClass).bold();
+        let large = TextStyle::new(14.0, Colour::TextOnFill).bold();
         let is_large = block.height >= 40.0 && text_width(large, name) + 16.0 <= block.width;
         draw_centred_label(
             svg,
@@ -330,7 +330,7 @@ impl Bin<'_> {
             width: self.area.width,
             ..self.block_area(self.allocated(), self.free())
         };
-        svg.hatch(free.inset(1.0, 1.0), 9.0, Style::line(Colour::Strong, 1.0).opacity(0.6));
+        svg.hatch(free.inset(1.0, 1.0), 9.0, Style::line(Colour::StrongLine, 1.0).opacity(0.6));
         free
     }
 
@@ -370,7 +370,7 @@ impl Bin<'_> {
                 svg.rect(
                     block.inset(1.0, 1.0),
                     4.0,
-                    Style::fill(Colour::BadWash)
+                    Style::fill(Colour::BadTint)
                         .fill_opacity(0.8)
                         .with_outline(Colour::Bad, 2.0)
                         .dash("5 3"),
@@ -413,7 +413,7 @@ pub fn draw_queue(svg: &mut SvgBuilder, model: &Model, area: Area) {
     let style = if text_width(heading_style(), &title) <= area.width {
         heading_style()
     } else {
-        TextStyle::new(11.0, Colour::Soft)
+        TextStyle::new(11.0, Colour::MutedText)
     };
     draw_label(svg, (area.x, area.y + 12.0), style, area.width, &title);
     svg.line(
@@ -423,7 +423,7 @@ pub fn draw_queue(svg: &mut SvgBuilder, model: &Model, area: Area) {
             queue_area.right() - 6.0,
             queue_area.bottom() + 1.5,
         ],
-        Style::line(Colour::Strong, 1.5),
+        Style::line(Colour::StrongLine, 1.5),
     );
     if central_queue.length == 0 {
         svg.rect(
@@ -480,7 +480,7 @@ pub fn draw_queue(svg: &mut SvgBuilder, model: &Model, area: Area) {
     }
     if drawn < central_queue.length {
         let overflow_note =
-            model.lang.translate_with(Text::PictureMore, &[&(central_queue.length - drawn).to_string()]);
+            model.lang.translate_with(Text::PictureOmittedCount, &[&(central_queue.length - drawn).to_string()]);
         draw_label(
             svg,
             (area.x, queue_area.bottom() + 15.0),

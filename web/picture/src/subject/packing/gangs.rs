@@ -161,7 +161,7 @@ fn draw_card(
     );
     if area.height >= 130.0 {
         let rule = lang.translate_with(Text::PackingGangRule, &[&gang.members.to_string()]);
-        let style = TextStyle::new(if is_large { 14.0 } else { 12.0 }, Colour::Soft);
+        let style = TextStyle::new(if is_large { 14.0 } else { 12.0 }, Colour::MutedText);
         for line in Font::plain(style.size).wrap(&rule, rest.width, 3) {
             svg.text(rest.x, rest.y + style.size, style, &line);
             rest = rest.split_top(style.size + 4.0, 0.0).1;
@@ -181,7 +181,7 @@ fn draw_tiles(svg: &mut SvgBuilder, gang: &Gang, status: BatchStatus, area: Area
     for index in 0..tiles {
         let (style, text_colour) = match status {
             BatchStatus::Running | BatchStatus::Done if !gang.is_waiting => {
-                (Style::fill(colour), Colour::OnClass)
+                (Style::fill(colour), Colour::TextOnFill)
             }
             _ if (index + 1) * gang.members <= gang.held * tiles => {
                 (Style::fill(colour).fill_opacity(0.18).with_outline(colour, 1.5), colour)
@@ -220,9 +220,9 @@ fn draw_shortfall(
         (area.x, y),
         style,
         area.width / 2.0,
-        &lang.translate_with(Text::PackingHolds, &[&gang.held.to_string()]),
+        &lang.translate_with(Text::PackingMembersHeld, &[&gang.held.to_string()]),
     );
-    let missing_label = lang.translate_with(Text::PackingLacks, &[&missing.to_string()]);
+    let missing_label = lang.translate_with(Text::PackingMembersMissing, &[&missing.to_string()]);
     draw_label(
         svg,
         (area.right(), y),

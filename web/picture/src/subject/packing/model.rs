@@ -84,7 +84,7 @@ impl<'a> Model<'a> {
     }
 
     /// Returns whether the schedule (a chart over time) is more informative than the bins (one per node) for this topic.
-    pub fn prefers_schedule(&self) -> bool {
+/*>>is_schedule_main_part*/     pub fn prefers_schedule(&self) -> bool {
         matches!(self.topic, Topic::Backfilling | Topic::Gangs)
     }
 
@@ -127,7 +127,7 @@ impl<'a> Model<'a> {
         // The indices are those of the job, its stage and the task.
         match self.world.job_task(task).map(|task| task.indices()) {
             Some([job, ..]) => job_colour(job),
-            None if !self.jobs().is_empty() => Colour::Strong,
+            None if !self.jobs().is_empty() => Colour::StrongLine,
             None => {
                 tenant().map_or(Colour::for_class(class.0), |(_, tenant)| tenant_colour(tenant))
             }
@@ -178,7 +178,7 @@ pub fn job_colour(job: usize) -> Colour {
 
 /// Returns a tenant's colour. Index 0 means "no tenant" and gets a neutral colour.
 pub fn tenant_colour(tenant: usize) -> Colour {
-    tenant.checked_sub(1).map_or(Colour::Strong, |index| Colour::for_class(index as u16))
+    tenant.checked_sub(1).map_or(Colour::StrongLine, |index| Colour::for_class(index as u16))
 }
 
 pub fn fits(demand: [f64; 3], capacity: [f64; 3]) -> bool {

@@ -263,13 +263,13 @@ fn draw_axes(svg: &mut SvgBuilder, model: &Model, scale: Scale, left_margin: f64
     let mut below = 0.0;
     svg.line(
         [plot.x, plot.bottom(), plot.right(), plot.bottom()],
-        Style::line(Colour::Strong, 1.0),
+        Style::line(Colour::StrongLine, 1.0),
     );
     for node in workers {
         let bottom = scale.y(below);
         let top = scale.y(below + node.capacity[CPU]);
         below += node.capacity[CPU];
-        svg.line([plot.x, top, plot.right(), top], Style::line(Colour::Strong, 1.0).opacity(0.5));
+        svg.line([plot.x, top, plot.right(), top], Style::line(Colour::StrongLine, 1.0).opacity(0.5));
         if workers.len() == 1 {
             svg.text(
                 plot.x - 6.0,
@@ -329,7 +329,7 @@ fn draw_piece(svg: &mut SvgBuilder, model: &Model, scale: Scale, bar: &Bar, piec
         );
     }
     let (area, colour) =
-        if past.width >= future.width { (past, Colour::OnClass) } else { (future, Colour::Text) };
+        if past.width >= future.width { (past, Colour::TextOnFill) } else { (future, Colour::Text) };
     if area.width >= 24.0 && area.height >= 11.0 {
         let style = TextStyle::new(
             if area.height < 30.0 || area.width < 70.0 { 11.0 } else { 14.0 },

@@ -87,7 +87,7 @@ fn draw_ballot_rows(svg: &mut SvgBuilder, canvas: &Canvas, decree: &DecreeHistor
             draw_centred_label(
                 svg,
                 cell,
-                TextStyle::new(11.0, Colour::Soft),
+                TextStyle::new(11.0, Colour::MutedText),
                 &[&node.name, &(index + 1).to_string()],
             );
         }
@@ -140,7 +140,7 @@ fn draw_ballot_row(
     draw_centred_label(
         svg,
         badge,
-        TextStyle::new(14.0, Colour::OnTerm).bold(),
+        TextStyle::new(14.0, Colour::TextOnTerm).bold(),
         &[&attempt.ballot.to_string()],
     );
     let votes_area = Area::new(BADGE_WIDTH, row.height / 2.0 - 19.0, row.width - BADGE_WIDTH, 22.0);
@@ -155,7 +155,7 @@ fn draw_ballot_row(
             if attempt.agreed[phase].contains(node.id) {
                 svg.circle(x, y, radius, [Style::line(colour, 1.8), Style::fill(colour)][phase]);
                 let tick = scale_points(&[(-0.45, 0.0), (-0.1, 0.38), (0.45, -0.38)]);
-                svg.polyline(&tick, Style::line([colour, Colour::OnTerm][phase], 1.6));
+                svg.polyline(&tick, Style::line([colour, Colour::TextOnTerm][phase], 1.6));
             } else if attempt.refused[phase].contains(node.id) {
                 let cross =
                     scale_points(&[(-0.6, -0.6), (0.6, 0.6), (0.0, 0.0), (0.6, -0.6), (-0.6, 0.6)]);

@@ -71,7 +71,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
             ),
         (_, None) if outbid > 2 => lang.translate_with(Text::PaxosLivelock, &[&outbid.to_string()]),
         _ => lang
-            .translate_with(Text::PaxosSoFar, &[&count, &decree.majority.to_string(), &node_count]),
+            .translate_with(Text::PaxosBallotsSoFar, &[&count, &decree.majority.to_string(), &node_count]),
     };
     StageCaption { text, detail }
 }
@@ -185,7 +185,7 @@ fn learned_count(frame: &Frame, decree: &DecreeHistory) -> String {
 pub fn verdict(frame: &Frame, lang: Lang, decree: &DecreeHistory) -> (Colour, [String; 2]) {
     let node_count = frame.view.control.len().to_string();
     let value_of = |attempt: &BallotAttempt| value_label(frame, lang, attempt.value);
-    let rule = lang.translate_with(Text::PaxosRule, &[&decree.majority.to_string(), &node_count]);
+    let rule = lang.translate_with(Text::PaxosMajorityRule, &[&decree.majority.to_string(), &node_count]);
     match (decree.chosen(), decree.conflicting_choice(), lock_holder(frame)) {
         (Some(first), Some(second), _) => (
             Colour::Bad,
@@ -252,7 +252,7 @@ pub fn outcome_text(
         }
         None if attempt.is_late => lang.translate(Text::PaxosBallotRowLate).to_owned(),
         None if attempt.phase == PREPARE_PHASE => {
-            lang.translate_with(Text::PaxosBallotRowAsks, &[&subject])
+            lang.translate_with(Text::PaxosBallotRowAsksForPromises, &[&subject])
         }
         None => lang.translate_with(Text::PaxosBallotRowProposes, &[&subject, &accepted, &needed]),
     }

@@ -160,7 +160,7 @@ fn lay_out_in_rows(
     draw_label(
         svg,
         (names.x, names.y + 16.0),
-        TextStyle::new(11.0, Colour::Soft).bold(),
+        TextStyle::new(11.0, Colour::MutedText).bold(),
         names.width,
         canvas.translate(Text::PaxosAcceptors),
     );
@@ -205,7 +205,7 @@ fn draw_links(svg: &mut SvgBuilder, canvas: &Canvas, layout: &ProposerLayout, pr
         } else if view.cuts.contains(&(source, target)) {
             Style::line(Colour::Bad, 1.5).dash("8 8")
         } else {
-            Style::line(Colour::Link, 1.0).opacity(0.3)
+            Style::line(Colour::NetworkLink, 1.0).opacity(0.3)
         };
         svg.line([layout.port.0, layout.port.1, end.0, end.1], style);
     }
@@ -277,7 +277,7 @@ impl Label {
         let label_area = self.lane;
         let style = TextStyle::new(
             if is_large { 14.0 } else { 11.0 },
-            if self.is_request { Colour::OnTerm } else { self.colour },
+            if self.is_request { Colour::TextOnTerm } else { self.colour },
         )
         .bold();
         let max_width =
@@ -335,7 +335,7 @@ impl Label {
                 0.9 * text_width(small_style(), note),
                 14.0,
             );
-            svg.rect(note_area, 4.0, Style::fill(Colour::Stage));
+            svg.rect(note_area, 4.0, Style::fill(Colour::StageBackground));
             svg.text(
                 area.middle().0,
                 area.bottom() - 3.0,

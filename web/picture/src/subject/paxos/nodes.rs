@@ -56,7 +56,7 @@ pub fn draw_acceptor(
     let local_area = Area { x: 0.0, y: 0.0, ..card };
     let is_down = node.health == Health::Crashed;
     let draw = |svg: &mut SvgBuilder| {
-        let style = Style::fill(if is_down { Colour::BadWash } else { Colour::Panel });
+        let style = Style::fill(if is_down { Colour::BadTint } else { Colour::Panel });
         let edge = if decree.is_learned_by(node.id) {
             style.with_outline(Colour::Good, 1.5)
         } else {
@@ -75,7 +75,7 @@ pub fn draw_acceptor(
                 draw_label(
                     svg,
                     (12.0, field.middle().1 + 4.5),
-                    TextStyle::new(14.0, Colour::Soft),
+                    TextStyle::new(14.0, Colour::MutedText),
                     72.0,
                     canvas.translate(ACCEPTOR_FIELD_LABELS[phase]),
                 );
@@ -110,7 +110,7 @@ pub fn draw_acceptor(
             draw_centred_label(
                 svg,
                 field,
-                TextStyle::new(size, Colour::OnTerm).bold(),
+                TextStyle::new(size, Colour::TextOnTerm).bold(),
                 &[&long, &unquoted, &short],
             );
         }
@@ -214,14 +214,14 @@ pub fn draw_proposer(
     draw_centred_label(
         svg,
         Area::centred_at((x, y + y_offset), 2.0 * radius + 4.0, 40.0),
-        TextStyle::new(size, Colour::OnTerm).bold(),
+        TextStyle::new(size, Colour::TextOnTerm).bold(),
         &[&ballot],
     );
     if y_offset > 0.0 {
         svg.text(
             x,
             y - 0.3 * radius,
-            TextStyle::new(12.0, Colour::OnTerm).centred(),
+            TextStyle::new(12.0, Colour::TextOnTerm).centred(),
             canvas.translate(Text::PaxosBallot),
         );
     }

@@ -189,7 +189,7 @@ fn draw_footer(
         draw_label(
             svg,
             (area.x, area.bottom()),
-            TextStyle::new(11.0, Colour::Soft),
+            TextStyle::new(11.0, Colour::MutedText),
             area.width,
             &legend,
         );
@@ -259,7 +259,7 @@ fn draw_gantt_chart(svg: &mut SvgBuilder, model: &Model, scale: Scale, levels: u
         caption_bar(
             svg,
             area,
-            Colour::OnClass,
+            Colour::TextOnFill,
             &[model.task_detail(bar.task).map_or("", |detail| &detail.task.name)],
         );
         times.extend([bar.start].into_iter().chain(bar.end).filter(|at| *at >= scale.span.0));
@@ -316,7 +316,7 @@ fn draw_history(svg: &mut SvgBuilder, model: &Model, row: &Row, scale: Scale) {
             TaskPhase::Io => bars.add(
                 svg,
                 area.inset(0.0, (bar_area.height - 4.0) / 2.0),
-                Style::fill(Colour::Strong),
+                Style::fill(Colour::StrongLine),
             ),
         }
     }
@@ -384,13 +384,13 @@ fn draw_deadline(svg: &mut SvgBuilder, detail: &TaskDetail, end: Time, scale: Sc
         svg.line([x, y, scale.x(end), y], Style::line(Colour::Bad, 1.5));
         svg.circle(x, y, 6.0, Style::fill(Colour::Bad));
         let cross = format!("M{} {}l5 5m0 -5l-5 5", svg_number(x - 2.5), svg_number(y - 2.5));
-        svg.path(&cross, Style::line(Colour::OnClass, 1.5));
+        svg.path(&cross, Style::line(Colour::TextOnFill, 1.5));
     });
 }
 
 /// Draws the heading of the metric column at the bottom of `area`.
 fn draw_metric_heading(svg: &mut SvgBuilder, title: &str, area: Area) {
-    let style = TextStyle::new(if area.width < 150.0 { 11.0 } else { 12.0 }, Colour::Soft).bold();
+    let style = TextStyle::new(if area.width < 150.0 { 11.0 } else { 12.0 }, Colour::MutedText).bold();
     let lines = Font::bold(style.size).wrap(title, area.width, 3);
     for (index, line) in lines.iter().rev().enumerate() {
         svg.text(area.x, area.bottom() - 6.0 - 13.0 * index as f64, style, line);

@@ -72,13 +72,13 @@ pub fn run_metric(model: &Model) -> Metric {
     let (name, value) = match focus(model) {
         Focus::Deadlines => {
             note = lang.translate_with(Text::QueueArrivedCount, &[&view.tally.arrived.to_string()]);
-            (Text::QueueMissed, metrics.missed.to_string())
+            (Text::QueueDeadlinesMissed, metrics.missed.to_string())
         }
         Focus::Estimates if view.predict_policy.key != "estimate" => {
             (Text::QueuePredictionError, format_mean(metrics.prediction_error))
         }
         Focus::Shares if view.queue_policy.key == "processor_sharing" && view.over => {
-            (Text::SweepMean, format_mean(overall.turnaround.mean))
+            (Text::MeanTurnaroundTitle, format_mean(overall.turnaround.mean))
         }
         Focus::Shares if view.queue_policy.key != "processor_sharing" => {
             let lags = model.tasks.iter().map(|detail| {
@@ -88,7 +88,7 @@ pub fn run_metric(model: &Model) -> Metric {
             (Text::QueueShareError, duration_label(Duration(lags.fold(0.0, f64::max) as u64)))
         }
         _ if model.order.measure == ScoreUnit::PerWeight => {
-            (Text::QueueWeighted, format_mean(overall.weighted_turnaround))
+            (Text::QueueWeightedTurnaround, format_mean(overall.weighted_turnaround))
         }
         _ if model.listed.is_some() => {
             let sum: Duration = model.tasks.iter().map(|detail| wait_time(model, detail)).sum();
@@ -121,7 +121,7 @@ pub fn run_metric(model: &Model) -> Metric {
         name: lang.translate(name),
         value,
         note,
-        is_bad: name == Text::QueueMissed && metrics.missed > 0,
+        is_bad: name == Text::QueueDeadlinesMissed && metrics.missed > 0,
     }
 }
 

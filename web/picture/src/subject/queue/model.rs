@@ -36,7 +36,7 @@ pub struct Model<'a> {
     /// The tasks that are blocked on I/O. Each key is the time at which the I/O ends.
     pub blocked: Vec<KeyedTask<'a>>,
     /// The workload's summary, if the scenario lists a few tasks one by one.
-    pub listed: Option<ListedTasks>,
+/*>>listed_tasks*/     pub listed: Option<ListedTasks>,
     /// The most recent tasks, plus older ones that are still waiting or running, in order of
     /// arrival.
     pub tasks: Vec<TaskDetail>,

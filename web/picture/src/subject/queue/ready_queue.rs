@@ -85,7 +85,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let next = lanes.iter().position(|lane| !lane.is_io && !lane.entries.is_empty());
     for (number, lane) in lanes.iter().enumerate() {
         let (fill, edge) = if next == Some(number) {
-            (Colour::AccentWash, Colour::Accent)
+            (Colour::AccentTint, Colour::Accent)
         } else {
             (Colour::Panel, Colour::Line)
         };
@@ -95,7 +95,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
         let blocks_area = draw_title(svg, canvas, lane, lane_area(number));
         draw_blocks(svg, canvas, model, lane, (blocks_area, FULL_BLOCKS_MAX / lanes.len()));
     }
-    let colour = if next.is_some() { Colour::Accent } else { Colour::Strong };
+    let colour = if next.is_some() { Colour::Accent } else { Colour::StrongLine };
     if is_cpu_below {
         // The arrow starts at the lowest ready lane and passes the I/O lane.
         let from = lane_area(lanes.len() - 1 - usize::from(model.has_io)).bottom();
@@ -224,7 +224,7 @@ fn draw_blocks(
             None => [model.order.key_label(canvas.lang, &value), value],
             Some(None) => [canvas.fill(Text::QueueUntil, &[&value]), value],
             Some(Some((device, true))) => [
-                canvas.fill(Text::QueueForDevice, &[&device]),
+                canvas.fill(Text::QueueWaitsForDevice, &[&device]),
                 canvas.translate(Text::QueueWaits).to_owned(),
             ],
             Some(Some((device, false))) => {
@@ -340,7 +340,7 @@ fn draw_block(svg: &mut SvgBuilder, model: &Model, task: &TaskView, [width, heig
         let style = TextStyle::new(12.0, Colour::Text);
         let short_label = format!("{} · {remaining}", task.name);
         if solid.width >= text_width(name_style(), &task.name) + 4.0 || solid.width > pale.width {
-            caption_bar(svg, solid, Colour::OnClass, &[&description, &short_label, &task.name]);
+            caption_bar(svg, solid, Colour::TextOnFill, &[&description, &short_label, &task.name]);
             draw_centred_label(
                 svg,
                 pale,
@@ -360,7 +360,7 @@ fn draw_cpu(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
         svg.rect(
             [x - 6.0, area.y - 5.0, 12.0, area.height + 10.0],
             1.0,
-            Style::fill(Colour::Strong),
+            Style::fill(Colour::StrongLine),
         );
     }
     let fault = match worker.map(|worker| worker.health) {
@@ -424,7 +424,7 @@ fn cpu_note(canvas: &Canvas, model: &Model) -> String {
             order.key_label(canvas.lang, &order.format_key(only.task, only.key))
         }
         [] | [_] => String::new(),
-        running => canvas.fill(Text::StageRunning, &[&running.len().to_string()]),
+        running => canvas.fill(Text::RunningTaskCount, &[&running.len().to_string()]),
     }
 }
 

@@ -22,7 +22,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, tier: &Tier, index: usize, ar
     svg.rect(
         area.inset(0.5, 0.5),
         10.0,
-        Style::fill(Colour::Panel).with_outline(Colour::Strong, 1.0),
+        Style::fill(Colour::Panel).with_outline(Colour::StrongLine, 1.0),
     );
     let title = TextStyle::new(
         if area.height < 100.0 || area.width < 200.0 { 12.0 } else { 14.0 },
@@ -101,11 +101,11 @@ fn draw_attempts(svg: &mut SvgBuilder, canvas: &Canvas, tier: &Tier, area: Area)
         let x = row.x + radius + step * f64::from(number - 1);
         let colour = Colour::for_class(u16::from(number > 1));
         if number < count {
-            svg.line([x + radius, y, x + step - radius, y], Style::line(Colour::Strong, 1.0));
+            svg.line([x + radius, y, x + step - radius, y], Style::line(Colour::StrongLine, 1.0));
         }
         let is_used = number <= tier.highest_attempt;
         svg.circle(x, y, radius, if is_used { Style::fill(colour) } else { pending_style() });
-        let style = TextStyle::new(12.0, if is_used { Colour::OnClass } else { Colour::Soft })
+        let style = TextStyle::new(12.0, if is_used { Colour::TextOnFill } else { Colour::MutedText })
             .bold()
             .centred();
         svg.text(x, y + 4.0, style, &number.to_string());
@@ -167,7 +167,7 @@ pub fn draw_meter(svg: &mut SvgBuilder, reading: &Reading, area: Area) {
             Area::new(area.x + step * index as f64, area.middle().1 - height / 2.0, width, height);
         let share =
             if is_discrete { value - index as f64 } else { value / max.max(1e-9) }.clamp(0.0, 1.0);
-        svg.rect(cell, if is_round { height / 2.0 } else { 2.0 }, Style::line(Colour::Strong, 1.0));
+        svg.rect(cell, if is_round { height / 2.0 } else { 2.0 }, Style::line(Colour::StrongLine, 1.0));
         if share <= 0.0 {
             continue;
         }
@@ -190,14 +190,14 @@ fn draw_breaker(svg: &mut SvgBuilder, canvas: &Canvas, circuit: Circuit, area: A
         let name = canvas.translate(circuit_text(pill_state));
         let is_current = pill_state == circuit;
         let style =
-            TextStyle::new(12.0, if is_current { Colour::OnClass } else { Colour::Soft }).bold();
+            TextStyle::new(12.0, if is_current { Colour::TextOnFill } else { Colour::MutedText }).bold();
         let width = text_width(style, name) + 14.0;
         let pill = Area::new(area.x + x_fraction * (area.width - width), y, width, 20.0);
-        let colour = [Colour::Good, Colour::Term3, Colour::Bad][pill_state as usize];
+        let colour = [Colour::Good, Colour::Amber, Colour::Bad][pill_state as usize];
         svg.rect(
             pill,
             10.0,
-            if is_current { Style::fill(colour) } else { Style::line(Colour::Strong, 1.0) },
+            if is_current { Style::fill(colour) } else { Style::line(Colour::StrongLine, 1.0) },
         );
         draw_centred_label(svg, pill, style, &[name]);
         pill
@@ -212,23 +212,23 @@ fn draw_breaker(svg: &mut SvgBuilder, canvas: &Canvas, circuit: Circuit, area: A
         draw_state(svg, Circuit::HalfOpen, (0.5, area.y + area.height.min(64.0) - 22.0));
     let y = closed.middle().1;
     let low = closed.bottom() + 2.0;
-    draw_straight_arrow(svg, (closed.right() + 3.0, y), (open.x - 3.0, y), Colour::Strong);
+    draw_straight_arrow(svg, (closed.right() + 3.0, y), (open.x - 3.0, y), Colour::StrongLine);
     draw_straight_arrow(
         svg,
         (open.right() - 12.0, low),
         (half_open.right() + 3.0, half_open.y + 12.0),
-        Colour::Strong,
+        Colour::StrongLine,
     );
     draw_straight_arrow(
         svg,
         (half_open.right() - 10.0, half_open.y - 2.0),
         (open.x + 4.0, low - 2.0),
-        Colour::Strong,
+        Colour::StrongLine,
     );
     draw_straight_arrow(
         svg,
         (half_open.x - 3.0, half_open.y + 10.0),
         (closed.middle().0 - 6.0, low),
-        Colour::Strong,
+        Colour::StrongLine,
     );
 }

@@ -105,8 +105,8 @@ fn draw_goodput(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let line = |name, points, style| Series::stepped(canvas.translate(name), points, style);
     let fill = Some(Style::fill(Colour::Good).fill_opacity(0.14));
     let lines = [
-        line(Text::Requests, requested, Style::line(Colour::Soft, 1.0).dash("3 3")),
-        line(Text::Attempts, sent, Style::line(Colour::Class1, 1.3)),
+        line(Text::Requests, requested, Style::line(Colour::MutedText, 1.0).dash("3 3")),
+        line(Text::Attempts, sent, Style::line(Colour::Orange, 1.3)),
         Series { fill, ..line(Text::RequestsInTime, answered, Style::line(Colour::Good, 2.5)) },
     ];
     let lines: Vec<_> = baseline.into_iter().chain(lines).collect();
@@ -185,7 +185,7 @@ fn draw_latencies(
         |name, colour| Series::new(canvas.translate(name), Vec::new(), Style::line(colour, 4.0));
     let retry_label = if hedge.is_some() { Text::RequestsHedges } else { Text::RequestsRetries };
     let lines =
-        [line(Text::RequestsFirstAttempts, Colour::Class0), line(retry_label, Colour::Class1)];
+        [line(Text::RequestsFirstAttempts, Colour::Indigo), line(retry_label, Colour::Orange)];
     let title = canvas.translate(Text::RequestsAnswerChart);
     let scale = LineChart::new(title, &lines, (Time::ZERO, canvas.axis_end()), top, format_seconds)
         .draw(svg, area);
@@ -199,8 +199,8 @@ fn draw_latencies(
             svg_number(scale.y(latency))
         );
     }
-    svg.path(&paths[0], Style::fill(Colour::Class0));
-    svg.path(&paths[1], Style::fill(Colour::Class1));
+    svg.path(&paths[0], Style::fill(Colour::Indigo));
+    svg.path(&paths[1], Style::fill(Colour::Orange));
     if let Some(delay) = hedge {
         let y = scale.y(delay.as_secs_f64());
         svg.line(
@@ -222,8 +222,8 @@ pub fn alarm_state(alarm: &AlarmView) -> (Text, Colour) {
     let is_condition_true = alarm.holds;
 match (alarm.firing, is_condition_true) {
         (true, _) => (Text::AlarmFiring, Colour::Bad),
-        (false, true) => (Text::AlarmPending, Colour::Term3),
-        (false, false) => (Text::AlarmQuiet, Colour::Soft),
+        (false, true) => (Text::AlarmPending, Colour::Amber),
+        (false, false) => (Text::AlarmQuiet, Colour::MutedText),
     }
 }
 
@@ -231,7 +231,7 @@ match (alarm.firing, is_condition_true) {
 fn draw_alarm(svg: &mut SvgBuilder, canvas: &Canvas, index: usize, area: Area) {
     let alarm = &alarms(canvas)[index];
     let (state, colour) = alarm_state(alarm);
-    let style = TextStyle::new(12.0, Colour::OnClass).bold();
+    let style = TextStyle::new(12.0, Colour::TextOnFill).bold();
     let (name, pill) =
         area.split_left(area.width - text_width(style, canvas.translate(state)) - 14.0, 4.0);
     keyed_group(svg, &format!("alarm-{index}"), (0.0, 0.0), |svg| {

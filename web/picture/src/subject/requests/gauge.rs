@@ -39,7 +39,7 @@ pub struct Reading {
 
 impl Reading {
     fn new(lang: Lang, text: Text, level: [f64; 2]) -> Self {
-        let is_time = matches!(text, Text::RequestsOpenFor | Text::RequestsOldestWait);
+        let is_time = matches!(text, Text::RequestsBreakerOpenFor | Text::RequestsOldestWait);
         let [current, max] = level.map(|value| {
             if is_time {
                 format_seconds((value * 100.0).round() / 100.0)
@@ -94,7 +94,7 @@ pub fn tier_gauges(frame: &Frame, lang: Lang, sources: &[ClientGroupView]) -> Ve
     let retry = retry.map(|policy| policy_name::<Retry>(lang, policy.entry()));
     let retry = retry.map_or_else(
         || family.to_owned(),
-        |name| lang.translate_with(Text::RequestsLabelAndValue, &[family, name]),
+        |name| lang.translate_with(Text::LabelAndValue, &[family, name]),
     );
     let retries = sources.iter().any(|source| source.retry_schedule().attempts > 1);
     vec![
@@ -128,8 +128,8 @@ fn guard_reading(
 ) -> Option<Reading> {
     let (circuit, level) = source.guard_state(index)?;
     let text = match (circuit, policy.key()) {
-        (Some(Circuit::Open), _) => Text::RequestsOpenFor,
-        (Some(Circuit::HalfOpen), _) => Text::RequestsTrials,
+        (Some(Circuit::Open), _) => Text::RequestsBreakerOpenFor,
+        (Some(Circuit::HalfOpen), _) => Text::RequestsBreakerTrialsSent,
         (Some(Circuit::Closed), "consecutive_breaker")
             if policy.keyed_values().real("ratio") == 0.0 =>
         {
@@ -172,7 +172,7 @@ fn admission_reading(
         "leaky_bucket" => reading(Text::RequestsHeldBack),
         "red" => Some(Reading {
             threshold: Some(policy.keyed_values().real("min")),
-            ..reading(Text::RequestsAverage)?
+            ..reading(Text::RequestsMeanQueueLength)?
         }),
         "codel" => {
             let servers =

@@ -77,7 +77,7 @@ pub fn parameter_knob<F: Family>(
     let (param, value) = policy.params().find(|(param, _)| param.key == key)?;
     let names = [policy_name::<F>(lang, policy.entry()), &param_name(lang, policy.key(), param)];
     numeric(
-        &lang.translate_with(Text::RequestsLabelAndValue, &names),
+        &lang.translate_with(Text::LabelAndValue, &names),
         &format!("policies.{path}.{}.{key}", policy.key()),
         value,
         presets,
@@ -130,7 +130,7 @@ fn reaction_time_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         .find_map(|(index, alarm)| Some((index, alarm.then.first()?)))?;
     let current = Value::Duration(Duration(step.at.0));
     numeric(
-        lang.translate(Text::RequestsReaction),
+        lang.translate(Text::RequestsAlertReactionTime),
         &format!("alarms.{index}.then.0.at"),
         &current,
         &[0.0, 5.0, 15.0, 30.0],
@@ -170,7 +170,7 @@ fn deadline_propagation_knob(scenario: &Scenario, lang: Lang) -> Knob {
     );
     Knob::categorical(label.trim(), &client.propagate.to_string(), &["false", "true"], |value| {
         let name =
-            lang.translate(if value == "true" { Text::Propagate } else { Text::NotPropagated });
+            lang.translate(if value == "true" { Text::DeadlinePropagation } else { Text::NotPropagated });
         KnobChoice::new(name, "policies.client.propagate", value)
     })
 }

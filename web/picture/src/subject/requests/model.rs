@@ -209,16 +209,16 @@ impl Tier {
             refused_by_admission: 0.0,
         };
         let mut streams: Vec<_> = match classes.len() {
-            1 if attempts_max == 1 => vec![stream(lang.translate(Text::Requests), Colour::Class0)],
+            1 if attempts_max == 1 => vec![stream(lang.translate(Text::Requests), Colour::Indigo)],
             1 => vec![
-                stream(lang.translate(Text::RequestsFirstAttempts), Colour::Class0),
+                stream(lang.translate(Text::RequestsFirstAttempts), Colour::Indigo),
                 stream(
                     lang.translate(if hedge.is_some() {
                         Text::RequestsHedges
                     } else {
                         Text::RequestsRetries
                     }),
-                    Colour::Class1,
+                    Colour::Orange,
                 ),
             ],
             _ => names
@@ -230,7 +230,7 @@ impl Tier {
         };
         if classes.len() > STREAMS_MAX {
             streams[STREAMS_MAX - 1].name = lang.translate_with(
-                Text::PictureMore,
+                Text::PictureOmittedCount,
                 &[&(classes.len() - STREAMS_MAX + 1).to_string()],
             );
         }

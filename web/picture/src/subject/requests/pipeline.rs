@@ -264,7 +264,7 @@ impl<'a> Pipeline<'a> {
                 svg_number(half)
             );
         }
-        svg.path(&path, Style::line(Colour::OnClass, 2.0).opacity(0.55));
+        svg.path(&path, Style::line(Colour::TextOnFill, 2.0).opacity(0.55));
     }
 
     /// Draws a downward arrow each for the attempts refused by guards, refused by admission control
@@ -298,7 +298,7 @@ impl<'a> Pipeline<'a> {
                 svg.haloed_text(
                     (end, y + depth - 7.0),
                     TextStyle::new(12.0, Colour::Bad).bold().right_aligned(),
-                    Colour::Stage,
+                    Colour::StageBackground,
                     &text,
                 );
             });
@@ -345,12 +345,12 @@ impl<'a> Pipeline<'a> {
             svg_number(left + 14.0)
         );
         let style = if thickness > 0.0 {
-            Style::line(Colour::Class1, thickness).opacity(0.3)
+            Style::line(Colour::Orange, thickness).opacity(0.3)
         } else {
-            Style::line(Colour::Class1, 1.0).dash("4 4")
+            Style::line(Colour::Orange, 1.0).dash("4 4")
         };
         svg.path(&path, style);
-        svg.arrowhead((left, y), (left, self.footer.y + 1.0), Colour::Class1);
+        svg.arrowhead((left, y), (left, self.footer.y + 1.0), Colour::Orange);
         self.draw_retry_labels(
             svg,
             Area::new(left, y - height / 2.0, right - left, height),
@@ -386,7 +386,7 @@ impl<'a> Pipeline<'a> {
         svg.rect(
             background,
             4.0,
-            Style::fill(Colour::Stage).fill_opacity(if thickness < 8.0 { 1.0 } else { 0.0 }),
+            Style::fill(Colour::StageBackground).fill_opacity(if thickness < 8.0 { 1.0 } else { 0.0 }),
         );
         draw_label(svg, (middle, baseline), style, max_width, text);
         draw_label(
@@ -403,7 +403,7 @@ impl<'a> Pipeline<'a> {
                 area.x + 22.0 + 9.0 * (index / 3) as f64,
                 y + dy,
                 3.4,
-                Style::fill(Colour::Class1),
+                Style::fill(Colour::Orange),
             );
         }
     }
@@ -431,7 +431,7 @@ impl<'a> Pipeline<'a> {
             }
             (None, None) => return [short.clone(), short],
         };
-        [canvas.fill(Text::RequestsLabelAndValue, &[&cause, &short]), short]
+        [canvas.fill(Text::LabelAndValue, &[&cause, &short]), short]
     }
 
     /// Draws the largest failure rate as text, for layouts with no space for arrows below the
@@ -459,7 +459,7 @@ impl<'a> Pipeline<'a> {
         let out = self.output;
         let outputs = [
             (Text::RequestsInTime, tier.answered, Colour::Good),
-            (Text::RequestsWasted, tier.wasted, Colour::Soft),
+            (Text::RequestsWasted, tier.wasted, Colour::MutedText),
         ];
         for (index, (name, rate, colour)) in outputs.into_iter().enumerate() {
             let y = out.cell(index, [1, 2], 0.0).middle().1;
@@ -470,7 +470,7 @@ impl<'a> Pipeline<'a> {
                 svg.hatch(
                     [out.x, y - half, end - out.x, 2.0 * half],
                     9.0,
-                    Style::line(Colour::Stage, 1.0),
+                    Style::line(Colour::StageBackground, 1.0),
                 );
             }
             svg.polyline(
@@ -551,7 +551,7 @@ fn draw_flow_label(
     colour: Colour,
     (name, rate): (&str, f64),
 ) {
-    let style = TextStyle::new(12.0, Colour::OnClass).bold();
+    let style = TextStyle::new(12.0, Colour::TextOnFill).bold();
     let rate = format_per_second(rate);
     let name = Font::bold(12.0).truncate(name, max_width - 12.0 - text_width(style, &rate));
     let text = format!("{name} {rate}");

@@ -18,7 +18,7 @@ pub fn draw_box(svg: &mut SvgBuilder, area: Area) {
     svg.rect(
         area.inset(0.5, 0.5),
         8.0,
-        Style::fill(Colour::Panel).with_outline(Colour::Strong, 1.0),
+        Style::fill(Colour::Panel).with_outline(Colour::StrongLine, 1.0),
     );
 }
 
@@ -52,7 +52,7 @@ pub fn draw_clients(
 ) {
     draw_box(svg, area);
     let count =
-        canvas.lang.translate_count(tier.clients as u64, Text::OneClient, Text::RequestsClients);
+        canvas.lang.translate_count(tier.clients as u64, Text::ClientSingular, Text::RequestsClients);
     let title = caller.map_or(&count, |caller| &caller.name);
     let value_style =
         TextStyle::new(if area.height < 80.0 { 13.0 } else { 24.0 }, Colour::Text).bold();
@@ -81,9 +81,9 @@ pub fn draw_clients(
             y,
             4.0,
             if client.open > 0 {
-                Style::fill(Colour::Class0)
+                Style::fill(Colour::Indigo)
             } else {
-                Style::line(Colour::Strong, 1.0)
+                Style::line(Colour::StrongLine, 1.0)
             },
         );
     }
@@ -125,9 +125,9 @@ pub fn draw_queue(svg: &mut SvgBuilder, tier: &Tier, area: Area) {
         .streams
         .iter()
         .map(|stream| Style::fill(stream.colour))
-        .chain([Style::fill(Colour::Strong).fill_opacity(0.4)]);
+        .chain([Style::fill(Colour::StrongLine).fill_opacity(0.4)]);
     paths.iter().zip(styles).for_each(|(path, style)| svg.path(path, style));
-    svg.path(&slashes, Style::line(Colour::Strong, 1.0));
+    svg.path(&slashes, Style::line(Colour::StrongLine, 1.0));
 }
 
 /// Draws the numbers of waiting and abandoned attempts at the bottom of `area`.
@@ -137,10 +137,10 @@ pub fn draw_queue_labels(svg: &mut SvgBuilder, canvas: &Canvas, tier: &Tier, are
     if area.height >= 36.0 {
         let swatch = Area::new(area.x, y - 10.0, 11.0, 11.0);
         let count = abandoned.to_string();
-        svg.rect(swatch, 0.0, Style::fill(Colour::Strong).fill_opacity(0.4));
+        svg.rect(swatch, 0.0, Style::fill(Colour::StrongLine).fill_opacity(0.4));
         svg.line(
             [swatch.x, swatch.bottom(), swatch.right(), swatch.y],
-            Style::line(Colour::Strong, 1.0),
+            Style::line(Colour::StrongLine, 1.0),
         );
         let [long, short] = [Text::RequestsAbandonedLong, Text::RequestsAbandoned]
             .map(|template| canvas.fill(template, &[&count]));
@@ -221,9 +221,9 @@ fn draw_server(
     let fault_label = fault_label(worker);
     let is_busy = !worker.running.is_empty();
     let style = match fault_label {
-        Some(_) => Style::fill(Colour::BadWash).with_outline(Colour::Bad, 1.5).dash("5 3"),
-        None if is_busy => Style::fill(Colour::AccentWash).with_outline(Colour::Accent, 1.5),
-        None => Style::fill(Colour::Panel).with_outline(Colour::Strong, 1.0),
+        Some(_) => Style::fill(Colour::BadTint).with_outline(Colour::Bad, 1.5).dash("5 3"),
+        None if is_busy => Style::fill(Colour::AccentTint).with_outline(Colour::Accent, 1.5),
+        None => Style::fill(Colour::Panel).with_outline(Colour::StrongLine, 1.0),
     };
     svg.rect(area.inset(0.5, 0.5), 8.0, style);
     let title = (

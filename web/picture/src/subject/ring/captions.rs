@@ -36,7 +36,7 @@ pub fn main_metric(
             MOVED_COLOUR,
             [
                 share(owners.share_of_items(RingItem::has_moved)),
-                lang.translate_with(Text::RingChange, &[items_noun]),
+                lang.translate_with(Text::RingChangedOwner, &[items_noun]),
                 ideal_note,
             ],
         )
@@ -148,7 +148,7 @@ fn event_caption(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
         ),
     };
     let detail = if owners.has_bounded_loads() && !recent.picks.is_empty() {
-        fill(Text::RingBounded, &[&overflow_count(frame, &recent), &recent.picks.len()])
+        fill(Text::RingRecentOverflows, &[&overflow_count(frame, &recent), &recent.picks.len()])
     } else {
         copying.unwrap_or_else(|| describe_spread(frame, lang, owners))
     };
@@ -167,7 +167,7 @@ fn describe_change(frame: &Frame, lang: Lang, owners: &Owners) -> String {
         let text = if text == Text::RingLeft && is_down { Text::RingDeclaredDown } else { text };
         let mut names: Vec<_> = nodes.iter().take(2).map(|node| frame.node_name(*node)).collect();
         names.extend(
-            (nodes.len() > 2).then(|| fill_text(lang, Text::PictureMore, &[&(nodes.len() - 2)])),
+            (nodes.len() > 2).then(|| fill_text(lang, Text::PictureOmittedCount, &[&(nodes.len() - 2)])),
         );
         lang.translate_with(text, &[&lang.join_with_and(&names)])
     });
@@ -218,10 +218,10 @@ fn result_caption(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
     let sentence = match shards {
         Some(shards) => fill_text(
             lang,
-            Text::RingEndData,
+            Text::RingFinalShardSummary,
             &[&format_percent(shards.moved_share), &shards.lost, &shards.failed_reads],
         ),
-        None => fill_text(lang, Text::RingEndKeys, &[&tally.moved, &tally.arrived]),
+        None => fill_text(lang, Text::RingFinalKeySummary, &[&tally.moved, &tally.arrived]),
     };
     let copying = shards
         .filter(|shards| shards.pending > 0)

@@ -187,7 +187,7 @@ pub fn draw_comparison(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, a
         let grid = Grid::new(grid_area, moves.len(), 40.0);
         let mut dots = Dots::default();
         for (index, moves) in moves.iter().enumerate() {
-            let (colour, size) = if *moves { (MOVED_COLOUR, 86) } else { (Colour::Strong, 36) };
+            let (colour, size) = if *moves { (MOVED_COLOUR, 86) } else { (Colour::StrongLine, 36) };
             dots.add(grid.cell_centre(grid_area, index), colour, size);
         }
         dots.draw(svg, grid.pitch);

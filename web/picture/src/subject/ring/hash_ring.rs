@@ -98,7 +98,7 @@ pub fn draw(
         );
     }
     if let Some(hot) = hot.filter(|_| outer >= 110.0) {
-        let text = canvas.fill(Text::RingHot, &[&Key::Numbered(hot.number).to_string()]);
+        let text = canvas.fill(Text::RingHotKey, &[&Key::Numbered(hot.number).to_string()]);
         svg.circle(area.x + 6.0, area.y + 8.0, 6.0, Style::fill(Colour::Bad));
         svg.text(area.x + 16.0, area.y + 12.0, TextStyle::new(12.0, Colour::Bad).bold(), &text);
     }
@@ -196,7 +196,7 @@ impl RingGeometry {
             draw_label(
                 svg,
                 (x, below),
-                TextStyle::new(style.size.min(13.0), Colour::Soft).centred(),
+                TextStyle::new(style.size.min(13.0), Colour::MutedText).centred(),
                 inner_radius * 1.85,
                 &note,
             );
@@ -232,7 +232,7 @@ fn draw_close_up(
                 .with_outline(if index == 1 { Colour::Text } else { Colour::Panel }, 2.0),
         );
         let name = Font::bold(11.0).truncate(&canvas.frame.node_name(node), badge.width - 4.0);
-        draw_centred_label(svg, badge, TextStyle::new(11.0, Colour::OnClass).bold(), &[&name]);
+        draw_centred_label(svg, badge, TextStyle::new(11.0, Colour::TextOnFill).bold(), &[&name]);
     }
     let x = area.x + spacing;
     svg.circle(x, y - 19.0, 5.0, Style::line(Colour::Text, 2.0));

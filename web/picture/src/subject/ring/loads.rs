@@ -106,7 +106,7 @@ fn draw_stack(
         return draw_centred_label(
             svg,
             bar,
-            TextStyle::new(11.0, Colour::OnClass).bold(),
+            TextStyle::new(11.0, Colour::TextOnFill).bold(),
             &[&load(worker).to_string()],
         );
     }
@@ -131,7 +131,7 @@ fn draw_stack(
             draw_centred_label(
                 svg,
                 block,
-                TextStyle::new(11.0, Colour::OnClass).bold(),
+                TextStyle::new(11.0, Colour::TextOnFill).bold(),
                 &[&names[0], &names[1]],
             );
         }

@@ -15,7 +15,7 @@ pub const ITEMS_MAX: usize = 600;
 /// The maximum number of points for which a hash ring is drawn as a ring.
 const POINTS_MAX: usize = 8_192;
 /// The colour of moved items, which is not used for any node.
-pub const MOVED_COLOUR: Colour = Colour::Class1;
+pub const MOVED_COLOUR: Colour = Colour::Orange;
 
 /// A key, or one replica of a shard.
 #[derive(Clone, Copy)]
@@ -61,7 +61,7 @@ pub struct Owners {
     /// The total number of items, of which `items` may be a sample.
     pub total: usize,
     /// The plural noun for the items: keys, shards or copies.
-    pub noun: Text,
+/*>>item_noun*/     pub noun: Text,
     /// The member nodes before and after the change.
     pub members: [Vec<NodeId>; 2],
     /// The ring's points before and after the change, in clockwise order. Empty if there is no
@@ -186,14 +186,14 @@ pub fn with_world<T>(frame: &Frame, query: impl FnOnce(&World) -> T) -> T {
 
 pub fn node_colour(node: NodeId) -> Colour {
     const COLOURS: [Colour; 8] = [
-        Colour::Class0,
-        Colour::Class3,
-        Colour::Class5,
-        Colour::Class7,
-        Colour::Class2,
-        Colour::Term2,
-        Colour::Term0,
-        Colour::Class6,
+        Colour::Indigo,
+        Colour::Teal,
+        Colour::Violet,
+        Colour::Slate,
+        Colour::Crimson,
+        Colour::Green,
+        Colour::Blue,
+        Colour::Brown,
     ];
     COLOURS[node.index() % COLOURS.len()]
 }

@@ -58,7 +58,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) 
             if item.to == node {
                 dots.add_item(at, item)
             } else {
-                dots.add_hollow(at, Colour::Strong, 52)
+                dots.add_hollow(at, Colour::StrongLine, 52)
             }
         }
         draw_row_labels(svg, canvas, owners, worker, row(index), [left_width, right_width]);
@@ -87,7 +87,7 @@ fn draw_heading(
 ) -> Area {
     let hidden = owners.current_members().len().saturating_sub(rows);
     let note = if hidden > 0 {
-        canvas.fill(Text::PictureMore, &[&hidden.to_string()])
+        canvas.fill(Text::PictureOmittedCount, &[&hidden.to_string()])
     } else if owners.items.len() < owners.total {
         canvas.fill(Text::RingSample, &[&owners.items.len().to_string()])
     } else if owners.has_membership_changed() {
@@ -101,7 +101,7 @@ fn draw_heading(
         svg,
         area,
         style,
-        &canvas.fill(Text::RingRows, &[canvas.translate(owners.noun)]),
+        &canvas.fill(Text::RingOwnersHeading, &[canvas.translate(owners.noun)]),
         &note,
     )
 }
@@ -131,10 +131,10 @@ fn draw_row_labels(
                 );
                 let (style, text_colour) = match unavailable {
                     Some(_) => (
-                        Style::fill(Colour::BadWash).with_outline(Colour::Bad, 1.0).dash("3 2"),
+                        Style::fill(Colour::BadTint).with_outline(Colour::Bad, 1.0).dash("3 2"),
                         Colour::Bad,
                     ),
-                    None => (Style::fill(node_colour(worker.id)), Colour::OnClass),
+                    None => (Style::fill(node_colour(worker.id)), Colour::TextOnFill),
                 };
                 svg.rect(badge, badge.height / 2.0, style);
                 draw_centred_label(

@@ -12,7 +12,7 @@ texts! {
     AutoscaleRequestsPerContainer: "requests each", "每容器请求数";
     AutoscaleBacklog: "backlog each", "每容器积压";
     AutoscaleBacklogAll: "backlog", "总积压";
-    AutoscaleCounted: "counted", "计入";
+    AutoscaleContainersCounted: "counted", "计入";
     AutoscaleTarget: "target", "目标";
     AutoscaleTargetAt: "target {0}", "目标 {0}";
     AutoscaleRoundUp: "round up: {0}", "向上取整：{0}";
@@ -21,8 +21,8 @@ texts! {
     AutoscaleFirstMeasurement: "first at {0}", "{0} 时首次测量";
     AutoscaleDesired: "desired, {0} ready", "个期望，{0} 个就绪";
     AutoscaleDesiredAndReady: "{0} desired, {1} ready", "期望 {0}，就绪 {1}";
-    AutoscaleByWindow: "held by the window", "受稳定窗口限制";
-    AutoscaleByPolicy: "no larger step is allowed", "不允许更大的步长";
+    AutoscaleHeldByStabilisation: "held by the window", "受稳定窗口限制";
+    AutoscaleHeldByStepLimit: "no larger step is allowed", "不允许更大的步长";
     AutoscaleByBounds: "kept from {0} to {1}", "限制在 {0} 到 {1} 之间";
     AutoscaleChange: "from {0} to {1}", "从 {0} 调到 {1}";
     AutoscaleNoChange: "no change", "不变";
@@ -30,7 +30,7 @@ texts! {
     AutoscalePendingTitle: "Pending", "待调度";
     AutoscaleContainersUnit: "of {0} containers", "/ {0} 个容器";
     AutoscaleOrderedTitle: "Nodes requested", "已申请的节点";
-    AutoscaleNext: "the next joins in {0}", "下一个 {0} 后加入";
+    AutoscaleNextNodeJoins: "the next joins in {0}", "下一个 {0} 后加入";
     AutoscaleNodesRemoved: "{0} replaced, {1} reclaimed", "已替换 {0}，被回收 {1}";
     AutoscalePriceTitle: "Price of the cluster", "集群单价";
     AutoscaleMoney: "${0}", "${0}";
@@ -52,10 +52,10 @@ texts! {
     AutoscaleBackingOff: "back-off", "退避中";
     AutoscaleFailing: "failing", "检查失败";
     AutoscaleNoCapacity: "fits nowhere", "无处可放";
-    AutoscaleToGo: "{0} to go", "还需 {0}";
+    AutoscaleTimeRemaining: "{0} to go", "还需 {0}";
     AutoscaleOnOrder: "requested", "已申请";
     AutoscaleDraining: "draining", "排空中";
-    AutoscaleNotice: "spot notice", "回收通知";
+    AutoscaleSpotNotice: "spot notice", "回收通知";
     AutoscaleAllNodes: "Nodes: {0}", "节点：{0}";
     AutoscaleLoadLine: "load", "负载";
     AutoscalePriceLine: "$ per hour", "$/时";
@@ -65,21 +65,21 @@ texts! {
     AutoscaleLifetimesLegend: "pale: starting · hatched: back-off · red mark: failure", "浅色：启动中 · 斜线：退避 · 红线：失败";
     AutoscaleUp: "The autoscaler scaled {0} up from {1} to {2}; ready: {3}.", "自动伸缩器把 {0} 从 {1} 个副本扩容到 {2}，已就绪 {3} 个。";
     AutoscaleDown: "The autoscaler scaled {0} down from {1} to {2}; ready: {3}.", "自动伸缩器把 {0} 从 {1} 个副本缩容到 {2}，已就绪 {3} 个。";
-    AutoscaleKeeps: "The autoscaler keeps {0} at {2}; ready: {3}.", "自动伸缩器让 {0} 保持 {2}，已就绪 {3} 个。";
+    AutoscaleKeepsReplicas: "The autoscaler keeps {0} at {2}; ready: {3}.", "自动伸缩器让 {0} 保持 {2}，已就绪 {3} 个。";
     AutoscaleMeasured: "It measured {0} ({3}) against a target of {1}, which asks for {2}", "测得{3}为 {0}，目标是 {1}，据此需要 {2} 个";
     AutoscaleExtraClause: "; {0}", "；{0}";
     AutoscaleWarmNote: "Containers that warm up, and look busy: {0}.", "有 {0} 个容器正在预热，看上去很忙。";
-    AutoscaleNotYet: "{0} of {1} containers are ready. The autoscaler first measures at {2}.", "{1} 个容器中有 {0} 个就绪。自动伸缩器将在 {2} 首次测量。";
+    AutoscaleNotYetMeasured: "{0} of {1} containers are ready. The autoscaler first measures at {2}.", "{1} 个容器中有 {0} 个就绪。自动伸缩器将在 {2} 首次测量。";
     AutoscaleFitsNowhere: "{0} of {1} containers are ready: {2} fits on no node.", "{1} 个容器中有 {0} 个就绪：{2} 哪个节点都放不下。";
     AutoscaleOrdered: "Nodes requested: {0}. The next, from pool {1}, joins in {2}.", "已申请 {0} 个节点。下一个来自节点池 {1}，{2} 后加入。";
     AutoscaleReplacesOne: "Consolidation requests a cheaper node to replace {0} node.", "节点整合：申请一个更便宜的节点，替换现有的 {0} 个。";
     AutoscaleReplaces: "Consolidation requests a cheaper node to replace {0} nodes.", "节点整合：申请一个更便宜的节点，替换现有的 {0} 个。";
     AutoscaleSpotReclaimed: "The provider reclaims the spot node {0}, so it is drained.", "竞价节点 {0} 即将被云厂商回收，正在排空。";
-    AutoscaleLeft: "{0} has left the cluster, which now costs {1}.", "{0} 已离开集群，集群单价现为 {1}。";
-    AutoscaleJoined: "{0} has joined the cluster, which now costs {1}.", "{0} 已加入集群，集群单价现为 {1}。";
+    AutoscaleNodeLeft: "{0} has left the cluster, which now costs {1}.", "{0} 已离开集群，集群单价现为 {1}。";
+    AutoscaleNodeJoined: "{0} has joined the cluster, which now costs {1}.", "{0} 已加入集群，集群单价现为 {1}。";
     AutoscaleCrashLoop: "{0} has failed, and its node starts it again in {1}.", "{0} 已失败，节点将在 {1} 后重启它。";
     AutoscaleBackOffWhy: "Restarts so far: {0}. The back-off doubles with each failure in a row, up to {1}.", "已重启 {0} 次。每连续失败一次，退避时间翻倍，最长 {1}。";
-    AutoscaleChecks: "{0} does not answer. Health checks failed in a row: {1}.", "{0} 没有响应，健康检查已连续失败 {1} 次。";
+    AutoscaleHealthChecksFailed: "{0} does not answer. Health checks failed in a row: {1}.", "{0} 没有响应，健康检查已连续失败 {1} 次。";
     AutoscaleRolling: "Rolling out {0}: {1} of {2} new containers are ready, and {3} old ones are left.", "正在滚动更新到 {0}：{2} 个新容器中有 {1} 个就绪，还剩 {3} 个旧容器。";
     AutoscaleRollingWhy: "An update has at most {0} containers, and keeps at least {1} ready.", "更新期间最多有 {0} 个容器，至少保持 {1} 个就绪。";
     AutoscaleNoLeader: "The control plane has no leader, so no container is created or replaced.", "控制平面没有领导者，因此不会创建或替换容器。";
@@ -93,7 +93,7 @@ texts! {
     // Labels of the knob: the scenario parameter that the user can switch between presets.
     AutoscaleKnobTarget: "Target of the autoscaler", "自动伸缩的目标值";
     AutoscaleKnobWindow: "Scale-down stabilisation window", "缩容稳定窗口";
-    AutoscaleKnobIgnore: "New containers are not measured for", "新容器多久之内不计入指标";
+    AutoscaleKnobInitializationPeriod: "New containers are not measured for", "新容器多久之内不计入指标";
     AutoscaleKnobLookahead: "The forecast looks ahead by", "预测的提前量";
     AutoscaleKnobConsolidate: "Consolidation", "节点整合";
     AutoscaleOn: "On", "开";

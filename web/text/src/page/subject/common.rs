@@ -6,20 +6,20 @@ texts! {
     Picture: "Picture", "示意图";
     SwitchStage: "Switch between picture and whole cluster", "在示意图和整个集群之间切换";
     NoPicture: "This scenario is about the whole cluster.", "这个场景讲的就是整个集群。";
-    AlwaysCluster: "Begin with the whole cluster", "默认显示整个集群";
+    StartWithWholeCluster: "Begin with the whole cluster", "默认显示整个集群";
     // A knob is a picture's control that varies one setting and reruns the scenario.
     KnobChanged: "{0}, with this setting changed: {1}, {2}.", "{0}，改动了一项设定：{1}，{2}。";
-    KnobDiffers: "{0}: {1} instead of {2}.", "{0}：{1}，原来是 {2}。";
-    KnobSame: "{0}: {1}, as before.", "{0}：{1}，和原来一样。";
+    MetricChanged: "{0}: {1} instead of {2}.", "{0}：{1}，原来是 {2}。";
+    MetricUnchanged: "{0}: {1}, as before.", "{0}：{1}，和原来一样。";
     KnobComparing: "{0}: running the same seed again…", "{0}：正在用同一个种子重新运行……";
-    KnobAgainst: "Whole run, same seed, against “{0}”.", "同一种子，与“{0}”的整次运行相比。";
-    KnobSecondMetric: "Whole run against “{0}”; {1} instead of {2}.", "与“{0}”的整次运行相比；{1}，原来是 {2}。";
-    PolicyByHand: "{0}, with a policy that you changed.", "{0}，其中的策略已由你改动。";
+    KnobComparedWithBaseline: "Whole run, same seed, against “{0}”.", "同一种子，与“{0}”的整次运行相比。";
+    SecondMetricChanged: "Whole run against “{0}”; {1} instead of {2}.", "与“{0}”的整次运行相比；{1}，原来是 {2}。";
+    PolicyChangedByUser: "{0}, with a policy that you changed.", "{0}，其中的策略已由你改动。";
     EarlierRun: "earlier run", "改动前";
     MetricUndone: "work left undone", "未完成的工作";
-    MetricMissed: "missed deadlines", "逾期任务数";
+    MetricMissedDeadlines: "missed deadlines", "逾期任务数";
     MetricResponse: "mean response time", "平均响应时间";
-    MetricWeighted: "weighted turnaround", "加权周转时间";
+    MetricWeightedTurnaround: "weighted turnaround", "加权周转时间";
     MetricLongestWait: "longest wait", "最长等待时间";
     MetricPreemptions: "preemptions", "抢占次数";
     MetricLatency: "mean latency", "平均延迟";
@@ -28,11 +28,11 @@ texts! {
     MetricShardsLost: "shards lost", "丢失的分片";
     MetricBill: "bill", "账单";
     MetricRestarts: "restarts", "重启次数";
-    MetricReady: "time to ready", "就绪用时";
+    MetricTimeToReady: "time to ready", "就绪用时";
     MetricTimeToChoose: "time to choose a value", "选定值的用时";
     MetricLeaderless: "time without a leader", "没有领导者的时长";
     MetricDone: "tasks done", "完成的任务";
     KnobReruns: "Runs the same seed again", "用同一个种子重新运行";
     KnobOriginalValue: "as written", "原设定";
-    PictureMore: "+{0} more", "另有 {0} 个";
+    PictureOmittedCount: "+{0} more", "另有 {0} 个";
 }

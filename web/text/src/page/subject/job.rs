@@ -2,7 +2,7 @@
 
 // Each row is `Key: English, Chinese;`.
 texts! {
-    JobCritical: "critical path: {0} of work", "关键路径：工作量 {0}";
+    JobCriticalPath: "critical path: {0} of work", "关键路径：工作量 {0}";
     JobCriticalPathSentence: "The critical path has {0} of work, in these tasks.", "关键路径的工作量为 {0}，由以下任务组成。";
     JobLegendCritical: "red: on the critical path", "红色：关键路径上的任务";
     JobLegendFetch: "hatched: fetching input", "斜线：从其他节点读取输入";
@@ -14,7 +14,7 @@ texts! {
     JobBag: "Tasks by length: {0} of {1} done", "任务及其时长：完成 {0}/{1}";
     JobBagLegend: "dashed: to come · outline: waits · solid: runs · pale: done", "虚线：未到达 · 空心：等待 · 实心：运行 · 浅色：完成";
     JobArrivalAt: "arrival at {0}", "{0} 到达";
-    JobRace: "The race for {0}", "{0} 与副本赛跑";
+    JobOriginalVersusCopy: "The race for {0}", "{0} 与副本赛跑";
     JobStraggler: "Straggler {0}", "慢任务 {0}";
     JobOriginalOn: "Original on {0}", "原任务在 {0}";
     JobCopyOn: "Copy on {0}", "副本在 {0}";
@@ -29,7 +29,7 @@ texts! {
     JobWasted: "wasted CPU time (hatched): {0}", "浪费的 CPU 时间（斜线）：{0}";
     JobMeanTurnaround: "mean turnaround {0}", "平均周转时间 {0}";
     JobLongestTurnaround: "longest turnaround {0}", "最长周转时间 {0}";
-    JobNotYet: "The nodes wait for tasks to arrive.", "节点正在等待任务到达。";
+    JobNoTasksYet: "The nodes wait for tasks to arrive.", "节点正在等待任务到达。";
     JobStarts: "{0} started on {1}, with {2} of work.", "{0} 在 {1} 上开始运行，工作量 {2}。";
     JobStartsCritical: "{0}, on the critical path, started on {1} with {2} of work.", "关键路径上的 {0} 在 {1} 上开始运行，工作量 {2}。";
     JobEnds: "{0} finished on {1}.", "{0} 在 {1} 上完成。";
@@ -39,7 +39,7 @@ texts! {
     JobCounts: "Tasks done: {0} of {1}. Idle processors: {2} of {3}.", "已完成任务 {0}/{1}，空闲处理器 {2}/{3}。";
     JobAllDone: "{0} of {0} tasks are done. The makespan is {1}.", "{0} 个任务全部完成，最大完工时间为 {1}。";
     JobSomeDone: "The run ended with {0} of {1} tasks done.", "运行结束，完成了 {0}/{1} 个任务。";
-    JobLast: "The last to finish was {0}, which took {2} on {1}.", "最后完成的是 {0}，它在 {1} 上用了 {2}。";
+    JobLastToFinish: "The last to finish was {0}, which took {2} on {1}.", "最后完成的是 {0}，它在 {1} 上用了 {2}。";
     JobCopiesCost: "Speculative copies that won: {0} of {1}. Wasted CPU time: {2}.", "跑赢的推测副本：{0}/{1}。浪费的 CPU 时间：{2}。";
     // The labels of the knob, which is the control for the scenario's main setting.
     JobKnobCopies: "Copy slow tasks", "为慢任务启动副本";

@@ -3,7 +3,7 @@
 texts! {
     PackingProcessors: "Processors", "处理器";
     PackingAxes: "Height: processors. Width: memory", "高度是处理器，宽度是内存";
-    PackingWidth: "Width: memory", "宽度是内存";
+    PackingWidthIsMemory: "Width: memory", "宽度是内存";
     PackingUtilisation: "Busy so far", "处理器累计利用率";
     PackingWaiting: "Waiting: {0}", "等待：{0}";
     PackingQueueEmpty: "empty", "空";
@@ -36,8 +36,8 @@ texts! {
     PackingJobs: "{0} jobs", "{0} 个作业";
     PackingBlocked: "blocked", "阻塞";
     PackingGangRule: "Starts only when all {0} tasks have room at once.", "{0} 个任务同时有位置才能启动。";
-    PackingHolds: "holds {0}", "已占 {0}";
-    PackingLacks: "lacks {0}", "还差 {0}";
+    PackingMembersHeld: "holds {0}", "已占 {0}";
+    PackingMembersMissing: "lacks {0}", "还差 {0}";
     PackingWaitsFor: "{0} waits for room that {1} holds", "{0} 在等 {1} 占着的位置";
     PackingDeadlock: "Deadlock since {0}: {1} are stuck. They hold {2} of {3} processors, and none of them can start.", "从 {0} 起死锁：{1} 都卡住了。它们占着 {3} 个处理器中的 {2} 个，却谁也无法启动。";
     PackingHolding: "{0} holds room for {1} of its {2} tasks.", "{0} 的 {2} 个任务中，{1} 个已占到位置。";

@@ -27,13 +27,13 @@ texts! {
     PaxosUndecided: "Nothing chosen yet", "尚未选定任何值";
     PaxosNextUndecided: "Next value not chosen yet", "下一个值尚未选定";
     PaxosViolated: "Safety violated", "安全性被违反";
-    PaxosRule: "Chosen = {0} of {1} accept in one ballot", "选定 = {1} 个中有 {0} 个接受同一提案";
+    PaxosMajorityRule: "Chosen = {0} of {1} accept in one ballot", "选定 = {1} 个中有 {0} 个接受同一提案";
     PaxosChosen: "Chosen: {0}", "已选定：{0}";
     PaxosTwoChosen: "Chosen twice: {0}, {1}", "选定了两个值：{0}、{1}";
     PaxosKnownTo: "{0} of {1} nodes know it", "{1} 个节点中有 {0} 个已得知";
     PaxosBallotRowChosen: "{0} is chosen", "{0} 已选定";
     PaxosBallotRowOutbid: "{0} outbid by {1}", "{0} 被 {1} 抢占";
-    PaxosBallotRowAsks: "{0} asks for promises", "{0} 请求承诺";
+    PaxosBallotRowAsksForPromises: "{0} asks for promises", "{0} 请求承诺";
     PaxosBallotRowLate: "too late: a value was chosen", "来迟了：值已选定";
     PaxosBallotRowProposes: "{0} has {1} of the {2} it needs", "{0} 需要 {2} 个接受，已有 {1} 个";
     PaxosBallotRow: "Ballot {0} of {1}: {2}.", "{1} 的提案 {0}：{2}。";
@@ -50,15 +50,15 @@ texts! {
     PaxosCaptionViolation: "Safety violated at {0}: what it holds contradicts an earlier choice or promise.", "{0} 违反了安全性：它的状态与此前的选定结果或承诺矛盾。";
     PaxosEndNothing: "No value is chosen in {0}. Ballots started: {1}.", "{0} 内没有选定任何值，共发起 {1} 个提案。";
     PaxosEndChosen: "{0} was chosen in ballot {1}, after {2}. Ballots started: {3}.", "{0} 于 {2} 时在提案 {1} 中被选定，共发起 {3} 个提案。";
-    PaxosSoFar: "Ballots so far: {0}. A value is chosen when {1} of {2} acceptors accept it in the same ballot.", "至今已有 {0} 个提案。{2} 个接受者中有 {1} 个在同一提案中接受某个值，它才算选定。";
+    PaxosBallotsSoFar: "Ballots so far: {0}. A value is chosen when {1} of {2} acceptors accept it in the same ballot.", "至今已有 {0} 个提案。{2} 个接受者中有 {1} 个在同一提案中接受某个值，它才算选定。";
     PaxosLivelock: "{0} ballots were outbid. Paxos never chooses two values, but it may never choose one.", "已有 {0} 个提案被抢占。Paxos 不会选定两个值，但可能一个也选不出。";
     PaxosSettled: "{0} of {1} nodes know it. Every higher ballot has to propose {2} too.", "{1} 个节点中有 {0} 个已得知。此后更大的提案都只能提议 {2}。";
     // The knob: the one setting that the user can adjust from the picture.
     PaxosKnobWait: "Random wait before a new ballot", "发起新提案前的随机等待";
-    PaxosKnobNone: "none", "无";
-    PaxosKnobUpTo: "up to {0}", "至多 {0}";
+    PaxosKnobNoWait: "none", "无";
+    PaxosKnobWaitUpTo: "up to {0}", "至多 {0}";
     PaxosKnobStart: "{0} starts its ballot at", "{0} 发起提案的时刻";
     PaxosKnobRule: "The rule in question", "所考察的规则";
-    PaxosKnobKept: "kept", "遵守";
-    PaxosKnobBroken: "broken", "违反";
+    PaxosKnobRuleKept: "kept", "遵守";
+    PaxosKnobRuleBroken: "broken", "违反";
 }

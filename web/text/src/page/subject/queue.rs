@@ -41,7 +41,7 @@ texts! {
     QueueSlice: "slice {0}", "时间片 {0}";
     QueueSliceUsed: "slice: {0} of {1} used", "时间片：已用 {0}，共 {1}";
     QueueNotReady: "blocked", "阻塞";
-    QueueForDevice: "waits for {0}", "等待 {0}";
+    QueueWaitsForDevice: "waits for {0}", "等待 {0}";
     QueueWaits: "waits", "等待";
     QueueByBurst: "shortest next burst first", "下一段 CPU 时间最短者优先";
     QueueUntil: "until {0}", "至 {0}";
@@ -59,8 +59,8 @@ texts! {
     QueueMeanWait: "Mean wait", "平均等待时间";
     QueueMeanWaitSoFar: "Mean wait so far", "目前的平均等待时间";
     QueueLongestWait: "Longest wait", "最长等待时间";
-    QueueWeighted: "Weighted turnaround", "加权平均周转时间";
-    QueueMissed: "Deadlines missed", "错过截止时间的任务";
+    QueueWeightedTurnaround: "Weighted turnaround", "加权平均周转时间";
+    QueueDeadlinesMissed: "Deadlines missed", "错过截止时间的任务";
     QueuePredictionError: "Mean prediction error", "平均预测误差";
     QueueShareError: "Largest share error", "最大份额误差";
     QueueShareErrorNote: "CPU time off a fair share", "实得与应得 CPU 时间之差";

@@ -27,17 +27,17 @@ texts! {
     RequestsOfFirstClient: "{0} (client 1)", "{0}（客户端 1）";
     RequestsCallsFailed: "{0} of {1} calls failed", "{1} 次调用中 {0} 次失败";
     RequestsConsecutiveFailures: "{0} of {1} failures in a row", "连续失败 {0}/{1} 次";
-    RequestsOpenFor: "open for {0} of {1}", "已断开 {0}，共 {1}";
-    RequestsTrials: "{0} of {1} trials sent", "已试探 {0}/{1} 次";
+    RequestsBreakerOpenFor: "open for {0} of {1}", "已断开 {0}，共 {1}";
+    RequestsBreakerTrialsSent: "{0} of {1} trials sent", "已试探 {0}/{1} 次";
     RequestsQueueAndLimit: "queue {0}, limit {1}", "队列 {0}，上限 {1}";
     RequestsHeldBack: "{0} of {1} held back", "暂缓 {0}/{1}";
-    RequestsAverage: "mean queue {0} of {1}", "平均队长 {0}/{1}";
+    RequestsMeanQueueLength: "mean queue {0} of {1}", "平均队长 {0}/{1}";
     RequestsOldestWait: "wait {0}, target {1}", "已等 {0}，目标 {1}";
     RequestsRetryRate: "{0} sent again", "重发 {0}";
     RequestsNoRetries: "nothing sent again", "没有重发";
     RequestsBackingOff: "{0} waiting to retry", "{0} 个等待重试";
     RequestsNoAnswer: "no answer after {0}", "{0} 内没有答复";
-    RequestsLabelAndValue: "{0}: {1}", "{0}：{1}";
+    LabelAndValue: "{0}: {1}", "{0}：{1}";
     RequestsRefused: "{0} refused", "拒绝 {0}";
     RequestsFail: "failing: {0}", "失败：{0}";
     RequestsChart: "Goodput: requests answered in time per second", "有效吞吐量：每秒按时答复的请求";
@@ -50,7 +50,7 @@ texts! {
     RequestsBreaker: "Breaker", "熔断器";
     RequestsShortQueue: "Short queue", "短队列";
     RequestsNewestFirst: "Newest first", "后进先出";
-    RequestsReaction: "Time to react to the alert", "告警后的响应时间";
+    RequestsAlertReactionTime: "Time to react to the alert", "告警后的响应时间";
     RequestsDeadline: "Deadline {0}", "截止时间 {0}";
     // A label of the knob, the picture's adjustable parameter.
     RequestsKnobAttempts: "Attempts per request", "每个请求的尝试次数";

@@ -6,14 +6,14 @@ texts! {
     RingShards: "shards", "分片";
     RingReplicas: "replicas", "副本";
     RingOnNodes: "{0} on {1} nodes", "个{0}，分布在 {1} 个节点上";
-    RingChange: "of the {0} change owner", "的{0}换了归属";
+    RingChangedOwner: "of the {0} change owner", "的{0}换了归属";
     RingMinimumMovedShare: "an even split needs {0} %", "均分最少需要 {0}%";
     RingOverflow: "of recent tasks overflow", "的近期任务发生溢出";
     RingPoints: "{0} points on the ring", "环上有 {0} 个虚拟节点";
     RingClockwise: "owner: next point clockwise", "归顺时针方向的下一个节点";
     RingShard: "shard {0}", "分片 {0}";
-    RingHot: "hot: {0}", "热点 {0}";
-    RingRows: "Who owns the {0}", "各节点拥有的{0}";
+    RingHotKey: "hot: {0}", "热点 {0}";
+    RingOwnersHeading: "Who owns the {0}", "各节点拥有的{0}";
     RingBeforeAfter: "before → after", "变化前 → 变化后";
     RingSample: "a sample of {0}", "抽样 {0} 个";
     RingDotOwner: "colour: owner", "颜色表示归属";
@@ -43,9 +43,9 @@ texts! {
     RingOverflowed: "{0} belongs to {1}, which was full, so its task went on to {2}.", "{0} 归 {1} 所有，但该节点已满，任务沿环溢出到 {2}。";
     RingSampleSentence: "A sample of {0} is drawn.", "图中画的是其中 {0} 个的抽样。";
     RingSpread: "{0} owns the most {1}, {2}; {3} owns the fewest, {4}.", "{0} 拥有的{1}最多，有 {2} 个；{3} 最少，有 {4} 个。";
-    RingBounded: "Of the last {1} tasks, {0} found their key's node full.", "最近 {1} 个任务中，有 {0} 个遇到所属节点已满。";
-    RingEndKeys: "Of {1} tasks, {0} went to another node than the one before with their key.", "{1} 个任务中，有 {0} 个没有发往同一个键上次所在的节点。";
-    RingEndData: "{0} % of the data was copied. Shards lost: {1}. Failed reads: {2}.", "共复制了 {0}% 的数据；丢失分片 {1} 个，读取失败 {2} 次。";
+    RingRecentOverflows: "Of the last {1} tasks, {0} found their key's node full.", "最近 {1} 个任务中，有 {0} 个遇到所属节点已满。";
+    RingFinalKeySummary: "Of {1} tasks, {0} went to another node than the one before with their key.", "{1} 个任务中，有 {0} 个没有发往同一个键上次所在的节点。";
+    RingFinalShardSummary: "{0} % of the data was copied. Shards lost: {1}. Failed reads: {2}.", "共复制了 {0}% 的数据；丢失分片 {1} 个，读取失败 {2} 次。";
     RingOwns: "{0} owns {1} {2}; before, {3}.", "{0} 拥有 {1} 个{2}，此前为 {3} 个。";
 
     // The knob: the control for the scenario's adjustable parameter.
