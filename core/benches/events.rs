@@ -5,8 +5,8 @@
 //! The bare loop draws the same numbers from the same generators and records the same metrics with
 //! the same collectors (response, wait, turnaround and slowdown with percentiles, and the numbers
 //! of waiting and running tasks over time). `World` adds clients, the network, the task records,
-//! policies, placement and failure handling. The trace keeps as many events as an interactive run does. The
-//! ratios carry over to other machines, but the absolute times do not.
+//! policies, placement and failure handling. The trace keeps as many events as an interactive run
+//! does. The ratios carry over to other machines, but the absolute times do not.
 //!
 //! Natively: `cargo bench -p switchyard`. In Chromium: `cargo xtask bench`, which runs both.
 
@@ -47,11 +47,13 @@ fn run_baseline(servers: u64) -> f64 {
     let mean = |secs: f64| Distribution::Exponential {
         mean: Duration::from_secs_f64(secs).expect("a mean is a length of time"),
     };
-    let interarrival = Sampler::new(&mean(1.0 / (0.8 * servers as f64))).expect("a mean is above 0");
+    let interarrival =
+        Sampler::new(&mean(1.0 / (0.8 * servers as f64))).expect("a mean is above 0");
     let service = Sampler::new(&mean(1.0)).expect("a mean is above 0");
     let mut arrival_rng = Rng::stream(1, "arrivals");
     let mut service_rng = Rng::stream(1, "service");
-    // An event has its time, a sequence number, and the customer who is done (`None` for an arrival).
+    // An event has its time, a sequence number, and the customer who is done (`None` for an
+    // arrival).
     let mut heap: BinaryHeap<Reverse<(u64, u64, Option<Customer>)>> = BinaryHeap::new();
     let mut waiting: VecDeque<(u64, u64)> = VecDeque::new();
     let mut sequence = 0;
@@ -69,7 +71,11 @@ fn run_baseline(servers: u64) -> f64 {
                 waiting.push_back((now, service.sample(&mut service_rng).0));
                 if remaining > 0 {
                     sequence += 1;
-                    heap.push(Reverse((now + interarrival.sample(&mut arrival_rng).0, sequence, None)));
+                    heap.push(Reverse((
+                        now + interarrival.sample(&mut arrival_rng).0,
+                        sequence,
+                        None,
+                    )));
                 }
             }
             Some(Customer { arrived, started }) => {

@@ -50,7 +50,9 @@ fn vector_packing_instance(seed: u64) -> Instance {
         .map(|_| capacity.map(|capacity| draw(rng, capacity / 10, max(capacity))).to_vec())
         .collect();
     // `Budget::SECONDS` allows as many search steps as take a few seconds.
-    Box::new(move || { steps_of_proved_search(&vector_packing::search(&capacity, &items, Budget::SECONDS)
+    Box::new(move || {
+        steps_of_proved_search(
+            &vector_packing::search(&capacity, &items, Budget::SECONDS)
                 .expect("every item fits a bin"),
         )
     })
@@ -128,7 +130,8 @@ const RULES: [&str; 6] = [
     "min_cost",
 ];
 
-/// Generates decisions for the policy `rule`. In each, 15 tasks wait for eight nodes, some of which are partly occupied.
+/// Generates decisions for the policy `rule`. In each, 15 tasks wait for eight nodes, some of which
+/// are partly occupied.
 fn decisions(rule: &'static str) -> Vec<Instance> {
     (0..INSTANCES).map(|seed| decision(rule, seed)).collect()
 }

@@ -1,4 +1,6 @@
-//! Benchmarks a session (a simulation that can be rewound) that holds one simulated hour with more than a million events: its memory use, and the time to seek to any point. Fails above 200 MB or 100 ms, the limits that the web page promises.
+//! Benchmarks a session (a simulation that can be rewound) that holds one simulated hour with more
+//! than a million events: its memory use, and the time to seek to any point. Fails above 200 MB or
+//! 100 ms, the limits that the web page promises.
 //!
 //! There are two runs: the `playground` scenario, whose five control nodes constantly exchange
 //! heartbeats, and 64 workers that do little but run tasks. Memory is the whole program's at the

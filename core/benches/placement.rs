@@ -98,7 +98,8 @@ fn rows() -> Vec<[ResourceUsage; 2]> {
         .collect()
 }
 
-/// Builds a scheduler that stores its last `remembered` decisions, and a template for each kind of pod. `Search::Index` selects the tournament tree.
+/// Builds a scheduler that stores its last `remembered` decisions, and a template for each kind of
+/// pod. `Search::Index` selects the tournament tree.
 fn scheduler(search: Search, remembered: usize) -> (Scheduler, Vec<TemplateId>) {
     let profile = Profile { search, remembered, ..Profile::default() };
     let mut scheduler = Scheduler::new(profile).expect("the profile is sound");

@@ -1,4 +1,5 @@
-//! Defines a queue discipline with a parameter, and races it against a built-in one: both run the same tasks.
+//! Defines a queue discipline with a parameter, and races it against a built-in one: both run the
+//! same tasks.
 
 use std::error::Error;
 use switchyard::clock::{Duration, Time};

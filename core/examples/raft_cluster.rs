@@ -95,7 +95,8 @@ impl Cluster {
     }
 
     fn propose(&mut self, leader: ReplicaId, id: RequestId, command: u64) {
-        // A stamp holds a client's session and serial number, to detect retries. This example never retries.
+        // A stamp holds a client's session and serial number, to detect retries. This example never
+        // retries.
         let request = Request::Propose(Proposal { id, stamp: Stamp::default(), command });
         self.call(leader, |replica, out| replica.on_request(request, out));
     }
@@ -142,7 +143,8 @@ impl Cluster {
             }
             Effect::Restore { state, .. } => node.applied = state,
             Effect::Lead { .. } => self.leader = Some(id),
-            // This host never compacts its logs, has no clients to answer, and ignores notes (the reasons for a replica's decisions).
+            // This host never compacts its logs, has no clients to answer, and ignores notes (the
+            // reasons for a replica's decisions).
             Effect::TakeSnapshot { .. } | Effect::Respond(_) | Effect::Note(_) => {}
         }
     }

@@ -42,7 +42,10 @@
 //!
 //! # Write a policy and race it
 //!
-//! Implement the trait of a policy family, describe the policy in a static [`Entry`](policy::Entry), and pass that to [`Policy::custom`](policy::Policy::custom). The result goes wherever a built-in policy does. A [`race`] runs the same tasks under each policy, and reports each as a lane:
+//! Implement the trait of a policy family, describe the policy in a static
+//! [`Entry`](policy::Entry), and pass that to [`Policy::custom`](policy::Policy::custom). The
+//! result goes wherever a built-in policy does. A [`race`] runs the same tasks under each policy,
+//! and reports each as a lane:
 //!
 //! ```
 //! use switchyard::balance::{BalancePolicy, Balancer, Context, NodeState, Request};
@@ -140,7 +143,8 @@ pub use event_queue as pending;
 pub mod script {
     pub use switchyard_playground::script::{
         Example, Fault, Halt, INDEX, KEY, Name, PrintedLine, Role, Script, ScriptError,
-        ScriptFailure, ScriptIdentifier, Slider, compile_sliders, number, score_to_number, sliders,
+        ScriptFailure, ScriptIdentifier, Slider, compile_and_list_params, compile_sliders, number,
+        score_to_number, sliders,
     };
     #[cfg(feature = "script")]
     pub use switchyard_script::install;

@@ -1,4 +1,5 @@
-//! Accessibility checks of the playground (the simulator's page) with axe-core: in both themes and languages, with each panel and dialog open.
+//! Accessibility checks of the playground (the simulator's page) with axe-core: in both themes and
+//! languages, with each panel and dialog open.
 
 use crate::harness::{Page, sample_evenly, with_page};
 use anyhow::{Context, Result, ensure};

@@ -1,4 +1,5 @@
-//! Tests of the batch view: the stages of jobs, the shares of queues, and a race (a side-by-side comparison) between batch scheduler settings.
+//! Tests of the batch view: the stages of jobs, the shares of queues, and a race (a side-by-side
+//! comparison) between batch scheduler settings.
 
 use crate::harness::with_page;
 use crate::resilience::{expect_accessible, open_at_second};

@@ -19,7 +19,8 @@ async fn acting_in_the_past_leaves_two_futures_that_can_be_compared() -> Result<
         page.open_and_pause().await?;
         // Run past the time of the crash and come back, so that the crash is injected in the past.
         page.click_timeline(0.03).await?;
-        // The page's share link holds the run, the time shown (`at`), and a hash of the events so far (`fingerprint`).
+        // The page's share link holds the run, the time shown (`at`), and a hash of the events so
+        // far (`fingerprint`).
         let start = page.current_link().await?.at;
         page.press_with_shift(Key::Right).await?;
         let later = page
@@ -82,14 +83,19 @@ async fn acting_in_the_past_leaves_two_futures_that_can_be_compared() -> Result<
         let cluster_views: [RenderedCluster; 2] = page.evaluate(MEASURE_CLUSTERS, vec![]).await?;
         let now = link.at.0.to_string();
         ensure!(
-            cluster_views.iter().all(|view| view.now == now && view.nodes == 5 && view.workers == 8),
+            cluster_views
+                .iter()
+                .all(|view| view.now == now && view.nodes == 5 && view.workers == 8),
             "{cluster_views:?}"
         );
         ensure!(
             cluster_views.iter().all(|view| view.rail_path_len > 40 && view.width > 400.0),
             "{cluster_views:?}"
         );
-        ensure!(cluster_views[0].down == ["w1", "w7"] && cluster_views[1].down == ["w7"], "{cluster_views:?}");
+        ensure!(
+            cluster_views[0].down == ["w1", "w7"] && cluster_views[1].down == ["w7"],
+            "{cluster_views:?}"
+        );
         page.press_with_shift(Key::Left).await?;
         page.wait_for("both stages to go back", async || {
             let [left, right]: [RenderedCluster; 2] =
@@ -102,7 +108,8 @@ async fn acting_in_the_past_leaves_two_futures_that_can_be_compared() -> Result<
         .await?;
         page.press_with_shift(Key::Right).await?;
         page.wait_for("both stages to come again", async || {
-            let cluster_views: [RenderedCluster; 2] = page.evaluate(MEASURE_CLUSTERS, vec![]).await?;
+            let cluster_views: [RenderedCluster; 2] =
+                page.evaluate(MEASURE_CLUSTERS, vec![]).await?;
             Ok(cluster_views.iter().all(|view| view.now == now).then_some(()))
         })
         .await?;

@@ -35,7 +35,7 @@ async fn open_clip_export(page: &Page, seconds: u32) -> Result<()> {
     page.devtools_command("Page.setBypassCSP", json!({ "enabled": false })).await?;
     page.evaluate::<()>(CAPTURE_DOWNLOAD, vec![]).await?;
     // The keyboard shortcut for the export dialog.
-page.type_text("w").await?;
+    page.type_text("w").await?;
     page.select_option("clip-length", &seconds.to_string()).await
 }
 

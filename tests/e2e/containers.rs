@@ -1,4 +1,5 @@
-//! Tests of containers in the playground (the simulator's web page): opening a file of services, watching them start, and changing them.
+//! Tests of containers in the playground (the simulator's web page): opening a file of services,
+//! watching them start, and changing them.
 
 use std::fmt::Write as _;
 
@@ -45,7 +46,8 @@ async fn a_compose_file_starts_its_services_in_order() -> Result<()> {
         for service in ["db", "api", "web"] {
             wait_for_state(page, service, "ready").await?;
         }
-        // The arrow keys move along the dependency graph, and Enter opens the inspector (the details panel).
+        // The arrow keys move along the dependency graph, and Enter opens the inspector (the
+        // details panel).
         page.click("service-db").await?;
         page.expect_text("inspector", &["db", "postgres"]).await?;
         page.press(&[Key::Right, Key::Enter]).await?;

@@ -1,4 +1,7 @@
-//! Tests that the embed snippet (the HTML that puts a simulation into another site as an interactive figure) survives Markdown converters and TinyMCE, the editor of many learning management systems. The real programs are used and are downloaded once; an unavailable one is reported as missing.
+//! Tests that the embed snippet (the HTML that puts a simulation into another site as an
+//! interactive figure) survives Markdown converters and TinyMCE, the editor of many learning
+//! management systems. The real programs are used and are downloaded once; an unavailable one is
+//! reported as missing.
 
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};

@@ -29,7 +29,8 @@ async fn the_tasks_of_a_crashed_worker_finish_elsewhere_and_scrubbing_shows_them
             page.wait_for_event(&format!("{task} is done")).await?;
         }
         page.press(&[Key::Escape]).await?;
-        // An arrow key on the scrubber (the timeline's slider, used below) advances by 12 s, a twentieth of four minutes, so the run must get that far first.
+        // An arrow key on the scrubber (the timeline's slider, used below) advances by 12 s, a
+        // twentieth of four minutes, so the run must get that far first.
         let target_seconds = before.seconds() + 13.0;
         page.wait_for("more time to pass", async || {
             Ok((page.snapshot().await?.seconds() > target_seconds).then_some(()))

@@ -1,4 +1,5 @@
-//! Tests of SQLite files: the page saves the same bytes as native code, and shows the runs and sweeps (comparisons of settings over many seeds) of a file that it opens.
+//! Tests of SQLite files: the page saves the same bytes as native code, and shows the runs and
+//! sweeps (comparisons of settings over many seeds) of a file that it opens.
 
 use anyhow::{Context, Result, anyhow, ensure};
 use switchyard::clock::Time;

@@ -1,4 +1,5 @@
-//! Tests of the autoscaler charts, and of the Pareto frontier in a race (a side-by-side comparison) between autoscaler settings.
+//! Tests of the autoscaler charts, and of the Pareto frontier in a race (a side-by-side comparison)
+//! between autoscaler settings.
 
 use crate::harness::with_page;
 use crate::resilience::{expect_accessible, open_at_second};

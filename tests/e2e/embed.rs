@@ -1,4 +1,5 @@
-//! Tests of figures (interactive simulations) embedded in a page of another origin: the custom element, the iframe, and the fallback when neither can run.
+//! Tests of figures (interactive simulations) embedded in a page of another origin: the custom
+//! element, the iframe, and the fallback when neither can run.
 
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};

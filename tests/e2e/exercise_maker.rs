@@ -1,4 +1,6 @@
-//! Tests of custom exercises: a teacher creates one by clicking, a student solves it from its link in another browser, and the teacher's table of class results verifies the student's completion code.
+//! Tests of custom exercises: a teacher creates one by clicking, a student solves it from its link
+//! in another browser, and the teacher's table of class results verifies the student's completion
+//! code.
 
 use anyhow::{Error, Result, ensure};
 use serde_json::json;

@@ -1,4 +1,6 @@
-//! Tests of the controls around a visualisation: the precomputed run, the knob (a control that varies one setting and compares the results), the side drawer, and the causes of a safety violation.
+//! Tests of the controls around a visualisation: the precomputed run, the knob (a control that
+//! varies one setting and compares the results), the side drawer, and the causes of a safety
+//! violation.
 
 use crate::harness::with_page;
 use crate::resilience::expect_accessible;

@@ -42,7 +42,7 @@ const INVALID_SCENARIOS: &[(&str, [&str; 3])] = &[
 #[ignore = "with --all"]
 async fn a_setting_without_effect_is_named_in_the_editor_and_above_the_run() -> Result<()> {
     with_page("a_setting_without_effect_is_named", async |page| {
-        /*>>NO_EFFECT_WARNING*/ const NOTE: [&str; 2] = ["policies.place", "backfilling chooses the node"];
+        const NOTE: [&str; 2] = ["policies.place", "backfilling chooses the node"];
         page.open("").await?;
         page.click("edit").await?;
         let policies = "policies: {binding: late, queue: easy, place: best_fit}";

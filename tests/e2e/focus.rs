@@ -42,7 +42,8 @@ async fn arrows_go_from_bar_to_bar() -> Result<()> {
         ensure!(adjacent.node() != next.node(), "{next:?}, {adjacent:?}");
         ensure!(page.snapshot().await? == snapshot, "an arrow on a bar moved the time");
 
-        // Enter seeks to the bar's start and shows its task in the inspector (the details panel), without moving the focus.
+        // Enter seeks to the bar's start and shows its task in the inspector (the details panel),
+        // without moving the focus.
         page.press(&[Key::Enter]).await?;
         let after_seek = page.wait_for("the bar's start", async || {
             Ok(Some(page.snapshot().await?).filter(|current| *current != snapshot))

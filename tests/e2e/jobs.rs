@@ -74,8 +74,8 @@ async fn practice_reports_the_first_wrong_slot_and_accepts_the_right_chart() -> 
         let method = SchedulingMethod::Basic(Discipline::Srtf);
         let (parsed_table, io_bursts) = parse_jobs_with_io(&generate_table(1, true, method));
         let jobs = parsed_table.jobs.into_iter().map(|(_, job)| job).collect();
-        let solution =
-            JobSet { jobs, io: io_bursts, settings: Settings::from_link_value("") }.solve(method)?;
+        let solution = JobSet { jobs, io: io_bursts, settings: Settings::from_link_value("") }
+            .solve(method)?;
         let slots = solution
             .as_ref()
             .and_then(GanttSlots::from_solution)

@@ -182,8 +182,10 @@ async fn closing_a_dialog_restores_the_focus() -> Result<()> {
             page.type_text(key).await?;
             page.find(dialog_id).await?;
             page.press(&[Key::Escape]).await?;
-            page.wait_for("no sheet", async || Ok(page.text(dialog_id).await?.is_none().then_some(())))
-                .await?;
+            page.wait_for("no sheet", async || {
+                Ok(page.text(dialog_id).await?.is_none().then_some(()))
+            })
+            .await?;
             page.expect_focus(&node.id).await?;
         }
         Ok(())

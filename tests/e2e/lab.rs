@@ -1,4 +1,6 @@
-//! Tests of the laboratory page, which checks histories and searches for counterexamples: verdicts, user-supplied histories, keyboard use, paging, the seed search and the state explorer, phone layout, and embedding.
+//! Tests of the laboratory page, which checks histories and searches for counterexamples: verdicts,
+//! user-supplied histories, keyboard use, paging, the seed search and the state explorer, phone
+//! layout, and embedding.
 
 use anyhow::{Context, Result, ensure};
 use fantoccini::key::Key;
@@ -31,7 +33,8 @@ async fn open(page: &Page, suffix: &str) -> Result<()> {
     page.find("headline").await.map(drop)
 }
 
-/// Clicks an element directly. [`Page::click`] would look for some of these IDs in the menu of the simulator's main page.
+/// Clicks an element directly. [`Page::click`] would look for some of these IDs in the menu of the
+/// simulator's main page.
 async fn click(page: &Page, id: &str) -> Result<()> {
     page.wait_for(&format!("{id} to take a click"), async || {
         Ok(page.find(id).await?.click().await.ok())
@@ -58,7 +61,8 @@ async fn script_ms(page: &Page) -> Result<f64> {
             .context("the browser times its scripts")?)
 }
 
-/// Checks that the page has no horizontal overflow and, by the axe-core checker, no accessibility violations.
+/// Checks that the page has no horizontal overflow and, by the axe-core checker, no accessibility
+/// violations.
 async fn check_layout_and_accessibility(page: &Page, description: &str) -> Result<()> {
     let idle = async || Ok((count(page, "[aria-busy='true']").await? == 0).then_some(()));
     page.wait_for("the picture", idle).await?;

@@ -133,8 +133,12 @@ async fn landing_page_fits_every_screen_and_is_accessible() -> Result<()> {
                             Vec::new(),
                         )
                         .await?;
-                    check_accessibility(page, &accessibility_checker, &format!("{path:?} in {scheme}, {width} px"))
-                        .await?;
+                    check_accessibility(
+                        page,
+                        &accessibility_checker,
+                        &format!("{path:?} in {scheme}, {width} px"),
+                    )
+                    .await?;
                 }
             }
         }

@@ -1,5 +1,6 @@
 //! Layout tests in both themes, from a wide screen to a small phone: nothing overflows
-//! horizontally, and the playback controls stay visible. The stage is the animated picture of the run.
+//! horizontally, and the playback controls stay visible. The stage is the animated picture of the
+//! run.
 
 use anyhow::{Result, ensure};
 use serde_json::json;

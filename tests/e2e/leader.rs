@@ -16,7 +16,8 @@ pub struct ControlNode {
     pub term: u64,
 }
 
-/// An interval during which a node had one role, in the panel that charts Raft terms with one lane per node.
+/// An interval during which a node had one role, in the panel that charts Raft terms with one lane
+/// per node.
 #[derive(Clone, Debug, Deserialize)]
 struct RoleInterval {
     role: String,

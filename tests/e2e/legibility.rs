@@ -1,4 +1,5 @@
-//! Tests that every scenario's text is legible as rendered by the browser. Overlapping text is covered by the unit tests of the code that draws the scenarios' SVG pictures.
+//! Tests that every scenario's text is legible as rendered by the browser. Overlapping text is
+//! covered by the unit tests of the code that draws the scenarios' SVG pictures.
 
 use crate::harness::with_page;
 use anyhow::{Result, ensure};

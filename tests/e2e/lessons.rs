@@ -1,4 +1,5 @@
-//! Tests of the lessons: they fit every screen, pass axe-core's accessibility checks, and remember the reader's guesses at quiz questions. A figure is a simulation embedded in a lesson.
+//! Tests of the lessons: they fit every screen, pass axe-core's accessibility checks, and remember
+//! the reader's guesses at quiz questions. A figure is a simulation embedded in a lesson.
 
 use anyhow::{Result, ensure};
 use fantoccini::{Locator, key::Key};

@@ -1,4 +1,7 @@
-//! Checks every link of the built site, resolved as if the site were hosted in a subdirectory. An internal link must lead to a file, and its fragment to an element or, in the playground (the simulator's page), to a run. External links are only parsed and listed in `target/e2e/outside.txt`; no test uses the network.
+//! Checks every link of the built site, resolved as if the site were hosted in a subdirectory. An
+//! internal link must lead to a file, and its fragment to an element or, in the playground (the
+//! simulator's page), to a run. External links are only parsed and listed in
+//! `target/e2e/outside.txt`; no test uses the network.
 
 mod extract;
 

@@ -46,7 +46,8 @@ async fn one_click_crashes_the_leader_and_the_page_reports_the_outcome() -> Resu
             page.open("").await?;
             page.advance_time(2_000).await?;
             let first = wait_for_leader(page, None).await?;
-            // `lead` is the headline, `lead-do` its button, and `ring` the diagram of the control nodes.
+            // `lead` is the headline, `lead-do` its button, and `ring` the diagram of the control
+            // nodes.
             let parts = ["lead", "lead-do", "ring", "narration", "play"].map(Into::into);
             ensure!(
                 page.evaluate::<bool>(IN_SIGHT, parts.to_vec()).await?,

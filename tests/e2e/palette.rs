@@ -21,7 +21,7 @@ struct Entry {
     marked: bool,
 }
 
-/*>>READ_ENTRIES*/ const ENTRIES: &str = r#"
+const READ_ENTRIES: &str = r#"
 const field = document.querySelector("[data-testid=palette-words]");
 return [...document.querySelectorAll("[data-testid=entry]")].map((entry) => {
   const label = entry.querySelector(".entry-label");
@@ -38,7 +38,7 @@ async fn search_palette(page: &Page, query: &str) -> Result<Vec<Entry>> {
     page.type_text(query).await?;
     let found = async || {
         let typed = page.find("palette-words").await?.prop("value").await?;
-        let entries: Vec<Entry> = page.evaluate(ENTRIES, Vec::new()).await?;
+        let entries: Vec<Entry> = page.evaluate(READ_ENTRIES, Vec::new()).await?;
         Ok((typed.as_deref() == Some(query)).then_some(entries))
     };
     page.wait_for(query, found).await
@@ -93,7 +93,7 @@ async fn palette_lists_every_command_of_the_help_dialog_and_runs_the_selected_on
 
         page.type_text("lead crash").await?;
         page.wait_for("the verb", async || {
-            let entries: Vec<Entry> = page.evaluate(ENTRIES, Vec::new()).await?;
+            let entries: Vec<Entry> = page.evaluate(READ_ENTRIES, Vec::new()).await?;
             Ok((entries.len() < all_entries.len()
                 && entries[0].marked
                 && entries[0].label.contains("Crash"))

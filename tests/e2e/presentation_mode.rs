@@ -50,7 +50,10 @@ async fn check_readable(page: &Page) -> Result<()> {
     Ok(())
 }
 
-/// Advances to the next cue (a point at which the presentation stops) and returns its caption, which has the test ID `said`. The second click skips the playback up to the cue. Both clicks happen in one JavaScript task, because a second click after arrival would advance to another cue.
+/// Advances to the next cue (a point at which the presentation stops) and returns its caption,
+/// which has the test ID `said`. The second click skips the playback up to the cue. Both clicks
+/// happen in one JavaScript task, because a second click after arrival would advance to another
+/// cue.
 async fn next_cue(page: &Page) -> Result<String> {
     let twice = "for (const _ of [1, 2]) document.querySelector('[data-testid=cue-on]').click()";
     page.client.execute(twice, vec![]).await?;

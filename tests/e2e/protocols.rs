@@ -1,4 +1,5 @@
-//! Tests of the side-by-side comparison of consensus protocols (one lane each), the protocol selector, and deliberately broken protocol rules.
+//! Tests of the side-by-side comparison of consensus protocols (one lane each), the protocol
+//! selector, and deliberately broken protocol rules.
 
 use anyhow::{Context, Result, ensure};
 use switchyard::{builtin, clock::Time, link};

@@ -1,4 +1,5 @@
-//! Tests a lesson on consistency: a diagram is stepped through, and a multiple-choice puzzle is solved by mouse.
+//! Tests a lesson on consistency: a diagram is stepped through, and a multiple-choice puzzle is
+//! solved by mouse.
 
 use anyhow::{Result, ensure};
 use fantoccini::Locator;
@@ -19,7 +20,8 @@ async fn a_picture_steps_and_a_puzzle_is_solved_by_mouse() -> Result<()> {
 
         page.client.execute("location.hash = 'exercise'", Vec::new()).await?;
         page.wait_for_js("the puzzle to be unfolded", "one('.puzzle').checkVisibility()").await?;
-        let read_completion_code = "return document.querySelector('.puzzle .code code').textContent";
+        let read_completion_code =
+            "return document.querySelector('.puzzle .code code').textContent";
         for option in ["[name=quorums-choice0][value='1']", "[name=quorums-choice1][value='2']"] {
             ensure!(
                 page.evaluate::<String>(read_completion_code, Vec::new()).await?.is_empty(),

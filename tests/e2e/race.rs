@@ -1,5 +1,5 @@
-//! Tests of the race view, which runs several policy settings side by side, each in a lane, on one clock, and of its background
-//! load sweep.
+//! Tests of the race view, which runs several policy settings side by side, each in a lane, on one
+//! clock, and of its background load sweep.
 
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
@@ -163,7 +163,8 @@ async fn a_sweep_in_the_background_gives_the_same_curves_as_natively() -> Result
                 (TurnaroundStatistic::P99, 1),
             ];
             for (cell, (statistic, lane)) in row[1..].iter().zip(columns) {
-                let expected = point.lanes[lane].estimate(statistic).context("tasks were done")?.mean;
+                let expected =
+                    point.lanes[lane].estimate(statistic).context("tasks were done")?.mean;
                 let seconds = read_seconds(cell).with_context(|| format!("{cell:?} is a time"))?;
                 ensure!(
                     (seconds / expected - 1.0).abs() < 0.006,

@@ -318,7 +318,8 @@ async fn exceeded_storage_quota_is_reported() -> Result<()> {
     .await
 }
 
-/// Crashes a worker in the default scenario and seeks to `fraction` of the timeline. Returns the page's state and the run's fingerprint (the hash of its events).
+/// Crashes a worker in the default scenario and seeks to `fraction` of the timeline. Returns the
+/// page's state and the run's fingerprint (the hash of its events).
 async fn run_with_a_crash(page: &Page, fraction: f64) -> Result<(PageSnapshot, String)> {
     page.open_and_pause().await?;
     page.click_timeline(0.03).await?;

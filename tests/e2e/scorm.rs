@@ -16,20 +16,21 @@ use crate::accessibility::{axe_source, check_accessibility};
 use crate::clip::CAPTURE_DOWNLOAD;
 use crate::harness::{Page, scratch_dir, with_page, workspace_root};
 
-/*>>SCORM_GUIDE_PAGE*/ const GUIDE: &str = "embed/guide/en/scorm.html";
+const SCORM_GUIDE_PAGE: &str = "embed/guide/en/scorm.html";
 
 /// A custom exercise that [`solve_queues_exercise`] also solves.
 const CUSTOM_EXERCISE: &str =
     "{title: Pile up, task: Let 5 tasks wait., scenario: single-queue, set: [until=60s, 'expect={}'],
     may: [pause, resume], inputs_max: 2, reach: [{when: queue of server >= 5, say: 5 tasks wait}]}";
 
-/// Script prelude that binds `lesson` to the document in the LMS's iframe, and `figure` to the embedded simulator of its exercise.
+/// Script prelude that binds `lesson` to the document in the LMS's iframe, and `figure` to the
+/// embedded simulator of its exercise.
 const LESSON_PRELUDE: &str = "const lesson = document.querySelector('iframe').contentDocument;
     const figure = lesson.querySelector('.exercise switchyard-figure');";
 
 /// Script prelude that defines `one`, which finds an element of the figure by its test ID. Must
 /// follow [`LESSON_PRELUDE`].
-/*>>EDITOR_PRELUDE*/ const EDITOR: &str = "figure.scrollIntoView(); const one = (id) =>
+const EDITOR_PRELUDE: &str = "figure.scrollIntoView(); const one = (id) =>
     figure.shadowRoot.querySelector('iframe').contentDocument.querySelector(`[data-testid=${id}]`);";
 
 /// Saves the package that the form describes, validates and unpacks it, and serves it together with
@@ -88,18 +89,18 @@ async fn answer_predictions(page: &Page) -> Result<()> {
 /// Starts the figure of a code exercise, and returns the text in its editor.
 async fn editor_source(page: &Page) -> Result<String> {
     page.evaluate::<()>(
-        &format!("{LESSON_PRELUDE} {EDITOR} return figure.start().then(() => null)"),
+        &format!("{LESSON_PRELUDE} {EDITOR_PRELUDE} return figure.start().then(() => null)"),
         vec![],
     )
     .await?;
-    let read = format!("{LESSON_PRELUDE} {EDITOR} return one('script')?.value");
+    let read = format!("{LESSON_PRELUDE} {EDITOR_PRELUDE} return one('script')?.value");
     page.wait_for("the editor", async || page.evaluate::<Option<String>>(&read, vec![]).await).await
 }
 
 /// Replaces the text in the editor of a code exercise.
 async fn type_source(page: &Page, source: &str) -> Result<()> {
     let script = format!(
-        "{LESSON_PRELUDE} {EDITOR} one('script').focus(); one('script').value = arguments[0];
+        "{LESSON_PRELUDE} {EDITOR_PRELUDE} one('script').focus(); one('script').value = arguments[0];
         one('script').dispatchEvent(new Event('input', {{ bubbles: true }}))"
     );
     page.evaluate(&script, vec![json!(source)]).await
@@ -122,11 +123,11 @@ async fn a_packed_lesson_validates_and_reports_its_score() -> Result<()> {
         return Ok(());
     };
     with_page("scorm", async |page| {
-        page.load(GUIDE).await?;
+        page.load(SCORM_GUIDE_PAGE).await?;
         page.select_option("scorm-lesson", "queues").await?;
         let course = pack_and_serve(page, &tools, "scorm-lesson").await?;
         if let Some(axe) = axe_source()? {
-            check_accessibility(page, &axe, GUIDE).await?;
+            check_accessibility(page, &axe, SCORM_GUIDE_PAGE).await?;
         }
         launch(page, &course, &json!({})).await?;
         wait_for_commit(page, "incomplete", 0).await?;
@@ -161,7 +162,7 @@ async fn an_exercise_is_packed_alone_or_from_its_link() -> Result<()> {
     };
     with_page("scorm_exercise", async |page| {
         for kind in ["exercise", "own"] {
-            page.load(GUIDE).await?;
+            page.load(SCORM_GUIDE_PAGE).await?;
             page.select_option("scorm-lesson", "queues").await?;
             page.select_option("scorm-kind", kind).await?;
             if kind == "own" {
@@ -196,7 +197,7 @@ async fn a_packed_lesson_brings_the_laboratory_along() -> Result<()> {
         return Ok(());
     };
     with_page("scorm_laboratory", async |page| {
-        page.load(GUIDE).await?;
+        page.load(SCORM_GUIDE_PAGE).await?;
         page.select_option("scorm-lesson", "linearizable").await?;
         let course = pack_and_serve(page, &tools, "scorm-laboratory").await?;
         launch(page, &course, &json!({})).await?;
@@ -211,7 +212,7 @@ async fn a_packed_lesson_brings_the_laboratory_along() -> Result<()> {
 #[ignore = "with --all"]
 async fn a_completion_code_too_long_for_the_record_is_left_out_and_the_score_stays() -> Result<()> {
     with_page("scorm_record", async |page| {
-        page.load(GUIDE).await?;
+        page.load(SCORM_GUIDE_PAGE).await?;
         let script = "return import(arguments[0]).then(({ read, written }) => [4000, 4096].map((length) => {
             const text = written({ version: 1, guesses: { q: 1 }, solved: true, code: 'x'.repeat(length) });
             return [text.length <= 4096, read(text).solved, read(text).code?.length ?? 0];
@@ -231,7 +232,7 @@ async fn code_exercise_records_its_script_and_hides_it_from_the_next_student() -
     };
     let solution = include_str!("../solutions/write-shortest.rhai");
     with_page("scorm_coding", async |page| {
-        page.load(GUIDE).await?;
+        page.load(SCORM_GUIDE_PAGE).await?;
         page.select_option("scorm-kind", "coding").await?;
         page.select_option("scorm-coding", "write-shortest").await?;
         let course = pack_and_serve(page, &tools, "scorm-coding").await?;
@@ -241,8 +242,11 @@ async fn code_exercise_records_its_script_and_hides_it_from_the_next_student() -
         };
         let start = source("s1").await?;
         type_source(page, solution).await?;
-        page.evaluate::<()>(&format!("{LESSON_PRELUDE} {EDITOR} one('run-tests').click()"), vec![])
-            .await?;
+        page.evaluate::<()>(
+            &format!("{LESSON_PRELUDE} {EDITOR_PRELUDE} one('run-tests').click()"),
+            vec![],
+        )
+        .await?;
         let record = wait_for_commit(page, "completed", 100).await?;
         let stored: Value =
             serde_json::from_str(record["suspend_data"].as_str().unwrap_or_default())?;

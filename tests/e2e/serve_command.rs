@@ -1,4 +1,5 @@
-//! `switchyard serve` on the store (the folder of recorded test runs) that `switchyard test` has written. Each run opens in the laboratory, the page that shows histories.
+//! `switchyard serve` on the store (the folder of recorded test runs) that `switchyard test` has
+//! written. Each run opens in the laboratory, the page that shows histories.
 
 #![cfg(unix)]
 

@@ -37,10 +37,7 @@ async fn a_copied_link_opens_the_same_state_for_somebody_else() -> Result<()> {
         });
         ensure!(opened.await? == shared, "shared {shared:?}, opened {:?}", other.snapshot().await?);
         ensure!(other.text("banner").await?.is_none(), "{:?}", other.text("banner").await?);
-        ensure!(
-            self::displayed_fingerprint(&other).await? == fingerprint,
-            "the fingerprints differ"
-        );
+        ensure!(displayed_fingerprint(&other).await? == fingerprint, "the fingerprints differ");
         // Sharing again from the second page produces the same link.
         other.click("share").await?;
         ensure!(other.current_link().await? == original_link);

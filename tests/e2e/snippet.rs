@@ -1,4 +1,5 @@
-//! Tests of the embed dialog, which produces an HTML snippet for a figure (an embedded simulation player): the snippet runs in another page, degrades gracefully, and works offline.
+//! Tests of the embed dialog, which produces an HTML snippet for a figure (an embedded simulation
+//! player): the snippet runs in another page, degrades gracefully, and works offline.
 
 use anyhow::{Context, Result, ensure};
 use fantoccini::{Locator, key::Key};
@@ -13,7 +14,8 @@ use crate::{
     harness::{Page, scratch_dir, with_page, with_page_under},
 };
 
-/// Returns a link to a run with a manual crash, and the run's fingerprints (hashes of its events) at the linked time and at `LATER`.
+/// Returns a link to a run with a manual crash, and the run's fingerprints (hashes of its events)
+/// at the linked time and at `LATER`.
 fn link_and_fingerprints() -> Result<(String, [String; 2])> {
     let scenario =
         switchyard::builtin::scenario("leader-crash").context("it comes with the program")?;
@@ -246,7 +248,7 @@ async fn the_dialog_is_used_by_keys_alone() -> Result<()> {
             page.press(&[Key::Tab]).await?;
             let Some(stop) = page.focus().await? else { continue };
             // Each tab stop must have a visible focus ring and a name.
-ensure!(stop.seen && !stop.name.is_empty(), "{stop:?}");
+            ensure!(stop.seen && !stop.name.is_empty(), "{stop:?}");
             if stops.contains(&stop.id) {
                 break;
             }

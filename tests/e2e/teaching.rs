@@ -1,4 +1,5 @@
-//! The teacher's tools in the guide: homework sheets from the table of jobs, and the class table, which checks the completion codes that students get for solving exercises.
+//! The teacher's tools in the guide: homework sheets from the table of jobs, and the class table,
+//! which checks the completion codes that students get for solving exercises.
 
 use crate::accessibility::{axe_source, check_accessibility};
 use crate::harness::{Page, scratch_dir, with_page};

@@ -1,4 +1,5 @@
-//! Tests that Trunk can build the playground (the simulator's web page) from `static/index.html`, as an alternative to `cargo xtask`.
+//! Tests that Trunk can build the playground (the simulator's web page) from `static/index.html`,
+//! as an alternative to `cargo xtask`.
 
 use std::{env, fs, net::TcpStream, process::Command, time::Duration};
 

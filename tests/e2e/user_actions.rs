@@ -36,7 +36,8 @@ async fn policies_and_parameters_change_while_the_run_goes_on() -> Result<()> {
         page.set_playing(false).await?;
         ensure!(page.events_containing("The policy is now Random").await?.len() == 1);
         ensure!(page.events_containing(changed).await?.len() == 2);
-        // The page's URL is a shareable link that records each of the user's inputs as a timed `Step`.
+        // The page's URL is a shareable link that records each of the user's inputs as a timed
+        // `Step`.
         let inputs = page.current_link().await?.inputs().to_vec();
         let [
             Step { input: Input::SetBalance(balance), .. },

@@ -66,7 +66,8 @@ async fn selection_in_one_view_applies_to_all() -> Result<()> {
         page.open(&fragment_at("playground", 12_000_000)?).await?;
         page.set_playing(false).await?;
 
-        // A waiting task selected in the cluster view (`.stage`) is also selected in its queue, the events and the log.
+        // A waiting task selected in the cluster view (`.stage`) is also selected in its queue, the
+        // events and the log.
         let tokens = page.attribute(".stage [data-testid=slot]", "data-about").await?.context("a task waits")?;
         let task = task_token(&tokens)?;
         expect_selection(page, ".stage", &task, false).await?;

@@ -1,4 +1,6 @@
-//! Embeds every view of the simulator as a figure (an iframe) in a cross-origin page, at widths from the narrowest phone to a wide page and in iframes that are too short. The requested views must be complete and fill the frame.
+//! Embeds every view of the simulator as a figure (an iframe) in a cross-origin page, at widths
+//! from the narrowest phone to a wide page and in iframes that are too short. The requested views
+//! must be complete and fill the frame.
 
 use anyhow::{Context, Result, ensure};
 use fantoccini::Locator;

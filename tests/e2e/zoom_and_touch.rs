@@ -135,7 +135,8 @@ return found;"#;
 #[ignore = "with --all"]
 async fn reduced_motion_stops_message_animation() -> Result<()> {
     with_page("where_motion_is_unwelcome", async |page| {
-        // The distance that a message mark (the dot for a message in flight) moves per frame depends on the size of the cluster view.
+        // The distance that a message mark (the dot for a message in flight) moves per frame
+        // depends on the size of the cluster view.
         page.simulate_first_visit().await?;
         // Use a virtual clock, because late frames also increase that distance, and the number of
         // messages in flight varies over time.

@@ -1,4 +1,5 @@
-//! Tests that input which is too long, too deeply nested or too large is refused on every host (native and WebAssembly), before it exhausts the stack or the memory.
+//! Tests that input which is too long, too deeply nested or too large is refused on every host
+//! (native and WebAssembly), before it exhausts the stack or the memory.
 
 use switchyard::scenario::Scenario;
 use switchyard::{import, link};

@@ -1,9 +1,10 @@
-//! Scripted policies: equal runs and equal errors on both hosts, native and wasm. A script's `Role` is the kind of policy that it implements.
+//! Scripted policies: equal runs and equal errors on both hosts, native and wasm. A script's `Role`
+//! is the kind of policy that it implements.
 
 use std::fmt::Write as _;
 use switchyard::clock::Time;
 use switchyard::scenario::Scenario;
-use switchyard::script::{Role, Script, compile_sliders};
+use switchyard::script::{Role, Script, compile_and_list_params};
 use switchyard::session::Session;
 use wasm_bindgen_test::wasm_bindgen_test;
 
@@ -56,7 +57,7 @@ fn scenario_with_script(role: Role, source: &str) -> Scenario {
 fn script_error(role: Role, source: &str) -> String {
     let mut session = Session::new(scenario_with_script(role, source)).expect("it is sound");
     // Only compile errors matter here, not the script's adjustable parameters (sliders).
-    if let Err(fault) = compile_sliders(role, &Script::new(source)) {
+    if let Err(fault) = compile_and_list_params(role, &Script::new(source)) {
         return fault.to_string();
     }
     session.seek(Time::NEVER);

@@ -131,7 +131,8 @@ impl Page {
         .await
     }
 
-    /// Simulates a first visit, except that every scenario opens with the view of the whole cluster.
+    /// Simulates a first visit, except that every scenario opens with the view of the whole
+    /// cluster.
     pub async fn simulate_first_visit_with_cluster_view(&self) -> Result<()> {
         self.simulate_first_visit().await?;
         self.add_init_script("localStorage['switchyard.cluster'] = 'yes'").await

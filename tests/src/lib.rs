@@ -1,4 +1,5 @@
-//! Code shared by the tests and the programs `soak` (long randomised testing) and `paint` (timing of the web page): runs under random faults, and browser automation.
+//! Code shared by the tests and the programs `soak` (long randomised testing) and `paint` (timing
+//! of the web page): runs under random faults, and browser automation.
 
 #![cfg(not(target_arch = "wasm32"))]
 

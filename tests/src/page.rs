@@ -163,7 +163,8 @@ impl Page {
         .await
     }
 
-    /// Loads the playground (the simulator's page) with the URL `fragment`, which may be empty, and waits until it has started.
+    /// Loads the playground (the simulator's page) with the URL `fragment`, which may be empty, and
+    /// waits until it has started.
     pub async fn open(&self, fragment: &str) -> Result<()> {
         self.load(&format!("play/{fragment}")).await?;
         self.wait_for("the program", async || {

@@ -1,4 +1,5 @@
-//! Soak tests: many runs under random faults, with invariants for each and coverage goals (situations that some run must reach) for all.
+//! Soak tests: many runs under random faults, with invariants for each and coverage goals
+//! (situations that some run must reach) for all.
 //!
 //! A seed gives three runs. In `load` the scheduler works through faults and has to finish every
 //! task after them. In `storm` faults come every few milliseconds, and only safety counts. In
@@ -83,7 +84,8 @@ impl Trial {
     /// Returns a trial for each deliberate bug of this protocol, except `early_change`. Storms
     /// change membership by joint consensus, where that bug is harmless.
     pub fn mistakes(self) -> impl Iterator<Item = Self> {
-        // A protocol's profile describes it, including its bugs and the invariants that each `breaks`.
+        // A protocol's profile describes it, including its bugs and the invariants that each
+        // `breaks`.
         let bugs = profile(self.protocol).into_iter().flat_map(|profile| profile.mistakes);
         let bugs = bugs.filter(|bug| bug.key != "early_change");
         bugs.map(move |bug| Self { mistake: Some((bug.key, bug.breaks)), ..self })

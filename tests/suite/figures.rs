@@ -38,12 +38,13 @@ fn figure(key: &str, millis: u64, request: &FigureOptions) -> String {
 
 fn every_figure() -> impl Iterator<Item = (String, String)> {
     RUNS.iter().flat_map(|(key, millis, colour_scheme, lang)| {
-        // `FigureKind::Subject` is the picture specific to a scenario's topic, which not every scenario has.
+        // `FigureKind::Subject` is the picture specific to a scenario's topic, which not every
+        // scenario has.
         let has_picture =
             Picture::for_scenario(&builtin::scenario(key).expect("it is built in")).is_some();
         FigureKind::ALL
             .into_iter()
-            .filter(move |kind| has_picture || *kind != FigureKind::Subject)
+            .filter(move |kind| has_picture || *kind != FigureKind::TopicPicture)
             .map(move |kind| {
                 let request = FigureOptions {
                     kind,
@@ -173,7 +174,9 @@ fn check_picture_renders(scenario: Scenario) {
             let description =
                 (picture.caption)(&frame, lang).text + &(picture.describe)(&frame, lang).concat();
             assert!(
-                !builder.finish(size, Colour::StageBackground, "en", "", &description).contains("NaN"),
+                !builder
+                    .finish(size, Colour::StageBackground, "en", "", &description)
+                    .contains("NaN"),
                 "{description}"
             );
         }

@@ -1,4 +1,7 @@
-//! Fuzz tests of untrusted input: share links, the attributes of embedded figures, messages from the page that hosts them, and scenarios, either random or mutated from valid ones. Each must give a readable error message or a consistent state, and must never cause a panic or inject markup.
+//! Fuzz tests of untrusted input: share links, the attributes of embedded figures, messages from
+//! the page that hosts them, and scenarios, either random or mutated from valid ones. Each must
+//! give a readable error message or a consistent state, and must never cause a panic or inject
+//! markup.
 //!
 //! Each run is simulated only briefly. The limits on long runs are tested where they are
 //! implemented.
@@ -197,7 +200,7 @@ fn attributes_give_a_clear_error_or_a_valid_state() {
             Err(error) => return check_refusal(&error),
         };
         // A figure shows the stage (the animated diagram of the cluster), a panel, or both.
-prop_assert!(options.layout.stage || options.layout.panel.is_some());
+        prop_assert!(options.layout.stage || options.layout.panel.is_some());
         prop_assert!((44..2_000).contains(&options.layout.height(600.0, None)));
         match (EmbedOptions { at: options.at.map(|at| at.min(RUN_LIMIT)), ..options.clone() })
             .open()

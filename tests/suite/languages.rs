@@ -1,4 +1,5 @@
-//! Tests that errors and notes (warnings to the user) follow the selected language, and that saved or shared data never does.
+//! Tests that errors and notes (warnings to the user) follow the selected language, and that saved
+//! or shared data never does.
 
 #![allow(clippy::unwrap_used)]
 
@@ -119,7 +120,9 @@ fn imported_scenarios_do_not_depend_on_the_language() {
 #[test]
 fn links_do_not_depend_on_the_language() {
     for file in FILES {
-        same_in_both_languages(|| RunLink::from_config(RunConfig::from(open(file).scenario)).encode());
+        same_in_both_languages(|| {
+            RunLink::from_config(RunConfig::from(open(file).scenario)).encode()
+        });
     }
 }
 
@@ -161,5 +164,5 @@ fn run() -> (World, Fingerprint) {
 /// Returns the error from compiling an invalid script to find its sliders (adjustable parameters).
 fn script_error() -> ScriptError {
     switchyard_script::install();
-    script::compile_sliders(Role::Queue, &Script::new("# a comment")).unwrap_err()
+    script::compile_and_list_params(Role::Queue, &Script::new("# a comment")).unwrap_err()
 }

@@ -33,7 +33,9 @@ fn events(scenario: &Scenario) -> Vec<Value> {
     events.0
 }
 
-/// Asserts that the scripted and built-in `policies` begin with the same events on every suitable scenario, and returns the number of those scenarios. `role` is the kind of policy that the scripts replace, and each pair holds an example script's key and a built-in policy in YAML.
+/// Asserts that the scripted and built-in `policies` begin with the same events on every suitable
+/// scenario, and returns the number of those scenarios. `role` is the kind of policy that the
+/// scripts replace, and each pair holds an example script's key and a built-in policy in YAML.
 fn assert_same_events(
     role: Role,
     policies: &[(&str, &str)],
@@ -73,7 +75,7 @@ fn assert_same_events(
 fn scripted_queues_give_the_schedules_of_the_built_in_ones() {
     fn has_one_queue(scenario: &Scenario) -> bool {
         // With late binding, all tasks wait in one central queue.
-scenario.policies.binding == Binding::Late || scenario.condition_names().workers.len() == 1
+        scenario.policies.binding == Binding::Late || scenario.condition_names().workers.len() == 1
     }
     // Exclude placement rules that consider several tasks at once: they see tasks that round robin
     // queued at the same instant in arrival order, not in round-robin order.

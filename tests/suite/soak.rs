@@ -116,7 +116,9 @@ fn regression_seeds_have_consistent_metrics() {
     }
 }
 
-/// Regression seeds, in order: a container that overtakes a command to a worker; a failure detector under a lease that is lapsed most of the time; a placement rule that gives a preempted task its capacity back; SWIM members that have declared each other down.
+/// Regression seeds, in order: a container that overtakes a command to a worker; a failure detector
+/// under a lease that is lapsed most of the time; a placement rule that gives a preempted task its
+/// capacity back; SWIM members that have declared each other down.
 #[test]
 fn regression_seeds_finish() {
     for seed in [7_238, 692, 15_904, 15_159] {

@@ -24,7 +24,8 @@ struct Transcript {
 }
 
 impl Sink for Transcript {
-    /// Appends a line for `event`: its number, time, site (the participant at which it occurred), fields, the candidates that its decision compared, and its cause.
+    /// Appends a line for `event`: its number, time, site (the participant at which it occurred),
+    /// fields, the candidates that its decision compared, and its cause.
     fn emit(&mut self, event: Event, candidates: &[DecisionCandidate]) {
         self.events += 1;
         let Event { seq, at, site, cause, kind } = &event;

@@ -1,4 +1,6 @@
-//! The root component. Owns the player (which plays back the simulation) and the UI state, applies commands to them, and renders the result from a single `Frame`, the run's state at the displayed time.
+//! The root component. Owns the player (which plays back the simulation) and the UI state, applies
+//! commands to them, and renders the result from a single `Frame`, the run's state at the displayed
+//! time.
 
 mod builder;
 mod builtin;
@@ -112,7 +114,7 @@ struct DrawnStages {
 struct StageGeometry {
     run_id: u32,
     workers: usize,
-    /*>>task_classes*/ classes: usize,
+    task_classes: usize,
     pane: Pane,
     lang: Lang,
     theme: Theme,
@@ -134,7 +136,7 @@ pub struct App {
     /// Paints the stage of the branch that is compared.
     branch_painter: Painter,
     /// One painter for each compared protocol's ring of replicas.
-    /*>>protocol_painters*/ lane_painters: Vec<Painter>,
+    protocol_painters: Vec<Painter>,
     picture_painter: PicturePainter,
     /// Earliest time at which the picture may be redrawn, in milliseconds.
     next_picture_ms: f64,
@@ -159,7 +161,7 @@ pub struct App {
     address_timer: Option<Timeout>,
     /// The URL fragment that the page last read or wrote.
     last_fragment: String,
-    /*>>toast_timer*/ note_timer: Option<Timeout>,
+    toast_timer: Option<Timeout>,
     /// The web worker of the sweep in progress, if any.
     sweep_worker: Option<BackgroundWorker>,
     /// The web workers of the builder's capacity search, while one is in progress.
@@ -216,7 +218,7 @@ impl Component for App {
             emit: cx.link().callback(|command| Msg::Command(Box::new(command))),
             painter: Painter::new(StageSide::Current),
             branch_painter: Painter::new(StageSide::Compared),
-            lane_painters: Vec::new(),
+            protocol_painters: Vec::new(),
             picture_painter: PicturePainter::default(),
             next_picture_ms: 0.0,
             animation_frame: AnimationFrame::new(cx.link().callback(Msg::Tick)),
@@ -236,7 +238,7 @@ impl Component for App {
             should_resume: false,
             address_timer: None,
             last_fragment: page_url::fragment(),
-            note_timer: None,
+            toast_timer: None,
             sweep_worker: None,
             search_pool: None,
             loading_file: None,
@@ -357,7 +359,9 @@ impl Component for App {
             self.sync_builder_with_run();
             self.request_animation_frame();
         }
-        // The stage element is removed during a race (a side-by-side run of several policies), and is recreated afterwards or when a second stage is added, so the resize watcher must be reattached.
+        // The stage element is removed during a race (a side-by-side run of several policies), and
+        // is recreated afterwards or when a second stage is added, so the resize watcher must be
+        // reattached.
         let is_presented = self.ui.presentation.is_some();
         let single_stage =
             if self.ui.shows_picture(&self.frame) { Stages::Picture } else { Stages::One };
@@ -380,7 +384,8 @@ impl Component for App {
             self.geometry = None;
         }
         if let Some(document) = browser::document() {
-            // The lanes, one for each compared protocol, share the stage's container (`#yard`) but have their own painters.
+            // The lanes, one for each compared protocol, share the stage's container (`#yard`) but
+            // have their own painters.
             if stages == Stages::Protocols {
                 self.collect_lane_elements(&document)
             } else {
@@ -418,7 +423,7 @@ impl App {
         let geometry = Some(StageGeometry {
             run_id: self.frame.run_id,
             workers: view.workers.len(),
-            classes: view.classes.len(),
+            task_classes: view.classes.len(),
             pane: self.ui.pane,
             lang: self.ui.lang,
             theme: self.ui.shown_theme(),

@@ -54,7 +54,8 @@ impl SweepPlan {
         race::loads_between(self.load_min, self.load_max, self.points)
     }
 
-    /// Returns the job that sweeps `config` once for each lane (a set of policies to compare) in `choices`.
+    /// Returns the job that sweeps `config` once for each lane (a set of policies to compare) in
+    /// `choices`.
     ///
     /// # Errors
     /// Returns an error if the range or the number of points is invalid.

@@ -1,4 +1,5 @@
-//! Browser APIs: re-exports from [`switchyard_browser`], and helpers that only the playground (the simulator's main page) needs. None of them panics when the browser refuses a call.
+//! Browser APIs: re-exports from [`switchyard_browser`], and helpers that only the playground (the
+//! simulator's main page) needs. None of them panics when the browser refuses a call.
 
 pub mod save;
 
@@ -167,7 +168,8 @@ pub fn is_wide() -> bool {
     width.unwrap_or(WIDE_WINDOW_PX) >= WIDE_WINDOW_PX
 }
 
-/// Returns whether the inspector (the details of the selected item) and the panels share a drawer. The limits match `drawer.css`.
+/// Returns whether the inspector (the details of the selected item) and the panels share a drawer.
+/// The limits match `drawer.css`.
 pub fn uses_drawer_layout() -> bool {
     window_width() >= 1024.0 && window_height() < 800.0
 }

@@ -1,4 +1,5 @@
-//! Modal dialogs, one for each variant of [`Dialog`](crate::state::Dialog) that does not belong to one mode of the page, such as the system builder or the job table.
+//! Modal dialogs, one for each variant of [`Dialog`](crate::state::Dialog) that does not belong to
+//! one mode of the page, such as the system builder or the job table.
 
 pub mod embed;
 pub mod exercise_maker;

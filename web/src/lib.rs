@@ -26,7 +26,8 @@
 //! | [`modes`] | race of policies on the same tasks, comparison, consensus protocols, job table, Kubernetes cluster, exercise, script editor, scenario builder, presentation |
 //! | [`app`] | the root component: what each command changes |
 
-// Import the build of the library without `solve` (the exercise solvers) and `lab` (the protocol experiments) under the full library's name.
+// Import the build of the library without `solve` (the exercise solvers) and `lab` (the protocol
+// experiments) under the full library's name.
 extern crate switchyard_playground as switchyard;
 
 pub mod browser;

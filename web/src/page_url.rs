@@ -37,7 +37,9 @@ pub fn is_on_slide() -> bool {
     is_embedded() && parameter("slide").is_some()
 }
 
-/// Returns the student ID for completion codes (proofs that an exercise was solved): the URL's `student` parameter, or the typed ID if that parameter is empty. Returns an empty string if there is no ID.
+/// Returns the student ID for completion codes (proofs that an exercise was solved): the URL's
+/// `student` parameter, or the typed ID if that parameter is empty. Returns an empty string if
+/// there is no ID.
 pub fn student_id() -> String {
     if prompts_for_student_id() {
         browser::load_stored(STUDENT_ID_KEY)
@@ -59,7 +61,8 @@ pub fn solution_parameter() -> Option<String> {
         .filter(|source| is_embedded() && (1..=MAX_SOLUTION_BYTES).contains(&source.len()))
 }
 
-/// Returns the URL's `write` parameter: the key of the kind of policy, such as `queue`, to open the script editor for. The key is empty for a bare `write`.
+/// Returns the URL's `write` parameter: the key of the kind of policy, such as `queue`, to open the
+/// script editor for. The key is empty for a bare `write`.
 pub fn script_role() -> Option<String> {
     parameter("write")
 }
@@ -101,7 +104,8 @@ pub fn site_root_url() -> String {
     Url::new_with_base("../", &href).map_or_else(|_| String::new(), |url| url.href())
 }
 
-/// Returns the URL of the playground (the main simulator page) with `fragment`. Works from any page of the site.
+/// Returns the URL of the playground (the main simulator page) with `fragment`. Works from any page
+/// of the site.
 pub fn playground_url(fragment: &str) -> String {
     format!("{}play/#{fragment}", site_root_url())
 }

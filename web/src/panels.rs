@@ -1,4 +1,6 @@
-//! The panels and their tab strip. They appear under the stage (the animated picture of the run) or, in a short window, in a drawer shared with the inspector, which shows the details of the selected item. On a phone the strip also has a button for the stage.
+//! The panels and their tab strip. They appear under the stage (the animated picture of the run)
+//! or, in a short window, in a drawer shared with the inspector, which shows the details of the
+//! selected item. On a phone the strip also has a button for the stage.
 
 mod events;
 pub mod gantt;
@@ -21,7 +23,8 @@ use switchyard_picture::panel::Tab;
 use switchyard_picture::text::Text;
 use yew::{Html, KeyboardEvent, classes, html};
 
-/// Renders the tab strip, the selected panel and the pinned panel, if any, from the page state in `scene`.
+/// Renders the tab strip, the selected panel and the pinned panel, if any, from the page state in
+/// `scene`.
 pub fn panels(scene: &Scene) -> Html {
     let ui = &scene.ui;
     let pinned = pinned_tab(scene);

@@ -1,4 +1,5 @@
-//! The frame around every mode of the web page: the bars above and below, and input by keys, files and messages from an embedding (host) page.
+//! The frame around every mode of the web page: the bars above and below, and input by keys, files
+//! and messages from an embedding (host) page.
 
 pub mod topbar;
 pub mod headline;

@@ -39,7 +39,8 @@ use switchyard_picture::{numbers, wording};
 use worker_card::WorkerCard;
 use yew::{Html, classes, html};
 
-/// Renders the stage with its caption and legend. `scene` holds the current frame of the run and the UI state.
+/// Renders the stage with its caption and legend. `scene` holds the current frame of the run and
+/// the UI state.
 pub fn stage(scene: &Scene) -> Html {
     html! {
         <section class="stage" id="stage" data-testid="stage" aria-label={scene.translate(Text::Stage)} tabindex="-1">
@@ -55,7 +56,8 @@ pub fn stage(scene: &Scene) -> Html {
     }
 }
 
-/// Renders the cluster and its animation layers. When two branches (alternative histories of the run) are compared, this is rendered once for each, with the differences marked.
+/// Renders the cluster and its animation layers. When two branches (alternative histories of the
+/// run) are compared, this is rendered once for each, with the differences marked.
 pub fn cluster_diagram(scene: &Scene) -> Html {
     let view = &scene.frame.view;
     let side = scene.frame.side;
@@ -79,7 +81,7 @@ pub fn cluster_diagram(scene: &Scene) -> Html {
             .map(|id| scene.frame.replica_name(*id))
             .collect::<Vec<_>>()
             .join(" ");
-        Some(scene.fill(Text::CutOffFromNodes, &[&names]))
+        Some(scene.translate_with(Text::CutOffFromNodes, &[&names]))
     };
     // A lesson on consensus alone: control nodes, but no workers and no task classes.
     let is_consensus_only =
@@ -138,7 +140,8 @@ fn edge_width(scene: &Scene) -> f64 {
     let trace = scene.frame.trace();
     let now = scene.frame.view.now;
     let next_event_seq = scene.frame.view.next;
-let recent = trace.until(next_event_seq)
+    let recent = trace
+        .until(next_event_seq)
         .rev()
         .take_while(|event| event.at.0 + MICROS_PER_SECOND > now.0);
     let is_worker_message = |event: &&Event| match event.kind {
@@ -166,7 +169,7 @@ fn gateway(scene: &Scene, partition_label: Option<String>) -> Html {
             <strong>{ scene.translate(Text::Gateway) }{ partition_icon(partition_label.as_deref()) }</strong>
             <span>{ balancer }</span>
             <span>{ queue }</span>
-            <span class="rate">{ scene.fill(Text::GatewayThroughput, &[&numbers::format_rate(view.metrics.throughput)]) }</span>
+            <span class="rate">{ scene.translate_with(Text::GatewayThroughput, &[&numbers::format_rate(view.metrics.throughput)]) }</span>
         </button>
     }
 }
@@ -195,7 +198,7 @@ fn central_queue(scene: &Scene, queue: &QueueView) -> Html {
         || containers.iter().filter(|container| container.status == ContainerStatus::Pending);
     let label = match queue.length + pending().count() {
         0 => scene.translate(Text::CentralQueueEmpty).to_owned(),
-        count => scene.fill(Text::CentralQueue, &[&count.to_string()]),
+        count => scene.translate_with(Text::CentralQueue, &[&count.to_string()]),
     };
     html! {
         <div class="central">

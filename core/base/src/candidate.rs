@@ -83,7 +83,8 @@ pub enum CandidateVerdict {
     /// The search gave up before it reached its bound or ruled the bound out, so a better plan may
     /// exist.
     Unproved,
-    // Self-healing ejects unhealthy nodes, and a tier is the set of nodes that serves one class of requests.
+    // Self-healing ejects unhealthy nodes, and a tier is the set of nodes that serves one class of
+    // requests.
     /// Ruled out: the node is ejected, is a spare, belongs to another tier, or has a copy of the
     /// task.
     Excluded,
@@ -102,7 +103,8 @@ impl DecisionCandidate {
             .map(|candidate| candidate.score)
     }
 
-    /// Creates a node candidate with [`CandidateVerdict::Passed`] (eligible but not chosen). The caller marks the chosen one.
+    /// Creates a node candidate with [`CandidateVerdict::Passed`] (eligible but not chosen). The
+    /// caller marks the chosen one.
     pub fn node(node: NodeId, score: i64) -> Self {
         Self { who: CandidateId::Node(node), score, verdict: CandidateVerdict::Passed }
     }

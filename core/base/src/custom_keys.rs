@@ -1,6 +1,10 @@
 //! The keys under which custom policies are serialized.
 //!
-//! Text cannot hold Rust code, so a custom policy is written as `custom/KEY`, which no reader accepts. Overrides of scenario fields are the exception: they write a scenario, edit the text and read it back at once. During such a [`RoundTrip`], the writer uses the plain key and sets the policy's entry (its description and constructor) aside for the reader. The entries are kept in a thread-local, because serde passes no context.
+//! Text cannot hold Rust code, so a custom policy is written as `custom/KEY`, which no reader
+//! accepts. Overrides of scenario fields are the exception: they write a scenario, edit the text
+//! and read it back at once. During such a [`RoundTrip`], the writer uses the plain key and sets
+//! the policy's entry (its description and constructor) aside for the reader. The entries are kept
+//! in a thread-local, because serde passes no context.
 
 use crate::hint::truncate_for_message;
 use std::any::Any;
@@ -34,7 +38,8 @@ impl Drop for RoundTrip {
     }
 }
 
-/// Returns whether the serialized `key` stands for a custom policy of `family`, a kind of policy such as queue disciplines.
+/// Returns whether the serialized `key` stands for a custom policy of `family`, a kind of policy
+/// such as queue disciplines.
 pub fn is_custom(family: &str, key: &str) -> bool {
     !matches!(read(family, key), Ok(None))
 }

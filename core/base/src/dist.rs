@@ -49,9 +49,21 @@ enum Shape {
 /// ones, and every [`ServiceTime`].
 #[derive(Clone, Debug)]
 enum Skewed {
-    Lognormal { mu: f64, sigma: f64 },
-    Pareto { scale: f64, inverse_shape: f64, tables: &'static Ziggurat },
-    Hyperexponential { p: f64, mean1: f64, mean2: f64, tables: &'static Ziggurat },
+    Lognormal {
+        mu: f64,
+        sigma: f64,
+    },
+    Pareto {
+        scale: f64,
+        inverse_shape: f64,
+        tables: &'static Ziggurat,
+    },
+    Hyperexponential {
+        p: f64,
+        mean1: f64,
+        mean2: f64,
+        tables: &'static Ziggurat,
+    },
     /// A [`ServiceTime`] distribution, prepared for sampling.
     Prepared(std::sync::Arc<service_time::PreparedServiceTime>),
 }
@@ -309,9 +321,9 @@ mod tests {
     }
 
     /// A distribution with its mean, its variance and its distribution function, all in seconds.
-    /*>>ReferenceDistribution*/ type Theory = (Distribution, f64, f64, fn(f64) -> f64);
+    type ReferenceDistribution = (Distribution, f64, f64, fn(f64) -> f64);
 
-    fn reference_distributions() -> Vec<Theory> {
+    fn reference_distributions() -> Vec<ReferenceDistribution> {
         vec![
             (Distribution::Exponential { mean: secs(2.0) }, 2.0, 4.0, |x| exponential_cdf(2.0, x)),
             (Distribution::Uniform { low: secs(1.0), high: secs(4.0) }, 2.5, 0.75, |x| {

@@ -1,4 +1,5 @@
-//! Identifiers, which are small integers. The scenario and the world (the simulation's state) store the matching names; the trace and the policies see only the identifiers.
+//! Identifiers, which are small integers. The scenario and the world (the simulation's state) store
+//! the matching names; the trace and the policies see only the identifiers.
 
 use serde::{Deserialize, Serialize};
 use std::fmt;

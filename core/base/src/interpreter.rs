@@ -1,7 +1,9 @@
 //! The interface between scripted policies and the interpreter that runs them. Only plain data
 //! crosses it.
 //!
-//! A request passes the script's state to the interpreter, and the reply returns it with a list of the edits. The interpreter therefore holds no essential state, script state is cloned with the simulation, and the interpreter can be a separate, lazily loaded wasm program ([`remote`]).
+//! A request passes the script's state to the interpreter, and the reply returns it with a list of
+//! the edits. The interpreter therefore holds no essential state, script state is cloned with the
+//! simulation, and the interpreter can be a separate, lazily loaded wasm program ([`remote`]).
 
 mod error;
 mod state;
@@ -160,7 +162,8 @@ pub struct CallResult {
     pub state: State,
     /// The edits that the call made to the state, in order.
     pub edits: Vec<Edit>,
-    /// The hashes of the parts (cells) of the state that a pure call read. Its result stays valid until an edit changes one of them.
+    /// The hashes of the parts (cells) of the state that a pure call read. Its result stays valid
+    /// until an edit changes one of them.
     pub reads: Vec<CellHash>,
     /// Lines written by `print` and `debug`.
     pub printed: Vec<String>,

@@ -1,4 +1,5 @@
-//! Time, identifiers, random streams, distributions, the event queue, and the types shared by all tables of built-in scheduling policies.
+//! Time, identifiers, random streams, distributions, the event queue, and the types shared by all
+//! tables of built-in scheduling policies.
 //!
 //! The crate must not depend on any policy, protocol or scenario. Programs use it through the crate
 //! `switchyard`; on its own it promises no compatibility.

@@ -42,7 +42,9 @@ pub trait Family: 'static {
     #[doc(hidden)]
     const SCRIPTED: Option<&'static ScriptSupport<Self::Object>> = None;
 
-    /// Keys of parameters that were added after a release. They are serialized only if they differ from the default, so that the scenario files, shared links and exercise completion codes of earlier runs stay the same.
+    /// Keys of parameters that were added after a release. They are serialized only if they differ
+    /// from the default, so that the scenario files, shared links and exercise completion codes of
+    /// earlier runs stay the same.
     #[doc(hidden)]
     const LATER_PARAMS: &'static [&'static str] = &[];
 

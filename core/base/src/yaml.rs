@@ -275,7 +275,7 @@ impl<'a> Builder<'a> {
                 }
                 Event::DocumentStart { .. } if root.is_some() => {
                     return Err(ReadError::at(
-                        mark(&span),
+                        start_position(&span),
                         phrase!(
                             "a second document starts here: expected one only",
                             "第二个文档从这里开始：只能有一个"
@@ -331,7 +331,7 @@ impl<'a> Builder<'a> {
     }
 
     fn node(&mut self, event: Event<'a>, span: &Span, depth: u32) -> Result<Node<'a>, ReadError> {
-        let mark = mark(span);
+        let mark = start_position(span);
         if depth > DEPTH_MAX {
             return Err(ReadError::at(
                 mark,
@@ -430,7 +430,7 @@ impl<'a> Builder<'a> {
         let mut defaults = Vec::new();
         loop {
             let (event, span) = self.next()?;
-            let key_mark = mark(&span);
+            let key_mark = start_position(&span);
             let key = match event {
                 Event::MappingEnd { .. } => {
                     defaults.into_iter().try_for_each(|node| merge(&mut pairs, node))?;
@@ -536,7 +536,7 @@ fn size(node: &Node) -> (u32, u32) {
     }
 }
 
-/*>>start_position*/ fn mark(span: &Span) -> SourcePosition {
+fn start_position(span: &Span) -> SourcePosition {
     SourcePosition { line: span.start.line() as u32, column: span.start.col() as u32 + 1 }
 }
 

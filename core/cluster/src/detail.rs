@@ -1,4 +1,5 @@
-//! Optional details that extend or reword a [`Sentence`], which is one finding about a Kubernetes cluster: a phrase (a message template) with its values.
+//! Optional details that extend or reword a [`Sentence`], which is one finding about a Kubernetes
+//! cluster: a phrase (a message template) with its values.
 //!
 //! Phrases are a closed set, which scripts and translations match on. A detail extends a phrase or
 //! makes it more precise. Each detail is stored in `Sentence::values` after the phrase's values:

@@ -186,8 +186,10 @@ impl Snapshot {
                     .workload
                     .map_or(1, |index| self.workloads[index].claim_sharer_count().max(1));
                 sentence.with_unchecked(
-                    &pod.unchecked_items(pods_sharing_volume_claim + usize::from(self.is_uncreated(pod)))
-                        .collect::<Vec<_>>(),
+                    &pod.unchecked_items(
+                        pods_sharing_volume_claim + usize::from(self.is_uncreated(pod)),
+                    )
+                    .collect::<Vec<_>>(),
                 )
             }
             (None, None) if explanation.remedies.is_empty() => {
@@ -209,8 +211,8 @@ impl Snapshot {
         // A refusal by admission is represented as a scheduling gate.
         let scheduling_gate_hold =
             workload.next_pod.hold_reason.as_ref().filter(|hold| hold.phrase == Phrase::Gated);
-        let quota =
-            quota::refusing_quota(&self.quotas, &pod.quota_charge).filter(|_| scheduling_gate_hold.is_none());
+        let quota = quota::refusing_quota(&self.quotas, &pod.quota_charge)
+            .filter(|_| scheduling_gate_hold.is_none());
         let is_ahead = |other: &&Pod| {
             workload.is_ordered && other.ordinal < pod.ordinal && other.phase != Phase::Ready
         };
@@ -253,7 +255,8 @@ impl Snapshot {
         })
     }
 
-    /// Appends to `sentence` the nominated pods, which were promised room and which this snapshot treats as bound.
+    /// Appends to `sentence` the nominated pods, which were promised room and which this snapshot
+    /// treats as bound.
     fn with_nominated(&self, sentence: Sentence) -> Sentence {
         let nominees =
             self.pods.iter().filter(|pod| pod.nominated_node.is_some() && pod.bound_id.is_some());
@@ -369,8 +372,12 @@ impl Snapshot {
             let nodes =
                 members.iter().map(|verdict| self.node(verdict.node).name.clone()).collect();
             let replicas = members.iter().map(|verdict| siblings[verdict.node.0 as usize]).sum();
-            let bar =
-                Bar { nodes, replicas, passed: passed(members[0]), found: format_found(&members) };
+            let bar = Bar {
+                nodes,
+                replicas,
+                passed: passed(members[0]),
+                found: format_rejected_property(&members),
+            };
             match zones.last_mut().filter(|last| last.name == name) {
                 Some(last) => last.bars.push(bar),
                 None => zones.push(Zone { name: name.to_owned(), bars: vec![bar] }),
@@ -380,7 +387,7 @@ impl Snapshot {
     }
 }
 
-/*>>format_rejected_property*/ fn format_found(members: &[&NodeRejections]) -> String {
+fn format_rejected_property(members: &[&NodeRejections]) -> String {
     let failures = || members.iter().filter_map(|verdict| verdict.first_failure());
     if let Some(resource) = failures().next().and_then(|(gate, _)| gate.resource()) {
         let max_free = failures().map(|(_, reason)| filter::free_amount(reason)).max().unwrap_or(0);

@@ -1,4 +1,6 @@
-//! Obstacles to scheduling a pod, by name: the taint, the label, the volume claim, the holder of a port, the conflicting pod. An explanation is a `Sentence`: a `Phrase` template followed by `Detail` templates.
+//! Obstacles to scheduling a pod, by name: the taint, the label, the volume claim, the holder of a
+//! port, the conflicting pod. An explanation is a `Sentence`: a `Phrase` template followed by
+//! `Detail` templates.
 
 use super::detail::Detail;
 use super::filter::{
@@ -25,7 +27,8 @@ impl Obstacles<'_> {
     /// ports or pod affinity are the cause, the specific obstacles on one example node follow.
     pub fn explain_cause(&self, groups: &[RejectionGroup]) -> Sentence {
         let mut sentence = filter::unschedulable_sentence(self.cluster, groups);
-        // A gate is a scheduler filter. Find the node that got farthest through the gates before one rejected it.
+        // A gate is a scheduler filter. Find the node that got farthest through the gates before
+        // one rejected it.
         let farthest = groups
             .iter()
             .rev()
@@ -46,7 +49,10 @@ impl Obstacles<'_> {
             sentence = self.describe(sentence, last.node, reason);
         }
         let is_confined_to_some_nodes = matches!(gate, FilterGate::Labels | FilterGate::Volume);
-        let example = passing().next().filter(|_| is_confined_to_some_nodes).map_or(last, |group| &group.verdict);
+        let example = passing()
+            .next()
+            .filter(|_| is_confined_to_some_nodes)
+            .map_or(last, |group| &group.verdict);
         match sentence.phrase {
             Phrase::FitsNow | Phrase::AllCordoned => sentence,
             _ if is_confined_to_some_nodes => {

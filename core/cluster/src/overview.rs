@@ -114,7 +114,8 @@ impl Snapshot {
         let mut groups = Vec::<PendingPodGroup>::new();
         let mut group_indices = BTreeMap::new();
         for pod in self.pods.iter().filter(|pod| pod.is_unscheduled()) {
-            // A pod has a `hold_reason` if it is held back before it reaches the scheduler's filters.
+            // A pod has a `hold_reason` if it is held back before it reaches the scheduler's
+            // filters.
             let index = *group_indices
                 .entry((pod.template, pod.hold_reason.as_ref().map(|hold| &hold.text)))
                 .or_insert(groups.len());

@@ -61,7 +61,8 @@ pub(super) struct Pod {
     pub facts: Arc<PodFacts>,
     /// Indices of the disruption budgets that select the pod.
     pub budgets: Vec<usize>,
-    /// The reason why the pod is held back before it reaches the scheduler's filters, as a translatable sentence.
+    /// The reason why the pod is held back before it reaches the scheduler's filters, as a
+    /// translatable sentence.
     pub hold_reason: Option<Sentence>,
     /// The message that the real cluster reported for the pod.
     pub message: Option<String>,

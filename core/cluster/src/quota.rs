@@ -12,7 +12,8 @@ pub(super) use switchyard_import::kubernetes::quota::{
 pub(super) fn refusal(quota: &Quota, pod: &Pod) -> Sentence {
     let [hard, used, requested] = [quota.hard, quota.used, quota.usage_of(&pod.quota_charge)]
         .map(|value| format_amount(&quota.resource, value));
-    // The message for a pod that does not state its amount of the resource. `with` fills in the phrase's placeholders, and `Detail::Unstated` adds the container's name.
+    // The message for a pod that does not state its amount of the resource. `with` fills in the
+    // phrase's placeholders, and `Detail::Unstated` adds the container's name.
     let missing_amount_message = || Phrase::QuotaNeedsAmount.with(&[&quota.name, &quota.resource]);
     match quota.container_lacking_resource(&pod.quota_charge) {
         None => {

@@ -1,4 +1,5 @@
-//! Reading of Kubernetes cluster dumps. Objects refer to each other across files, so all files are parsed first and the objects are then read kind by kind.
+//! Reading of Kubernetes cluster dumps. Objects refer to each other across files, so all files are
+//! parsed first and the objects are then read kind by kind.
 
 mod admission;
 mod assemble;
@@ -97,7 +98,8 @@ pub(super) struct FileObject<'a> {
 }
 
 impl FileObject<'_> {
-    /// Runs `reader` on the object, and adds the file name and position (by default the YAML node's `mark`) to any error.
+    /// Runs `reader` on the object, and adds the file name and position (by default the YAML node's
+    /// `mark`) to any error.
     fn read<T>(
         &self,
         reader: impl FnOnce(&Object) -> Result<T, ReadError>,
@@ -122,21 +124,26 @@ impl Snapshot {
     /// contain no nodes.
     pub fn read(files: &[File]) -> Result<Self, ClusterError> {
         if let [file] = files {
-            refuse_foreign(file)?;
+            reject_unsupported_format(file)?;
         }
         // A folder may contain other programs' files next to a dump. With several files, a foreign
         // format is therefore reported only for a file that failed to load.
         with_items(files, &mut assemble::snapshot).or_else(|error| {
             if let ClusterError::File { name, .. } = &error {
-                files.iter().filter(|file| file.name == *name).try_for_each(refuse_foreign)?;
+                files
+                    .iter()
+                    .filter(|file| file.name == *name)
+                    .try_for_each(reject_unsupported_format)?;
             }
             Err(error)
         })
     }
 
-    /// Admits the first pod that `manifest` describes, as this cluster would. Returns a snapshot in which the pod's template is registered, and the pod. The manifest may include the volume claims and the priority, storage and runtime classes that the pod refers to.
+    /// Admits the first pod that `manifest` describes, as this cluster would. Returns a snapshot in
+    /// which the pod's template is registered, and the pod. The manifest may include the volume
+    /// claims and the priority, storage and runtime classes that the pod refers to.
     pub(super) fn admit(&self, manifest: &File) -> Result<(Self, Pod), ClusterError> {
-        refuse_foreign(manifest)?;
+        reject_unsupported_format(manifest)?;
         let mut snapshot = self.clone();
         let pod = with_items(std::slice::from_ref(manifest), &mut |items| {
             items
@@ -182,7 +189,7 @@ pub(super) fn with_items<T>(
     callback(&items(files, &trees)?)
 }
 
-/*>>reject_unsupported_format*/ fn refuse_foreign(file: &File) -> Result<(), ClusterError> {
+fn reject_unsupported_format(file: &File) -> Result<(), ClusterError> {
     UnsupportedFormat::reject_if_detected(&file.bytes)
         .map_err(|kind| ClusterError::File { name: file.name.clone(), problem: kind.to_string() })
 }

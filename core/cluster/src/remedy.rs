@@ -100,7 +100,9 @@ pub(super) fn await_victims(snapshot: &Snapshot, pod: &Pod) -> Option<Remedy> {
         .max()?;
     let names = join_distinct(victims.iter().map(|victim| node::unqualified_name(&victim.name)));
     Some(Remedy {
-        change: Phrase::Preempt.with(&[&names, &highest_victim_priority]).with_detail(Detail::ByItself, &[&names]),
+        change: Phrase::Preempt
+            .with(&[&names, &highest_victim_priority])
+            .with_detail(Detail::ByItself, &[&names]),
         effect: Phrase::StopsPods.with(&[&victims.len()]),
         node: Some(snapshot.node(node).name.clone()),
     })
@@ -376,8 +378,11 @@ impl<'a> RemedySearch<'a> {
                 pod.priority = highest_victim_priority + 1;
                 pod.never_preempts = false;
             };
-            let remedy =
-                self.confirm(&edit, Phrase::RaisePriority.with(&[&names, &highest_victim_priority]), effect)?;
+            let remedy = self.confirm(
+                &edit,
+                Phrase::RaisePriority.with(&[&names, &highest_victim_priority]),
+                effect,
+            )?;
             return Some(Remedy { node, ..remedy });
         }
         let change = match Phrase::Preempt.with(&[&names, &highest_victim_priority]) {

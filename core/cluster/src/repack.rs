@@ -138,7 +138,8 @@ impl Snapshot {
         let moved = emptied
             .flat_map(|id| self.movable_pods(id))
             .filter_map(|pod| Some((pod.replacement.as_ref()?, pod.workload?)));
-        // The summary names the fields and objects that were not checked for the moved pods, which depend on how many pods share their volume claims.
+        // The summary names the fields and objects that were not checked for the moved pods, which
+        // depend on how many pods share their volume claims.
         let unchecked: Vec<&str> = moved
             .flat_map(|(replacement, index)| {
                 replacement.unchecked_items(self.workloads[index].claim_sharer_count())
@@ -161,7 +162,8 @@ impl Snapshot {
             .filter(|pod| pod.controller != Controller::Daemon && pod.phase != Phase::Terminating)
     }
 
-    /// Checks whether the node may be drained, using the cluster autoscaler's rules. `Phrase::Annotated` reports an annotation that forbids it.
+    /// Checks whether the node may be drained, using the cluster autoscaler's rules.
+    /// `Phrase::Annotated` reports an annotation that forbids it.
     fn check_drainable(&self, id: NodeId) -> Result<(), Blocker<'_>> {
         if node::is_control_plane(self.node(id)) {
             return Err((None, Phrase::ControlPlane.with(&[])));

@@ -56,7 +56,10 @@ impl<'a> Rollout<'a> {
         }
     }
 
-    /// Simulates the rollout. `change` and `effect` are sentences for the user, to which a `Detail` adds a clause. Returns `change` extended by any further steps needed, `effect` extended by the side effects, and the first new pod's node. Returns `None` if the number of running pods does not increase.
+    /// Simulates the rollout. `change` and `effect` are sentences for the user, to which a `Detail`
+    /// adds a clause. Returns `change` extended by any further steps needed, `effect` extended by
+    /// the side effects, and the first new pod's node. Returns `None` if the number of running pods
+    /// does not increase.
     pub fn simulate(
         &self,
         change: Sentence,
@@ -68,7 +71,7 @@ impl<'a> Rollout<'a> {
             .map_or(UpdateStrategy::None, |index| self.snapshot.workloads[index].update_strategy);
         let (state, change) = match update {
             // `Untried` tells the user that the rollout was not simulated.
-_ if self.replicas > REPLICAS_MAX => {
+            _ if self.replicas > REPLICAS_MAX => {
                 (self.replace_pending_only()?, change.with_detail(Detail::Untried, &[]))
             }
             UpdateStrategy::Rolling { surge, unavailable } => self.deployment(
@@ -99,8 +102,9 @@ _ if self.replicas > REPLICAS_MAX => {
             {
                 effect
             }
-            // `Rolls` adds that all replicas are replaced. `OnlyRolls` says so in place of "touches no other pod".
-Phrase::TouchesNothing => effect.with_detail(Detail::OnlyRolls, &[&self.replicas]),
+            // `Rolls` adds that all replicas are replaced. `OnlyRolls` says so in place of "touches
+            // no other pod".
+            Phrase::TouchesNothing => effect.with_detail(Detail::OnlyRolls, &[&self.replicas]),
             _ => effect.with_detail(Detail::Rolls, &[&self.replicas]),
         };
         if state.victims > 1 && state.new.len() > 1 {

@@ -9,7 +9,8 @@ use std::fmt;
 pub struct Sentence {
     /// The message template.
     pub phrase: Phrase,
-    /// The names and amounts for the phrase's placeholders, followed by the encoded [details](Self::details), which are further templates that refine the message.
+    /// The names and amounts for the phrase's placeholders, followed by the encoded
+    /// [details](Self::details), which are further templates that refine the message.
     pub values: Vec<String>,
     /// The complete message in English.
     pub text: String,

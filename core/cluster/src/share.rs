@@ -112,7 +112,8 @@ pub fn export_for_sharing(files: &[File], names: NameHandling) -> Result<String,
             writer.write_separator();
             // The items of a NodeList or a PodList have no `kind` field.
             writer.out += &format!("\n{{\"kind\":\"{}\"", object.kind);
-            // `object.node` is the object's parsed document, and `OBJECT_SHAPE` lists the fields to keep.
+            // `object.node` is the object's parsed document, and `OBJECT_SHAPE` lists the fields to
+            // keep.
             writer.fields(object.node, OBJECT_SHAPE, &["kind", "apiVersion", "items"]);
         }
         Ok(writer.out + "\n]}\n")
@@ -285,7 +286,8 @@ struct Writer {
 }
 
 impl Writer {
-    /// Writes the document node `node`. `shape` is its kind of data: `Shape::Plain` (a number, a timestamp or a keyword) is never anonymised.
+    /// Writes the document node `node`. `shape` is its kind of data: `Shape::Plain` (a number, a
+    /// timestamp or a keyword) is never anonymised.
     fn value(&mut self, node: &Node, shape: Shape) {
         match (&node.value, shape) {
             (Value::List(items), _) => {

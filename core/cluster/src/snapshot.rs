@@ -28,7 +28,8 @@ pub struct Snapshot {
     pub(super) protected_nodes: Vec<NodeId>,
     /// The latest timestamp in the input files, in seconds since the Unix epoch.
     pub(super) now: i64,
-    /// Messages about missing or ignored input. A `Sentence` is a message template (`Phrase`) with its values filled in.
+    /// Messages about missing or ignored input. A `Sentence` is a message template (`Phrase`) with
+    /// its values filled in.
     pub(super) notes: Vec<Sentence>,
 }
 

@@ -124,7 +124,8 @@ impl Snapshot {
             }
         }
         let (mut result, caveats) = run.finish();
-        result.summary = stalled_upgrade_sentence.into_iter().chain(summary(&result, &caveats)).collect();
+        result.summary =
+            stalled_upgrade_sentence.into_iter().chain(summary(&result, &caveats)).collect();
         Ok(result)
     }
 }
@@ -160,7 +161,9 @@ fn summary(result: &WhatIf, caveats: &Caveats) -> Vec<Sentence> {
     sentences
 }
 
-/// Returns the summary's closing sentence. It reports full success ("All is well after ...") only if no workload was down, no pod returned to a drained node, and no constraint was left unchecked. Otherwise it says when the cluster settled, and lists those caveats.
+/// Returns the summary's closing sentence. It reports full success ("All is well after ...") only
+/// if no workload was down, no pod returned to a drained node, and no constraint was left
+/// unchecked. Otherwise it says when the cluster settled, and lists those caveats.
 fn conclusion(result: &WhatIf, Caveats { unchecked, returned_pods }: &Caveats) -> Sentence {
     let mut sentence = Phrase::WellAfter.with(&[&format_duration(result.seconds)]);
     if !(result.outages.is_empty() && unchecked.is_empty() && returned_pods.is_empty()) {

@@ -1,6 +1,10 @@
 //! Enums over all protocols, so that a simulation can hold a replica of any protocol as one type.
 //!
-//! The simulation is written against `Protocol` and compiled once, for [`AnyReplica`], which delegates to the replica inside. Only its `Host`, the code that drives a replica, is compiled for each protocol. Messages, timers, writes and notes (the reasons for decisions) are enums too, so that all of them stay typed and can be compared. `protocols!` generates these types from the list of protocols.
+//! The simulation is written against `Protocol` and compiled once, for [`AnyReplica`], which
+//! delegates to the replica inside. Only its `Host`, the code that drives a replica, is compiled
+//! for each protocol. Messages, timers, writes and notes (the reasons for decisions) are enums too,
+//! so that all of them stay typed and can be compared. `protocols!` generates these types from the
+//! list of protocols.
 //!
 //! A trace is hashed event by event, and the hash includes a protocol's index in that list, so the
 //! list may only be appended to.
@@ -68,7 +72,9 @@ impl schemars::JsonSchema for MessageName {
     }
 }
 
-/// Generates the `Any*` enums, with one variant per protocol. In each `Name(module)`, `Name` is the replica type in `module`, which must also define `Params`, `Timer`, `Why` (its decision reasons), `Message`, `ENTRY` and `PROFILE`.
+/// Generates the `Any*` enums, with one variant per protocol. In each `Name(module)`, `Name` is the
+/// replica type in `module`, which must also define `Params`, `Timer`, `Why` (its decision
+/// reasons), `Message`, `ENTRY` and `PROFILE`.
 macro_rules! protocols {
     ($($Name:ident($module:ident)),+ $(,)?) => {
         /// A replica of any protocol.

@@ -42,8 +42,12 @@ pub(super) const fn reads_param(default: Reads) -> Param {
     }
 }
 
-/// Returns the configuration of a control plane whose replicas run with `params`. The node count, the disk's sync time and the limit on client sessions come from `values`.
-/*>>replicated_config*/ pub(super) fn replica_plan(values: KeyedValues<'_>, params: AnyParams) -> Box<ControlPlaneConfig> {
+/// Returns the configuration of a control plane whose replicas run with `params`. The node count,
+/// the disk's sync time and the limit on client sessions come from `values`.
+pub(super) fn replicated_config(
+    values: KeyedValues<'_>,
+    params: AnyParams,
+) -> Box<ControlPlaneConfig> {
     Box::new(ControlPlaneConfig::Replicas {
         nodes: values.integer("nodes") as u8,
         sync: values.duration("sync"),

@@ -59,7 +59,8 @@ impl Acks {
         quorum::majority_index(group.all, reached).unwrap_or(last).min(last)
     }
 
-    /// Returns the leader's view of `peers` for display, showing each as active and in normal replication.
+    /// Returns the leader's view of `peers` for display, showing each as active and in normal
+    /// replication.
     pub fn peer_views(&self, peers: ReplicaSet, last: Index) -> Vec<PeerView> {
         let next_index = last.next();
         let flow = super::Flow::Replicate;

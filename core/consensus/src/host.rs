@@ -1,4 +1,5 @@
-//! Traits that let a host, the code that drives a replica, be monomorphized for each protocol inside `AnyReplica`, the enum of all protocols' replicas.
+//! Traits that let a host, the code that drives a replica, be monomorphized for each protocol
+//! inside `AnyReplica`, the enum of all protocols' replicas.
 
 use super::{Effect, Outbox, Protocol};
 use std::hash::{Hash, Hasher};

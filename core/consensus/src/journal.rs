@@ -1,4 +1,6 @@
-//! A gapless log that follows a checkpoint, in three forms: on disk (`Journal`), in a message (`Suffix`), and in a replica that applies it (`LogExecutor`). `C` is the type of commands, and `S` that of snapshots.
+//! A gapless log that follows a checkpoint, in three forms: on disk (`Journal`), in a message
+//! (`Suffix`), and in a replica that applies it (`LogExecutor`). `C` is the type of commands, and
+//! `S` that of snapshots.
 
 use super::{Entries, Index, Log, Outbox, Protocol, Role, Status, StorageSummary, Term, Value};
 use switchyard_base::ids::ReplicaId;

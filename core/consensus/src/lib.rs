@@ -70,8 +70,8 @@
 //!    with what was durable is both the first start and the restart. A first start only writes and
 //!    sets timers. Every start gets the same id and the same initial membership.
 //! 4. A replica whose storage is lost or damaged must not start again under its old id, because it
-//!    has forgotten its promises. A protocol with [`Capabilities::volatile_log`] loses its log when a
-//!    majority is down at once, so Viewstamped Replication needs the parameter `disk` to be
+//!    has forgotten its promises. A protocol with [`Capabilities::volatile_log`] loses its log when
+//!    a majority is down at once, so Viewstamped Replication needs the parameter `disk` to be
 //!    durable.
 //!
 //! **Timers**
@@ -131,9 +131,10 @@
 //!    ever appended.
 //!
 //! A protocol is a module with its replica type, `Params`, `Timer`, `Message`, `Why` (the reasons
-//! for its decisions), `ENTRY` (its name and parameters) and `PROFILE` (its terminology and invariants), registered in this file by a `mod` line and a line in
-//! `protocols!`. It may build on `log`, `ballot`, `common_params` (parameters), `group`
-//! (majorities), `journal` (checkpoints, applying) and `request_handling` (requests).
+//! for its decisions), `ENTRY` (its name and parameters) and `PROFILE` (its terminology and
+//! invariants), registered in this file by a `mod` line and a line in `protocols!`. It may build on
+//! `log`, `ballot`, `common_params` (parameters), `group` (majorities), `journal` (checkpoints,
+//! applying) and `request_handling` (requests).
 //!
 //! The crate must not depend on a clock, a network, a disk or the scheduler. Programs use it
 //! through the crate `switchyard`; on its own it promises no compatibility.
@@ -169,7 +170,8 @@ mod request_handling;
 #[cfg(feature = "serde")]
 mod serialize;
 
-// These lists include older names that are kept for compatibility, such as `ROSETTA` for `COMPARISON_ROWS`, `Plan` for `ControlPlaneConfig` and `Alarm` for `TimerPurpose`.
+// These lists include older names that are kept for compatibility, such as `ROSETTA` for
+// `COMPARISON_ROWS`, `Plan` for `ControlPlaneConfig` and `Alarm` for `TimerPurpose`.
 pub use any::MessageName;
 pub use ballot::Ballot;
 pub use common_params::{Common, CommonParams};

@@ -147,7 +147,8 @@ impl<C: Value, S: Value> Protocol for MultiPaxos<C, S> {
         false
     }
 
-    /// Returns the violated invariant, if any. `PeriodOrder` requires that no accepted ballot exceeds the promised one.
+    /// Returns the violated invariant, if any. `PeriodOrder` requires that no accepted ballot
+    /// exceeds the promised one.
     fn broken(&self) -> Option<Invariant> {
         let exceeds_promise = |index| {
             self.state.get(index).is_some_and(|instance| instance.ballot > self.state.promised)
@@ -175,7 +176,7 @@ impl<C: Value, S: Value> Protocol for MultiPaxos<C, S> {
             self.state.instances_from(shown_after.next()).filter(|(_, instance)| instance.chosen);
         Some(Details {
             // The protocol's own name for the role.
-part: match self.role {
+            part: match self.role {
                 Role::Leader => "proposer",
                 Role::Follower => "acceptor",
                 _ => "preparing",

@@ -75,8 +75,9 @@ pub enum Write<C, S> {
 pub struct Paxos<C, S> {
     group: ReplicaGroup,
     params: Params,
-    /// Whether the deliberate bug (mistake) `any_value` is enabled, with which a proposer adopts any accepted value, whatever its ballot.
-/*>>adopts_any_accepted_value*/     adopts_any: bool,
+    /// Whether the deliberate bug (mistake) `any_value` is enabled, with which a proposer adopts
+    /// any accepted value, whatever its ballot.
+    adopts_any_accepted_value: bool,
     /// The log of chosen values. Invariant: every entry is applied.
     chosen: LogExecutor<C, S>,
     /// The index up to which `chosen` is on disk.
@@ -121,7 +122,7 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
         Self {
             group,
             params,
-            adopts_any: false,
+            adopts_any_accepted_value: false,
             chosen,
             stored_index,
             decrees,
@@ -134,7 +135,7 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
     }
 
     fn break_rule(&mut self, mistake: &str) {
-        self.adopts_any = mistake == "any_value";
+        self.adopts_any_accepted_value = mistake == "any_value";
     }
 
     fn on_message(&mut self, from: ReplicaId, message: Message<C, S>, out: &mut Outbox<Self>) {
@@ -181,12 +182,14 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
         self.chosen.log().get(index)
     }
 
-    /// Returns `false`, so that logs that share an entry are not checked for sharing all earlier ones (Log Matching). The log holds only chosen values, whose agreement is checked anyway.
+    /// Returns `false`, so that logs that share an entry are not checked for sharing all earlier
+    /// ones (Log Matching). The log holds only chosen values, whose agreement is checked anyway.
     fn has_one_past(&self) -> bool {
         false
     }
 
-    /// Returns the invariant that this replica violates, if any: `PeriodOrder` if it has accepted a ballot above its promise.
+    /// Returns the invariant that this replica violates, if any: `PeriodOrder` if it has accepted a
+    /// ballot above its promise.
     fn broken(&self) -> Option<Invariant> {
         let Acceptor { promised, accepted } = &self.decrees.get(&self.first_unchosen())?.acceptor;
         // `AcceptWithoutPromise` deliberately lets the accepted ballot exceed the promise. The run
@@ -233,7 +236,8 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
         })
     }
 
-    /// Lets only `Accept` be sent before pending writes are durable. It follows the replies to a `Prepare`, which was sent only after the proposer's ballot was durable.
+    /// Lets only `Accept` be sent before pending writes are durable. It follows the replies to a
+    /// `Prepare`, which was sent only after the proposer's ballot was durable.
     fn release_early(message: &mut Message<C, S>, _: &Storage<C, S>, _: Index) -> bool {
         matches!(message, Message::Synod(_, Synod::Accept { .. }))
     }

@@ -216,7 +216,8 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
         false
     }
 
-    /// Returns a violation of the order of views (periods) if the synced view is newer than the known one.
+    /// Returns a violation of the order of views (periods) if the synced view is newer than the
+    /// known one.
     fn broken(&self) -> Option<Invariant> {
         (self.durable.synced_view > self.durable.view.number).then_some(Invariant::PeriodOrder)
     }
@@ -270,7 +271,8 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
         Some(Details { part: role_name, durable, volatile, chosen: Vec::new() })
     }
 
-    /// Lets only pings leave before pending writes are durable. A primary that restarts stays in its view, so a backup must never have a write that the primary lacks.
+    /// Lets only pings leave before pending writes are durable. A primary that restarts stays in
+    /// its view, so a backup must never have a write that the primary lacks.
     fn release_early(message: &mut Message<C, S>, (durable, _): &Storage<C, S>, _: Index) -> bool {
         match message {
             Message::Ping { view, ping } if *ping >> PING_BITS < durable.start_count => {

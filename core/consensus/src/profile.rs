@@ -86,7 +86,8 @@ pub struct BrokenRule {
     /// The invariants of which one is violated first. Empty if the harm is a stale read or a lack
     /// of progress.
     pub breaks: &'static [Invariant],
-    /// A scenario, in YAML, that violates one of `breaks` or meets its own stated expectations with the mistake, and does not without it.
+    /// A scenario, in YAML, that violates one of `breaks` or meets its own stated expectations with
+    /// the mistake, and does not without it.
     pub example: &'static str,
 }
 
@@ -125,7 +126,8 @@ impl From<ReplicaId> for Datum {
     }
 }
 
-/// Generates a protocol's enum of decision reasons, `Why`, and its table `REASONS`, from each reason's fields, milestone (its protocol-independent `DecisionKind`) and sentence.
+/// Generates a protocol's enum of decision reasons, `Why`, and its table `REASONS`, from each
+/// reason's fields, milestone (its protocol-independent `DecisionKind`) and sentence.
 macro_rules! reasons {
     ($schema:literal: $($Name:ident { $($field:ident: $Type:ty),* } => $milestone:expr, $sentence:literal;)+) => {
         /// The reason for a decision.

@@ -37,7 +37,8 @@ pub enum ControlPlaneConfig {
 /// The older name of [`ControlPlaneConfig`].
 pub use self::ControlPlaneConfig as Plan;
 
-/// The marker type of the policy family (a set of interchangeable algorithms) whose members are the control planes.
+/// The marker type of the policy family (a set of interchangeable algorithms) whose members are the
+/// control planes.
 pub struct Consensus;
 
 /// A control plane with its parameters.
@@ -66,7 +67,8 @@ pub fn profile(key: &str) -> Option<&'static Profile> {
 pub fn term_noun(control: &ControlPolicy) -> &'static str {
     match control.term_numbering() {
         Numbering::Ballots => "ballot",
-        // `rosetta` is the protocol's column in the table that compares protocols. Its first cell is the word for a term.
+        // `rosetta` is the protocol's column in the table that compares protocols. Its first cell
+        // is the word for a term.
         _ => profile(control.key()).map_or("term", |profile| profile.rosetta[0]),
     }
 }

@@ -1,4 +1,5 @@
-//! Types and traits that all consensus protocols share, so that a host (the program that runs the replicas), a safety checker or the web page need not know which protocol runs.
+//! Types and traits that all consensus protocols share, so that a host (the program that runs the
+//! replicas), a safety checker or the web page need not know which protocol runs.
 //!
 //! Each protocol keeps its own terminology. The items here map it to common concepts.
 

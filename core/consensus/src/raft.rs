@@ -228,7 +228,9 @@ impl<C: Value, S: Value> Protocol for Raft<C, S> {
                 );
             }
             Message::TimeoutNow { term } => self.on_timeout_now(from, term, out),
-            Message::ReadIndex { id, reads: read_mode, .. } => self.on_read_index(from, id, read_mode, out),
+            Message::ReadIndex { id, reads: read_mode, .. } => {
+                self.on_read_index(from, id, read_mode, out)
+            }
             Message::ReadIndexReply { id, index, .. } => self.on_read_index_reply(id, index, out),
         }
     }
@@ -291,7 +293,8 @@ impl<C: Value, S: Value> Protocol for Raft<C, S> {
         self.as_view()
     }
 
-    /// Returns whether `message` may be sent before the pending disk writes are durable. If so, limits its commit index to `applied`.
+    /// Returns whether `message` may be sent before the pending disk writes are durable. If so,
+    /// limits its commit index to `applied`.
     fn release_early(message: &mut Message<C, S>, durable: &Storage<C, S>, applied: Index) -> bool {
         let is_term_durable = message.term() == durable.current_term;
         match message {

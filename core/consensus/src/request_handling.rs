@@ -23,7 +23,8 @@ pub(crate) struct CommitWaiters {
 }
 
 impl CommitWaiters {
-    /// Schedules [`super::Effect::Lead`], the signal to start acting as the leader of `term`, to be emitted when everything up to `last` is applied.
+    /// Schedules [`super::Effect::Lead`], the signal to start acting as the leader of `term`, to be
+    /// emitted when everything up to `last` is applied.
     pub fn announce_leadership_after(&mut self, term: Term, last: Index) {
         self.inherited = Some((term, last));
     }
@@ -91,7 +92,9 @@ pub(super) trait Serve: Protocol {
             Request::Propose(proposal) => {
                 out.respond(answer(proposal.id, index));
                 // The stamp is the client's session and serial number, which identify a retry.
-                Entries::one(Entry { term, payload: Payload::Command { stamp: proposal.stamp, command: proposal.command },
+                Entries::one(Entry {
+                    term,
+                    payload: Payload::Command { stamp: proposal.stamp, command: proposal.command },
                 })
             }
             Request::ProposeAll(proposals) => {

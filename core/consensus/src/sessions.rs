@@ -139,7 +139,8 @@ impl<R> Sessions<R> {
         evicted
     }
 
-    /// Returns whether a command with this stamp (its session and serial number) may be applied. Serial 0, as in the default stamp, is not tracked.
+    /// Returns whether a command with this stamp (its session and serial number) may be applied.
+    /// Serial 0, as in the default stamp, is not tracked.
     #[inline]
     pub fn admit(&self, stamp: Stamp) -> Admission<'_, R> {
         if stamp.serial == 0 { Admission::Fresh } else { self.admit_tracked(stamp) }

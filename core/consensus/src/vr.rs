@@ -25,7 +25,8 @@ mod recovery;
 pub use message::{Message, State, Timer};
 // `ENTRY` is the protocol's entry in the table of selectable protocols.
 pub use params::{ENTRY, Params};
-// The deliberate bugs that can be enabled, the protocol's description, and the reasons for its decisions.
+// The deliberate bugs that can be enabled, the protocol's description, and the reasons for its
+// decisions.
 pub use profile::{Mistake, PROFILE, Why};
 
 use super::group::{Acks, ReplicaGroup};
@@ -51,7 +52,8 @@ pub struct Numbers {
     pub last_normal_view: u64,
 }
 
-/// A replica's durable state: its numbers and its journal (the log and snapshot). The log is empty without the parameter `disk`.
+/// A replica's durable state: its numbers and its journal (the log and snapshot). The log is empty
+/// without the parameter `disk`.
 pub type Storage<C, S> = (Numbers, Journal<C, S>);
 
 /// A change of the storage.
@@ -186,12 +188,14 @@ impl<C: Value, S: Value> Protocol for Vr<C, S> {
         self.log.log().get(index)
     }
 
-    /// Returns the invariant that the replica's state violates, if any. `PeriodOrder` forbids data from a view later than the current one.
+    /// Returns the invariant that the replica's state violates, if any. `PeriodOrder` forbids data
+    /// from a view later than the current one.
     fn broken(&self) -> Option<Invariant> {
         (self.numbers.last_normal_view > self.numbers.view).then_some(Invariant::PeriodOrder)
     }
 
-    /// Returns a snapshot of the replica for display, which is unrelated to the protocol's numbered views.
+    /// Returns a snapshot of the replica for display, which is unrelated to the protocol's numbered
+    /// views.
     fn view(&self) -> ReplicaView {
         let support = if self.is_primary() {
             self.responses.answered
@@ -209,7 +213,8 @@ impl<C: Value, S: Value> Protocol for Vr<C, S> {
         self.mode == Mode::Recovering
     }
 
-    /// Returns the replica's state in the paper's terminology, for display. `chosen`, the entries decided out of order, stays empty.
+    /// Returns the replica's state in the paper's terminology, for display. `chosen`, the entries
+    /// decided out of order, stays empty.
     fn details(&self) -> Option<Details> {
         let Numbers { starts, view, last_normal_view } = self.numbers;
         let mut durable = vec![("view-number", view.into()), ("nonce", starts.into())];
@@ -230,7 +235,9 @@ impl<C: Value, S: Value> Protocol for Vr<C, S> {
         Some(Details { part: role_name, durable, volatile, chosen: Vec::new() })
     }
 
-    /// Lets a primary send its messages before its disk writes are durable. This is safe because a primary that restarts leaves its view, so it never reuses the number of an operation that did not reach its disk.
+    /// Lets a primary send its messages before its disk writes are durable. This is safe because a
+    /// primary that restarts leaves its view, so it never reuses the number of an operation that
+    /// did not reach its disk.
     fn release_early(
         message: &mut Message<C, S>,
         (durable, _): &Storage<C, S>,

@@ -90,7 +90,8 @@ pub struct Zab<C, S> {
     /// The candidates that this replica has elected and that did not answer. Votes for them are
     /// ignored.
     unresponsive: ReplicaSet,
-    /// Whether, in this election, a new round without a better vote has already interrupted the wait for `Timer::Settle`, which makes a vote final.
+    /// Whether, in this election, a new round without a better vote has already interrupted the
+    /// wait for `Timer::Settle`, which makes a vote final.
     was_interrupted: bool,
     followers: Followers,
     /// The highest epoch in a `FollowerInfo`.
@@ -98,7 +99,8 @@ pub struct Zab<C, S> {
     /// The sender, current epoch and history of the best `AckEpoch`, if its history is better than
     /// the leader's.
     best_history: Option<(ReplicaId, Term, History<C, S>)>,
-    /// The write of a new history that the deliberate bug [`Mistake::AckBeforeDisk`] defers until the next write.
+    /// The write of a new history that the deliberate bug [`Mistake::AckBeforeDisk`] defers until
+    /// the next write.
     deferred_write: Option<Write<C, S>>,
     /// The actions that wait for the commit index to advance.
     commit_waiters: CommitWaiters,
@@ -218,7 +220,8 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
         self.history.log().get(index)
     }
 
-    /// Returns the invariant that this replica violates, if any: `PeriodOrder` if its epochs are out of order.
+    /// Returns the invariant that this replica violates, if any: `PeriodOrder` if its epochs are
+    /// out of order.
     fn broken(&self) -> Option<Invariant> {
         (![self.last_zxid.epoch, self.current_epoch, self.accepted_epoch].is_sorted())
             .then_some(Invariant::PeriodOrder)
@@ -262,7 +265,9 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
         })
     }
 
-    /// Releases a leader's messages early (before pending writes are durable) once its epoch is durable, so that they stay in order. `Commit` waits, because it may safely arrive late. A follower's `Pong` is released too, and then acknowledges only durable entries.
+    /// Releases a leader's messages early (before pending writes are durable) once its epoch is
+    /// durable, so that they stay in order. `Commit` waits, because it may safely arrive late. A
+    /// follower's `Pong` is released too, and then acknowledges only durable entries.
     fn release_early(message: &mut Message<C, S>, durable: &Storage<C, S>, applied: Index) -> bool {
         match message {
             Message::Leading => true,

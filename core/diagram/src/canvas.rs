@@ -8,15 +8,14 @@ impl Colour {
     /// Returns the colour for the `number`th distinct value or message kind. `Class2` is skipped,
     /// because it is too close to the red of a violation.
     pub(crate) fn categorical(number: usize) -> Self {
-        [Self::Class0, Self::Class1, Self::Class3, Self::Class5, Self::Class4, Self::Class6]
-            [number % 6]
+        [Self::Indigo, Self::Orange, Self::Teal, Self::Violet, Self::Olive, Self::Brown][number % 6]
     }
 
     pub(crate) fn for_severity(severity: Severity) -> Self {
         match severity {
-            Severity::Plain => Self::Soft,
+            Severity::Plain => Self::MutedText,
             Severity::Good => Self::Good,
-            Severity::Fault => Self::Class1,
+            Severity::Fault => Self::Orange,
             Severity::Bad => Self::Bad,
         }
     }
@@ -35,7 +34,7 @@ impl Canvas {
     pub fn new(theme: Theme, width: f64) -> Self {
         let paint: fn(Colour) -> &'static str = match theme {
             // Inside a web page, colours are the page's CSS variables.
-Theme::Page => Colour::variable,
+            Theme::Page => Colour::variable,
             Theme::Light => ColourScheme::Light.palette(),
             Theme::Dark => ColourScheme::Dark.palette(),
             // Colours distinguish the values, so they are kept in print too.
@@ -132,7 +131,8 @@ Theme::Page => Colour::variable,
         !self.occupied.iter().any(|taken| taken.overlaps(area))
     }
 
-    /// Wraps the output of `draw` in the SVG group for `stop`, an item that can take the keyboard focus. The sentence that describes the item becomes the group's title.
+    /// Wraps the output of `draw` in the SVG group for `stop`, an item that can take the keyboard
+    /// focus. The sentence that describes the item becomes the group's title.
     pub fn focus_group(&mut self, stop: &Stop, draw: impl FnOnce(&mut Self)) {
         let first = self.element_count();
         let children = vec![Element::with_text("title", &stop.sentence)];

@@ -1,4 +1,5 @@
-//! The explanation of a checker's verdict on a recorded run: a headline, a summary, and questions with their answers.
+//! The explanation of a checker's verdict on a recorded run: a headline, a summary, and questions
+//! with their answers.
 
 mod mismatch;
 mod findings;
@@ -67,7 +68,7 @@ pub(crate) fn from_recording(
         },
         (None, None) => {
             let requested_check = &recording.question;
-let summary = match requested_check {
+            let summary = match requested_check {
                 Some(_) => translate!(
                     language,
                     "No property is violated in this run.",

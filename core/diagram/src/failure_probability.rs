@@ -26,7 +26,7 @@ pub fn point_of_no_return(curve: &[FailureEstimate]) -> Option<usize> {
     if certain_count > 0 {
         return Some(curve.len() - certain_count);
     }
-    let rise = |index: usize| hit_rate(&curve[index]) - hit_rate(&curve[index - 1]);
+    let rise = |index: usize| failure_rate(&curve[index]) - failure_rate(&curve[index - 1]);
     (1..curve.len())
         .rev()
         .filter(|&index| rise(index) > 0.0)
@@ -54,7 +54,7 @@ pub fn draw_failure_probability(
     // The left margin holds the percentage labels.
     let axis = Axis::linear(full_range, (44.0, canvas.width - 10.0));
     let point = |estimate: &FailureEstimate| {
-        (axis.x(estimate.at), BOTTOM - (BOTTOM - TOP) * hit_rate(estimate))
+        (axis.x(estimate.at), BOTTOM - (BOTTOM - TOP) * failure_rate(estimate))
     };
     for (y, label) in [(TOP, "100%"), (f64::midpoint(TOP, BOTTOM), "50%"), (BOTTOM, "0%")] {
         let font = Font::plain(11.5);
@@ -232,6 +232,6 @@ fn is_certain(estimate: &FailureEstimate) -> bool {
 }
 
 /// Returns the share of the sampled continuations that fail, which `hits` counts.
-/*>>failure_rate*/ fn hit_rate(estimate: &FailureEstimate) -> f64 {
+fn failure_rate(estimate: &FailureEstimate) -> f64 {
     f64::from(estimate.hits.min(estimate.samples)) / f64::from(estimate.samples.max(1))
 }

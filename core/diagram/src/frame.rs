@@ -8,7 +8,8 @@ use crate::{Caption, Drawing, Language, Options, Stop, Theme};
 const MARGIN: f64 = 16.0;
 /// The maximum number of lines in one paragraph.
 const LINES_MAX: usize = 12;
-/// The maximum number of a caption's reasons (questions with answers), and of its facts (general statements), that are drawn.
+/// The maximum number of a caption's reasons (questions with answers), and of its facts (general
+/// statements), that are drawn.
 const ITEMS_MAX: usize = 16;
 
 /// A picture without its frame.
@@ -29,9 +30,13 @@ impl Picture {
     /// Creates a placeholder picture that shows only `sentence`.
     pub fn empty(options: &Options, sentence: &str) -> Self {
         let mut canvas = new_canvas(options);
-        let height =
-            draw_paragraph(&mut canvas, (0.0, 12.0), Font::plain(13.0), Colour::MutedText, sentence)
-                + 12.0;
+        let height = draw_paragraph(
+            &mut canvas,
+            (0.0, 12.0),
+            Font::plain(13.0),
+            Colour::MutedText,
+            sentence,
+        ) + 12.0;
         Self {
             canvas,
             height,

@@ -1,4 +1,5 @@
-//! A recording of a distributed run (its messages and its history of client operations) with the verdict of a consistency check.
+//! A recording of a distributed run (its messages and its history of client operations) with the
+//! verdict of a consistency check.
 
 use crate::frame::{self, Picture};
 use crate::labels::{self, OperationLabels};
@@ -33,7 +34,8 @@ pub struct JudgedRecording {
 pub use self::JudgedRecording as Judged;
 
 impl JudgedRecording {
-    /// Checks the recording's history, if it has one. `consistency` overrides the model in [`Recording::question`], the check that the recording asks for.
+    /// Checks the recording's history, if it has one. `consistency` overrides the model in
+    /// [`Recording::question`], the check that the recording asks for.
     ///
     /// # Errors
     /// Returns an error if the model is not defined for some operation, located at the first such
@@ -124,7 +126,8 @@ impl JudgedRecording {
     /// Returns the views that have something to show, the most informative first.
     pub fn views(&self) -> Vec<View> {
         let Recording { marks, messages, spans, broken: violation, .. } = &self.recording;
-        // The message view has a lane for each process, with its marks (labelled moments) and spans (labelled periods).
+        // The message view has a lane for each process, with its marks (labelled moments) and spans
+        // (labelled periods).
         let has_lanes = !(marks.is_empty() && messages.is_empty() && spans.is_empty());
         let views = [(View::Operations, !self.index.keys.is_empty()), (View::Messages, has_lanes)];
         let mut views: Vec<_> = views

@@ -1,4 +1,5 @@
-//! Text labels for the operations of a client history, shared by the diagram's bars and captions so that both name an operation alike.
+//! Text labels for the operations of a client history, shared by the diagram's bars and captions so
+//! that both name an operation alike.
 
 use crate::Language;
 use crate::time_format::TimeFormat;

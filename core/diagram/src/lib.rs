@@ -44,7 +44,8 @@ mod messages;
 mod failure_probability;
 mod judged_recording;
 
-// `definition`, `definition_of`, `Outcome`, `chances`, `Judged`, `Selection`, `Chance`, `Scale` and `escaped` are older names of items exported beside them.
+// `definition`, `definition_of`, `Outcome`, `chances`, `Judged`, `Selection`, `Chance`, `Scale` and
+// `escaped` are older names of items exported beside them.
 pub use caption::Caption;
 pub use definition::{consistency_definition, criterion_definition, definition, definition_of};
 pub use drawing::{Drawing, Options, Stop, Theme, View};

@@ -29,7 +29,8 @@ const SCREEN_HEIGHT: f64 = 600.0;
 struct Diagram<'r> {
     /// The messages and events of the whole run.
     recording: &'r Recording,
-    /// The part of the recording that is shown. Its `window` is the (start, end) of the visible time.
+    /// The part of the recording that is shown. Its `window` is the (start, end) of the visible
+    /// time.
     scene: Scene<'r>,
     columns: Columns,
     layout: Layout,
@@ -139,11 +140,15 @@ impl Diagram<'_> {
         }
         for column in 0..self.columns.count {
             let x = self.columns.x(column);
-            canvas.polyline(&[(x, top), (x, self.layout.bottom)], Style::line(Colour::StrongLine, 1.0));
+            canvas.polyline(
+                &[(x, top), (x, self.layout.bottom)],
+                Style::line(Colour::StrongLine, 1.0),
+            );
         }
     }
 
-    /// Draws the events and returns their keyboard focus stops in time order. Notes (the text boxes of marks and spans, coloured by their `tone` or severity) are drawn over the arrows.
+    /// Draws the events and returns their keyboard focus stops in time order. Notes (the text boxes
+    /// of marks and spans, coloured by their `tone` or severity) are drawn over the arrows.
     fn draw_stops(&self, canvas: &mut Canvas) -> Vec<Stop> {
         let mut events = Vec::new();
         let mut stops = Vec::new();

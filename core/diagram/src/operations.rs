@@ -39,7 +39,8 @@ pub(crate) struct JudgedHistory<'h> {
     pub labels: OperationLabels<'h>,
     pub consistency: Consistency,
     pub verdict: &'h Verdict,
-    /// Data derived from the verdict, including the `culprits` (the operations that violate the model) and the `witnesses` (the others that the caption mentions).
+    /// Data derived from the verdict, including the `culprits` (the operations that violate the
+    /// model) and the `witnesses` (the others that the caption mentions).
     pub index: &'h HistoryIndex,
 }
 
@@ -70,7 +71,8 @@ impl<'h> JudgedHistory<'h> {
                 .chain(&self.index.culprits)
                 .map(|&index| self.labels.operation(index))
         };
-        let is_cycle = self.index.links.len() > 1 && self.consistency != Consistency::Fencing;
+        let is_cycle =
+            self.index.precedence_arrows.len() > 1 && self.consistency != Consistency::Fencing;
         let last = mentioned()
             .map(scene::end_time)
             .max()
@@ -79,7 +81,8 @@ impl<'h> JudgedHistory<'h> {
         mentioned().map(|operation| operation.called).chain([last]).collect()
     }
 
-    /// Returns a mark (a labelled instant in the sequence diagram) for each operation that the caption mentions, at its response time on the lane named after its client.
+    /// Returns a mark (a labelled instant in the sequence diagram) for each operation that the
+    /// caption mentions, at its response time on the lane named after its client.
     pub fn cited_marks(&self, lanes: &[String]) -> Vec<Mark> {
         let labels = OperationLabels { shows_keys: self.index.keys.len() > 1, ..self.labels };
         let mark = |&operation: &usize| {

@@ -1,4 +1,5 @@
-//! Parsers for histories of client operations, logs and traces. Each yields a [`Recording`], the input of a diagram. The format of a file is detected from its content.
+//! Parsers for histories of client operations, logs and traces. Each yields a [`Recording`], the
+//! input of a diagram. The format of a file is detected from its content.
 //!
 //! | Content | Format |
 //! | --- | --- |
@@ -66,7 +67,11 @@ pub fn read_with(text: &str, selection: &LogSelection) -> Result<Recording, Erro
         } else {
             let reading = switchyard_history::read_with_skipped_lines(text)?;
             let caption_sentences = skipped_lines_note(&reading.left_out).into_iter().collect();
-            return Ok(Recording { history: Some(reading.history), facts: caption_sentences, ..Recording::default() });
+            return Ok(Recording {
+                history: Some(reading.history),
+                facts: caption_sentences,
+                ..Recording::default()
+            });
         };
     if text.len() > BYTES_MAX {
         return Err(error_at(

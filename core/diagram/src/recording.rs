@@ -10,7 +10,8 @@ use switchyard_history::{ConsistencyCheck, History};
 pub struct Recording {
     /// The unit of all times.
     pub scale: TimeScale,
-    /// The names of the nodes, clients or services, each of which has a lane (column) in the diagram; empty for a history read from a file.
+    /// The names of the nodes, clients or services, each of which has a lane (column) in the
+    /// diagram; empty for a history read from a file.
     pub lanes: Vec<String>,
     /// The point events, in time order.
     pub marks: Vec<Mark>,
@@ -24,7 +25,8 @@ pub struct Recording {
     pub spans: Vec<Span>,
     /// The clients' operations and their results, in the same time unit.
     pub history: Option<History>,
-    /// The consistency model that the history is checked against; `None` selects the history's default. A recording with neither this field nor a history was not checked at all.
+    /// The consistency model that the history is checked against; `None` selects the history's
+    /// default. A recording with neither this field nor a history was not checked at all.
     #[serde(skip)]
     pub question: Option<ConsistencyCheck>,
     /// A violation that the history does not show, such as two leaders in one term.

@@ -1,4 +1,5 @@
-//! The SVG writer shared by the diagrams of consistency experiments, the simulator page's pictures and still images, and the charts of parameter sweeps.
+//! The SVG writer shared by the diagrams of consistency experiments, the simulator page's pictures
+//! and still images, and the charts of parameter sweeps.
 //!
 //! An [`SvgBuilder`] collects a tree of [`Element`]s, which is written as text or mirrored into a
 //! page's DOM. Styles are presentation attributes, which every viewer understands and a content

@@ -8,7 +8,8 @@ use switchyard_text::{count_with_noun, translate};
 #[derive(Clone, Copy)]
 pub(crate) struct TimeFormat {
     pub scale: TimeScale,
-    /// The number of trailing digits of a `TimeScale::Plain` (unitless) time that are decimal places.
+    /// The number of trailing digits of a `TimeScale::Plain` (unitless) time that are decimal
+    /// places.
     pub decimals: u32,
     pub language: Language,
 }

@@ -142,7 +142,7 @@ impl<M: Model> Search<'_, M> {
             let outcome = self.expand_level(&mut workers, &mut level, progress);
             self.tree.push(level);
             outcome?;
-            self.tree.cache_if_narrow(self.model);
+            self.tree.cache_frontier_if_small(self.model);
         }
         Err(Stopped)
     }
@@ -174,7 +174,10 @@ impl<M: Model> Search<'_, M> {
                 batch.expand(parents.clone(), workers)
             {
                 for (index, unmet_properties) in terminal_nodes {
-                    self.record_witness(unmet_properties, Position { depth: self.tree.depth(), index });
+                    self.record_witness(
+                        unmet_properties,
+                        Position { depth: self.tree.depth(), index },
+                    );
                 }
                 if is_last {
                     has_more |= !candidates.is_empty();

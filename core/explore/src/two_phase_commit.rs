@@ -165,7 +165,8 @@ impl Model for TwoPhaseCommit {
     }
 }
 
-/// Each participant has a lane (a column of the sequence diagram). The coordinator is the paper's transaction manager, `TM`, in lane 0.
+/// Each participant has a lane (a column of the sequence diagram). The coordinator is the paper's
+/// transaction manager, `TM`, in lane 0.
 impl Describe for TwoPhaseCommit {
     fn lanes(&self) -> Vec<String> {
         std::iter::once("TM".to_owned())

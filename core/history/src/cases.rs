@@ -1,4 +1,5 @@
-//! Solvers for exercises on histories of client operations and on data stores. Each takes a case (one instance of an exercise) as JSON and returns the answer as JSON.
+//! Solvers for exercises on histories of client operations and on data stores. Each takes a case
+//! (one instance of an exercise) as JSON and returns the answer as JSON.
 //!
 //! This module only converts a case into a [`History`](crate::History) or into commands for a
 //! [`store`](crate::store). If a search exhausts its work budget, its field of the answer is null,

@@ -30,10 +30,12 @@ pub fn describe_as(
     adjective: &str,
     verdict: &Verdict,
 ) -> Vec<String> {
-    let mut adjacent_positions = history.operations.windows(2).map(|pair| (pair[0].place, pair[1].place));
+    let mut adjacent_positions =
+        history.operations.windows(2).map(|pair| (pair[0].place, pair[1].place));
     let describer = Describer {
         history,
-        shares_lines: adjacent_positions.any(|(current, next)| current.line == next.line && current != next),
+        shares_lines: adjacent_positions
+            .any(|(current, next)| current.line == next.line && current != next),
     };
     let capitalized: String = adjective
         .chars()

@@ -22,7 +22,7 @@ pub fn check(history: &History) -> Result<Verdict, Error> {
     let mut writes = Tokens::new();
     let mut token_by_client = vec![0; history.clients.len()];
     for (index, operation) in
-        history.operations.iter().enumerate().filter(|(_, operation)| !operation.was_refused())
+        history.operations.iter().enumerate().filter(|(_, operation)| !operation.returned_false())
     {
         match (&operation.action, operation.answer()) {
             (Action::Acquire, Some(&Value::Int(token))) => {
@@ -31,10 +31,14 @@ pub fn check(history: &History) -> Result<Verdict, Error> {
             }
             (Action::Acquire, Some(other)) => {
                 let source_position = &operation.place;
-return Err(source_position.error(format!("expected a whole number as the token, not {other}")));
+                return Err(source_position
+                    .error(format!("expected a whole number as the token, not {other}")));
             }
             (Action::Write(_) | Action::Append(_) | Action::Cas(..), Some(_)) => {
-                writes.entry(&operation.key).or_default().push((index, token_by_client[operation.client]));
+                writes
+                    .entry(&operation.key)
+                    .or_default()
+                    .push((index, token_by_client[operation.client]));
             }
             _ => {}
         }

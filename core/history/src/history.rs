@@ -179,7 +179,7 @@ impl Operation {
         }
     }
 
-/*>>returned_false*/     pub(crate) fn was_refused(&self) -> bool {
+    pub(crate) fn returned_false(&self) -> bool {
         self.outcome == Outcome::Ok(Value::Flag(false))
     }
 
@@ -188,8 +188,8 @@ impl Operation {
     pub(crate) fn is_read_only(&self) -> bool {
         match &self.action {
             Action::Read | Action::Contains(_) | Action::Len => true,
-            Action::Cas(from, to) => from == to || self.was_refused(),
-            Action::Acquire | Action::Release => self.was_refused(),
+            Action::Cas(from, to) => from == to || self.returned_false(),
+            Action::Acquire | Action::Release => self.returned_false(),
             Action::Transaction(accesses) => {
                 accesses.iter().all(|access| matches!(access, Access::Read(..)))
             }

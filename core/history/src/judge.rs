@@ -10,7 +10,10 @@ use crate::{
     order,
 };
 
-/// Maximum number of transactions for which a search for a serial order supplements cycle detection, by adding an order or a mismatch (a response that no order explains), or by deciding an isolation level that cycles leave open. Undecided strict serializability is searched at any length.
+/// Maximum number of transactions for which a search for a serial order supplements cycle
+/// detection, by adding an order or a mismatch (a response that no order explains), or by deciding
+/// an isolation level that cycles leave open. Undecided strict serializability is searched at any
+/// length.
 const SEARCHED_TRANSACTIONS_MAX: usize = 200;
 
 /// A consistency model.
@@ -261,7 +264,8 @@ fn search_serializable(history: &History, work: WorkBudget) -> Result<Verdict, E
         .enumerate()
         .for_each(|(client, operation)| operation.client = client);
     let mut verdict = order::sequential(&independent, WorkBudget(work.0 / 4))?;
-    // The value that a mismatch (`misfit`) needs, and its alternative sources, are based on client order, which does not apply here.
+    // The value that a mismatch (`misfit`) needs, and its alternative sources, are based on client
+    // order, which does not apply here.
     verdict.misfit.iter_mut().for_each(|mismatch| {
         mismatch.needs = None;
         mismatch.alternatives = Vec::new();

@@ -1,6 +1,8 @@
 //! Sequential specifications: how an object responds when operations are applied one at a time.
 //!
-//! A state is a [`Value`], such as a register's content, a queue's items, or whether a lock is held. [`Model::apply`] is the reference definition, and every optimisation in the search for a valid order of operations has to agree with it.
+//! A state is a [`Value`], such as a register's content, a queue's items, or whether a lock is
+//! held. [`Model::apply`] is the reference definition, and every optimisation in the search for a
+//! valid order of operations has to agree with it.
 
 use crate::{Access, Action, Operation, Value};
 use serde::Serialize;
@@ -94,7 +96,7 @@ impl Model {
         // A set operation need not report whether it changed the set, but a reported flag must be
         // correct.
         let reports = |changed: bool| answer != Some(&Value::Flag(!changed));
-        let succeeds = |possible: bool| answer.is_none() || possible != operation.was_refused();
+        let succeeds = |possible: bool| answer.is_none() || possible != operation.returned_false();
         match (&operation.action, state) {
             (Action::Read, state) => answer.is_none_or(|answer| self.matches_answer(state, answer)),
             (Action::Write(value), state) => {

@@ -61,7 +61,11 @@ pub fn linearizable(history: &History, mut work: WorkBudget) -> Result<Verdict, 
             let mut search = search.unwrap_or_else(|| {
                 KeySearch::new(
                     history,
-                    called_no_later_than(history, indices, earliest.as_ref().and_then(response_time)),
+                    called_no_later_than(
+                        history,
+                        indices,
+                        earliest.as_ref().and_then(response_time),
+                    ),
                 )
             });
             match search.take_turn(&mut work, work_per_operation) {

@@ -1,4 +1,5 @@
-//! Parsers for history files. The format is detected from the content, and the model (the type of object, such as a register or a queue) is inferred from the operations.
+//! Parsers for history files. The format is detected from the content, and the model (the type of
+//! object, such as a register or a queue) is inferred from the operations.
 //!
 //! | begins with | is |
 //! | --- | --- |

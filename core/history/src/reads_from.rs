@@ -88,7 +88,7 @@ fn writers(history: &History) -> Result<BTreeMap<(&Value, &Value), usize>, Error
     let mut writers = BTreeMap::new();
     for (index, operation) in history.operations.iter().enumerate() {
         let source_position = &operation.place;
-let error = |message| Err(source_position.error(message));
+        let error = |message| Err(source_position.error(message));
         match &operation.action {
             _ if operation.outcome == Outcome::Failed => {}
             Action::Write(value) => {

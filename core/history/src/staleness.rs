@@ -45,7 +45,7 @@ pub fn lags(history: &History, mut work: WorkBudget) -> Result<Option<Vec<Lag>>,
     let traced = TracedHistory::new(history)?;
     if let Some(Finding::ThinAir { read }) = traced.thin_air_read {
         let source_position = &history.operations[read].place;
-return Err(source_position.error("a value is read that no operation wrote"));
+        return Err(source_position.error("a value is read that no operation wrote"));
     }
     Ok(measure(history, &traced, &mut work).ok())
 }

@@ -78,7 +78,8 @@ impl Value {
         }
     }
 
-    /// Returns the cost of copying the value against a consistency checker's [`WorkBudget`](crate::WorkBudget): one unit for every four bytes.
+    /// Returns the cost of copying the value against a consistency checker's
+    /// [`WorkBudget`](crate::WorkBudget): one unit for every four bytes.
     pub(crate) fn copy_cost(&self) -> usize {
         8 + match self {
             Self::Text(text) => text.len() / 4,

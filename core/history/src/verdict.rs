@@ -214,7 +214,8 @@ impl Finding {
         self.real_time_edges()
     }
 
-    /// Returns the anomaly's name in Elle (Jepsen's transaction checker), such as `G-single-realtime`, or `None` if the finding is not a [`Finding::Anomaly`].
+    /// Returns the anomaly's name in Elle (Jepsen's transaction checker), such as
+    /// `G-single-realtime`, or `None` if the finding is not a [`Finding::Anomaly`].
     pub fn elle_name(&self) -> Option<String> {
         let Self::Anomaly { anomaly, .. } = self else { return None };
         let name = match anomaly {

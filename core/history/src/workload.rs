@@ -18,7 +18,9 @@
 //!
 //! # Operations
 //!
-//! As in Jepsen, `f` names an operation, which begins with an `invoke` entry and ends with `ok`, `fail` or `info` (outcome unknown). A `fail` or an `info` repeats the value of its `invoke`, except as noted.
+//! As in Jepsen, `f` names an operation, which begins with an `invoke` entry and ends with `ok`,
+//! `fail` or `info` (outcome unknown). A `fail` or an `info` repeats the value of its `invoke`,
+//! except as noted.
 //!
 //! | workload | `f` | value of `invoke` | value of `ok` |
 //! | --- | --- | --- | --- |
@@ -125,7 +127,8 @@ pub struct Options {
     pub consistency_models: Vec<Criterion>,
     /// The minimum fraction of operations that must be `ok`. Maelstrom's `total` availability is 1.
     pub availability: Option<f64>,
-    /// The work budget for a checker's search for a valid explanation of the history. `lin-kv` divides it among its keys by their numbers of operations.
+    /// The work budget for a checker's search for a valid explanation of the history. `lin-kv`
+    /// divides it among its keys by their numbers of operations.
     pub work: WorkBudget,
 }
 

@@ -104,7 +104,7 @@ fn read_all(name: &str, text: &str, files: &mut Files) -> Result<Imported, Scena
     merge::strip_merge_tags(&mut root);
     let mut services = match field(&root, "services") {
         None if root.get("services").is_some() || files.has_missing_file => Vec::new(),
-        _ => read_required(&root, "services", |node| services(node, files))?,
+        _ => read_required(&root, "services", |node| read_services(node, files))?,
     };
     if services.is_empty() {
         let missing = if files.has_missing_file {
@@ -123,13 +123,13 @@ fn read_all(name: &str, text: &str, files: &mut Files) -> Result<Imported, Scena
     profiles::apply_profiles(
         &mut services,
         project.variables.get("COMPOSE_PROFILES").unwrap_or_default(),
-        &mut files.ignored,
+        &mut files.notes,
     );
-    project.variables.note_unset(&mut files.ignored);
-    note_unused_keys(&root, &SILENT_KEYS, phrase!("the file", "该文件"), &mut files.ignored)?;
+    project.variables.note_unset(&mut files.notes);
+    note_unused_keys(&root, &SILENT_KEYS, phrase!("the file", "该文件"), &mut files.notes)?;
     let mut services: Vec<_> = services.into_iter().map(|service| service.spec).collect();
     let nodes = defaults::generate_nodes(&services, defaults::HOST_CAPACITY);
-    defaults::generated_nodes_note(&nodes).into_iter().for_each(|note| files.ignored.add(note));
+    defaults::generated_nodes_note(&nodes).into_iter().for_each(|note| files.notes.add(note));
     let count = nodes.iter().map(|node| node.count).sum();
     services.iter_mut().for_each(|service| deploy::cap_replicas_per_node(service, count));
     let title = read_optional(&root, "name", read_string)?.unwrap_or_else(|| name.to_owned());
@@ -139,7 +139,7 @@ fn read_all(name: &str, text: &str, files: &mut Files) -> Result<Imported, Scena
         defaults::ASSUMPTIONS_NOTE
     );
     let scenario = Scenario { title, summary, nodes, ..defaults::base_scenario(services) };
-    Ok(Imported::new(scenario, std::mem::take(&mut files.ignored).into_notes()))
+    Ok(Imported::new(scenario, std::mem::take(&mut files.notes).into_notes()))
 }
 
 /// Returns whether YAML `text`, which is not a scenario, is a Compose file. `keys` are its
@@ -158,7 +158,7 @@ pub(super) fn is_compose(keys: &[String], text: &str) -> bool {
     }
 }
 
-/*>>read_services*/ fn services(node: &Node, files: &mut Files) -> Result<Vec<Service>, ReadError> {
+fn read_services(node: &Node, files: &mut Files) -> Result<Vec<Service>, ReadError> {
     // An `x-` entry with nothing to run is a fragment that other services reuse.
     let is_service = |pair: &&Pair| {
         !pair.key.starts_with("x-")
@@ -167,7 +167,7 @@ pub(super) fn is_compose(keys: &[String], text: &str) -> bool {
     let pairs: Vec<&Pair> = map_entries(node)?.iter().filter(is_service).collect();
     let names: BTreeSet<&str> = pairs.iter().map(|pair| pair.key.as_ref()).collect();
     let read = |pair: &&Pair| {
-        service(pair, &names, files).map_err(|error| error.with_parent_key(&pair.key))
+        read_service(pair, &names, files).map_err(|error| error.with_parent_key(&pair.key))
     };
     let mut services = pairs.iter().map(read).collect::<Result<Vec<_>, _>>()?;
     // A service must terminate if another waits for it to complete, so it becomes a job.
@@ -239,7 +239,7 @@ fn add_health_checks(
     }
     for index in assumed {
         let spec = &mut services[index].spec;
-        files.ignored.add(message!(
+        files.notes.add(message!(
             "{} has no healthcheck, so that of its image is assumed",
             "{} 没有写健康检查，假定使用其镜像的健康检查",
             spec.name
@@ -249,14 +249,18 @@ fn add_health_checks(
     Ok(())
 }
 
-/*>>read_service*/ fn service(pair: &Pair, names: &BTreeSet<&str>, files: &mut Files) -> Result<Service, ReadError> {
+fn read_service(
+    pair: &Pair,
+    names: &BTreeSet<&str>,
+    files: &mut Files,
+) -> Result<Service, ReadError> {
     let name = pair.key.as_ref();
     let node = &pair.node;
     let mut spec = ServiceSpec {
         name: name.to_owned(),
         replicas: 1,
         start: defaults::START_DELAY,
-        image: image(name, node, files)?,
+        image: read_image(name, node, files)?,
         update: deploy::default_update_strategy(),
         restart: restart::docker_default(),
         ..ServiceSpec::default()
@@ -267,7 +271,7 @@ fn add_health_checks(
     read_optional(node, "restart", |policy| restart::read_restart(policy, &mut spec.restart))?;
     let dependencies = depends::read_dependencies(pair, names, files)?;
     spec.depends_on = dependencies.conditions;
-    let notes = &mut files.ignored;
+    let notes = &mut files.notes;
     spec.health =
         read_optional(node, "healthcheck", |check| health::read_health_check(check, notes))?
             .flatten();
@@ -290,21 +294,21 @@ fn add_health_checks(
     Ok(Service { spec, profiles, optional: dependencies.optional })
 }
 
-/*>>read_image*/ fn image(name: &str, node: &Node, files: &mut Files) -> Result<Image, ReadError> {
+fn read_image(name: &str, node: &Node, files: &mut Files) -> Result<Image, ReadError> {
     let named = |name: String| Image { name, size: defaults::IMAGE_MB };
     if let Some(provider) = field(node, "provider") {
         let kind = read_optional(provider, "type", read_string)
             .map_err(|error| error.with_parent_key("provider"))?
             .unwrap_or_default();
-        files.ignored.add(message!(
+        files.notes.add(message!(
             "{name} comes from a provider ({kind}) and is taken to be there at once",
             "{name} 来自提供者（{kind}），视为立即可用"
         ));
         return Ok(Image { name: format!("{name} (provided)"), size: 0.0 });
     }
     // The image name may have no letters or digits left if its variables are unset.
-    if let Some(image) =
-        read_optional(node, "image", read_string)?.filter(|image| image.contains(char::is_alphanumeric))
+    if let Some(image) = read_optional(node, "image", read_string)?
+        .filter(|image| image.contains(char::is_alphanumeric))
     {
         return Ok(named(image));
     }

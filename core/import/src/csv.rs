@@ -18,7 +18,8 @@ use super::{Imported, ImportedConfig};
 use std::collections::BTreeSet;
 use switchyard_base::policy::Policy;
 use switchyard_scenario::{
-    Additions, NodeSpec, Policies, RunConfig, Scenario, ScenarioError, Source, TaskSpec, VERSION,
+    AddedScenarioKeys, NodeSpec, Policies, RunConfig, Scenario, ScenarioError, Source, TaskSpec,
+    VERSION,
 };
 use switchyard_text::{Message, message, phrase};
 
@@ -42,7 +43,7 @@ pub(super) fn read(name: &str, text: &str, map: &ColumnMap) -> Result<ImportedCo
     if kind == TableKind::Periodic {
         notes.extend(periodic::overload_note(&tasks, &nodes));
         notes.extend(
-            (std::mem::take(&mut additions) != Additions::default())
+            (std::mem::take(&mut additions) != AddedScenarioKeys::default())
                 .then(|| table::BURSTS_DROPPED_NOTE.into()),
         );
     }

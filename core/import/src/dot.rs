@@ -1,4 +1,6 @@
-//! Imports Graphviz DOT graphs. Each vertex becomes a task, named after its label. A task waits for its predecessors, or for its successors if the edges mean "depends on" (`edge_meaning.rs` lists the convention of each tool).
+//! Imports Graphviz DOT graphs. Each vertex becomes a task, named after its label. A task waits for
+//! its predecessors, or for its successors if the edges mean "depends on" (`edge_meaning.rs` lists
+//! the convention of each tool).
 //!
 //! The whole DOT language is supported: edge chains, subgraphs at either end of an edge, defaults,
 //! ports, quoted and HTML names, and comments. The attributes used are `work` (or `runtime`,

@@ -68,7 +68,7 @@ const NAMESPACE_LABEL: &str = "kubernetes.io/metadata.name";
 /// The default maximum number of pods on a node.
 const DEFAULT_POD_CAPACITY: u32 = 110;
 /// The maximum length of a list of labels, values or images in a scenario.
-/*>>SCENARIO_LIST_LEN_MAX*/ const ENTRIES_MAX: usize = 200;
+const SCENARIO_LIST_LEN_MAX: usize = 200;
 /// The minimum length of a run. It is long enough to replace the pods of a node that is lost early.
 const RUN_LENGTH_MIN: Duration = Duration::from_secs(600);
 
@@ -105,7 +105,8 @@ impl Context {
     }
 }
 
-/// A service (the simulator's group of identical containers) with the namespace, kind and name of the workload that it comes from.
+/// A service (the simulator's group of identical containers) with the namespace, kind and name of
+/// the workload that it comes from.
 struct NamespacedService {
     converted: ConvertedService,
     key: ObjectKey,
@@ -167,7 +168,7 @@ fn read_documents(name: &str, mut documents: Vec<Node>) -> Result<Imported, Read
             });
         }
     }
-    Ok(finish(name, specs, nodes, cx.ignored))
+    Ok(build_scenario(name, specs, nodes, cx.ignored))
 }
 
 /// Converts the workloads among `objects` to services.
@@ -176,7 +177,8 @@ fn read_workloads(
     cx: &mut Context,
 ) -> Result<Vec<NamespacedService>, ReadError> {
     let cluster = live_cluster::group_by_owner(objects)?;
-    // Roots are objects that no controller in the file owns. Orphans are pods whose owner is not in the file.
+    // Roots are objects that no controller in the file owns. Orphans are pods whose owner is not in
+    // the file.
     let mut namespaces = BTreeSet::new();
     for (object, _) in cluster.roots.iter().filter(|(object, _)| live_cluster::makes_pods(object)) {
         namespaces.insert(object.namespace().map_err(|error| object.locate_error(error))?);
@@ -305,7 +307,7 @@ fn unique_name(name: &str, key: &ObjectKey, taken: &mut BTreeSet<String>) -> Str
     names.find(|name| taken.insert(name.clone())).expect("numbers do not end")
 }
 
-/*>>build_scenario*/ fn finish(
+fn build_scenario(
     name: &str,
     mut services: Vec<ServiceSpec>,
     mut nodes: Vec<NodeSpec>,

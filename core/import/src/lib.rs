@@ -85,7 +85,8 @@ impl From<Imported> for ImportedConfig {
 }
 
 impl ImportedConfig {
-    /// Converts to the stable public [`Imported`] type, with a note if that drops the tasks' I/O bursts.
+    /// Converts to the stable public [`Imported`] type, with a note if that drops the tasks' I/O
+    /// bursts.
     fn into_imported(self) -> Imported {
         let Self { config: RunConfig { scenario, additions, .. }, ignored } = self;
         Imported { scenario, ignored }

@@ -35,7 +35,7 @@ pub(super) fn locate_problem(
             .map(|manifest| {
                 let kind = manifest.get("kind").and_then(text_of).unwrap_or("object");
                 let position = manifest.mark;
-(position, format!("{kind} {name}.{rest}"))
+                (position, format!("{kind} {name}.{rest}"))
             }),
         _ => None,
     };

@@ -47,7 +47,8 @@ pub fn open_several(
         for document in documents.iter().filter(|_| format == Format::Kubernetes) {
             let Some(key) = key(document) else { continue };
             let object = truncate_for_message(&format!("{} {}", key.kind, key.name));
-            if let Some((file, line)) = definitions.insert(key, (input_files.len(), document.mark.line))
+            if let Some((file, line)) =
+                definitions.insert(key, (input_files.len(), document.mark.line))
                 && let Some(earlier) = input_files.get_mut(file)
             {
                 earlier.remove_document(line);

@@ -29,7 +29,8 @@ const SUFFIXES: [(&str, f64); 16] = [
     ("Ei", 1_152_921_504_606_846_976.0),
 ];
 
-/// Parses a non-negative Kubernetes quantity from a YAML node. Errors point to `node.mark`, its position in the source.
+/// Parses a non-negative Kubernetes quantity from a YAML node. Errors point to `node.mark`, its
+/// position in the source.
 pub fn read_quantity(node: &Node) -> Result<f64, ReadError> {
     let value = match &node.value {
         Value::Unsigned(value) => *value as f64,

@@ -3,10 +3,11 @@
 //! A log has a header of comments (`; Key: value`), then one job per line as 18 numbers, with -1
 //! for unknown. Each job becomes a task. The submit time is its arrival, the run time its work, the
 //! allocated (or else requested) processors its CPU demand, and the user its tenant. If the log has
-//! 2 to 8 queues, they become the task classes (groups with their own metrics), named as in the header. Otherwise jobs are classed by
-//! size, so that the classes are always few and meaningful. The machine becomes one node with the
-//! header's number of processors, and jobs wait in one central queue. A job's requested time is its
-//! estimate; if the log has any, size-based policies use them.
+//! 2 to 8 queues, they become the task classes (groups with their own metrics), named as in the
+//! header. Otherwise jobs are classed by size, so that the classes are always few and meaningful.
+//! The machine becomes one node with the header's number of processors, and jobs wait in one
+//! central queue. A job's requested time is its estimate; if the log has any, size-based policies
+//! use them.
 //!
 //! Jobs that never started delay no others and are omitted. The partial executions of a swapped-out
 //! job are omitted if the job has a summary line, and otherwise merged into one job.
@@ -82,7 +83,8 @@ pub(super) fn read(name: &str, lines: &mut dyn BufRead) -> Result<Imported, Scen
     Ok(Imported::new(scenario(name, header, jobs, &mut ignored), ignored))
 }
 
-/// Returns the jobs that can be simulated, and adds notes for the user to `ignored` that count the others.
+/// Returns the jobs that can be simulated, and adds notes for the user to `ignored` that count the
+/// others.
 fn runnable_jobs(mut jobs: Vec<Job>, ignored: &mut Vec<Message>) -> Vec<Job> {
     let total = jobs.len();
     let mut note = |count: usize, description: Phrase| {
@@ -272,7 +274,9 @@ fn header_number(header: &[String], key: &str) -> Option<u32> {
     number.parse().ok().filter(|number| *number > 0)
 }
 
-/// Converts the jobs to tasks, with one workload source per class. Uses a single source if jobs of different classes are submitted at the same time, since ties keep their order only within a source.
+/// Converts the jobs to tasks, with one workload source per class. Uses a single source if jobs of
+/// different classes are submitted at the same time, since ties keep their order only within a
+/// source.
 fn sources(header: &[String], jobs: &[Job], with_memory: bool) -> Vec<Source> {
     let classes = Classes::from_log(header, jobs);
     let mut submits: Vec<_> =

@@ -7,9 +7,9 @@
 //! of averages are skipped, and notes report this. Task names are kept unchanged.
 //!
 //! A log may give a start and an end instead of a length. Arrivals that are dates, Unix times or
-//! times of day are relative to the earliest one (`conventions.rs`). In `sacct` output (`slurm.rs`),
-//! steps and jobs that never started are omitted; `log_formats.rs` recognises other logs. Unknown
-//! headings can be mapped to columns (`map.rs`, `chooser.rs`).
+//! times of day are relative to the earliest one (`conventions.rs`). In `sacct` output
+//! (`slurm.rs`), steps and jobs that never started are omitted; `log_formats.rs` recognises other
+//! logs. Unknown headings can be mapped to columns (`map.rs`, `chooser.rs`).
 //!
 //! In errors, `column` is the 1-based index of the cell in its row, and `path` is the column's
 //! name.
@@ -41,7 +41,7 @@ use row::{AMOUNT_MAX, Row};
 use sheet::{Sheet, is_blank_or_divider};
 use slurm::RowKind;
 use std::collections::BTreeMap;
-use switchyard_scenario::{Additions, LISTED_TASKS_MAX, ScenarioError, TaskSpec};
+use switchyard_scenario::{AddedScenarioKeys, LISTED_TASKS_MAX, ScenarioError, TaskSpec};
 use switchyard_text::{Message, Phrase, localise, message, phrase};
 
 pub(super) use conventions::UNIX_TIME_RANGE;
@@ -114,7 +114,7 @@ pub(super) const BURSTS_DROPPED_NOTE: Phrase = phrase!(
 pub struct MappedTable {
     pub table: Table,
     /// The I/O bursts of the tasks, stored under workload source 0.
-    pub additions: Additions,
+    pub additions: AddedScenarioKeys,
     /// The units that the times were written in, each once and in seconds.
     pub time_units: Vec<f64>,
 }
@@ -133,7 +133,7 @@ pub(super) struct ParsedTable {
     pub tasks: Vec<TaskSpec>,
     pub notes: Vec<Message>,
     /// The I/O bursts of the tasks.
-    pub additions: Additions,
+    pub additions: AddedScenarioKeys,
     pub kind: TableKind,
     pub time_units: Vec<f64>,
     /// The least important note, to be listed after those that arise when the scenario is built.
@@ -220,8 +220,8 @@ fn tasks(
     sheet: &Sheet,
     conventions: &TableConventions,
     notes: &mut Notes,
-) -> Result<(Vec<TaskSpec>, Additions), ScenarioError> {
-    let mut additions = Additions::default();
+) -> Result<(Vec<TaskSpec>, AddedScenarioKeys), ScenarioError> {
+    let mut additions = AddedScenarioKeys::default();
     let mut tasks = Vec::new();
     let mut priorities = Vec::new();
     let mut ids = BTreeMap::new();
@@ -229,7 +229,7 @@ fn tasks(
     let mut rows = sheet.data_rows().peekable();
     while let Some(record) = rows.next() {
         let record = record.map_err(scenario_error)?;
-        let row = Row { record: &record, columns: &sheet.columns, survey: conventions };
+        let row = Row { record: &record, columns: &sheet.columns, conventions };
         let is_last =
             || !matches!(rows.peek(), Some(Ok(next)) if next.iter().any(|cell| !cell.is_empty()));
         if is_blank_or_divider(&record)
@@ -278,11 +278,11 @@ fn tasks(
 /// last row that was not a job step.
 fn is_runnable(row: &Row, last_job_id: &mut String, notes: &mut Notes) -> bool {
     let id = row.cell_text("id");
-    let slurm = row.survey.slurm.as_ref();
+    let slurm = row.conventions.slurm.as_ref();
     let kind =
         slurm.map_or(RowKind::Job, |slurm| slurm.row_kind(id, row.cell_text("name"), last_job_id));
     // Slurm also lists the steps within each job, which are not jobs themselves.
-if kind == RowKind::Step {
+    if kind == RowKind::Step {
         notes.step_rows += 1;
         return false;
     }

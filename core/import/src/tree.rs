@@ -1,4 +1,5 @@
-//! Typed readers for other programs' YAML and JSON. Errors have their position in the file (a node's `mark`), and unread fields are reported at the end.
+//! Typed readers for other programs' YAML and JSON. Errors have their position in the file (a
+//! node's `mark`), and unread fields are reported at the end.
 
 use std::collections::BTreeMap;
 use std::fmt::Display;

@@ -119,7 +119,8 @@ struct TaskExecution {
 }
 
 impl Workflow {
-    /// Reads a workflow from a node of the parsed file. Errors point at the node's `mark`, its source position.
+    /// Reads a workflow from a node of the parsed file. Errors point at the node's `mark`, its
+    /// source position.
     fn read(node: &Node, ignored: &mut ImportNotes) -> Result<Self, ReadError> {
         let specification = field(node, "specification");
         let execution = field(node, "execution").unwrap_or(node);

@@ -1,4 +1,5 @@
-//! The built-in experiments: small distributed systems whose properties are checked. The files are in `static/lab/scenarios/`.
+//! The built-in experiments: small distributed systems whose properties are checked. The files are
+//! in `static/lab/scenarios/`.
 
 use super::{store, threat};
 use serde::Deserialize;
@@ -123,7 +124,8 @@ macro_rules! table {
     };
 }
 
-/// The experiments on protocols. Each row has the group, the name, the Chinese title and the Chinese summary.
+/// The experiments on protocols. Each row has the group, the name, the Chinese title and the
+/// Chinese summary.
 const PROTOCOL_BUILTINS: [Builtin; 15] = table! {
     BrokenRules "raft-commit-old-term" "Raft：凭副本数提交旧任期的条目"
         "旧任期的条目即使已在多数副本上，仍可能被覆盖。领导者若只凭副本数就提交它，后来的领导者就可能缺少已提交的条目（Raft 论文图 8）。";

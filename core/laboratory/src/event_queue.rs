@@ -1,4 +1,6 @@
-//! The event queue, with the timers of replicas, that this crate's timed simulations share: [`super::store`] (a replicated store), [`super::threat`] (a scheduler under attack) and [`super::workbench`] (tests of Maelstrom nodes).
+//! The event queue, with the timers of replicas, that this crate's timed simulations share:
+//! [`super::store`] (a replicated store), [`super::threat`] (a scheduler under attack) and
+//! [`super::workbench`] (tests of Maelstrom nodes).
 
 use std::collections::BTreeMap;
 use switchyard_base::clock::{Duration, Time};

@@ -1,4 +1,5 @@
-//! Experiments, as files and as shareable links. They are the scenarios of the laboratory, which checks the correctness of distributed systems.
+//! Experiments, as files and as shareable links. They are the scenarios of the laboratory, which
+//! checks the correctness of distributed systems.
 //!
 //! A link is `x1.` followed by the base64url encoding of zlib-compressed text. The text may be any
 //! input that the laboratory can open.

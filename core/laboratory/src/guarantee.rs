@@ -3,7 +3,8 @@
 use switchyard_consensus::Invariant;
 use switchyard_diagram::{Text, text};
 
-/// An invariant that the scheduler simulation checks, or a property that only the laboratory (this crate's experiments on protocols) checks.
+/// An invariant that the scheduler simulation checks, or a property that only the laboratory (this
+/// crate's experiments on protocols) checks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Guarantee {
     /// An invariant that the scheduler simulation checks too.

@@ -1,4 +1,6 @@
-//! The hunt, a random search for counterexamples. This module maps each seed to a run of a schedule (untimed replicas and a list of steps, drawn as a random walk) or of a scheduler scenario (a timed simulation).
+//! The hunt, a random search for counterexamples. This module maps each seed to a run of a schedule
+//! (untimed replicas and a list of steps, drawn as a random walk) or of a scheduler scenario (a
+//! timed simulation).
 //!
 //! The first seeds keep the user's settings, since a counterexample with those is the most useful.
 //! If the target is a safety violation, later seeds vary the protocol's parameters. A protocol with
@@ -29,7 +31,7 @@ const UNVARIED_SCHEDULE_SEEDS: u64 = 3_000;
 /// runs.
 const UNVARIED_SCENARIO_SEEDS: u64 = 128;
 /// The number of random walks that replace one run of a scenario.
-/*>>WALKS_PER_SCENARIO_RUN*/ const WALKS_PER_WORLD: usize = 8;
+const WALKS_PER_SCENARIO_RUN: usize = 8;
 /// The injected bug that harms only liveness.
 const LIVENESS_MISTAKE: &str = "stale_ignored";
 /// The built-in scenario with the scripted faults and the condition that expose `LIVENESS_MISTAKE`.
@@ -151,7 +153,7 @@ impl<'a> CounterexampleSearch<'a> {
             }
             SearchTarget::World(_) if seed % 4 == 1 => {
                 let schedule = Schedule::new(original.clone());
-                let found = (0..WALKS_PER_WORLD)
+                let found = (0..WALKS_PER_SCENARIO_RUN)
                     .find_map(|_| self.walk_with_wide_params(&schedule, rng.next_u64(), rng));
                 Ok(found.map(|found| Counterexample { seed, ..found }))
             }
@@ -228,7 +230,8 @@ impl<'a> CounterexampleSearch<'a> {
         self.walk(original, self.vary_learners(original, control, rng), seed)
     }
 
-    /// Returns `original` with the consensus protocol `control` and, one time in 8, a learner if that is allowed. Returns it unchanged if that would make too many replicas.
+    /// Returns `original` with the consensus protocol `control` and, one time in 8, a learner if
+    /// that is allowed. Returns it unchanged if that would make too many replicas.
     fn vary_learners(
         &self,
         original: &Schedule,

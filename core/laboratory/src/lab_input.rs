@@ -1,4 +1,5 @@
-//! [`LabInput`], the common interface to every input of the laboratory, the tool for protocol experiments: running it, searching it randomly or exhaustively, and estimating probabilities.
+//! [`LabInput`], the common interface to every input of the laboratory, the tool for protocol
+//! experiments: running it, searching it randomly or exhaustively, and estimating probabilities.
 
 use super::Exploration;
 use super::builtin::{Builtin, builtins};
@@ -24,7 +25,8 @@ const REPLICA_STATES_MAX: u64 = 3_000_000;
 
 /// An experiment, a scheduler scenario, or an imported history or trace.
 ///
-/// An experiment has one system: a key-value store with its clients, a schedule (explicit steps for consensus replicas), a textbook model, or a threat (a scheduler under attack).
+/// An experiment has one system: a key-value store with its clients, a schedule (explicit steps for
+/// consensus replicas), a textbook model, or a threat (a scheduler under attack).
 #[derive(Clone, Debug)]
 pub struct LabInput {
     text: String,
@@ -46,7 +48,8 @@ enum Kind {
 }
 
 impl LabInput {
-    /// Opens `text`, which may be the name of a built-in, a link from the laboratory or the playground (the scheduler simulator's page), or the contents of a file.
+    /// Opens `text`, which may be the name of a built-in, a link from the laboratory or the
+    /// playground (the scheduler simulator's page), or the contents of a file.
     ///
     /// # Errors
     /// Returns an error if the input is invalid, with the problem and its location.
@@ -407,7 +410,8 @@ fn parse_log_selection(overrides: &[(&str, &str)]) -> Result<LogSelection, Strin
     Ok(selection)
 }
 
-/// Marks a recording without a history as checked, by giving it a `question` (the consistency check to apply). This distinguishes an experiment from an imported trace, which is not checked.
+/// Marks a recording without a history as checked, by giving it a `question` (the consistency check
+/// to apply). This distinguishes an experiment from an imported trace, which is not checked.
 fn as_checked(mut recording: Recording) -> Recording {
     if recording.history.is_none() {
         let question = ConsistencyCheck {

@@ -132,14 +132,15 @@ fn step_labels<M: Describe>(model: &M, path: &[M::Step]) -> Vec<String> {
     let mut state = model.start();
     let take_step = |step| {
         let description = model.tell(&state, step);
-let label = description.words;
+        let label = description.words;
         state = model.next(&state, step).expect("the steps of a path can be taken");
         label
     };
     path.iter().map(take_step).collect()
 }
 
-/// Replays the steps with the given labels and records them as a sequence diagram, with one lane per node. Stops at the first violated safety property.
+/// Replays the steps with the given labels and records them as a sequence diagram, with one lane
+/// per node. Stops at the first violated safety property.
 fn record<M: Describe>(model: &M, steps: &[String]) -> Recording {
     let initial_message = |(from, to, label)| Message { from, to, sent: 0, arrived: None, label };
     let messages = model.sent_at_start().into_iter().map(initial_message).collect();

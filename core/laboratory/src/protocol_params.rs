@@ -92,7 +92,8 @@ pub(super) fn excess_drift_text() -> Text {
 
 /// Returns the explanations for `violation` that follow from the protocol's parameters.
 pub(super) fn violation_causes(control: &ControlPolicy, violation: Option<Guarantee>) -> Vec<Text> {
-    // A protocol's mistakes are the bugs that can be injected. Each breaks one rule, and is described by a what-if question.
+    // A protocol's mistakes are the bugs that can be injected. Each breaks one rule, and is
+    // described by a what-if question.
     let rules = profile(control.key()).map_or(&[][..], |profile| profile.mistakes);
     let rule = rules.iter().find(|rule| Some(rule.key) == control.injected_bug()).map(|rule| {
         let key = rule.key;

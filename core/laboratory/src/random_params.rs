@@ -31,7 +31,8 @@ const CANDIDATE_VALUES: [(&str, &[u32]); 14] = [
     ("trailing_entries", &[1, 3]),
 ];
 
-/// Returns `original`, a protocol with its parameters, with random values for some of the parameters that `can_vary` allows. A value that conflicts with the others is skipped.
+/// Returns `original`, a protocol with its parameters, with random values for some of the
+/// parameters that `can_vary` allows. A value that conflicts with the others is skipped.
 pub(super) fn randomise_params(
     original: &ControlPolicy,
     can_vary: impl Fn(&str) -> bool,

@@ -45,7 +45,8 @@ pub(super) fn random_walk(
         let mut messages: Vec<_> = replicas.deliverable_messages().collect();
         // Most bugs need an exchange of messages to continue, so prefer the latest messages.
         if rng.below(10) < prefer_recent_tenths {
-            let latest = messages.iter().map(|(send_index, _)| *send_index).max().unwrap_or_default();
+            let latest =
+                messages.iter().map(|(send_index, _)| *send_index).max().unwrap_or_default();
             messages.retain(|(send_index, _)| latest - send_index < replicas.replica_set().len());
             enabled.retain(|step| !matches!(step, Step::Deliver(target) | Step::Duplicate(target) if messages.iter().all(|(_, message)| message != target)));
         }

@@ -38,7 +38,9 @@ use switchyard_trace::predicate::{EventCategories, EventCategory};
 
 /// The maximum number of messages in flight. Further messages are lost.
 const IN_FLIGHT_MAX: usize = 250;
-/// The maximum number of deliveries in one `talk` step (which delivers all messages among some replicas), or of replies in one `exchange` step (which delivers a message and its replies), since some protocols never stop sending.
+/// The maximum number of deliveries in one `talk` step (which delivers all messages among some
+/// replicas), or of replies in one `exchange` step (which delivers a message and its replies),
+/// since some protocols never stop sending.
 const DELIVERIES_PER_STEP_MAX: usize = 200;
 
 #[derive(Clone, Debug)]
@@ -221,7 +223,8 @@ impl Replicas {
             Step::Timer(id, index) => self.fire_nth(*id, TimerPurpose::Other, *index)?,
             Step::Write(id) => {
                 node(id).filter(|node| node.replica.status().role == Role::Leader)?;
-                // The stamp (client session and serial number) only serves to detect retries, and there are none.
+                // The stamp (client session and serial number) only serves to detect retries, and
+                // there are none.
                 let proposal =
                     Proposal { id: RequestId(0), stamp: Stamp::default(), command: number? };
                 Arc::make_mut(&mut self.nodes[id.index()]).pending_writes.push(proposal.command);
@@ -343,7 +346,8 @@ impl Replicas {
         Some(())
     }
 
-    /// Ends the leases that are over when `timer` is due. Without a lease clock, that depends on the timer's purpose, which `alarm` returns.
+    /// Ends the leases that are over when `timer` is due. Without a lease clock, that depends on
+    /// the timer's purpose, which `alarm` returns.
     fn wait_for(&mut self, id: ReplicaId, timer: AnyTimer) {
         if let Some(clock) = &mut self.lease_clock {
             for (holder, lease) in clock.advance_until_due((id, timer)) {

@@ -1,4 +1,5 @@
-//! The results of the laboratory (experiments and searches on distributed protocols), as plain data.
+//! The results of the laboratory (experiments and searches on distributed protocols), as plain
+//! data.
 
 use serde::{Deserialize, Serialize};
 use switchyard_diagram::{Exploration, PropertyOutcome, Text};
@@ -46,8 +47,8 @@ pub struct Counterexample {
     pub storyboard: Vec<Text>,
 }
 
-/// Converts a model checker's report into an `Exploration`. `names` has one name per checked property, and
-/// `to_yaml` turns a path into a scenario file.
+/// Converts a model checker's report into an `Exploration`. `names` has one name per checked
+/// property, and `to_yaml` turns a path into a scenario file.
 pub(super) fn exploration_from_report<S>(
     report: Report<S>,
     names: Vec<Text>,

@@ -83,7 +83,8 @@ pub(super) fn find_counterexample(
         first_hit(run, condition).ok().flatten().map(|hit| last_hit = hit).is_some()
     };
     let faults = shrink(faults, &mut |faults| holds(&with_faults(faults)));
-    // The expectations, lanes (variants to compare) and summary apply only to the author's original run.
+    // The expectations, lanes (variants to compare) and summary apply only to the author's original
+    // run.
     let mut found = with_faults(&faults);
     found.scenario.expect.clear();
     found.scenario.lanes.clear();

@@ -106,7 +106,8 @@ impl Budget {
             duplicates,
             ..
         } = self;
-        // An exchange delivers a message and its reply, and a talk all messages among some replicas.
+        // An exchange delivers a message and its reply, and a talk all messages among some
+        // replicas.
         let [deliveries, exchanges, drops, talks] = [None; 4];
         [
             Some(campaigns),
@@ -274,7 +275,8 @@ impl Schedule {
             .collect()
     }
 
-    /// Replays the steps and records them for a space-time diagram, whose `facts` are remarks on the run.
+    /// Replays the steps and records them for a space-time diagram, whose `facts` are remarks on
+    /// the run.
     pub(super) fn recording(&self) -> Recording {
         let mut recording = record_steps(self.initial_replicas(true), &self.control, &self.steps);
         recording.facts.extend(self.drifts_too_far().then(protocol_params::excess_drift_text));
@@ -502,8 +504,9 @@ impl Model for StateSpace {
     /// Hashes the state with the budget used, which determines the enabled steps, and with the
     /// predicates' values, which can depend on the last step's events.
     fn fingerprint(&self, state: &Replicas) -> u64 {
-        let used: [u8; Step::KIND_COUNT] =
-            std::array::from_fn(|kind_index| self.budget[kind_index].map_or(0, |_| state.step_counts[kind_index]));
+        let used: [u8; Step::KIND_COUNT] = std::array::from_fn(|kind_index| {
+            self.budget[kind_index].map_or(0, |_| state.step_counts[kind_index])
+        });
         let met = self.properties.iter().fold(0_u64, |bits, (.., check)| match check {
             PropertyCheck::Meets(condition) => bits << 1 | u64::from(state.meets(condition)),
             PropertyCheck::NotViolated(_) | PropertyCheck::WriteAnswered => bits,

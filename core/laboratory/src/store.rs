@@ -4,8 +4,8 @@
 //! The store runs on one node, on the log of any consensus protocol, or on leaderless quorums.
 //! Clients read and write, or run a coordination recipe such as a lock. Every random draw is a
 //! function of the seed, a location and a time, so removing a step from the script does not change
-//! the delays of the others; shrinking a counterexample relies on that. The manual describes the fields and the
-//! rules.
+//! the delays of the others; shrinking a counterexample relies on that. The manual describes the
+//! fields and the rules.
 
 mod consistency_level;
 mod settings;
@@ -34,7 +34,8 @@ mod builtin;
 #[cfg(test)]
 mod tests;
 
-// `Level`, `Caught`, `Slow`, `Kind`, `Mix`, `Style` and `Versions` are older names of the types exported beside them.
+// `Level`, `Caught`, `Slow`, `Kind`, `Mix`, `Style` and `Versions` are older names of the types
+// exported beside them.
 pub use builtin::BUILTINS;
 pub use consistency_level::{ConsistencyLevel, Level};
 pub use hunt::{Counterexample, Counterexample as Caught};
@@ -106,7 +107,8 @@ impl Default for Store {
 }
 
 impl Store {
-    /// Runs to the end. A store that fails [`Self::check`] gives an empty recording with the error as the only entry of `facts`, the general statements about the run.
+    /// Runs to the end. A store that fails [`Self::check`] gives an empty recording with the error
+    /// as the only entry of `facts`, the general statements about the run.
     pub fn run(&self, seed: u64) -> Recording {
         if let Err(error) = self.check() {
             return Recording { facts: vec![Text::untranslated(error)], ..Recording::default() };
@@ -134,7 +136,8 @@ impl Store {
         self.quorum.as_ref().map_or_else(|| self.control_plan().nodes().max(1), Quorum::ring_size)
     }
 
-    /// Returns the names of the participants, each of which has a lane in the space-time diagram: the clients, the nodes, and then the resource that a lock protects.
+    /// Returns the names of the participants, each of which has a lane in the space-time diagram:
+    /// the clients, the nodes, and then the resource that a lock protects.
     fn lane_names(&self) -> Vec<String> {
         let clients = ('A'..='Z').take(self.clients.count as usize).map(String::from);
         let nodes = (1..=self.node_count()).map(|number| format!("n{number}"));

@@ -8,7 +8,8 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
 use switchyard_scenario::{All, DirectedLink, Impair, Input, MembershipMethod, Slow, Step};
 
-/// A fault generator, which appends the steps of one fault or client operation (a turn) to a storm's script.
+/// A fault generator, which appends the steps of one fault or client operation (a turn) to a
+/// storm's script.
 pub type FaultGenerator = fn(&mut FaultStorm);
 
 /// The older name of [`FaultGenerator`].

@@ -160,12 +160,12 @@ impl ThreatScenario {
         0..self.clients.len()
     }
 
-/*>>control_node_indices*/     fn control_lanes(&self) -> Range<usize> {
+    fn control_node_indices(&self) -> Range<usize> {
         self.clients.len()..self.clients.len() + usize::from(self.control_nodes)
     }
 
-/*>>worker_indices*/     fn worker_lanes(&self) -> Range<usize> {
-        self.control_lanes().end..self.control_lanes().end + usize::from(self.workers)
+    fn worker_indices(&self) -> Range<usize> {
+        self.control_node_indices().end..self.control_node_indices().end + usize::from(self.workers)
     }
 }
 

@@ -1,6 +1,9 @@
-//! Long random walks through the states of a consensus protocol, in which most messages arrive soon, and some are held back for several election timeouts.
+//! Long random walks through the states of a consensus protocol, in which most messages arrive
+//! soon, and some are held back for several election timeouts.
 //!
-//! A walk is a series of episodes. An episode usually begins with a calm network, because leases and leader stickiness matter only under a settled leader. Then some links stall, several replicas time out together, and random steps follow.
+//! A walk is a series of episodes. An episode usually begins with a calm network, because leases
+//! and leader stickiness matter only under a settled leader. Then some links stall, several
+//! replicas time out together, and random steps follow.
 
 use super::condition::Condition;
 use super::random_walk::{choose_weighted_step, replay_until};
@@ -8,7 +11,8 @@ use super::replicas::{Replicas, Step};
 use switchyard_base::rng::Rng;
 use switchyard_consensus::ReplicaSet;
 
-/// The maximum length of a walk. Together with the steps from `probe_stale_read`, it must fit into a schedule (a list of steps that can be replayed).
+/// The maximum length of a walk. Together with the steps from `probe_stale_read`, it must fit into
+/// a schedule (a list of steps that can be replayed).
 const STEPS_MAX: usize = 150;
 /// The minimum number of steps from one episode to the next. The actual number is below twice this.
 const EPISODE_STEPS: usize = 16;

@@ -1,6 +1,8 @@
-//! Converts files from learning management systems and office programs to plain text. All input is untrusted.
+//! Converts files from learning management systems and office programs to plain text. All input is
+//! untrusted.
 //!
-//! This crate is separate from the scenario importers, so that the web page and the simulator's library do not carry its dependencies. Its own API has no compatibility guarantee.
+//! This crate is separate from the scenario importers, so that the web page and the simulator's
+//! library do not carry its dependencies. Its own API has no compatibility guarantee.
 
 mod archive;
 mod submissions;
@@ -63,7 +65,7 @@ pub fn decode_file_or_archive(bytes: &[u8]) -> Result<String> {
 fn decode_file(bytes: &[u8]) -> Result<String> {
     ensure!(bytes.len() <= TEXT_MAX, "the file has more than {} MB", TEXT_MAX / 1_000_000);
     // An office document is a zip archive with an entry that identifies its type.
-match archive::office_marker_entry(bytes) {
+    match archive::office_marker_entry(bytes) {
         Some("xl/workbook.xml") => return workbook::to_csv(bytes),
         Some(_) => {
             anyhow::bail!("the file is an office document: expected plain text, CSV or xlsx")

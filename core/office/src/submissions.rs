@@ -105,8 +105,8 @@ fn parse_canvas(part: &str) -> Option<Author> {
 }
 
 /// Returns CSV with a row for each file: its student, and its text or the reason it is unreadable.
-/// The result is text because the web page for grading a class shows it to the teacher, who can correct a name or a
-/// code before another program checks it.
+/// The result is text because the web page for grading a class shows it to the teacher, who can
+/// correct a name or a code before another program checks it.
 ///
 /// # Errors
 /// Returns an error if the CSV exceeds [`TEXT_MAX`] bytes.

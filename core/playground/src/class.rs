@@ -209,7 +209,8 @@ impl GradedClass {
                 student,
             });
         }
-        // A puzzle (an exercise with only a few choices) has a handful of solutions, so its codes are equal in any class.
+        // A puzzle (an exercise with only a few choices) has a handful of solutions, so its codes
+        // are equal in any class.
         let codes: Vec<_> = entries
             .iter()
             .map(|entry| if is_puzzle_code(&entry.code) { "" } else { &entry.code })
@@ -304,7 +305,8 @@ fn verify_code(code: &str, custom: Option<&Assignment>) -> CodeVerdict {
         Ok(_) => CodeVerdict::SolvedEarlier,
         Err(CodeError::Unknown(_)) => CodeVerdict::UnknownExercise,
         Err(CodeError::NoCode(_) | CodeError::Changed) => CodeVerdict::Damaged,
-        // A foul is a forbidden input. `OtherRun` means that the inputs now give a different run, which they do not solve.
+        // A foul is a forbidden input. `OtherRun` means that the inputs now give a different run,
+        // which they do not solve.
         Err(CodeError::Foul(_) | CodeError::OtherRun | CodeError::Unsolved(_)) => {
             CodeVerdict::Unsolved
         }

@@ -213,8 +213,8 @@ impl SchedulingProblem {
         self.job_set().config(SchedulingMethod::Basic(self.discipline)).scenario
     }
 
-    /// Recovers the problem from which `scenario` was built, if there is one. A scenario records only
-    /// the rules that its discipline uses, so the others come from `rules`.
+    /// Recovers the problem from which `scenario` was built, if there is one. A scenario records
+    /// only the rules that its discipline uses, so the others come from `rules`.
     pub fn from_scenario(scenario: &Scenario, rules: SchedulingRules) -> Option<Self> {
         let (set, SchedulingMethod::Basic(discipline)) =
             JobSet::from_config(&scenario.clone().into(), rules.into())?

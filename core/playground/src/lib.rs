@@ -1,9 +1,14 @@
-//! The part of the library that the web page is built on (textbook job tables, the choice of the picture that suits a scenario's `subject`, optimal schedules), and tools for teachers (homework sheets and the grading of a `class`).
+//! The part of the library that the web page is built on (textbook job tables, the choice of the
+//! picture that suits a scenario's `subject`, optimal schedules), and tools for teachers (homework
+//! sheets and the grading of a `class`).
 //!
-//! This crate must not depend on `solve` (the exercise solvers) or `lab` (the protocol experiments), so that building the page does not wait for them. Programs use it through the `switchyard` crate; on its own it promises no compatibility.
+//! This crate must not depend on `solve` (the exercise solvers) or `lab` (the protocol
+//! experiments), so that building the page does not wait for them. Programs use it through the
+//! `switchyard` crate; on its own it promises no compatibility.
 
 pub use switchyard_algorithms::{kube, optimize};
-// `candidate` has the options of a scheduling decision, `order` sorting, and `hint` "did you mean" suggestions.
+// `candidate` has the options of a scheduling decision, `order` sorting, and `hint` "did you mean"
+// suggestions.
 pub use switchyard_base::{candidate, interpreter, limit, order, yaml};
 pub use switchyard_base::{clock, dist, event_queue, failure, graph, hint, ids, policy, rng};
 pub use switchyard_cluster as cluster;
@@ -20,7 +25,8 @@ pub use switchyard_session::{
     builtin, causality, cost, exercise, export, internal, link, race, session,
 };
 pub use switchyard_trace::{check, predicate, trace};
-// `ledger` is the scheduler's replicated state, `swarm` draws random faults, and `world` is the simulation.
+// `ledger` is the scheduler's replicated state, `swarm` draws random faults, and `world` is the
+// simulation.
 pub use switchyard_world::{expect, ledger, progress, stats, swarm, view, world};
 
 pub mod jobs;

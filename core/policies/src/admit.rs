@@ -1,7 +1,9 @@
 //! Admission control: rate limits and load shedding, by which a server rejects some requests so
 //! that it can serve the rest.
 //!
-//! A rule is consulted when an attempt (one try of a request) reaches the gateway, and again when a worker dequeues it. Each tier of a service chain has its own rules, shared by all its clients. A rejection costs no work and is answered at once.
+//! A rule is consulted when an attempt (one try of a request) reaches the gateway, and again when a
+//! worker dequeues it. Each tier of a service chain has its own rules, shared by all its clients. A
+//! rejection costs no work and is answered at once.
 
 mod queue_length;
 pub(crate) mod token_bucket;

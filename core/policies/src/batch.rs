@@ -1,4 +1,5 @@
-//! Scheduling rules for large jobs in a shared cluster, as functions of plain data. Simulation runs and the solver of textbook exercises use them.
+//! Scheduling rules for large jobs in a shared cluster, as functions of plain data. Simulation runs
+//! and the solver of textbook exercises use them.
 //!
 //! | module | decides | used by |
 //! | --- | --- | --- |

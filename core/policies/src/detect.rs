@@ -1,6 +1,8 @@
 //! Failure detectors: how the control plane comes to believe that a worker is down.
 //!
-//! A [`Monitor`] judges one worker by its heartbeats; a new leader starts with fresh ones. In a [`Membership`] protocol the workers watch each other, and the control plane is member [`OBSERVER`], whose membership table decides. Consensus protocols keep their own timers.
+//! A [`Monitor`] judges one worker by its heartbeats; a new leader starts with fresh ones. In a
+//! [`Membership`] protocol the workers watch each other, and the control plane is member
+//! [`OBSERVER`], whose membership table decides. Consensus protocols keep their own timers.
 
 mod fixed_timeout;
 pub(crate) mod phi_accrual;
@@ -37,7 +39,8 @@ pub use self::DetectionMethod as Method;
 
 /// A failure detector for one node, based on its heartbeats.
 ///
-/// The scenario needs an end time (`until`). [`Policy::custom`] makes a value for its `policies.detector`:
+/// The scenario needs an end time (`until`). [`Policy::custom`] makes a value for its
+/// `policies.detector`:
 ///
 /// ```
 /// # mod switchyard { pub use {switchyard_base::*, switchyard_policies::*}; }

@@ -87,7 +87,8 @@ pub enum Circuit {
 
 /// A guard that keeps a client from making an overload worse.
 ///
-/// [`Policy::custom`](switchyard_base::policy::Policy::custom) makes an element of a scenario's `policies.guard`, a `Stack` of guards that are consulted in order:
+/// [`Policy::custom`](switchyard_base::policy::Policy::custom) makes an element of a scenario's
+/// `policies.guard`, a `Stack` of guards that are consulted in order:
 ///
 /// ```
 /// # mod switchyard { pub use {switchyard_base::*, switchyard_policies::*}; }

@@ -36,7 +36,8 @@ pub enum Signal {
     Up(NodeId),
     /// A worker is predicted to fail.
     Warned(NodeId),
-    /// A worker answered, or its client timed out. `canary` is whether the worker was chosen by a new load balancer that is on trial.
+    /// A worker answered, or its client timed out. `canary` is whether the worker was chosen by a
+    /// new load balancer that is on trial.
     Answer { node: NodeId, ok: bool, took: Duration, canary: bool },
     /// A worker was lost while it ran this task, for the `times`-th time.
     Lost { task: TaskId, times: u32 },
@@ -91,7 +92,9 @@ pub struct Context<'a> {
 
 /// A self-healing rule.
 ///
-/// The scenario needs an end time, `until`. [`Policy::custom`](switchyard_base::policy::Policy::custom) makes an element of `policies.heal`, which is a `Stack` (list) of rules:
+/// The scenario needs an end time, `until`.
+/// [`Policy::custom`](switchyard_base::policy::Policy::custom) makes an element of `policies.heal`,
+/// which is a `Stack` (list) of rules:
 ///
 /// ```
 /// # mod switchyard { pub use {switchyard_base::*, switchyard_policies::*}; }

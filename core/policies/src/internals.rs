@@ -1,4 +1,6 @@
-//! The formulas and the state of single policies, for textbook exercises and visualisations. `admit` is admission control, `detect` failure detection, `guard` client-side protection against overload, and `heal` self-healing.
+//! The formulas and the state of single policies, for textbook exercises and visualisations.
+//! `admit` is admission control, `detect` failure detection, `guard` client-side protection against
+//! overload, and `heal` self-healing.
 //!
 //! The crate `switchyard` does not re-export this module, so its items may change in any release.
 
@@ -17,7 +19,7 @@ pub use crate::balance::priority_failover::loads_from_healths;
 pub use crate::balance::ring::{POINTS_MAX, Point, Ring};
 pub use crate::balance::ring_hash::{build_ring, ring_scale};
 pub use crate::detect::gossip::HeartbeatEntry;
-pub use crate::detect::phi_accrual::{FORMULAS, PhiAccrual, phi as accrual_phi};
+pub use crate::detect::phi_accrual::{PHI_FORMULA_NAMES, PhiAccrual, phi as accrual_phi};
 pub use crate::detect::swim::{Belief, Status, periods_to_detection};
 pub use crate::guard::consecutive_breaker::{Breaker, Counts};
 pub use crate::guard::{envoy_budget::Budget, gradient::Gradient, grpc_budget::Throttle};

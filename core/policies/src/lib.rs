@@ -1,4 +1,5 @@
-//! The policy families: sets of interchangeable algorithms for one decision, such as queueing or load balancing. Each has a trait, a table of its policies, and one module per policy.
+//! The policy families: sets of interchangeable algorithms for one decision, such as queueing or
+//! load balancing. Each has a trait, a table of its policies, and one module per policy.
 //!
 //! The crate must not depend on traces, scenarios or the simulated world. Programs use it through
 //! the crate `switchyard`; on its own it promises no compatibility.

@@ -106,7 +106,8 @@ pub struct Item {
 #[repr(Rust, packed(2))] // Packed so that `class` does not make `Item` larger.
 pub struct RemainingWork {
     work: Duration,
-    /// The task's class, for policy scripts. It is stored here because [`Item`] is part of the released API and cannot gain fields.
+    /// The task's class, for policy scripts. It is stored here because [`Item`] is part of the
+    /// released API and cannot gain fields.
     class: ClassId,
 }
 
@@ -411,8 +412,9 @@ impl Family for Queue {
     type Object = dyn QueueDiscipline;
     const NAME: &'static str = "queue";
     const ABBREVIATIONS: &'static [(&'static str, &'static str)] = &[("rr", "round_robin")];
-    // The parameters that were added after a release, which are serialised only if they differ from their default.
-const LATER_PARAMS: &'static [&'static str] =
+    // The parameters that were added after a release, which are serialised only if they differ from
+    // their default.
+    const LATER_PARAMS: &'static [&'static str] =
         &["next_burst", "larger_first", "preempted_to_back", "fcfs_levels", "sjf_levels"];
     const SCRIPTED: Option<&'static ScriptSupport<dyn QueueDiscipline>> =
         Some(&crate::script::queue::SCRIPTED);

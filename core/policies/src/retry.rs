@@ -1,6 +1,9 @@
 //! Retry policies: how many attempts a client makes at one request, and when.
 //!
-//! `attempts` includes the first attempt, like gRPC's `maxAttempts`. A policy is stateless: a delay depends only on the retry's number, the previous delay and a random draw. The client's guards ([`crate::guard`]), such as retry budgets and circuit breakers, decide whether a retry is allowed at all.
+//! `attempts` includes the first attempt, like gRPC's `maxAttempts`. A policy is stateless: a delay
+//! depends only on the retry's number, the previous delay and a random draw. The client's guards
+//! ([`crate::guard`]), such as retry budgets and circuit breakers, decide whether a retry is
+//! allowed at all.
 
 mod none;
 mod fixed;
@@ -57,8 +60,8 @@ impl Schedule {
             .filter(|delay| pending.retry < self.attempts && *delay < time_left)
     }
 
-    /// Creates a schedule from the parameters in [`BACKOFF`], of which `cap` and `factor` may be
-    /// absent.
+    /// Creates a schedule from the parameters in [`BACKOFF_PARAMS`], of which `cap` and `factor`
+    /// may be absent.
     fn backoff(values: KeyedValues<'_>, rule: fn(&Self, PendingRetry) -> f64) -> Box<Self> {
         let cap = if values.contains("cap") { values.micros("cap") } else { f64::MAX };
         let factor = if values.contains("factor") { values.real("factor") } else { 1.0 };
@@ -89,7 +92,7 @@ const ATTEMPTS: Param = Param::integer(
 );
 const BASE_DELAY: Param = Param::millis("base", 0, 100, "Base delay of the first retry.");
 const DELAY_CAP: Param = Param::millis("cap", 0, 20_000, "Maximum delay.");
-/*>>BACKOFF_PARAMS*/ const BACKOFF: &[Param] = &[
+const BACKOFF_PARAMS: &[Param] = &[
     ATTEMPTS,
     BASE_DELAY,
     DELAY_CAP,

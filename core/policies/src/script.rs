@@ -72,12 +72,15 @@ fn to_millionths(number: f64) -> i64 {
 /// # Errors
 /// Returns an error if the script has a fault that can be found without a run. Only the first is
 /// reported.
-/*>>compile_and_list_params*/ pub fn compile_sliders(role: Role, script: &Script) -> Result<Vec<Slider>, ScriptError> {
+pub fn compile_and_list_params(role: Role, script: &Script) -> Result<Vec<Slider>, ScriptError> {
     runner::compile(role, script).map(|outline| outline.sliders)
 }
 
-/// The older name of [`compile_sliders`].
-pub use self::compile_sliders as sliders;
+/// The older name of [`compile_and_list_params`].
+pub use self::compile_and_list_params as compile_sliders;
+
+/// The older name of [`compile_and_list_params`].
+pub use self::compile_and_list_params as sliders;
 
 /// A script error that stopped a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -120,7 +123,8 @@ pub struct PrintedLine {
     pub at: Time,
 }
 
-/// Returns the entry that stands for a script in the table of a policy family, such as the balancers.
+/// Returns the entry that stands for a script in the table of a policy family, such as the
+/// balancers.
 const fn scripted_entry<T: ?Sized>(summary: &'static str) -> Entry<T> {
     Entry {
         key: KEY,

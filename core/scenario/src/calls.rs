@@ -1,7 +1,8 @@
-//! Calls between the tiers of a service: how a workload source, which generates the tasks of one class, lists them, and the graph that they form.
+//! Calls between the tiers of a service: how a workload source, which generates the tasks of one
+//! class, lists them, and the graph that they form.
 
 use crate::check::{CheckResult, common::check_range};
-use crate::{Additions, Problem, Scenario, is_default, is_one, one};
+use crate::{AddedScenarioKeys, Problem, Scenario, is_default, is_one, one};
 use serde::de::{self, value::MapAccessDeserializer};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::collections::BTreeMap;
@@ -90,7 +91,7 @@ impl<'de> de::Visitor<'de> for CallVisitor {
     }
 }
 
-impl Additions {
+impl AddedScenarioKeys {
     /// Returns the calls of `scenario.workload[index]`, whether they were written as a list or as a
     /// single class name.
     pub fn calls(&self, scenario: &Scenario, index: usize) -> Vec<Call> {
@@ -120,7 +121,7 @@ impl CallGraph {
     ///
     /// # Errors
     /// Returns an error if a class cannot be called, or the calls form a cycle or exceed a limit.
-    pub fn new(scenario: &Scenario, additions: &Additions) -> Result<Self, Problem> {
+    pub fn new(scenario: &Scenario, additions: &AddedScenarioKeys) -> Result<Self, Problem> {
         // A call goes to the first source of its class.
         let sources: BTreeMap<_, _> = scenario
             .workload

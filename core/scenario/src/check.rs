@@ -28,7 +28,8 @@ use switchyard_policies::place::PlacePolicy;
 use switchyard_text::{Message, Phrase, localise, message, phrase};
 use switchyard_trace::predicate::ExpectationTarget;
 
-/// Maximum number of workers, including those that the script (the scenario's list of timed inputs) adds.
+/// Maximum number of workers, including those that the script (the scenario's list of timed inputs)
+/// adds.
 pub const SCENARIO_NODES_MAX: usize = 10_000;
 
 /// The older name of [`SCENARIO_NODES_MAX`].
@@ -145,7 +146,7 @@ impl Scenario {
         let names = self.check_nodes()?;
         let control_node_names = self.check_control(&names)?;
         // Autoscalers and sharded data.
-if self.is_elastic() {
+        if self.is_elastic() {
             elastic::check(self, names.len())?;
         }
         self.check_logs(&control_node_names)?;
@@ -169,7 +170,15 @@ if self.is_elastic() {
         self.check_faults()?;
         resilience::check(self, &names)?;
         let check_steps = |steps| {
-            script::check(self, steps, names.clone(), control_node_names.clone(), &largest, &regions, tasks)
+            script::check(
+                self,
+                steps,
+                names.clone(),
+                control_node_names.clone(),
+                &largest,
+                &regions,
+                tasks,
+            )
         };
         check_steps(&self.script).map_err(|problem| problem.within("script"))?;
         // An alarm's `then` holds the steps to run when it fires.
@@ -240,7 +249,8 @@ if self.is_elastic() {
     }
 
     fn check_class_count(&self) -> Result<(), Problem> {
-        // A batch job whose stages have no names is a task class of its own, so the jobs come on top of the task sources.
+        // A batch job whose stages have no names is a task class of its own, so the jobs come on
+        // top of the task sources.
         let (path, max) = if self.batch.is_some() {
             ("batch.jobs", WORKLOAD_SOURCES_MAX + batch::JOBS_MAX as usize)
         } else {
@@ -280,7 +290,7 @@ if self.is_elastic() {
             SCENARIO_STEPS_MAX,
         )?;
         // Lanes are variants of the scenario that are compared side by side.
-check_len("lanes", self.lanes.len(), 6)?;
+        check_len("lanes", self.lanes.len(), 6)?;
         check_len("notes", self.notes.len(), 10_000)?;
         check_len("expect", self.expect.len(), 500)?;
         if self.nodes.is_empty() && !(self.is_replicated() && self.workload.is_empty()) {

@@ -2,11 +2,14 @@
 //! that type was released.
 //!
 //! A struct with public fields cannot gain a field without breaking its users. A new key therefore
-//! becomes a field of [`Additions`], whose structs mirror the scenario's, and in a file it appears
-//! alongside the other keys. There is no `Deref`, because a coercion to `&Scenario` would silently
-//! drop the additions.
+//! becomes a field of [`AddedScenarioKeys`], whose structs mirror the scenario's, and in a file it
+//! appears alongside the other keys. There is no `Deref`, because a coercion to `&Scenario` would
+//! silently drop the additions.
 //!
-//! Three released keys accept new forms: a workload source's `calls` (downstream calls) and `service` (service time), and the `by` (step size) of a scale-up. Their old fields then hold the closest value that their types can represent (the first call, the mean and 255 %), so that the [`Scenario`] alone is still valid.
+//! Three released keys accept new forms: a workload source's `calls` (downstream calls) and
+//! `service` (service time), and the `by` (step size) of a scale-up. Their old fields then hold the
+//! closest value that their types can represent (the first call, the mean and 255 %), so that the
+//! [`Scenario`] alone is still valid.
 
 pub(crate) mod added_keys;
 mod field_names;
@@ -27,7 +30,10 @@ use switchyard_base::yaml::parse_trusted;
 
 /// The complete contents of a scenario file.
 ///
-/// A source (a generator of tasks) has keys in both `scenario.workload` and `additions.workload`. [`Self::sources`], [`Self::push_source`], [`Self::remove_source`] and [`Self::edit_source`] keep the two lists in step. If a source is removed or moved without its additions, [`Self::check`] refuses the result.
+/// A source (a generator of tasks) has keys in both `scenario.workload` and `additions.workload`.
+/// [`Self::sources`], [`Self::push_source`], [`Self::remove_source`] and [`Self::edit_source`] keep
+/// the two lists in step. If a source is removed or moved without its additions, [`Self::check`]
+/// refuses the result.
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_scenario as scenario; }
@@ -42,7 +48,7 @@ pub struct RunConfig {
     /// The keys of version 0.1.0.
     pub scenario: Scenario,
     /// The keys added after version 0.1.0.
-    pub additions: Additions,
+    pub additions: AddedScenarioKeys,
 }
 
 /// The keys that [`Scenario`] has no field for.
@@ -50,7 +56,8 @@ pub struct RunConfig {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
-/*>>AddedScenarioKeys*/ pub struct Additions {
+#[cfg_attr(feature = "schema", schemars(rename = "Additions"))]
+pub struct AddedScenarioKeys {
     /// Time lost on each context switch, under a queue discipline that does not set its own.
     /// Default 0.
     #[serde(default, skip_serializing_if = "is_default")]
@@ -71,6 +78,9 @@ pub struct RunConfig {
     #[cfg_attr(feature = "schema", schemars(skip))]
     pub(crate) autoscale: scale_up::AutoscaleAdditions,
 }
+
+/// The older name of [`AddedScenarioKeys`].
+pub use self::AddedScenarioKeys as Additions;
 
 /// The keys that [`crate::TaskSpec`] has no field for.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -117,16 +127,17 @@ impl IoBurst {
 
 impl From<Scenario> for RunConfig {
     fn from(scenario: Scenario) -> Self {
-        Self::new(scenario, Additions::default())
+        Self::new(scenario, AddedScenarioKeys::default())
     }
 }
 
 impl RunConfig {
     /// Combines a scenario with its additions. Use [`RunConfig::check`] to verify that they are
     /// consistent.
-    pub fn new(scenario: Scenario, additions: Additions) -> Self {
+    pub fn new(scenario: Scenario, additions: AddedScenarioKeys) -> Self {
         let mut config = Self { scenario, additions };
-        // Joining makes each source the owner of the additions at its index. If they already have another owner, that would hide the mismatch from `check`.
+        // Joining makes each source the owner of the additions at its index. If they already have
+        // another owner, that would hide the mismatch from `check`.
         if config.additions.check_owners(&config.scenario).is_ok() {
             config.join_sources();
         }
@@ -163,7 +174,7 @@ impl RunConfig {
     }
 }
 
-impl Additions {
+impl AddedScenarioKeys {
     /// Returns whether no key is set.
     pub fn is_empty(&self) -> bool {
         is_default(self)
@@ -183,7 +194,8 @@ impl Additions {
         &mut self.workload[source]
     }
 
-    /// Returns the service name and the task class of each source whose tasks run in a service's containers (`served_by`).
+    /// Returns the service name and the task class of each source whose tasks run in a service's
+    /// containers (`served_by`).
     #[doc(hidden)]
     pub fn served_classes<'a>(
         &'a self,
@@ -228,7 +240,7 @@ impl Additions {
 
 struct Document<'a> {
     scenario: &'a Scenario,
-    additions: &'a Additions,
+    additions: &'a AddedScenarioKeys,
 }
 
 impl Serialize for Document<'_> {

@@ -136,6 +136,6 @@ fn spread(
         },
         match_label_keys: spread.match_label_keys.clone(),
         // If set, nodes without the topology label are still scored by the other constraints.
-optional: spread.optional,
+        optional: spread.optional,
     })
 }

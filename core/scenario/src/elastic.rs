@@ -31,7 +31,8 @@ pub struct Autoscale {
 pub struct HorizontalScaling {
     /// Name of the service to scale.
     pub service: String,
-    // Early binding assigns each task to a node on arrival, instead of holding it in a central queue.
+    // Early binding assigns each task to a node on arrival, instead of holding it in a central
+    // queue.
     /// Class of the tasks that the service serves; needs early binding.
     pub class: String,
     /// Minimum number of replicas. Default 1.

@@ -214,8 +214,9 @@ pub enum Input {
     SetClient(Client),
     /// Changes the retry policy, `policies.retry`.
     SetRetry(RetryPolicy),
-    // Guards are retry budgets, circuit breakers and concurrency limits. A `Stack` lists policies that apply together.
-/// Replaces the guards of every client, `policies.guard`, and resets their state.
+    // Guards are retry budgets, circuit breakers and concurrency limits. A `Stack` lists policies
+    // that apply together.
+    /// Replaces the guards of every client, `policies.guard`, and resets their state.
     SetGuard(Stack<Guard>),
     /// Changes the admission control, `policies.admit`.
     SetAdmit(Stack<Admit>),

@@ -61,15 +61,19 @@ pub use check::{
     SERVICES, SOURCES, STEPS, TASKS, WORKLOAD_SOURCES_MAX,
 };
 pub use compare::Compare;
-pub use config::{Additions, IoBurst, RunConfig, SourceAdditions, TaskAdditions};
+pub use config::{
+    AddedScenarioKeys, Additions, IoBurst, RunConfig, SourceAdditions, TaskAdditions,
+};
 pub use disks::Disks;
-// Autoscaling and sharded `Data`. `Horizontal`, `Pace` and `Scheduled` are older names of `HorizontalScaling`, `ScalingBehaviour` and `ScheduledMinimum`.
+// Autoscaling and sharded `Data`. `Horizontal`, `Pace` and `Scheduled` are older names of
+// `HorizontalScaling`, `ScalingBehaviour` and `ScheduledMinimum`.
 pub use elastic::{
     Autoscale, Data, Horizontal, HorizontalScaling, NodeScaling, Pace, PacePolicy, PaceSelect,
     Pool, Predictive, ScaleMetric, ScalingBehaviour, Scheduled, ScheduledMinimum, Spot,
 };
 pub use faults::{FaultRates, Faults};
-// Script steps, and the keywords that name their targets. `ChangeWay` and `ReadWay` are older names of `MembershipMethod` and `ControlReadMode`.
+// Script steps, and the keywords that name their targets. `ChangeWay` and `ReadWay` are older names
+// of `MembershipMethod` and `ControlReadMode`.
 pub use input::{
     ALL, ALL_PEERS, All, CLIENT, CLIENT_PREFIX, CONTROL, ChangeWay, ControlReadMode, DirectedLink,
     FOLLOWER, GATEWAY, Impair, Input, LEADER, MembershipMethod, OTHER_CONTROL_NODES, OTHERS,

@@ -28,7 +28,7 @@ pub const RUN_METRICS: &[&str] = &[
     "tally.rejected",
     "tally.requeued",
     "tally.fenced", // Messages refused for an outdated attempt number.
-    "tally.moved", // Sent to another node than the last task with that key.
+    "tally.moved",  // Sent to another node than the last task with that key.
     "tally.preempted",
     "containers.desired",
     "containers.present",
@@ -51,13 +51,15 @@ pub const RUN_METRICS: &[&str] = &[
 /// The older name of [`RUN_METRICS`].
 pub use self::RUN_METRICS as FIGURES;
 
-/// Metrics of completed tasks, with the prefix `all.`, or `classes.NAME.` for one task class. `due` counts those that had a deadline.
+/// Metrics of completed tasks, with the prefix `all.`, or `classes.NAME.` for one task class. `due`
+/// counts those that had a deadline.
 const TASK_METRICS: &[&str] =
     &["tasks", "due", "late", "max_lateness", "mean_tardiness", "weighted_turnaround", "fairness"];
 /// Task metrics that are distributions. Each must be followed by one of `STATISTICS`.
 const DISTRIBUTIONS: &[&str] = &["response", "wait", "turnaround", "slowdown"];
 const STATISTICS: &[&str] = &["mean", "p50", "p90", "p95", "p99", "p999", "max"];
-/// Metrics of the probe client, whose periodic writes measure a consensus protocol, with the prefix `probe.`.
+/// Metrics of the probe client, whose periodic writes measure a consensus protocol, with the prefix
+/// `probe.`.
 const PROBE_METRICS: &[&str] = &[
     "answered",
     "longest_outage",
@@ -155,7 +157,8 @@ pub const DISK_METRICS: [(&str, &[&str]); 1] = [(
 
 /// The older name of [`DISK_METRICS`].
 pub use self::DISK_METRICS as DISK_FIGURES;
-/// Metrics of one batch job, with the prefix `jobs.NAME.`. `held` counts the gang members for which it holds unused capacity.
+/// Metrics of one batch job, with the prefix `jobs.NAME.`. `held` counts the gang members for which
+/// it holds unused capacity.
 const JOB_METRICS: &[&str] = &["wait", "turnaround", "held"];
 /// Metrics of one batch queue, with the prefix `queues.NAME.`.
 const QUEUE_METRICS: &[&str] = &["guaranteed", "share", "starved"];
@@ -374,15 +377,22 @@ fn check_one_of(kind: Phrase, word: &str, candidates: Vec<&str>) -> Result<(), S
     Err(describe_unknown(kind, word, candidates.clone(), &candidates))
 }
 
-/// Checks that `word` is one of the metrics with the prefix `group`. The error lists them by `metric_display_name`.
+/// Checks that `word` is one of the metrics with the prefix `group`. The error lists them by
+/// `metric_display_name`.
 fn check_metric(group: &str, word: &str, candidates: &[&str]) -> Result<(), String> {
     if candidates.contains(&word) {
         return Ok(());
     }
     let display_names: Vec<_> =
         candidates.iter().map(|key| metric_display_name(&[group, key].concat())).collect();
-    let display_names: Vec<_> = display_names.iter().map(|name| name.strip_prefix(group).unwrap_or(name)).collect();
-    Err(describe_unknown(METRIC_NOUN, word, display_names.clone(), &[&display_names, candidates].concat()))
+    let display_names: Vec<_> =
+        display_names.iter().map(|name| name.strip_prefix(group).unwrap_or(name)).collect();
+    Err(describe_unknown(
+        METRIC_NOUN,
+        word,
+        display_names.clone(),
+        &[&display_names, candidates].concat(),
+    ))
 }
 
 fn describe_unknown(

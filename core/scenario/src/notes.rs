@@ -1,4 +1,5 @@
-//! Notes: warnings about settings that a scenario accepts and its run ignores, or that are most likely a mistake.
+//! Notes: warnings about settings that a scenario accepts and its run ignores, or that are most
+//! likely a mistake.
 //!
 //! A setting gets a note if the rest of the scenario prevents it from having any effect, whatever
 //! the seed. Two kinds get no note: a setting that waits for an event, such as a disruption budget
@@ -12,7 +13,7 @@ mod scripts;
 mod timeouts;
 
 use super::steps::StepPath;
-use super::{Additions, Input, Policies, RunConfig, Scenario, Step};
+use super::{AddedScenarioKeys, Input, Policies, RunConfig, Scenario, Step};
 use serde::Serialize;
 use std::fmt;
 use switchyard_base::clock::Time;
@@ -77,12 +78,13 @@ impl Scenario {
     /// assert_eq!(scenario.notes()[0].path, "nodes.0.taints");
     /// ```
     pub fn notes(&self) -> Vec<Note> {
-        Context::new(self, &Additions::default(), &self.policies, self.steps()).notes()
+        Context::new(self, &AddedScenarioKeys::default(), &self.policies, self.steps()).notes()
     }
 }
 
 impl RunConfig {
-    /// Returns notes like [`Scenario::notes`], but also covers `additions`, the settings that `Scenario` has no fields for.
+    /// Returns notes like [`Scenario::notes`], but also covers `additions`, the settings that
+    /// `Scenario` has no fields for.
     pub fn notes(&self) -> Vec<Note> {
         Context::new(
             &self.scenario,
@@ -130,7 +132,7 @@ const NO_TASKS_REASON: Phrase = phrase!(
 /// during the run.
 struct Context<'a> {
     scenario: &'a Scenario,
-    additions: &'a Additions,
+    additions: &'a AddedScenarioKeys,
     policies: &'a Policies,
     /// The actions of the script and of alarms, each with its location in the scenario.
     steps: Vec<(StepPath, &'a Input)>,
@@ -153,7 +155,7 @@ struct Context<'a> {
 impl<'a> Context<'a> {
     fn new(
         scenario: &'a Scenario,
-        additions: &'a Additions,
+        additions: &'a AddedScenarioKeys,
         policies: &'a Policies,
         steps: impl Iterator<Item = (StepPath, &'a Input)>,
     ) -> Self {

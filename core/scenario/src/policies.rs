@@ -23,7 +23,9 @@ use switchyard_policies::script::autoscaler::AutoscalerFamily;
 use switchyard_policies::standby::StandbyPolicy;
 use switchyard_text::localise;
 
-/// Defines [`Policies`] and its serialised form, `Written`, from one list of their shared fields. In the list, `unless "f"` omits a field from the output if `f` returns true for it, and the bare word `detect` marks the position of the failure detector's fields.
+/// Defines [`Policies`] and its serialised form, `Written`, from one list of their shared fields.
+/// In the list, `unless "f"` omits a field from the output if `f` returns true for it, and the bare
+/// word `detect` marks the position of the failure detector's fields.
 macro_rules! policies {
     ($($(#[doc = $doc:literal])+ $field:ident: $kind:ty $(, unless $skip:literal)?;)+ detect
      $($(#[doc = $later_doc:literal])+ $later:ident: $later_kind:ty, unless $later_skip:literal;)+) => {

@@ -7,7 +7,7 @@
 
 use super::config::added_keys::ADDED_KEYS;
 use super::repair::{escape_json, repair_yaml};
-use super::{Additions, Problem, RunConfig, Scenario, Source, VERSION};
+use super::{AddedScenarioKeys, Problem, RunConfig, Scenario, Source, VERSION};
 use serde::Deserialize;
 use std::borrow::Cow;
 use std::fmt;
@@ -94,7 +94,7 @@ impl Scenario {
     /// # Errors
     /// Returns an error if the text is not valid YAML or does not match the scenario's types.
     pub fn parse_unchecked(text: &str) -> Result<Self, ScenarioError> {
-        read_with(&mut parse_tree(&repair_yaml(text))?, &[], AcceptedKeys::Released)
+        read_with(&mut parse_tree(&repair_yaml(text))?, &[], AcceptedKeys::ScenarioOnly)
             .map(|config| config.scenario)
     }
 
@@ -110,7 +110,7 @@ impl Scenario {
     /// Returns an error if the text or an override is invalid. An error in an override has a path
     /// but no line.
     pub fn parse_with(text: &str, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        read_and_check(parse_tree(&repair_yaml(text))?, overrides, AcceptedKeys::Released)
+        read_and_check(parse_tree(&repair_yaml(text))?, overrides, AcceptedKeys::ScenarioOnly)
             .map(|config| config.scenario)
     }
 
@@ -120,7 +120,7 @@ impl Scenario {
     /// # Errors
     /// Returns an error if the text or an override is invalid.
     pub fn parse_long(text: &str, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        read_and_check(yaml::parse_long(&repair_yaml(text))?, overrides, AcceptedKeys::Released)
+        read_and_check(yaml::parse_long(&repair_yaml(text))?, overrides, AcceptedKeys::ScenarioOnly)
             .map(|config| config.scenario)
     }
 
@@ -140,7 +140,7 @@ impl Scenario {
     /// Returns an error if an override or the resulting scenario is invalid. The error has a path
     /// but no line.
     pub fn into_overridden(self, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        apply_overrides(self.into(), overrides, AcceptedKeys::Released)
+        apply_overrides(self.into(), overrides, AcceptedKeys::ScenarioOnly)
             .map(|config| config.scenario)
     }
 
@@ -216,7 +216,7 @@ impl RunConfig {
 /// The keys that the caller accepts: only those of `Scenario`, or all those of `RunConfig`.
 #[derive(Clone, Copy, PartialEq)]
 enum AcceptedKeys {
-    /*>>ScenarioOnly*/ Released,
+    ScenarioOnly,
     All,
 }
 
@@ -226,7 +226,8 @@ fn apply_overrides(
     keys: AcceptedKeys,
 ) -> Result<RunConfig, ScenarioError> {
     let to_error = |Problem { path, message }| ScenarioError { line: 0, column: 0, path, message };
-    // The additions hold the keys that `Scenario` lacks. Each must still belong to its own task source.
+    // The additions hold the keys that `Scenario` lacks. Each must still belong to its own task
+    // source.
     config.additions.check_owners(&config.scenario).map_err(to_error)?;
     // Set the task lists aside if possible, so that they skip the round trip through JSON.
     let keeps_tasks = overrides.iter().all(|(path, _)| !path.starts_with("workload"));
@@ -294,7 +295,7 @@ fn read_with<'a>(
         error.with_extra_valid_fields(&added_keys)
     })?;
     let Some(added) = added else { return Ok(scenario.into()) };
-    if keys == AcceptedKeys::Released {
+    if keys == AcceptedKeys::ScenarioOnly {
         let Pair { key, key_mark, .. } =
             ADDED_KEYS.first_added_key(&added).expect("a split takes at least one key");
         let message = message!(
@@ -303,7 +304,7 @@ fn read_with<'a>(
         );
         return Err(ReadError::at(*key_mark, message).into());
     }
-    let mut additions = Additions::deserialize(NodeDeserializer(&added))?;
+    let mut additions = AddedScenarioKeys::deserialize(NodeDeserializer(&added))?;
     additions.trim();
     // Restore the full tree, so that validation errors can be mapped to their lines.
     ADDED_KEYS.merge(root, added);

@@ -150,7 +150,8 @@ impl AlarmRule {
 }
 
 impl Source {
-    /// Returns whether this workload source has any setting that requires simulated clients, such as a think time or poison requests (which crash their worker).
+    /// Returns whether this workload source has any setting that requires simulated clients, such
+    /// as a think time or poison requests (which crash their worker).
     pub fn has_clients(&self) -> bool {
         let is_set = [
             self.clients.is_some(),

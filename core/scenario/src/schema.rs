@@ -2,8 +2,8 @@
 //! except where the file syntax differs from the type (`Portion`, `Image`, `Step`).
 
 use super::{
-    Additions, Call, Distribution, EvictionDelay, Image, Input, Portion, RunConfig, Scenario,
-    ServiceTime, SourceAdditions, Step, TaskAdditions,
+    AddedScenarioKeys, Call, Distribution, EvictionDelay, Image, Input, Portion, RunConfig,
+    Scenario, ServiceTime, SourceAdditions, Step, TaskAdditions,
 };
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde_json::{Value, json};
@@ -26,10 +26,11 @@ impl JsonSchema for RunConfig {
         Scenario::schema_name()
     }
 
-    /// Returns the schema of `Scenario`, extended at each level with its additions: the newer settings, which are stored in separate structs.
+    /// Returns the schema of `Scenario`, extended at each level with its additions: the newer
+    /// settings, which are stored in separate structs.
     fn json_schema(generator: &mut SchemaGenerator) -> Schema {
         let mut schema = Scenario::json_schema(generator);
-        add_properties(schema.get_mut("properties"), &Additions::json_schema(generator));
+        add_properties(schema.get_mut("properties"), &AddedScenarioKeys::json_schema(generator));
         let task_schema = TaskAdditions::json_schema(generator);
         add_properties(generator.definitions_mut()["TaskSpec"].get_mut("properties"), &task_schema);
         let source_schema = SourceAdditions::json_schema(generator);
@@ -45,13 +46,15 @@ fn add_properties(properties: Option<&mut Value>, additions: &Schema) {
     );
 }
 
-/// Returns the schema of a workload source's `calls`: a single task class name (the original syntax), or a list of calls.
+/// Returns the schema of a workload source's `calls`: a single task class name (the original
+/// syntax), or a list of calls.
 pub(super) fn calls(generator: &mut SchemaGenerator) -> Schema {
     let call = json!({"anyOf": [{"type": "string"}, generator.subschema_for::<Call>()]});
     json_schema!({"anyOf": [{"type": "string"}, {"type": "array", "items": call}, {"type": "null"}]})
 }
 
-/// Returns the schema of a workload source's `service`: a `Distribution` (the original syntax), or a `ServiceTime`.
+/// Returns the schema of a workload source's `service`: a `Distribution` (the original syntax), or
+/// a `ServiceTime`.
 pub(super) fn service(generator: &mut SchemaGenerator) -> Schema {
     let forms =
         [generator.subschema_for::<Distribution>(), generator.subschema_for::<ServiceTime>()];
@@ -126,7 +129,7 @@ impl JsonSchema for super::Policies {
 
     fn json_schema(generator: &mut SchemaGenerator) -> Schema {
         // `Written` has the form that the policies take in a file.
-super::policies::Written::json_schema(generator)
+        super::policies::Written::json_schema(generator)
     }
 }
 

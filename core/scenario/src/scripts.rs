@@ -1,4 +1,5 @@
-//! User-written policy scripts in a scenario: listing them and installing them. A script's `Role` is the kind of policy that it implements.
+//! User-written policy scripts in a scenario: listing them and installing them. A script's `Role`
+//! is the kind of policy that it implements.
 
 use super::steps::StepPath;
 use super::{Binding, Input, Policies, Scenario};
@@ -99,7 +100,9 @@ impl Scenario {
         let mut scenario = self.clone();
         scenario.policies.set_script(role, script);
         // `scenario.script` is the list of timed inputs, not a policy script.
-scenario.script.retain(|step| step.input.replaced_role().is_none_or(|(replaced, _)| replaced != role));
+        scenario
+            .script
+            .retain(|step| step.input.replaced_role().is_none_or(|(replaced, _)| replaced != role));
         scenario.expect.clear();
         if role == Role::Retry {
             scenario.workload.iter_mut().for_each(|source| source.retry = None);
@@ -144,8 +147,8 @@ scenario.script.retain(|step| step.input.replaced_role().is_none_or(|(replaced, 
         self.scripts_under(&self.policies, self.steps()).map(|(.., script)| script)
     }
 
-    /// Returns the scripts in `policies`, in the workload's sources and in `steps`, each with the path that
-    /// activates it and its role.
+    /// Returns the scripts in `policies`, in the workload's sources and in `steps`, each with the
+    /// path that activates it and its role.
     pub(super) fn scripts_under<'a>(
         &'a self,
         policies: &'a Policies,

@@ -1,4 +1,5 @@
-//! Reading and writing a step of a scenario's script: a map with the time `at` and exactly one input, which is a fault or an operator's action.
+//! Reading and writing a step of a scenario's script: a map with the time `at` and exactly one
+//! input, which is a fault or an operator's action.
 
 #![allow(clippy::disallowed_names, reason = "`way` is a released field")]
 
@@ -77,7 +78,8 @@ macro_rules! payload {
     };
 }
 
-// Each row is `YAML key: variant of Input and its payload`. `All` is the keyword `all`, for steps without another argument. The error for an unknown key lists the keys in this order.
+// Each row is `YAML key: variant of Input and its payload`. `All` is the keyword `all`, for steps
+// without another argument. The error for an unknown key lists the keys in this order.
 inputs! {
     crash: Crash(String),
     restart: Restart(String),

@@ -1,4 +1,5 @@
-//! The steps of a scenario: timed inputs such as a crash or a policy change. They occur in its script, and in the `then` list that an alarm runs when it fires.
+//! The steps of a scenario: timed inputs such as a crash or a policy change. They occur in its
+//! script, and in the `then` list that an alarm runs when it fires.
 
 use super::{Input, Policies, Scenario, Step};
 use std::borrow::Borrow;

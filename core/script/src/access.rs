@@ -7,7 +7,8 @@
 use rhai::{AST, ASTFlags, ASTNode, Expr, FnCallExpr, Position, Stmt};
 use std::collections::BTreeMap;
 
-/// The methods, with their numbers of arguments, of the proxy that Rhai holds in place of a state variable (see `state_proxy`).
+/// The methods, with their numbers of arguments, of the proxy that Rhai holds in place of a state
+/// variable (see `state_proxy`).
 pub const PROXY_METHODS: [(&str, usize); 10] = [
     ("len", 0),
     ("is_empty", 0),

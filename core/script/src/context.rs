@@ -1,4 +1,5 @@
-//! The context of the current call of a user's script, which the callbacks of the Rhai interpreter and the built-in functions read and modify.
+//! The context of the current call of a user's script, which the callbacks of the Rhai interpreter
+//! and the built-in functions read and modify.
 
 use crate::access::Accesses;
 use crate::store::Store;
@@ -43,7 +44,8 @@ impl Context {
         }
     }
 
-    /// Refunds operations that Rhai counts for a call on a `StateProxy` (a stand-in for a list or map in `store`) but not for the same use of a plain list or map.
+    /// Refunds operations that Rhai counts for a call on a `StateProxy` (a stand-in for a list or
+    /// map in `store`) but not for the same use of a plain list or map.
     pub fn refund_operations(&mut self, operations: u64) {
         self.operations_spent = self.operations_spent.saturating_sub(operations);
     }

@@ -11,7 +11,8 @@ pub const CALL_DEPTH_MAX: usize = 24;
 pub const ENTRIES_MAX: usize = 20_000;
 /// The maximum nesting depth of lists and maps. Copying and dropping them is recursive.
 const DEPTH_MAX: usize = 16;
-/// The number of list entries that can be copied in the time of one operation, the unit in which Rhai limits a script's work.
+/// The number of list entries that can be copied in the time of one operation, the unit in which
+/// Rhai limits a script's work.
 pub const ENTRIES_PER_OPERATION: u64 = 16;
 /// The number of bytes of text that count as one entry.
 const BYTES_PER_ENTRY: u64 = 8;
@@ -62,8 +63,8 @@ pub fn to_dynamic(script_value: ScriptValue) -> Dynamic {
 }
 
 /// Converts a value that leaves the interpreter to a `ScriptValue`.
-/*>>to_script_value*/ pub fn to_datum(value: &Dynamic) -> Result<ScriptValue, ScriptError> {
-    try_to_datum(value).ok_or_else(|| {
+pub fn to_script_value(value: &Dynamic) -> Result<ScriptValue, ScriptError> {
+    try_to_script_value(value).ok_or_else(|| {
         script_error(
             0,
             phrase!(
@@ -74,7 +75,7 @@ pub fn to_dynamic(script_value: ScriptValue) -> Dynamic {
     })
 }
 
-/*>>try_to_script_value*/ fn try_to_datum(value: &Dynamic) -> Option<ScriptValue> {
+fn try_to_script_value(value: &Dynamic) -> Option<ScriptValue> {
     let scalar = (value.as_float().map(ScriptValue::Real))
         .or_else(|_| value.as_int().map(ScriptValue::Integer))
         .or_else(|_| value.as_bool().map(ScriptValue::Flag))
@@ -82,10 +83,10 @@ pub fn to_dynamic(script_value: ScriptValue) -> Dynamic {
     if let Ok(scalar) = scalar {
         Some(scalar)
     } else if let Some(list) = value.read_lock::<Array>() {
-        list.iter().map(try_to_datum).collect::<Option<_>>().map(ScriptValue::List)
+        list.iter().map(try_to_script_value).collect::<Option<_>>().map(ScriptValue::List)
     } else if let Some(map) = value.read_lock::<Map>() {
         map.iter()
-            .map(|(key, value)| Some((key.to_string(), try_to_datum(value)?)))
+            .map(|(key, value)| Some((key.to_string(), try_to_script_value(value)?)))
             .collect::<Option<_>>()
             .map(ScriptValue::Map)
     } else if let Some(record) = value.read_lock::<SharedRecord>() {
@@ -109,7 +110,7 @@ pub fn is_too_deep(value: &Dynamic, parents: usize) -> bool {
 }
 
 /// Returns the [`ScriptValue::size`] that `value` would have after conversion.
-/*>>script_value_size*/ pub fn datum_size(value: &Dynamic) -> u64 {
+pub fn script_value_size(value: &Dynamic) -> u64 {
     entry_count(value, DEPTH_MAX + 1).unwrap_or(u32::MAX.into())
 }
 

@@ -1,4 +1,5 @@
-//! Configures the Rhai engine with resource limits, and disables features that could bypass them or differ between platforms.
+//! Configures the Rhai engine with resource limits, and disables features that could bypass them or
+//! differ between platforms.
 
 use crate::data::{CALL_DEPTH_MAX, ENTRIES_MAX};
 use crate::faults::{NESTED_TOO_DEEPLY, to_rhai_error};
@@ -43,7 +44,8 @@ pub fn new() -> Engine {
         |_, debugger| debugger,
         |mut cx, event, node, _, position| {
             if matches!(event, DebuggerEvent::Start | DebuggerEvent::Step) && !position.is_none() {
-                // `accesses` lists the places where the script touches single entries of a state variable, which is one that persists between calls.
+                // `accesses` lists the places where the script touches single entries of a state
+                // variable, which is one that persists between calls.
                 let has_accesses = context::with_current(|context| {
                     context.position = position;
                     context.tables.as_ref().is_some_and(|tables| !tables.accesses.is_empty())
@@ -76,7 +78,8 @@ pub fn new() -> Engine {
     engine
 }
 
-/// Notifies a state variable's `StateProxy`, the stand-in that avoids loading its whole value, of how `node`, which is about to run, will access it.
+/// Notifies a state variable's `StateProxy`, the stand-in that avoids loading its whole value, of
+/// how `node`, which is about to run, will access it.
 fn announce_access(node: ASTNode, scope: &mut Scope) {
     if let Some((name, position)) = access::accessed_variable(node)
         && let Some(access) = context::with_current(|context| {

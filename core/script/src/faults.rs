@@ -223,7 +223,8 @@ impl ScriptSource<'_> {
         }
     }
 
-    /// Converts a runtime error to a `ScriptError`. `context` has the failed call's operation limit and last source position.
+    /// Converts a runtime error to a `ScriptError`. `context` has the failed call's operation limit
+    /// and last source position.
     pub fn runtime_fault(&self, error: &EvalAltResult, context: &Context) -> ScriptError {
         use EvalAltResult as Error;
         let error = error.unwrap_inner();

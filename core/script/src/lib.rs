@@ -55,8 +55,11 @@ pub fn serve(request: Request<'_>) -> Reply {
     handle_request(request, false)
 }
 
-/// Answers a request of a simulation in another program. The script's state is cached here by `version`, and the caller sends its `variables` only after a cache miss.
-pub fn serve_remote(Message { mut request, version, variables, next: version_after_edit }: Message<'_>) -> Answer {
+/// Answers a request of a simulation in another program. The script's state is cached here by
+/// `version`, and the caller sends its `variables` only after a cache miss.
+pub fn serve_remote(
+    Message { mut request, version, variables, next: version_after_edit }: Message<'_>,
+) -> Answer {
     // Version 0 stands for the script's initial state.
     if let Some(call) = request.call.as_mut().filter(|_| version != 0) {
         let state = variables
@@ -85,7 +88,8 @@ fn handle_request(Request { source, params, call }: Request<'_>, use_initial_sta
                 programs.truncate(PROGRAMS_MAX);
             }
         }
-        // A request without a call only asks for the outline: the script's functions, parameters and initial state.
+        // A request without a call only asks for the outline: the script's functions, parameters
+        // and initial state.
         let Some(mut call) = call else { return Ok(Reply::Outline(programs[0].outline.clone())) };
         if use_initial_state {
             call.state = programs[0].initial_state.clone();

@@ -102,7 +102,8 @@ fn register_maths(engine: &mut Engine) {
     });
 }
 
-/// Registers field access for records: the read-only tasks, nodes and metrics that a script receives.
+/// Registers field access for records: the read-only tasks, nodes and metrics that a script
+/// receives.
 fn register_records(engine: &mut Engine) {
     engine.register_type_with_name::<SharedRecord>("record");
     for name in RecordKind::ALL.iter().flat_map(|kind| kind.fields()) {
@@ -138,7 +139,8 @@ fn with_rng<T>(draw: impl FnOnce(&mut switchyard_base::rng::Rng) -> T) -> RhaiRe
     })
 }
 
-/// Declares the constant that is being defined as an adjustable parameter (a `Slider`), and returns its value.
+/// Declares the constant that is being defined as an adjustable parameter (a `Slider`), and returns
+/// its value.
 fn param(default: Dynamic, min: Dynamic, max: Dynamic) -> RhaiResult<f64> {
     let is_integer = default.is_int() && min.is_int() && max.is_int();
     let default = to_number(&default)?;
@@ -175,7 +177,8 @@ fn param(default: Dynamic, min: Dynamic, max: Dynamic) -> RhaiResult<f64> {
     Err(to_rhai_error(script_error(0, message)))
 }
 
-/// Pads `list` to `length`, charging the call's operation budget for each added entry. Rhai's own `pad` fills a whole list in one operation.
+/// Pads `list` to `length`, charging the call's operation budget for each added entry. Rhai's own
+/// `pad` fills a whole list in one operation.
 fn pad(list: &mut Array, length: i64, entry: Dynamic) -> RhaiResult<()> {
     let added =
         length.clamp(0, ENTRIES_MAX as i64 + 1).cast_unsigned().saturating_sub(list.len() as u64);

@@ -3,7 +3,7 @@
 
 use crate::access;
 use crate::context::{self, Context, ProgramTables, TopLevel};
-use crate::data::{datum_size, to_datum, to_dynamic};
+use crate::data::{script_value_size, to_dynamic, to_script_value};
 use crate::faults::{ScriptSource, state_too_large, word_tokens};
 use crate::state_proxy::StateProxy;
 use crate::store::Store;
@@ -73,7 +73,7 @@ impl Program {
             context::run_in(context, || engine.run_ast_with_scope(&mut scope, &ast));
         result.map_err(|error| source.runtime_fault(&error, &context))?;
         let variables = scope.iter_raw().filter(|(_, is_constant, _)| !is_constant);
-        if variables.map(|(.., value)| datum_size(value)).sum::<u64>() > INITIAL_STATE_MAX {
+        if variables.map(|(.., value)| script_value_size(value)).sum::<u64>() > INITIAL_STATE_MAX {
             return Err(state_too_large(INITIAL_STATE_MAX));
         }
         // A slider is an adjustable parameter that the script declared with `param(...)`.
@@ -99,7 +99,7 @@ impl Program {
             if is_constant {
                 constants.push((name.to_owned(), value));
             } else {
-                state.push(to_datum(&value)?);
+                state.push(to_script_value(&value)?);
                 names.push(name.to_owned());
             }
         }
@@ -169,9 +169,9 @@ impl Program {
             rng: seed.map(|seed| Rng::from_key(seed, [0, 0])),
             tables: Some(Rc::clone(&self.tables)),
             // Cleared when the script reads its last argument.
-unread_argument: signature.and_then(|(_, names)| names.last().cloned()),
+            unread_argument: signature.and_then(|(_, names)| names.last().cloned()),
             // A call without a seed is pure: it may not change the state.
-store: Store::new(state, seed.is_none()),
+            store: Store::new(state, seed.is_none()),
             ..Context::default()
         };
         let arguments: Vec<_> = arguments.into_iter().map(to_dynamic).collect();
@@ -190,7 +190,8 @@ store: Store::new(state, seed.is_none()),
             scope.iter_raw().zip((0..scope.len()).rev()).map(|((.., value), index)| (index, value));
         let loaded: Vec<_> =
             variables.filter(|(_, value)| seed.is_some() && !value.is::<StateProxy>()).collect();
-        match value.and_then(|value| context.store.finish(&loaded).and_then(|()| to_datum(&value)))
+        match value
+            .and_then(|value| context.store.finish(&loaded).and_then(|()| to_script_value(&value)))
         {
             Err(fault) => Reply::Aborted(fault, context.printed),
             Ok(value) => Reply::Returned(CallResult {

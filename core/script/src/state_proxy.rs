@@ -3,8 +3,9 @@
 //!
 //! Rhai measures or copies a whole list or map at each method call, but not a value of a custom
 //! type. A proxy has the indexers and methods of lists and maps, with the same results and errors,
-//! and operates directly on the store, which holds the script's state and logs its edits. A proxy never outlives its expression: the [`Access`]
-//! determines after which key a real value is returned.
+//! and operates directly on the store, which holds the script's state and logs its edits. A proxy
+//! never outlives its expression: the [`Access`] determines after which key a real value is
+//! returned.
 
 use crate::access::{Access, Action, PROXY_METHODS};
 use crate::context::{self, Context};
@@ -40,7 +41,8 @@ impl StateProxy {
         self.is_announced = true;
     }
 
-    /// Returns the variable's full value on lookup, or `None` if the proxy can handle this use. `context` holds the running script's store and its budget of operations.
+    /// Returns the variable's full value on lookup, or `None` if the proxy can handle this use.
+    /// `context` holds the running script's store and its budget of operations.
     pub fn load(&mut self, context: &mut Context) -> RhaiResult<Option<Dynamic>> {
         let store = &context.store;
         let is_announced = std::mem::take(&mut self.is_announced);
@@ -125,7 +127,8 @@ pub fn register(engine: &mut Engine) {
     }
 }
 
-/// Implements reading `proxy[key]`. Rhai also calls this for properties. Operations that Rhai would not count for a plain list or map are refunded.
+/// Implements reading `proxy[key]`. Rhai also calls this for properties. Operations that Rhai would
+/// not count for a plain list or map are refunded.
 fn get(
     engine: &Engine,
     context: &mut Context,

@@ -1,6 +1,6 @@
 //! A script's state during one call, with a log of the call's reads and edits.
 
-use crate::data::{ENTRIES_MAX, datum_size, is_too_deep, to_datum};
+use crate::data::{ENTRIES_MAX, is_too_deep, script_value_size, to_script_value};
 use crate::faults::{NESTED_TOO_DEEPLY, STATE_IS_READ_ONLY, state_too_large};
 use rhai::Dynamic;
 use switchyard_base::interpreter::{
@@ -9,7 +9,8 @@ use switchyard_base::interpreter::{
 
 /// The maximum number of entries in the state. Every queue and every checkpoint has a copy.
 pub const STATE_MAX: u64 = 40_000;
-/// The maximum number of tracked reads. A call that reads more cells (parts of the state, each identified by a hash) is treated as reading the whole state.
+/// The maximum number of tracked reads. A call that reads more cells (parts of the state, each
+/// identified by a hash) is treated as reading the whole state.
 const READS_MAX: usize = 32;
 
 #[derive(Default)]
@@ -71,12 +72,12 @@ impl Store {
         }
         // Rhai shares equal texts and the state does not, so the size is checked before the copy is
         // made.
-        let size = datum_size(value);
+        let size = script_value_size(value);
         if size > STATE_MAX {
             return Err(state_too_large(STATE_MAX));
         }
         self.log_size += size;
-        self.edit(path, change(to_datum(value)?));
+        self.edit(path, change(to_script_value(value)?));
         Ok(())
     }
 
@@ -91,11 +92,11 @@ impl Store {
     /// Ends a call: writes back the changed variables among `loaded` (pairs of index and value),
     /// and checks the state's size limit.
     pub fn finish(&mut self, loaded: &[(usize, &Dynamic)]) -> Result<(), ScriptError> {
-        if loaded.iter().map(|(_, value)| datum_size(value)).sum::<u64>() > STATE_MAX {
+        if loaded.iter().map(|(_, value)| script_value_size(value)).sum::<u64>() > STATE_MAX {
             return Err(state_too_large(STATE_MAX));
         }
         for &(index, value) in loaded {
-            let value = to_datum(value)?;
+            let value = to_script_value(value)?;
             if self.state.variables().get(index) != Some(&value) {
                 self.edit(vec![Key::Index(index)], Change::Set(value));
             }

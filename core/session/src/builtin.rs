@@ -243,7 +243,8 @@ pub fn config(key: &str) -> Option<RunConfig> {
     Some(RunConfig::parse(text).expect("a test reads every built-in scenario"))
 }
 
-/// Returns the built-in scenario named `key`, unless it has settings that a `Scenario` cannot hold. Use [`config`] for those.
+/// Returns the built-in scenario named `key`, unless it has settings that a `Scenario` cannot hold.
+/// Use [`config`] for those.
 pub fn scenario(key: &str) -> Option<Scenario> {
     config(key)?.as_scenario().cloned()
 }
@@ -267,7 +268,9 @@ pub fn key_of_config(config: &RunConfig) -> Option<&'static str> {
     find(&config.scenario.title, &|builtin| builtin == config)
 }
 
-/// Returns the key of the built-in scenario that has the same title as `scenario` and runs identically. Unlike [`key_of`], this accepts a copy with another summary, such as one stored before a correction. Settings added to the file format after 0.1.0 are not compared.
+/// Returns the key of the built-in scenario that has the same title as `scenario` and runs
+/// identically. Unlike [`key_of`], this accepts a copy with another summary, such as one stored
+/// before a correction. Settings added to the file format after 0.1.0 are not compared.
 #[doc(hidden)]
 pub fn origin_of(scenario: &Scenario) -> Option<&'static str> {
     find(&scenario.title, &|builtin| {

@@ -1,4 +1,5 @@
-//! Causality: the happened-before order of a trace, and the chain of causes from an event back to an external input, such as an injected fault.
+//! Causality: the happened-before order of a trace, and the chain of causes from an event back to
+//! an external input, such as an injected fault.
 //!
 //! Both are computed from the retained trace and never modify it. Three rules order events: an
 //! event follows its recorded cause, a message is delivered after it is sent, and the events at one

@@ -42,7 +42,9 @@ impl MessageCost {
     }
 }
 
-/// Returns `scenario` resized to `workers` workers, with the same proportions of worker kinds and the same load per worker. Drops scripted inputs that refer to removed workers, and the expected metric values, which apply only to the original size.
+/// Returns `scenario` resized to `workers` workers, with the same proportions of worker kinds and
+/// the same load per worker. Drops scripted inputs that refer to removed workers, and the expected
+/// metric values, which apply only to the original size.
 pub fn scale_to_workers(scenario: &Scenario, workers: u16) -> Scenario {
     let original_count = worker_count(scenario).max(1);
     let mut scaled = scenario.clone();

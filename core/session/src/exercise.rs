@@ -58,7 +58,7 @@ pub use judge::{GradingState, Judge, Judged, Judging, TestVerdict};
 
 use crate::builtin;
 use switchyard_base::clock::Time;
-use switchyard_scenario::{Additions, Input, Problem, RunConfig, Scenario, Step};
+use switchyard_scenario::{AddedScenarioKeys, Input, Problem, RunConfig, Scenario, Step};
 use switchyard_text::localise;
 use switchyard_trace::predicate::{EventCategories, Predicate};
 use switchyard_trace::trace::{DecisionCandidate, Event, Fingerprint, Sink};
@@ -175,11 +175,12 @@ impl Grade {
     }
 }
 
-/// An [`Exercise`] with the rules that cannot be added to that public struct without breaking compatibility.
+/// An [`Exercise`] with the rules that cannot be added to that public struct without breaking
+/// compatibility.
 struct Rules {
     exercise: Exercise,
     /// The scenario keys added after 0.1.0.
-    additions: Additions,
+    additions: AddedScenarioKeys,
     /// The seeds from which a student's ID selects one.
     student_seeds: Vec<u64>,
 }
@@ -200,7 +201,7 @@ pub fn exercise(key: &str) -> Option<Exercise> {
 /// Returns the built-in exercise that uses `scenario`: a current version if one does, and otherwise
 /// the earliest released version that does.
 pub fn find_by_scenario(scenario: &Scenario) -> Option<Exercise> {
-    released::find_run(scenario, &Additions::default())
+    released::find_run(scenario, &AddedScenarioKeys::default())
 }
 
 /// The older name of [`find_by_scenario`].
@@ -250,7 +251,7 @@ impl Exercise {
     /// # Errors
     /// Returns an error if the exercise or its scenario does not allow the inputs.
     pub fn grade(&self, inputs: &[Step]) -> Result<Grade, RuleViolation> {
-        self.grade_with(&Additions::default(), inputs)
+        self.grade_with(&AddedScenarioKeys::default(), inputs)
     }
 
     /// Grades `inputs` like [`Self::grade`], with the scenario keys added after 0.1.0, which an
@@ -260,7 +261,7 @@ impl Exercise {
     /// Returns an error if the exercise or its scenario does not allow the inputs.
     pub fn grade_with(
         &self,
-        additions: &Additions,
+        additions: &AddedScenarioKeys,
         inputs: &[Step],
     ) -> Result<Grade, RuleViolation> {
         self.grade_in(additions, inputs, crate::start::create_world)
@@ -269,7 +270,7 @@ impl Exercise {
     /// Grades `inputs` in the world that `create_world` builds.
     fn grade_in(
         &self,
-        additions: &Additions,
+        additions: &AddedScenarioKeys,
         inputs: &[Step],
         create_world: impl FnOnce(&RunConfig) -> Result<World, Problem>,
     ) -> Result<Grade, RuleViolation> {

@@ -82,7 +82,8 @@ pub struct Report<'a> {
 }
 
 impl<'a> Report<'a> {
-    /// Creates a report of the state in `view`. `facts` answers the queries that conditions in expectations make about that state.
+    /// Creates a report of the state in `view`. `facts` answers the queries that conditions in
+    /// expectations make about that state.
     pub fn new(
         scenario: &'a Scenario,
         view: &'a View,

@@ -14,7 +14,8 @@ pub mod cost;
 pub mod exercise;
 pub mod export;
 
-/// Helpers for the other crates of the workspace. The `switchyard` crate does not re-export this module.
+/// Helpers for the other crates of the workspace. The `switchyard` crate does not re-export this
+/// module.
 pub mod internal {
     pub use crate::export::control::{exceeds_lease_drift, invariant_name};
     pub use crate::link::packing::{pack, unpack};

@@ -1,4 +1,5 @@
-//! Shareable links that encode a run: the scenario, the user's inputs in each branch (alternative timeline), and the time being viewed.
+//! Shareable links that encode a run: the scenario, the user's inputs in each branch (alternative
+//! timeline), and the time being viewed.
 //!
 //! A link such as `v2.640.eNqd...` consists of the format version, the payload's length and the
 //! payload, which is zlib-compressed JSON in base64url. The zlib checksum detects an altered link,
@@ -22,7 +23,7 @@ use switchyard_base::clock::Time;
 use switchyard_base::hint;
 use switchyard_base::ids::Seq;
 use switchyard_scenario::{
-    Additions, Policies, Problem, RunConfig, Scenario, Step, TEXT_LIMIT, from_text,
+    AddedScenarioKeys, Policies, Problem, RunConfig, Scenario, Step, TEXT_LIMIT, from_text,
 };
 use switchyard_text::{localise, phrase};
 
@@ -38,7 +39,8 @@ const VIEW_ENTRIES_MAX: usize = 16;
 /// The maximum length of a key or value in a link's view state, in bytes.
 const VIEW_BYTES_MAX: usize = 64;
 
-/// The maximum number of overrides in one lane (competing configuration) of a race, which is a side-by-side comparison. Each causes the scenario to be parsed again.
+/// The maximum number of overrides in one lane (competing configuration) of a race, which is a
+/// side-by-side comparison. Each causes the scenario to be parsed again.
 const OVERRIDES_MAX: usize = 32;
 
 /// The contents of a link as of version 0.1.0. [`RunLink`] adds the later scenario keys.
@@ -116,7 +118,7 @@ impl Link {
 
     /// Returns the link's text, without `#`.
     pub fn encode(&self) -> String {
-        LinkPayload::new(self, &Additions::default()).text()
+        LinkPayload::new(self, &AddedScenarioKeys::default()).text()
     }
 }
 
@@ -144,12 +146,12 @@ pub struct RunLink {
     /// The scenario, the user's inputs and the view state.
     pub link: Link,
     /// The scenario keys added after 0.1.0.
-    pub additions: Additions,
+    pub additions: AddedScenarioKeys,
 }
 
 impl From<Link> for RunLink {
     fn from(link: Link) -> Self {
-        Self { link, additions: Additions::default() }
+        Self { link, additions: AddedScenarioKeys::default() }
     }
 }
 
@@ -268,9 +270,10 @@ struct LinkPayload {
     builtin: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     scenario: Option<Scenario>,
-    #[serde(skip_serializing_if = "Additions::is_empty")]
-    additions: Additions,
-    /// The path of additions whose workload source was moved or removed without them. Encoding cannot fail, so it writes this key, which no reader accepts.
+    #[serde(skip_serializing_if = "AddedScenarioKeys::is_empty")]
+    additions: AddedScenarioKeys,
+    /// The path of additions whose workload source was moved or removed without them. Encoding
+    /// cannot fail, so it writes this key, which no reader accepts.
     #[serde(skip_deserializing, skip_serializing_if = "Option::is_none")]
     source_moved_without_its_keys: Option<String>,
     /// The user's inputs in format 1, whose links had a single branch. Unused in the current
@@ -326,7 +329,7 @@ fn is_first(index: &usize) -> bool {
 }
 
 impl LinkPayload {
-    fn new(link: &Link, additions: &Additions) -> Self {
+    fn new(link: &Link, additions: &AddedScenarioKeys) -> Self {
         // The key stands for the scenario alone, and the additions are always written out.
         let builtin =
             builtin::find(&link.scenario.title, &|builtin| builtin.scenario == link.scenario);
@@ -634,7 +637,11 @@ fn payload(text: &str) -> Result<(&'static str, &str), LinkError> {
     }
 }
 
-fn config_with_inputs(scenario: &Scenario, additions: &Additions, inputs: &[Step]) -> RunConfig {
+fn config_with_inputs(
+    scenario: &Scenario,
+    additions: &AddedScenarioKeys,
+    inputs: &[Step],
+) -> RunConfig {
     let mut extended = scenario.clone();
     extended.script.extend_from_slice(inputs);
     RunConfig::new(extended, additions.clone())

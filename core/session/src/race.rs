@@ -30,7 +30,8 @@ mod minimum_search;
 #[cfg(not(target_arch = "wasm32"))]
 mod parallel;
 
-// These lists include older aliases, kept for compatibility: `Figure` for `RaceMetric`, `product` for `combine_axes`, and so on. An axis is one setting with the values to compare.
+// These lists include older aliases, kept for compatibility: `Figure` for `RaceMetric`, `product`
+// for `combine_axes`, and so on. An axis is one setting with the values to compare.
 pub use divergence::{
     Difference, Divergence, DivergenceDetector, Move, TaskTransition, WorkerAction,
 };
@@ -113,7 +114,8 @@ impl Race {
         Self::from_config(&base.clone().into(), settings, seeds)
     }
 
-    /// Creates a race from a `RunConfig`, which also holds the settings that `Scenario` has no fields for.
+    /// Creates a race from a `RunConfig`, which also holds the settings that `Scenario` has no
+    /// fields for.
     ///
     /// # Errors
     /// Returns an error if the lanes or seeds are invalid, as for [`Race::new`].

@@ -146,7 +146,8 @@ impl Session {
         Self::with_event_limit(scenario, events_max)
     }
 
-    /// Creates a session from a `RunConfig`: a scenario together with the keys that its file format gained after version 0.1.0.
+    /// Creates a session from a `RunConfig`: a scenario together with the keys that its file format
+    /// gained after version 0.1.0.
     ///
     /// # Errors
     /// Returns an error if the scenario is invalid, as for [`Session::new`].
@@ -188,7 +189,9 @@ impl Session {
         self.snapshot.world.now()
     }
 
-    /// Returns the funnel (the kube-scheduler's filter and score results) for the successful or failed placement in event `seq`; see [`switchyard_world::world::World::placement_explanation`].
+    /// Returns the funnel (the kube-scheduler's filter and score results) for the successful or
+    /// failed placement in event `seq`; see
+    /// [`switchyard_world::world::World::placement_explanation`].
     pub fn funnel(&self, seq: Seq) -> Option<FunnelView> {
         self.snapshot.world.placement_explanation(seq)
     }
@@ -235,7 +238,8 @@ impl Session {
         self.snapshot.world.end_time()
     }
 
-    /// Returns whether the run has ended: no events or user inputs remain, or a scripted policy has stopped it.
+    /// Returns whether the run has ended: no events or user inputs remain, or a scripted policy has
+    /// stopped it.
     pub fn is_over(&self) -> bool {
         self.branches[self.current].is_over(&self.snapshot)
     }

@@ -1,11 +1,14 @@
-//! Creates the world (the simulation's state) that an interactive session or an exercise starts with.
+//! Creates the world (the simulation's state) that an interactive session or an exercise starts
+//! with.
 
 use switchyard_scenario::{Problem, RunConfig};
 use switchyard_world::world::World;
 
 #[cfg(test)]
 std::thread_local! {
-    /// A seed offset for all runs on this thread. A non-zero value imitates a change to the simulation, to test that earlier share links and completion codes (proofs of solved exercises) still work.
+    /// A seed offset for all runs on this thread. A non-zero value imitates a change to the
+    /// simulation, to test that earlier share links and completion codes (proofs of solved
+    /// exercises) still work.
     pub(crate) static SEED_PERTURBATION: std::cell::Cell<u64> = const { std::cell::Cell::new(0) };
 }
 

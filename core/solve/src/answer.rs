@@ -47,7 +47,8 @@ impl Answer {
         }
     }
 
-    /// Adds the field `notes` (warnings about input that has no effect) to a record or a map, unless `notes` is empty or the field already exists.
+    /// Adds the field `notes` (warnings about input that has no effect) to a record or a map,
+    /// unless `notes` is empty or the field already exists.
     pub(super) fn add_notes(&mut self, notes: &[Note]) {
         if notes.is_empty() || self.has_key("notes") {
             return;
@@ -65,7 +66,8 @@ impl Answer {
     }
 }
 
-/// Combines the answer or error of a case (one instance of an exercise) with its `label`, which is its `id` or `name` field.
+/// Combines the answer or error of a case (one instance of an exercise) with its `label`, which is
+/// its `id` or `name` field.
 pub(super) fn with_case_label(
     label: Option<(&'static str, Value)>,
     answer: Result<Answer, Problem>,

@@ -130,7 +130,8 @@ impl BalancerHarness {
         let task = TaskId(0);
         let demand = Resources::default();
         // The task is no vertex of a task graph.
-        let request = Request { task, vertex: None, work, key, region: RegionId(0), demand, weight: 1 };
+        let request =
+            Request { task, vertex: None, work, key, region: RegionId(0), demand, weight: 1 };
         let mut cx = Context {
             now: Time::ZERO,
             rng: &mut self.rng,

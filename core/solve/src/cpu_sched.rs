@@ -1,4 +1,5 @@
-//! CPU scheduling exercises: when each job runs. Each case (one exercise, given as JSON) is converted to a scenario and simulated, with one second per tick.
+//! CPU scheduling exercises: when each job runs. Each case (one exercise, given as JSON) is
+//! converted to a scenario and simulated, with one second per tick.
 
 mod size_limits;
 mod chart;
@@ -19,7 +20,7 @@ use switchyard_base::clock::{Duration, LONGEST_MICROS, Time};
 use switchyard_base::order::Sort as _;
 use switchyard_base::policy::{ParamKind, Value};
 use switchyard_policies::queue::QueuePolicy;
-use switchyard_scenario::{Additions, Bursts, Io, IoBurst, RunConfig, Source, TaskSpec};
+use switchyard_scenario::{AddedScenarioKeys, Bursts, Io, IoBurst, RunConfig, Source, TaskSpec};
 use switchyard_world::world::World;
 use weights::{Weight, read_weights};
 
@@ -102,7 +103,8 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     check_size_limits(case, &policy, &jobs, context_switch)?;
     // The factor by which simulated times exceed the case's times, to limit rounding errors.
     let scale = timeshare::time_scale(&policy, &jobs);
-    // Ties go to the lower id, and the simulation numbers tasks in the order in which they are listed.
+    // Ties go to the lower id, and the simulation numbers tasks in the order in which they are
+    // listed.
     let mut order: Vec<usize> = (0..jobs.len()).collect();
     order.order_by(|&a, &b| {
         jobs[a].arrival.cmp(&jobs[b].arrival).then_with(|| compare_ids(&jobs[a].id, &jobs[b].id))
@@ -142,7 +144,8 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
         let message = "with several servers, a job begins and ends with a CPU burst";
         return Err(case.problem_at(&format!("jobs[{job}].bursts"), message));
     }
-    // The levels of a feedback queue are only known with one server, because a central queue does not report the scores behind its choices.
+    // The levels of a feedback queue are only known with one server, because a central queue does
+    // not report the scores behind its choices.
     let levels = (policy.key() == "mlfq" && servers == 1)
         .then(|| policy.keyed_values().integer("num_queues"));
     let mut chart = Chart::new(order.len());
@@ -151,12 +154,12 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
         "processor_sharing" => ChartKind::Shared,
         _ => ChartKind::Plain,
     };
-    let mut additions = Additions::default();
+    let mut additions = AddedScenarioKeys::default();
     for (task, &job) in order.iter().enumerate() {
         additions.set_io_bursts(0, task, jobs[job].bursts.clone());
     }
     simulate_into_chart(case, RunConfig::new(scenario, additions), context_switch, &mut chart)?;
-    periodic::note_missing_releases(case, Time(chart.end().0 / scale))?;
+    periodic::warn_of_unlisted_periodic_releases(case, Time(chart.end().0 / scale))?;
     let format =
         AnswerFormat { weighted: policy.key() == "wspt", levels, time_scale: scale as f64 };
     Ok(match policy.key() {
@@ -172,7 +175,8 @@ fn simulate_into_chart(
     chart: &mut Chart,
 ) -> Result<(), Problem> {
     config.additions.context_switch = context_switch;
-    // The case tracks which of its fields were read. Parameters that the queue ignores do not count.
+    // The case tracks which of its fields were read. Parameters that the queue ignores do not
+    // count.
     for input in config
         .unread_queue_params()
         .into_iter()

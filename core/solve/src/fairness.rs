@@ -1,4 +1,5 @@
-//! Solvers of fair-share allocation exercises, in exact fractions. A case is one exercise's JSON input, and a `Problem` is an error in it.
+//! Solvers of fair-share allocation exercises, in exact fractions. A case is one exercise's JSON
+//! input, and a `Problem` is an error in it.
 
 mod drf;
 mod stride;

@@ -1,4 +1,5 @@
-//! The input of a textbook exercise to solve: a JSON value together with its path, so that every error (a `Problem`) can name its location.
+//! The input of a textbook exercise to solve: a JSON value together with its path, so that every
+//! error (a `Problem`) can name its location.
 
 use super::unused_fields::FieldReads;
 use super::{Problem, natural_order};
@@ -41,7 +42,8 @@ impl<'a> JsonInput<'a> {
         self.value
     }
 
-    /// Returns the `id` or `name` field of a case (one instance of the exercise), which its answer repeats.
+    /// Returns the `id` or `name` field of a case (one instance of the exercise), which its answer
+    /// repeats.
     pub(super) fn label(&self) -> Option<(&'static str, Value)> {
         let case = self.value.as_object()?;
         ["id", "name"].into_iter().find_map(|key| Some((key, case.get(key)?.clone())))
@@ -94,7 +96,8 @@ impl<'a> JsonInput<'a> {
         Ok(self.object()?.iter().map(field).collect())
     }
 
-    /// Returns the fields of an object whose keys are ids, in natural order, which is the order in which they win ties.
+    /// Returns the fields of an object whose keys are ids, in natural order, which is the order in
+    /// which they win ties.
     pub(super) fn fields_by_id(&self) -> Result<Vec<(String, Self)>, Problem> {
         let mut fields = self.fields()?;
         fields.order_by(|(left, _), (right, _)| natural_order::compare(left, right));

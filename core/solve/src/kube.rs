@@ -1,7 +1,9 @@
 //! Exercises on the kube-scheduler and the horizontal autoscaler, in the form of Kubernetes' own
 //! unit tests.
 //!
-//! A case (the JSON input of one exercise) names one plugin, and only that plugin determines the answer: for each node, a score from 0 to 100, or `fits`, `Unschedulable` or `UnschedulableAndUnresolvable`. If Kubernetes would skip the plugin, every node scores 0.
+//! A case (the JSON input of one exercise) names one plugin, and only that plugin determines the
+//! answer: for each node, a score from 0 to 100, or `fits`, `Unschedulable` or
+//! `UnschedulableAndUnresolvable`. If Kubernetes would skip the plugin, every node scores 0.
 
 mod hpa;
 mod pods;

@@ -7,7 +7,8 @@
 //! scheduling cases run a simulation, and balancing cases use the same policy implementations as
 //! scenarios. File and terminal I/O is left to the command line.
 //!
-//! This crate must not depend on the crates for interactive sessions or for importing files. Use it through the `switchyard` crate. Its own API has no compatibility guarantee.
+//! This crate must not depend on the crates for interactive sessions or for importing files. Use it
+//! through the `switchyard` crate. Its own API has no compatibility guarantee.
 
 mod answer;
 mod balance;
@@ -164,7 +165,8 @@ const OPTIONAL_KINDS: &[(&str, Solver)] = history::KINDS;
 #[cfg(not(feature = "history"))]
 const OPTIONAL_KINDS: &[(&str, Solver)] = &[];
 
-/// Returns the kinds of exercise that every build solves. The feature `history` supports further kinds, about histories of concurrent operations and about stores such as ZooKeeper.
+/// Returns the kinds of exercise that every build solves. The feature `history` supports further
+/// kinds, about histories of concurrent operations and about stores such as ZooKeeper.
 pub fn kinds() -> impl Iterator<Item = &'static str> {
     KINDS.iter().map(|(kind, _)| *kind)
 }

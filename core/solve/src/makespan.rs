@@ -30,7 +30,7 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     longest_first.order_by(|a, b| b.cmp(a));
     let lpt = greedy_makespan(machines, &longest_first);
     // This budget limits the search to a few seconds of work.
-let found = makespan::search(machines, &lengths, Budget::SECONDS);
+    let found = makespan::search(machines, &lengths, Budget::SECONDS);
     let optimal = found.optimum().map(|best| best.value as u64);
     let optimal = optimal.ok_or_else(|| {
         case.problem_at("lengths", "the optimum of these lengths takes too long to find")
@@ -43,7 +43,8 @@ let found = makespan::search(machines, &lengths, Budget::SECONDS);
     ]))
 }
 
-/// Reads a length in ticks (the exercise's unit of time) and returns it in microseconds, with one second per tick.
+/// Reads a length in ticks (the exercise's unit of time) and returns it in microseconds, with one
+/// second per tick.
 fn read_length_micros(input: &JsonInput) -> Result<u64, Problem> {
     let max = LONGEST_MICROS / JOBS_MAX as u64;
     let length =

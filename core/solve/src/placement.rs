@@ -24,7 +24,8 @@ use super::Problem;
 use super::answer::Answer;
 use super::json_input::JsonInput;
 
-/// The maximum number of items, jobs, tasks or services in a case (one problem instance of the input).
+/// The maximum number of items, jobs, tasks or services in a case (one problem instance of the
+/// input).
 const ITEMS_MAX: usize = 1_000;
 
 /// The maximum number of machines in a job shop, of processors under HEFT, and of variables or of

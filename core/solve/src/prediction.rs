@@ -1,4 +1,6 @@
-//! Solvers of exercises on prediction and estimation: averages, linear regression, bandits and percentiles. They reuse the arithmetic of the simulator's scheduling policies where one computes the same thing.
+//! Solvers of exercises on prediction and estimation: averages, linear regression, bandits and
+//! percentiles. They reuse the arithmetic of the simulator's scheduling policies where one computes
+//! the same thing.
 
 use super::Problem;
 use super::answer::Answer;

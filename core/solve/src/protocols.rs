@@ -218,7 +218,8 @@ impl<P: Protocol<Command = String>> Server<P> {
         self.step(|replica, out| replica.on_request(request, out));
     }
 
-    /// Proposes `command`. `stamp` is its client session and serial number, by which retries are recognised.
+    /// Proposes `command`. `stamp` is its client session and serial number, by which retries are
+    /// recognised.
     fn propose(&mut self, command: &str, stamp: Stamp) {
         self.submit(Request::Propose(Proposal {
             id: RequestId(0),

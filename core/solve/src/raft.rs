@@ -28,7 +28,9 @@ type Message = <Server as Protocol>::Message;
 /// The largest term or index.
 const NUMBER_MAX: i64 = 1_000_000_000_000;
 
-/// Solves a test vector: sets a server up from `self`, `voters`, `learners`, `options` and the state `given`, and applies the events in `when`. The answer has the final state, the reply and other messages sent for the last event, and the answered reads.
+/// Solves a test vector: sets a server up from `self`, `voters`, `learners`, `options` and the
+/// state `given`, and applies the events in `when`. The answer has the final state, the reply and
+/// other messages sent for the last event, and the answered reads.
 pub(super) fn solve_vector(case: &JsonInput) -> Result<Answer, Problem> {
     let mut harness = RaftHarness::new(case)?;
     for event in case.list("when")? {
@@ -40,7 +42,7 @@ pub(super) fn solve_vector(case: &JsonInput) -> Result<Answer, Problem> {
 /// A Raft server with its timers and a record of its outputs.
 struct RaftHarness {
     server: Server,
-    /*>>startup_config*/ boot: StartupConfig<Server>,
+    startup_config: StartupConfig<Server>,
     out: Outbox<Server>,
     timers: BTreeSet<Timer>,
     /// The messages sent for the last event.
@@ -86,7 +88,7 @@ impl RaftHarness {
         let server = Raft::from_preset(boot.clone(), preset, &mut out);
         let mut harness = Self {
             server,
-            boot,
+            startup_config: boot,
             out,
             timers: BTreeSet::new(),
             sent: Vec::new(),
@@ -143,7 +145,8 @@ impl RaftHarness {
     /// Restarts the server, which keeps only its persistent state.
     fn restart(&mut self) {
         self.timers.clear();
-        let boot = StartupConfig { storage: self.server.storage().clone(), ..self.boot.clone() };
+        let boot =
+            StartupConfig { storage: self.server.storage().clone(), ..self.startup_config.clone() };
         self.server = Raft::start(boot, &mut self.out);
         self.apply_effects();
     }

@@ -1,4 +1,7 @@
-//! Solves textbook exercises about retries, circuit breakers, limits, failure detectors, availability, scaling and batch jobs. Most run a policy implementation with the fields of a case (one JSON input) as parameters. Policies use microseconds. Most cases use milliseconds, but those for the Go library `gobreaker` and fields whose names end in `S` use seconds.
+//! Solves textbook exercises about retries, circuit breakers, limits, failure detectors,
+//! availability, scaling and batch jobs. Most run a policy implementation with the fields of a case
+//! (one JSON input) as parameters. Policies use microseconds. Most cases use milliseconds, but
+//! those for the Go library `gobreaker` and fields whose names end in `S` use seconds.
 
 pub(super) mod retry;
 pub(super) mod guard;
@@ -19,7 +22,9 @@ type SolveResult = Result<Answer, Problem>;
 /// The default upper limit of a count in a case, such as a number of replicas or of attempts.
 const COUNT_MAX: u32 = 1_000_000;
 
-/// Builds the policy `key` of the family `F` (such as the retry policies) with parameters read from `input`. `names` is a space-separated list of `field:parameter` pairs, in which a leading `!` marks a required field.
+/// Builds the policy `key` of the family `F` (such as the retry policies) with parameters read from
+/// `input`. `names` is a space-separated list of `field:parameter` pairs, in which a leading `!`
+/// marks a required field.
 fn read_mapped_policy<F: Family>(
     key: &str,
     input: Option<&JsonInput>,
@@ -142,6 +147,6 @@ fn list_answer<T>(items: impl IntoIterator<Item = T>, answer: impl FnMut(T) -> A
     Answer::List(items.into_iter().map(answer).collect())
 }
 
-/*>>object_answer*/ fn record_answer<const N: usize>(fields: [(&'static str, Answer); N]) -> SolveResult {
+fn object_answer<const N: usize>(fields: [(&'static str, Answer); N]) -> SolveResult {
     Ok(Answer::Record(fields.into()))
 }

@@ -1,8 +1,8 @@
 //! Warnings about input fields that an exercise's solver never reads, or interprets differently
 //! than the author may expect.
 //!
-//! Every lookup is recorded, so no kind of exercise needs a list of its fields. An object in which nothing is
-//! looked up, such as an id, is taken as a whole and not examined.
+//! Every lookup is recorded, so no kind of exercise needs a list of its fields. An object in which
+//! nothing is looked up, such as an id, is taken as a whole and not examined.
 
 use super::answer::Answer;
 use super::json_input::JsonInput;
@@ -13,7 +13,8 @@ use switchyard_base::hint::truncate_for_message;
 use switchyard_scenario::Note;
 use switchyard_text::{Phrase, message};
 
-/// The maximum number of top-level notes (warnings), and of nested notes, for one case (one problem to solve).
+/// The maximum number of top-level notes (warnings), and of nested notes, for one case (one problem
+/// to solve).
 const NOTES_MAX: usize = 20;
 
 /// Fields that describe a case, or a part of one, to its reader.

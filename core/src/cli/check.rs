@@ -92,14 +92,14 @@ pub fn check(options: &Options) -> Result<ExitCode> {
     parsed.history.model = options.model.unwrap_or(parsed.history.model);
     parsed.history.initial = options.initial.clone().unwrap_or(parsed.history.initial);
     let history = &parsed.history;
-    let consistency_check = options.question(&parsed.history);
+    let consistency_check = options.consistency_check(&parsed.history);
     // A criterion is a plain `Consistency` model or one of two further isolation levels.
     let criterion = options.consistency.unwrap_or(Criterion::Plain(consistency_check.consistency));
     let verdict = criterion.judge(history, &consistency_check).with_context(name)?;
     let (consistency, display_name) = criterion.name_and_adjective();
     let mut sentences = describe_as(history, consistency_check.consistency, display_name, &verdict);
-    let ignores_real_time =
-        verdict.holds == Holds::Yes && matches!(consistency_check.consistency, Consistency::Isolation(_));
+    let ignores_real_time = verdict.holds == Holds::Yes
+        && matches!(consistency_check.consistency, Consistency::Isolation(_));
     // Insert the notes after the first two sentences, which give the verdict and the number of
     // operations.
     sentences.splice(
@@ -131,13 +131,15 @@ pub fn check(options: &Options) -> Result<ExitCode> {
 }
 
 impl Options {
-    /*>>consistency_check*/ fn question(&self, history: &History) -> ConsistencyCheck {
+    fn consistency_check(&self, history: &History) -> ConsistencyCheck {
         let mut consistency_check = ConsistencyCheck {
             work: WorkBudget(WorkBudget::DEFAULT.0 * self.effort),
             ..ConsistencyCheck::default_for(history)
         };
         if self.max_versions.is_some() || self.max_behind.is_some() {
-            // The history's times are fixed-point numbers with `decimals` places. Scale by parsing with a decimal exponent, which avoids the rounding error of a multiplication: 0.29 × 100 is below 29.
+            // The history's times are fixed-point numbers with `decimals` places. Scale by parsing
+            // with a decimal exponent, which avoids the rounding error of a multiplication: 0.29 ×
+            // 100 is below 29.
             let to_time_units = |time: f64| {
                 format!("{time}e{}", history.decimals)
                     .parse()
@@ -150,7 +152,9 @@ impl Options {
             consistency_check.consistency = Consistency::BoundedStaleness;
         }
         ConsistencyCheck {
-            consistency: self.consistency.map_or(consistency_check.consistency, Criterion::consistency),
+            consistency: self
+                .consistency
+                .map_or(consistency_check.consistency, Criterion::consistency),
             ..consistency_check
         }
     }

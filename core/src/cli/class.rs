@@ -1,4 +1,6 @@
-//! `switchyard class`: verifies all completion codes (proofs of having solved an exercise) that a class of students has submitted. An invalid code is reported as a row of the table, not as an error.
+//! `switchyard class`: verifies all completion codes (proofs of having solved an exercise) that a
+//! class of students has submitted. An invalid code is reported as a row of the table, not as an
+//! error.
 
 use super::homework::LanguageFlag;
 use super::{input, output, verify};

@@ -95,7 +95,8 @@ pub fn cluster(options: &Options) -> Result<ExitCode> {
             .try_for_each(|source| add_source(source, &mut files))?;
     }
     let snapshot = Snapshot::read(&files)?;
-    // Of the notes (warnings about the dump), the one about missing disruption budgets matters only if pods are evicted.
+    // Of the notes (warnings about the dump), the one about missing disruption budgets matters only
+    // if pods are evicted.
     let evicts = matches!(
         options.question,
         None | Some(Question::Drain(_) | Question::Upgrade(_) | Question::Repack)
@@ -138,7 +139,8 @@ pub fn cluster(options: &Options) -> Result<ExitCode> {
             let is_file = pod == "-"
                 || cluster::is_manifest_name(pod)
                 || fs::metadata(pod).is_ok_and(|metadata| !metadata.is_dir());
-            // An answer is unchecked if it depends on something that the dump lacks or that is not simulated.
+            // An answer is unchecked if it depends on something that the dump lacks or that is not
+            // simulated.
             let capacity = if is_file {
                 snapshot.capacity_for_manifest(&read_file(pod)?)
             } else {
@@ -165,7 +167,8 @@ fn is_schedulable(explanation: &Explanation) -> bool {
     explanation.schedulable && !explanation.cause.is_unchecked()
 }
 
-/// Returns whether the change certainly causes no setbacks: pods that end up blocked, pending or lost.
+/// Returns whether the change certainly causes no setbacks: pods that end up blocked, pending or
+/// lost.
 fn is_success(result: &WhatIf) -> bool {
     result.setbacks.is_empty() && !result.summary.iter().any(Sentence::is_unchecked)
 }

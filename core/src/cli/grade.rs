@@ -206,7 +206,7 @@ fn grade_all(
     let grade = |submission: &Submission| GradedSubmission {
         name: submission.name.clone(),
         student: roster.students()[submission.student_index].clone(),
-        work: best_attempt(grader, submission, roster).map_err(|error| format!("{error:#}")),
+        graded_work: best_attempt(grader, submission, roster).map_err(|error| format!("{error:#}")),
     };
     thread::scope(|scope| {
         let chunks =
@@ -225,16 +225,16 @@ fn grade_all(
 fn withhold_uncertain_scores(graded: &mut [GradedSubmission], duplicate_groups: &[usize]) {
     let mut possible_scores = vec![0; graded.len()];
     for (submission, &group) in graded.iter().zip(duplicate_groups) {
-        let score = submission.work.as_ref().map_or(usize::MAX, GradedWork::score);
+        let score = submission.graded_work.as_ref().map_or(usize::MAX, GradedWork::score);
         possible_scores[group] = possible_scores[group].max(score);
     }
     for (submission, &group) in graded.iter_mut().zip(duplicate_groups) {
         if submission
-            .work
+            .graded_work
             .as_ref()
             .is_ok_and(|work| !work.has_passed() && work.score() < possible_scores[group])
         {
-            submission.work =
+            submission.graded_work =
                 Err("another row may be a better attempt of the same student: correct the ids"
                     .to_owned());
         }

@@ -52,7 +52,7 @@ fn open_unchecked(file: &str) -> Result<InputStream<'static>> {
         bail!("{file} is a directory: expected a file");
     }
     // Keep the command's outputs from overwriting this file.
-guard::protect(Path::new(file), FileRole::Input);
+    guard::protect(Path::new(file), FileRole::Input);
     let opened = File::open(file).with_context(|| format!("{file} cannot be opened"))?;
     InputStream::new(BufReader::new(opened)).with_context(|| format!("{file} cannot be read"))
 }
@@ -331,7 +331,7 @@ fn load_link(source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario>
         notes,
         shared_run,
         // A link stores each compared setting (lane) as its policies and its other overrides.
-lanes: race::settings_from_link(&link.lanes, &link.lane_sets),
+        lanes: race::settings_from_link(&link.lanes, &link.lane_sets),
     })
 }
 

@@ -170,7 +170,8 @@ fn save_if_requested(file: Option<&Path>, text: &str) -> Result<()> {
     file.map_or(Ok(()), |_| output::write(file, text))
 }
 
-/// Returns the `requested` condition to search for, or by default the first that `lab_input` suggests. The default varies with the input, so it is printed for the user.
+/// Returns the `requested` condition to search for, or by default the first that `lab_input`
+/// suggests. The default varies with the input, so it is printed for the user.
 fn condition_or_default(requested: Option<&str>, lab_input: &LabInput) -> String {
     if let Some(requested) = requested {
         return requested.to_owned();

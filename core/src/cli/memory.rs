@@ -22,7 +22,8 @@ const MB: u64 = 1_000_000;
 const GB: u64 = 1_000 * MB;
 pub const DEFAULT_LIMIT: ByteSize = ByteSize(2 * GB);
 
-/// The allowance in bytes for each task listed in the input: enough for its copies when 6 variants of a scenario are run side by side.
+/// The allowance in bytes for each task listed in the input: enough for its copies when 6 variants
+/// of a scenario are run side by side.
 const LISTED_TASK_BYTES: u64 = 8_000;
 /// The number of bytes that a thread accumulates before it updates `ALLOCATED`, to avoid
 /// contention.

@@ -151,7 +151,9 @@ impl Monitor {
     }
 
     pub fn write_history(&self, start_micros: u64, out: &mut impl Write) -> io::Result<()> {
-        self.history.as_ref().map_or(Ok(()), |history| history.write(&self.info_labels, start_micros, out))
+        self.history
+            .as_ref()
+            .map_or(Ok(()), |history| history.write(&self.info_labels, start_micros, out))
     }
 
     /// Blocks for the `--linger` time, so that the final values can still be scraped.

@@ -246,7 +246,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         }
     }
     // The run is abandoned if only its output matters and the reader has closed the pipe.
-if run.is_abandoned() {
+    if run.is_abandoned() {
         return Ok(if run.world.violation().is_some() {
             ExitCode::from(super::EXIT_NEGATIVE_VERDICT)
         } else {
@@ -293,7 +293,7 @@ if run.is_abandoned() {
     }
     out.flush()?;
     // Keep serving the final metrics for a while, so that they can be scraped.
-run.monitor.linger();
+    run.monitor.linger();
     if let Some(condition) = &run.stop_condition {
         let now = run.world.now();
         let next_seq = run.world.next_seq().0;
@@ -312,8 +312,9 @@ run.monitor.linger();
         // Expectations apply to the end of a run, so they are not checked after an early stop.
         return Ok(ExitCode::SUCCESS);
     }
-    let violates_liveness = run_progress.unfinished.as_ref().is_some_and(|unfinished| unfinished.broken);
-Ok(exit_code(options, &report, violates_liveness))
+    let violates_liveness =
+        run_progress.unfinished.as_ref().is_some_and(|unfinished| unfinished.broken);
+    Ok(exit_code(options, &report, violates_liveness))
 }
 
 impl Options {
@@ -358,7 +359,8 @@ fn parse_condition(text: &str, scenario: &Scenario) -> Result<Predicate> {
 /// unexpectedly, and otherwise 0. Failures are also printed to standard error unless the text
 /// summary goes to standard output.
 fn exit_code(options: &Options, report: &Report, is_stalled: bool) -> ExitCode {
-    // `claims` has the results of the scenario's expectations, and `broken` its safety violation, if any.
+    // `claims` has the results of the scenario's expectations, and `broken` its safety violation,
+    // if any.
     let mut violation_expectations = report
         .claims
         .iter()

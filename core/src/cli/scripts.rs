@@ -5,10 +5,11 @@ use anyhow::{Context as _, Result};
 use switchyard::clock::Time;
 use switchyard::race::{LaneConfig, Setting};
 use switchyard::scenario::Scenario;
-use switchyard::script::{PrintedLine, Role, Script, compile_sliders};
+use switchyard::script::{PrintedLine, Role, Script, compile_and_list_params};
 use switchyard::world::World;
 
-/// The number of simulation steps between checks of whether the script output has reached its limit.
+/// The number of simulation steps between checks of whether the script output has reached its
+/// limit.
 const STEPS_PER_CHECK: u64 = 20_000;
 
 /// A script file that replaces a policy.
@@ -29,7 +30,7 @@ impl ScriptFile {
     pub fn new(role: Role, name: &str, source: &str) -> Result<Self> {
         let script = Script::new(source);
         // Only compile errors matter here, not the sliders (the script's adjustable parameters).
-        compile_sliders(role, &script).with_context(|| input::display_name(name))?;
+        compile_and_list_params(role, &script).with_context(|| input::display_name(name))?;
         let policy = serde_json::json!({ "script": script }).to_string();
         Ok(Self {
             role,
@@ -80,7 +81,8 @@ impl ScriptFile {
     }
 }
 
-/// Replaces the names of script files in a setting (a named list of scenario overrides, `sets`) by their scripts. The setting keeps its name.
+/// Replaces the names of script files in a setting (a named list of scenario overrides, `sets`) by
+/// their scripts. The setting keeps its name.
 pub fn inline_script_files(
     setting: &mut Setting,
     mut read: impl FnMut(&str) -> Result<String>,
@@ -115,7 +117,8 @@ pub fn unused_script_notes<'a>(
     files.iter().filter(is_replaced).map(note).collect()
 }
 
-/// Writes what the scripts of a run have printed to standard error. `lane` names the variant if several are compared.
+/// Writes what the scripts of a run have printed to standard error. `lane` names the variant if
+/// several are compared.
 pub fn show_output(world: &World, lane: Option<&str>) {
     let lane = lane.map(|name| format!("{name}, ")).unwrap_or_default();
     for PrintedLine { role, text, at, .. } in world.script_output() {
@@ -132,7 +135,8 @@ pub fn show_output(world: &World, lane: Option<&str>) {
     }
 }
 
-/// Prints the script output of each compared variant (lane) under its first seed. A comparison does not retain its simulations, so each lane that may print is run an extra time.
+/// Prints the script output of each compared variant (lane) under its first seed. A comparison does
+/// not retain its simulations, so each lane that may print is run an extra time.
 pub fn show_output_of_lanes(lanes: &[LaneConfig]) -> Result<()> {
     for lane in lanes.iter().filter(|lane| may_print(&lane.config.scenario)) {
         let mut world = World::from_config(&lane.config)?;

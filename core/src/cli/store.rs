@@ -1,4 +1,5 @@
-//! The database of simulation runs and parameter sweeps: a single SQLite file with a versioned schema.
+//! The database of simulation runs and parameter sweeps: a single SQLite file with a versioned
+//! schema.
 //!
 //! Writes use transactions and a write-ahead log, so readers never wait and a killed process loses
 //! at most its last batch.
@@ -23,7 +24,7 @@ const BUSY_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Opens a database for writing, creating it if necessary.
 pub fn open_or_create(file: &Path) -> Result<Connection> {
-// Exits if the command also uses this file as an input or output.
+    // Exits if the command also uses this file as an input or output.
     guard::protect(file, FileRole::Database);
     let try_open = || -> Result<Connection> {
         let mut db = connect(file, OpenFlags::SQLITE_OPEN_CREATE)?;

@@ -152,7 +152,7 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
     let file_name = || file.display().to_string();
     let mut db = store::open_or_create(&file)?;
     // The design is the part of the plan that is needed to analyse the trials.
-    stored::note_other_versions(&db, &sweep.design, &sweep.scenario_yaml)
+    stored::warn_of_other_program_versions(&db, &sweep.design, &sweep.scenario_yaml)
         .with_context(file_name)?;
     if options.on == Some(Cluster::Slurm) && !slurm::advance_job(&sweep, &mut db, options)? {
         return Ok(ExitCode::SUCCESS);

@@ -54,7 +54,9 @@ pub fn test(options: &Options) -> ExitCode {
     }))
 }
 
-/// Returns the tests to run and the `--replay` script (a run's operations, faults and seed), if any. A script brings its own faults, so only one test of a Gossip Glomers challenge is kept: the last if the script has faults, and otherwise the first, which has the thresholds.
+/// Returns the tests to run and the `--replay` script (a run's operations, faults and seed), if
+/// any. A script brings its own faults, so only one test of a Gossip Glomers challenge is kept: the
+/// last if the script has faults, and otherwise the first, which has the thresholds.
 fn select_tests(options: &Options) -> Result<(Vec<TestSettings>, Option<Script>)> {
     let mut tests = options.tests()?;
     let Some(file) = &options.replay else { return Ok((tests, None)) };

@@ -1,4 +1,5 @@
-//! `switchyard verify-code`: replays a completion code (a student's encoded inputs for an exercise) or the link of a shared run, and grades it.
+//! `switchyard verify-code`: replays a completion code (a student's encoded inputs for an exercise)
+//! or the link of a shared run, and grades it.
 
 use super::{list, output};
 use anyhow::{Context as _, Error, Result, anyhow, bail};
@@ -41,7 +42,8 @@ struct Report {
 
 #[derive(Serialize)]
 struct GoalResult {
-    /// The kind of goal: a condition to `reach`, one that must `never` hold, or one that must hold at the `end`.
+    /// The kind of goal: a condition to `reach`, one that must `never` hold, or one that must hold
+    /// at the `end`.
     kind: &'static str,
     condition: String,
     met: bool,
@@ -70,7 +72,8 @@ pub fn verify(options: &Options) -> Result<ExitCode> {
 /// Replays a completion code. Returns an error if it does not solve its exercise.
 fn replay(code: &str, custom_exercise: Option<Assignment>) -> Result<Report> {
     // A puzzle has so few choices that its solutions are listed, so it needs no replay.
-    if custom_exercise.is_none() && exercise::exercise_name_in_code(code).and_then(exercise::puzzle::solutions).is_some()
+    if custom_exercise.is_none()
+        && exercise::exercise_name_in_code(code).and_then(exercise::puzzle::solutions).is_some()
     {
         return Ok(Report {
             exercise: exercise::puzzle::verify(code)?.to_owned(),
@@ -121,7 +124,8 @@ pub fn read_assignment(source: &str) -> Result<Assignment> {
     let assignment = Assignment::parse(&text)
         .map_err(with_advice)
         .with_context(|| format!("the exercise {source:.60}"))?;
-    // Skip the warnings about the scenario for a coding exercise, whose scenario is incomplete without a student's script.
+    // Skip the warnings about the scenario for a coding exercise, whose scenario is incomplete
+    // without a student's script.
     if assignment.coding().is_none() {
         assignment.config().notes().iter().for_each(output::print_note);
     }

@@ -1,4 +1,5 @@
-//! Tests that the laboratory (the tools that search runs for failures) accepts and keeps the added keys: the scenario keys that `RunConfig` has but `Scenario` lacks.
+//! Tests that the laboratory (the tools that search runs for failures) accepts and keeps the added
+//! keys: the scenario keys that `RunConfig` has but `Scenario` lacks.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
@@ -10,7 +11,8 @@ use switchyard::scenario::RunConfig;
 
 /// A scenario of services that call each other, which uses added keys.
 const TIERS: &str = include_str!("../../session/tests/added-keys.yaml");
-/// A condition that needs both a fault and the second of the scenario's service calls, which alone reaches the database.
+/// A condition that needs both a fault and the second of the scenario's service calls, which alone
+/// reaches the database.
 const BACKLOG: &str = "queue of database >= 3";
 
 fn tiers() -> RunConfig {
@@ -31,13 +33,18 @@ fn a_shrunk_counterexample_keeps_added_keys() {
     // Search 200 seeds for faults that make the condition true.
     let counterexample =
         LabInput::open(TIERS).unwrap().hunt(BACKLOG, 0..200, &mut |_| true).unwrap().unwrap();
-    assert!((1..counterexample.steps_before).contains(&counterexample.steps), "{}", counterexample.text);
+    assert!(
+        (1..counterexample.steps_before).contains(&counterexample.steps),
+        "{}",
+        counterexample.text
+    );
     let shrunk = RunConfig::parse(&counterexample.text).unwrap();
     assert_eq!(shrunk.additions, tiers().additions);
     assert_eq!(RunLink::decode(&counterexample.link).unwrap().to_config(), shrunk);
 }
 
-/// A future is a random continuation of the run from some time; a hit is one in which the condition becomes true.
+/// A future is a random continuation of the run from some time; a hit is one in which the condition
+/// becomes true.
 #[test]
 fn futures_are_sampled_with_added_keys() {
     let script = [("script", "[{at: 2s, slow: {node: database, factor: 0.01}}]")];

@@ -1,4 +1,6 @@
-//! Tests that the YAML keys that `Scenario` has no fields for, and that `RunConfig` stores beside it, survive files, overrides, share links, databases, races (comparisons of settings) and parameter sweeps.
+//! Tests that the YAML keys that `Scenario` has no fields for, and that `RunConfig` stores beside
+//! it, survive files, overrides, share links, databases, races (comparisons of settings) and
+//! parameter sweeps.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]

@@ -48,7 +48,8 @@ fn erlang_c_wait(servers: u32, load: f64) -> f64 {
     }
 }
 
-/// Searches for the smallest server count that meets the expectations, which the result has in `fewest`.
+/// Searches for the smallest server count that meets the expectations, which the result has in
+/// `fewest`.
 fn search_min_servers(text: &str, start: u32, metric: &str) -> MinimumSearchResults {
     search_concurrently(text, start, metric, 1)
 }

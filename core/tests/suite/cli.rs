@@ -286,7 +286,8 @@ fn a_shared_link_runs() {
         "the run comes to the fingerprint that was shared"
     );
     let other = link::encode(&scenario, &[], Time(1_000_000), Some(1));
-    // A link whose fingerprint (the hash of the run's events) does not match still runs, with the usual exit code.
+    // A link whose fingerprint (the hash of the run's events) does not match still runs, with the
+    // usual exit code.
     let run_link = |link: &str| {
         let output = run_cli(&["run", link], b"");
         assert!(output.status.success(), "{}", text(&output.stderr));
@@ -298,7 +299,8 @@ fn a_shared_link_runs() {
         note,
         "note: this version runs the shared scenario differently: equal for 0 events\n"
     );
-    // The note names the two of the link's `marks` (intermediate hashes) between which the runs diverge.
+    // The note names the two of the link's `marks` (intermediate hashes) between which the runs
+    // diverge.
     let mut shared = Link { fingerprint: Some(1), ..RunLink::from_session(&session).link };
     assert!(shared.marks.len() > 3, "{:?}", shared.marks);
     let [equal_count, diverged_by] = [shared.marks[1].seq.0 + 1, shared.marks[2].seq.0];

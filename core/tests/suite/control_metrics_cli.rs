@@ -1,4 +1,6 @@
-//! Tests of the control plane's write latency, failover time and stale reads in summaries, JSON, a scenario's expectations, races (comparisons of settings) and parameter sweeps. Write latency is measured by the probe, a client that writes at a fixed interval.
+//! Tests of the control plane's write latency, failover time and stale reads in summaries, JSON, a
+//! scenario's expectations, races (comparisons of settings) and parameter sweeps. Write latency is
+//! measured by the probe, a client that writes at a fixed interval.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]

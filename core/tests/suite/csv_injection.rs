@@ -31,7 +31,8 @@ fn race_csv_escapes_setting_names() {
     use switchyard::race::{Race, Setting, Sweep};
     let text = "{version: 1, nodes: [{}], workload: [{arrivals: {poisson: {rate: 0.5}}, service: {fixed: 1s}, limit: 5}]}";
     let scenario = switchyard::scenario::Scenario::parse(text).unwrap();
-    // A race compares settings side by side, and a sweep does so over several loads. `sets` holds a setting's overrides.
+    // A race compares settings side by side, and a sweep does so over several loads. `sets` holds a
+    // setting's overrides.
     let settings = ["=a", "@b"].map(|name| Setting { name: name.to_owned(), sets: Vec::new() });
     let mut csv = Vec::new();
     switchyard::export::race::csv(
@@ -39,7 +40,8 @@ fn race_csv_escapes_setting_names() {
         &mut csv,
     )
     .unwrap();
-    let curves = Sweep::new(&scenario, &settings, vec![0.5], 1).unwrap().run_to_end(&|_| ()).unwrap();
+    let curves =
+        Sweep::new(&scenario, &settings, vec![0.5], 1).unwrap().run_to_end(&|_| ()).unwrap();
     switchyard::export::sweep::csv(&curves, &mut csv).unwrap();
     let csv = String::from_utf8(csv).unwrap();
     assert_eq!([csv.matches("'=a,").count(), csv.matches("'@b,").count()], [2, 2], "{csv}");

@@ -1,4 +1,5 @@
-//! Tests of policies that a program implements itself, through the public API of the `switchyard` crate alone.
+//! Tests of policies that a program implements itself, through the public API of the `switchyard`
+//! crate alone.
 
 mod families;
 // A policy for every family, whose parameter shows in the trace.
@@ -32,7 +33,8 @@ fn config(overrides: &[(&str, &str)]) -> RunConfig {
     RunConfig::parse_with(SCENARIO, overrides).unwrap()
 }
 
-/// Creates a custom policy of the family `F` (queueing, balancing and so on). Its descriptor (`Entry`) has a new memory address.
+/// Creates a custom policy of the family `F` (queueing, balancing and so on). Its descriptor
+/// (`Entry`) has a new memory address.
 fn custom<F: Extensible>(key: &'static str, build: Build<F::Object>, target: i64) -> Policy<F> {
     Policy::custom(Box::leak(Box::new(Entry::new(key, PARAMS, build))))
         .with("target", Value::Integer(target))

@@ -1,4 +1,5 @@
-//! Tests of `switchyard grade`, which scores students' policy scripts and completion codes (proofs of solved exercises), and of `--script` in the other commands.
+//! Tests of `switchyard grade`, which scores students' policy scripts and completion codes (proofs
+//! of solved exercises), and of `--script` in the other commands.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
@@ -61,7 +62,9 @@ fn a_hundred_submissions_are_graded_and_a_parser_reads_the_junit_file() {
     assert_eq!(root.attribute("failures"), Some("140"));
     let suites: Vec<_> = root.children().filter(|node| node.has_tag_name("testsuite")).collect();
     assert_eq!(suites.len(), 100);
-    for ((suite, name), (source, failures)) in suites.iter().zip(&names).zip(scripts_and_failure_counts.iter().cycle()) {
+    for ((suite, name), (source, failures)) in
+        suites.iter().zip(&names).zip(scripts_and_failure_counts.iter().cycle())
+    {
         assert_eq!(suite.attribute("name"), Some(&**name));
         assert_eq!(suite.attribute("failures"), Some(*failures));
         let failed: Vec<_> =
@@ -140,7 +143,8 @@ fn a_completion_code_or_a_run_counts_for_its_own_exercise_only() {
         format!("#{}", link::encode(&queues_exercise.exercise().scenario, inputs, Time::ZERO, None))
     };
     let code = queues_exercise.completion_code(&inputs).unwrap();
-    let clocks_puzzle_code = puzzle::code("clocks", puzzle::solutions("clocks").unwrap()[0]).unwrap();
+    let clocks_puzzle_code =
+        puzzle::code("clocks", puzzle::solutions("clocks").unwrap()[0]).unwrap();
     let folder = folder_with_files("codes", &[("code.txt", &format!("{code}\n"))]);
     for (exercise, submission, expected_code, expected) in [
         ("queues", "code.txt", 0, "1 of 1 passed"),

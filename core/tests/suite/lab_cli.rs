@@ -1,4 +1,6 @@
-//! Tests of the commands for consistency and protocol experiments: `switchyard hunt` (random search for a violation), `explore` (model checking), `futures` (a violation's probability over time), `draw` and `run`.
+//! Tests of the commands for consistency and protocol experiments: `switchyard hunt` (random search
+//! for a violation), `explore` (model checking), `futures` (a violation's probability over time),
+//! `draw` and `run`.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]

@@ -1,4 +1,5 @@
-//! Tests the commands `grade` and `class` (a summary of all students' results) on the exports of learning management systems: folders, archives, workbooks and HTML pages.
+//! Tests the commands `grade` and `class` (a summary of all students' results) on the exports of
+//! learning management systems: folders, archives, workbooks and HTML pages.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]

@@ -1,4 +1,5 @@
-//! Tests of `switchyard node`, a replicated key-value node that speaks Maelstrom's protocol. The default tests run in virtual time or wait for answers, so a busy machine cannot fail them.
+//! Tests of `switchyard node`, a replicated key-value node that speaks Maelstrom's protocol. The
+//! default tests run in virtual time or wait for answers, so a busy machine cannot fail them.
 
 #![cfg(all(unix, feature = "cli"))]
 

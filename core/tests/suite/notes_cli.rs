@@ -21,7 +21,8 @@ fn each_command_prints_a_note_once() {
         "plan.yaml",
         "{version: 1, scenario: s.yaml, vary: {queue: [fcfs, easy]}, seeds: 2}",
     );
-    // `race` and `sweep` compare several configurations, called lanes. A note names its lane unless it applies to all.
+    // `race` and `sweep` compare several configurations, called lanes. A note names its lane unless
+    // it applies to all.
     for (args, lane) in [
         ("run s.yaml", None),
         ("race s.yaml --policy queue=easy,conservative", None),
@@ -54,7 +55,8 @@ fn json_has_the_notes_of_an_importer() {
 #[test]
 fn a_search_names_its_default_condition() {
     let folder = TestFolder::new("default-condition");
-    // `hunt` searches seeds for a run that meets a condition, and `futures` finds when it became inevitable.
+    // `hunt` searches seeds for a run that meets a condition, and `futures` finds when it became
+    // inevitable.
     for (args, expected) in [
         ("hunt convoy-fcfs --seeds 1", "looking for 'p99 above 2 s'"),
         ("futures convoy-fcfs --samples 1", "looking for 'p99 above 2 s'"),

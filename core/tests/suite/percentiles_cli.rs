@@ -9,7 +9,7 @@ use serde_json::Value;
 
 /// The command that compares two queue policies over 200 seeds.
 const RACE: &str = "race task.yaml --policy queue=fcfs,sjf --seeds 200 --percentiles";
-/*>>PERCENTILE_NAMES*/ const NAMES: [&str; 3] = ["median", "p99", "max"];
+const PERCENTILE_NAMES: [&str; 3] = ["median", "p99", "max"];
 
 /// Sweeps one random task, and returns the 100th, 198th and 200th smallest of its 200 makespans.
 fn sweep_percentiles(folder: &TestFolder) -> [f64; 3] {
@@ -49,7 +49,7 @@ fn a_race_has_percentiles_in_every_format() {
     let csv = folder.run_ok(&format!("{RACE} --format csv"));
     let json: Value =
         serde_json::from_str(&folder.run_ok(&format!("{RACE} --format json"))).unwrap();
-    for (name, value) in NAMES.into_iter().zip(expected) {
+    for (name, value) in PERCENTILE_NAMES.into_iter().zip(expected) {
         assert_has_row(&text, &format!("{name} of seeds {value:.3} s {value:.3} s"));
         assert_eq!(column(&csv, &format!("makespan_{name}"))[1], value.to_string());
         assert_eq!(json["lanes"][1]["figures"]["makespan"]["percentiles"][name], value);
@@ -66,7 +66,7 @@ fn a_stored_sweep_has_percentiles_in_every_format() {
     let json: Value =
         serde_json::from_str(&folder.run_ok("sweep plan.yaml --percentiles --format json"))
             .unwrap();
-    for (name, value) in NAMES.into_iter().zip(expected) {
+    for (name, value) in PERCENTILE_NAMES.into_iter().zip(expected) {
         assert_eq!(column(&csv, name), [value.to_string().as_str(), ""]);
         assert_eq!(json["comparisons"][0]["rows"][0]["percentiles"][name], value);
     }

@@ -1,4 +1,6 @@
-//! Random classes of students with duplicate, rounded, reformatted and missing ids, in every layout that the commands `class` and `grade` read. No student may disappear, get another student's point or id, or get 0 for solved work.
+//! Random classes of students with duplicate, rounded, reformatted and missing ids, in every layout
+//! that the commands `class` and `grade` read. No student may disappear, get another student's
+//! point or id, or get 0 for solved work.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]

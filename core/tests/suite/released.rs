@@ -1,4 +1,6 @@
-//! Backward compatibility tests: files, links, completion codes of exercises and command lines from earlier releases keep working, and the field names that other programs read stay in the outputs. `tests/released` has a folder for each release, and its README explains how to add one.
+//! Backward compatibility tests: files, links, completion codes of exercises and command lines from
+//! earlier releases keep working, and the field names that other programs read stay in the outputs.
+//! `tests/released` has a folder for each release, and its README explains how to add one.
 //!
 //! Numeric results may change, because a wrong result may be corrected, but no name may disappear.
 

@@ -1,4 +1,5 @@
-//! Tests of clients, failure detectors, self-healing, alarms and redundancy in whole runs, and of the solver's textbook exercises about them.
+//! Tests of clients, failure detectors, self-healing, alarms and redundancy in whole runs, and of
+//! the solver's textbook exercises about them.
 
 mod clients;
 mod detection;

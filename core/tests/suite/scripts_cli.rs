@@ -1,4 +1,6 @@
-//! Policies written as Rhai scripts, on the command line: their cost, notes (warnings) and printed lines, and their files in races (side-by-side comparisons, with one lane per policy) and parameter sweeps.
+//! Policies written as Rhai scripts, on the command line: their cost, notes (warnings) and printed
+//! lines, and their files in races (side-by-side comparisons, with one lane per policy) and
+//! parameter sweeps.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]

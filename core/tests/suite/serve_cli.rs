@@ -1,4 +1,5 @@
-//! Tests of `switchyard serve` over HTTP. It serves the static site, and optionally a file or a store (a folder of recorded test runs).
+//! Tests of `switchyard serve` over HTTP. It serves the static site, and optionally a file or a
+//! store (a folder of recorded test runs).
 
 #![cfg(all(unix, feature = "cli"))]
 

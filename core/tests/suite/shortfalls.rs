@@ -1,4 +1,5 @@
-//! Tests that in a race (a comparison of settings, each called a "lane"), a lane that leaves work undone is flagged with a shortfall, and cannot win on a metric by doing so.
+//! Tests that in a race (a comparison of settings, each called a "lane"), a lane that leaves work
+//! undone is flagged with a shortfall, and cannot win on a metric by doing so.
 
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -13,7 +14,7 @@ use switchyard::scenario::Scenario;
 /// A scenario with two long tasks and a short one. The task of a lost worker never completes.
 const THREE_TASKS: &str =
     "{version: 1, nodes: [{count: 3}], workload: [{tasks: [{work: 1s}, {work: 9s}, {work: 9s}]}]}";
-/*>>SINGLE_QUEUE_SCENARIO*/ const QUEUE: &str = "{version: 1, nodes: [{}], policies: {binding: late},
+const SINGLE_QUEUE_SCENARIO: &str = "{version: 1, nodes: [{}], policies: {binding: late},
   workload: [{arrivals: {poisson: {rate: 0.9}}, service: {exponential: {mean: 1s}}, limit: 300}]}";
 
 fn settings(lanes: &[&str]) -> Vec<Setting> {
@@ -48,7 +49,7 @@ fn a_run_falls_short_when_it_is_stuck_or_leaves_far_more_than_another() {
     ] {
         let runs = [candidate, other].map(|[undone, in_flight, stuck]| {
             let utilisation = 0.5;
-WorkCounts::new([1_000.0, undone, in_flight, stuck, utilisation])
+            WorkCounts::new([1_000.0, undone, in_flight, stuck, utilisation])
         });
         assert_eq!(shortfalls(&runs)[0].is_some(), falls_short, "{candidate:?} against {other:?}");
     }
@@ -102,7 +103,8 @@ fn tasks_in_flight_at_the_end_take_no_winner_away() {
     for until in ["20s", "60s", "200s"] {
         for seed in ["1", "2", "3", "4", "5"] {
             let scenario =
-                Scenario::parse_with(QUEUE, &[("until", until), ("seed", seed)]).unwrap();
+                Scenario::parse_with(SINGLE_QUEUE_SCENARIO, &[("until", until), ("seed", seed)])
+                    .unwrap();
             let table = race(&scenario, &["queue=fcfs", "queue=sjf", "queue=lifo"]);
             assert_eq!(undone_tasks_by_lane(&table), [None; 3], "until {until}, seed {seed}");
         }
@@ -144,7 +146,7 @@ fn a_lane_that_falls_short_is_off_the_pareto_frontier_and_beats_no_other() {
 
 #[test]
 fn a_lane_wins_no_load_at_which_it_rejects_its_tasks() {
-    let scenario = Scenario::parse(QUEUE).unwrap();
+    let scenario = Scenario::parse(SINGLE_QUEUE_SCENARIO).unwrap();
     let sweep =
         Sweep::new(&scenario, &settings(&["as-is", "policies.queue_limit=2"]), vec![0.7, 0.9], 3)
             .unwrap();
@@ -176,7 +178,7 @@ fn cpu_reserved_by_containers_is_not_labelled_utilisation() {
 #[test]
 fn setting_that_rejects_tasks_loses_a_sweep_and_its_shortfall_is_stored() {
     let folder = super::store_cli::TestFolder::new("undone");
-    folder.write("queue.yaml", QUEUE);
+    folder.write("queue.yaml", SINGLE_QUEUE_SCENARIO);
     folder.write(
         "plan.yaml",
         "{version: 1, scenario: queue.yaml, vary: {policies.queue_limit: [1, 1000]}, seeds: 4}",

@@ -39,7 +39,8 @@ fn assignment(key: &str) -> Assignment {
 fn goals_met(exercise: &Exercise, inputs: &[Step]) -> Vec<bool> {
     let grade =
         exercise.grade(inputs).unwrap_or_else(|violation| panic!("{inputs:?}: {violation}"));
-    // The goals are conditions to reach in order, conditions that must never hold, and conditions on the end of the run.
+    // The goals are conditions to reach in order, conditions that must never hold, and conditions
+    // on the end of the run.
     let reached = (0..exercise.reach.len()).map(|index| index < grade.reached.len());
     let avoided = (0..exercise.never.len())
         .map(|index| grade.broken.is_none_or(|(violated_index, _)| violated_index != index));
@@ -120,7 +121,8 @@ fn correct_scripts_always_pass_incorrect_ones_never_and_starter_code_earns_nothi
             }
             for (index, source) in incorrect.iter().enumerate() {
                 let mut passes = vec![true; tests.len()];
-                // The starter code must fail every test except the guards, which only catch solutions that overshoot.
+                // The starter code must fail every test except the guards, which only catch
+                // solutions that overshoot.
                 let is_settled = |passes: &[bool]| match index {
                     0 => passes.iter().zip(tests).all(|(passes, test)| !passes || test.guard),
                     _ => passes.contains(&false),

@@ -152,7 +152,7 @@ fn a_sweep_of_version_1_is_read_with_its_winner() {
     )
     .unwrap()
     .sweeps[&1];
-    assert_eq!(sweep.unmet_trials, 1);
+    assert_eq!(sweep.trials_failing_expectations, 1);
     let rows = sweep.comparisons[0].rows.iter();
     let rows: Vec<_> = rows
         .map(|row| {
@@ -174,7 +174,7 @@ fn read_failures_distinguish_newer_foreign_damaged_and_empty_files() {
         (
             "foreign.db",
             "PRAGMA application_id = 0; PRAGMA user_version = 0; DROP TABLE runs",
-            ReadFailure::Foreign,
+            ReadFailure::OtherApplication,
         ),
         ("design.db", "UPDATE sweeps SET design = '{'", ReadFailure::Damaged),
         ("tables.db", "DROP TABLE claims", ReadFailure::Damaged),

@@ -1,4 +1,5 @@
-//! `switchyard sweep` and `switchyard merge`. A sweep follows a plan file, and runs a trial for each seed and each setting (a combination of the varied values).
+//! `switchyard sweep` and `switchyard merge`. A sweep follows a plan file, and runs a trial for
+//! each seed and each setting (a combination of the varied values).
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
@@ -6,13 +7,14 @@
 use super::store_cli::TestFolder;
 use serde_json::{Value, json};
 
-/*>>QUEUE_SCENARIO*/ const QUEUE: &str = "{version: 1, title: 'a <b> & c', seed: 18446744073709551610, nodes: [{}],
+const QUEUE_SCENARIO: &str =
+    "{version: 1, title: 'a <b> & c', seed: 18446744073709551610, nodes: [{}],
   workload: [{arrivals: {poisson: {rate: 0.8}}, service: {exponential: {mean: 1s}}, limit: 30}]}";
 const POLICIES: &str = "vary: {queue: [fcfs, sjf]}";
 
 fn folder_with_plan(name: &str, plan: &str) -> TestFolder {
     let folder = TestFolder::new(name);
-    folder.write("queue.yaml", QUEUE);
+    folder.write("queue.yaml", QUEUE_SCENARIO);
     write_plan(&folder, plan);
     folder
 }
@@ -21,7 +23,8 @@ fn write_plan(folder: &TestFolder, plan: &str) {
     folder.write("plan.yaml", &format!("{{version: 1, scenario: queue.yaml, {plan}}}"));
 }
 
-/// Runs a command and returns its JSON output without the notes (warnings), which belong to one invocation and are not stored.
+/// Runs a command and returns its JSON output without the notes (warnings), which belong to one
+/// invocation and are not stored.
 fn json_result(folder: &TestFolder, args: &str) -> Value {
     let mut result: Value =
         serde_json::from_str(&folder.run_ok(&format!("{args} --format json"))).unwrap();
@@ -59,14 +62,14 @@ fn a_corrected_title_and_summary_keep_the_trials() {
     folder.run_ok("sweep plan.yaml");
     folder.write(
         "queue.yaml",
-        &QUEUE.replace("'a <b> & c'", "Queue, summary: \"One server.\\nseed: 1\""),
+        &QUEUE_SCENARIO.replace("'a <b> & c'", "Queue, summary: \"One server.\\nseed: 1\""),
     );
     write_plan(&folder, &format!("{POLICIES}, seeds: 4"));
     let (code, _, stderr) = folder.run("sweep plan.yaml");
     assert!(code == 0, "{stderr}");
     assert!(stderr.contains("ran 2 trials"), "{stderr}");
     assert_eq!(folder.query_rows("plan.db", "SELECT design ->> 'title' FROM sweeps"), "Queue");
-    folder.write("queue.yaml", &QUEUE.replace("0.8", "0.7"));
+    folder.write("queue.yaml", &QUEUE_SCENARIO.replace("0.8", "0.7"));
     assert!(folder.stderr("sweep plan.yaml").contains("ran 8 trials"));
 }
 
@@ -191,7 +194,10 @@ fn current_and_older_metric_names_give_the_same_sweep() {
     let folder = folder_with_plan("aliases", "seeds: 2, figures: [missed]");
     let with_older_names = json_result(&folder, "sweep plan.yaml");
     write_plan(&folder, "seeds: 2, metrics: [missed_deadlines]");
-    assert_eq!(json_result(&folder, "sweep plan.yaml")["comparisons"], with_older_names["comparisons"]);
+    assert_eq!(
+        json_result(&folder, "sweep plan.yaml")["comparisons"],
+        with_older_names["comparisons"]
+    );
     assert!(folder.run_ok("sweep plan.yaml").contains("\nmissed_deadlines"));
     folder.assert_fails("show plan.db --sweep 2", "no such sweep");
 }

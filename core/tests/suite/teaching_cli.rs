@@ -1,4 +1,5 @@
-//! Tests of `switchyard homework`, which generates exercise sheets, and `switchyard class`, which checks students' completion codes.
+//! Tests of `switchyard homework`, which generates exercise sheets, and `switchyard class`, which
+//! checks students' completion codes.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]

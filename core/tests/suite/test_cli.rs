@@ -1,4 +1,5 @@
-//! Tests of `switchyard test`, which checks external programs as the nodes of Maelstrom workloads. Most verdicts come from runs in virtual time, and no test measures the wall clock.
+//! Tests of `switchyard test`, which checks external programs as the nodes of Maelstrom workloads.
+//! Most verdicts come from runs in virtual time, and no test measures the wall clock.
 
 #![cfg(all(unix, feature = "cli"))]
 

@@ -1,9 +1,12 @@
-//! The language in which the current thread formats errors and notes (warnings about the input). The default is English.
+//! The language in which the current thread formats errors and notes (warnings about the input).
+//! The default is English.
 
 use crate::Language;
 use std::cell::Cell;
 
-/// Whether this program contains the Chinese texts of errors and notes. The JavaScript library (an ES module) reports only in English, and is the only program that is compiled with the cfg flag `fast_wasm`.
+/// Whether this program contains the Chinese texts of errors and notes. The JavaScript library (an
+/// ES module) reports only in English, and is the only program that is compiled with the cfg flag
+/// `fast_wasm`.
 pub const HAS_CHINESE: bool = !cfg!(fast_wasm);
 
 thread_local! {

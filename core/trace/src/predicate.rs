@@ -163,9 +163,9 @@ impl Predicate {
         self.check_names(names)
     }
 
-    /// Returns whether the predicate is true for `facts` (the run's current state), where `latest_events` are the categories
-    /// of the latest events. A comparison or state test on something that does not exist, such as
-    /// an unknown node, is false.
+    /// Returns whether the predicate is true for `facts` (the run's current state), where
+    /// `latest_events` are the categories of the latest events. A comparison or state test on
+    /// something that does not exist, such as an unknown node, is false.
     pub fn holds(&self, facts: &(impl Facts + ?Sized), latest_events: EventCategories) -> bool {
         self.condition.holds(facts, latest_events)
     }

@@ -1,6 +1,9 @@
 //! The trace: the event types, and the sinks that consume a stream of them.
 //!
-//! The world (the simulation) emits every event exactly once, in order, to a [`Sink`]. A sink may keep events ([`Trace`]), hash them ([`Fingerprint`]), or ignore them (`()`, which also lets the compiler leave out the work of making them). Every decision carries its reason as data: the rule, and the [`DecisionCandidate`]s that were compared.
+//! The world (the simulation) emits every event exactly once, in order, to a [`Sink`]. A sink may
+//! keep events ([`Trace`]), hash them ([`Fingerprint`]), or ignore them (`()`, which also lets the
+//! compiler leave out the work of making them). Every decision carries its reason as data: the
+//! rule, and the [`DecisionCandidate`]s that were compared.
 //!
 //! Many events mention the ledger, which is the control plane's authoritative record of tasks and
 //! containers.
@@ -23,7 +26,9 @@ pub use record::Trace;
 pub use resilience::{ReconfiguredPart, ResilienceEvent, ResilienceMessage};
 pub use scaling::{RetirementReason, ScaleBasis, ScaleLimit, ScalingEvent};
 pub use sink::{AnySink, Discard, Sink};
-pub use switchyard_base::candidate::{CandidateId, CandidateVerdict, DecisionCandidate, RECORDED_CANDIDATES_MAX};
+pub use switchyard_base::candidate::{
+    CandidateId, CandidateVerdict, DecisionCandidate, RECORDED_CANDIDATES_MAX,
+};
 pub use switchyard_consensus::{Invariant, Violation};
 
 use serde::Serialize;

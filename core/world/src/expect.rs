@@ -77,7 +77,8 @@ impl fmt::Display for ExpectationResult {
     }
 }
 
-/// Checks every expectation of `scenario` against `view` (the source of metrics) and `facts` (the state that conditions query), which usually describe the end of the run.
+/// Checks every expectation of `scenario` against `view` (the source of metrics) and `facts` (the
+/// state that conditions query), which usually describe the end of the run.
 pub fn check_expectations(
     scenario: &Scenario,
     view: &View,
@@ -216,7 +217,8 @@ pub fn metric_value(view: &View, name: &str) -> Option<f64> {
                 .map(|alarm| (alarm.name.as_str(), alarm)),
         ),
         "layers" => {
-            // A layer is a tier of a call chain, named by its task class. Each of its workload sources has its own metrics.
+            // A layer is a tier of a call chain, named by its task class. Each of its workload
+            // sources has its own metrics.
             let (name, metric) = rest.rsplit_once('.')?;
             let sources = view
                 .metrics

@@ -66,7 +66,8 @@ pub struct Ledger {
     sessions: Sessions<Index>,
     containers: Containers,
     shards: ShardMap,
-    /// The active policy choice for each kind of policy (`PolicyFamily`), as an index among the run's policy changes. `None` means the scenario's initial policy.
+    /// The active policy choice for each kind of policy (`PolicyFamily`), as an index among the
+    /// run's policy changes. `None` means the scenario's initial policy.
     policies: [Option<u16>; 4],
     /// Whether reports are accepted regardless of their attempt number. Used by the test that shows
     /// why fencing is needed.
@@ -106,7 +107,8 @@ impl Ledger {
         self.reset_sessions(capacity, open)
     }
 
-    /// Applies the client command at log position `index`, unless it was applied before. `stamp` holds its client session and serial number.
+    /// Applies the client command at log position `index`, unless it was applied before. `stamp`
+    /// holds its client session and serial number.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn apply_client_command(
         &mut self,

@@ -108,7 +108,8 @@ macro_rules! causes {
     };
 }
 
-// Each row is a variant of `Cause` and its description, in which `{0}` is the worker or service concerned.
+// Each row is a variant of `Cause` and its description, in which `{0}` is the worker or service
+// concerned.
 causes! {
     NoCommit: "the control plane records nothing, although a majority is up",
     Unnoticed: "{0} is down, and the failure detector does not notice",

@@ -15,7 +15,8 @@ mod probe;
 mod resilience;
 mod scaling;
 
-// These lists include older names that are kept for compatibility, such as `DiskFigures` for `DiskMetrics` and `ScalingTurn` for `AutoscalerIteration`.
+// These lists include older names that are kept for compatibility, such as `DiskFigures` for
+// `DiskMetrics` and `ScalingTurn` for `AutoscalerIteration`.
 pub use batch::{BatchJobView, BatchQueueView, BatchStageView, BatchStatus, BatchView};
 pub use container::{
     ContainerCounts, ContainerStatus, ContainerTally, ContainerView, DependencyView,

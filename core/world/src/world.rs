@@ -1,4 +1,5 @@
-//! The world: the discrete-event simulation. It has one clock, one network, clients, a control plane with its ledger (the replicated state) and dispatcher, and workers.
+//! The world: the discrete-event simulation. It has one clock, one network, clients, a control
+//! plane with its ledger (the replicated state) and dispatcher, and workers.
 //!
 //! The world advances by steps. A step handles the earliest entry of the event queue or, once
 //! nothing more is due at the current time, one decision of a dispatcher or a worker. Because
@@ -86,7 +87,7 @@ use switchyard_base::clock::Time;
 use switchyard_base::event_queue::EventRank;
 use switchyard_base::ids::{ReplicaId, Seq};
 use switchyard_base::rng::Rng;
-use switchyard_scenario::{Additions, Input, Problem, RunConfig, Scenario, Step};
+use switchyard_scenario::{AddedScenarioKeys, Input, Problem, RunConfig, Scenario, Step};
 use switchyard_trace::trace::{AnySink, Sink, Violation};
 use timeline::Timeline;
 use timer::Timer;
@@ -132,7 +133,8 @@ pub struct World {
     services: Services,
     extensions: Extensions,
     batch: OptionalBatch,
-    /// The state for metering scripted policies (counting their operations); `None` in a run without them.
+    /// The state for metering scripted policies (counting their operations); `None` in a run
+    /// without them.
     scripts: Option<Box<scripts::Scripts>>,
     stats: Statistics,
 }
@@ -149,7 +151,8 @@ impl World {
     /// its path.
     pub fn new(scenario: &Scenario) -> Result<Self, Problem> {
         scenario.check()?;
-        Self::build(scenario, &Additions::default(), scenario.seed).map_err(problem_without_path)
+        Self::build(scenario, &AddedScenarioKeys::default(), scenario.seed)
+            .map_err(problem_without_path)
     }
 
     /// Creates a world from a [`RunConfig`], which covers every key of a scenario file.
@@ -207,7 +210,11 @@ impl World {
 
     /// Builds the initial world. `task_seed` seeds the tasks, and `scenario.seed` seeds everything
     /// else.
-    fn build(scenario: &Scenario, additions: &Additions, task_seed: u64) -> Result<Self, String> {
+    fn build(
+        scenario: &Scenario,
+        additions: &AddedScenarioKeys,
+        task_seed: u64,
+    ) -> Result<Self, String> {
         let setup = Setup::new(scenario, additions)?;
         let dispatcher = Dispatcher::new(
             &setup.policies,
@@ -246,8 +253,9 @@ impl World {
         if let Some(control) = &scenario.control {
             world.init_control_nodes(control, scenario);
         }
-        // A scenario is supervised if it has a detector policy, healing rules, alarms or redundancy.
-if scenario.has_clients() || scenario.is_supervised() {
+        // A scenario is supervised if it has a detector policy, healing rules, alarms or
+        // redundancy.
+        if scenario.has_clients() || scenario.is_supervised() {
             world.init_resilience(scenario, additions, task_seed)?;
         }
         if let Some(batch) = &scenario.batch {
@@ -476,8 +484,8 @@ if scenario.has_clients() || scenario.is_supervised() {
         self.timeline.steps += 1;
         let (at, timer) = self.timeline.event_queue.pop_peeked();
         debug_assert!(at >= self.timeline.now, "time goes forward");
-        if at >= self.stats.next_meter_reading {
-            self.read_meters(at);
+        if at >= self.stats.next_usage_sample_at {
+            self.sample_usage_and_outages(at);
         }
         self.timeline.now = at;
         self.on_timer(timer, sink);
@@ -502,14 +510,16 @@ if scenario.has_clients() || scenario.is_supervised() {
             }
             if self.control_plane.is_replicated() {
                 // Drafts are commands that are not in the log yet.
-self.propose_drafts(control, sink);
+                self.propose_drafts(control, sink);
             }
         } else if let Some(node) = self.workers.pop_undecided() {
             self.schedule_worker(node, sink);
         }
     }
 
-    /// Returns whether the dispatcher must let the workers decide first. Otherwise the first service replica to start at an instant would get every request that is parked for lack of an eligible node.
+    /// Returns whether the dispatcher must let the workers decide first. Otherwise the first
+    /// service replica to start at an instant would get every request that is parked for lack of an
+    /// eligible node.
     #[inline]
     fn awaits_replicas(&self, control: ReplicaId) -> bool {
         self.extensions.is_elastic()

@@ -1,7 +1,8 @@
 //! A score reaches a course system that behaves like Moodle, for the right student and attempt,
 //! whatever the network does.
 //!
-//! Building a SCORM package takes seconds, so several cases share one. Each has a student of its own.
+//! Building a SCORM package takes seconds, so several cases share one. Each has a student of its
+//! own.
 
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
@@ -9,7 +10,8 @@ use switchyard::exercise;
 
 use super::moodle::{Moodle, Network, with_moodle};
 use super::{
-    EDITOR, LESSON_PRELUDE, answer_predictions, editor_source, solve_queues_exercise, type_source,
+    EDITOR_PRELUDE, LESSON_PRELUDE, answer_predictions, editor_source, solve_queues_exercise,
+    type_source,
 };
 
 /// A stand-in for the completion code that a solved exercise produces.
@@ -38,7 +40,7 @@ async fn work_stays_with_its_student_and_attempt() -> Result<()> {
         new_attempt(moodle).await.context("a new attempt")?;
         nothing_arrived(moodle).await.context("an attempt of which nothing arrived")?;
         review_and_preview(moodle).await.context("review and preview")?;
-        released_record(moodle).await.context("a released record")?;
+        record_from_earlier_release(moodle).await.context("a released record")?;
         long_code(moodle).await.context("a long code")
     })
     .await
@@ -59,7 +61,7 @@ async fn a_solved_script_returns_on_another_computer() -> Result<()> {
         };
         // The editor compiles its text after a pause, and the tests can run only if it compiles.
         let wait_for_tests = async |can_run: bool| {
-            let script = format!("{LESSON_PRELUDE} {EDITOR} return one('run-tests').ariaDisabled");
+            let script = format!("{LESSON_PRELUDE} {EDITOR_PRELUDE} return one('run-tests').ariaDisabled");
             let expected = json!((!can_run).to_string());
             page.wait_for("the state of the tests' button", async || Ok((moodle.evaluate(&script).await? == expected).then_some(()))).await
         };
@@ -69,7 +71,7 @@ async fn a_solved_script_returns_on_another_computer() -> Result<()> {
         moodle.evaluate("window.otherComputer = { ...localStorage }").await?;
         type_source(page, solution).await?;
         wait_for_tests(true).await?;
-        moodle.evaluate(&format!("{LESSON_PRELUDE} {EDITOR} one('run-tests').click()")).await?;
+        moodle.evaluate(&format!("{LESSON_PRELUDE} {EDITOR_PRELUDE} one('run-tests').click()")).await?;
         moodle.expect_sent(100).await?;
         type_draft("// A later edit").await?;
         ensure!(open().await? == "// A later edit");
@@ -220,7 +222,7 @@ async fn review_and_preview(moodle: &Moodle<'_>) -> Result<()> {
     moodle.expect_status("Your work earned 100").await
 }
 
-/*>>record_from_earlier_release*/ async fn released_record(moodle: &Moodle<'_>) -> Result<()> {
+async fn record_from_earlier_release(moodle: &Moodle<'_>) -> Result<()> {
     let record = json!({ "version": 1, "guesses": {}, "solved": true, "code": CODE });
     moodle
         .evaluate(&format!("moodle.attempts['student-g'] = {{ 'cmi.suspend_data': '{record}' }}"))
@@ -240,7 +242,8 @@ async fn long_code(moodle: &Moodle<'_>) -> Result<()> {
     moodle.expect_status("Your solution is too long").await
 }
 
-/// Launches the lesson and earns half of the score by answering its questions, which ask for predictions.
+/// Launches the lesson and earns half of the score by answering its questions, which ask for
+/// predictions.
 async fn start_halfway(moodle: &Moodle<'_>, student: &str) -> Result<()> {
     moodle.launch(student).await?;
     answer_predictions(moodle.page).await?;

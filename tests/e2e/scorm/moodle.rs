@@ -4,7 +4,7 @@ use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 use xtask::{scope::report_if_missing, tools};
 
-use super::{GUIDE, pack_and_serve};
+use super::{SCORM_GUIDE_PAGE, pack_and_serve};
 use crate::harness::{Page, with_page};
 
 /// The state of the browser's connection.
@@ -22,7 +22,8 @@ pub struct Moodle<'a> {
     pub page: &'a Page,
 }
 
-/// Builds a SCORM package with the form on the site's SCORM guide, whose fields are set to `choices`, and runs `test`. Fails if the page ever claims a score that has not arrived.
+/// Builds a SCORM package with the form on the site's SCORM guide, whose fields are set to
+/// `choices`, and runs `test`. Fails if the page ever claims a score that has not arrived.
 pub async fn with_moodle(
     name: &str,
     choices: &[(&str, &str)],
@@ -32,12 +33,13 @@ pub async fn with_moodle(
         return Ok(());
     };
     with_page(name, async |page| {
-        page.load(GUIDE).await?;
+        page.load(SCORM_GUIDE_PAGE).await?;
         for (field, value) in choices {
             page.select_option(field, value).await?;
         }
         let server = pack_and_serve(page, &tools, name).await?;
-        // With reduced motion, no figure (a simulation embedded in the lesson) starts by itself at each launch.
+        // With reduced motion, no figure (a simulation embedded in the lesson) starts by itself at
+        // each launch.
         let media =
             json!({ "features": [{ "name": "prefers-reduced-motion", "value": "reduce" }] });
         page.devtools_command("Emulation.setEmulatedMedia", media).await?;
@@ -89,14 +91,16 @@ impl Moodle<'_> {
             .await
     }
 
-    /// Sends the event with which a figure announces its completion code, the proof that its exercise was solved.
+    /// Sends the event with which a figure announces its completion code, the proof that its
+    /// exercise was solved.
     pub async fn announce_code(&self, code: &str) -> Result<()> {
         let script = "moodle.lesson.querySelector('.exercise switchyard-figure')
             .dispatchEvent(new CustomEvent('solved', { detail: { code: arguments[0] } }))";
         self.page.evaluate(script, vec![json!(code)]).await
     }
 
-    /// Returns the server's value of a field below `cmi`, the root of SCORM's data model, or an empty text.
+    /// Returns the server's value of a field below `cmi`, the root of SCORM's data model, or an
+    /// empty text.
     pub async fn cmi_field(&self, name: &str) -> Result<String> {
         self.page
             .evaluate("return moodle.fields[`cmi.${arguments[0]}`] ?? ''", vec![json!(name)])

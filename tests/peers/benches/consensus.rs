@@ -105,7 +105,9 @@ fn bench_all(c: &mut Criterion<CpuTime>) {
         );
         bench_commits::<SwitchyardCluster<vr::Vr<_, _>>>(&mut group, "vr", replicas, batch);
         bench_commits::<SwitchyardCluster<zab::Zab<_, _>>>(&mut group, "zab", replicas, batch);
-        bench_commits::<SwitchyardCluster<paxos::Paxos<_, _>>>(&mut group, "paxos", replicas, batch);
+        bench_commits::<SwitchyardCluster<paxos::Paxos<_, _>>>(
+            &mut group, "paxos", replicas, batch,
+        );
         bench_commits::<SwitchyardCluster<multi_paxos::MultiPaxos<_, _>>>(
             &mut group,
             "multi_paxos",
@@ -128,7 +130,11 @@ fn bench_all(c: &mut Criterion<CpuTime>) {
         bench_elections::<SwitchyardCluster<vr::Vr<_, _>>>(&mut group, "vr", replicas);
         bench_elections::<SwitchyardCluster<zab::Zab<_, _>>>(&mut group, "zab", replicas);
         bench_elections::<SwitchyardCluster<paxos::Paxos<_, _>>>(&mut group, "paxos", replicas);
-        bench_elections::<SwitchyardCluster<multi_paxos::MultiPaxos<_, _>>>(&mut group, "multi_paxos", replicas);
+        bench_elections::<SwitchyardCluster<multi_paxos::MultiPaxos<_, _>>>(
+            &mut group,
+            "multi_paxos",
+            replicas,
+        );
         bench_elections::<SwitchyardCluster<raft::Raft<_, _>>>(&mut group, "raft", replicas);
         bench_elections::<OmniPaxosCluster>(&mut group, "omnipaxos", replicas);
         bench_elections::<TikvCluster>(&mut group, "tikv", replicas);

@@ -1,4 +1,5 @@
-//! Configures each of Switchyard's consensus protocols for benchmarks, and elects its leader without a clock.
+//! Configures each of Switchyard's consensus protocols for benchmarks, and elects its leader
+//! without a clock.
 
 use crate::{Command, SwitchyardCluster};
 use switchyard_consensus::{
@@ -6,7 +7,9 @@ use switchyard_consensus::{
 };
 
 /// A protocol that [`SwitchyardCluster`] can drive.
-pub trait DrivableProtocol: Protocol<Command = Command, Snapshot = (), Storage: Default> + Sized {
+pub trait DrivableProtocol:
+    Protocol<Command = Command, Snapshot = (), Storage: Default> + Sized
+{
     /// Number of auxiliary nodes that the protocol needs in addition to the replicas with a log.
     const AUXILIARY_NODES: usize = 0;
 
@@ -21,7 +24,7 @@ pub trait DrivableProtocol: Protocol<Command = Command, Snapshot = (), Storage: 
 
 /// Returns the parameters that several protocols share, with snapshots disabled.
 fn common() -> CommonParams {
-CommonParams { snapshot_entries: 0, ..CommonParams::default() }
+    CommonParams { snapshot_entries: 0, ..CommonParams::default() }
 }
 
 impl DrivableProtocol for raft::Raft<Command, ()> {
@@ -77,9 +80,11 @@ impl DrivableProtocol for primary_backup::PrimaryBackup<Command, ()> {
         let view_service = cluster.size() - 1;
         let others = || (0..view_service).filter(|other| *other != replica);
         // `Silent` is the view service's timeout for hearing from a server.
-        let mut fire = |node, timer| cluster.run_until_quiet(node, |node, out| node.on_timer(timer, out));
-        others()
-            .for_each(|other| fire(view_service, Silent(switchyard_base::ids::ReplicaId(other as u8))));
+        let mut fire =
+            |node, timer| cluster.run_until_quiet(node, |node, out| node.on_timer(timer, out));
+        others().for_each(|other| {
+            fire(view_service, Silent(switchyard_base::ids::ReplicaId(other as u8)))
+        });
         fire(view_service, Lease);
         for _ in 0..2 {
             for (node, timer) in [(view_service, Tick), (replica, Ping), (replica, Ping)] {

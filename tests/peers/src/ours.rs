@@ -1,10 +1,11 @@
-//! The `Cluster` adapter for Switchyard's consensus protocols, with which they are benchmarked against other libraries.
+//! The `Cluster` adapter for Switchyard's consensus protocols, with which they are benchmarked
+//! against other libraries.
 
 use crate::{Cluster, DrivableProtocol, command};
 use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::{
-    Effect, Membership, Outbox, Proposal, Protocol, ReplicaSet, Request, RequestId, Role,
-    Stamp, StartupConfig,
+    Effect, Membership, Outbox, Proposal, Protocol, ReplicaSet, Request, RequestId, Role, Stamp,
+    StartupConfig,
 };
 
 /// A cluster of one of our protocols.
@@ -43,7 +44,11 @@ impl<P: DrivableProtocol> SwitchyardCluster<P> {
     }
 
     /// Runs a handler of one replica, and delivers everything that follows from it.
-    pub(crate) fn run_until_quiet(&mut self, replica: usize, handler: impl FnOnce(&mut P, &mut Outbox<P>)) {
+    pub(crate) fn run_until_quiet(
+        &mut self,
+        replica: usize,
+        handler: impl FnOnce(&mut P, &mut Outbox<P>),
+    ) {
         self.next.record(replica, |out| handler(&mut self.replicas[replica], out));
         while self.deliver_round() {}
     }
@@ -72,10 +77,15 @@ impl<P: DrivableProtocol> Cluster for SwitchyardCluster<P> {
         let id = RequestId(numbers.start);
         let no_client_session = Stamp::default();
         let request = match numbers.end - numbers.start {
-            1 => Request::Propose(Proposal { id, stamp: no_client_session, command: command(numbers.start) }),
-            _ => {
-                Request::ProposeBatch(id, numbers.map(|number| (no_client_session, command(number))).collect())
-            }
+            1 => Request::Propose(Proposal {
+                id,
+                stamp: no_client_session,
+                command: command(numbers.start),
+            }),
+            _ => Request::ProposeBatch(
+                id,
+                numbers.map(|number| (no_client_session, command(number))).collect(),
+            ),
         };
         self.next.record(self.leader, |out| self.replicas[self.leader].on_request(request, out));
     }

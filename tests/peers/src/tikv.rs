@@ -1,4 +1,5 @@
-//! The `Cluster` adapter for TiKV's Raft library. The trait lets one benchmark drive several Raft implementations.
+//! The `Cluster` adapter for TiKV's Raft library. The trait lets one benchmark drive several Raft
+//! implementations.
 
 use crate::{Cluster, command};
 use raft::eraftpb::{ConfState, Entry, EntryType, Message};

@@ -15,8 +15,8 @@ use switchyard_base::ids::ReplicaId;
 use switchyard_base::rng::Rng;
 use switchyard_consensus::raft::{Message, Params, Raft, Storage, Timer};
 use switchyard_consensus::{
-    StartupConfig, Effect, Membership, Outbox, Payload, Proposal, Protocol, ReplicaSet, Request, RequestId,
-    Role, Stamp,
+    Effect, Membership, Outbox, Payload, Proposal, Protocol, ReplicaSet, Request, RequestId, Role,
+    Stamp, StartupConfig,
 };
 
 /// An action that is applied to both clusters.
@@ -107,8 +107,12 @@ impl Cluster for SwitchyardCluster {
             Step::Restart(replica) => {
                 let membership = Membership::from_voters(ReplicaSet::first(self.replicas.len()));
                 let storage = self.disks[replica].clone();
-                let boot =
-                    StartupConfig { id: ReplicaId(replica as u8), params: self.params, membership, storage };
+                let boot = StartupConfig {
+                    id: ReplicaId(replica as u8),
+                    params: self.params,
+                    membership,
+                    storage,
+                };
                 self.replicas[replica] = Some(Raft::start(boot, &mut self.out));
                 self.out.clear();
             }

@@ -1,4 +1,5 @@
-//! Coverage goals of the soak test: hard cases of the scheduler, and every reason that a consensus protocol can record for a decision.
+//! Coverage goals of the soak test: hard cases of the scheduler, and every reason that a consensus
+//! protocol can record for a decision.
 
 use switchyard::consensus::raft::{self, FollowReason, VoteRule, Why};
 use switchyard::consensus::{Reason as _, profile};

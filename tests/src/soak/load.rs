@@ -78,7 +78,8 @@ fn limit_crashes(mut scenario: Scenario) -> Scenario {
     };
     let control_node_names = scenario.condition_names().control;
     let spared = &control_node_names[(control_node_names.len() - 1) / 2..];
-    scenario.script = swarm::random_fault_steps(&scenario, &control_node_names, &scenario.node_names());
+    scenario.script =
+        swarm::random_fault_steps(&scenario, &control_node_names, &scenario.node_names());
     scenario.faults = None;
     scenario.script.retain(|step| step.input.check_supported(abilities).is_ok());
     for step in &mut scenario.script {

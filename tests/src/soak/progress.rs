@@ -18,7 +18,8 @@ pub const NAME: &str = "progress";
 
 /// The time in seconds at which the random arrivals end.
 const ARRIVALS_END_SECS: u64 = 12;
-/// The seconds allowed after the last fault. The slowest scenario has 6,000 tasks, of which late binding (one central queue) completes 8 per second on a slow network.
+/// The seconds allowed after the last fault. The slowest scenario has 6,000 tasks, of which late
+/// binding (one central queue) completes 8 per second on a slow network.
 const DRAIN_SECS: u64 = 1_500;
 /// The step limit. Exceeding it indicates a flood of messages.
 const STEPS_MAX: u64 = 30_000_000;
@@ -370,7 +371,8 @@ fn run(seed: u64) -> Result<Vec<&'static str>, String> {
         };
         let exemption = exemptions.iter().find(|(cause, _)| *cause == unfinished.cause);
         stuck_for = if exemption.is_some() { stuck_for + 1 } else { 0 };
-        // `bound` is the time within which a task must make progress, and `broken` means that liveness is violated.
+        // `bound` is the time within which a task must make progress, and `broken` means that
+        // liveness is violated.
         match exemption {
             Some((_, reason)) if Duration(stuck_for * 1_000_000) > unfinished.bound => {
                 return Ok([features, vec![reason]].concat());

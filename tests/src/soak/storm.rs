@@ -10,7 +10,8 @@ use switchyard::scenario::Scenario;
 /// The number of random faults and writes that are generated for one run.
 const TURNS: usize = 40;
 
-/// Generates a scenario for the consensus protocol of `trial`, with random parameters and a storm (a dense script) of faults.
+/// Generates a scenario for the consensus protocol of `trial`, with random parameters and a storm
+/// (a dense script) of faults.
 pub(super) fn scenario(trial: Trial, seed: u64) -> Scenario {
     let mut rng = Rng::stream(seed, "storm");
     let mut one_of = |choices: &[&'static str]| choices[rng.below(choices.len() as u64) as usize];
@@ -29,11 +30,7 @@ pub(super) fn scenario(trial: Trial, seed: u64) -> Scenario {
     );
     let scenario = Scenario::parse(&text).expect("the scenario reads");
     let control_node_names = scenario.condition_names().control;
-let storm = FaultStorm::new(
-        rng, control_node_names,
-        Time::ZERO,
-        Duration::from_millis(5),
-    );
+    let storm = FaultStorm::new(rng, control_node_names, Time::ZERO, Duration::from_millis(5));
     let (mut script, end) = storm.generate(&LOG_SAFETY_FAULTS, FaultStorm::write, TURNS);
     let abilities =
         scenario.control.as_ref().and_then(ControlPolicy::abilities).expect("it is replicated");

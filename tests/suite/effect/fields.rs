@@ -18,7 +18,8 @@ pub struct Field {
     /// The dotted path, in the syntax of the `--set` option. The first item of a list represents
     /// all items.
     pub path: String,
-    /// The depths of the keys that exclude their siblings, such as the key that names the chosen policy.
+    /// The depths of the keys that exclude their siblings, such as the key that names the chosen
+    /// policy.
     pub exclusive_key_depths: Vec<usize>,
     /// The sample values to try.
     pub values: Vec<Value>,
@@ -117,7 +118,8 @@ impl<'a> Walk<'a> {
         }
         for (keyword, is_choice) in [("anyOf", false), ("oneOf", true)] {
             for alternative in schema[keyword].as_array().into_iter().flatten() {
-                // A policy's bare name is already covered by its form with parameters. A stack (a list of policies that apply together) is tested with a single policy.
+                // A policy's bare name is already covered by its form with parameters. A stack (a
+                // list of policies that apply together) is tested with a single policy.
                 let is_bare_key =
                     is_choice && alternative["enum"].is_array() && has_properties(schema);
                 let is_stack = alternative["items"]["$ref"]

@@ -1,4 +1,5 @@
-//! The scenarios used to test that changing a scenario field affects the run, from `situations.yaml`.
+//! The scenarios used to test that changing a scenario field affects the run, from
+//! `situations.yaml`.
 
 use super::fields::Field;
 use serde::Deserialize;
@@ -14,7 +15,8 @@ type Changes = Map<String, Value>;
 pub struct Catalog {
     /// The scenario to which all changes are applied.
     base: Value,
-    /// Named variants of `base`, each a kind of system, such as `early` or `late` binding of tasks to nodes.
+    /// Named variants of `base`, each a kind of system, such as `early` or `late` binding of tasks
+    /// to nodes.
     contexts: BTreeMap<String, Changes>,
     /// The paths that are tried in every context.
     everywhere: Vec<String>,
@@ -71,7 +73,8 @@ impl Catalog {
         self.exempt.iter().any(|path| field.is_within(path))
     }
 
-    /// Returns the values to try: those listed for the field's path or for the name of its type (`shared_type`), or else its own.
+    /// Returns the values to try: those listed for the field's path or for the name of its type
+    /// (`shared_type`), or else its own.
     pub fn values(&self, field: &Field) -> Vec<Value> {
         let listed = [Some(&field.path), field.shared_type.as_ref()]
             .into_iter()

@@ -82,11 +82,11 @@ const FORBIDDEN_APIS: [&str; 13] = [
     "eval(",
 ];
 
-/*>>collect_source_files*/ fn sources(folder: &Path, found: &mut Vec<PathBuf>) {
+fn collect_source_files(folder: &Path, found: &mut Vec<PathBuf>) {
     for entry in fs::read_dir(folder).expect("a folder of sources") {
         let path = entry.expect("a listed file").path();
         if path.is_dir() {
-            sources(&path, found);
+            collect_source_files(&path, found);
         } else if path.extension().is_some_and(|extension| extension == "rs" || extension == "js") {
             found.push(path);
         }
@@ -101,7 +101,7 @@ fn the_page_has_no_way_to_make_html_from_a_text() {
     for folder in
         ["web/src", "web/picture/src", "web/text/src", "web/browser/src", "web/site/src", "static"]
     {
-        sources(&root.join(folder), &mut files);
+        collect_source_files(&root.join(folder), &mut files);
     }
     assert!(files.len() > 80, "few sources were found: {}", files.len());
     for file in files {

@@ -154,7 +154,8 @@ fn mutate_at(value: &mut Value, position: &mut usize, kind: u8, replacement: &Va
     false
 }
 
-/// Encodes `content` as a share link (a run packed into a URL fragment) that passes all checks of the link format.
+/// Encodes `content` as a share link (a run packed into a URL fragment) that passes all checks of
+/// the link format.
 pub fn encode_link(format: &str, content: &str) -> String {
     let text = URL_SAFE_NO_PAD.encode(compress_to_vec_zlib(content.as_bytes(), 1));
     format!("{format}.{}.{text}", text.len())

@@ -28,7 +28,11 @@ pub struct Checks<'a> {
 
 impl<'a> Checks<'a> {
     /// Runs `checks` and prints the report. Returns whether all passed.
-    pub fn run(root: &'a Path, is_full_run: bool, checks: impl FnOnce(&mut Self) -> Result<()>) -> bool {
+    pub fn run(
+        root: &'a Path,
+        is_full_run: bool,
+        checks: impl FnOnce(&mut Self) -> Result<()>,
+    ) -> bool {
         let mut this = Self { root, is_full_run, report: Report::begin() };
         if let Err(error) = checks(&mut this) {
             this.report.fail("the run", &error);

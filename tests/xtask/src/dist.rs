@@ -1,6 +1,8 @@
 //! `cargo xtask dist`: the files of a release, with their checksums. It publishes nothing.
 //!
-//! Each format is written by its own tool: cargo, npm, maturin (for the Python wheel), and for the archives Python, which maturin needs anyway. The command-line program is compiled once, by maturin, so the archive and the wheel have the same executable.
+//! Each format is written by its own tool: cargo, npm, maturin (for the Python wheel), and for the
+//! archives Python, which maturin needs anyway. The command-line program is compiled once, by
+//! maturin, so the archive and the wheel have the same executable.
 
 use std::{
     fs,

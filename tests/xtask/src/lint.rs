@@ -7,16 +7,17 @@ use anyhow::Result;
 use crate::{
     checks::Checks,
     doc_comments,
-untranslated,
     programs::{Program, target_dir},
     tools::{self, WASM_TARGET},
+    untranslated,
     workspace::Workspace,
 };
 
 const DENY_WARNINGS: [&str; 3] = ["--", "-D", "warnings"];
 /// The selection of all crates, including the soak-testing program, which no test compiles.
 const WORKSPACE: [&str; 3] = ["--workspace", "--features", "switchyard-tests/soak"];
-/// The folders with Python: the example Maelstrom nodes, the code that `switchyard test` preloads into a node, and the nodes of its tests.
+/// The folders with Python: the example Maelstrom nodes, the code that `switchyard test` preloads
+/// into a node, and the nodes of its tests.
 const PYTHON_FOLDERS: [&str; 4] = [
     "core/benches/real",
     "static/manual/nodes/python",
@@ -36,7 +37,7 @@ pub fn lint(root: &Path, name: Option<&str>, all: bool) -> bool {
     Checks::run(root, all, |checks| {
         let folders = ["core", "tests", "web"].map(|folder| root.join(folder));
         checks.step("the openings of doc comments", || doc_comments::check(&folders));
-checks.step("the translations of errors", || untranslated::check(root));
+        checks.step("the translations of errors", || untranslated::check(root));
         if let Some(name) = name {
             let workspace = Workspace::read(root)?;
             let package = workspace.find_package(name)?;
@@ -83,7 +84,8 @@ fn lint_rust(
 /// `--all`. The others differ between the two targets only in a few lines.
 fn lint_wasm(checks: &mut Checks) -> Result<()> {
     tools::add_wasm_target(checks.root)?;
-    // By default: the script interpreter, the zip and GIF encoders, and the decompressor of the wasm programs.
+    // By default: the script interpreter, the zip and GIF encoders, and the decompressor of the
+    // wasm programs.
     let programs = if checks.is_full_run {
         &Program::ALL[..]
     } else {

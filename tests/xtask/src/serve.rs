@@ -1,4 +1,6 @@
-//! `cargo xtask serve`: serves the playground (the simulator's interactive page) first, and the whole site once it is built. Until then the server shows a placeholder for missing pages, and `serve/coming.js` shows a notice on the playground.
+//! `cargo xtask serve`: serves the playground (the simulator's interactive page) first, and the
+//! whole site once it is built. Until then the server shows a placeholder for missing pages, and
+//! `serve/coming.js` shows a notice on the playground.
 
 use std::{
     fs,
@@ -33,7 +35,7 @@ pub fn serve(root: &Path, port: u16, open: bool, watch: bool) -> Result<()> {
     let server = Server::start(&dist, port)?;
     let address = server.address();
     let source_hash = sources::source_hash(root, sources::SITE_SOURCES)?;
-    let built_from = fs::read_to_string(sources::stamp_path(root)).unwrap_or_default();
+    let built_from = fs::read_to_string(sources::built_source_hash_path(root)).unwrap_or_default();
     if !watch && built_from == source_hash && dist.join("index.html").is_file() {
         println!("\nSwitchyard is at {address} (Ctrl-C stops it)");
         open_browser_if(&address, open);

@@ -66,7 +66,8 @@ impl Site {
         Ok(Self { root: root.to_owned(), folder: folder.to_owned(), profile })
     }
 
-    /// Writes the page of the playground (the interactive simulator), without its web worker and its interpreter of scripted policies.
+    /// Writes the page of the playground (the interactive simulator), without its web worker and
+    /// its interpreter of scripted policies.
     ///
     /// # Errors
     /// Returns an error if the program does not compile.
@@ -133,7 +134,7 @@ pub fn build(root: &Path, profile: Profile) -> Result<()> {
     site.write_all()?;
     copy_changed_files(&site.folder, &dist_dir(root))?;
     remove_stale_files(&site.folder, &dist_dir(root))?;
-    Ok(fs::write(sources::stamp_path(root), source_hash)?)
+    Ok(fs::write(sources::built_source_hash_path(root), source_hash)?)
 }
 
 /// Copies new and changed files, each atomically, so that a browser never gets a partial file.
@@ -177,7 +178,7 @@ fn remove_stale_files(reference: &Path, folder: &Path) -> Result<()> {
 
 /// Removes the stamp file with the source hash of `dist/`, whose contents are about to change.
 fn remove_stamp(root: &Path) -> Result<()> {
-    let stamp = sources::stamp_path(root);
+    let stamp = sources::built_source_hash_path(root);
     if stamp.exists() { Ok(fs::remove_file(stamp)?) } else { Ok(()) }
 }
 

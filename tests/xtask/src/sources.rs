@@ -60,7 +60,7 @@ fn files(path: PathBuf) -> Result<Vec<PathBuf>> {
 }
 
 /// Returns the path of the file that stores the source hash of the finished site in `dist/`.
-/*>>built_source_hash_path*/ pub fn stamp_path(root: &Path) -> PathBuf {
+pub fn built_source_hash_path(root: &Path) -> PathBuf {
     root.join("target/site-made-of")
 }
 

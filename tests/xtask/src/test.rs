@@ -19,7 +19,8 @@ use crate::{
 /// The tests that count instructions under Valgrind. They take a minute, and run only with the
 /// workspace.
 const INSTRUCTION_COUNT_TESTS: &str = "growth::no_cost_bends_upwards";
-/// The long soak tests as `(number of seeds, name)`. `None` runs each consensus protocol; a named soak picks its protocols at random.
+/// The long soak tests as `(number of seeds, name)`. `None` runs each consensus protocol; a named
+/// soak picks its protocols at random.
 const SOAKS: [(&str, Option<&str>); 4] = [
     ("20000", None),
     ("20000", Some("laws")),
@@ -39,8 +40,8 @@ pub enum Part {
     Site,
     /// The core's fingerprints and limits in Firefox
     // Fingerprints are hashes of a run's events, which must be equal on every platform.
-Firefox,
-/// The comparisons with other implementations
+    Firefox,
+    /// The comparisons with other implementations
     Peers,
     /// The instructions for a task
     // Counts the CPU instructions that simulating one task takes.
@@ -172,7 +173,8 @@ fn test_in_firefox(checks: &mut Checks) {
     checks.run_tests(DESCRIPTION, tests, 1);
 }
 
-/// Builds the command for the `hosts` tests in wasm, which check that runs are the same natively and in a browser. They use the core as a library, and so share its compilation with the site.
+/// Builds the command for the `hosts` tests in wasm, which check that runs are the same natively
+/// and in a browser. They use the core as a library, and so share its compilation with the site.
 fn hosts_test_command(root: &Path) -> Result<Command> {
     let mut tests = wasm_test_command(root)?;
     tests.args(dev_wasm_arguments()).args(["--test", "hosts"]);

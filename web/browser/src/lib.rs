@@ -1,4 +1,6 @@
-//! Browser APIs shared by two web pages: the playground (the interactive simulator) and the laboratory (consistency checks and protocol experiments). Operations that the browser refuses, such as storage in a sandbox, are skipped, because the pages work without them.
+//! Browser APIs shared by two web pages: the playground (the interactive simulator) and the
+//! laboratory (consistency checks and protocol experiments). Operations that the browser refuses,
+//! such as storage in a sandbox, are skipped, because the pages work without them.
 //!
 //! The crate must not depend on the simulator or on Yew: the laboratory's page is small because it
 //! does not link the core.

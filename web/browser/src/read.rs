@@ -4,7 +4,8 @@ use js_sys::Uint8Array;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
 
-/// The maximum file size in bytes, enough for a log of three million jobs. The simulator's parsers have lower limits for other formats.
+/// The maximum file size in bytes, enough for a log of three million jobs. The simulator's parsers
+/// have lower limits for other formats.
 pub const FILE_BYTES_MAX: f64 = 256e6;
 
 /// Reads the content of `file`.

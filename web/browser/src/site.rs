@@ -1,4 +1,5 @@
-//! Bindings to `static/header/header.js`. In a page without that script, such as a figure embedded in another site, the calls do nothing.
+//! Bindings to `static/header/header.js`. In a page without that script, such as a figure embedded
+//! in another site, the calls do nothing.
 
 use crate::window;
 use js_sys::{Array, Function, Promise, Reflect};

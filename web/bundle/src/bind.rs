@@ -21,7 +21,8 @@ pub struct BoundProgram {
     pub declarations: String,
     /// The wasm binary.
     pub wasm: Vec<u8>,
-    /// The interpreter of scripted policies, if it ships with this program. Pages use the copy of the engine, which is the program of their web workers.
+    /// The interpreter of scripted policies, if it ships with this program. Pages use the copy of
+    /// the engine, which is the program of their web workers.
     pub interpreter: Option<Vec<u8>>,
 }
 

@@ -1,4 +1,6 @@
-//! Writes the two pages that run the playground (the interactive simulator), each one folder below the assets: `play/`, and `embed/`, which is the same page marked as a figure for embedding in other sites. The landing page at the root is written by the site generator.
+//! Writes the two pages that run the playground (the interactive simulator), each one folder below
+//! the assets: `play/`, and `embed/`, which is the same page marked as a figure for embedding in
+//! other sites. The landing page at the root is written by the site generator.
 
 use std::{fs, path::Path};
 

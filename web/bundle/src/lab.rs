@@ -1,4 +1,6 @@
-//! Writes the laboratory (the site's page for consistency and protocol experiments) to `lab/`: the page from `static/lab/` and its wasm program. Its web workers run the engine, a wasm program that the site's pages share.
+//! Writes the laboratory (the site's page for consistency and protocol experiments) to `lab/`: the
+//! page from `static/lab/` and its wasm program. Its web workers run the engine, a wasm program
+//! that the site's pages share.
 
 use std::{fs, path::Path};
 

@@ -1,4 +1,5 @@
-//! Writes a part of the site into a folder. The site has two applications, the playground (the simulator) and the lab (the checkers), whose web workers run the engine program.
+//! Writes a part of the site into a folder. The site has two applications, the playground (the
+//! simulator) and the lab (the checkers), whose web workers run the engine program.
 
 use std::{
     fs,

@@ -1,4 +1,7 @@
-//! Adds offline support (a progressive web app): a service worker that lists every file with its digest, a manifest with icons, and tags in each page that load them. The sources are in `static/offline/`. The scripts of the site's header bar are added here too, because its search box also needs the finished site.
+//! Adds offline support (a progressive web app): a service worker that lists every file with its
+//! digest, a manifest with icons, and tags in each page that load them. The sources are in
+//! `static/offline/`. The scripts of the site's header bar are added here too, because its search
+//! box also needs the finished site.
 
 use std::{collections::BTreeMap, fs, path::Path};
 
@@ -64,10 +67,12 @@ const UNCACHED: [&str; 9] = [
 ];
 
 fn is_uncached(name: &str) -> bool {
-    // `*.subject.svg` stills (static pictures of scenarios) serve embed snippets in third-party pages, and the gallery is usable without its thumbnails.
+    // `*.subject.svg` stills (static pictures of scenarios) serve embed snippets in third-party
+    // pages, and the gallery is usable without its thumbnails.
     let is_still =
         name.ends_with(".subject.svg") || name.starts_with("scenarios/") && name.ends_with(".svg");
-    // Wasm programs are cached in decompressed form, not as their packed copies. The ES module is cached because the teacher's tools load it.
+    // Wasm programs are cached in decompressed form, not as their packed copies. The ES module is
+    // cached because the teacher's tools load it.
     let is_optional = is_still || packed::is_packing_output(name);
     is_optional
         || UNCACHED.iter().any(|prefix| name.starts_with(prefix))
@@ -185,7 +190,8 @@ fn cache_lists(files: &[(String, Vec<u8>)]) -> Result<String> {
             || others.iter().any(|(_, page)| String::from_utf8_lossy(page).contains(name));
         !name.contains('/') && !name.ends_with(".html") && playground.contains(name) && !by_others()
     };
-    // A door is an entry page, the engine is the program of the web workers, and `lab` is the site's second application, the laboratory.
+    // A door is an entry page, the engine is the program of the web workers, and `lab` is the
+    // site's second application, the laboratory.
     let group = |name: &str| match name {
         _ if ENTRY_PAGES.contains(&name) => "doors",
         _ if name.ends_with(INTERPRETER_SUFFIX) => "script",

@@ -27,7 +27,8 @@ const UNPACKER_PLACEHOLDER: &str = "const UNPACKER = \"\";";
 /// The URL of the web worker's script in the source page.
 const WORKER_URL: &str = "\"./switchyard-engine_loader.js\"";
 
-/// Writes the page's assets into `site` and returns its HTML. `worker` is the prefix of the web worker's file names, and `unpacker` is the name of the wasm decompressor.
+/// Writes the page's assets into `site` and returns its HTML. `worker` is the prefix of the web
+/// worker's file names, and `unpacker` is the name of the wasm decompressor.
 ///
 /// # Errors
 /// Returns an error if a file is missing or the page has an unsupported Trunk directive.

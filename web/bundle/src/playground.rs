@@ -1,4 +1,6 @@
-//! Writes the files of two wasm programs: the playground (the simulator's page) and the engine, which its web workers run. Their names contain a content hash, so a page never loads a program of another version.
+//! Writes the files of two wasm programs: the playground (the simulator's page) and the engine,
+//! which its web workers run. Their names contain a content hash, so a page never loads a program
+//! of another version.
 
 use std::{fs, path::Path};
 
@@ -30,7 +32,8 @@ pub struct WrittenProgram {
 pub fn write_engine(root: &Path, site: &Path, profile: Profile) -> Result<WrittenProgram> {
     let mut engine = generate_bindings(root, profile, Program::Engine)?;
     engine.script = minify_script(&engine.script);
-    // Release builds also have compressed (`packed`) programs, which the unpacker decodes in the browser.
+    // Release builds also have compressed (`packed`) programs, which the unpacker decodes in the
+    // browser.
     let unpacker = packed::write_unpacker(root, site, profile)?;
     let loader = page::bundle_loader(root, &["unpack.js", "download.js"], unpacker.as_deref())?
         + START_ENGINE;

@@ -1,4 +1,5 @@
-//! The single-file export of a figure (an interactive simulation that other pages embed), and its download sizes.
+//! The single-file export of a figure (an interactive simulation that other pages embed), and its
+//! download sizes.
 //!
 //! `embed/offline.tpl` is an HTML template with the styles, scripts and compressed program of
 //! `embed/`, and placeholders for a run, which `web/picture/src/embed/offline.rs` fills in. Its

@@ -16,15 +16,19 @@ use xtask::{
 
 use crate::{entry_pages::EMBED_SCRIPT_FILE, lab, packed, page::attribute, single_file};
 
-/// The download budget of the playground (the simulator's main page) in bytes: its LZMA2-compressed wasm, plus the gzipped decoder and script.
+/// The download budget of the playground (the simulator's main page) in bytes: its LZMA2-compressed
+/// wasm, plus the gzipped decoder and script.
 const PLAYGROUND_MAX: usize = 2_150_000;
-/// The download budget of the engine (the program in the web workers), measured like `PLAYGROUND_MAX`. It covers the simulator, importers, consistency checkers, model checker and pictures.
+/// The download budget of the engine (the program in the web workers), measured like
+/// `PLAYGROUND_MAX`. It covers the simulator, importers, consistency checkers, model checker and
+/// pictures.
 const ENGINE_MAX: usize = 2_210_000;
 /// The gzip budget of the ES module's wasm and script. They contain the whole simulator and the
 /// exercises, as the web worker does, plus the conversion to JavaScript objects. A page fetches
 /// them only when it needs a simulation.
 const MODULE_MAX: usize = 2_065_000;
-/// The gzip budget of the program of the laboratory (the page for experiments and operation histories), which contains no simulator code.
+/// The gzip budget of the program of the laboratory (the page for experiments and operation
+/// histories), which contains no simulator code.
 const LAB_PAGE_MAX: usize = 185_000;
 /// The gzip budget of the interpreter of scripted policies, which is fetched only when a script is
 /// used.

@@ -28,9 +28,11 @@ pub fn archive_max() -> usize {
     switchyard_office::ARCHIVE_BYTES_MAX
 }
 
-/// Extracts the text from a school class's export from a learning management system: a table in any encoding, a workbook, or an archive of submissions.
+/// Extracts the text from a school class's export from a learning management system: a table in any
+/// encoding, a workbook, or an archive of submissions.
 #[wasm_bindgen(js_name = classText)]
 pub fn class_text(bytes: &[u8]) -> Result<String, JsError> {
     UnsupportedFormat::reject_if_detected(bytes)?;
-    switchyard_office::decode_file_or_archive(bytes).map_err(|error| JsError::new(&format!("{error:#}")))
+    switchyard_office::decode_file_or_archive(bytes)
+        .map_err(|error| JsError::new(&format!("{error:#}")))
 }

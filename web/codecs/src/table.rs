@@ -23,9 +23,12 @@ pub struct Sheet {
 #[wasm_bindgen(js_name = readSheet)]
 pub fn read_sheet(bytes: &[u8], prefers_history: bool) -> Result<Option<Sheet>, JsError> {
     let column_map = ColumnMap::default();
-    let content = if prefers_history { TableContent::History } else { TableContent::Tasks(&column_map) };
+    let content =
+        if prefers_history { TableContent::History } else { TableContent::Tasks(&column_map) };
     let table = read_table(bytes, content).map_err(|error| JsError::new(&format!("{error:#}")))?;
-    UnsupportedFormat::reject_if_detected(table.as_ref().map_or(bytes, |table| table.text.as_bytes()))?;
+    UnsupportedFormat::reject_if_detected(
+        table.as_ref().map_or(bytes, |table| table.text.as_bytes()),
+    )?;
     Ok(table.map(|table| Sheet {
         note: table.chosen_sheet.as_deref().map(sheet_note),
         is_history: table.is_history,
@@ -33,7 +36,8 @@ pub fn read_sheet(bytes: &[u8], prefers_history: bool) -> Result<Option<Sheet>, 
     }))
 }
 
-/// Returns the importer's remarks on how it reads a homework's table of jobs. The JavaScript module that generates the homework has them only in English.
+/// Returns the importer's remarks on how it reads a homework's table of jobs. The JavaScript module
+/// that generates the homework has them only in English.
 #[wasm_bindgen(js_name = tableNotes)]
 pub fn table_notes(text: &str) -> Vec<String> {
     PastedTable::read(text, TimeUnit::Seconds).notes

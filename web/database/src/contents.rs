@@ -1,4 +1,6 @@
-//! The runs and parameter sweeps of an SQLite database of results. A sweep runs each setting (a combination of parameter values) under several seeds, and each such run is a trial. Tasks, events and the values of single trials are not read.
+//! The runs and parameter sweeps of an SQLite database of results. A sweep runs each setting (a
+//! combination of parameter values) under several seeds, and each such run is a trial. Tasks,
+//! events and the values of single trials are not read.
 
 use crate::sqlite::Value::{self, Integer, Null, Real, Text};
 use crate::sqlite::{CorruptFile, Reader};
@@ -17,7 +19,7 @@ pub enum ReadFailure {
     /// The file has no tables. They may be in its write-ahead log.
     Empty,
     /// The database belongs to another application.
-/*>>OtherApplication*/     Foreign,
+    OtherApplication,
     /// The file has the given format version, which is above [`DatabaseContents::VERSION`].
     Newer(i32),
     /// The file is truncated, or has malformed pages or rows.
@@ -87,10 +89,11 @@ pub struct Sweep {
     /// Number of stored trials.
     pub trials: usize,
     /// Number of trials in which an expectation of the scenario was not met.
-/*>>trials_failing_expectations*/     pub unmet_trials: usize,
+    pub trials_failing_expectations: usize,
     /// One comparison per metric, in the design's order. Empty until the sweep has been concluded.
     pub comparisons: Vec<Comparison>,
-    /// The fraction of work left undone by each setting that leaves too much undone to be compared fairly, by setting name.
+    /// The fraction of work left undone by each setting that leaves too much undone to be compared
+    /// fairly, by setting name.
     pub shortfalls: BTreeMap<String, f64>,
     /// Whether utilisation is one of the metrics and counts the resources reserved by containers.
     pub utilisation_counts_reserved: bool,
@@ -140,7 +143,7 @@ impl DatabaseContents {
             (0, 0)
                 if Table::all()
                     .all(|table| matches!(reader.root_page(table.name()), Ok(Some(_)))) => {}
-            _ => return Err(ReadFailure::Foreign),
+            _ => return Err(ReadFailure::OtherApplication),
         }
         let mut unlisted = 0;
         Ok(Self {
@@ -266,7 +269,7 @@ fn read_sweeps(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Sw
             Sweep {
                 design,
                 trials,
-                unmet_trials,
+                trials_failing_expectations: unmet_trials,
                 comparisons,
                 shortfalls,
                 utilisation_counts_reserved,

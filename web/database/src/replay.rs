@@ -1,4 +1,5 @@
-//! Replay check: whether this version of the simulator reproduces a stored run's fingerprint, which is the hash of its events.
+//! Replay check: whether this version of the simulator reproduces a stored run's fingerprint, which
+//! is the hash of its events.
 
 use crate::contents::{RunState, StoredRun};
 use switchyard::clock::Time;

@@ -11,7 +11,8 @@ use switchyard::scenario::{Problem, RunConfig};
 use switchyard::trace::Fingerprint;
 use switchyard::world::World;
 
-/// Number of steps between two calls of `Recorder::add_pending_rows`, which must collect names before the simulation discards them.
+/// Number of steps between two calls of `Recorder::add_pending_rows`, which must collect names
+/// before the simulation discards them.
 const STEPS_PER_BATCH: u64 = 1_000;
 /// The memory limit for the rows, in bytes, enough for about 400,000 tasks.
 const BYTES_MAX: usize = 140_000_000;

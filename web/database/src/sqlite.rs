@@ -28,14 +28,15 @@ const FILE_HEADER_LEN: usize = 100;
 /// The offset of the page size in the file header. The following constants locate the other header
 /// fields.
 const PAGE_SIZE_OFFSET: usize = 16;
-/*>>RESERVED_BYTES_OFFSET*/ const RESERVED_OFFSET: usize = 20;
+const RESERVED_BYTES_OFFSET: usize = 20;
 const CHANGE_COUNTER_OFFSET: usize = 24;
 const PAGE_COUNT_OFFSET: usize = 28;
 const TEXT_ENCODING_OFFSET: usize = 56;
 const USER_VERSION_OFFSET: usize = 60;
 const APPLICATION_ID_OFFSET: usize = 68;
-/// The offset of the "version-valid-for" number. The page count is valid only if that equals the change counter.
-/*>>VERSION_VALID_FOR_OFFSET*/ const VALID_FOR_OFFSET: usize = 92;
+/// The offset of the "version-valid-for" number. The page count is valid only if that equals the
+/// change counter.
+const VERSION_VALID_FOR_OFFSET: usize = 92;
 
 /// The kind of a b-tree, which determines its key.
 #[derive(Clone, Copy, PartialEq, Eq)]

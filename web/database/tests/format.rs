@@ -1,4 +1,5 @@
-//! Tests this crate's reader and writer of SQLite files against SQLite itself, and the reader against damaged files.
+//! Tests this crate's reader and writer of SQLite files against SQLite itself, and the reader
+//! against damaged files.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![allow(clippy::unwrap_used)]

@@ -1,4 +1,5 @@
-//! The background worker of the laboratory, the page that checks histories and runs experiments: reads requests, and posts what the [`Handler`] replies.
+//! The background worker of the laboratory, the page that checks histories and runs experiments:
+//! reads requests, and posts what the [`Handler`] replies.
 
 mod handler;
 mod search;
@@ -15,7 +16,8 @@ const PROGRESS_INTERVAL_MS: f64 = 100.0;
 
 /// Starts answering the page's requests.
 pub fn serve() {
-    // Cache the handler of the last source (a built-in example's name, a link or a file's text), so that a long history is parsed and checked once but can be drawn many times.
+    // Cache the handler of the last source (a built-in example's name, a link or a file's text), so
+    // that a long history is parsed and checked once but can be drawn many times.
     let mut cached: Option<(JsValue, Result<Handler, String>)> = None;
     worker_scope::listen(move |message| {
         let message: Array = message.unchecked_into();

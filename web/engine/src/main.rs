@@ -1,4 +1,6 @@
-//! The engine: the program that runs in the web workers of two pages, the playground (the scheduler simulator) and the laboratory (the consistency checker). It contains all the core crates, so the pages only need the code for what they display, and a user of both downloads it once.
+//! The engine: the program that runs in the web workers of two pages, the playground (the scheduler
+//! simulator) and the laboratory (the consistency checker). It contains all the core crates, so the
+//! pages only need the code for what they display, and a user of both downloads it once.
 
 mod worker_scope;
 mod playground;

@@ -88,7 +88,8 @@ fn run_job(job: WorkerJob) -> Result<WorkerMessage, Message> {
     }
 }
 
-/// Runs each of the policy `settings` at each load level (ρ) in `rhos`, and posts the progress periodically.
+/// Runs each of the policy `settings` at each load level (ρ) in `rhos`, and posts the progress
+/// periodically.
 fn sweep(
     config: &RunConfig,
     settings: &[Setting],

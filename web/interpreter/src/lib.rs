@@ -30,7 +30,9 @@ pub fn install(source: fn() -> JsValue) {
     interpreter::install(serve);
 }
 
-/// Returns the interpreter's source for a page or web worker: the URL of the file next to the worker's loader, whose name has the same hash. In a run exported as a single HTML file, returns the embedded bytes.
+/// Returns the interpreter's source for a page or web worker: the URL of the file next to the
+/// worker's loader, whose name has the same hash. In a run exported as a single HTML file, returns
+/// the embedded bytes.
 pub fn source_beside_worker() -> JsValue {
     let global = js_sys::global();
     let from_meta_tag = || {

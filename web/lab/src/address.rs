@@ -1,4 +1,6 @@
-//! The URL of the laboratory, the page that checks and draws operation histories: `lab/?view=messages&consistency=causal&key=x#NAME`. The input is in the fragment, which is not sent to the server.
+//! The URL of the laboratory, the page that checks and draws operation histories:
+//! `lab/?view=messages&consistency=causal&key=x#NAME`. The input is in the fragment, which is not
+//! sent to the server.
 //!
 //! `embed`, `theme` and `language` are read by `static/lab/boot.js`, before the first paint.
 

@@ -1,6 +1,10 @@
-//! The root component of the laboratory, the page that checks and draws histories and protocol experiments, and searches them for counterexamples. It tracks the requested and the displayed view.
+//! The root component of the laboratory, the page that checks and draws histories and protocol
+//! experiments, and searches them for counterexamples. It tracks the requested and the displayed
+//! view.
 //!
-//! A web worker renders the source (the input), and at most one request is in flight. Changes in the meantime, such as window resizes, are merged into one follow-up request. If a source is rejected, the last picture stays.
+//! A web worker renders the source (the input), and at most one request is in flight. Changes in
+//! the meantime, such as window resizes, are merged into one follow-up request. If a source is
+//! rejected, the last picture stays.
 
 mod location;
 mod files;
@@ -28,7 +32,8 @@ pub enum InputOrigin {
     /// The page's URL, or the return from a search result to its scenario. Neither adds an entry to
     /// the browser's history.
     Address,
-    /// The list of built-in examples. Errors in reading or saving a file are also given this origin.
+    /// The list of built-in examples. Errors in reading or saving a file are also given this
+    /// origin.
     Chooser,
     /// A file. For a workbook with several sheets, `note` names the chosen one.
     File { name: String, note: Option<String> },

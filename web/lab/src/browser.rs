@@ -1,4 +1,5 @@
-//! The browser's interfaces: those of [`switchyard_browser`], and those that only the laboratory (the page for experiments with distributed protocols) needs.
+//! The browser's interfaces: those of [`switchyard_browser`], and those that only the laboratory
+//! (the page for experiments with distributed protocols) needs.
 
 pub use switchyard_browser::{
     ResizeWatcher, copy_to_clipboard, document, error_message, focus_first, query_element,

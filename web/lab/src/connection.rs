@@ -6,7 +6,9 @@ use switchyard_browser::Worker;
 use wasm_bindgen::JsValue;
 use yew::Callback;
 
-/// The experiment that a request is about: a built-in example's name, a link, or a file's text. It remains a JavaScript string, because copying megabytes into and out of wasm memory would block rendering.
+/// The experiment that a request is about: a built-in example's name, a link, or a file's text. It
+/// remains a JavaScript string, because copying megabytes into and out of wasm memory would block
+/// rendering.
 pub type Source = JsString;
 
 /// A web worker that answers requests in order. Holds `None` if the browser refused to start it.

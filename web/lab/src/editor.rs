@@ -1,4 +1,5 @@
-//! The text editor for the input of the laboratory, the page for consistency and protocol experiments.
+//! The text editor for the input of the laboratory, the page for consistency and protocol
+//! experiments.
 
 use crate::controls::error_alert;
 use switchyard_diagram::Language;

@@ -37,8 +37,8 @@ pub enum Message {
 /// The model checker's form, with the state of its latest exploration.
 #[derive(Default)]
 pub struct Explore {
-    /*>>depth_input*/ depth: NodeRef,
-    /*>>states_input*/ states: NodeRef,
+    depth_input: NodeRef,
+    states_input: NodeRef,
     state: State,
 }
 
@@ -107,8 +107,8 @@ impl Component for Explore {
                     "模型检验：按广度优先访问所有可达的状态，因此找到的反例一定最短。"
                 ) }</p>
                 <form class="fields" {onsubmit} novalidate={running}>
-                    <NumberField node={&self.states} id="states" label={translate!(language, "States", "状态数")} placeholder={format_count(STATES_DEFAULT)} max={STATES_MAX} />
-                    <NumberField node={&self.depth} id="depth" label={translate!(language, "Depth", "深度")} placeholder={translate!(language, "any", "不限")} max={DEPTH_MAX} />
+                    <NumberField node={&self.states_input} id="states" label={translate!(language, "States", "状态数")} placeholder={format_count(STATES_DEFAULT)} max={STATES_MAX} />
+                    <NumberField node={&self.depth_input} id="depth" label={translate!(language, "Depth", "深度")} placeholder={translate!(language, "any", "不限")} max={DEPTH_MAX} />
                     <button class={(!running).then_some("main")} id="explore" data-testid="explore">
                         { if running { translate!(language, "Cancel", "取消") } else { translate!(language, "Explore", "遍历") } }
                     </button>
@@ -123,8 +123,8 @@ impl Component for Explore {
 
 impl Explore {
     fn start(&self, cx: &Context<Self>) -> State {
-        let depth = number_value(&self.depth).map(|depth| depth.min(DEPTH_MAX) as u32);
-        let states = number_value(&self.states).unwrap_or(STATES_DEFAULT).min(STATES_MAX);
+        let depth = number_value(&self.depth_input).map(|depth| depth.min(DEPTH_MAX) as u32);
+        let states = number_value(&self.states_input).unwrap_or(STATES_DEFAULT).min(STATES_MAX);
         let connection = WorkerConnection::open(cx.link().callback(Message::Replied));
         connection.send(&Request::Explore { depth, states }, &cx.props().source);
         State::Running { _connection: connection, exploration: Exploration::default() }

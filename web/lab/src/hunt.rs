@@ -1,4 +1,5 @@
-//! The seed search, or hunt: threads (web workers) run a scenario with ranges of random seeds in parallel until a condition comes true.
+//! The seed search, or hunt: threads (web workers) run a scenario with ranges of random seeds in
+//! parallel until a condition comes true.
 
 mod ranges;
 
@@ -53,8 +54,8 @@ pub enum Message {
 /// The seed search's form, with the state of its latest search.
 #[derive(Default)]
 pub struct Hunt {
-    /*>>seeds_input*/ seeds: NodeRef,
-    /*>>threads_input*/ threads: NodeRef,
+    seeds_input: NodeRef,
+    threads_input: NodeRef,
     state: State,
 }
 
@@ -119,8 +120,8 @@ impl Component for Hunt {
                 <form {onsubmit} novalidate={running}>
                     { conditions(cx.props(), running) }
                     <div class="fields">
-                        <NumberField node={&self.seeds} id="seeds" label={translate!(language, "Seeds", "种子数")} placeholder={format_count(SEEDS_DEFAULT)} max={SEEDS_MAX} />
-                        <NumberField node={&self.threads} id="threads" label={translate!(language, "Threads", "线程数")} placeholder={default_threads().to_string()} max={max_threads() as u64} />
+                        <NumberField node={&self.seeds_input} id="seeds" label={translate!(language, "Seeds", "种子数")} placeholder={format_count(SEEDS_DEFAULT)} max={SEEDS_MAX} />
+                        <NumberField node={&self.threads_input} id="threads" label={translate!(language, "Threads", "线程数")} placeholder={default_threads().to_string()} max={max_threads() as u64} />
                         <button class={(!running).then_some("main")} id="hunt" data-testid="hunt">
                             { if running { translate!(language, "Cancel", "取消") } else { translate!(language, "Hunt", "搜寻") } }
                         </button>
@@ -136,7 +137,7 @@ impl Component for Hunt {
 
 impl Hunt {
     fn start(&mut self, cx: &Context<Self>) {
-        let threads = number_value(&self.threads)
+        let threads = number_value(&self.threads_input)
             .map_or_else(default_threads, |threads| (threads as usize).clamp(1, max_threads()));
         let connect = |thread| {
             WorkerConnection::open(cx.link().callback(move |reply| Message::Replied(thread, reply)))
@@ -144,7 +145,7 @@ impl Hunt {
         self.state = State::Running {
             connections: (0..threads).map(connect).collect(),
             ranges: SeedRanges::new(
-                number_value(&self.seeds).unwrap_or(SEEDS_DEFAULT).min(SEEDS_MAX),
+                number_value(&self.seeds_input).unwrap_or(SEEDS_DEFAULT).min(SEEDS_MAX),
                 threads,
             ),
             condition: cx.props().condition.clone(),
@@ -240,7 +241,8 @@ fn progress(ranges: &SeedRanges, language: Language) -> Html {
     }
 }
 
-/// Renders the run that was found: its seed, its size and its storyboard (a step-by-step description).
+/// Renders the run that was found: its seed, its size and its storyboard (a step-by-step
+/// description).
 fn counterexample_result(props: &Props, counterexample: &Counterexample, seconds: f64) -> Html {
     let Counterexample { seed, steps_before, steps, .. } = counterexample;
     let language = props.language;

@@ -1,4 +1,5 @@
-//! The entry point of the laboratory, the web page for experiments on consistency and replication protocols.
+//! The entry point of the laboratory, the web page for experiments on consistency and replication
+//! protocols.
 
 fn main() {
     switchyard_lab::start();

@@ -1,4 +1,5 @@
-//! The pager of a long operation history or trace. A page is a time window; the background web worker chooses them so that each fills the diagram.
+//! The pager of a long operation history or trace. A page is a time window; the background web
+//! worker chooses them so that each fills the diagram.
 
 use crate::controls::{format_count, icon_button};
 use switchyard_diagram::Language;

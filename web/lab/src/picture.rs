@@ -138,7 +138,8 @@ fn target_stop(event: &Event) -> Option<usize> {
         .ok()
 }
 
-/// Returns the index of the stop that `key` selects. Left and right follow the stops' order; up and down go to the stop with the nearest start time (`at`) in the next row that has one.
+/// Returns the index of the stop that `key` selects. Left and right follow the stops' order; up and
+/// down go to the stop with the nearest start time (`at`) in the next row that has one.
 fn stop_after_key(stops: &[Stop], from: Option<usize>, key: &str) -> Option<usize> {
     let last = stops.len().checked_sub(1)?;
     let nearest_in_next_row = |from: usize, is_in_direction: fn(&usize, &usize) -> bool| {

@@ -1,4 +1,5 @@
-//! The protocol between the laboratory page, which checks and draws histories of distributed systems, and its web workers.
+//! The protocol between the laboratory page, which checks and draws histories of distributed
+//! systems, and its web workers.
 //!
 //! A message to a worker is an array of a [`Request`] as JSON and the source that it applies to (a
 //! built-in example's name, a link or a file's text). Requests are self-contained, so a worker can
@@ -71,7 +72,7 @@ pub enum Reply {
     /// The number of seeds of the current range tried so far.
     Tried(u64),
     /// The result of searching a range of seeds.
-/*>>RangeSearched*/     Hunted(Option<Counterexample>),
+    Hunted(Option<Counterexample>),
     /// The progress of an exploration, with its properties still empty.
     Exploring(Exploration),
     /// The result of an exploration.
@@ -82,13 +83,14 @@ pub enum Reply {
     Refused(String),
     /// The browser's error message for a worker that failed to load or has crashed. The page
     /// creates this reply itself.
-/*>>WorkerLost*/     Lost(String),
+    Lost(String),
 }
 
 /// The built-in examples and consistency models that the user can choose from.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Catalogue {
-    /// The title of each group of built-in examples, with the name and the title of each example. A `Text` has both languages.
+    /// The title of each group of built-in examples, with the name and the title of each example. A
+    /// `Text` has both languages.
     pub groups: Vec<(Text, Vec<(String, Text)>)>,
     /// The consistency models.
     pub models: Vec<ConsistencyModel>,
@@ -116,7 +118,8 @@ pub struct SourceInfo {
     pub text: Option<String>,
     /// The URL fragment that opens the source, or `None` if it is too long.
     pub link: Option<String>,
-    /// The URL fragment that opens the source in the playground (the scheduler simulator's page), if it is a scheduler scenario.
+    /// The URL fragment that opens the source in the playground (the scheduler simulator's page),
+    /// if it is a scheduler scenario.
     #[serde(rename = "playground")]
     pub playground_link: Option<String>,
     /// The suggested conditions for a seed search. Empty if the source cannot be searched.

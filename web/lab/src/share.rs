@@ -1,4 +1,5 @@
-//! The share section of the page that checks and draws histories: a link to the view, its picture as SVG, the input's text, and a snippet that embeds it in other pages.
+//! The share section of the page that checks and draws histories: a link to the view, its picture
+//! as SVG, the input's text, and a snippet that embeds it in other pages.
 
 use crate::browser;
 use switchyard_diagram::Language;

@@ -1,7 +1,8 @@
-//! The catalogue of scenarios and policies for JavaScript callers, read from the simulator's tables.
+//! The catalogue of scenarios and policies for JavaScript callers, read from the simulator's
+//! tables.
 
 use crate::convert::to_js;
-use crate::error::{JsException, record_call};
+use crate::error::{JsException, record_call_for_panic_report};
 use serde::Serialize;
 use switchyard::admit::Admit;
 use switchyard::balance::Balance;
@@ -100,7 +101,7 @@ pub fn declare_types(out: &mut crate::typescript::Declarations) {
 #[wasm_bindgen(unchecked_return_type = "BuiltinScenario[]")]
 pub fn scenarios() -> Result<JsValue, JsException> {
     // The call is recorded so that a panic report can name it.
-    record_call("scenarios".to_owned())?;
+    record_call_for_panic_report("scenarios".to_owned())?;
     let entry = |(key, _): &(&'static str, &str)| {
         let scenario = builtin::config(key).unwrap_or_default().scenario;
         BuiltinScenario { key, title: scenario.title, summary: scenario.summary }
@@ -111,7 +112,7 @@ pub fn scenarios() -> Result<JsValue, JsException> {
 /// Returns every policy with its parameters and its source in the literature.
 #[wasm_bindgen(unchecked_return_type = "Families")]
 pub fn policies() -> Result<JsValue, JsException> {
-    record_call("policies".to_owned())?;
+    record_call_for_panic_report("policies".to_owned())?;
     to_js(&Families {
         queue: entries::<Queue>(),
         balance: entries::<Balance>(),

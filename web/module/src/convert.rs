@@ -190,7 +190,9 @@ fn check_and_record_seed(seed: u64) -> Result<(), JsException> {
     Ok(())
 }
 
-/// Creates a session (a seekable simulation) at its start, or at a share link's position if `options` overrides nothing. If such a link's run differs in this version, also returns a message about where it diverges.
+/// Creates a session (a seekable simulation) at its start, or at a share link's position if
+/// `options` overrides nothing. If such a link's run differs in this version, also returns a
+/// message about where it diverges.
 ///
 /// # Errors
 /// Returns an error in the same cases as [`parse_scenario`].

@@ -22,7 +22,8 @@ thread_local! {
 
 #[wasm_bindgen::prelude::wasm_bindgen]
 extern "C" {
-    /// Returns the source from which the interpreter of scripted policies is loaded. `interpreter` is an export that the build adds to the module's script.
+    /// Returns the source from which the interpreter of scripted policies is loaded. `interpreter`
+    /// is an export that the build adds to the module's script.
     #[wasm_bindgen(js_namespace = interpreter)]
     fn source() -> JsValue;
 }
@@ -91,7 +92,7 @@ impl From<ActionRejected> for JsException {
 ///
 /// # Errors
 /// Returns an error if the module has panicked before.
-/*>>record_call_for_panic_report*/ pub fn record_call(call: String) -> Result<(), JsException> {
+pub fn record_call_for_panic_report(call: String) -> Result<(), JsException> {
     if POISONED.get() {
         return Err(JsException::new(
             "BrokenError",

@@ -1,7 +1,7 @@
 //! The JavaScript API for headless runs, which keep no history, and for textbook exercises.
 
 use crate::convert::{self, Limits, Options, parse_options, to_js};
-use crate::error::{JsException, record_call};
+use crate::error::{JsException, record_call_for_panic_report};
 use js_sys::JSON;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -50,7 +50,8 @@ pub fn declare_types(out: &mut crate::typescript::Declarations) {
     out.declare_output::<Outcome>();
 }
 
-/// Returns the `Outcome` for the current state of `world` as a JavaScript object. `fingerprint` is the hash of the events so far.
+/// Returns the `Outcome` for the current state of `world` as a JavaScript object. `fingerprint` is
+/// the hash of the events so far.
 pub fn outcome_to_js(
     config: &RunConfig,
     view: &View,
@@ -84,7 +85,7 @@ pub fn run(
     )]
     given: JsValue,
 ) -> Result<JsValue, JsException> {
-    record_call("run".to_owned())?;
+    record_call_for_panic_report("run".to_owned())?;
     let RunOptions { seed, until, set, max_events } = parse_options(&given)?;
     let config = convert::parse_scenario(&scenario, &Options { seed, until, set })?;
     let mut world = World::from_config(&config)?;
@@ -114,7 +115,7 @@ pub fn scenario(
     )]
     given: JsValue,
 ) -> Result<JsValue, JsException> {
-    record_call("scenario".to_owned())?;
+    record_call_for_panic_report("scenario".to_owned())?;
     to_js(&convert::parse_scenario(&source, &parse_options(&given)?)?)
 }
 
@@ -128,7 +129,7 @@ pub fn solve(
     )]
     exercise: JsValue,
 ) -> Result<JsValue, JsException> {
-    record_call("solve".to_owned())?;
+    record_call_for_panic_report("solve".to_owned())?;
     let text = JSON::stringify(&exercise).ok().and_then(|text| text.as_string());
     let text = text.ok_or_else(|| {
         JsException::invalid_argument("an exercise was expected: { kind, cases }")
@@ -143,6 +144,6 @@ pub fn solve(
 /// the simulation.
 #[wasm_bindgen(js_name = breakOnPurpose)]
 pub fn break_on_purpose() -> Result<(), JsException> {
-    record_call("breakOnPurpose".to_owned())?;
+    record_call_for_panic_report("breakOnPurpose".to_owned())?;
     panic!("this was on purpose");
 }

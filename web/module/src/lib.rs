@@ -16,7 +16,8 @@
 //! | [`teaching`] | homework sheets, and the codes with which students prove that they solved exercises |
 //! | `typescript` | in tests: the generator of the TypeScript declarations |
 
-// Import the subset of the library that the simulator's web page (the playground) uses, under the full library's name.
+// Import the subset of the library that the simulator's web page (the playground) uses, under the
+// full library's name.
 extern crate switchyard_playground as switchyard;
 
 pub mod error;

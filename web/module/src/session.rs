@@ -1,7 +1,7 @@
 //! The JavaScript `Session` class: an interactive run of a scenario.
 
 use crate::convert::{self, Limits, Options, parse_input, parse_options, parse_time, to_js};
-use crate::error::{JsException, record_call};
+use crate::error::{JsException, record_call_for_panic_report};
 use crate::headless::outcome_to_js;
 use js_sys::Array;
 use serde::Serialize;
@@ -67,7 +67,7 @@ impl Session {
         )]
         given: JsValue,
     ) -> Result<Self, JsException> {
-        record_call("new Session".to_owned())?;
+        record_call_for_panic_report("new Session".to_owned())?;
         let overrides: Options = parse_options(&given)?;
         let (inner, departure) = convert::open_session(&scenario, &overrides)?;
         Ok(Self { inner, departure })
@@ -128,7 +128,7 @@ impl Session {
     /// Returns the events that happened, or an empty array if none are left.
     #[wasm_bindgen(unchecked_return_type = "TraceEvent[]")]
     pub fn step(&mut self) -> Result<Array, JsException> {
-        record_call("step".to_owned())?;
+        record_call_for_panic_report("step".to_owned())?;
         let before = self.event_count();
         self.inner.step();
         self.events_between(before, self.event_count())
@@ -139,7 +139,7 @@ impl Session {
     /// Returns the events that were undone, or an empty array at the start.
     #[wasm_bindgen(js_name = stepBack, unchecked_return_type = "TraceEvent[]")]
     pub fn step_back(&mut self) -> Result<Array, JsException> {
-        record_call("stepBack".to_owned())?;
+        record_call_for_panic_report("stepBack".to_owned())?;
         let before = self.event_count();
         self.inner.step_back();
         self.events_between(self.event_count(), before)
@@ -161,7 +161,7 @@ impl Session {
     ) -> Result<bool, JsException> {
         let to = parse_time(&to)?;
         let limits = parse_options::<Limits>(&limits)?;
-        record_call(format!("seek {to}"))?;
+        record_call_for_panic_report(format!("seek {to}"))?;
         Ok(self.advance_within(to, limits))
     }
 
@@ -179,7 +179,7 @@ impl Session {
         limits: JsValue,
     ) -> Result<JsValue, JsException> {
         let limits = parse_options::<Limits>(&limits)?;
-        record_call("run".to_owned())?;
+        record_call_for_panic_report("run".to_owned())?;
         self.advance_within(Time::NEVER, limits);
         self.report()
     }
@@ -198,7 +198,7 @@ impl Session {
         what: JsValue,
     ) -> Result<Array, JsException> {
         let input = parse_input(&what)?;
-        record_call(format!("act {input:?} at {}", self.inner.now()))?;
+        record_call_for_panic_report(format!("act {input:?} at {}", self.inner.now()))?;
         let first = self.inner.apply_input(input)?;
         self.events_between(first.0, self.event_count())
     }
@@ -207,7 +207,7 @@ impl Session {
     /// flight, and the metrics.
     #[wasm_bindgen(unchecked_return_type = "View")]
     pub fn view(&self) -> Result<JsValue, JsException> {
-        record_call("view".to_owned())?;
+        record_call_for_panic_report("view".to_owned())?;
         to_js(&self.inner.view())
     }
 
@@ -222,7 +222,7 @@ impl Session {
         )]
         since: Option<f64>,
     ) -> Result<Array, JsException> {
-        record_call("trace".to_owned())?;
+        record_call_for_panic_report("trace".to_owned())?;
         // Negative numbers and NaN become 0.
         self.events_between(since.unwrap_or_default() as u64, self.event_count())
     }
@@ -231,14 +231,14 @@ impl Session {
     /// already simulated beyond `now`.
     #[wasm_bindgen(unchecked_return_type = "Span[]")]
     pub fn spans(&self) -> Result<JsValue, JsException> {
-        record_call("spans".to_owned())?;
+        record_call_for_panic_report("spans".to_owned())?;
         to_js(&self.inner.spans())
     }
 
     /// Returns the metrics and expectations as of now.
     #[wasm_bindgen(unchecked_return_type = "Outcome")]
     pub fn report(&self) -> Result<JsValue, JsException> {
-        record_call("report".to_owned())?;
+        record_call_for_panic_report("report".to_owned())?;
         let view = self.inner.view();
         let fingerprint = self.inner.fingerprint();
         outcome_to_js(&self.inner.to_config(), &view, self.inner.world(), fingerprint)
@@ -250,7 +250,7 @@ impl Session {
         &self,
         #[wasm_bindgen(unchecked_param_type = "TaskId", param_description = "which")] id: u32,
     ) -> Result<JsValue, JsException> {
-        record_call(format!("task {id}"))?;
+        record_call_for_panic_report(format!("task {id}"))?;
         self.inner.task(TaskId(id)).map_or(Ok(JsValue::UNDEFINED), |task| to_js(&task))
     }
 
@@ -262,7 +262,7 @@ impl Session {
         #[wasm_bindgen(unchecked_param_type = "Seq", param_description = "the event's number")]
         event: f64,
     ) -> Result<JsValue, JsException> {
-        record_call(format!("why {event}"))?;
+        record_call_for_panic_report(format!("why {event}"))?;
         causality::chain(&self.inner, Seq(event as u64))
             .map_or(Ok(JsValue::UNDEFINED), |chain| to_js(&chain))
     }
@@ -275,7 +275,7 @@ impl Session {
         #[wasm_bindgen(unchecked_param_type = "Seq", param_description = "the event's number")]
         event: f64,
     ) -> Result<JsValue, JsException> {
-        record_call(format!("funnel {event}"))?;
+        record_call_for_panic_report(format!("funnel {event}"))?;
         self.inner.funnel(Seq(event as u64)).map_or(Ok(JsValue::UNDEFINED), |funnel| to_js(&funnel))
     }
 
@@ -283,27 +283,27 @@ impl Session {
     /// session reproduces the run.
     #[wasm_bindgen(unchecked_return_type = "Scenario")]
     pub fn scenario(&self) -> Result<JsValue, JsException> {
-        record_call("scenario".to_owned())?;
+        record_call_for_panic_report("scenario".to_owned())?;
         to_js(&self.inner.to_config())
     }
 
     /// Returns the result of `scenario()` as human-readable YAML.
     pub fn yaml(&self) -> Result<String, JsException> {
-        record_call("yaml".to_owned())?;
+        record_call_for_panic_report("yaml".to_owned())?;
         Ok(self.inner.to_config().to_yaml())
     }
 
     /// Returns this branch's manual inputs, in order.
     #[wasm_bindgen(unchecked_return_type = "Step[]")]
     pub fn inputs(&self) -> Result<JsValue, JsException> {
-        record_call("inputs".to_owned())?;
+        record_call_for_panic_report("inputs".to_owned())?;
         to_js(&self.inner.inputs())
     }
 
     /// Returns a link to the current time with all branches, as the part after `#` in the
     /// playground's URL.
     pub fn link(&self) -> Result<String, JsException> {
-        record_call("link".to_owned())?;
+        record_call_for_panic_report("link".to_owned())?;
         Ok(RunLink::from_session(&self.inner).encode())
     }
 
@@ -316,7 +316,7 @@ impl Session {
     /// Returns all branches, oldest first. There are at most 16.
     #[wasm_bindgen(unchecked_return_type = "Branch[]")]
     pub fn branches(&self) -> Result<JsValue, JsException> {
-        record_call("branches".to_owned())?;
+        record_call_for_panic_report("branches".to_owned())?;
         let branch = |branch: session::BranchView| Branch {
             id: branch.id.0,
             name: branch.name.map(|name| name.to_string()),
@@ -329,7 +329,7 @@ impl Session {
 
     /// Creates a branch at the current time, switches to it, and returns its number.
     pub fn fork(&mut self) -> Result<u32, JsException> {
-        record_call("fork".to_owned())?;
+        record_call_for_panic_report("fork".to_owned())?;
         Ok(self.inner.fork().0)
     }
 
@@ -340,7 +340,7 @@ impl Session {
         &mut self,
         #[wasm_bindgen(param_description = "its number")] branch: u32,
     ) -> Result<bool, JsException> {
-        record_call(format!("switchTo {branch}"))?;
+        record_call_for_panic_report(format!("switchTo {branch}"))?;
         self.inner.switch_branch(BranchId(branch));
         Ok(self.branch() == branch)
     }
@@ -361,7 +361,8 @@ impl Session {
         let trace = self.inner.trace();
         let events = Array::new();
         for event in trace.since(Seq(since)).take_while(|event| event.seq.0 < until) {
-            // The options that a policy weighed, if the event is a decision. Each event has the form of a line of the NDJSON export.
+            // The options that a policy weighed, if the event is a decision. Each event has the
+            // form of a line of the NDJSON export.
             let candidates: Vec<_> = trace.candidates(event.seq).copied().collect();
             events.push(&to_js(&Line { event, candidates: &candidates })?);
         }

@@ -1,7 +1,8 @@
-//! A teacher's tools: homework sheets, and checking the completion codes with which students prove that they solved an exercise. The pages of the teaching guide are built on them.
+//! A teacher's tools: homework sheets, and checking the completion codes with which students prove
+//! that they solved an exercise. The pages of the teaching guide are built on them.
 
 use crate::convert::{parse_options, to_js};
-use crate::error::{JsException, record_call};
+use crate::error::{JsException, record_call_for_panic_report};
 use serde::{Deserialize, Serialize};
 use switchyard::class::{ClassEntry, GradedClass};
 use switchyard::exercise::Assignment;
@@ -74,7 +75,7 @@ pub fn homework(
     )]
     given: JsValue,
 ) -> Result<JsValue, JsException> {
-    record_call("homework".to_owned())?;
+    record_call_for_panic_report("homework".to_owned())?;
     let homework = Homework::new(&parse_options::<HomeworkOptions>(&given)?)
         .map_err(|error| JsException::invalid_argument(&error))?;
     to_js(&HomeworkPages {
@@ -95,7 +96,7 @@ pub fn grade_class(
     )]
     given: JsValue,
 ) -> Result<JsValue, JsException> {
-    record_call("gradeClass".to_owned())?;
+    record_call_for_panic_report("gradeClass".to_owned())?;
     let ClassOptions { text, exercises, lang } = parse_options(&given)?;
     let read = |(text, number): (&String, usize)| {
         let prefix = lang.pick(format!("exercise {number}: "), format!("第 {number} 个练习："));

@@ -81,7 +81,8 @@ impl Declarations {
             );
         }
         by_name.retain(|name, _| !HANDWRITTEN_TYPES.contains(&&**name));
-        let exercise_kinds: Vec<_> = switchyard_solve::kinds().map(|kind| format!("{kind:?}")).collect();
+        let exercise_kinds: Vec<_> =
+            switchyard_solve::kinds().map(|kind| format!("{kind:?}")).collect();
         let head = HEAD.replace("KINDS", &exercise_kinds.join(" | "));
         by_name.into_values().fold(head, |text, declared| format!("{text}\n{declared}"))
     }

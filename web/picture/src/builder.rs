@@ -1,8 +1,8 @@
 //! The model of the visual system builder: a scenario viewed as tiers that call each other, and the
 //! edits that the builder's controls make.
 //!
-//! The scenario is the only source of truth. A [`TieredSystem`] is derived from a scenario, and applying
-//! an [`Edit`] produces a new scenario.
+//! The scenario is the only source of truth. A [`TieredSystem`] is derived from a scenario, and
+//! applying an [`Edit`] produces a new scenario.
 
 #![allow(missing_docs, reason = "on plain data, a comment on every field would repeat its name")]
 

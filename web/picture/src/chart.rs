@@ -1,4 +1,5 @@
-//! Chart drawing shared by the scenario diagrams, panels, policy comparisons, exported images and lessons.
+//! Chart drawing shared by the scenario diagrams, panels, policy comparisons, exported images and
+//! lessons.
 //!
 //! [`line`] draws line charts, and [`metrics`] builds their series from a run. [`bars`] draws the
 //! bars of any Gantt chart, and [`gantt`] lays them out with a row for each node. Each chart draws

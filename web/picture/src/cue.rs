@@ -25,7 +25,8 @@ pub struct Cue {
     pub topic: CueTopic,
 }
 
-/// The question or outcome that a cue shows. A [`Seq`] is the sequence number of an event in the trace.
+/// The question or outcome that a cue shows. A [`Seq`] is the sequence number of an event in the
+/// trace.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum CueTopic {
     /// The question of which node leads after this event.
@@ -148,7 +149,7 @@ impl Cues {
         let topic = match (&event.kind, site) {
             (EventKind::Consensus { .. } | EventKind::Protocol { .. }, Site::Control(id)) => {
                 let protocol_decision = event.kind.milestone();
-match protocol_decision {
+                match protocol_decision {
                     Some(DecisionKind::Became(Role::Leader, _)) => {
                         self.leader = Some(id);
                         self.is_leader_unknown = false;

@@ -1,4 +1,5 @@
-//! The playground (the simulator's page) embedded as a figure in another page: its URL parameters, and its exchange with the host page.
+//! The playground (the simulator's page) embedded as a figure in another page: its URL parameters,
+//! and its exchange with the host page.
 //!
 //! The URL of `embed/` carries the options in its query string, or in its fragment if they are long
 //! or should not reach the server. The host page sends commands and receives events
@@ -41,7 +42,8 @@ pub struct EmbedOptions {
     pub scenario: String,
     /// The exercise to show: a built-in key, a link, or the text of an exercise file.
     pub exercise: Option<String>,
-    /// The student ID that the exercise's completion codes (proofs of a solution) carry. Empty if the student types it.
+    /// The student ID that the exercise's completion codes (proofs of a solution) carry. Empty if
+    /// the student types it.
     pub student: Option<String>,
     /// The simulated time at which the figure starts.
     pub at: Option<Time>,
@@ -88,7 +90,8 @@ impl EmbedOptions {
                 )),
             },
         };
-        // The knob adjusts one parameter of the scenario. `transport` asks for the playback controls only.
+        // The knob adjusts one parameter of the scenario. `transport` asks for the playback
+        // controls only.
         let shows_knob = value("controls")?.as_deref() != Some("transport");
         let mut embed = EmbedLayout {
             stage: false,
@@ -96,7 +99,8 @@ impl EmbedOptions {
             knob: shows_knob,
             ..EmbedLayout::WHOLE_CLUSTER
         };
-        // The stage is the animated drawing of the run. It shows the whole cluster, the scenario's topic-specific picture (`subject`), or only that picture's main part (`main`).
+        // The stage is the animated drawing of the run. It shows the whole cluster, the scenario's
+        // topic-specific picture (`subject`), or only that picture's main part (`main`).
         for view in value("views")?
             .as_deref()
             .unwrap_or("stage")
@@ -245,7 +249,8 @@ impl EmbedOptions {
         Ok((player, ViewRequest { embed: Some(self.layout), ..view_request }))
     }
 
-    /// Returns whether the figure needs the script interpreter, for a coding exercise or a scripted policy.
+    /// Returns whether the figure needs the script interpreter, for a coding exercise or a scripted
+    /// policy.
     pub fn has_script(&self) -> bool {
         let exercise = self.exercise.as_deref().and_then(|text| Assignment::parse(text).ok());
         exercise.is_some_and(|assignment| {

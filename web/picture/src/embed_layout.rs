@@ -1,4 +1,5 @@
-//! The parts that an embedded figure (a simulation inside another page) shows, and the height that they need.
+//! The parts that an embedded figure (a simulation inside another page) shows, and the height that
+//! they need.
 
 use crate::panel::Tab;
 use crate::still::FigureKind;
@@ -57,7 +58,7 @@ impl EmbedLayout {
     /// Returns the kind of static figure that corresponds to this layout.
     pub fn figure_kind(self) -> FigureKind {
         self.panel.filter(|_| !self.stage).map_or(
-            if self.starts_with_picture { FigureKind::Subject } else { FigureKind::Stage },
+            if self.starts_with_picture { FigureKind::TopicPicture } else { FigureKind::Stage },
             Tab::still,
         )
     }
@@ -70,7 +71,7 @@ impl EmbedLayout {
             .into_iter()
             .find(|panel| kind != FigureKind::Stage && panel_only(*panel).figure_kind() == kind);
         panel.map_or(
-            Self { starts_with_picture: kind == FigureKind::Subject, ..Self::WHOLE_CLUSTER },
+            Self { starts_with_picture: kind == FigureKind::TopicPicture, ..Self::WHOLE_CLUSTER },
             panel_only,
         )
     }

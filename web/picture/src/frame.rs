@@ -88,7 +88,8 @@ pub struct FrameData {
     pub branches: Vec<BranchView>,
     /// The event density and marks for the timeline slider.
     pub timeline: Timeline,
-    /// The state of each competitor in a policy race (one scenario run under several policies), at a time that all of them have reached. `None` if there is no race.
+    /// The state of each competitor in a policy race (one scenario run under several policies), at
+    /// a time that all of them have reached. `None` if there is no race.
     pub race_lanes: Option<Rc<[LaneSnapshot]>>,
     /// One frame, at the same time, for each protocol that the scenario compares.
     pub protocol_frames: Vec<Frame>,
@@ -255,6 +256,10 @@ impl Frame {
     pub fn at_end(&self) -> bool {
         self.view.over
             && self.protocol_frames.iter().all(|frame| frame.view.over)
-            && self.race_lanes.iter().flat_map(|competitors| competitors.iter()).all(|competitor| competitor.view.over)
+            && self
+                .race_lanes
+                .iter()
+                .flat_map(|competitors| competitors.iter())
+                .all(|competitor| competitor.view.over)
     }
 }

@@ -25,7 +25,8 @@
 //! | [`panel`], [`embed_layout`], [`share`], [`embed`] | the table of panels; the parts of a figure; links; embedding |
 //! | [`worker`] | the messages between the page and its background worker |
 
-// Import the subset of the simulator library without the exercise solvers (`solve`) and protocol experiments (`lab`) under the name of the full library.
+// Import the subset of the simulator library without the exercise solvers (`solve`) and protocol
+// experiments (`lab`) under the name of the full library.
 extern crate switchyard_playground as switchyard;
 
 pub mod numbers;

@@ -46,7 +46,9 @@ pub fn builtins() -> impl Iterator<Item = (&'static str, &'static str)> {
     TITLES.iter().copied()
 }
 
-/// Returns the built-in scenario at `index`, or the default one if `index` is out of range. Returns `None` if it has settings that `Scenario` has no field for, which only [`builtin_config`] can return.
+/// Returns the built-in scenario at `index`, or the default one if `index` is out of range. Returns
+/// `None` if it has settings that `Scenario` has no field for, which only [`builtin_config`] can
+/// return.
 pub fn builtin(index: usize) -> Option<Scenario> {
     builtin_config(index)?.as_scenario().cloned()
 }
@@ -85,7 +87,7 @@ pub fn worker_count_of(scenario: &Scenario) -> Option<u16> {
 
 /// Returns the number of workers if `scenario` is the default scenario, possibly scaled to another
 /// size.
-/*>>worker_count_if_default_scenario*/ pub fn default_worker_count(scenario: &Scenario) -> Option<u16> {
+pub fn worker_count_if_default_scenario(scenario: &Scenario) -> Option<u16> {
     let workers = worker_count_of(scenario)?;
     let default = builtin(0)?;
     (default.title == scenario.title
@@ -163,7 +165,7 @@ pub fn probe_for_script(text: &str) {
         drop(link::RunLink::decode(text))
     } else if text.contains(script::KEY) {
         // The text may have a scripted policy. An `Assignment` is an exercise.
-drop((Assignment::parse(text), RunConfig::parse(text)))
+        drop((Assignment::parse(text), RunConfig::parse(text)))
     }
 }
 

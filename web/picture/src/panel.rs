@@ -12,7 +12,10 @@ use switchyard::session::Session;
 /// Passes the table of panels to the macro `$make`. This crate generates [`Tab`] from it, and the
 /// web page generates the `match` that renders a panel.
 ///
-/// The lines are in tab order. Each has the variant name, which is also the name of its label in [`Text`]; a string key; the module; a predicate for the runs that the panel applies to; and the kind of static figure that substitutes for it. `Stage` is the cluster diagram, `Lanes` the space-time diagram, and `Graph` the task dependency graph.
+/// The lines are in tab order. Each has the variant name, which is also the name of its label in
+/// [`Text`]; a string key; the module; a predicate for the runs that the panel applies to; and the
+/// kind of static figure that substitutes for it. `Stage` is the cluster diagram, `Lanes` the
+/// space-time diagram, and `Graph` the task dependency graph.
 #[macro_export]
 macro_rules! panels {
     ($make:ident) => {
@@ -59,7 +62,7 @@ macro_rules! tabs {
             }
 
             /// Returns the kind of static figure for an embed that shows only this panel.
-/*>>static_figure_kind*/             pub fn still(self) -> FigureKind {
+pub fn still(self) -> FigureKind {
                 match self { $(Self::$name => FigureKind::$figure_kind,)* }
             }
         }

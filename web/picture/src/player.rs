@@ -1,4 +1,5 @@
-//! The player, which owns the session (a simulated run with its alternative timelines, or branches), converts real time into simulated time, and produces frames.
+//! The player, which owns the session (a simulated run with its alternative timelines, or
+//! branches), converts real time into simulated time, and produces frames.
 //!
 //! The player does not depend on a browser. Real time comes in through [`Player::advance`],
 //! together with a callback that reports when the animation frame's time budget is spent. A run
@@ -244,7 +245,8 @@ impl Player {
             };
             if let AdvanceOutcome::Stopped(hit) = advanced {
                 let condition_index = hit.sentence;
-                let condition = self.stop_conditions
+                let condition = self
+                    .stop_conditions
                     .predicates()
                     .nth(condition_index)
                     .map(|condition| condition.text().to_owned());
@@ -406,9 +408,10 @@ impl Player {
         let baseline = self.baseline.as_ref().filter(|_| is_comparable).and_then(Lookahead::frame);
         let timeline_end = match view.until {
             Time::NEVER if view.over => simulated_until.max(Time(1)),
-            Time::NEVER => final_frame
-                .as_ref()
-                .map_or_else(|| ticks::timeline_end(simulated_until), |end| end.view.now.max(Time(1))),
+            Time::NEVER => final_frame.as_ref().map_or_else(
+                || ticks::timeline_end(simulated_until),
+                |end| end.view.now.max(Time(1)),
+            ),
             until if self.timeline_grows => until.min(ticks::timeline_end(simulated_until)),
             until => until,
         };

@@ -1,4 +1,5 @@
-//! Quorum checks: whether control nodes can form a majority, read from a `View` (a snapshot of the simulation).
+//! Quorum checks: whether control nodes can form a majority, read from a `View` (a snapshot of the
+//! simulation).
 
 use switchyard::consensus::{Invariant, ReplicaSet, profile};
 use switchyard::trace::Site;
@@ -30,7 +31,8 @@ pub fn reaches_majority(view: &View, node: &ControlView) -> bool {
 
 /// Returns whether the protocol chooses its leader by a lease, which does not need a majority.
 pub fn uses_lease_election(view: &View) -> bool {
-    // A protocol's profile lists the invariants that it promises. `OneLease` says that at most one replica serves under a lease.
+    // A protocol's profile lists the invariants that it promises. `OneLease` says that at most one
+    // replica serves under a lease.
     view.protocol
         .and_then(|protocol| profile(protocol.key))
         .is_some_and(|profile| profile.promises.contains(&Invariant::OneLease))

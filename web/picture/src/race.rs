@@ -1,6 +1,9 @@
-//! Policy races: copies of the current run ("lanes") under different policies, kept at the time of the player, which plays that run on the page.
+//! Policy races: copies of the current run ("lanes") under different policies, kept at the time of
+//! the player, which plays that run on the page.
 //!
-//! Each lane is a separate session (a seekable simulation), built from the player's scenario and all user inputs. Lanes follow the player's clock and never run ahead of it. All lanes are always shown at the same time; while they catch up, the last common state stays visible.
+//! Each lane is a separate session (a seekable simulation), built from the player's scenario and
+//! all user inputs. Lanes follow the player's clock and never run ahead of it. All lanes are always
+//! shown at the same time; while they catch up, the last common state stays visible.
 
 use std::cell::{Ref, RefCell};
 use std::rc::Rc;

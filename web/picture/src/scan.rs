@@ -8,7 +8,8 @@ use switchyard::trace::Event;
 /// The events of one branch (alternative timeline of a run) that match a predicate.
 #[derive(Default)]
 pub struct EventScan {
-    /// The run's ID and its trace's revision, which changes when the trace changes other than by appending.
+    /// The run's ID and its trace's revision, which changes when the trace changes other than by
+    /// appending.
     cache_key: Option<(u32, u64)>,
     /// The sequence number of the first event that has not been read.
     next: Seq,

@@ -46,7 +46,8 @@ pub fn sample_scenario(role: Role) -> (Scenario, Time) {
     (scenario.expect("a test opens every sample"), Time(seconds * 1_000_000))
 }
 
-/// Returns the role of the policy whose decisions this kind of picture (a topic-specific drawing of a run) shows.
+/// Returns the role of the policy whose decisions this kind of picture (a topic-specific drawing of
+/// a run) shows.
 pub fn role_for_picture(kind: PictureKind) -> Option<Role> {
     Some(match kind {
         PictureKind::Queue => Role::Queue,
@@ -90,19 +91,21 @@ pub fn role_texts(role: Role) -> [Text; 2] {
     }
 }
 
-/// Compiles `source`, keeping the slider values of the `old` script for parameters whose declaration is unchanged. Each `param(...)` that a script declares gets a slider.
+/// Compiles `source`, keeping the slider values of the `old` script for parameters whose
+/// declaration is unchanged. Each `param(...)` that a script declares gets a slider.
 ///
 /// # Errors
 /// Returns an error if `source` does not compile.
 pub fn compile(role: Role, source: &str, old: Option<&Script>) -> Result<Script, ScriptError> {
     let compiled = Script::new(source);
-    let sliders = script::compile_sliders(role, &compiled)?;
+    let sliders = script::compile_and_list_params(role, &compiled)?;
     let Some(old) = old else { return Ok(compiled) };
-    let defaults = script::compile_sliders(role, &Script::new(old.source())).unwrap_or_default();
+    let defaults =
+        script::compile_and_list_params(role, &Script::new(old.source())).unwrap_or_default();
     // If the user edited a default, they want to see its effect, so it overrides the slider's
     // position.
     let is_unchanged = |slider: &&Slider| defaults.contains(slider);
-    let moved = script::compile_sliders(role, old)
+    let moved = script::compile_and_list_params(role, old)
         .unwrap_or_default()
         .into_iter()
         .filter(|it| !defaults.contains(it));
@@ -173,7 +176,7 @@ mod tests {
         let old = Script::new(&source("patience = param(10, 0, 60)")).with("patience", 30.0);
         let values = |constant: &str| {
             let script = compile(Role::Queue, &source(constant), Some(&old)).unwrap();
-            script::compile_sliders(Role::Queue, &script)
+            script::compile_and_list_params(Role::Queue, &script)
                 .unwrap()
                 .iter()
                 .map(|it| it.value)

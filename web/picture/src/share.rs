@@ -56,7 +56,8 @@ pub struct OpenedLink {
 pub struct ViewRequest {
     /// The link's parameters for the panel, selection and mode.
     pub params: BTreeMap<String, String>,
-    /// The competitors of the link's race, which runs the scenario under different policies, one per lane.
+    /// The competitors of the link's race, which runs the scenario under different policies, one
+    /// per lane.
     pub lanes: Option<Vec<LaneChoice>>,
     /// The layout of an embedded figure; `None` in the full playground.
     pub embed: Option<EmbedLayout>,

@@ -24,7 +24,7 @@ pub use switchyard_diagram::svg::ColourScheme;
 pub use text_fit::plain_text_width;
 
 use crate::frame::Frame;
-use crate::layout::protocols::{headline, lane_names};
+use crate::layout::protocols::{headline, protocol_names};
 use crate::layout::ring::centre_label;
 use crate::numbers::format_time;
 use crate::player::Player;
@@ -52,8 +52,9 @@ pub enum FigureKind {
     Charts,
     /// The cluster diagram at each key event of the run.
     Storyboard,
-    /// The picture specific to the scenario's topic, such as a hash ring, or the cluster diagram if the topic is the whole cluster.
-/*>>TopicPicture*/     Subject,
+    /// The picture specific to the scenario's topic, such as a hash ring, or the cluster diagram if
+    /// the topic is the whole cluster.
+    TopicPicture,
 }
 
 impl FigureKind {
@@ -65,7 +66,7 @@ impl FigureKind {
         Self::Log,
         Self::Charts,
         Self::Storyboard,
-        Self::Subject,
+        Self::TopicPicture,
     ];
 
     /// Returns the name used on the command line and in files.
@@ -77,7 +78,7 @@ impl FigureKind {
             Self::Log => "log",
             Self::Charts => "charts",
             Self::Storyboard => "storyboard",
-            Self::Subject => "subject",
+            Self::TopicPicture => "subject",
         }
     }
 
@@ -90,7 +91,7 @@ impl FigureKind {
             Self::Log => Text::Log,
             Self::Charts => Text::Metrics,
             Self::Storyboard => Text::Storyboard,
-            Self::Subject => Text::Picture,
+            Self::TopicPicture => Text::Picture,
         }
     }
 }
@@ -149,8 +150,8 @@ pub fn draw(player: &mut Player, at: Time, request: &FigureOptions) -> String {
     player.seek(at);
     let frame = player.frame_after_catch_up();
     let picture =
-        Picture::of_kind(frame.picture_kind).filter(|_| request.kind == FigureKind::Subject);
-    if request.kind == FigureKind::Subject && picture.is_none() {
+        Picture::of_kind(frame.picture_kind).filter(|_| request.kind == FigureKind::TopicPicture);
+    if request.kind == FigureKind::TopicPicture && picture.is_none() {
         return draw(player, at, &FigureOptions { kind: FigureKind::Stage, ..request.clone() });
     }
     let min_width = if picture.is_some() { PICTURE_WIDTH_MIN } else { *WIDTH_RANGE.start() };
@@ -182,7 +183,7 @@ pub fn draw(player: &mut Player, at: Time, request: &FigureOptions) -> String {
             protocols::draw(&mut svg, &frame, lang, width)
         }
         FigureKind::Stage => stage::draw_stage(&mut svg, &frame, lang, width, true),
-        FigureKind::Subject => {
+        FigureKind::TopicPicture => {
             picture.map_or(0.0, |picture| draw_picture(&mut svg, picture, &frame, request, width))
         }
         FigureKind::Lanes => space_time::draw(&mut svg, &frame, lang, width),
@@ -205,7 +206,7 @@ pub fn draw(player: &mut Player, at: Time, request: &FigureOptions) -> String {
     } else {
         bottom
     };
-    let background = if matches!(request.kind, FigureKind::Stage | FigureKind::Subject) {
+    let background = if matches!(request.kind, FigureKind::Stage | FigureKind::TopicPicture) {
         Colour::StageBackground
     } else {
         Colour::Panel
@@ -267,20 +268,21 @@ fn broken_rules(frame: &Frame, lang: Lang) -> Vec<String> {
         Some(format!(
             "{name} · {} {}",
             lang.translate(Text::RuleBroken),
-            wording::vocabulary::broken_rule_question(&lane.view, lang)?
+            wording::vocabulary::injected_bug_description(&lane.view, lang)?
         ))
     };
-    lanes.iter().zip(lane_names(lanes, lang)).filter_map(describe).collect()
+    lanes.iter().zip(protocol_names(lanes, lang)).filter_map(describe).collect()
 }
 
 /// Returns a sentence about the latest notable event, or else about the current state.
 fn summary_sentence(frame: &Frame, lang: Lang) -> String {
     if !frame.protocol_frames.is_empty() {
-        let names = || lang.join_with_and(&lane_names(&frame.protocol_frames, lang));
+        let names = || lang.join_with_and(&protocol_names(&frame.protocol_frames, lang));
         return headline(&frame.protocol_frames, lang).unwrap_or_else(names);
     }
     let narration = wording::narrate(frame, lang);
-    // Without a workload there are no task classes and task counts mean nothing, so use the label from the centre of the ring of control nodes.
+    // Without a workload there are no task classes and task counts mean nothing, so use the label
+    // from the centre of the ring of control nodes.
     match centre_label(frame, lang) {
         Some([term, status, committed])
             if !narration.reports_event && frame.view.classes.is_empty() =>

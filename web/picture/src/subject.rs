@@ -1,7 +1,11 @@
 //! A dedicated picture for each scenario topic ([`PictureKind`]), with its caption, its text
 //! description, its outcome and its knob (the one setting that the user can adjust beside it).
 //!
-//! A picture is a pure function of one [`Frame`] (a snapshot of the run). It has no state, so it rewinds with the run and looks the same on the page, in presentations, embedded in other pages and in exported images. The page redraws it in every animation frame, so it reads only a bounded part of the run and summarises what is too large to draw. Adding a picture takes a submodule here, a file of texts, and a line in [`Picture::of_kind`].
+//! A picture is a pure function of one [`Frame`] (a snapshot of the run). It has no state, so it
+//! rewinds with the run and looks the same on the page, in presentations, embedded in other pages
+//! and in exported images. The page redraws it in every animation frame, so it reads only a bounded
+//! part of the run and summarises what is too large to draw. Adding a picture takes a submodule
+//! here, a file of texts, and a line in [`Picture::of_kind`].
 
 mod canvas;
 #[cfg(test)]
@@ -49,17 +53,18 @@ pub struct Picture {
     /// would otherwise be illegible.
     pub draw: fn(&mut SvgBuilder, &Canvas) -> f64,
     /// Draws only the picture's main part, with which a lesson begins, and returns its height.
-/*>>draw_main_part*/     pub main: fn(&mut SvgBuilder, &Canvas) -> f64,
+    pub draw_main_part: fn(&mut SvgBuilder, &Canvas) -> f64,
     /// The display height for the main part alone, in CSS pixels.
     pub main_height: u32,
-    /// Returns the caption under the stage (the area that shows the picture): what has just happened or, at the end of the run, its result and key metric.
+    /// Returns the caption under the stage (the area that shows the picture): what has just
+    /// happened or, at the end of the run, its result and key metric.
     pub caption: fn(&Frame, Lang) -> StageCaption,
     /// Describes the picture in sentences for a screen reader.
     pub describe: fn(&Frame, Lang) -> Vec<String>,
     /// Returns the control for the scenario's most important setting.
     pub knob: fn(&Scenario, Lang) -> Option<Knob>,
     /// Selects the metrics by which two finished runs are compared, the most relevant first.
-/*>>outcome_metrics*/     outcome: fn(&MetricReader) -> Vec<Option<Metric>>,
+    outcome_metrics: fn(&MetricReader) -> Vec<Option<Metric>>,
 }
 
 impl Picture {
@@ -71,7 +76,7 @@ impl Picture {
     /// Returns this picture, reduced to its main part if `is_main_only` is set.
     #[must_use]
     pub fn main_only_if(self, is_main_only: bool) -> Self {
-        if is_main_only { Self { draw: self.main, ..self } } else { self }
+        if is_main_only { Self { draw: self.draw_main_part, ..self } } else { self }
     }
 
     /// Returns the picture for a topic, or `None` if the topic is the whole cluster.

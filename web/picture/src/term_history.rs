@@ -1,4 +1,5 @@
-//! The term history: each control node's role in each consensus term, for the page's panel of terms.
+//! The term history: each control node's role in each consensus term, for the page's panel of
+//! terms.
 //!
 //! The history is built from the trace event by event, so it covers both the past and the part of
 //! the future that is already simulated. Its size is bounded: events after the limit is reached are
@@ -24,7 +25,7 @@ pub struct RoleSpan {
     /// The start time.
     pub from: Time,
     /// The term, ballot, epoch or view.
-/*>>term*/     pub period: Term,
+    pub term: Term,
     /// The ordinal number of `period`, which determines its colour.
     pub term_ordinal: u64,
     /// The role; `None` while the node is down.
@@ -52,16 +53,16 @@ impl TermHistory {
         let ((period, term_ordinal), role) = match event.kind.milestone() {
             Some(DecisionKind::Became(role, period)) => ((period, ordinal(period)), Some(role)),
             None if matches!(event.kind, EventKind::ReplicaCrashed { .. }) => {
-                (previous.map(|span| (span.period, span.term_ordinal)).unwrap_or_default(), None)
+                (previous.map(|span| (span.term, span.term_ordinal)).unwrap_or_default(), None)
             }
             _ => return,
         };
-        if previous.is_none_or(|span| (span.period, span.role) != (period, role)) {
+        if previous.is_none_or(|span| (span.term, span.role) != (period, role)) {
             self.0.push(RoleSpan {
                 node,
                 seq: event.seq,
                 from: event.at,
-                period,
+                term: period,
                 term_ordinal,
                 role,
             });

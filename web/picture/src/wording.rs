@@ -47,16 +47,20 @@ pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
         EventKind::TaskArrived { task, work, .. } => {
             fill_template(Text::EventArrived, &[&task_name(task), &format_duration(work)])
         }
-        EventKind::TaskSubmitted { task } => fill_template(Text::EventSubmitted, &[&task_name(task)]),
-        EventKind::TaskAssigned { task, node, attempt, .. } => {
-            fill_template(Text::EventAssigned, &[&task_name(task), &node_name(node), &attempt.to_string()])
+        EventKind::TaskSubmitted { task } => {
+            fill_template(Text::EventSubmitted, &[&task_name(task)])
         }
+        EventKind::TaskAssigned { task, node, attempt, .. } => fill_template(
+            Text::EventAssigned,
+            &[&task_name(task), &node_name(node), &attempt.to_string()],
+        ),
         EventKind::TaskHeldBack { task, unfinished: 1 } => {
             fill_template(Text::EventHeldBackOne, &[&task_name(task)])
         }
-        EventKind::TaskHeldBack { task, unfinished: unfinished_dependencies } => {
-            fill_template(Text::EventHeldBack, &[&task_name(task), &unfinished_dependencies.to_string()])
-        }
+        EventKind::TaskHeldBack { task, unfinished: unfinished_dependencies } => fill_template(
+            Text::EventHeldBack,
+            &[&task_name(task), &unfinished_dependencies.to_string()],
+        ),
         EventKind::TaskReleased { task } => fill_template(Text::EventReleased, &[&task_name(task)]),
         EventKind::TaskQueued { task, length } => {
             fill_template(Text::EventQueued, &[&task_name(task), &length.to_string()])
@@ -77,7 +81,9 @@ pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
             Text::EventBlocked,
             &[&task_name(task), &node_name(node), &format_time(until), &format_duration(remaining)],
         ),
-        EventKind::TaskUnblocked { task } => fill_template(Text::EventUnblocked, &[&task_name(task)]),
+        EventKind::TaskUnblocked { task } => {
+            fill_template(Text::EventUnblocked, &[&task_name(task)])
+        }
         EventKind::Resilience(ref incident) => {
             incident::describe_incident(frame, lang, event.site, **incident)
         }
@@ -85,7 +91,9 @@ pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
             disk::describe_disk_event(frame, lang, &site_name(frame, lang, event.site), disk_event)
         }
         // A queue moved all its tasks to the highest priority level.
-        EventKind::QueueBoosted => fill_template(Text::EventBoosted, &[&site_name(frame, lang, event.site)]),
+        EventKind::QueueBoosted => {
+            fill_template(Text::EventBoosted, &[&site_name(frame, lang, event.site)])
+        }
         EventKind::TaskFinished { task, node, .. } => {
             fill_template(Text::EventFinished, &[&task_name(task), &node_name(node)])
         }
@@ -97,9 +105,10 @@ pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
             Text::EventRequeued,
             &[&task_name(task), &attempt.to_string(), lang.translate(requeue_text(reason))],
         ),
-        EventKind::TaskRejected { task, reason } => {
-            fill_template(Text::EventRejected, &[&task_name(task), lang.translate(reject_text(reason))])
-        }
+        EventKind::TaskRejected { task, reason } => fill_template(
+            Text::EventRejected,
+            &[&task_name(task), lang.translate(reject_text(reason))],
+        ),
         // A message with an outdated attempt number was rejected.
         EventKind::Fenced { node, attempt, current, what: message, .. } => fill_template(
             Text::EventFenced,
@@ -115,9 +124,10 @@ pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
             let from = site_name(frame, lang, event.site);
             let to = site_name(frame, lang, to);
             match related_task {
-                Some(related_task) => {
-                    fill_template(Text::EventSentFor, &[message, &from, &to, &task_name(related_task)])
-                }
+                Some(related_task) => fill_template(
+                    Text::EventSentFor,
+                    &[message, &from, &to, &task_name(related_task)],
+                ),
                 None => fill_template(Text::EventSent, &[message, &from, &to]),
             }
         }
@@ -135,7 +145,10 @@ pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
                 DropReason::Full => Text::DropTooManyMessages,
                 DropReason::Duplicate => Text::DropDuplicate,
             };
-            fill_template(Text::EventDropped, &[message_name(lang, message), lang.translate(reason)])
+            fill_template(
+                Text::EventDropped,
+                &[message_name(lang, message), lang.translate(reason)],
+            )
         }
         EventKind::PolicyChanged { family, index } => {
             fill_template(Text::EventPolicy, &[policy_name_at(lang, family, index)])
@@ -187,7 +200,9 @@ fn replica_sentence(frame: &Frame, lang: Lang, id: ReplicaId, kind: &EventKind) 
         EventKind::Protocol { note: ref decision } => {
             vocabulary::describe_protocol_decision(frame, lang, id, decision)
         }
-        EventKind::Consensus { note: ref decision } => raft::describe_raft_decision(frame, lang, id, decision),
+        EventKind::Consensus { note: ref decision } => {
+            raft::describe_raft_decision(frame, lang, id, decision)
+        }
         EventKind::TookOffice { term, open: 0 } => vocabulary
             .fill(Text::EventLeadershipStarted, &[&name, &vocabulary.term_label(Term(term))]),
         EventKind::TookOffice { term, open: unfinished_tasks } => vocabulary.fill(
@@ -243,10 +258,11 @@ fn replica_sentence(frame: &Frame, lang: Lang, id: ReplicaId, kind: &EventKind) 
             ],
         ),
         EventKind::ReplicaAdded => lang.translate_with(Text::EventReplicaAdded, &[&name]),
-        EventKind::ReadAnswered { index, recorded: latest_index } if index < latest_index => lang.translate_with(
-            Text::EventReadStale,
-            &[&name, &index.to_string(), &latest_index.to_string()],
-        ),
+        EventKind::ReadAnswered { index, recorded: latest_index } if index < latest_index => lang
+            .translate_with(
+                Text::EventReadStale,
+                &[&name, &index.to_string(), &latest_index.to_string()],
+            ),
         EventKind::ReadAnswered { index, .. } => {
             lang.translate_with(Text::EventRead, &[&name, &index.to_string()])
         }
@@ -269,9 +285,8 @@ fn node_sentence(frame: &Frame, lang: Lang, kind: &EventKind) -> String {
     match *kind {
         EventKind::NodeCrashed { node, lost: 0 } => describe(Text::EventCrashedNone, node),
         EventKind::NodeCrashed { node, lost: 1 } => describe(Text::EventCrashedOne, node),
-        EventKind::NodeCrashed { node, lost: lost_tasks } => {
-            lang.translate_with(Text::EventCrashed, &[&frame.node_name(node), &lost_tasks.to_string()])
-        }
+        EventKind::NodeCrashed { node, lost: lost_tasks } => lang
+            .translate_with(Text::EventCrashed, &[&frame.node_name(node), &lost_tasks.to_string()]),
         EventKind::NodeRestarted { node } => describe(Text::EventRestarted, node),
         EventKind::NodePaused { node } => describe(Text::EventPaused, node),
         EventKind::NodeResumed { node } => describe(Text::EventResumed, node),
@@ -332,7 +347,8 @@ pub fn narrate(frame: &Frame, lang: Lang) -> Narration {
         );
     }
     let trace = frame.trace();
-    // A mark is a notable event on the timeline, and `view.next` is the sequence number of the next event.
+    // A mark is a notable event on the timeline, and `view.next` is the sequence number of the next
+    // event.
     let last_mark = frame.timeline.last_mark_before(view.next);
     let max_age = caption_duration(frame);
     if let Some(event) = last_mark

@@ -1,9 +1,9 @@
 //! The messages between the playground (the simulator's web page) and its background worker.
 //!
-//! [`WorkerJob`] and [`WorkerMessage`] are sent as JSON, for which the core library already has a parser. A
-//! [`WorkerRequest`] is sent as the first item of an array, followed by its files. Answers to
-//! requests and exported files also come back in an array, because they may exceed the size limit
-//! of the core's parser.
+//! [`WorkerJob`] and [`WorkerMessage`] are sent as JSON, for which the core library already has a
+//! parser. A [`WorkerRequest`] is sent as the first item of an array, followed by its files.
+//! Answers to requests and exported files also come back in an array, because they may exceed the
+//! size limit of the core's parser.
 
 pub mod cluster;
 pub mod file;
@@ -14,7 +14,7 @@ use switchyard::import::table::ColumnMap;
 use switchyard::race::{
     Curves, MinimumSearchOutcome, MinimumSearchPlan, MinimumSearchTrial, Setting,
 };
-use switchyard::scenario::{Additions, Scenario};
+use switchyard::scenario::{AddedScenarioKeys, Scenario};
 use switchyard_text::{Language, Message};
 
 /// The name of the web worker, from which the engine recognises that it serves the playground.
@@ -28,7 +28,7 @@ pub enum WorkerJob {
         /// The scenario to run.
         scenario: Box<Scenario>,
         /// The scenario's keys that were added after version 0.1.0.
-        additions: Additions,
+        additions: AddedScenarioKeys,
         /// The policy settings to compare, one for each curve.
         settings: Vec<Setting>,
         /// The load levels (ρ) to run.
@@ -36,9 +36,9 @@ pub enum WorkerJob {
         /// The number of seeds to run for each setting and load.
         seeds: u32,
     },
-    /// One trial of a search for the smallest count (of nodes, for example) that meets a goal, with the scenario and its
-    /// `Additions`. An error is in the given language.
-    Trial(Box<Scenario>, Additions, MinimumSearchPlan, MinimumSearchTrial, Language),
+    /// One trial of a search for the smallest count (of nodes, for example) that meets a goal, with
+    /// the scenario and its `AddedScenarioKeys`. An error is in the given language.
+    Trial(Box<Scenario>, AddedScenarioKeys, MinimumSearchPlan, MinimumSearchTrial, Language),
     /// An export of a figure or of a run's data, returned as a [`WorkerMessage::Written`].
     Write(ExportRequest),
     /// The frames of a video clip, each returned as a [`WorkerMessage::Written`].
@@ -72,7 +72,7 @@ pub enum WorkerMessage {
     /// The final curves of a sweep.
     Done(Curves),
     /// A trial and its outcome.
-/*>>TrialFinished*/     Tried(MinimumSearchTrial, MinimumSearchOutcome),
+    Tried(MinimumSearchTrial, MinimumSearchOutcome),
     /// The content of an export, or the answer to a [`WorkerRequest`].
     Written(String),
     /// The error message of a failed job.

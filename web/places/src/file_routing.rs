@@ -1,4 +1,6 @@
-//! Decides from a file's first lines whether the playground (the scheduler simulator's page) or the laboratory (the page for histories, traces and protocol experiments) should open it, since neither has the other's parsers.
+//! Decides from a file's first lines whether the playground (the scheduler simulator's page) or the
+//! laboratory (the page for histories, traces and protocol experiments) should open it, since
+//! neither has the other's parsers.
 //!
 //! A file that matches no rule stays on the page where it was dropped, which reports any error.
 

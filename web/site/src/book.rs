@@ -90,7 +90,8 @@ pub fn language_folder(lang: Lang) -> &'static str {
     LANGUAGES.iter().find(|(candidate, _)| *candidate == lang).map_or("en", |(_, folder)| folder)
 }
 
-/// Writes all books into the site at `out`, with their shared assets and the scenario gallery's language redirect page.
+/// Writes all books into the site at `out`, with their shared assets and the scenario gallery's
+/// language redirect page.
 ///
 /// # Errors
 /// Returns an error, naming the chapter, if a source cannot be read, a scenario cannot be run or a
@@ -243,10 +244,12 @@ pub fn link_assets(page: &str, assets: &[(&str, String)]) -> String {
     assets.iter().fold(page.to_owned(), replace_name)
 }
 
-/// The template's script tag for the custom element that makes figures (pictures of simulation runs) interactive.
+/// The template's script tag for the custom element that makes figures (pictures of simulation
+/// runs) interactive.
 const FIGURE_SCRIPT_TAG: &str = "<script src=\"[[root]]figure.js\" type=\"module\"></script>\n";
 
-/// Expands the chapters' placeholders for simulation results, and renders the chapters with mdBook. Returns the expanded chapters.
+/// Expands the chapters' placeholders for simulation results, and renders the chapters with mdBook.
+/// Returns the expanded chapters.
 fn render(
     book: &Book,
     out: &Path,

@@ -37,7 +37,8 @@ pub const BOOK: Book = Book {
     ],
 };
 
-/// The folders of the teacher's tools: SCORM packages, video clips, workbooks, homework and the table of students' results. Their scripts import each other, so the file names are not hashed.
+/// The folders of the teacher's tools: SCORM packages, video clips, workbooks, homework and the
+/// table of students' results. Their scripts import each other, so the file names are not hashed.
 const TOOL_FOLDERS: [&str; 4] = ["scorm", "clip", "codecs", "teach"];
 
 /// Copies the scripts and style sheets of [`TOOL_FOLDERS`] to the top of the site at `out`.
@@ -168,7 +169,8 @@ fn exercise_table(lang: Lang) -> Result<String> {
             .with_context(|| format!("{key}: no lesson"))?;
         let file = lesson.path.clone().unwrap_or_default().with_extension("html");
         let code = |text: &str| format!("<code>{}</code>", escape_xml(text));
-        // `reach` lists the conditions that a student must bring about, and `may` the inputs allowed.
+        // `reach` lists the conditions that a student must bring about, and `may` the inputs
+        // allowed.
         let goals: Vec<_> =
             definition.reach.iter().map(|condition| code(condition.text())).collect();
         let allowed_inputs: Vec<_> = definition.may.iter().map(|name| code(name)).collect();

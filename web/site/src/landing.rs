@@ -1,6 +1,7 @@
 //! The landing page in both languages, which introduces Switchyard through example runs.
 //!
-//! The text is in `static/landing/en.html` and `zh.html`. Like the lessons, it contains figures (embedded simulations) and markers (placeholders for values measured in a run).
+//! The text is in `static/landing/en.html` and `zh.html`. Like the lessons, it contains figures
+//! (embedded simulations) and markers (placeholders for values measured in a run).
 
 use crate::book::{self, contents};
 use crate::learn::chapter::FIGURE_TAG;

@@ -1,7 +1,13 @@
 //! The lessons: Markdown in two languages, with figures, questions, exercises and measured numbers
 //! that runs fill in.
 //!
-//! A chapter contains a marker such as `{{two-choices: all.turnaround.mean s}}` in place of a number, which is computed by running that scenario when the book is built. The prose therefore always agrees with the simulator, in both languages. [`marker`] expands the markers, [`run_cache`] runs the scenarios, and [`figure`], [`question`] and [`exercise`] render the more complex parts. [`funnel`] shows how filters narrow down the nodes of a placement, and [`glyph`] puts a figure's symbols into prose. The site's other books, such as the manual, are expanded in the same way.
+//! A chapter contains a marker such as `{{two-choices: all.turnaround.mean s}}` in place of a
+//! number, which is computed by running that scenario when the book is built. The prose therefore
+//! always agrees with the simulator, in both languages. [`marker`] expands the markers,
+//! [`run_cache`] runs the scenarios, and [`figure`], [`question`] and [`exercise`] render the more
+//! complex parts. [`funnel`] shows how filters narrow down the nodes of a placement, and [`glyph`]
+//! puts a figure's symbols into prose. The site's other books, such as the manual, are expanded in
+//! the same way.
 
 pub mod run_cache;
 pub mod marker;

@@ -1,4 +1,5 @@
-//! Builds the site around the playground (the interactive simulator): its mdBook books, landing page, scenario gallery and stills (static fallback images of scenarios).
+//! Builds the site around the playground (the interactive simulator): its mdBook books, landing
+//! page, scenario gallery and stills (static fallback images of scenarios).
 
 mod figure;
 mod raster;

@@ -47,11 +47,13 @@ pub const BOOK: Book = Book {
 const ENGLISH_ONLY_NOTE: &str = "<p class=\"english-only\" lang=\"zh-Hans\">本章只有英文版。术语的中英对照见\
     <a href=\"glossary.html\">术语表</a>。</p>";
 
-/// The folders of the example nodes (programs that speak Maelstrom's protocol), and the file extensions to copy from each.
+/// The folders of the example nodes (programs that speak Maelstrom's protocol), and the file
+/// extensions to copy from each.
 const EXAMPLE_NODE_SOURCES: [(&str, &str); 5] =
     [("python", "py"), ("javascript", "mjs"), ("rust", "rs"), ("go", "go"), ("go", "mod")];
 
-/// Copies the plot `real.svg`, the example nodes and the library's examples into the site at `out`, next to the manual's language folders.
+/// Copies the plot `real.svg`, the example nodes and the library's examples into the site at `out`,
+/// next to the manual's language folders.
 ///
 /// # Errors
 /// Returns an error if a file cannot be read or written.

@@ -1,4 +1,5 @@
-//! The shared page chrome: the header of all generated pages, and the template of pages that are not chapters of the site's mdBook books.
+//! The shared page chrome: the header of all generated pages, and the template of pages that are
+//! not chapters of the site's mdBook books.
 //!
 //! The template is `static/landing/frame.html`. As in the books, `[[root]]` expands to the relative
 //! path of the site root.

@@ -1,4 +1,5 @@
-//! The reference: a page for every policy of every family (queueing, balancing and so on), written from the simulator's policy tables.
+//! The reference: a page for every policy of every family (queueing, balancing and so on), written
+//! from the simulator's policy tables.
 //!
 //! Each family's overview is written prose (`static/reference/`). Everything else comes from the
 //! policy tables, the text catalogue and runs of each policy's demo scenario, so a new policy

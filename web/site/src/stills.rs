@@ -25,10 +25,10 @@ pub fn build(folder: &Path) -> Result<()> {
         let until = player.session().borrow().until();
         let at = Time(until.0 / 2).min(LATEST_STILL_TIME);
         let has_picture = Picture::for_scenario(player.session().borrow().scenario()).is_some();
-        // `Stage` is the cluster view, and `Subject` the topic-specific picture.
+        // `Stage` is the cluster view, and `TopicPicture` the topic-specific picture.
         for (kind, suffix) in [(FigureKind::Stage, "svg")]
             .into_iter()
-            .chain(has_picture.then_some((FigureKind::Subject, "subject.svg")))
+            .chain(has_picture.then_some((FigureKind::TopicPicture, "subject.svg")))
         {
             let file = folder.join(format!("{key}.{suffix}"));
             let svg = draw(&mut player, at, &FigureOptions { kind, ..FigureOptions::default() });

@@ -49,7 +49,8 @@ pub struct Autosave {
     storage_failed: Rc<Cell<bool>>,
 }
 
-/// Returns whether `command` changes the run in a way that would be lost without saving. That includes the policies of lanes (the configurations that are compared side by side).
+/// Returns whether `command` changes the run in a way that would be lost without saving. That
+/// includes the policies of lanes (the configurations that are compared side by side).
 fn is_edit(command: &Command) -> bool {
     matches!(
         command,
@@ -60,11 +61,12 @@ fn is_edit(command: &Command) -> bool {
             | Command::DeleteBranch(_)
             | Command::Undo
             | Command::Redo
-            | Command::Lanes(LaneRequest::Set(..) | LaneRequest::Bind(..))
+            | Command::Lanes(LaneRequest::Set(..) | LaneRequest::SetBinding(..))
     )
 }
 
-/// Returns whether `command` is a deliberate action on the page, unlike a toast message timing out, a focus change or a change of theme.
+/// Returns whether `command` is a deliberate action on the page, unlike a toast message timing out,
+/// a focus change or a change of theme.
 fn is_user_action(command: &Command) -> bool {
     !matches!(
         command,
@@ -132,7 +134,8 @@ impl App {
                 id
             });
             let name = self.autosave.name.clone().unwrap_or_default();
-            // `last_fragment` is the fragment of this tab's URL, which may hold the whole run or only a part.
+            // `last_fragment` is the fragment of this tab's URL, which may hold the whole run or
+            // only a part.
             let closed_tab = ClosedTab {
                 address: self.last_fragment.clone(),
                 is_address_complete: self.last_fragment == text,
@@ -228,7 +231,7 @@ impl App {
             }
             SaveCommand::Saved(Err(error)) => {
                 // Offer to save the run as a file instead.
-self.ui_mut().offer = Some(Offer::File(
+                self.ui_mut().offer = Some(Offer::File(
                     lang.translate_with(Text::NotSaved, &[&error.describe(lang)]),
                 ));
             }
@@ -310,7 +313,7 @@ self.ui_mut().offer = Some(Offer::File(
             emit.emit(Command::Saved(match store::load_link(&entry.id).await {
                 Ok(text) => {
                     // Load the script interpreter first if the run has a policy script.
-switchyard_interpreter::preload_if_needed(|| library::probe_for_script(&text))
+                    switchyard_interpreter::preload_if_needed(|| library::probe_for_script(&text))
                         .await;
                     SaveCommand::Open(entry, text)
                 }

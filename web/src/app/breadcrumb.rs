@@ -37,7 +37,7 @@ pub fn describe_command(command: &Command) -> String {
         Command::Select(_) => "look",
         Command::ShowPanel(tab) => tab.key(),
         Command::OpenBuiltin(index) => return format!("built-in scenario {index}"),
-        Command::OpenScaled(workers) => return format!("{workers} workers"),
+        Command::OpenDefaultWithWorkers(workers) => return format!("{workers} workers"),
         Command::OpenText(text) => return format!("apply {} bytes", text.len()),
         Command::OpenSheet(name, sheet) => {
             return format!("open {name}, {} bytes of cells", sheet.text.len());
@@ -79,7 +79,7 @@ pub fn describe_command(command: &Command) -> String {
         | Command::SetTheme(_)
         | Command::BrowseFiles
         | Command::DismissBanner
-        | Command::ShowNote(_)
+        | Command::ShowToast(_)
         | Command::HideNote
         | Command::DragFile(_)
         | Command::FocusFilter
@@ -124,7 +124,8 @@ fn describe_input(input: &Input) -> String {
         Input::Uncordon(node) => ("uncordon", node.as_str()),
         Input::Down(_) => ("stop services", ""),
         Input::Up(_) => ("start services", ""),
-        // Inputs about clients, failure detectors, healing or spares go by their key in a scenario file.
+        // Inputs about clients, failure detectors, healing or spares go by their key in a scenario
+        // file.
         other => (other.resilience_key().unwrap_or("nudge the control plane"), ""),
     };
     format!("{verb} {target}")

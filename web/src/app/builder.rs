@@ -1,4 +1,5 @@
-//! Request handling for the system builder, a visual editor of service tiers. An edit reruns the edited scenario, and is undone like any other scenario change.
+//! Request handling for the system builder, a visual editor of service tiers. An edit reruns the
+//! edited scenario, and is undone like any other scenario change.
 
 use super::{App, Msg};
 use crate::background::{SearchPool, WorkerMessage};
@@ -21,10 +22,12 @@ impl App {
             BuildRequest::Close => self.ui_mut().mode = Mode::Run,
             BuildRequest::Select(part) => self.with_builder(|builder| {
                 builder.selected = part;
-                builder.is_sheet_open = true;
+                builder.shows_controls_on_narrow_screen = true;
             }),
             // The sheet is the panel that holds the controls on a narrow screen.
-            BuildRequest::CloseSheet => self.with_builder(|builder| builder.is_sheet_open = false),
+            BuildRequest::CloseSheet => {
+                self.with_builder(|builder| builder.shows_controls_on_narrow_screen = false)
+            }
             BuildRequest::ShowYaml(shows_yaml) => {
                 self.with_builder(|builder| builder.shows_yaml = shows_yaml)
             }
@@ -47,7 +50,7 @@ impl App {
 
     fn open_builder(&mut self, template: Option<usize>) {
         // End the comparisons with other policies (the race) and with another history (a branch).
-self.set_race_open(false);
+        self.set_race_open(false);
         self.player.compare_branch(None);
         if let Some(template) = template.and_then(|index| TEMPLATES.get(index)) {
             self.begin_scenario(Ok(template.config(self.ui.lang.translate(Text::BuildTitle))), "");
@@ -64,7 +67,7 @@ self.set_race_open(false);
         if let Some(old) = self.ui.mode.builder() {
             let session = self.frame.session();
             let is_stale = old.run_id != self.frame.run_id || old.inputs != session.inputs();
-            let mut new = is_stale.then(|| old.carried_over(&session, self.frame.run_id));
+            let mut new = is_stale.then(|| old.for_new_run(&session, self.frame.run_id));
             drop(session);
             let current = new.as_ref().unwrap_or(old);
             // A frame is a snapshot of the run for rendering. The final one gives the outcome.
@@ -117,7 +120,8 @@ self.set_race_open(false);
         });
     }
 
-    /// Starts a search, in web workers, for the smallest value of the chosen capacity setting that meets the latency goal.
+    /// Starts a search, in web workers, for the smallest value of the chosen capacity setting that
+    /// meets the latency goal.
     fn start_search(&mut self, cx: &Context<Self>) {
         self.with_builder(|builder| builder.is_search_due = false);
         let Some(builder) = self.ui.mode.builder() else { return };

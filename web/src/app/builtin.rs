@@ -13,7 +13,7 @@ pub(super) fn identify_builtin(player: &Player) -> (Option<usize>, Option<u16>) 
     let worker_count = if index == Some(0) {
         library::worker_count_of(scenario)
     } else {
-        library::default_worker_count(scenario)
+        library::worker_count_if_default_scenario(scenario)
     };
     (index.or(worker_count.map(|_| 0)), worker_count)
 }

@@ -1,4 +1,5 @@
-//! Command handling while an imported Kubernetes cluster is shown. The simulation run stays behind it, paused.
+//! Command handling while an imported Kubernetes cluster is shown. The simulation run stays behind
+//! it, paused.
 
 use super::App;
 use crate::browser;
@@ -20,7 +21,7 @@ impl App {
         }
         self.on_presentation_request(cx, PresentRequest::End);
         // Close the comparisons of policies (the race) and of alternative timelines (branches).
-self.set_race_open(false);
+        self.set_race_open(false);
         self.player.compare_branch(None);
         self.player.set_playing(false);
         let ui = self.ui_mut();
@@ -54,7 +55,7 @@ self.set_race_open(false);
                 | Command::Columns(_)
                 | Command::ReadFailed(..)
                 | Command::Saved(_)
-                | Command::ShowNote(_)
+                | Command::ShowToast(_)
                 | Command::DismissBanner
                 | Command::HideNote
                 | Command::CloseTopmost

@@ -46,7 +46,8 @@ impl App {
         self.offer_column_mapping(mapping);
     }
 
-    /// Fills the table of jobs with `text` from `row` on, and shows the parser's warnings (`notes`) under `title`.
+    /// Fills the table of jobs with `text` from `row` on, and shows the parser's warnings (`notes`)
+    /// under `title`.
     fn fill_jobs(&mut self, row: usize, text: String, notes: &[String], title: Text) {
         self.edit_jobs(JobsRequest::Paste(row, text));
         // The notice about unused columns has the button that chooses them.

@@ -107,7 +107,8 @@ fn open_exercise(ui: &mut Ui, key: &str) -> Option<Player> {
 /// Applies the UI state of a shared link and returns its player. The user's language, theme and
 /// layout are kept.
 fn apply_loaded_link(ui: &mut Ui, mut loaded: LoadedLink) -> Player {
-    // The knob is the picture's adjustable parameter. Results are compared with the scenario before it was moved.
+    // The knob is the picture's adjustable parameter. Results are compared with the scenario before
+    // it was moved.
     if let Some(knob) = &loaded.ui.knob
         && !knob.base_scenario.eq_ignoring_description(loaded.player.session().borrow().scenario())
     {
@@ -161,7 +162,7 @@ impl App {
             Command::RemoveBreakpoint(index) => self.player.remove_stop_condition(index),
 
             Command::OpenBuiltin(index) => self.begin_builtin(index),
-            Command::OpenScaled(workers) => self.begin_scaled(workers),
+            Command::OpenDefaultWithWorkers(workers) => self.begin_scaled(workers),
             Command::StartScenario(config, at) => self.begin_at(*config, at),
             Command::OpenText(text) => self.apply_scenario_text(&text),
             Command::BrowseFiles => browser::click("open-file"),
@@ -225,7 +226,7 @@ impl App {
             Command::SwitchLanguage => self.switch_language(),
             Command::SetTheme(theme) => self.choose_theme(theme),
             Command::DismissBanner => self.ui_mut().banner = None,
-            Command::ShowNote(message) => self.show_toast(cx, message.to_owned()),
+            Command::ShowToast(message) => self.show_toast(cx, message.to_owned()),
             Command::HideNote => self.ui_mut().toast = None,
             Command::DragFile(is_dragging) => self.ui_mut().is_dragging_file = is_dragging,
             Command::FocusFilter => focus_event_filter(self.ui_mut()),
@@ -291,7 +292,8 @@ impl App {
     fn set_layout(&mut self, layout: Layout) {
         let ui = self.ui_mut();
         if ui.layout.shows_details && !layout.shows_details {
-            // The details pane or a selected event would keep the details open, so switch to the stage (the animated picture of the run).
+            // The details pane or a selected event would keep the details open, so switch to the
+            // stage (the animated picture of the run).
             ui.pane = Pane::Stage;
             ui.forget_event();
         }
@@ -312,7 +314,9 @@ impl App {
         self.apply_theme();
     }
 
-    /// Closes the topmost dialog, banner or mode. In the scenario builder, closes only the sheet of controls that covers the diagram on narrow screens. If none of these is open, selects the whole system.
+    /// Closes the topmost dialog, banner or mode. In the scenario builder, closes only the sheet of
+    /// controls that covers the diagram on narrow screens. If none of these is open, selects the
+    /// whole system.
     fn close_topmost(&mut self, cx: &Context<Self>) {
         if self.ui.dialog != Dialog::None {
             self.ui_mut().dialog = Dialog::None;
@@ -345,7 +349,7 @@ impl App {
     pub(super) fn show_toast(&mut self, cx: &Context<Self>, message: String) {
         self.ui_mut().toast = Some(message);
         let link = cx.link().clone();
-        self.note_timer = Some(Timeout::new(TOAST_DURATION_MS, move || {
+        self.toast_timer = Some(Timeout::new(TOAST_DURATION_MS, move || {
             link.send_message(Msg::Command(Box::new(Command::HideNote)))
         }));
     }

@@ -30,7 +30,8 @@ impl App {
         }
     }
 
-    /// Starts the scenario of the stored run `run_id`, and reports whether it reproduces the stored fingerprint (the hash of the run's events).
+    /// Starts the scenario of the stored run `run_id`, and reports whether it reproduces the stored
+    /// fingerprint (the hash of the run's events).
     fn start_stored_run(&mut self, cx: &Context<Self>, run_id: i64) {
         let (lang, Some(database)) = (self.ui.lang, self.ui.database.clone()) else { return };
         let Some(run) = database.contents.runs.get(&run_id) else { return };

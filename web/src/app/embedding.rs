@@ -88,7 +88,8 @@ fn apply_view(ui: &mut Ui, view: ViewRequest, player: &Player, options: &EmbedOp
             .map(Rc::new),
         ..requested_ui
     };
-    // An embedded player shows only the run of a policy script. The code editor opens only for an exercise.
+    // An embedded player shows only the run of a policy script. The code editor opens only for an
+    // exercise.
     if ui.exercise.is_some() {
         ui.choose_mode_for(player.session().borrow().scenario());
     }
@@ -193,7 +194,8 @@ impl App {
         Ok(())
     }
 
-    /// Resets an embedded player to the state that its URL specifies. In the playground (the full, standalone page), restarts the exercise.
+    /// Resets an embedded player to the state that its URL specifies. In the playground (the full,
+    /// standalone page), restarts the exercise.
     pub(super) fn reset_embed_or_exercise(&mut self) {
         let Some(options) = self.embedding.options.clone() else {
             if let Some(exercise) = self.ui.exercise.as_deref().cloned() {
@@ -386,7 +388,8 @@ pub fn footer(scene: &Scene) -> Html {
     html! {
         <nav class="embed-foot" aria-label="Switchyard">
             <button class="plain" data-testid="reset" onclick={scene.command_callback(Command::Reset)}>{ lang.translate(Text::Reset) }</button>
-            // The knob switches a scenario parameter between presets. `main_only` limits the picture to its main part.
+            // The knob switches a scenario parameter between presets. `main_only` limits the
+            // picture to its main part.
             if scene.ui.embed.is_some_and(|embed| embed.controls && embed.knob && !embed.main_only) && scene.ui.mode.editor().is_none() && scene.ui.exercise.is_none() { { parameter_knob(scene) } }
             if !page_url::site_root_url().is_empty() {
                 <a href={page_url::playground_url("")} target="_blank" rel="noopener" data-testid="outside" {onclick}>{ lang.translate(Text::OpenInSwitchyard) }</a>

@@ -32,13 +32,14 @@ impl App {
                 Err(detail) => self.show_file_error(&name, &detail),
             };
         }
-        if file::is_list(&bytes) {
+        if file::is_saved_run_list(&bytes) {
             return self.on_save_command(cx, SaveCommand::Import(name, bytes));
         }
         self.open_scenario_file(cx, name, bytes, None);
     }
 
-    /// Opens a scenario or a file that has an importer. `sheet_note` is a message that names the workbook's sheet from which the bytes come.
+    /// Opens a scenario or a file that has an importer. `sheet_note` is a message that names the
+    /// workbook's sheet from which the bytes come.
     pub(super) fn open_scenario_file(
         &mut self,
         cx: &Context<Self>,
@@ -62,7 +63,8 @@ impl App {
         self.import_in_background(cx, name, bytes, None, mapping);
     }
 
-    /// Reads a file asynchronously. Shows a toast in the meantime, because the web worker may have to be fetched first.
+    /// Reads a file asynchronously. Shows a toast in the meantime, because the web worker may have
+    /// to be fetched first.
     pub(super) fn import_in_background(
         &mut self,
         cx: &Context<Self>,
@@ -73,7 +75,7 @@ impl App {
     ) {
         self.ui_mut().toast = Some(self.ui.lang.translate_with(Text::Opening, &[&name]));
         self.loading_file = Some(name.clone());
-        self.note_timer = None;
+        self.toast_timer = None;
         cx.link().send_future(async move {
             let opened = background::parse_file(&name, &bytes, columns.as_ref()).await;
             Msg::FileOpened(name, Box::new(opened), mapping)

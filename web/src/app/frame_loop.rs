@@ -26,7 +26,8 @@ impl App {
         let is_out_of_time = || browser::now_ms() - start_ms > SIMULATION_BUDGET_MS;
         if !self.player.is_playing() {
             self.last_frame_us = None;
-            // Lanes (the side-by-side runs of a comparison) that lag are only shown once they have caught up.
+            // Lanes (the side-by-side runs of a comparison) that lag are only shown once they have
+            // caught up.
             let caught_up = self.player.is_catching_up() && self.player.catch_up(is_out_of_time);
             let end_computed = self.compute_ahead();
             if caught_up || end_computed {
@@ -43,7 +44,8 @@ impl App {
         let elapsed = now_us.saturating_sub(self.last_frame_us.unwrap_or(now_us));
         self.last_frame_us = Some(now_us);
         self.player.advance(Duration(elapsed), is_out_of_time);
-        // Paint the stages: the animated drawings of this run and of any run that it is compared with.
+        // Paint the stages: the animated drawings of this run and of any run that it is compared
+        // with.
         if let Some(document) = browser::document() {
             let session = self.player.session().borrow();
             self.painter.paint(&document, session.world(), self.frame.timeline_end, &self.tiles);
@@ -89,14 +91,16 @@ impl App {
     /// the end.
     fn compute_ahead(&mut self) -> bool {
         let start_ms = browser::now_ms();
-        // Use the larger budget when nothing is being drawn (paused), or when a changed knob (an adjustable scenario parameter) or the scenario builder needs the result.
+        // Use the larger budget when nothing is being drawn (paused), or when a changed knob (an
+        // adjustable scenario parameter) or the scenario builder needs the result.
         let is_awaited =
             !self.player.is_playing() || self.ui.knob.is_some() || self.ui.mode.builder().is_some();
         let budget_ms = if is_awaited { COMPUTE_AHEAD_MS } else { SIMULATION_BUDGET_MS };
         self.player.advance_lookahead(|| browser::now_ms() - start_ms > budget_ms)
     }
 
-    /// Redraws the topic-specific picture of the run between two renderings of the page, using at most half of the wall-clock time.
+    /// Redraws the topic-specific picture of the run between two renderings of the page, using at
+    /// most half of the wall-clock time.
     fn animate_picture(&mut self) {
         let start_ms = browser::now_ms();
         if let Some(document) = browser::document().filter(|_| !browser::prefers_reduced_motion()) {

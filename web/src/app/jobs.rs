@@ -1,4 +1,5 @@
-//! Handling of requests about the table of jobs, in which the user enters a CPU scheduling problem. The page runs the table's jobs, unless it is empty.
+//! Handling of requests about the table of jobs, in which the user enters a CPU scheduling problem.
+//! The page runs the table's jobs, unless it is empty.
 
 use super::App;
 use crate::browser;
@@ -36,7 +37,7 @@ impl App {
                     } else {
                         Text::EmbedDialogNotCopied
                     });
-                    emit.emit(Command::ShowNote(status_message));
+                    emit.emit(Command::ShowToast(status_message));
                 });
             }
             JobsRequest::Paste(row, text) => self.paste_table(row, text),

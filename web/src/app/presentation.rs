@@ -23,11 +23,13 @@ impl App {
                     Theme::Auto => browser::prefers_dark(),
                     theme => theme == Theme::Dark,
                 };
-                // Show a single run: close the race (a comparison of policies) and any alternative branch of the run.
+                // Show a single run: close the race (a comparison of policies) and any alternative
+                // branch of the run.
                 self.set_race_open(false);
                 self.player.compare_branch(None);
                 if self.ui.mode.jobs().is_some() {
-                    // The run of a job table (a textbook list of jobs to schedule) is positioned at its end, so rewind it.
+                    // The run of a job table (a textbook list of jobs to schedule) is positioned at
+                    // its end, so rewind it.
                     self.player.seek(Time::ZERO);
                 }
                 let ui = self.ui_mut();

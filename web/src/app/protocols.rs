@@ -5,16 +5,18 @@ use crate::stage::paint::Painter;
 use web_sys::Document;
 
 impl App {
-    /// Creates a painter for each new lane, and makes every painter look up its DOM elements. A lane's `side` identifies its drawing on the page.
+    /// Creates a painter for each new lane, and makes every painter look up its DOM elements. A
+    /// lane's `side` identifies its drawing on the page.
     pub(super) fn collect_lane_elements(&mut self, document: &Document) {
-        let new_lanes = self.frame.protocol_frames.iter().skip(self.lane_painters.len());
-        self.lane_painters.extend(new_lanes.map(|lane| Painter::new(lane.side)));
-        self.lane_painters.iter_mut().for_each(|painter| painter.collect_elements(document));
+        let new_lanes = self.frame.protocol_frames.iter().skip(self.protocol_painters.len());
+        self.protocol_painters.extend(new_lanes.map(|lane| Painter::new(lane.side)));
+        self.protocol_painters.iter_mut().for_each(|painter| painter.collect_elements(document));
     }
 
-    /// Paints each lane's stage (the animated drawing of its cluster), after measuring its layout if `should_measure` is set.
+    /// Paints each lane's stage (the animated drawing of its cluster), after measuring its layout
+    /// if `should_measure` is set.
     pub(super) fn paint_lanes(&mut self, document: &Document, should_measure: bool) {
-        for (painter, lane) in self.lane_painters.iter_mut().zip(&self.frame.protocol_frames) {
+        for (painter, lane) in self.protocol_painters.iter_mut().zip(&self.frame.protocol_frames) {
             if should_measure {
                 painter.measure(document);
             }

@@ -1,4 +1,6 @@
-//! Request handling for a race, which runs one workload under several sets of policies (lanes). The player (the page's playback engine) runs the lanes, and a background worker runs the load sweep, which repeats the race at several loads.
+//! Request handling for a race, which runs one workload under several sets of policies (lanes). The
+//! player (the page's playback engine) runs the lanes, and a background worker runs the load sweep,
+//! which repeats the race at several loads.
 
 use super::{App, Msg};
 use crate::background::{BackgroundWorker, SweepStatus, WorkerMessage};
@@ -44,7 +46,9 @@ const PRESET_LANES: &[(&str, &[&str])] = &[
     ("slow-node", &["", "balance=least_connections", "balance=random"]),
 ];
 
-/// Returns the initial lanes for a race of `scenario`: a user's policy script and the built-in policies of the same kind (role), or the lanes from `PRESET_LANES` and the scenario, or else the unchanged scenario and another queue discipline.
+/// Returns the initial lanes for a race of `scenario`: a user's policy script and the built-in
+/// policies of the same kind (role), or the lanes from `PRESET_LANES` and the scenario, or else the
+/// unchanged scenario and another queue discipline.
 pub fn initial_lane_choices(scenario: &Scenario, key: Option<&str>) -> Vec<LaneChoice> {
     let current = LaneChoice::from_scenario(scenario);
     if let Some(role) = scripted_role(scenario).filter(|_| scenario.lanes.is_empty()) {
@@ -166,11 +170,12 @@ impl App {
             {
                 race.lane_choices.remove(index);
             }
-            LaneRequest::Bind(index, binding) => {
+            LaneRequest::SetBinding(index, binding) => {
                 if let Some(LaneChoice { policies, .. }) = race.lane_choices.get_mut(index) {
                     policies.binding = binding;
                     if binding == Binding::Early {
-                        // Placement policies choose among nodes with free capacity, which only late binding (dispatch from a central queue) considers.
+                        // Placement policies choose among nodes with free capacity, which only late
+                        // binding (dispatch from a central queue) considers.
                         policies.place = Policies::default().place;
                     }
                 }
@@ -180,7 +185,7 @@ impl App {
                     choice.policies.apply_input(&input);
                 }
             }
-            LaneRequest::Script(index) => {
+            LaneRequest::UseMainPolicies(index) => {
                 if let Some(choice) = race.lane_choices.get_mut(index) {
                     choice.policies = scenario_policies;
                 }

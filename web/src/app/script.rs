@@ -1,4 +1,5 @@
-//! Request handling for the user's policy script, whose role is the kind of policy that it implements. Each working version reruns the scenario up to the same simulated time.
+//! Request handling for the user's policy script, whose role is the kind of policy that it
+//! implements. Each working version reruns the scenario up to the same simulated time.
 
 use super::App;
 use crate::shell::host_messages;
@@ -49,7 +50,9 @@ impl App {
             ScriptRequest::Close => {
                 self.ui_mut().mode = Mode::Run;
                 // The stage is the animated picture of the run.
-                browser::focus_soon("stage".to_owned()); } ScriptRequest::TrySource(source) => self.try_source(source),
+                browser::focus_soon("stage".to_owned());
+            }
+            ScriptRequest::TrySource(source) => self.try_source(source),
             ScriptRequest::SetParam(name, value) => {
                 let Some((role, script)) = self.active_script() else { return };
                 // If the script fails with this value, the failure is shown as a halted run.
@@ -179,7 +182,8 @@ impl App {
         }
         let mut config = session.to_config();
         config.scenario = config.scenario.with_script(role, script);
-        // The summary and the lanes (the settings that a race compares) describe the previous policy.
+        // The summary and the lanes (the settings that a race compares) describe the previous
+        // policy.
         config.scenario.summary.clear();
         config.scenario.lanes.clear();
         config

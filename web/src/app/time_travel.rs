@@ -18,7 +18,8 @@ use yew::Context;
 const JUMP_SEARCH_LIMIT_MS: f64 = 2_500.0;
 
 impl App {
-    /// Switches to `branch`, and restarts the race (the side-by-side comparison of policies) if one is open.
+    /// Switches to `branch`, and restarts the race (the side-by-side comparison of policies) if one
+    /// is open.
     pub(super) fn switch_branch(&mut self, branch: BranchId) {
         self.player.switch_branch(branch);
         self.restart_race();
@@ -86,7 +87,8 @@ impl App {
         self.seek_to_event(seq);
         self.ui_mut().explained_event = Some(seq);
         // Switch to the inspector, which lists the causes, if it shares a drawer with the panels,
-        // or if the event is the safety violation and the stage (the animated picture of the run) is selected.
+        // or if the event is the safety violation and the stage (the animated picture of the run)
+        // is selected.
         if browser::uses_drawer_layout()
             || self.frame.view.broken_at == Some(seq) && self.ui.pane == Pane::Stage
         {
@@ -156,7 +158,7 @@ impl App {
     pub(super) fn show_breakpoint_hit(&mut self, cx: &Context<Self>) {
         let Some((condition, seq)) = self.player.take_stop_hit() else { return };
         // A cue is a point at which a presentation pauses.
-self.player.add_stop_cue(&condition, seq);
+        self.player.add_stop_cue(&condition, seq);
         self.refresh_frame();
         if self.ui.presentation.is_some() {
             // The presentation's caption already reports the breakpoint.

@@ -47,7 +47,8 @@ use yew::{Callback, DragEvent, Html, classes, html};
 /// Renders the whole page. `announcement` is the latest message for screen readers.
 pub fn page(scene: &Scene, announcement: &str) -> Html {
     let Scene { ui, frame, .. } = scene;
-    // A race (a comparison of policies), a comparison of histories or the script editor covers the exercise.
+    // A race (a comparison of policies), a comparison of histories or the script editor covers the
+    // exercise.
     let is_covered = ui.race.is_some() || frame.compared.is_some() || ui.mode.editor().is_some();
     let embed = ui.embed;
     let active_exercise = ui.exercise.as_ref().filter(|_| !is_covered);

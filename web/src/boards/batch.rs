@@ -1,4 +1,5 @@
-//! The dashboard of batch jobs and their queues: under the animated picture of the run, and at the top of the metrics panel.
+//! The dashboard of batch jobs and their queues: under the animated picture of the run, and at the
+//! top of the metrics panel.
 
 use super::resilience;
 use crate::state::Scene;
@@ -13,7 +14,8 @@ const STYLESHEET: &str = include_str!("batch/style.css");
 /// Maximum number of jobs listed. If there are more, only waiting and running jobs are listed.
 const JOBS_MAX: usize = 12;
 
-/// Renders the dashboard below the run's picture while the panels are closed, unless the dashboard of resilience or of autoscaling (`elastic`) is shown there.
+/// Renders the dashboard below the run's picture while the panels are closed, unless the dashboard
+/// of resilience or of autoscaling (`elastic`) is shown there.
 pub(crate) fn dashboard(scene: &Scene) -> Html {
     let metrics = &scene.frame.view.metrics;
     html! {
@@ -74,12 +76,12 @@ fn job_row(scene: &Scene, job: &BatchJobView) -> Html {
         BatchStatus::Expected => scene.translate(Text::JobNotSubmitted).to_owned(),
         // `held` counts the gang members for which the job holds capacity that it does not use yet.
         BatchStatus::Waiting if job.held > 0 => {
-            scene.fill(Text::JobHoldsSlots, &[&job.held.to_string()])
+            scene.translate_with(Text::JobHoldsSlots, &[&job.held.to_string()])
         }
         BatchStatus::Waiting => scene.translate(Text::JobWaits).to_owned(),
         BatchStatus::Running => scene.translate(Text::JobRuns).to_owned(),
         BatchStatus::Done => {
-            scene.fill(Text::JobDone, &[&format_seconds(job.turnaround.unwrap_or(0.0))])
+            scene.translate_with(Text::JobDone, &[&format_seconds(job.turnaround.unwrap_or(0.0))])
         }
         BatchStatus::Failed => scene.translate(Text::JobFailed).to_owned(),
     };
@@ -102,19 +104,20 @@ fn localised_name(scene: &Scene, name: &str) -> String {
 }
 
 fn stage_progress_bar(scene: &Scene, stage: &BatchStageView, is_named: bool, held: u32) -> Html {
-    // `fetching` counts the tasks that are fetching their input, and `copies` the speculative copies.
+    // `fetching` counts the tasks that are fetching their input, and `copies` the speculative
+    // copies.
     let BatchStageView { class, tasks, done, running, fetching, copies } = *stage;
     let segment = |kind: &'static str, count: u32| {
         html! { if count > 0 { <i class={kind} ~style={format!("width:{}%", format_decimal(f64::from(count) * 100.0 / f64::from(tasks), 2))}></i> } }
     };
     let mut status_parts =
-        vec![scene.fill(Text::StageDone, &[&done.to_string(), &tasks.to_string()])];
+        vec![scene.translate_with(Text::StageDone, &[&done.to_string(), &tasks.to_string()])];
     for (text, count) in [
         (Text::RunningTaskCount, running),
         (Text::StageFetching, fetching),
         (Text::StageCopies, copies),
     ] {
-        status_parts.extend((count > 0).then(|| scene.fill(text, &[&count.to_string()])));
+        status_parts.extend((count > 0).then(|| scene.translate_with(text, &[&count.to_string()])));
     }
     // The style sheet has 8 class colours, `c-0` to `c-7`.
     html! {
@@ -140,7 +143,7 @@ fn queue_row(scene: &Scene, queue: &BatchQueueView) -> Html {
                 <i class="fetching" ~style={format!("width:{}%", percent((queue.share - queue.guaranteed).max(0.0)))}></i>
                 <u ~style={format!("left:{}%", percent(queue.guaranteed))}></u>
             </div>
-            <span>{ scene.fill(Text::QueueShare, &[&format_percent(queue.share), &format_percent(queue.guaranteed)]) }</span>
+            <span>{ scene.translate_with(Text::QueueShare, &[&format_percent(queue.share), &format_percent(queue.guaranteed)]) }</span>
         </li>
     }
 }

@@ -1,4 +1,5 @@
-//! The autoscaling dashboard, which shows cluster size, cost and shard placement over time. It appears below the stage (the animated picture of the run) or at the top of the metrics panel.
+//! The autoscaling dashboard, which shows cluster size, cost and shard placement over time. It
+//! appears below the stage (the animated picture of the run) or at the top of the metrics panel.
 
 use super::resilience;
 use crate::state::Scene;
@@ -27,7 +28,8 @@ pub(crate) fn dashboard(scene: &Scene) -> Html {
     }
 }
 
-/// Renders the key metrics and the charts. Renders nothing for a run without autoscalers or sharded data.
+/// Renders the key metrics and the charts. Renders nothing for a run without autoscalers or sharded
+/// data.
 pub(crate) fn dashboard_content(scene: &Scene) -> Html {
     let Some(view) = scene.frame.view.metrics.elastic.as_deref() else { return html! {} };
     let axis_end =
@@ -73,7 +75,10 @@ fn key_metrics(scene: &Scene, view: &ElasticView) -> Vec<(Text, String)> {
         ));
     }
     if let Some(shard_metrics) = view.data {
-        metrics.push((Text::ScalingDataMoved, format!("{} %", format_percent(shard_metrics.moved_share))));
+        metrics.push((
+            Text::ScalingDataMoved,
+            format!("{} %", format_percent(shard_metrics.moved_share)),
+        ));
         metrics.extend([
             (Text::ScalingShardsLost, shard_metrics.lost.to_string()),
             (Text::ScalingFailedReads, shard_metrics.failed_reads.to_string()),
@@ -86,7 +91,9 @@ fn key_metrics(scene: &Scene, view: &ElasticView) -> Vec<(Text, String)> {
 fn charts(view: &ElasticView, axis_end: Time) -> Vec<MetricChart> {
     // The trend's lines are: 0 desired containers, 1 ready containers, 2 nodes in service, 3 the
     // bill, 4 data moved, 5 pending shard copies.
-    let line = |index: usize, line_style_index, name| MetricLine::new(line_style_index, name, &view.trend.lines[index]);
+    let line = |index: usize, line_style_index, name| {
+        MetricLine::new(line_style_index, name, &view.trend.lines[index])
+    };
     let chart = |title, lines| MetricChart {
         target_buckets: 240.0,
         ..MetricChart::new(title, lines, view.trend.width, axis_end)

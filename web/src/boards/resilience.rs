@@ -1,4 +1,5 @@
-//! Views of resilience: the dashboard below the stage (the animated picture of the run), the sections of its panel, and the client indicators on the stage.
+//! Views of resilience: the dashboard below the stage (the animated picture of the run), the
+//! sections of its panel, and the client indicators on the stage.
 //!
 //! | module | shows |
 //! | --- | --- |
@@ -62,7 +63,8 @@ pub(crate) fn dashboard_content(scene: &Scene, view: &ResilienceView) -> Html {
     }
 }
 
-/// Renders the chart that a lane (one of several runs compared side by side) shows instead of its tasks. The request charts of `all_lanes` share one scale.
+/// Renders the chart that a lane (one of several runs compared side by side) shows instead of its
+/// tasks. The request charts of `all_lanes` share one scale.
 pub fn lane_chart<'a>(
     scene: &Scene,
     lane: &Metrics,
@@ -84,7 +86,8 @@ pub fn lane_chart<'a>(
     });
     // The last resort is a table of the availability for each number of spare nodes.
     let chart = chart.or_else(|| {
-        lane.availability().map(|metrics| supervision::spare_options_table(scene, metrics))
+        lane.availability()
+            .map(|metrics| supervision::availability_by_spare_count_table(scene, metrics))
     })?;
     Some(html! { <div class="racer-chart resilience">{ chart }</div> })
 }

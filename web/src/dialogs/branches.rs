@@ -92,7 +92,9 @@ pub fn action_label(lang: Lang, action: &UserAction) -> String {
     lang.translate(text).to_owned()
 }
 
-/// Returns the time at which `other` diverges from `current`: the first input that only one of them has, or the point at which one was forked from the other, whichever is earlier. Without either, returns the time up to which both have been simulated (`known_until`).
+/// Returns the time at which `other` diverges from `current`: the first input that only one of them
+/// has, or the point at which one was forked from the other, whichever is earlier. Without either,
+/// returns the time up to which both have been simulated (`known_until`).
 pub fn fork_time(current: &BranchView, other: &BranchView) -> Time {
     let shared = current
         .inputs
@@ -146,7 +148,7 @@ pub fn branch_tree(scene: &Scene) -> Html {
             { for shown.iter().enumerate().map(|(row, branch)| {
                 let from = fork_time(current, branch);
                 let name = branch_name(scene.ui.lang, branch);
-                let title = scene.fill(Text::BranchMarkerHint, &[&name, &format_time(from)]);
+                let title = scene.translate_with(Text::BranchMarkerHint, &[&name, &format_time(from)]);
                 // Put the name after the line, or before it if there is no space.
                 let [start, end] = [from, branch.known_until].map(|at| x_at(at) / 10.0);
                 let style = if end < 76.0 { format!("left:calc({:.2}% + 6px);top:calc({row} * var(--row))", end.max(start + 1.2))
@@ -194,7 +196,7 @@ fn branch_row(scene: &Scene, branch: &BranchView) -> Html {
         })
     };
     let button = |key: &str, text: Text, command: Command, is_disabled: bool| {
-        let label = scene.fill(Text::BranchButtonLabel, &[&name, scene.translate(text)]);
+        let label = scene.translate_with(Text::BranchButtonLabel, &[&name, scene.translate(text)]);
         let onclick = if is_disabled { Callback::noop() } else { scene.command_callback(command) };
         html! {
             <button class="plain boxed" data-testid={format!("{key}-{}", id.0)} aria-label={label} aria-disabled={is_disabled.to_string()} {onclick}>
@@ -206,15 +208,15 @@ fn branch_row(scene: &Scene, branch: &BranchView) -> Html {
             // The wrapper keeps a redraw from overwriting what the user is typing.
             <DraftInput value={branch.name.as_deref().unwrap_or_default().to_owned()}>
                 <input type="text" maxlength={BRANCH_NAME_MAX.to_string()} placeholder={name.clone()}
-                    aria-label={scene.fill(Text::BranchRename, &[&name])} data-testid={format!("name-{}", id.0)} {onchange} />
+                    aria-label={scene.translate_with(Text::BranchRename, &[&name])} data-testid={format!("name-{}", id.0)} {onchange} />
             </DraftInput>
             <p class="soft">
                 if inputs_since_fork.is_empty() { <span>{ scene.translate(Text::BranchNoActions) }</span> }
                 { for inputs_since_fork.iter().take(INPUTS_MAX).map(|step| html! {
                     <button class="link" onclick={(is_current).then(|| scene.command_callback::<yew::MouseEvent>(Command::Seek(step.at)))}><code>{ input_label(&step.input) }</code>{ " " }{ format_time(step.at) }</button>
                 }) }
-                if inputs_since_fork.len() > INPUTS_MAX { <span>{ scene.fill(Text::AndMore, &[&(inputs_since_fork.len() - INPUTS_MAX).to_string()]) }</span> }
-                <span>{ scene.fill(Text::BranchSimulatedUntil, &[&format_time(branch.known_until)]) }</span>
+                if inputs_since_fork.len() > INPUTS_MAX { <span>{ scene.translate_with(Text::AndMore, &[&(inputs_since_fork.len() - INPUTS_MAX).to_string()]) }</span> }
+                <span>{ scene.translate_with(Text::BranchSimulatedUntil, &[&format_time(branch.known_until)]) }</span>
             </p>
             <span class="branch-verbs">
                 { button("show", if is_current { Text::BranchShown } else { Text::BranchGo }, Command::SwitchBranch(id), is_current) }
@@ -250,9 +252,11 @@ pub fn seek_to_pointer_callback(
             .and_then(|target| target.closest("[data-seek]").ok()?);
         // Browsers redirect a touch on the rail to the nearest marker, so ignore a marker that ends
         // above the pointer.
-        let marker = marker
-            .filter(|marker| f64::from(event.client_y()) <= marker.get_bounding_client_rect().bottom());
-        if let Some(at) = marker.and_then(|marker| marker.get_attribute("data-seek")?.parse().ok()) {
+        let marker = marker.filter(|marker| {
+            f64::from(event.client_y()) <= marker.get_bounding_client_rect().bottom()
+        });
+        if let Some(at) = marker.and_then(|marker| marker.get_attribute("data-seek")?.parse().ok())
+        {
             return emit.emit(Command::Seek(Time(at)));
         }
         if !is_move {

@@ -72,7 +72,7 @@ pub fn BreakpointsDialog(scene: &Scene) -> Html {
             </form>
             <div id="stop-mistake" role="status">
                 if let Some((text, span, message)) = error {
-                    <p class="bad" data-testid="stop-mistake">{ scene.fill(Text::BreakpointErrorAt, &[&span.start.to_string(), message.get(scene.ui.lang)]) }</p>
+                    <p class="bad" data-testid="stop-mistake">{ scene.translate_with(Text::BreakpointErrorAt, &[&span.start.to_string(), message.get(scene.ui.lang)]) }</p>
                     <pre class="stop-text" aria-hidden="true">{ highlight_error(text, span.start, span.len()) }</pre>
                 }
             </div>
@@ -80,7 +80,7 @@ pub fn BreakpointsDialog(scene: &Scene) -> Html {
             if !scene.frame.stop_conditions.is_empty() {
                 <ul class="stop-list">
                     { for scene.frame.stop_conditions.iter().enumerate().map(|(index, text)| {
-                        let label = scene.fill(Text::BreakpointRemove, &[text]);
+                        let label = scene.translate_with(Text::BreakpointRemove, &[text]);
                         html! {
                             <li key={text.clone()} data-testid={format!("stop-{index}")}><code>{ text }</code>
                                 <button class="plain square" title={label.clone()} aria-label={label} onclick={scene.command_callback(Command::RemoveBreakpoint(index))}>{ icon("close") }</button></li>
@@ -97,7 +97,7 @@ pub fn BreakpointsDialog(scene: &Scene) -> Html {
 fn jump_buttons(scene: &Scene, kind: EventCategory) -> Html {
     let name = scene.translate(category_text(kind));
     let button = |direction: Direction, text: Text, icon_name: &'static str, key: &str| {
-        let label = scene.fill(text, &[name]);
+        let label = scene.translate_with(text, &[name]);
         html! {
             <button class="plain square" data-testid={format!("jump-{key}-{}", kind.name().replace(' ', "-"))} title={label.clone()} aria-label={label}
                 onclick={scene.command_callback(Command::Jump(kind, direction))}>{ icon(icon_name) }</button>

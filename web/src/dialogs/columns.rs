@@ -7,7 +7,8 @@ use crate::widgets::form::labelled_select;
 use switchyard_picture::text::Text;
 use yew::{Html, html};
 
-/// The selectable columns, each with its key, label and test ID. The page's editable table of jobs, into which text can be pasted, has only the first [`JOB_COLUMN_COUNT`].
+/// The selectable columns, each with its key, label and test ID. The page's editable table of jobs,
+/// into which text can be pasted, has only the first [`JOB_COLUMN_COUNT`].
 const COLUMNS: [(&str, Text, &str); 11] = [
     ("length", Text::ColumnsLength, "column-length"),
     ("arrival", Text::JobsArrival, "column-arrival"),
@@ -28,12 +29,13 @@ pub fn column_mapping_dialog(scene: &Scene) -> Html {
     let Some(mapping) = &scene.ui.column_mapping else { return Html::default() };
     // An option's value is the number of its heading, counted from 1; 0 is none.
     let mut options = vec![("0".to_owned(), scene.translate(Text::ColumnsNone).to_owned())];
-    // The chooser holds the table's headings, each with a sample value, and the user's choices so far.
+    // The chooser holds the table's headings, each with a sample value, and the user's choices so
+    // far.
     for (heading, sample) in mapping.chooser.headings() {
         let label = if sample.is_empty() {
             heading.clone()
         } else {
-            scene.fill(Text::ColumnsSample, &[heading, sample])
+            scene.translate_with(Text::ColumnsSample, &[heading, sample])
         };
         options.push((options.len().to_string(), label));
     }

@@ -1,4 +1,5 @@
-//! The dialog for a database written by `switchyard run --store` or `switchyard sweep`. It lists the simulation runs, and the parameter sweeps with their charts.
+//! The dialog for a database written by `switchyard run --store` or `switchyard sweep`. It lists
+//! the simulation runs, and the parameter sweeps with their charts.
 //!
 //! [`switchyard_database`] reads the file. Its contents are neither uploaded nor stored.
 

@@ -15,7 +15,8 @@ use yew::{Callback, Component, Context, Event, Html, NodeRef, TargetCast, html};
 /// The scenario editor component.
 pub struct ScenarioEditor {
     text: String,
-    /// The YAML of the current run, including manual inputs (the user's actions during the run, such as crashes).
+    /// The YAML of the current run, including manual inputs (the user's actions during the run,
+    /// such as crashes).
     original: String,
     /// The YAML of the scenario without manual inputs, which identifies the scenario that a draft
     /// belongs to.

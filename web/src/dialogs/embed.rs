@@ -127,7 +127,8 @@ pub struct EmbedDialog {
     link_at_now: String,
     /// The run as an encoded link that opens at time zero.
     link_at_start: String,
-    /// The scenario's key, if it is a built-in scenario without manual inputs (the user's actions during the run).
+    /// The scenario's key, if it is a built-in scenario without manual inputs (the user's actions
+    /// during the run).
     builtin_key: Option<&'static str>,
     /// The simulated time at which the dialog was opened.
     at: Time,
@@ -180,7 +181,8 @@ impl Component for EmbedDialog {
             starts_now: true,
             form: SnippetForm::Element,
             layout: EmbedLayout {
-                // This picture is the scenario's topic-specific view, which the stage can show instead of the whole cluster.
+                // This picture is the scenario's topic-specific view, which the stage can show
+                // instead of the whole cluster.
                 starts_with_picture: scene.ui.shows_picture(&scene.frame),
                 ..EmbedLayout::WHOLE_CLUSTER
             },

@@ -63,10 +63,12 @@ pub struct Edit(Box<dyn FnOnce(&mut ExerciseDraft)>);
 /// The exercise maker dialog.
 pub struct ExerciseMaker {
     draft: ExerciseDraft,
-    /// The kinds of user action, such as crashing a node, that the form offers for the draft's scenario.
+    /// The kinds of user action, such as crashing a node, that the form offers for the draft's
+    /// scenario.
     offered_inputs: Vec<&'static str>,
     suggested_goals: Rc<[GoalRow]>,
-    /// The policy roles (kinds of decision, such as load balancing) that have an effect in the draft's scenario. A scripted role comes first.
+    /// The policy roles (kinds of decision, such as load balancing) that have an effect in the
+    /// draft's scenario. A scripted role comes first.
     roles: Vec<Role>,
     build_result: Result<(Assignment, Solvability), String>,
     status: String,
@@ -206,7 +208,7 @@ impl ExerciseMaker {
                 ("idle", status(Text::MakeSolvedWithoutActions, Text::MakeStarterScriptPasses))
             }
             Ok((_, Solvability::Trivial(script_source))) => {
-                ("idle", scene.fill(Text::MakeCodeTrivial, &[script_source]))
+                ("idle", scene.translate_with(Text::MakeCodeTrivial, &[script_source]))
             }
             Ok((_, Solvability::Solved)) => {
                 ("solved", status(Text::MakeSolved, Text::MakeCodeSolved))
@@ -215,8 +217,9 @@ impl ExerciseMaker {
                 ("untried", status(Text::MakeNoKnownSolution, Text::MakeCodeNoKnownSolution))
             }
             Ok((assignment, Solvability::Answer(correct_choice, at))) => {
-                let choice = assignment.file().choices[*correct_choice].description(scene.ui.lang.tag());
-                ("answer", scene.fill(Text::MakeAnswer, &[choice, &format_time(*at)]))
+                let choice =
+                    assignment.file().choices[*correct_choice].description(scene.ui.lang.tag());
+                ("answer", scene.translate_with(Text::MakeAnswer, &[choice, &format_time(*at)]))
             }
         };
         html! {
@@ -247,9 +250,9 @@ impl ExerciseMaker {
                 { handout(Text::MakeLink, "make-link", link) }
                 { handout(Text::MakeEmbed, "make-frame", self.iframe_snippet(assignment)) }
                 { handout(Text::MakeFile, "make-yaml", self.yaml()) }
-                <button class="plain boxed" data-testid="make-save" onclick={cx.link().callback(|_| Msg::Save)}>{ scene.fill(Text::SaveNamedFile, &[FILE]) }</button>
+                <button class="plain boxed" data-testid="make-save" onclick={cx.link().callback(|_| Msg::Save)}>{ scene.translate_with(Text::SaveNamedFile, &[FILE]) }</button>
                 if self.draft.code.is_some() { <p class="soft">{ scene.translate(Text::MakeKeepFileHint) }</p> }
-                else if !self.draft.is_prediction { <p class="soft">{ scene.fill(Text::MakeKeepLinkHint, &[assignment.name()]) }</p> }
+                else if !self.draft.is_prediction { <p class="soft">{ scene.translate_with(Text::MakeKeepLinkHint, &[assignment.name()]) }</p> }
             </>
         }
     }

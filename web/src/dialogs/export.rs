@@ -1,4 +1,5 @@
-//! The export dialog. It saves figures and data for the simulated time at which it was opened, and an interval of the run as an animated [`clip`].
+//! The export dialog. It saves figures and data for the simulated time at which it was opened, and
+//! an interval of the run as an animated [`clip`].
 //!
 //! The background worker generates the files, and a figure is previewed before it is saved. A run
 //! yields the same file as with `switchyard-site figure`, byte for byte.
@@ -84,9 +85,10 @@ impl Component for ExportDialog {
         let mut export = Self {
             run,
             timestamp: format_time(session.now()).replace(':', "-"),
-            // Start with what is on screen: the picture for the scenario's topic, or the stage (the diagram of the whole cluster).
+            // Start with what is on screen: the picture for the scenario's topic, or the stage (the
+            // diagram of the whole cluster).
             kind: if cx.props().ui.shows_picture(&cx.props().frame) {
-                FigureKind::Subject
+                FigureKind::TopicPicture
             } else {
                 FigureKind::Stage
             },
@@ -265,7 +267,7 @@ impl ExportDialog {
 
     fn preview(&self, scene: &Scene) -> Html {
         if let Some(error) = &self.error {
-            return html! { <p class="bad" role="alert">{ scene.fill(Text::ExportFailed, &[error]) }</p> };
+            return html! { <p class="bad" role="alert">{ scene.translate_with(Text::ExportFailed, &[error]) }</p> };
         }
         match &self.svg {
             Some(svg) => {

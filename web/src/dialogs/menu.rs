@@ -37,7 +37,7 @@ const GROUPS: [&[(&str, &str)]; 4] = [
 /// Renders the menu.
 pub fn menu_dialog(scene: &Scene) -> Html {
     let ui = &scene.ui;
-    let theme = scene.fill(Text::Theme, &[scene.translate(ui.theme.label())]);
+    let theme = scene.translate_with(Text::Theme, &[scene.translate(ui.theme.label())]);
     // Each of these is the current layout with one display setting toggled.
     let auto_slowdown = Layout { auto_slowdown: !ui.layout.auto_slowdown, ..ui.layout };
     let cluster_first =

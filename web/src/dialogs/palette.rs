@@ -285,7 +285,7 @@ fn entries(scene: &Scene, query: &str, pages: &Array) -> Vec<Entry> {
         );
     }
     let has_task_classes = !view.classes.is_empty();
-if has_task_classes {
+    if has_task_classes {
         add_target(
             Text::PaletteKindNode,
             scene.translate(Text::Gateway).to_owned(),
@@ -302,7 +302,7 @@ if has_task_classes {
         "subject",
     );
     for theme in Theme::ALL {
-        let label = scene.fill(Text::Theme, &[scene.translate(theme.label())]);
+        let label = scene.translate_with(Text::Theme, &[scene.translate(theme.label())]);
         add_target(Text::PaletteKindPage, label, theme.key(), Command::SetTheme(theme), "");
     }
     for (index, (key, title)) in library::builtins().enumerate() {
@@ -316,7 +316,7 @@ if has_task_classes {
         let on_nodes =
             view.workers.iter().flat_map(|worker| worker.running.iter().chain(&worker.queue.tasks));
         let central_queue = &view.central;
-let matching = on_nodes
+        let matching = on_nodes
             .chain(&central_queue.tasks)
             .filter(|task| rank(query, &task.name, "").is_some_and(|rank| rank + 1 < RANK_COUNT));
         for task in matching.take(TASKS_MAX) {

@@ -190,7 +190,8 @@ impl SavedRunsDialog {
         self.listing.as_ref()?.entries.iter().find(|entry| entry.id == id)
     }
 
-    /// Returns the runs that the user saved, without the autosaves that closed browser tabs left behind.
+    /// Returns the runs that the user saved, without the autosaves that closed browser tabs left
+    /// behind.
     fn saved_runs(&self) -> impl Iterator<Item = &SavedRun> {
         self.listing
             .iter()
@@ -314,8 +315,10 @@ impl SavedRunsDialog {
         let name = display_name(entry, lang);
         let action_button = |key: &str, text: Text, msg: fn(String) -> Msg| {
             let id = id.clone();
-            // The rows reuse the generic labels of the branch dialog: "{0}: {1}", "Name of {0}" and "Delete".
-            let label = scene.fill(Text::BranchButtonLabel, &[&name, scene.translate(text)]);
+            // The rows reuse the generic labels of the branch dialog: "{0}: {1}", "Name of {0}" and
+            // "Delete".
+            let label =
+                scene.translate_with(Text::BranchButtonLabel, &[&name, scene.translate(text)]);
             html! {
                 <button class="plain boxed" data-testid={format!("{key}-run")} aria-label={label} onclick={link.callback(move |_| msg(id.clone()))}>
                     { scene.translate(text) }</button>
@@ -336,7 +339,7 @@ impl SavedRunsDialog {
                 { self.thumbnails.render(id) }
                 if is_saved {
                     <DraftInput value={entry.name.clone()}>
-                        <input type="text" maxlength={NAME_MAX.to_string()} aria-label={scene.fill(Text::BranchRename, &[&name])} data-testid="run-name" {onchange} />
+                        <input type="text" maxlength={NAME_MAX.to_string()} aria-label={scene.translate_with(Text::BranchRename, &[&name])} data-testid="run-name" {onchange} />
                     </DraftInput>
                 } else {
                     <strong>{ &name }</strong>
@@ -344,10 +347,10 @@ impl SavedRunsDialog {
                 <p class="soft">
                     if is_saved && entry.name != entry.localised_title(lang) { <span>{ entry.localised_title(lang) }</span> }
                     { for entry.describe(lang).into_iter().map(|part| html! { <span>{ part }</span> }) }
-                    <time datetime={iso}>{ scene.fill(if is_saved { Text::SavedWhen } else { Text::UnsavedLeftAt }, &[&local_time]) }</time>
+                    <time datetime={iso}>{ scene.translate_with(if is_saved { Text::SavedWhen } else { Text::UnsavedLeftAt }, &[&local_time]) }</time>
                 </p>
                 <span class="branch-verbs">
-                    <button class="plain boxed" data-testid="open-run" aria-label={scene.fill(Text::BranchButtonLabel, &[&name, scene.translate(open)])}
+                    <button class="plain boxed" data-testid="open-run" aria-label={scene.translate_with(Text::BranchButtonLabel, &[&name, scene.translate(open)])}
                         onclick={scene.command_callback(fetch)}>{ scene.translate(open) }</button>
                     if is_saved {
                         { action_button("export", Text::SaveFileShort, |id| Msg::Export(Some(id))) }

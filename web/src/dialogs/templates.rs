@@ -1,4 +1,5 @@
-//! The dialog for choosing the template of a new system in the builder, the visual editor of scenarios.
+//! The dialog for choosing the template of a new system in the builder, the visual editor of
+//! scenarios.
 
 use crate::state::builder::BuildRequest;
 use crate::state::{Command, Scene};

@@ -9,7 +9,7 @@ use switchyard::causality::{Chain, EdgeKind, Link, Origin, chain};
 use switchyard::ids::Seq;
 use switchyard_picture::numbers::format_time;
 use switchyard_picture::text::{Lang, Text};
-use switchyard_picture::wording::vocabulary::broken_rule_question;
+use switchyard_picture::wording::vocabulary::injected_bug_description;
 use switchyard_picture::{violation_causes, wording};
 use yew::{Html, Properties, classes, component, html, use_memo};
 
@@ -26,7 +26,9 @@ pub(super) struct Props {
     pub explained: Seq,
 }
 
-/// Renders the causes of the event being explained. The causes of an event never change, so they are memoised. A safety violation also shows the "What if ...?" question for the protocol rule that the run deliberately breaks, if any.
+/// Renders the causes of the event being explained. The causes of an event never change, so they
+/// are memoised. A safety violation also shows the "What if ...?" question for the protocol rule
+/// that the run deliberately breaks, if any.
 #[component]
 pub(super) fn CauseChain(props: &Props) -> Html {
     let Props { scene, explained } = props;
@@ -42,7 +44,7 @@ pub(super) fn CauseChain(props: &Props) -> Html {
         <section class="question" data-testid="why-chain" aria-label={scene.translate(Text::CausalChainTitle)}>
             <h3 aria-level="2">{ scene.translate(Text::CausalChainTitle) }</h3>
             if let Some(steps) = &*violation_steps {
-                if let Some(rule) = broken_rule_question(&frame.view, scene.ui.lang) { <p data-testid="why-mistake">{ scene.fill(Text::CausalChainDeliberateBug, &[rule]) }</p> }
+                if let Some(rule) = injected_bug_description(&frame.view, scene.ui.lang) { <p data-testid="why-mistake">{ scene.translate_with(Text::CausalChainDeliberateBug, &[rule]) }</p> }
                 <ol class="thread" data-testid="why-story">{ for steps.iter().map(|seq| cause_row(scene, EdgeKind::Cause, *seq, false)) }</ol>
                 <details><summary>{ scene.translate(Text::CausalChainAllMessages) }</summary>{ cause_chain(scene, causal_chain) }</details>
             } else {
@@ -72,7 +74,8 @@ fn explained_event_card(scene: &Scene, explained: Seq) -> Html {
 }
 
 fn cause_chain(scene: &Scene, chain: &Chain) -> Html {
-    // Each link stores in `how` its relation to the next (earlier) link, and that relation labels the earlier one.
+    // Each link stores in `how` its relation to the next (earlier) link, and that relation labels
+    // the earlier one.
     let steps: Vec<(EdgeKind, &Link)> = chain
         .links
         .iter()
@@ -92,7 +95,7 @@ fn cause_chain(scene: &Scene, chain: &Chain) -> Html {
             if !middle.is_empty() {
                 <li class="more">
                     <details>
-                        <summary>{ scene.fill(Text::CausalChainMoreSteps, &[&middle.len().to_string()]) }</summary>
+                        <summary>{ scene.translate_with(Text::CausalChainMoreSteps, &[&middle.len().to_string()]) }</summary>
                         <ol class="thread">{ for middle.iter().map(|(edge_kind, link)| step(scene, *edge_kind, link)) }</ol>
                     </details>
                 </li>
@@ -148,7 +151,8 @@ pub fn edge_label(lang: Lang, edge_kind: EdgeKind) -> &'static str {
     })
 }
 
-/// Returns the label for the root of a chain. `Hand` is a user's manual input, and `Forgotten` means that the trace has discarded the earlier events.
+/// Returns the label for the root of a chain. `Hand` is a user's manual input, and `Forgotten`
+/// means that the trace has discarded the earlier events.
 fn origin_text(origin: Origin) -> Text {
     match origin {
         Origin::Workload => Text::OriginWorkload,

@@ -126,7 +126,7 @@ pub(super) fn container_rows(
                 </li>
             }) }
             if containers.len() > CONTAINERS_MAX {
-                <li class="soft">{ scene.fill(Text::AndMore, &[&(containers.len() - CONTAINERS_MAX).to_string()]) }</li>
+                <li class="soft">{ scene.translate_with(Text::AndMore, &[&(containers.len() - CONTAINERS_MAX).to_string()]) }</li>
             }
         </ol>
     }

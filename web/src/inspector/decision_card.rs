@@ -151,7 +151,8 @@ fn candidate_table(
     }
 }
 
-/// Returns the caption that names the scores. If an optimiser searched for a plan for several tasks, the scores refer to the whole plan.
+/// Returns the caption that names the scores. If an optimiser searched for a plan for several
+/// tasks, the scores refer to the whole plan.
 fn caption(lang: Lang, score_kind: ScoreKind, candidates: &[DecisionCandidate]) -> String {
     let score_name = lang.translate(score_kind.name());
     if candidates.iter().any(|candidate| candidate.who == CandidateId::Bound) {

@@ -25,7 +25,8 @@ pub(super) struct Props {
     pub seq: Seq,
 }
 
-/// The most recently computed funnel, keyed by the session's revision (which changes when the trace is rewritten) and the decision's sequence number.
+/// The most recently computed funnel, keyed by the session's revision (which changes when the trace
+/// is rewritten) and the decision's sequence number.
 type CachedFunnel = Option<((u64, Seq), Rc<FunnelView>)>;
 
 /// Renders the funnel of a decision. Renders nothing if the decision did not use filters and
@@ -54,7 +55,9 @@ pub(super) fn placement_preview(scene: &Scene, task: TaskId) -> Option<Html> {
     }
     let funnel = scene.frame.session().preview_placement(task)?;
     let title = match funnel.chosen {
-        Some(node) => scene.fill(Text::PlacementPreviewFits, &[&scene.frame.node_name(node)]),
+        Some(node) => {
+            scene.translate_with(Text::PlacementPreviewFits, &[&scene.frame.node_name(node)])
+        }
         None => scene.translate(Text::PlacementPreviewNoNode).to_owned(),
     };
     Some(html! {
@@ -92,7 +95,8 @@ fn stages(scene: &Scene, funnel: &FunnelView) -> Html {
     };
     let format_rejected =
         |count: u32| if count == 0 { String::new() } else { format!("−{count}") };
-    // Each stage is one filter. `out` counts the nodes that it ruled out, and `left` those that remain.
+    // Each stage is one filter. `out` counts the nodes that it ruled out, and `left` those that
+    // remain.
     let remaining = funnel.stages.last().map_or(node_count, |stage| stage.left);
     let chosen = u32::from(funnel.chosen.is_some());
     html! {
@@ -112,7 +116,7 @@ fn tie_note(scene: &Scene, funnel: &FunnelView) -> Html {
     match (funnel.chosen, funnel.ties) {
         (None, _) | (_, 0 | 1) => html! {},
         (Some(_), ties) => {
-            html! { <p class="soft">{ scene.fill(Text::FunnelTie, &[&ties.to_string()]) }</p> }
+            html! { <p class="soft">{ scene.translate_with(Text::FunnelTie, &[&ties.to_string()]) }</p> }
         }
     }
 }
@@ -161,7 +165,7 @@ fn scores(scene: &Scene, funnel: &FunnelView, label_suffix: &str) -> Html {
                     { for ranked.iter().map(|entry| html! { <td class={winner_class(entry.node)}><b>{ entry.total }</b></td> }) }
                 </tr></tfoot>
             </table>
-            if omitted_count > 0 { <p class="soft">{ scene.fill(Text::AndMore, &[&omitted_count.to_string()]) }</p> }
+            if omitted_count > 0 { <p class="soft">{ scene.translate_with(Text::AndMore, &[&omitted_count.to_string()]) }</p> }
         </div>
     }
 }
@@ -212,7 +216,7 @@ fn rejected_nodes(scene: &Scene, funnel: &FunnelView) -> Html {
                     { for nodes.iter().take(SHOWN_NODES_MAX).map(|(node, reason)| html! {
                         <li key={node.0}><b>{ scene.frame.node_name(*node) }</b>{ " " }{ describe_rejection(scene.ui.lang, reason) }</li>
                     }) }
-                    if omitted_count > 0 { <li>{ scene.fill(Text::AndMore, &[&omitted_count.to_string()]) }</li> }
+                    if omitted_count > 0 { <li>{ scene.translate_with(Text::AndMore, &[&omitted_count.to_string()]) }</li> }
                 </ul>
             </section>
         }
@@ -229,7 +233,7 @@ fn rejected_nodes(scene: &Scene, funnel: &FunnelView) -> Html {
     let rejected_count: u32 = funnel.stages.iter().map(|stage| stage.out).sum();
     html! {
         <details class="funnel-out" open={funnel.chosen.is_none()}>
-            <summary>{ scene.fill(Text::FunnelRuledOut, &[&rejected_count.to_string()]) }</summary>
+            <summary>{ scene.translate_with(Text::FunnelRuledOut, &[&rejected_count.to_string()]) }</summary>
             { for groups }
         </details>
     }

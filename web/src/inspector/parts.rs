@@ -1,4 +1,5 @@
-//! Shared components of the inspector, the panel with the details of the selected object: headings, property rows, action buttons and lists.
+//! Shared components of the inspector, the panel with the details of the selected object: headings,
+//! property rows, action buttons and lists.
 
 use crate::state::action::ActionContext;
 use crate::state::{Command, Scene, SelectedItem};
@@ -71,7 +72,8 @@ pub(super) fn node_actions(scene: &Scene, main: &[&'static str], secondary: Opti
     }
 }
 
-/// Renders the first few `tasks` of a total of `count`, each with a chip (a small symbol) in the colour of its task class. Clicking a row selects that task.
+/// Renders the first few `tasks` of a total of `count`, each with a chip (a small symbol) in the
+/// colour of its task class. Clicking a row selects that task.
 pub(super) fn task_list(scene: &Scene, tasks: &[TaskView], count: usize) -> Html {
     if tasks.is_empty() {
         return html! { <p class="soft">{ scene.translate(Text::EmptyList) }</p> };
@@ -89,7 +91,7 @@ pub(super) fn task_list(scene: &Scene, tasks: &[TaskView], count: usize) -> Html
                 </li>
             }) }
             if count > tasks.len().min(TASKS_MAX) {
-                <li class="soft">{ scene.fill(Text::AndMore, &[&(count - tasks.len().min(TASKS_MAX)).to_string()]) }</li>
+                <li class="soft">{ scene.translate_with(Text::AndMore, &[&(count - tasks.len().min(TASKS_MAX)).to_string()]) }</li>
             }
         </ol>
     }

@@ -59,7 +59,8 @@ pub fn policy_section(scene: &Scene) -> Html {
     }
 }
 
-/// Renders the button that opens the script editor for `role` (a kind of policy), if the role has an effect in this run.
+/// Renders the button that opens the script editor for `role` (a kind of policy), if the role has
+/// an effect in this run.
 pub(super) fn editor_button_if_applicable(scene: &Scene, role: Role) -> Html {
     html! { if scene.frame.session().scenario().has_decisions_for(role) { { editor_button(scene, role, "write") } } }
 }
@@ -89,7 +90,8 @@ impl PolicyTable {
     }
 }
 
-/// The selectable policies of a family, and the functions that turn a choice into an `Input` to the running simulation.
+/// The selectable policies of a family, and the functions that turn a choice into an `Input` to the
+/// running simulation.
 struct FamilyOptions {
     label: Text,
     id: &'static str,

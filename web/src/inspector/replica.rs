@@ -1,4 +1,5 @@
-//! The inspector (details panel) of a control node: persistent and volatile state, its most recent decisions, and actions.
+//! The inspector (details panel) of a control node: persistent and volatile state, its most recent
+//! decisions, and actions.
 
 use super::decision_card;
 use super::parts::{action_buttons, heading, node_actions, property_row};
@@ -17,7 +18,8 @@ const SEARCHED_EVENTS_MAX: u64 = 4_000;
 /// Maximum number of decisions shown.
 const DECISIONS_MAX: usize = 3;
 
-/// Renders the inspector for the control node `id`. `scene` holds the displayed state of the run and of the UI.
+/// Renders the inspector for the control node `id`. `scene` holds the displayed state of the run
+/// and of the UI.
 pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
     let Some(node) = scene.frame.replica(id) else { return html! {} };
     let health = match node.health {
@@ -75,8 +77,9 @@ pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
             }
         </>
     };
-    let has_secondary_actions =
-        node.health != Health::Crashed || protocol_features.corruption || protocol_features.membership;
+    let has_secondary_actions = node.health != Health::Crashed
+        || protocol_features.corruption
+        || protocol_features.membership;
     html! {
         <>
             { heading(&node.name, &summary) }
@@ -104,11 +107,11 @@ fn members(scene: &Scene, node: &ControlView) -> Html {
     let source_node = scene.frame.leader().unwrap_or(node);
     let members = source_node.replica.membership;
     let (text, member_actions): (String, &[&'static str]) = if members.is_joint() {
-        let text =
-            scene.fill(Text::MemberJoint, &[&names(members.outgoing), &names(members.voters)]);
+        let text = scene
+            .translate_with(Text::MemberJoint, &[&names(members.outgoing), &names(members.voters)]);
         (text, &[])
     } else if members.voters.contains(node.id) {
-        let text = scene.fill(Text::MemberVoter, &[&members.voters.len().to_string()]);
+        let text = scene.translate_with(Text::MemberVoter, &[&members.voters.len().to_string()]);
         (text, &["remove-member", "remove-jointly"])
     } else if members.learners.contains(node.id) {
         (
@@ -162,7 +165,7 @@ fn on_disk(scene: &Scene, node: &ControlView) -> Html {
     let unsynced_writes = node.disk_owes;
     let corrupted: Vec<_> = node.disk_corrupted.iter().map(ToString::to_string).collect();
     let last = replica.log_terms.last().map_or_else(String::new, |term| {
-        scene.fill(Text::LastEntry, &[&term.to_string(), &replica.last_index.to_string()])
+        scene.translate_with(Text::LastEntry, &[&term.to_string(), &replica.last_index.to_string()])
     });
     html! {
         <section>
@@ -170,13 +173,13 @@ fn on_disk(scene: &Scene, node: &ControlView) -> Html {
             <dl class="facts">
                 { property_row("currentTerm", replica.current_term.to_string()) }
                 { property_row("votedFor", voted) }
-                { property_row("log", format!("{}{last}", scene.fill(Text::Entries, &[&count]))) }
+                { property_row("log", format!("{}{last}", scene.translate_with(Text::Entries, &[&count]))) }
                 if !corrupted.is_empty() { { property_row(scene.translate(Text::CorruptedEntries), corrupted.join(", ")) } }
                 if node.disk_lies > 0 {
-                    { property_row(scene.translate(Text::DiskLies), scene.fill(Text::DiskUnsyncedWrites, &[&unsynced_writes.to_string()])) }
+                    { property_row(scene.translate(Text::DiskLies), scene.translate_with(Text::DiskUnsyncedWrites, &[&unsynced_writes.to_string()])) }
                 }
                 if let Some((index, term)) = replica.snapshot {
-                    { property_row("snapshot", scene.fill(Text::UpToIndex, &[&index.to_string(), &term.to_string()])) }
+                    { property_row("snapshot", scene.translate_with(Text::UpToIndex, &[&index.to_string(), &term.to_string()])) }
                 }
             </dl>
         </section>
@@ -233,7 +236,8 @@ fn decisions(scene: &Scene, id: ReplicaId) -> Vec<Seq> {
         .trace()
         .since(Seq(next.0.saturating_sub(SEARCHED_EVENTS_MAX)))
         .take_while(|event| event.seq < next);
-    // `TookOffice` means that a leader began to serve, and `OrderRefused` that a worker refused a deposed leader's command.
+    // `TookOffice` means that a leader began to serve, and `OrderRefused` that a worker refused a
+    // deposed leader's command.
     let node_decisions = recent.filter(|event| {
         event.site == Site::Control(id)
             && matches!(

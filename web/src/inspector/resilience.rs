@@ -1,4 +1,6 @@
-//! Controls for the clients' timeouts and for the six families of resilience policies (standby, retries, client-side guards, admission, failure detection and healing), generated from the simulator's policy tables.
+//! Controls for the clients' timeouts and for the six families of resilience policies (standby,
+//! retries, client-side guards, admission, failure detection and healing), generated from the
+//! simulator's policy tables.
 
 use super::policies::{PolicyTable, editor_button_if_applicable, param_control, with_param};
 use crate::boards::resilience;
@@ -13,7 +15,8 @@ use switchyard::view::PolicyView;
 use switchyard_picture::text::{Lang, Text, param_help, param_name};
 use yew::{Callback, Event, Html, html};
 
-/// Renders the resilience section of the inspector (the details panel), which is collapsed if the run uses no resilience features.
+/// Renders the resilience section of the inspector (the details panel), which is collapsed if the
+/// run uses no resilience features.
 pub fn section(scene: &Scene) -> Html {
     let view = scene.frame.view.metrics.resilience.as_ref();
     let session = scene.frame.session();
@@ -91,12 +94,12 @@ impl ResilienceForm<'_> {
         // Some families allow a stack: several policies that are consulted in order.
         html! {
             <>
-                if has_spares { { self.family(Text::StandbyFamily, policies.standby.as_slice(), 1, |mut chosen| chosen.pop().map(Input::SetStandby)) } }
-                { self.family(Text::RetryFamily, policies.retry.as_slice(), 1, |mut chosen| chosen.pop().map(Input::SetRetry)) }
-                { self.family(Text::GuardFamily, &policies.guard.0, STACK_MAX, |stack| Some(Input::SetGuard(Stack(stack)))) }
-                { self.family(Text::AdmitFamily, &policies.admit.0, STACK_MAX, |stack| Some(Input::SetAdmit(Stack(stack)))) }
-                { self.family(Text::DetectFamily, policies.detector.clone().or(timeout_detector).as_slice(), 1, |mut chosen| chosen.pop().map(Input::SetDetect)) }
-                { self.family(Text::Healing, &policies.heal.0, STACK_MAX, |stack| Some(Input::SetHeal(Stack(stack)))) }
+                if has_spares { { self.family_selectors(Text::StandbyFamily, policies.standby.as_slice(), 1, |mut chosen| chosen.pop().map(Input::SetStandby)) } }
+                { self.family_selectors(Text::RetryFamily, policies.retry.as_slice(), 1, |mut chosen| chosen.pop().map(Input::SetRetry)) }
+                { self.family_selectors(Text::GuardFamily, &policies.guard.0, STACK_MAX, |stack| Some(Input::SetGuard(Stack(stack)))) }
+                { self.family_selectors(Text::AdmitFamily, &policies.admit.0, STACK_MAX, |stack| Some(Input::SetAdmit(Stack(stack)))) }
+                { self.family_selectors(Text::DetectFamily, policies.detector.clone().or(timeout_detector).as_slice(), 1, |mut chosen| chosen.pop().map(Input::SetDetect)) }
+                { self.family_selectors(Text::Healing, &policies.heal.0, STACK_MAX, |stack| Some(Input::SetHeal(Stack(stack)))) }
                 { self.client_settings(policies.client.unwrap_or_default()) }
             </>
         }
@@ -141,7 +144,7 @@ impl ResilienceForm<'_> {
 
     /// Renders a selector for each active policy of a family, and an empty one if there are fewer
     /// than `max`.
-    /*>>family_selectors*/ fn family<F: Family>(
+    fn family_selectors<F: Family>(
         &self,
         label: Text,
         policies: &[Policy<F>],
@@ -177,7 +180,7 @@ impl ResilienceForm<'_> {
                 } else {
                     Text::NoPolicy
                 });
-            Some(self.slot(
+            Some(self.policy_selector(
                 (label, format!("{}{}-{index}", self.prefix, F::NAME)),
                 &table,
                 current.as_ref(),
@@ -190,7 +193,7 @@ impl ResilienceForm<'_> {
 
     /// Renders one policy selector with its parameters. `none_label` is the label of the "no
     /// policy" option, if that option is offered.
-    /*>>policy_selector*/ fn slot(
+    fn policy_selector(
         &self,
         (label, id): (Text, String),
         table: &PolicyTable,

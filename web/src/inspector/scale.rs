@@ -85,7 +85,7 @@ impl Component for Scale {
                 .target_dyn_into::<HtmlInputElement>()
                 .and_then(|input| input.value().parse::<usize>().ok());
             if let Some(size) = value.and_then(|index| WORKER_COUNTS.get(index)) {
-                emit.emit(Command::OpenScaled(*size));
+                emit.emit(Command::OpenDefaultWithWorkers(*size));
             }
         };
         let count = workers.to_string();
@@ -95,7 +95,7 @@ impl Component for Scale {
             <section class="scale" data-testid="scale">
                 <h3>{ scene.translate(Text::ScaleTitle) }</h3>
                 <label class="field">
-                    <span>{ scene.fill(Text::ScaleWorkers, &[&count]) }</span>
+                    <span>{ scene.translate_with(Text::ScaleWorkers, &[&count]) }</span>
                     <DraftInput value={index.to_string()}>
                         <input type="range" min="0" max={(WORKER_COUNTS.len() - 1).to_string()} aria-valuetext={count.clone()}
                             data-testid="scale-slider" {onchange} />
@@ -124,7 +124,7 @@ impl Scale {
     fn curve(&self, scene: &Scene, workers: u16) -> Html {
         let current_cost = self.costs.iter().find(|cost| cost.workers >= workers);
         let caption = current_cost.map_or_else(String::new, |cost| {
-            scene.fill(
+            scene.translate_with(
                 Text::MessageRateBreakdown,
                 &[
                     &format_rate(cost.total()),
@@ -153,7 +153,7 @@ impl Scale {
             )
         });
         let drawing = drawing(
-            Some(scene.fill(Text::MessageRateLabel, &[&caption])),
+            Some(scene.translate_with(Text::MessageRateLabel, &[&caption])),
             Some(190.0),
             move |svg, area| {
                 let x_ticks = &[5, 50, 500, 5_000].map(|size| (log_size(size), size.to_string()));

@@ -58,7 +58,7 @@ fn status_section(scene: &Scene, service: &ServiceView) -> Html {
                 { property_row(scene.translate(if service.kind == ServiceKind::Job { Text::Completed } else { Text::ContainerStateReady }), format!("{done} / {}", service.desired)) }
                 { property_row(scene.translate(Text::ImageRow), service.image.clone()) }
                 { property_row(scene.translate(Text::VersionRow), service.version.to_string()) }
-                { property_row(scene.translate(Text::UpdatedRow), scene.fill(Text::CountOfTotal, &[&service.updated.to_string(), &service.containers.to_string()])) }
+                { property_row(scene.translate(Text::UpdatedRow), scene.translate_with(Text::CountOfTotal, &[&service.updated.to_string(), &service.containers.to_string()])) }
                 // Services start in waves, each after the services that it depends on.
                 { property_row(scene.translate(Text::StartWaveRow), (service.wave + 1).to_string()) }
                 { property_row(scene.translate(Text::RestartsRow), service.restarts.to_string()) }

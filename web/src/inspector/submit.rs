@@ -1,4 +1,5 @@
-//! The form for submitting tasks manually, with a task class, a count and the amount of work per task.
+//! The form for submitting tasks manually, with a task class, a count and the amount of work per
+//! task.
 
 use crate::state::Command;
 use switchyard::scenario::{Input, Submit};

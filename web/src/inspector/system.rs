@@ -1,4 +1,5 @@
-//! The inspectors (details panels) of the whole system, the gateway (where clients submit tasks) and the control plane.
+//! The inspectors (details panels) of the whole system, the gateway (where clients submit tasks)
+//! and the control plane.
 
 use super::parts::{action_buttons, heading};
 use super::policies::policy_section;
@@ -241,7 +242,7 @@ fn messages(scene: &Scene) -> Html {
                     }
                 }) }
             </ul>
-            if omitted_count > 0 { <p class="soft">{ scene.fill(Text::AndMore, &[&omitted_count.to_string()]) }</p> }
+            if omitted_count > 0 { <p class="soft">{ scene.translate_with(Text::AndMore, &[&omitted_count.to_string()]) }</p> }
         </section>
     }
 }

@@ -63,7 +63,7 @@ fn summary(scene: &Scene, name: &str, detail: &TaskDetail) -> Html {
     let node = detail.node.map_or_else(String::new, |node| scene.frame.node_name(node));
     let status = match detail.status {
         TaskStatus::Waiting => scene.translate(Text::StatusWaiting).to_owned(),
-        TaskStatus::Assigned => scene.fill(Text::StatusAssigned, &[&node]),
+        TaskStatus::Assigned => scene.translate_with(Text::StatusAssigned, &[&node]),
         TaskStatus::Completed => scene.translate(Text::StatusCompleted).to_owned(),
         TaskStatus::Rejected => scene.translate(Text::StatusRejected).to_owned(),
     };
@@ -116,7 +116,8 @@ pub(super) fn recent_decision_cards(scene: &Scene, events: &[Seq]) -> Html {
     html! { { for past.into_iter().rev().take(DECISIONS_MAX).map(|seq| decision_card::card(scene, seq)) } }
 }
 
-/// Returns whether the event `seq` is a scheduling decision that has already happened. `view.next` is the sequence number of the first future event.
+/// Returns whether the event `seq` is a scheduling decision that has already happened. `view.next`
+/// is the sequence number of the first future event.
 fn is_decision(scene: &Scene, seq: Seq) -> bool {
     let session = scene.frame.session();
     let event = session.trace().get(seq).filter(|_| seq < scene.frame.view.next);

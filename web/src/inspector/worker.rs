@@ -18,7 +18,8 @@ const DECISIONS_MAX: usize = 2;
 /// Maximum number of actions shown outside the collapsed section.
 const MAIN_ACTIONS_MAX: usize = 3;
 
-/// Renders the inspector for the worker `id`. `scene` holds the current frame of the run and the UI state.
+/// Renders the inspector for the worker `id`. `scene` holds the current frame of the run and the UI
+/// state.
 pub(super) fn worker(scene: &Scene, id: NodeId) -> Html {
     let Some(worker) = scene.frame.worker(id) else { return html! {} };
     let health = match worker.health {
@@ -46,10 +47,11 @@ pub(super) fn worker(scene: &Scene, id: NodeId) -> Html {
         action_keys.push(if worker.cordoned { "uncordon" } else { "drain" });
     }
     let has_results_on_disk = worker.results > 0;
-if has_results_on_disk { action_keys.push("corrupt-results");
+    if has_results_on_disk {
+        action_keys.push("corrupt-results");
     }
     let has_task_classes = !scene.frame.view.classes.is_empty();
-let (main, others) = action_keys.split_at(action_keys.len().min(MAIN_ACTIONS_MAX));
+    let (main, others) = action_keys.split_at(action_keys.len().min(MAIN_ACTIONS_MAX));
     // A container is protected if its disruption budget forbids its eviction.
     let blocked_evictions: Vec<_> =
         scene.frame.view.protected.iter().filter(|blocked| blocked.node == id).collect();
@@ -64,7 +66,7 @@ let (main, others) = action_keys.split_at(action_keys.len().min(MAIN_ACTIONS_MAX
                     { for blocked_evictions.iter().map(|blocked| {
                         let name = scene.frame.container_name(blocked.container);
                         let counts = [blocked.ready.to_string(), blocked.must_stay.to_string()];
-                        html! { <p key={blocked.container.0}>{ scene.fill(Text::BlockedBy, &[&name, &counts[0], &counts[1]]) }</p> }
+                        html! { <p key={blocked.container.0}>{ scene.translate_with(Text::BlockedBy, &[&name, &counts[0], &counts[1]]) }</p> }
                     }) }
                 </section>
             }
@@ -103,7 +105,7 @@ fn tasks_in_io(worker: &WorkerView) -> Vec<TaskView> {
 }
 
 fn status_section(scene: &Scene, worker: &WorkerView) -> Html {
-let speed_share_per_task = worker.part;
+    let speed_share_per_task = worker.part;
     // The resource indices are 0 for CPU, 1 for memory and 2 for disk.
     let amount = |resource: usize| {
         format!(

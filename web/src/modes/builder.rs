@@ -1,4 +1,5 @@
-//! The system builder: a live, editable diagram of the service tiers, with the latency goal below it and the selected part's controls next to it.
+//! The system builder: a live, editable diagram of the service tiers, with the latency goal below
+//! it and the selected part's controls next to it.
 
 mod controls;
 mod diagram;
@@ -40,7 +41,7 @@ pub fn builder(scene: &Scene, state: &BuilderState) -> Html {
         }
     };
     html! {
-        <div class="builder" id="stage" tabindex="-1" data-testid="builder" data-sheet={state.is_sheet_open.then_some("")}>
+        <div class="builder" id="stage" tabindex="-1" data-testid="builder" data-sheet={state.shows_controls_on_narrow_screen.then_some("")}>
             <Stylesheet text={include_str!("builder/style.css")} />
             <div class="builder-main">
                 <header>

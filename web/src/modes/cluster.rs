@@ -28,7 +28,8 @@ use crate::state::cluster::ClusterDump;
 use switchyard_picture::actions::Action;
 use yew::{Html, html};
 
-/// Renders the cluster view, which replaces the animated picture of the run. `scene` is the page's state.
+/// Renders the cluster view, which replaces the animated picture of the run. `scene` is the page's
+/// state.
 pub fn cluster(scene: &Scene, dump: &ClusterDump) -> Html {
     html! { <view::View scene={scene.clone()} dump={dump.clone()} /> }
 }

@@ -1,4 +1,6 @@
-//! Comparison of two branches (alternative histories) of a run at the same simulated time: their first difference, a stage (the animated diagram of the cluster) for each, and their current differences.
+//! Comparison of two branches (alternative histories) of a run at the same simulated time: their
+//! first difference, a stage (the animated diagram of the cluster) for each, and their current
+//! differences.
 //!
 //! The view replaces the stage and the panels. The playback controls move both branches.
 
@@ -27,7 +29,8 @@ const HIGHLIGHTED_TASKS_MAX: usize = 200;
 /// Number of columns in the event density chart.
 const COLUMNS: usize = 120;
 
-/// Renders the comparison of the current branch with `compared`. `scene` is the page's state, and its `frame` is a snapshot of the run.
+/// Renders the comparison of the current branch with `compared`. `scene` is the page's state, and
+/// its `frame` is a snapshot of the run.
 pub fn compare(scene: &Scene, compared: &ComparedBranch) -> Html {
     let compared_scene = Scene { frame: compared.frame.clone(), ..scene.clone() };
     let names = [scene.frame.branch, compared.frame.branch]
@@ -83,14 +86,20 @@ fn divergence(scene: &Scene, compared: &ComparedBranch, names: &[String; 2]) -> 
         .differing_inputs
         .each_ref()
         .map(|step| step.as_ref().map(|step| input_label(&step.input)));
-    let cause = match &input_labels {
-        [Some(left), Some(right)] => {
-            Some(scene.fill(Text::DivergenceByBothActions, &[&names[0], left, &names[1], right]))
-        }
-        [Some(left), None] => Some(scene.fill(Text::DivergenceByAction, &[&names[0], left])),
-        [None, Some(right)] => Some(scene.fill(Text::DivergenceByAction, &[&names[1], right])),
-        [None, None] => None,
-    };
+    let cause =
+        match &input_labels {
+            [Some(left), Some(right)] => Some(scene.translate_with(
+                Text::DivergenceByBothActions,
+                &[&names[0], left, &names[1], right],
+            )),
+            [Some(left), None] => {
+                Some(scene.translate_with(Text::DivergenceByAction, &[&names[0], left]))
+            }
+            [None, Some(right)] => {
+                Some(scene.translate_with(Text::DivergenceByAction, &[&names[1], right]))
+            }
+            [None, None] => None,
+        };
     let Some(cause) = cause else {
         return html! { <p class="parting soft" data-testid="parting">{ scene.translate(Text::DivergenceNever) }</p> };
     };
@@ -101,10 +110,10 @@ fn divergence(scene: &Scene, compared: &ComparedBranch, names: &[String; 2]) -> 
     let seq = events.map(|event| event.seq.0).min();
     html! {
         <div class="parting" data-testid="parting" data-seq={seq.map(|seq| seq.to_string())} data-at={at.0.to_string()}>
-            <p><button class="link" title={scene.translate(Text::DivergenceHint)} onclick={scene.command_callback(Command::Seek(at))}>{ scene.fill(Text::DivergenceAt, &[&format_time(at)]) }</button>
+            <p><button class="link" title={scene.translate(Text::DivergenceHint)} onclick={scene.command_callback(Command::Seek(at))}>{ scene.translate_with(Text::DivergenceAt, &[&format_time(at)]) }</button>
                 { " " }{ cause }</p>
             if let Some(BranchPoint { events, at: diverged_at, .. }) = &compared.branch_point {
-                <p class="firsts"><span class="soft">{ scene.fill(Text::DivergenceFirstEvent, &[&seq.unwrap_or_default().to_string()]) }</span>
+                <p class="firsts"><span class="soft">{ scene.translate_with(Text::DivergenceFirstEvent, &[&seq.unwrap_or_default().to_string()]) }</span>
                     { for events.iter().enumerate().map(|(index, event)| html! {
                         <span class="first-event">{ side_badge(index) }<span class="unseen">{ format!("{}: ", names[index]) }</span>{ describe_event(scene, event.as_ref(), *diverged_at) }</span>
                     }) }
@@ -125,7 +134,7 @@ fn describe_event(scene: &Scene, event: Option<&Event>, diverged_at: Time) -> St
     if event.at == diverged_at {
         sentence
     } else {
-        scene.fill(Text::DivergenceEventAt, &[&sentence, &format_time(event.at)])
+        scene.translate_with(Text::DivergenceEventAt, &[&sentence, &format_time(event.at)])
     }
 }
 
@@ -136,7 +145,8 @@ fn branch_view(scene: &Scene, compared: &ComparedBranch, name: &str) -> Html {
     let tally = &view.tally;
     let counts = [tally.completed, tally.running, tally.waiting + tally.submitting]
         .map(|count| count.to_string());
-    let label = scene.fill(Text::CompareBranchSummary, &[name, &counts[0], &counts[1], &counts[2]]);
+    let label = scene
+        .translate_with(Text::CompareBranchSummary, &[name, &counts[0], &counts[1], &counts[2]]);
     html! {
         <section class="future-column" data-testid={format!("column-{}", ["a", "b"][index])} data-now={view.now.0.to_string()} aria-label={label}>
             <h3>{ side_badge(index) }<span class="future-name">{ name }</span>
@@ -170,7 +180,7 @@ fn branch_timeline(scene: &Scene, compared: &ComparedBranch) -> Html {
                 let (class, sign) = mark_class_and_symbol(group);
                 html! { <span key={group[0].seq.0} {class} ~style={position_style(group[0].at)} aria-hidden="true">{ sign }</span> }
             }) }
-            if let Some(at) = diverged_at { <span class="parted-line" ~style={position_style(at)} title={scene.fill(Text::DivergenceAt, &[&format_time(at)])}></span> }
+            if let Some(at) = diverged_at { <span class="parted-line" ~style={position_style(at)} title={scene.translate_with(Text::DivergenceAt, &[&format_time(at)])}></span> }
             <span class="compare-now" ~style={position_style(scene.frame.view.now)} aria-hidden="true"></span>
         </div>
     }
@@ -207,12 +217,13 @@ fn name_list(scene: &Scene, label: Text, names: Vec<String>, count: usize) -> Ht
     let omitted_count = count - names.len();
     html! {
         <p><span class="soft">{ scene.translate(label) }{ ": " }</span>{ names.join(", ") }
-            if omitted_count > 0 { { " " }{ scene.fill(Text::AndMore, &[&omitted_count.to_string()]) } }
+            if omitted_count > 0 { { " " }{ scene.translate_with(Text::AndMore, &[&omitted_count.to_string()]) } }
         </p>
     }
 }
 
-/// Renders the value of a metric (`figure`) in the current branch (`here`) and the compared one (`there`), and the signed difference of the second from the first.
+/// Renders the value of a metric (`figure`) in the current branch (`here`) and the compared one
+/// (`there`), and the signed difference of the second from the first.
 fn metric_difference(scene: &Scene, metric: &MetricDiff, names: &[String; 2]) -> Html {
     let value = |value: f64| {
         if value.fract() == 0.0 { format_decimal(value, 0) } else { format_decimal(value, 3) }

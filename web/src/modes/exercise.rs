@@ -1,4 +1,5 @@
-//! The sidebar of an exercise: the task, the allowed inputs, the progress on each goal, and finally the completion code, which the student submits as proof.
+//! The sidebar of an exercise: the task, the allowed inputs, the progress on each goal, and finally
+//! the completion code, which the student submits as proof.
 //!
 //! After each input, the run is graded all the way to its end (`Exercise::grade`). Each goal is
 //! ticked once playback arrives at the time at which it is reached. The completion code appears
@@ -33,17 +34,23 @@ pub fn sidebar(scene: &Scene, active: &ActiveExercise) -> Html {
     let language_tag = scene.ui.lang.tag();
     let frame = &scene.frame;
     let goals = active.goal_statuses(frame.view.now, frame.at_end());
-    // The conditions to reach in order, those that must never hold, and those that must hold at the end.
+    // The conditions to reach in order, those that must never hold, and those that must hold at the
+    // end.
     let predicates = exercise.reach.iter().chain(&exercise.never).chain(&exercise.end);
     let violation = match &active.outcome {
         Some(Err(RuleViolation::TooMany(max))) => {
-            Some(scene.fill(Text::ExerciseTooManyActions, &[&max.to_string()]))
+            Some(scene.translate_with(Text::ExerciseTooManyActions, &[&max.to_string()]))
         }
-        Some(Err(RuleViolation::MayNot(forbidden_input))) => Some(scene.fill(
-            Text::ExerciseActionForbidden,
-            &[allowed_input_label(forbidden_input).map_or(forbidden_input, |text| scene.translate(text))],
-        )),
-        Some(Err(RuleViolation::Wrong(invalid_input_error))) => Some(invalid_input_error.to_string()),
+        Some(Err(RuleViolation::MayNot(forbidden_input))) => Some(
+            scene.translate_with(
+                Text::ExerciseActionForbidden,
+                &[allowed_input_label(forbidden_input)
+                    .map_or(forbidden_input, |text| scene.translate(text))],
+            ),
+        ),
+        Some(Err(RuleViolation::Wrong(invalid_input_error))) => {
+            Some(invalid_input_error.to_string())
+        }
         _ => None,
     };
     html! {
@@ -99,7 +106,8 @@ fn goal(scene: &Scene, status: GoalStatus, goal: &Goal, predicate: &Predicate) -
     };
     let detail = match status {
         GoalStatus::Reached(Some(at)) => Some(format_time(at)),
-        _ => current_value(scene, predicate).map(|value| scene.fill(Text::GoalValue, &[&value])),
+        _ => current_value(scene, predicate)
+            .map(|value| scene.translate_with(Text::GoalValue, &[&value])),
     };
     html! {
         <li class={classes!(class)} data-testid="goal" data-mark={class}>
@@ -113,7 +121,7 @@ fn goal(scene: &Scene, status: GoalStatus, goal: &Goal, predicate: &Predicate) -
 fn student(scene: &Scene, active: &ActiveExercise) -> Html {
     let id = active.assignment.student().unwrap_or_default().to_owned();
     if !page_url::prompts_for_student_id() {
-        return html! { if !id.is_empty() { <small data-testid="student">{ scene.fill(Text::ExerciseForStudent, &[&id]) }</small> } };
+        return html! { if !id.is_empty() { <small data-testid="student">{ scene.translate_with(Text::ExerciseForStudent, &[&id]) }</small> } };
     }
     let onchange = scene.emit.reform(|event: Event| {
         Command::SetStudent(event.target_unchecked_into::<HtmlInputElement>().value())
@@ -135,7 +143,7 @@ fn solved_notice(scene: &Scene, heading: Text, code: &str) -> Html {
         let is_copied = browser::copy_to_clipboard(&text);
         spawn_local(async move {
             let is_copied = is_copied.await || browser::select_and_copy(".solved code").is_some();
-            emit.emit(Command::ShowNote(lang.translate(if is_copied {
+            emit.emit(Command::ShowToast(lang.translate(if is_copied {
                 Text::EmbedDialogCopied
             } else {
                 Text::ExerciseNotCopied

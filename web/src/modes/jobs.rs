@@ -1,7 +1,8 @@
 //! The job table for textbook CPU scheduling problems. Each keystroke updates a Gantt chart with
 //! waiting times, and a comparison of the same jobs under the other disciplines.
 //!
-//! The view replaces the animated diagram of the cluster and its panels. The page's run is the run of these jobs under the chosen discipline, so links and exports work as for any other run.
+//! The view replaces the animated diagram of the cluster and its panels. The page's run is the run
+//! of these jobs under the chosen discipline, so links and exports work as for any other run.
 
 mod chart;
 mod grid;

@@ -1,4 +1,6 @@
-//! Presentation mode. The stage (the animated view of the run) fills the screen below a caption that is large enough for a lecture hall, and a presenter's remote moves between cues (points at which playback pauses).
+//! Presentation mode. The stage (the animated view of the run) fills the screen below a caption
+//! that is large enough for a lecture hall, and a presenter's remote moves between cues (points at
+//! which playback pauses).
 //!
 //! Before an outcome is shown, the caption poses it as a question, which remains until the run has
 //! answered it. Both question and answer depend only on the simulated time.

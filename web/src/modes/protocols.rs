@@ -1,10 +1,10 @@
 //! Consensus protocols side by side: a ring of replicas for each, above a table that compares their
 //! terminology and costs.
 //!
-//! The view replaces the stage (the animated picture of the run) if the scenario has `compare.with`. The `protocols` module of
-//! `switchyard_picture` computes the content, for both the page and still figures. `chooser`
-//! selects the protocols and deliberate bugs, `lane` renders one protocol's column, and `notice` warns that a protocol rule is
-//! deliberately broken.
+//! The view replaces the stage (the animated picture of the run) if the scenario has
+//! `compare.with`. The `protocols` module of `switchyard_picture` computes the content, for both
+//! the page and still figures. `chooser` selects the protocols and deliberate bugs, `lane` renders
+//! one protocol's column, and `notice` warns that a protocol rule is deliberately broken.
 
 mod chooser;
 mod lane;
@@ -36,7 +36,7 @@ pub fn protocols(scene: &Scene) -> Html {
     let node = selected(scene);
     let log_label = node.map_or_else(
         || scene.translate(Text::LeadersLog).to_owned(),
-        |node| scene.fill(Text::LogOf, &[&node.name]),
+        |node| scene.translate_with(Text::LogOf, &[&node.name]),
     );
     let log = |lane: &Frame| {
         lane::log(
@@ -78,7 +78,7 @@ pub fn protocols(scene: &Scene) -> Html {
 
 /// Renders each protocol's ring of replicas, without the table.
 pub fn replica_rings(scene: &Scene) -> Html {
-    let names = protocols::lane_names(&scene.frame.protocol_frames, scene.ui.lang);
+    let names = protocols::protocol_names(&scene.frame.protocol_frames, scene.ui.lang);
     let lanes = scene.frame.protocol_frames.iter().zip(names).enumerate();
     let cards = lanes.map(|(index, (lane, name))| lane::card(scene, index, lane, name));
     html! { <div class="protocol-lanes" id="yard"><Stylesheet text={STYLESHEET} />{ for cards }</div> }
@@ -95,7 +95,7 @@ fn primary_action(scene: &Scene) -> (String, Option<Command>) {
     let mut lanes = frame
         .protocol_frames
         .iter()
-        .zip(protocols::lane_names(&frame.protocol_frames, scene.ui.lang));
+        .zip(protocols::protocol_names(&frame.protocol_frames, scene.ui.lang));
     // `view.broken` is the safety violation that the protocol has shown, if any.
     if let Some((lane, name)) =
         lanes.find(|(lane, _)| lane.view.broken.is_some() && scene.ui.embed.is_none())
@@ -104,7 +104,7 @@ fn primary_action(scene: &Scene) -> (String, Option<Command>) {
     }
     let act = |text, name: &str, input: fn(String) -> Input| {
         (
-            scene.fill(text, &[name]),
+            scene.translate_with(text, &[name]),
             input_command(frame, scene.ui.lang, input(name.to_owned())).ok(),
         )
     };
@@ -138,7 +138,7 @@ fn table(scene: &Scene, title: Text, rows: &[Row], extra_row: Html) -> Html {
             </td>
         }
     };
-    let names = protocols::lane_names(&scene.frame.protocol_frames, scene.ui.lang);
+    let names = protocols::protocol_names(&scene.frame.protocol_frames, scene.ui.lang);
     html! {
         <table>
             <thead><tr><th scope="col">{ scene.translate(title) }</th>{ for names.iter().map(|name| html! { <th scope="col">{ name }</th> }) }</tr></thead>

@@ -1,7 +1,8 @@
 //! The race view, which runs the same tasks under several sets of policies (lanes). It shows the
 //! lanes stacked on one time axis, or a sweep of all lanes over increasing load.
 //!
-//! The view replaces the stage (the animated picture of a single run) and the panels. The normal playback controls move all lanes.
+//! The view replaces the stage (the animated picture of a single run) and the panels. The normal
+//! playback controls move all lanes.
 
 mod bars;
 mod curves;
@@ -76,7 +77,8 @@ fn tab_button(scene: &Scene, active_tab: RaceTab, tab: RaceTab) -> Html {
     }
 }
 
-/// The axes shared by all lanes' Gantt charts: the visible time window, the workers' rows, and the maximum queue length.
+/// The axes shared by all lanes' Gantt charts: the visible time window, the workers' rows, and the
+/// maximum queue length.
 struct SharedAxes {
     window: Window,
     now: Time,

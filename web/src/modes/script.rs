@@ -1,4 +1,6 @@
-//! The workspace for a user's policy script: the editor next to the stage (the run's picture), with a comparison against built-in policies or an exercise's tests below. A script's role is the kind of policy that it implements.
+//! The workspace for a user's policy script: the editor next to the stage (the run's picture), with
+//! a comparison against built-in policies or an exercise's tests below. A script's role is the kind
+//! of policy that it implements.
 
 mod code;
 mod reference;
@@ -46,11 +48,11 @@ fn Editor(Props { scene, state }: &Props) -> Html {
     let sliders = use_memo((role, script.clone()), |(role, script)| {
         script
             .as_ref()
-            .and_then(|script| script::compile_sliders(*role, script).ok())
+            .and_then(|script| script::compile_and_list_params(*role, script).ok())
             .unwrap_or_default()
     });
     let active_exercise = scene.ui.exercise.as_ref();
-let [_role_name, role_description] = role_texts(role);
+    let [_role_name, role_description] = role_texts(role);
     html! {
         <div class="desk" data-testid="desk">
             <Stylesheet text={STYLESHEET} />
@@ -59,7 +61,7 @@ let [_role_name, role_description] = role_texts(role);
                     <p class="desk-task" data-testid="lead">{ active_exercise.assignment.file().task.translate(scene.ui.lang.tag()) }</p>
                 } else {
                     <h2 data-testid="lead">{ scene.translate(role_description) }</h2>
-                    { roles(scene, role) }
+                    { role_selector(scene, role) }
                     <button class="plain square" data-testid="close-script" title={scene.translate(Text::ScriptClose)} aria-label={scene.translate(Text::ScriptClose)}
                         onclick={scene.command_callback(Command::Script(ScriptRequest::Close))}>{ icon("close") }</button>
                 }
@@ -91,7 +93,8 @@ fn code_editor(
         .script_fault()
         .filter(|failure| failure.role == state.role)
         .cloned();
-    // A source is `Untried` until the interpreter has loaded. `stopped` is the time at which an error ended the run.
+    // A source is `Untried` until the interpreter has loaded. `stopped` is the time at which an
+    // error ended the run.
     let (fault, stopped) = match &state.status {
         ScriptStatus::Faulty(fault) => (Some(fault.clone()), None),
         ScriptStatus::Running => failure.map(|failure| (failure.fault, failure.at)).unzip(),
@@ -161,7 +164,7 @@ fn Loading(Props { scene, state }: &Props) -> Html {
     html! { <span class="desk-loading">{ scene.translate(Text::ScriptLoading) }</span> }
 }
 
-/*>>role_selector*/ fn roles(scene: &Scene, current: Role) -> Html {
+fn role_selector(scene: &Scene, current: Role) -> Html {
     let onchange = filter_callback(&scene.emit, |event: Event| {
         Some(Command::Script(ScriptRequest::OpenSample(Role::from_key(&browser::selected_value(
             &event,
@@ -211,7 +214,7 @@ fn download_button(scene: &Scene, state: &EditorState) -> Html {
             .as_ref()
             .map_or(state.role.key(), |active_exercise| active_exercise.assignment.name())
     );
-    let label = scene.fill(Text::SaveNamedFile, &[&name]);
+    let label = scene.translate_with(Text::SaveNamedFile, &[&name]);
     let source = Rc::clone(&state.source);
     let emit = scene.emit.clone();
     let onclick = move |_| {

@@ -115,7 +115,8 @@ enum Scope {
     Anywhere,
     /// Events about the current selection.
     Selected(Selection),
-    /// Events that happened at the given site (a client, the gateway or a node) or, for a worker, that affected it.
+    /// Events that happened at the given site (a client, the gateway or a node) or, for a worker,
+    /// that affected it.
     At(Site),
 }
 
@@ -135,7 +136,8 @@ impl Scope {
     fn matches(self, event: &Event) -> bool {
         match self {
             Self::Anywhere => true,
-            // `data-about` is the HTML attribute that lists an event and the entities that it concerns.
+            // `data-about` is the HTML attribute that lists an event and the entities that it
+            // concerns.
             Self::Selected(selection) => selection.matches_about(&data_about_for_event(event)),
             Self::At(Site::Worker(node)) => timeline::affected_worker(event) == Some(node),
             Self::At(site) => event.site == site,
@@ -155,7 +157,10 @@ fn scopes(scene: &Scene) -> Vec<(Scope, String)> {
     let workers = view.workers.iter().map(|worker| Site::Worker(worker.id));
     let sites = clients.chain(gateway).chain(control).chain(workers);
     let site_scope = |site| {
-        (Scope::At(site), scene.fill(Text::FilterNode, &[&wording::site_name(frame, lang, site)]))
+        (
+            Scope::At(site),
+            scene.translate_with(Text::FilterNode, &[&wording::site_name(frame, lang, site)]),
+        )
     };
     let general_scopes = [
         (Scope::Anywhere, scene.translate(Text::AnyNode).to_owned()),
@@ -347,7 +352,7 @@ impl Events {
                 </select>
                 <button class="plain boxed" aria-pressed={self.follows.to_string()} data-testid="event-follow" title={scene.translate(Text::FollowHint)}
                     onclick={link.callback(|_| Msg::Follow)}>{ scene.translate(Text::Follow) }</button>
-                <span class="soft">{ scene.fill(Text::EventCount, &[&self.scan.len().to_string()]) }</span>
+                <span class="soft">{ scene.translate_with(Text::EventCount, &[&self.scan.len().to_string()]) }</span>
             </div>
         }
     }

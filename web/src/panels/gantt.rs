@@ -22,7 +22,8 @@ use yew::{Callback, Component, Context, Html, KeyboardEvent, MouseEvent, TargetC
 
 /// The height of the time axis.
 const AXIS_HEIGHT: f64 = 20.0;
-/// Target height of all lanes together, in pixels. A node's row has one lane for each of its simultaneous bars.
+/// Target height of all lanes together, in pixels. A node's row has one lane for each of its
+/// simultaneous bars.
 const CHART_HEIGHT: u32 = 176;
 /// Minimum height of one lane, in pixels.
 const LANE_HEIGHT_MIN: u32 = 9;
@@ -192,7 +193,7 @@ impl Gantt {
             event.prevent_default();
         };
         html! {
-            <span id={TAB_STOP_ID} class="span-stop" data-testid="span" data-about={subjects(span)} tabindex="0" role="button"
+            <span id={TAB_STOP_ID} class="span-stop" data-testid="span" data-about={data_about_value(span)} tabindex="0" role="button"
                 ~style={format!("left:{}%;width:{}%;top:{}px;height:{}px", svg::svg_number(area.x), svg::svg_number(area.width), area.y, area.height)}
                 aria-label={label(scene, span)} onclick={scene.command_callback(Command::ExplainEvent(span.started))} {onfocus} {onkeydown} />
         }
@@ -207,13 +208,13 @@ fn chart<'a>(frame: &Frame, rows: &'a [Row], window: Window, area: Area) -> gant
         known_until: frame.simulated_until,
         caption: &|_| String::new(),
         wrap_bar: Some(|span| {
-            svg::Element::new("g").with("class", "span").with("data-about", subjects(span))
+            svg::Element::new("g").with("class", "span").with("data-about", data_about_value(span))
         }),
     }
 }
 
 /// Returns a bar's `data-about` attribute, which names its task and start event.
-/*>>data_about_value*/ fn subjects(span: &Span) -> String {
+fn data_about_value(span: &Span) -> String {
     format!("task-{} event-{}", span.task.0, span.started.0)
 }
 
@@ -236,11 +237,11 @@ fn label(scene: &Scene, span: &Span) -> String {
     let task = scene.frame.task_name(span.task);
     let node = scene.frame.node_name(span.node);
     let phase = span.stretch;
-let text = match phase {
+    let text = match phase {
         TaskPhase::Run => Text::GanttBar,
         TaskPhase::Io => Text::GanttIo,
     };
-    scene.fill(text, &[&task, &node, &format_time(span.start), &format_time(end)])
+    scene.translate_with(text, &[&task, &node, &format_time(span.start), &format_time(end)])
 }
 
 #[cfg(test)]

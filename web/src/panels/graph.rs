@@ -24,7 +24,8 @@ use yew::{Callback, Html, Properties, classes, component, html, use_mut_ref};
 
 /// Maximum number of tasks in a graph that is drawn with edges.
 const TASKS_MAX: usize = 150;
-/// Maximum number of layout slots (boxes, and gaps for edges that cross a layer) in a graph that is drawn with edges.
+/// Maximum number of layout slots (boxes, and gaps for edges that cross a layer) in a graph that is
+/// drawn with edges.
 const SLOTS_MAX: usize = 900;
 
 /// Renders the task graph panel.
@@ -178,7 +179,7 @@ fn summary(scene: &Scene, model: &GraphModel, statuses: &[VertexStatus]) -> Html
             { counter(model.levels.to_string(), Text::GraphLevels) }
             { for [State::Blocked, State::Ready, State::Running, State::Done].map(state) }
             if has_rejected { { state(State::Rejected) } }
-            <span><i class="graph-look way" aria-hidden="true"></i>{ scene.fill(Text::GraphCritical, &[&format_duration(model.critical_path_work)]) }</span>
+            <span><i class="graph-look way" aria-hidden="true"></i>{ scene.translate_with(Text::GraphCritical, &[&format_duration(model.critical_path_work)]) }</span>
         </>
     }
 }
@@ -273,7 +274,10 @@ mod tests {
             "it has not arrived"
         );
         assert_eq!(State::from_progress(&VertexProgress { free: false, ..ready }), State::Blocked);
-        assert_eq!(State::from_progress(&VertexProgress { running: true, ..ready }), State::Running);
+        assert_eq!(
+            State::from_progress(&VertexProgress { running: true, ..ready }),
+            State::Running
+        );
         assert_eq!(
             State::from_progress(&VertexProgress { status: Some(TaskStatus::Completed), ..ready }),
             State::Done

@@ -42,13 +42,16 @@ pub fn panel(scene: &Scene) -> Html {
                 </tr></thead>
                 <tbody onclick={on_select(scene)}>{ for nodes.iter().map(|node| row(scene, node, leader, start, end)) }</tbody>
             </table></div>
-            // Only protocols with a terminology of their own have `details`. Their legend omits the match and next indices.
+            // Only protocols with a terminology of their own have `details`. Their legend omits the
+            // match and next indices.
             <p class="soft">{ scene.vocabulary().translate(if nodes[0].details.is_some() { Text::LogLegendPlain } else { Text::LogLegend }) }</p>
         </div>
     }
 }
 
-/// Returns a click handler that selects the subject of the clicked entry. The `data-about` attribute has a token for each item, such as a task or a node, that the entry concerns; the first is the most relevant one.
+/// Returns a click handler that selects the subject of the clicked entry. The `data-about`
+/// attribute has a token for each item, such as a task or a node, that the entry concerns; the
+/// first is the most relevant one.
 fn on_select(scene: &Scene) -> Callback<MouseEvent> {
     filter_callback(&scene.emit, |event: MouseEvent| {
         let cell = event.target_dyn_into::<Element>()?.closest(".cell[data-about]").ok()??;

@@ -1,6 +1,7 @@
 //! The metrics panel: totals so far, over time, by node and by class of tasks.
 //!
-//! The charts cover the furthest time reached on this branch (one alternative history of the run). After rewinding, the part after the current time is dimmed.
+//! The charts cover the furthest time reached on this branch (one alternative history of the run).
+//! After rewinding, the part after the current time is dimmed.
 
 mod histogram;
 

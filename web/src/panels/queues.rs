@@ -40,7 +40,8 @@ pub fn panel(scene: &Scene) -> Html {
     }
 }
 
-/// Renders one queue. A `data-about` attribute identifies the selectable item that an element stands for.
+/// Renders one queue. A `data-about` attribute identifies the selectable item that an element
+/// stands for.
 fn row(scene: &Scene, name: &str, subject: SelectedItem, queue: &QueueView) -> Html {
     let now = scene.frame.view.now;
     let limit = queue.limit.map_or(String::new(), |limit| format!(" / {limit}"));
@@ -65,7 +66,7 @@ fn row(scene: &Scene, name: &str, subject: SelectedItem, queue: &QueueView) -> H
                         onclick={scene.command_callback(Command::Select(SelectedItem::Task(chip.id)))} />
                 }) }
                 if queue.length > queue.tasks.len().min(ROW_TASKS_MAX) {
-                    <span class="more">{ scene.fill(Text::MoreTasks, &[&(queue.length - queue.tasks.len().min(ROW_TASKS_MAX)).to_string()]) }</span>
+                    <span class="more">{ scene.translate_with(Text::MoreTasks, &[&(queue.length - queue.tasks.len().min(ROW_TASKS_MAX)).to_string()]) }</span>
                 }
             </div></td>
         </tr>

@@ -19,7 +19,8 @@ use yew::{Html, KeyboardEvent, classes, html};
 /// The width and height of a box.
 const BOX_SIZE: (u32, u32) = (164, 58);
 
-/// Sizes for a graph with edges, leaving space for the edge labels. `lane` is the room for an edge that crosses a layer.
+/// Sizes for a graph with edges, leaving space for the edge labels. `lane` is the room for an edge
+/// that crosses a layer.
 const WITH_EDGES: LayerSizes =
     LayerSizes { cell: BOX_SIZE, layer_gap: 112, gap: 14, lane: 24, rows: 2, is_vertical: false };
 
@@ -52,7 +53,8 @@ pub enum ServiceHealth {
 }
 
 impl ServiceHealth {
-    /// Returns the current status of `service` in `scene`, the simulation and UI state being rendered.
+    /// Returns the current status of `service` in `scene`, the simulation and UI state being
+    /// rendered.
     pub fn from_service(scene: &Scene, service: &ServiceView) -> Self {
         let containers =
             scene.frame.view.containers.iter().filter(|container| container.service == service.id);
@@ -177,17 +179,23 @@ fn service_box(
     let done = if service.kind == ServiceKind::Job { service.completed } else { service.ready };
     let mut counts = format!("{done}/{}", service.desired);
     if service.restarts > 0 {
-        counts +=
-            &format!(" · {}", scene.fill(Text::RestartsShort, &[&service.restarts.to_string()]));
+        counts += &format!(
+            " · {}",
+            scene.translate_with(Text::RestartsShort, &[&service.restarts.to_string()])
+        );
     }
     if service.updated < service.containers && service.kind == ServiceKind::Service {
-        counts +=
-            &format!(" · {}", scene.fill(Text::UpdatedShort, &[&service.updated.to_string()]));
+        counts += &format!(
+            " · {}",
+            scene.translate_with(Text::UpdatedShort, &[&service.updated.to_string()])
+        );
     }
     let ready_fraction = f64::from(done.min(service.desired)) / f64::from(service.desired.max(1));
     let is_selected = scene.ui.selected == SelectedItem::Service(service.id);
-    let label =
-        scene.fill(Text::ServiceLabel, &[&service.name, scene.translate(status_text), &counts]);
+    let label = scene.translate_with(
+        Text::ServiceLabel,
+        &[&service.name, scene.translate(status_text), &counts],
+    );
     let id = service.id;
     let select = scene.command_callback(Command::Select(SelectedItem::Service(id)));
     let emit = scene.emit.clone();

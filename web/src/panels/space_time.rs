@@ -74,7 +74,7 @@ pub struct SpaceTime {
     colours: Option<(Theme, Lang, Colours)>,
     rows: ParticipantRows,
     /// The events and messages in the visible time window.
-/*>>contents*/     marks: DiagramContents,
+    contents: DiagramContents,
     /// The intervals in which a participant was in some state, drawn behind the events.
     intervals: Vec<Interval>,
     classes: TaskClasses,
@@ -100,7 +100,7 @@ impl Component for SpaceTime {
             available_height: 0.0,
             colours: None,
             rows: ParticipantRows::default(),
-            marks: DiagramContents::default(),
+            contents: DiagramContents::default(),
             intervals: Vec::new(),
             classes: TaskClasses::default(),
             zoom,
@@ -185,7 +185,7 @@ impl Component for SpaceTime {
                         { for self.rows.participants.iter().map(|participant| lane_label(scene, *participant, lane_height)) }
                     </div>
                     <div class="spacetime-plot" tabindex="0" role="application" data-testid="spacetime" data-aim={target_seq.map(|seq| seq.0.to_string())}
-                        aria-label={scene.fill(Text::SpaceTimeLabel, &[&self.rows.participants.len().to_string()])} aria-describedby="spacetime-said"
+                        aria-label={scene.translate_with(Text::SpaceTimeLabel, &[&self.rows.participants.len().to_string()])} aria-describedby="spacetime-said"
                         onfocus={link.callback(|_| Msg::Focus(true))} onblur={link.callback(|_| Msg::Focus(false))} onkeydown={self.key_handler(cx)}>
                         <canvas ref={self.canvas.clone()} ~style={format!("height:{}px", (lane_height * self.rows.participants.len() as f64 + AXIS_HEIGHT) as u32)}
                             aria-hidden="true" {onpointermove} onpointerdown={link.callback(move |event: PointerEvent| { let (x, y) = pointer_position(&event); Msg::PointerMoved(x, y) })}
@@ -262,7 +262,7 @@ impl SpaceTime {
         let session = scene.frame.session();
         let now = session.now();
         let window = self.window(now);
-        self.marks = DiagramContents::from_trace(session.trace(), &window, &self.rows);
+        self.contents = DiagramContents::from_trace(session.trace(), &window, &self.rows);
         let cause_chain: Vec<Seq> =
             match self.target.as_ref().and_then(|target| target.chain.as_ref()) {
                 Some(chain) => chain.links.iter().map(|link| link.seq).take(CHAIN_MAX).collect(),
@@ -273,7 +273,7 @@ impl SpaceTime {
             now,
             known_until: scene.frame.simulated_until,
             rows: &self.rows,
-            marks: &self.marks,
+            marks: &self.contents,
             intervals: &self.intervals,
             trace: session.trace(),
             classes: &self.classes.by_task,
@@ -302,7 +302,7 @@ impl SpaceTime {
             return false;
         }
         let session = cx.props().frame.session();
-        let (first, end) = self.marks.range;
+        let (first, end) = self.contents.range;
         self.target = seq.map(|seq| PointerTarget {
             seq,
             cone: cone(session.trace(), seq, first.min(seq)..end.max(Seq(seq.0 + 1))),
@@ -334,9 +334,11 @@ impl SpaceTime {
                     None => format!("{at} · {description}"),
                 }
             }
-            None if self.marks.is_truncated => scene.translate(Text::SpaceTimeTruncated).to_owned(),
+            None if self.contents.is_truncated => {
+                scene.translate(Text::SpaceTimeTruncated).to_owned()
+            }
             None if frame.view.workers.len() > axes::WORKERS_MAX => {
-                scene.fill(Text::SpaceTimeFirstWorkers, &[&axes::WORKERS_MAX.to_string()])
+                scene.translate_with(Text::SpaceTimeFirstWorkers, &[&axes::WORKERS_MAX.to_string()])
             }
             None => scene.translate(Text::SpaceTimeHint).to_owned(),
         };

@@ -64,7 +64,7 @@ fn role_span(
     // The running protocol's own words for roles and terms, such as "primary" and "view".
     let vocabulary = scene.vocabulary();
     let name = span.role.map_or(scene.translate(Text::Crashed), |role| vocabulary.role_name(role));
-    let term_label = vocabulary.term_label(span.period);
+    let term_label = vocabulary.term_label(span.term);
     let title = format!(
         "{} · {} · {}",
         node.name,

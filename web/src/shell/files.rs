@@ -1,6 +1,9 @@
 //! Opens files that the user picks or drops on the page.
 //!
-//! A folder, or a set of files that includes a Kubernetes cluster dump, is shown as a cluster. A database of runs has its contents listed. Otherwise the first file is simulated, unless it is a history of client operations, a trace or an experiment. Those go to the laboratory, a separate page that analyses them.
+//! A folder, or a set of files that includes a Kubernetes cluster dump, is shown as a cluster. A
+//! database of runs has its contents listed. Otherwise the first file is simulated, unless it is a
+//! history of client operations, a trace or an experiment. Those go to the laboratory, a separate
+//! page that analyses them.
 
 mod folder;
 

@@ -1,6 +1,8 @@
-//! The headline above the stage (the animated picture of the run): a sentence describing the current state, and a button for a suggested next action.
+//! The headline above the stage (the animated picture of the run): a sentence describing the
+//! current state, and a button for a suggested next action.
 //!
-//! Both are derived from the current frame (a snapshot of the run) alone, so they also work for shared links, lessons and the user's own runs.
+//! Both are derived from the current frame (a snapshot of the run) alone, so they also work for
+//! shared links, lessons and the user's own runs.
 
 use crate::boards::resilience;
 use crate::state::action::input_command;
@@ -13,7 +15,7 @@ use switchyard::trace::Violation;
 use switchyard::view::{ControlView, Health, WorkerView};
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::describe_violation;
-use switchyard_picture::wording::vocabulary::{broken_rule_question, protocol_profile};
+use switchyard_picture::wording::vocabulary::{injected_bug_description, protocol_profile};
 use yew::Html;
 
 /// A headline's text and suggested action.
@@ -45,7 +47,8 @@ impl Headline {
             .iter()
             .any(|text| headline.message == scene.translate(*text));
         let is_before_first_event = view.next == Seq(0);
-if scene.frame.playing || scene.frame.at_end() || !(awaits_leader || is_before_first_event) {
+        if scene.frame.playing || scene.frame.at_end() || !(awaits_leader || is_before_first_event)
+        {
             return headline;
         }
         // Playback is paused at the start or before a leader is elected, so offer to play.
@@ -63,12 +66,13 @@ if scene.frame.playing || scene.frame.at_end() || !(awaits_leader || is_before_f
         }
         // A run that has no task classes and breaks a protocol rule on purpose asks "What if ...?".
         if let Some(question) =
-            broken_rule_question(view, scene.ui.lang).filter(|_| view.classes.is_empty())
+            injected_bug_description(view, scene.ui.lang).filter(|_| view.classes.is_empty())
         {
             return Self { message: question.to_owned(), suggested_action: None };
         }
         if scene.ui.shows_picture(&scene.frame) {
-            // The scenario's topic-specific picture explains itself and has its own parameter control, so no action is offered.
+            // The scenario's topic-specific picture explains itself and has its own parameter
+            // control, so no action is offered.
             Self { message: scenario_headline_text(scene), suggested_action: None }
         } else if view.control.len() > 1 {
             Self::for_control_nodes(scene)
@@ -157,7 +161,8 @@ if scene.frame.playing || scene.frame.at_end() || !(awaits_leader || is_before_f
                 } else {
                     restart(first)
                 };
-                // A partitioned leader steps down, so if any links are cut, the crashed node may have been a follower.
+                // A partitioned leader steps down, so if any links are cut, the crashed node may
+                // have been a follower.
                 let text = if frame.view.cuts.is_empty() {
                     Text::HeadlineLeaderCrashed
                 } else {

@@ -7,13 +7,15 @@ use crate::widgets::icons::icon;
 use switchyard_picture::text::Text;
 use yew::{Html, html};
 
-/// Renders the notice bar from `scene`, the page's shared render state, or nothing if there is no offer.
+/// Renders the notice bar from `scene`, the page's shared render state, or nothing if there is no
+/// offer.
 pub fn offer_bar(scene: &Scene) -> Html {
     scene.ui.offer.as_ref().map(|offer| bar(scene, offer)).unwrap_or_default()
 }
 
 fn bar(scene: &Scene, offer: &Offer) -> Html {
-    // The offer is to restore the autosaved run of a closed tab, or to save the current run as a file.
+    // The offer is to restore the autosaved run of a closed tab, or to save the current run as a
+    // file.
     let (request, label) = match offer {
         Offer::Continue(saved_run) => (SaveCommand::Fetch(saved_run.clone()), Text::Continue),
         Offer::File(_) => (SaveCommand::SaveAsFile, Text::SaveFile),

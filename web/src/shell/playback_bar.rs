@@ -1,4 +1,6 @@
-//! The transport bar, which has a fixed position and holds the playback controls: play, step, speed, the timeline with its playhead, branches (alternative continuations of the run) and the clock.
+//! The transport bar, which has a fixed position and holds the playback controls: play, step,
+//! speed, the timeline with its playhead, branches (alternative continuations of the run) and the
+//! clock.
 
 use super::timeline_marks::timeline_marks;
 use crate::dialogs::branches::{branch_selector, branch_tree, seek_to_pointer_callback};
@@ -19,7 +21,8 @@ const COLUMNS: usize = 200;
 /// Maximum number of leadership periods drawn on the timeline.
 const LEADERS_MAX: usize = 200;
 
-/// Renders the transport bar from `scene`, the page's state. The page's current mode supplies an `overlay` for the timeline and `trailing` content to follow it.
+/// Renders the transport bar from `scene`, the page's state. The page's current mode supplies an
+/// `overlay` for the timeline and `trailing` content to follow it.
 pub fn playback_bar(scene: &Scene, [overlay, trailing]: [Html; 2]) -> Html {
     // The snapshot of the run at the playhead.
     let frame = &scene.frame;
@@ -34,7 +37,8 @@ pub fn playback_bar(scene: &Scene, [overlay, trailing]: [Html; 2]) -> Html {
             { branch_selector(scene) }
             { breakpoints_button(scene) }
             <output class="clock" id="clock" data-testid="time" aria-label={scene.translate(Text::Time)}>
-                // Filled in by `Painter`, which updates the animated elements on every animation frame without a new render.
+                // Filled in by `Painter`, which updates the animated elements on every animation
+                // frame without a new render.
             </output>
             if frame.cannot_keep_up { <span class="behind" aria-hidden="true">{ "⌛" }</span> }
         </footer>

@@ -22,7 +22,8 @@ const FONT: Font = Font { size: 13.5, bold: true };
 
 /// Renders a symbol for each group of marks, with a label on whichever side has enough space.
 pub fn timeline_marks(scene: &Scene) -> Html {
-    // A frame is a snapshot of the run. `final_frame` is set once the run has been computed to its end.
+    // A frame is a snapshot of the run. `final_frame` is set once the run has been computed to its
+    // end.
     let frame = &scene.frame;
     let lang = scene.ui.lang;
     let width = browser::estimated_timeline_width();
@@ -137,7 +138,7 @@ fn describe(scene: &Scene, listed: &[TimelineMark], count: usize) -> String {
     };
     let mut lines: Vec<_> = listed.iter().map(sentence).collect();
     if count > listed.len() {
-        lines.push(scene.fill(Text::AndMore, &[&(count - listed.len()).to_string()]));
+        lines.push(scene.translate_with(Text::AndMore, &[&(count - listed.len()).to_string()]));
     }
     lines.join("\n")
 }

@@ -48,7 +48,8 @@ pub struct HoverTarget {
     content: String,
     /// The glossary term, if the element is one.
     term: Option<String>,
-    /// The stage (animated picture of a run) that contains the element. Comparisons show several side by side.
+    /// The stage (animated picture of a run) that contains the element. Comparisons show several
+    /// side by side.
     side: StageSide,
     x: f64,
     y: f64,
@@ -108,7 +109,12 @@ impl Component for Tooltip {
         };
         let mut scene = cx.props().clone();
         // A comparison of consensus protocols has one frame (snapshot of a run) per protocol.
-        if let Some(protocol_frame) = cx.props().frame.protocol_frames.iter().find(|protocol_frame| protocol_frame.side == *side)
+        if let Some(protocol_frame) = cx
+            .props()
+            .frame
+            .protocol_frames
+            .iter()
+            .find(|protocol_frame| protocol_frame.side == *side)
         {
             scene.frame = protocol_frame.clone();
         }
@@ -174,7 +180,8 @@ fn card_of(scene: &Scene, token: &str) -> Option<Card> {
     let subject = parse_data_about_token(token)?;
     let session = frame.session();
     let card = |title: String, state: String| {
-        // Explanations are available only for the displayed timeline of the run, not for the one that it is compared with.
+        // Explanations are available only for the displayed timeline of the run, not for the one
+        // that it is compared with.
         if frame.side == StageSide::Compared {
             return Some(Card { title, lines: vec![state] });
         }
@@ -212,7 +219,7 @@ fn card_of(scene: &Scene, token: &str) -> Option<Card> {
             let state = format!(
                 "{} · {}",
                 frame.class_name(scene.ui.lang, detail.task.class),
-                scene.fill(status, &[&node])
+                scene.translate_with(status, &[&node])
             );
             card(frame.task_name(id), state)
         }
@@ -229,7 +236,10 @@ fn card_of(scene: &Scene, token: &str) -> Option<Card> {
                 [worker.running.len(), worker.queue.length].map(|count| count.to_string());
             card(
                 worker.name.clone(),
-                scene.fill(Text::WorkerTooltip, &[scene.translate(health), &running, &waiting]),
+                scene.translate_with(
+                    Text::WorkerTooltip,
+                    &[scene.translate(health), &running, &waiting],
+                ),
             )
         }
         SelectedItem::Replica(id) => {

@@ -16,7 +16,8 @@ const CUSTOM: &str = "own";
 /// Option value in the scenario selector for the editable job table.
 const JOBS: &str = "jobs";
 
-/// Renders the page header from `scene`, the page's current state. Its first link skips to the stage (the animated picture of the run).
+/// Renders the page header from `scene`, the page's current state. Its first link skips to the
+/// stage (the animated picture of the run).
 pub fn top_bar(scene: &Scene) -> Html {
     let lang = scene.ui.lang;
     html! {

@@ -1,4 +1,5 @@
-//! The caption under the stage (the animated view of the run): the latest event, paced so that it can be read.
+//! The caption under the stage (the animated view of the run): the latest event, paced so that it
+//! can be read.
 //!
 //! During playback each sentence stays long enough to be read. Events skipped in the meantime
 //! appear in the event list.
@@ -6,7 +7,7 @@
 use crate::browser;
 use crate::state::{Command, Layout, Scene};
 use crate::widgets::icons::icon;
-use crate::widgets::next_suggestion::next_button;
+use crate::widgets::next_suggestion::next_suggestion_button;
 use crate::widgets::script::editor_button;
 use switchyard_picture::script::role_for_picture;
 use switchyard_picture::subject::Picture;
@@ -24,7 +25,8 @@ pub struct Caption {
     since_ms: f64,
 }
 
-/// Returns the caption for what is on the stage: a picture dedicated to the scenario's topic, or the whole cluster.
+/// Returns the caption for what is on the stage: a picture dedicated to the scenario's topic, or
+/// the whole cluster.
 fn caption(scene: &Scene) -> StageCaption {
     let picture = scene
         .ui
@@ -108,7 +110,7 @@ impl Component for Caption {
                     <button class="plain boxed" data-testid="closer" aria-pressed={layout.shows_details.to_string()} onclick={scene.command_callback(Command::SetLayout(toggled_layout))}>
                         { scene.translate(label) }{ icon(if layout.shows_details { "down" } else { "up" }) }
                     </button>
-                    if scene.frame.at_end() { { next_button(scene) } }
+                    if scene.frame.at_end() { { next_suggestion_button(scene) } }
                 }
             </div>
         }

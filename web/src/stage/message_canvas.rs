@@ -1,4 +1,5 @@
-//! Draws thousands of messages as small discs on a canvas over the worker map (the heat map of a large cluster), with one call per animation frame.
+//! Draws thousands of messages as small discs on a canvas over the worker map (the heat map of a
+//! large cluster), with one call per animation frame.
 
 use super::draw_batch::{self, DrawBatch};
 use super::style::MessageStyle;

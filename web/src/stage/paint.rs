@@ -1,4 +1,5 @@
-//! Imperative painting of the elements of the stage (the picture of the cluster) that move on every animation frame.
+//! Imperative painting of the elements of the stage (the picture of the cluster) that move on every
+//! animation frame.
 //!
 //! Messages, task progress, the clock and the playheads are written directly to the DOM, and only
 //! when they change. Yew owns all other attributes and never touches these. Over a tile map of many
@@ -80,7 +81,7 @@ pub struct Painter {
     /// Cached message paths, keyed by sender and receiver.
     tracks: BTreeMap<(Site, Site), Track>,
     /// The canvas for messages, if the workers are drawn as a tile map.
-    /*>>message_canvas*/ swarm: Option<MessageCanvas>,
+    message_canvas: Option<MessageCanvas>,
     reduced_motion: bool,
 }
 
@@ -94,7 +95,7 @@ impl Painter {
             arcs: Vec::new(),
             layout: StageLayout::default(),
             tracks: BTreeMap::new(),
-            swarm: None,
+            message_canvas: None,
             reduced_motion: false,
         }
     }
@@ -155,10 +156,11 @@ impl Painter {
     pub fn measure(&mut self, document: &Document) {
         self.reduced_motion = browser::prefers_reduced_motion();
         self.tracks.clear();
-        self.swarm = None;
+        self.message_canvas = None;
         self.layout = StageLayout::default();
         let Some(stage_element) = self.element(document, "yard") else { return };
-        let Some((gateway, control_plane)) = rect(&stage_element, "gateway").zip(rect(&stage_element, "hub"))
+        let Some((gateway, control_plane)) =
+            rect(&stage_element, "gateway").zip(rect(&stage_element, "hub"))
         else {
             return;
         };
@@ -188,15 +190,15 @@ impl Painter {
             // the traffic.
             let has_worker_cards =
                 self.layout.rects.keys().any(|site| matches!(site, Site::Worker(_)));
-            let edge = (!has_worker_cards && self.layout.worker_grid.width > 0.0)
-                .then(|| geometry::straight_track(control_plane, self.layout.worker_grid).svg_path());
+            let edge = (!has_worker_cards && self.layout.worker_grid.width > 0.0).then(|| {
+                geometry::straight_track(control_plane, self.layout.worker_grid).svg_path()
+            });
             set_attribute(&path, "d", &edge.unwrap_or_default());
         }
-        self.swarm = stage_element
-            .query_selector(".map-frame")
-            .ok()
-            .flatten()
-            .and_then(|map| MessageCanvas::new(&stage_element, relative_rect(&stage_element, &map)));
+        self.message_canvas =
+            stage_element.query_selector(".map-frame").ok().flatten().and_then(|map| {
+                MessageCanvas::new(&stage_element, relative_rect(&stage_element, &map))
+            });
         self.dots.iter_mut().for_each(Dot::clear_position);
     }
 
@@ -257,7 +259,7 @@ impl Painter {
         }
         let now = world.now();
         let mut used = 0;
-        let mut message_canvas = self.swarm.take();
+        let mut message_canvas = self.message_canvas.take();
         for message in world.messages() {
             let fraction = self.progress(&message, now);
             if let Some(message_canvas) = &mut message_canvas {
@@ -274,7 +276,11 @@ impl Painter {
                 if let Some(point) =
                     self.position(&message, fraction).filter(|_| !is_between_replicas)
                 {
-                    message_canvas.add(MessageStyle::from_message(&message, world), [point; 2], 0.0);
+                    message_canvas.add(
+                        MessageStyle::from_message(&message, world),
+                        [point; 2],
+                        0.0,
+                    );
                     continue;
                 }
             }
@@ -291,8 +297,8 @@ impl Painter {
             dot.move_to(point);
             used += 1;
         }
-        self.swarm = message_canvas;
-        if let Some(message_canvas) = &mut self.swarm {
+        self.message_canvas = message_canvas;
+        if let Some(message_canvas) = &mut self.message_canvas {
             message_canvas.draw();
         }
         for dot in &mut self.dots[used..] {

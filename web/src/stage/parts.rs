@@ -1,4 +1,5 @@
-//! Components shared by the parts of the cluster diagram: the gateway, the ring of control nodes and the worker cards.
+//! Components shared by the parts of the cluster diagram: the gateway, the ring of control nodes
+//! and the worker cards.
 
 use crate::browser;
 use crate::state::{Command, SelectedItem};
@@ -11,7 +12,8 @@ pub(super) fn partition_icon(partition_label: Option<&str>) -> Html {
     html! { <span class="cut-mark" role="img" aria-label={label.to_owned()} title={label.to_owned()} data-testid="cut">{ "✂" }</span> }
 }
 
-/// Returns a click handler that opens the inspector (the details panel) on `subject`. Keyboard activation also moves the focus there, and Escape moves it back.
+/// Returns a click handler that opens the inspector (the details panel) on `subject`. Keyboard
+/// activation also moves the focus there, and Escape moves it back.
 pub(super) fn inspect_on_click(
     emit: &Callback<Command>,
     subject: SelectedItem,

@@ -1,4 +1,5 @@
-//! The topic-specific picture of a scenario, shown on the stage (the page's main area). Yew renders the container, and a [`PicturePainter`] draws into it on every animation frame.
+//! The topic-specific picture of a scenario, shown on the stage (the page's main area). Yew renders
+//! the container, and a [`PicturePainter`] draws into it on every animation frame.
 
 use super::roving_focus;
 use crate::browser;

@@ -114,7 +114,8 @@ struct Props {
     /// Whether the user has selected this node.
     chosen: bool,
     is_tab_stop: bool,
-    /// Whether this node's state differs in the branch (alternative timeline) that the run is compared with.
+    /// Whether this node's state differs in the branch (alternative timeline) that the run is
+    /// compared with.
     differs: bool,
     /// The diagram that this ring is in, when several are shown side by side.
     side: StageSide,
@@ -124,8 +125,17 @@ struct Props {
 /// One node of the ring.
 #[component]
 fn Glyph(props: &Props) -> Html {
-    let Props { model, index, count, vocabulary, chosen, is_tab_stop, differs, side: diagram_side, emit } =
-        props;
+    let Props {
+        model,
+        index,
+        count,
+        vocabulary,
+        chosen,
+        is_tab_stop,
+        differs,
+        side: diagram_side,
+        emit,
+    } = props;
     let [x, y] = ring_position(*index, *count);
     let id = model.id;
     let subject = SelectedItem::Replica(id);
@@ -150,7 +160,7 @@ fn Glyph(props: &Props) -> Html {
                         transform="rotate(-90 40 40)" />
                 }
                 { body(model) }
-                { for model.ballots.iter().map(|ballot| dot(ballot, *index, *count)) }
+                { for model.vote_markers.iter().map(|ballot| dot(ballot, *index, *count)) }
                 <text x="40" y="41">{ &model.term_label }</text>
                 if model.role == Role::Leader && model.health != Health::Crashed {
                     <path class="crown" d={CROWN_PATH} />

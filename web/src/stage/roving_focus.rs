@@ -1,4 +1,5 @@
-//! Roving focus: arrow keys move among the nodes of the stage (the animated picture of the cluster).
+//! Roving focus: arrow keys move among the nodes of the stage (the animated picture of the
+//! cluster).
 //!
 //! The ring of control nodes is one tab stop, and the worker cards are another. Within a group, an
 //! arrow key moves to the nearest node in its direction, and Home and End to the first and last.

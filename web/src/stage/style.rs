@@ -1,4 +1,5 @@
-//! The style of a message in the animated cluster diagram: the shape shows its kind, and the colour its task's class or its sender's consensus term.
+//! The style of a message in the animated cluster diagram: the shape shows its kind, and the colour
+//! its task's class or its sender's consensus term.
 
 use crate::widgets::colour::Colours;
 use switchyard::consensus::MessagePurpose;
@@ -40,7 +41,8 @@ impl MessageStyle {
     /// task's class or, between control nodes, on the sender's term.
     pub(super) fn from_message(message: &MessageView, world: &World) -> Self {
         let shape = match message.what {
-            // Requests to submit, run (`Order`), take back (`Recall`) or cancel a task, a leader's announcement, and an operator's change.
+            // Requests to submit, run (`Order`), take back (`Recall`) or cancel a task, a leader's
+            // announcement, and an operator's change.
             MessageKind::Submit
             | MessageKind::Order
             | MessageKind::Recall
@@ -48,9 +50,9 @@ impl MessageStyle {
             | MessageKind::Announce
             | MessageKind::Operate => Shape::Request,
             // A task is done, or was stopped and returned.
-MessageKind::Reply | MessageKind::Report | MessageKind::Returned => Shape::Reply,
+            MessageKind::Reply | MessageKind::Report | MessageKind::Returned => Shape::Reply,
             // `Expired` concerns a client's session.
-MessageKind::Ack | MessageKind::Redirect | MessageKind::Expired => Shape::Ack,
+            MessageKind::Ack | MessageKind::Redirect | MessageKind::Expired => Shape::Ack,
             MessageKind::Heartbeat | MessageKind::LeaderBeat | MessageKind::Resilience(_) => {
                 Shape::Heartbeat
             }
@@ -65,7 +67,8 @@ MessageKind::Ack | MessageKind::Redirect | MessageKind::Expired => Shape::Ack,
             MessageKind::AppendReply | MessageKind::SnapshotReply | MessageKind::ReadIndexReply => {
                 Shape::Ack
             }
-            // Messages of protocols other than Raft. `Ask` requests support for a leader, and `State` is a state transfer.
+            // Messages of protocols other than Raft. `Ask` requests support for a leader, and
+            // `State` is a state transfer.
             MessageKind::Protocol(name) => match name.purpose() {
                 MessagePurpose::Ask => Shape::Vote,
                 MessagePurpose::Vote => Shape::VoteReply,
@@ -148,11 +151,11 @@ MessageKind::Ack | MessageKind::Redirect | MessageKind::Expired => Shape::Ack,
             _ => 2.8,
         };
         let colour = match usize::from(self.colour_index) {
-            class @ 0..CLASSES => colours.class(class as u16),
+            class @ 0..CLASSES => colours.task_class(class as u16),
             term if term > CLASSES && term < CLASSES + TERMS => {
                 colours.term((term - CLASSES - 1) as u64)
             }
-            _ => &colours.soft,
+            _ => &colours.muted_text,
         };
         let filled = matches!(self.shape, Shape::Request | Shape::Vote | Shape::Append);
         (radius, colour, filled, if self.lost { 0.4 } else { 1.0 })

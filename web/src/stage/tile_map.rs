@@ -1,4 +1,5 @@
-//! The map of workers, for clusters too large to show a detailed card per worker: a tile for each, grouped by region.
+//! The map of workers, for clusters too large to show a detailed card per worker: a tile for each,
+//! grouped by region.
 //!
 //! Up to `TILES_MAX` workers, a tile shows processor load and queue length; above that, only a heat
 //! map colour. On a new frame, only the tiles that changed are repainted on the canvas. The map is
@@ -91,7 +92,8 @@ pub struct TileMap {
     colours: Option<(Theme, Lang, Colours)>,
     /// The style in which each tile was last painted.
     painted: Vec<TileStyle>,
-    /// Whether the last paint outlined any tiles as differing from the compared branch (an alternative history of the run, shown beside it).
+    /// Whether the last paint outlined any tiles as differing from the compared branch (an
+    /// alternative history of the run, shown beside it).
     has_outlines: bool,
     /// The rectangles that are waiting to be drawn together.
     batch: DrawBatch,
@@ -110,7 +112,8 @@ struct Finger {
 
 impl Component for TileMap {
     type Message = Msg;
-    /// The page's shared render state. `frame` is a snapshot of the run, and `frame.side` says whether that is the current or the compared branch.
+    /// The page's shared render state. `frame` is a snapshot of the run, and `frame.side` says
+    /// whether that is the current or the compared branch.
     type Properties = Scene;
 
     fn create(_cx: &Context<Self>) -> Self {
@@ -236,7 +239,7 @@ impl Component for TileMap {
         html! {
             <div class="map" data-site="grid" data-testid="field" data-count={count.to_string()}>
                 <div class="map-frame" id={scene.frame.side.element_id("field")} ref={self.container.clone()} tabindex="0" role="application" data-testid="field-map"
-                    data-aim={target.map(|id| id.0.to_string())} aria-label={scene.fill(Text::WorkerMapLabel, &[&count.to_string()])} aria-describedby={scene.frame.side.element_id("field-said")}
+                    data-aim={target.map(|id| id.0.to_string())} aria-label={scene.translate_with(Text::WorkerMapLabel, &[&count.to_string()])} aria-describedby={scene.frame.side.element_id("field-said")}
                     onscroll={link.callback(|_| Msg::Scrolled)} onkeydown={self.key_handler(cx)} onblur={link.callback(|_| Msg::Leave)} {onwheel}>
                     <canvas ref={self.canvas.clone()} aria-hidden="true" ~style={format!("width:{width}px;height:{height}px")}
                         {onpointermove} onpointerdown={finger(true)} onpointerup={finger(false)} onpointercancel={finger(false)}
@@ -324,7 +327,10 @@ impl TileMap {
             format!(
                 "{} · {}",
                 worker.name,
-                scene.fill(Text::WorkerTooltip, &[scene.translate(health), &running, &waiting])
+                scene.translate_with(
+                    Text::WorkerTooltip,
+                    &[scene.translate(health), &running, &waiting]
+                )
             )
         };
         if let Some(worker) = self.target.and_then(|id| scene.frame.worker(id)) {
@@ -332,7 +338,7 @@ impl TileMap {
         }
         let down = view.workers.iter().filter(|worker| worker.health == Health::Crashed).count();
         let busy = view.workers.iter().filter(|worker| !worker.running.is_empty()).count();
-        scene.fill(
+        scene.translate_with(
             Text::WorkerMapSummary,
             &[&count.to_string(), &busy.to_string(), &down.to_string()],
         )
@@ -411,7 +417,7 @@ impl TileMap {
 
     fn paint_region_names(&self, context: &CanvasRenderingContext2d, colours: &Colours) {
         context.set_global_alpha(1.0);
-        context.set_fill_style_str(&colours.soft);
+        context.set_fill_style_str(&colours.muted_text);
         context.set_font(&format!("11px {}", colours.font_family));
         for (name, x, y) in &self.layout.region_labels {
             // If drawing a name fails, the grouping of tiles still shows the region.
@@ -499,9 +505,9 @@ pub fn legend(scene: &Scene) -> Html {
 fn heat_style(heat: LoadLevel, colours: &Colours) -> (&str, f64) {
     match heat {
         LoadLevel::Down => (&colours.bad, 0.85),
-        LoadLevel::Idle => (&colours.soft, 0.18),
+        LoadLevel::Idle => (&colours.muted_text, 0.18),
         LoadLevel::Busy => (&colours.accent, 0.42),
-        LoadLevel::Warm => (colours.class(1), 0.75),
-        LoadLevel::Hot => (colours.class(1), 1.0),
+        LoadLevel::Warm => (colours.task_class(1), 0.75),
+        LoadLevel::Hot => (colours.task_class(1), 1.0),
     }
 }

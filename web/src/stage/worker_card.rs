@@ -20,7 +20,8 @@ pub(super) struct Props {
     /// Whether the user has selected this worker.
     pub chosen: bool,
     pub is_tab_stop: bool,
-    /// Whether this worker's state differs in the compared branch (an alternative history of the run).
+    /// Whether this worker's state differs in the compared branch (an alternative history of the
+    /// run).
     pub differs: bool,
     /// The cluster diagram that the card belongs to, when several are shown side by side.
     pub side: StageSide,
@@ -49,7 +50,8 @@ pub(super) fn WorkerCard(props: &Props) -> Html {
         label = format!("{label}, {}", lang.translate(Text::Differs));
     }
     let state = model.state_label(*lang);
-// Each `data-about` attribute holds a token for the worker, task or container that its element shows.
+    // Each `data-about` attribute holds a token for the worker, task or container that its element
+    // shows.
     html! {
         <article class={classes!("card", condition, chosen.then_some("chosen"), differs.then_some("differs"))} data-testid="card" data-site={format!("worker-{}", model.id.0)}
             data-about={data_about_token(SelectedItem::Worker(model.id))}
@@ -61,7 +63,8 @@ pub(super) fn WorkerCard(props: &Props) -> Html {
             </button>
             <span class="card-state">{ state }{ partition_icon(model.unreachable_label.as_deref()) }</span>
             <div class={classes!("runs", (model.running_count > 1).then_some("many"))}>
-                // A chip is the small block for one task. `wait_level` grades its wait relative to its work.
+                // A chip is the small block for one task. `wait_level` grades its wait relative to
+                // its work.
                 { for model.running.iter().map(|chip| html! {
                     <div key={chip.id.0} class={format!("run c-{} age-{}", chip.class, chip.wait_level)} data-testid="run" data-name={chip.name.clone()}
                         data-about={data_about_token(SelectedItem::Task(chip.id))} onclick={select(SelectedItem::Task(chip.id))}>

@@ -22,9 +22,9 @@ use super::selection::SelectedItem;
 use super::ui::{Dialog, Ui};
 use history::{compare, jump, redo, undo};
 use node::{
-    UNSYNCED_WRITES, add_control_node, add_worker, allowed_command, apply_to_selected_node,
-    apply_to_selected_replica, apply_to_selected_worker, crash_leader, impair, isolate,
-    joint_change, lying_disk, partition_halves, restore_full_speed, slow_down_selected,
+    UNSYNCED_WRITES, add_control_node, add_worker, apply_to_selected_node,
+    apply_to_selected_replica, apply_to_selected_worker, command_if_allowed, crash_leader, impair,
+    isolate, joint_change, lying_disk, partition_halves, restore_full_speed, slow_down_selected,
 };
 use service::{roll_out, scale};
 use switchyard::clock::Time;
@@ -54,7 +54,8 @@ pub struct ActionContext<'a> {
     pub has_exercise: bool,
     /// Whether presentation mode is on.
     pub is_presenting: bool,
-    /// Whether the stage (the page's animated area) shows the scenario's own picture, or `None` if no picture is available.
+    /// Whether the stage (the page's animated area) shows the scenario's own picture, or `None` if
+    /// no picture is available.
     pub shows_picture: Option<bool>,
 }
 
@@ -121,8 +122,8 @@ fn command_for(context: &ActionContext, verb: Verb) -> Result<Command, String> {
         Verb::ScaleDown => scale(context, -1),
         Verb::Rollout => roll_out(context),
         // `All::All` is the placeholder for an input without an argument.
-        Verb::ServicesDown => allowed_command(context, Input::Down(All::All)),
-        Verb::ServicesUp => allowed_command(context, Input::Up(All::All)),
+        Verb::ServicesDown => command_if_allowed(context, Input::Down(All::All)),
+        Verb::ServicesUp => command_if_allowed(context, Input::Up(All::All)),
         Verb::Isolate => isolate(context),
         Verb::Impair => impair(context),
         Verb::TimeOut => apply_to_selected_replica(context, Input::Timeout),
@@ -162,11 +163,11 @@ fn command_for(context: &ActionContext, verb: Verb) -> Result<Command, String> {
         }),
         Verb::AddControl => add_control_node(context),
         Verb::PartitionInHalf => partition_halves(context),
-        Verb::SplitVote => allowed_command(context, Input::SplitVote(All::All)),
-        Verb::AlignTimers => allowed_command(context, Input::AlignTimers(All::All)),
-        Verb::SpreadTimers => allowed_command(context, Input::SpreadTimers(All::All)),
+        Verb::SplitVote => command_if_allowed(context, Input::SplitVote(All::All)),
+        Verb::AlignTimers => command_if_allowed(context, Input::AlignTimers(All::All)),
+        Verb::SpreadTimers => command_if_allowed(context, Input::SpreadTimers(All::All)),
         Verb::CrashLeader => crash_leader(context),
-        Verb::Heal => allowed_command(context, Input::Heal(All::All)),
+        Verb::Heal => command_if_allowed(context, Input::Heal(All::All)),
         Verb::AddWorker => add_worker(context),
         Verb::Race => race(context),
         Verb::Protocols => Ok(Command::ToggleDialog(Dialog::Protocols)),
@@ -211,7 +212,9 @@ fn write_script(context: &ActionContext) -> Result<Command, String> {
     }
     let policy_role = scripted_role(context.frame.session().scenario())
         .or(role_for_picture(context.frame.picture_kind));
-    Ok(Command::Script(policy_role.map_or(ScriptRequest::OpenSample(Role::Queue), ScriptRequest::Open)))
+    Ok(Command::Script(
+        policy_role.map_or(ScriptRequest::OpenSample(Role::Queue), ScriptRequest::Open),
+    ))
 }
 
 fn unavailable(context: &ActionContext, text: Text) -> Result<Command, String> {
@@ -227,8 +230,8 @@ fn play(context: &ActionContext) -> Command {
 }
 
 fn to_start(context: &ActionContext) -> Result<Command, String> {
-let next_event = context.frame.view.next;
-if next_event == Seq(0) {
+    let next_event = context.frame.view.next;
+    if next_event == Seq(0) {
         unavailable(context, Text::AtStart)
     } else {
         Ok(Command::Seek(Time::ZERO))
@@ -247,7 +250,11 @@ fn to_end(context: &ActionContext) -> Result<Command, String> {
 }
 
 fn step(context: &ActionContext) -> Result<Command, String> {
-    if context.frame.at_end() { unavailable(context, Text::NoMoreEvents) } else { Ok(Command::Step) }
+    if context.frame.at_end() {
+        unavailable(context, Text::NoMoreEvents)
+    } else {
+        Ok(Command::Step)
+    }
 }
 
 fn step_back(context: &ActionContext) -> Result<Command, String> {

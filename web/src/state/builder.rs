@@ -71,7 +71,7 @@ pub struct BuilderState {
     /// The part whose controls are shown.
     pub selected: SystemPart,
     /// Whether the controls are shown on a narrow screen.
-/*>>shows_controls_on_narrow_screen*/     pub is_sheet_open: bool,
+    pub shows_controls_on_narrow_screen: bool,
     /// Whether the scenario's YAML is shown instead of the diagram.
     pub shows_yaml: bool,
     /// Path of the variable chosen for the search.
@@ -97,7 +97,7 @@ impl BuilderState {
             run_id,
             inputs: session.inputs().to_vec(),
             outcome: None,
-            is_sheet_open: false,
+            shows_controls_on_narrow_screen: false,
             shows_yaml: false,
             search_variable_path: None,
             is_search_due: false,
@@ -129,18 +129,21 @@ impl BuilderState {
 
     /// Returns the state for another run, keeping the user's choices where they still apply.
     #[must_use]
-/*>>for_new_run*/     pub fn carried_over(&self, session: &Session, run_id: u32) -> Self {
+    pub fn for_new_run(&self, session: &Session, run_id: u32) -> Self {
         let new = Self::new(session, run_id);
         let still_exists = match self.selected {
             SystemPart::Clients | SystemPart::Control => true,
             SystemPart::Tier(index) => index < new.system.tiers.len(),
             SystemPart::Fault(index) => index < new.system.faults.len(),
         };
-        let (selected, has_sheet) =
-            if still_exists { (self.selected, self.is_sheet_open) } else { (new.selected, false) };
+        let (selected, has_sheet) = if still_exists {
+            (self.selected, self.shows_controls_on_narrow_screen)
+        } else {
+            (new.selected, false)
+        };
         Self {
             selected,
-            is_sheet_open: has_sheet,
+            shows_controls_on_narrow_screen: has_sheet,
             shows_yaml: self.shows_yaml,
             search_variable_path: self.search_variable_path.clone(),
             ..new

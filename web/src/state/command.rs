@@ -40,7 +40,8 @@ pub enum Command {
     SeekEnd,
     /// Plays from the start.
     Replay,
-    /// Seeks to the event with this sequence number and selects its subject, such as its task or node.
+    /// Seeks to the event with this sequence number and selects its subject, such as its task or
+    /// node.
     ExplainEvent(Seq),
     /// Seeks to a cause of the explained event and selects its subject, keeping the original
     /// explanation open.
@@ -76,9 +77,11 @@ pub enum Command {
     TryPolicy(Input),
     /// Selects an item for the inspector.
     Select(SelectedItem),
-    /// Records which item on the stage (the animated view of the run) has the focus, so that Tab returns to it.
+    /// Records which item on the stage (the animated view of the run) has the focus, so that Tab
+    /// returns to it.
     Focus(SelectedItem),
-    /// Shows the diagram of the scenario's topic (its picture) on the stage for `true`, or else the whole cluster.
+    /// Shows the diagram of the scenario's topic (its picture) on the stage for `true`, or else the
+    /// whole cluster.
     ShowPicture(bool),
     /// Sets the picture's knob (its adjustable parameter) to the value at the given index.
     SetKnob(usize),
@@ -86,7 +89,8 @@ pub enum Command {
     ShowPanel(Tab),
     /// Pins a panel next to the selected one, or unpins it for `None`.
     PinPanel(Option<Tab>),
-    /// Sets whether the panel in the drawer, which holds the panels in a short window, covers the whole stage.
+    /// Sets whether the panel in the drawer, which holds the panels in a short window, covers the
+    /// whole stage.
     WidenPanel(bool),
     /// Changes the page layout.
     SetLayout(Layout),
@@ -99,7 +103,7 @@ pub enum Command {
     /// Starts the built-in scenario at the given index.
     OpenBuiltin(usize),
     /// Starts the default scenario with the given number of workers.
-/*>>OpenDefaultWithWorkers*/     OpenScaled(u16),
+    OpenDefaultWithWorkers(u16),
     /// Parses and starts a scenario.
     OpenText(String),
     /// Opens a file, given its name and bytes.
@@ -116,7 +120,8 @@ pub enum Command {
     Reset,
     /// Restarts the exercise for the student with the given ID.
     SetStudent(String),
-    /// Points the given link element to the current run in the playground (the full, standalone page).
+    /// Points the given link element to the current run in the playground (the full, standalone
+    /// page).
     LinkToPlayground(Element),
     /// Reports whether the link was copied to the clipboard.
     LinkCopied(bool),
@@ -129,7 +134,7 @@ pub enum Command {
     /// Dismisses the banner.
     DismissBanner,
     /// Shows a toast message for a short while.
-/*>>ShowToast*/     ShowNote(&'static str),
+    ShowToast(&'static str),
     /// Hides the toast message.
     HideNote,
     /// Reports whether a file is being dragged over the page.

@@ -59,7 +59,7 @@ impl Refusal {
             Self::Unreadable(ReadFailure::Empty) => {
                 lang.translate_with(Text::DatabaseEmpty, &[name])
             }
-            Self::Unreadable(ReadFailure::Foreign) => {
+            Self::Unreadable(ReadFailure::OtherApplication) => {
                 lang.translate(Text::DatabaseOfOtherApplication).to_owned()
             }
             Self::Unreadable(ReadFailure::Newer(version)) => lang.translate_with(

@@ -9,7 +9,8 @@ use switchyard::exercise::{Assignment, Exercise, Grade, RuleViolation};
 use switchyard::scenario::{RunConfig, Scenario, Step};
 use switchyard_picture::text::Lang;
 
-/// Local storage key for the completion codes (proofs of solved exercises) and the answers to prediction questions that the lesson pages read.
+/// Local storage key for the completion codes (proofs of solved exercises) and the answers to
+/// prediction questions that the lesson pages read.
 const STORAGE_KEY: &str = "learn";
 /// Storage key prefix for the last solution of a coding exercise seen by this browser.
 const SOLUTION_KIND: &str = "solution.v1";
@@ -120,7 +121,8 @@ impl ActiveExercise {
         browser::store(&self.storage_key(SOLUTION_KIND), source);
     }
 
-    /// Makes a solution from another computer the latest draft in the script editor. Does nothing if this browser has already seen it, so that later edits survive.
+    /// Makes a solution from another computer the latest draft in the script editor. Does nothing
+    /// if this browser has already seen it, so that later edits survive.
     pub fn adopt_solution(&self, source: &str) {
         let is_new =
             browser::load_stored(&self.storage_key(SOLUTION_KIND)).as_deref() != Some(source);
@@ -219,7 +221,8 @@ impl ActiveExercise {
     /// Returns the status of each goal in display order: conditions to reach, conditions to avoid,
     /// then conditions that must hold at the end.
     pub(crate) fn goal_statuses(&self, now: Time, is_finished: bool) -> Vec<GoalStatus> {
-        let Exercise { reach: to_reach, never: to_avoid, end: to_hold_at_end, .. } = self.assignment.exercise();
+        let Exercise { reach: to_reach, never: to_avoid, end: to_hold_at_end, .. } =
+            self.assignment.exercise();
         let Some(Ok(grade)) = &self.outcome else {
             return vec![GoalStatus::Open; to_reach.len() + to_avoid.len() + to_hold_at_end.len()];
         };

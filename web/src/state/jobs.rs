@@ -1,4 +1,5 @@
-//! The table of jobs of a textbook CPU scheduling problem as it was typed, and the requests that change it.
+//! The table of jobs of a textbook CPU scheduling problem as it was typed, and the requests that
+//! change it.
 
 use super::practice::{Practice, PracticeRequest};
 use switchyard::clock::Duration;
@@ -74,7 +75,7 @@ pub enum JobsRequest {
     /// Whether an arriving job is queued ahead of a job preempted at the same time.
     ArrivalFirst(bool),
     /// Whether the larger priority goes first.
-/*>>LargerPriorityFirst*/     LargerFirst(bool),
+    LargerPriorityFirst(bool),
     /// Whether SJF and SRTF compare the next CPU burst.
     NextBurst(bool),
     /// Whether a preempted job goes to the back.
@@ -181,7 +182,7 @@ impl JobTable {
                 self.setting_texts[field as usize] = text;
             }
             JobsRequest::ArrivalFirst(first) => self.settings.rules.arrival_first = first,
-            JobsRequest::LargerFirst(first) => self.settings.rules.larger_first = first,
+            JobsRequest::LargerPriorityFirst(first) => self.settings.rules.larger_first = first,
             JobsRequest::NextBurst(is_on) => self.settings.next_burst = is_on,
             JobsRequest::PreemptedToBack(is_on) => self.settings.preempted_to_back = is_on,
             JobsRequest::Practice(PracticeRequest::Begin(seed, has_io)) => {

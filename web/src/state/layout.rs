@@ -25,11 +25,13 @@ pub struct Layout {
     pub split: u32,
     /// Whether the window is wide enough for two panels side by side.
     pub fits_two_panels: bool,
-    /// Whether the panels and inspector are shown. Otherwise the stage (the animated view of the run) fills the page.
+    /// Whether the panels and inspector are shown. Otherwise the stage (the animated view of the
+    /// run) fills the page.
     pub shows_details: bool,
     /// Whether playback slows down automatically around elections.
     pub auto_slowdown: bool,
-    /// Whether scenarios open with the view of the whole cluster, instead of the diagram specific to their topic.
+    /// Whether scenarios open with the view of the whole cluster, instead of the diagram specific
+    /// to their topic.
     pub prefers_cluster_view: bool,
 }
 
@@ -55,7 +57,8 @@ impl Layout {
         let split = number("split").unwrap_or(500).clamp(SPLIT_MIN, SPLIT_MAX);
         let shows_details = browser::load_stored("closer").is_some_and(|value| value == "yes");
         let auto_slowdown = browser::load_stored("eased").is_none_or(|value| value == "yes");
-        let prefers_cluster_view = browser::load_stored("cluster").is_some_and(|value| value == "yes");
+        let prefers_cluster_view =
+            browser::load_stored("cluster").is_some_and(|value| value == "yes");
         Self {
             pinned_tab,
             panel_height: number("panels"),

@@ -13,7 +13,8 @@ use switchyard_picture::frame::ComparedBranch;
 /// The view that fills the page, with its state.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub enum Mode {
-    /// The stage (the animated picture of the run) with inspector and panels, or protocols side by side if the run compares them.
+    /// The stage (the animated picture of the run) with inspector and panels, or protocols side by
+    /// side if the run compares them.
     #[default]
     Run,
     /// The editor of a script beside the stage.
@@ -74,7 +75,8 @@ impl Mode {
         }
     }
 
-    /// Returns the open builder for modification. A suspended builder's search for the smallest sufficient capacity keeps running.
+    /// Returns the open builder for modification. A suspended builder's search for the smallest
+    /// sufficient capacity keeps running.
     pub fn builder_mut(&mut self) -> Option<&mut BuilderState> {
         match self {
             Self::Builder(builder) => Some(builder),

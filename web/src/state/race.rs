@@ -71,10 +71,11 @@ pub enum LaneRequest {
     Remove(usize),
     /// Changes a lane's policy to the one that the `Input` selects.
     Set(usize, Box<Input>),
-    /// Gives a lane the policies of the run outside the race, including a policy that the user has scripted.
-/*>>UseMainPolicies*/     Script(usize),
+    /// Gives a lane the policies of the run outside the race, including a policy that the user has
+    /// scripted.
+    UseMainPolicies(usize),
     /// Changes when a lane binds tasks to nodes.
-/*>>SetBinding*/     Bind(usize, Binding),
+    SetBinding(usize, Binding),
 }
 
 /// A request about the sweep.

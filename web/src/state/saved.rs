@@ -1,7 +1,10 @@
 //! Saved runs in the browser's storage: those saved under a name, and the autosaved state of a
 //! closed tab.
 //!
-//! A run is stored as the text of a link ([`switchyard::link`]): the scenario, the branches (alternative timelines) with their inputs, the time, the view and hashes. A [`SavedRun`] stored with it describes the run without decoding it. Anything read from browser storage or a file is untrusted and is validated like any link.
+//! A run is stored as the text of a link ([`switchyard::link`]): the scenario, the branches
+//! (alternative timelines) with their inputs, the time, the view and hashes. A [`SavedRun`] stored
+//! with it describes the run without decoding it. Anything read from browser storage or a file is
+//! untrusted and is validated like any link.
 //!
 //! A tab autosaves only after a manual change, since a user who just follows a link or watches has
 //! nothing to lose. It saves under its own ID, half a second after a change and every few seconds
@@ -189,7 +192,8 @@ pub fn unique_name(requested: &str, existing: &[SavedRun]) -> String {
         .unwrap_or_else(|| requested.clone())
 }
 
-/// Returns whether the run has state that cannot be found elsewhere: manual changes, a custom scenario or lanes (sets of policies that are compared side by side).
+/// Returns whether the run has state that cannot be found elsewhere: manual changes, a custom
+/// scenario or lanes (sets of policies that are compared side by side).
 pub fn has_user_changes(run_link: &RunLink) -> bool {
     let link = &run_link.link;
     let is_untouched =

@@ -32,7 +32,7 @@ impl Scene {
     }
 
     /// Returns the translation of `text` with its placeholders replaced by `values`.
-/*>>translate_with*/     pub fn fill(&self, text: Text, values: &[&str]) -> String {
+    pub fn translate_with(&self, text: Text, values: &[&str]) -> String {
         self.ui.lang.translate_with(text, values)
     }
 

@@ -1,6 +1,8 @@
 //! The state of the script editor, and the requests that change it.
 //!
-//! The active script is stored in the scenario, so shared links, undo and races (comparisons of policies) do not depend on this state. The editor's source differs from it only while the source has an error or the interpreter is loading.
+//! The active script is stored in the scenario, so shared links, undo and races (comparisons of
+//! policies) do not depend on this state. The editor's source differs from it only while the source
+//! has an error or the interpreter is loading.
 
 use super::draft::Draft;
 use super::exercise::ActiveExercise;
@@ -41,7 +43,9 @@ impl EditorState {
         }
     }
 
-    /// Returns the editor state with the newest draft (source saved in the browser) for `role`. If the scenario has a script, only a draft that is based on it and differs from it counts. Falls back to that script, and then to the role's first example.
+    /// Returns the editor state with the newest draft (source saved in the browser) for `role`. If
+    /// the scenario has a script, only a draft that is based on it and differs from it counts.
+    /// Falls back to that script, and then to the role's first example.
     pub fn for_role(scenario: &Scenario, role: Role) -> Self {
         let script = scenario.policies.script(role).map(|script| script.source());
         let is_applicable = |draft: &Draft| {

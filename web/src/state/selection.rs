@@ -1,6 +1,9 @@
 //! The selection, which all views share.
 //!
-//! Each element lists its subjects (the tasks, nodes and other items that it is about) in a `data-about` attribute, with one token per subject as returned by [`data_about_token`]. The selection is applied as CSS rules that match these tokens. Views therefore highlight it without re-rendering, and a new view only needs to set the attribute.
+//! Each element lists its subjects (the tasks, nodes and other items that it is about) in a
+//! `data-about` attribute, with one token per subject as returned by [`data_about_token`]. The
+//! selection is applied as CSS rules that match these tokens. Views therefore highlight it without
+//! re-rendering, and a new view only needs to set the attribute.
 
 use switchyard::ids::{ContainerId, NodeId, ReplicaId, Seq, ServiceId, TaskId};
 use switchyard::trace::{Event, Site};

@@ -16,7 +16,8 @@ use switchyard_picture::player::Player;
 use switchyard_picture::share::{OpenedLink, ViewRequest, encode, open_link};
 use switchyard_picture::text::{Lang, Text};
 
-/// Returns the URL fragment that reproduces the run with its branches (alternative timelines), current time, view and race (variants of the scenario that run side by side, one per lane).
+/// Returns the URL fragment that reproduces the run with its branches (alternative timelines),
+/// current time, view and race (variants of the scenario that run side by side, one per lane).
 pub fn fragment_of(player: &Player, ui: &Ui) -> String {
     encode(link_of(&player.session().borrow(), ui), player)
 }
@@ -36,7 +37,8 @@ pub fn link_of(session: &Session, ui: &Ui) -> RunLink {
     let view_params = [
         ("tab", Some(ui.tab.key().to_owned()).filter(|_| ui.tab != Tab::default())),
         // Whether the main area shows the picture of the scenario's topic or the whole cluster.
-        ("stage",
+        (
+            "stage",
             ui.prefers_picture
                 .map(|picture| if picture { "subject" } else { "cluster" }.to_owned()),
         ),
@@ -165,7 +167,7 @@ mod tests {
     #[test]
     fn a_link_opens_the_same_table_of_jobs() {
         let mut jobs = JobTable::example();
-        jobs.change(jobs::JobsRequest::LargerFirst(true));
+        jobs.change(jobs::JobsRequest::LargerPriorityFirst(true));
         jobs.change(jobs::JobsRequest::Set(jobs::SettingField::Levels, "1 SJF".to_owned()));
         jobs.change(jobs::JobsRequest::Set(jobs::SettingField::ContextSwitch, "0.5".to_owned()));
         jobs.change(jobs::JobsRequest::Practice(crate::state::practice::PracticeRequest::Begin(

@@ -1,4 +1,5 @@
-//! The positions of the tiles in the worker map, which has one tile per worker: written by the map when it is laid out, read with every frame by the painter that draws messages in flight.
+//! The positions of the tiles in the worker map, which has one tile per worker: written by the map
+//! when it is laid out, read with every frame by the painter that draws messages in flight.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -11,7 +12,8 @@ use yew::Callback;
 /// as the page.
 #[derive(Clone, Default)]
 pub struct Tiles {
-    /// The layouts for each stage (the animated picture of a run): first the current run's, then that of the alternative branch that it is compared with.
+    /// The layouts for each stage (the animated picture of a run): first the current run's, then
+    /// that of the alternative branch that it is compared with.
     layouts: [Rc<RefCell<TileLayout>>; 2],
     on_change: Callback<()>,
 }

@@ -9,7 +9,7 @@ use web_sys::CssStyleDeclaration;
 pub struct Colours {
     pub text: String,
     /// The colour of secondary text.
-/*>>muted_text*/     pub soft: String,
+    pub muted_text: String,
     pub line: String,
     pub panel: String,
     pub accent: String,
@@ -38,7 +38,7 @@ impl Colours {
         };
         Self {
             text: value(&style, "--ink"),
-            soft: value(&style, "--soft"),
+            muted_text: value(&style, "--soft"),
             line: value(&style, "--line"),
             panel: value(&style, "--panel"),
             accent: value(&style, "--accent"),
@@ -52,7 +52,7 @@ impl Colours {
     }
 
     /// Returns the colour of a task class.
-/*>>task_class*/     pub fn class(&self, class: u16) -> &str {
+    pub fn task_class(&self, class: u16) -> &str {
         self.classes.get(usize::from(class % 8)).map_or("", String::as_str)
     }
 

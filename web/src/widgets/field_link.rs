@@ -5,7 +5,9 @@ use crate::state::Scene;
 use switchyard_picture::text::Text;
 use yew::{Html, html};
 
-/// Renders a link for a field `path` such as `nodes.0.cpu`, which the manual's page resolves. The link opens in a new tab, so that edits are kept. `scene` is the page's shared state, which gives the language.
+/// Renders a link for a field `path` such as `nodes.0.cpu`, which the manual's page resolves. The
+/// link opens in a new tab, so that edits are kept. `scene` is the page's shared state, which gives
+/// the language.
 pub fn field_link(scene: &Scene, path: &str, testid: &'static str) -> Html {
     let folder = scene.ui.lang.code();
     let href = [&page_url::site_root_url(), "manual/", folder, "/fields.html#at=", path].concat();

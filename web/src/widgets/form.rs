@@ -7,7 +7,8 @@ use web_sys::HtmlInputElement;
 use yew::TargetCast;
 use yew::{AttrValue, Callback, Event, Html, html};
 
-/// Renders a drop-down list of `(value, label)` options. `on_select` receives the index of the chosen one. `scene` is the page's state, which determines the label's language.
+/// Renders a drop-down list of `(value, label)` options. `on_select` receives the index of the
+/// chosen one. `scene` is the page's state, which determines the label's language.
 pub(crate) fn labelled_select(
     scene: &Scene,
     label: Text,

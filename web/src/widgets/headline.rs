@@ -45,8 +45,8 @@ fn sentence(scene: &Scene, message: String) -> Html {
             current.comparison_sentences(baseline, scene.ui.lang, [&setting, &baseline_setting])
         }
         _ => [
-            scene.fill(Text::KnobComparing, &[&setting]),
-            scene.fill(Text::KnobComparedWithBaseline, &[&baseline_setting]),
+            scene.translate_with(Text::KnobComparing, &[&setting]),
+            scene.translate_with(Text::KnobComparedWithBaseline, &[&baseline_setting]),
         ],
     };
     html! { <p data-testid="lead" class="compared">{ message }<small data-testid="lead-more">{ detail }</small></p> }
@@ -67,8 +67,8 @@ pub fn button(scene: &Scene, (label, command): (String, Option<Command>)) -> Htm
     html! { <button class="lead-do" data-testid="lead-do" data-minor={is_minor} aria-disabled={disabled.to_string()} {onclick}>{ label }</button> }
 }
 
-/// Returns the label and command for starting a race (a side-by-side comparison of policies), which is offered when there is no node
-/// to crash.
+/// Returns the label and command for starting a race (a side-by-side comparison of policies), which
+/// is offered when there is no node to crash.
 pub(crate) fn race_suggestion(scene: &Scene) -> Option<(String, Option<Command>)> {
     let command =
         ActionContext::new(&scene.frame, &scene.ui).command(actions::find_action("race")?).ok()?;
@@ -80,7 +80,7 @@ pub(crate) fn race_suggestion(scene: &Scene) -> Option<(String, Option<Command>)
 /// instead.
 pub fn scenario_headline_text(scene: &Scene) -> String {
     if has_manual_policy_change(&scene.frame) {
-        return scene.fill(Text::PolicyChangedByUser, &[&scene.ui.title(&scene.frame)]);
+        return scene.translate_with(Text::PolicyChangedByUser, &[&scene.ui.title(&scene.frame)]);
     }
     if let Some(headline) = builtin_key(scene).and_then(|key| scenario_headline(scene.ui.lang, key))
     {

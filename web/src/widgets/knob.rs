@@ -10,12 +10,14 @@ use switchyard_picture::text::Text;
 use web_sys::HtmlInputElement;
 use yew::{Html, InputEvent, TargetCast, html};
 
-/// Renders the knob if the page shows the diagram of the scenario's topic and that has one, unless the user has changed a policy manually.
+/// Renders the knob if the page shows the diagram of the scenario's topic and that has one, unless
+/// the user has changed a policy manually.
 pub fn parameter_knob(scene: &Scene) -> Html {
     html! { if scene.ui.shows_picture(&scene.frame) && !has_manual_policy_change(&scene.frame) { { control(scene) } } }
 }
 
-/// Returns whether the user has changed a policy manually. The knob and the headline (the run's summary line) must then stop naming the scenario's policy.
+/// Returns whether the user has changed a policy manually. The knob and the headline (the run's
+/// summary line) must then stop naming the scenario's policy.
 pub fn has_manual_policy_change(frame: &Frame) -> bool {
     frame
         .session()
@@ -25,7 +27,8 @@ pub fn has_manual_policy_change(frame: &Frame) -> bool {
 }
 
 fn control(scene: &Scene) -> Html {
-    // `chosen` is the index of the user's choice, and `knob.chosen` that of the scenario's own value.
+    // `chosen` is the index of the user's choice, and `knob.chosen` that of the scenario's own
+    // value.
     let Some((knob, chosen)) = scene.knob_comparison.knob() else { return html! {} };
     // In embedded figures and presentations, the knob shares one line with other controls.
     let is_compact = scene.ui.embed.is_some() || scene.ui.presentation.is_some();

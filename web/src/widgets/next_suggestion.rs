@@ -7,7 +7,7 @@ use switchyard_picture::text::{Text, scenario_title};
 use yew::{Html, html};
 
 /// Renders the button for the suggestion, if there is one.
-/*>>next_suggestion_button*/ pub fn next_button(scene: &Scene) -> Html {
+pub fn next_suggestion_button(scene: &Scene) -> Html {
     // The knob is offered only with the scenario's topic-specific visualisation (picture).
     let knob = scene
         .knob_comparison
@@ -21,7 +21,7 @@ use yew::{Html, html};
         let index = (0..knob.choices.len())
             .find(|index| ![selected_index, knob.chosen].contains(index) && !was_tried(index))?;
         Some((
-            scene.fill(Text::NextChoice, &[knob.choices[index].short_label()]),
+            scene.translate_with(Text::NextChoice, &[knob.choices[index].short_label()]),
             Command::SetKnob(index),
         ))
     });
@@ -29,7 +29,7 @@ use yew::{Html, html};
         let index = library::next_builtin(scene.ui.base_builtin_index()?)?;
         let (key, title) = library::builtins().nth(index)?;
         let title = scenario_title(scene.ui.lang, key).unwrap_or(title);
-        Some((scene.fill(Text::NextScenario, &[title]), Command::OpenBuiltin(index)))
+        Some((scene.translate_with(Text::NextScenario, &[title]), Command::OpenBuiltin(index)))
     };
     let Some((label, command)) = choice.or_else(scenario) else { return html! {} };
     html! { <button class="plain main next" data-testid="next" onclick={scene.command_callback(command)}>{ label }</button> }

@@ -7,7 +7,10 @@ use switchyard_picture::text::{Lang, Text};
 use switchyard_text::capitalised;
 use yew::{Html, html};
 
-/// Renders the notes bar for `scene` (the page's state). The bar is hidden in a side-by-side comparison of policies, where each shows its own notes, and in figures embedded in other pages, whose readers cannot act on them. The comparison of two timelines, the job table and the Kubernetes cluster view hide it too.
+/// Renders the notes bar for `scene` (the page's state). The bar is hidden in a side-by-side
+/// comparison of policies, where each shows its own notes, and in figures embedded in other pages,
+/// whose readers cannot act on them. The comparison of two timelines, the job table and the
+/// Kubernetes cluster view hide it too.
 pub fn bar(scene: &Scene) -> Html {
     let is_shown = !scene.frame.unused_setting_notes.is_empty()
         && scene.ui.embed.is_none()

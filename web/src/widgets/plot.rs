@@ -10,7 +10,8 @@ use switchyard_picture::numbers::format_decimal;
 use switchyard_picture::ticks;
 use yew::{Html, html};
 
-/// Renders `chart`. If `playhead` (the current playback time) is given, the part after it is dimmed.
+/// Renders `chart`. If `playhead` (the current playback time) is given, the part after it is
+/// dimmed.
 pub fn plot(scene: &Scene, chart: MetricChart, playhead: Option<Time>) -> Html {
     let lang = scene.ui.lang;
     let drawing =

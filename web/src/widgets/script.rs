@@ -1,4 +1,5 @@
-//! Controls for user-written policy scripts, outside their editor: the button that opens it, and the notice shown when a script halts the run.
+//! Controls for user-written policy scripts, outside their editor: the button that opens it, and
+//! the notice shown when a script halts the run.
 
 use super::icons::icon;
 use crate::state::script::ScriptRequest;
@@ -8,7 +9,8 @@ use switchyard_picture::script::{describe_script_halt, role_texts};
 use switchyard_picture::text::Text;
 use yew::{Html, html};
 
-/// Renders the button that opens the editor for `role`, the kind of decision that the script makes. Renders nothing in embedded figures and exercises, or while that editor is open.
+/// Renders the button that opens the editor for `role`, the kind of decision that the script makes.
+/// Renders nothing in embedded figures and exercises, or while that editor is open.
 pub fn editor_button(scene: &Scene, role: Role, id: &str) -> Html {
     let has_script = scene.frame.session().scenario().policies.script(role).is_some();
     let label = scene.translate(if has_script { Text::ScriptEdit } else { Text::ScriptWrite });

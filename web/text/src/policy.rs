@@ -1,4 +1,5 @@
-//! Chinese names and summaries of the policies. The simulator has a table for each family of policies (queues, balancers and so on), which holds the English under the same keys.
+//! Chinese names and summaries of the policies. The simulator has a table for each family of
+//! policies (queues, balancers and so on), which holds the English under the same keys.
 
 mod consensus;
 mod resilience;

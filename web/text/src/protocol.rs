@@ -1,4 +1,6 @@
-//! Chinese translations of the consensus protocols' terminology. The English is in each protocol's profile (its human-readable description) in the consensus crate. Names of messages and fields stay as in the papers.
+//! Chinese translations of the consensus protocols' terminology. The English is in each protocol's
+//! profile (its human-readable description) in the consensus crate. Names of messages and fields
+//! stay as in the papers.
 
 use super::{Lang, pseudo_locale};
 use switchyard::consensus::profile;
@@ -291,7 +293,8 @@ mod tests {
         for (key, profile) in
             Consensus::TABLE.iter().filter_map(|entry| Some((entry.key, profile(entry.key)?)))
         {
-            // `mistakes` are the deliberate bugs, `rosetta` the cells of the terminology table, and `failover` the names of a failover's phases.
+            // `mistakes` are the deliberate bugs, `rosetta` the cells of the terminology table, and
+            // `failover` the names of a failover's phases.
             let questions = profile.mistakes.iter().map(|rule| rule.question);
             for english in COMPARISON_ROWS
                 .into_iter()

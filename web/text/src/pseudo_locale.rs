@@ -1,4 +1,6 @@
-//! Pseudo-localisation for tests: English with accents, 40 % longer, in brackets. Text that bypasses the translation catalogue is recognisable by its plain letters, and layouts too tight for German or Finnish show truncated text.
+//! Pseudo-localisation for tests: English with accents, 40 % longer, in brackets. Text that
+//! bypasses the translation catalogue is recognisable by its plain letters, and layouts too tight
+//! for German or Finnish show truncated text.
 //!
 //! `localStorage["switchyard.lang"] = "x-pseudo"` switches it on when the page is loaded.
 

@@ -1,7 +1,10 @@
 //! The texts of the built-in scenarios, with one entry for each scenario and one submodule for each
 //! group of the scenario chooser. The English title and summary are in the scenario's file.
 //!
-//! A headline stands above the animated picture of the run, and gives the textbook term followed by the main point. It must be self-contained, because a reader who follows a link may have seen no other scenario. It describes the scenario as a whole, while the picture's caption describes current events.
+//! A headline stands above the animated picture of the run, and gives the textbook term followed by
+//! the main point. It must be self-contained, because a reader who follows a link may have seen no
+//! other scenario. It describes the scenario as a whole, while the picture's caption describes
+//! current events.
 
 mod start;
 mod consensus;

@@ -34,7 +34,8 @@ impl<'a> Attempt<'a> {
     }
 
     #[inline]
-    /// Does the work of [`Self::admits`], given the node's row in the cluster's table: its status and capacity.
+    /// Does the work of [`Self::admits`], given the node's row in the cluster's table: its status
+    /// and capacity.
     fn admits_row(&self, node: NodeId, status: NodeStatus, capacity: &NodeCapacity) -> bool {
         let usage = |resource| self.cluster.usage(resource, node);
         row_passes_node_filters(self.cluster, self.template, node, status)
@@ -122,7 +123,9 @@ impl<'a> Attempt<'a> {
         rejections
     }
 
-    /// Returns a key such that nodes with equal keys have equal [`Self::rejections`]. Returns `None` if the rejections may be specific to `node`, for example by quoting its free resources. `taint_class` is equal for nodes with the same taints and cordon.
+    /// Returns a key such that nodes with equal keys have equal [`Self::rejections`]. Returns
+    /// `None` if the rejections may be specific to `node`, for example by quoting its free
+    /// resources. `taint_class` is equal for nodes with the same taints and cordon.
     #[inline]
     pub(super) fn rejection_key(&self, node: NodeId, taint_class: u32) -> Option<impl Ord + use<>> {
         let cluster = self.cluster;
@@ -194,7 +197,10 @@ pub(super) struct Scorer<'a> {
 }
 
 impl Scorer<'_> {
-    /// Adds to `totals` the weighted scores that the plugins which are not node-local (their scores depend on other nodes) give `nodes`. Returns the weighted sum of the `RawScores::Same` results, which apply to every node and are left out of `totals`. `column` is a scratch buffer for one plugin's scores.
+    /// Adds to `totals` the weighted scores that the plugins which are not node-local (their scores
+    /// depend on other nodes) give `nodes`. Returns the weighted sum of the `RawScores::Same`
+    /// results, which apply to every node and are left out of `totals`. `column` is a scratch
+    /// buffer for one plugin's scores.
     pub(super) fn add_relative_scores(
         &self,
         nodes: &[NodeId],

@@ -65,7 +65,8 @@ pub use self::BoundPod as Bound;
 #[derive(Clone, Debug)]
 pub(super) struct PreparedTemplate {
     pub(super) pod: Arc<PodTemplate>,
-    /// The pod's resource requests. `nonzero_requested` includes defaults for containers that specify none.
+    /// The pod's resource requests. `nonzero_requested` includes defaults for containers that
+    /// specify none.
     pub(super) demand: Demand,
     /// The tagged image names of all containers, including init containers.
     pub(super) images: Vec<String>,
@@ -93,7 +94,8 @@ pub struct Cluster {
     /// The domains of each topology that a template names, computed on demand and kept until labels
     /// of nodes change.
     topologies: BTreeMap<String, Arc<OnceLock<Domains>>>,
-    /// For each node, the ID of the first node with the same taints and `unschedulable` flag. Computed on demand and reset when a node changes.
+    /// For each node, the ID of the first node with the same taints and `unschedulable` flag.
+    /// Computed on demand and reset when a node changes.
     taint_classes: Arc<OnceLock<Vec<u32>>>,
     /// The bound pods of each template.
     pods_by_template: Vec<BTreeSet<PodId>>,

@@ -39,7 +39,7 @@ impl Scheduler {
                 totals.push(i64::from(*score));
             }
             // Add the scores that are not node-local.
-Scorer { cluster: self.cluster(), template, profile: self.profile() }
+            Scorer { cluster: self.cluster(), template, profile: self.profile() }
                 .add_relative_scores(&nodes, &mut totals, &mut score_buffer);
             let Some((&best, _)) = nodes.iter().zip(&totals).min_by_key(|(_, total)| -**total)
             else {

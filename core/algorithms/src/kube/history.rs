@@ -1,6 +1,6 @@
-//! The Kubernetes scheduler's history: recent decisions and an undo log of the cluster changes since. Explanations
-//! are computed from these on demand, so a decision that is never explained only stores a few
-//! numbers.
+//! The Kubernetes scheduler's history: recent decisions and an undo log of the cluster changes
+//! since. Explanations are computed from these on demand, so a decision that is never explained
+//! only stores a few numbers.
 
 use super::cluster::{BoundPod, Cluster, NodeId, PodId, TemplateId};
 use super::label::Labels;

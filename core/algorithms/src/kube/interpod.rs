@@ -229,7 +229,8 @@ impl<'a> PodAffinityFilter<'a> {
             && (is_met() || is_first_of_group())
     }
 
-    /// Returns the reason why `node` fails the filter, if it does: an unmet affinity, the pod's own anti-affinity (`Refused`), or that of existing pods (`RefusedByOthers`).
+    /// Returns the reason why `node` fails the filter, if it does: an unmet affinity, the pod's own
+    /// anti-affinity (`Refused`), or that of existing pods (`RefusedByOthers`).
     pub(super) fn rejection(&self, node: NodeId) -> Option<Reason> {
         self.unmet_affinity(node).or_else(|| {
             let refused = self.pod.anti_affinity.iter().find_map(|term| {
@@ -284,7 +285,9 @@ impl<'a> PairAffinity<'a> {
             incoming_anti_affinity_keys: incoming_terms
                 .map(|term| term.topology_key.as_str())
                 .collect(),
-            existing_anti_affinity_keys: existing_terms.map(|term| term.topology_key.as_str()).collect(),
+            existing_anti_affinity_keys: existing_terms
+                .map(|term| term.topology_key.as_str())
+                .collect(),
         };
         (pair.meets_affinity
             || !pair.incoming_anti_affinity_keys.is_empty()
@@ -332,7 +335,8 @@ fn preferences<'a>(
 ) -> Vec<(&'a str, i64)> {
     let term_matches = |term: &PodTerm, owner, other| term.matches_pod(cluster, owner, other);
     let weighted = |terms: &'a [Weighted<PodTerm>], owner, other, sign: i64| {
-        let terms = terms.iter().filter(move |preferred| term_matches(&preferred.term, owner, other));
+        let terms =
+            terms.iter().filter(move |preferred| term_matches(&preferred.term, owner, other));
         terms.map(move |preferred| {
             (preferred.term.topology_key.as_str(), sign * i64::from(preferred.weight))
         })

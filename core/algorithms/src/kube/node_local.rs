@@ -71,7 +71,8 @@ impl<'a> NodeLocalPlugins<'a> {
         fit::fits(&self.template.demand, capacity, usage).then(|| self.score(node, capacity) as i32)
     }
 
-    /// Scores every node that passes the filters of this scheduling `attempt`, and keeps the highest-scoring ones in `top_nodes`.
+    /// Scores every node that passes the filters of this scheduling `attempt`, and keeps the
+    /// highest-scoring ones in `top_nodes`.
     ///
     /// Most pods request only CPU and memory and have no other constraints, and most nodes have
     /// both and are neither tainted nor cordoned. That case takes a fast path with only a few

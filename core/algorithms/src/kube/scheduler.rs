@@ -75,7 +75,7 @@ impl Scheduler {
         };
         let index = (profile.search == Search::Index).then(ScoreIndex::default);
         let retained_decisions = profile.remembered;
-let history = History::new(retained_decisions);
+        let history = History::new(retained_decisions);
         let cluster = Cluster::default();
         let scratch = Scratch::default();
         Ok(Self { cluster, profile, index, history, rng, scan_start: 0, scratch })
@@ -123,7 +123,8 @@ let history = History::new(retained_decisions);
         let profile = &self.profile;
         let prepared = cluster.template(template);
         let pod_filters = Attempt::new(cluster, template);
-        // Node-local plugins score a node by itself. The others give scores relative to other nodes.
+        // Node-local plugins score a node by itself. The others give scores relative to other
+        // nodes.
         let local_plugins = NodeLocalPlugins::new(cluster, prepared, profile);
         let scorer = Scorer { cluster, template: prepared, profile };
         nodes.clear();
@@ -132,10 +133,11 @@ let history = History::new(retained_decisions);
         if profile.sampling == Sampling::All && !scorer.has_relative_scores() {
             local_plugins.collect_top_nodes(&pod_filters, top_nodes);
         } else {
-            let examined = pod_filters.for_each_feasible(profile, self.scan_start, |node, capacity| {
-                nodes.push(node);
-                totals.push(local_plugins.score(node, capacity));
-            });
+            let examined =
+                pod_filters.for_each_feasible(profile, self.scan_start, |node, capacity| {
+                    nodes.push(node);
+                    totals.push(local_plugins.score(node, capacity));
+                });
             self.scan_start =
                 (self.scan_start + examined).checked_rem(cluster.node_id_count()).unwrap_or(0);
         }
@@ -160,7 +162,9 @@ let history = History::new(retained_decisions);
         self.retained_decision_count()
     }
 
-    /// Explains a past decision as a funnel: how each node was filtered and scored. `ago` is 0 for the latest decision and 1 for the one before. Returns `None` if the decision is no longer retained.
+    /// Explains a past decision as a funnel: how each node was filtered and scored. `ago` is 0 for
+    /// the latest decision and 1 for the one before. Returns `None` if the decision is no longer
+    /// retained.
     ///
     /// The explanation is recomputed on the cluster as it was then, which costs a copy of the
     /// cluster and a scan of every node.
@@ -330,7 +334,8 @@ impl Scheduler {
         self.add_template(pod)
     }
 
-    /// Binds a pod of `template` to `node` without running the filters. `start` is the pod's start time.
+    /// Binds a pod of `template` to `node` without running the filters. `start` is the pod's start
+    /// time.
     ///
     /// # Errors
     ///

@@ -1,4 +1,5 @@
-//! An index of node scores for the model of kube-scheduler, so that a decision need not scan every node.
+//! An index of node scores for the model of kube-scheduler, so that a decision need not scan every
+//! node.
 //!
 //! For a pod template without topology spread or inter-pod affinity, the filters and most plugins
 //! depend only on the individual node, so a node's score changes only when the node does. The index

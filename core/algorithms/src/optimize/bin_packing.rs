@@ -100,7 +100,9 @@ impl ItemKinds {
     }
 }
 
-/// Packs `items` into the fewest bins. The solution lists the bin of each item. An item of size 0 opens a bin only if there is no other bin. The sum of all sizes must fit in 62 bits. `budget` limits the search steps; `Budget::SECONDS` allows a few seconds' worth.
+/// Packs `items` into the fewest bins. The solution lists the bin of each item. An item of size 0
+/// opens a bin only if there is no other bin. The sum of all sizes must fit in 62 bits. `budget`
+/// limits the search steps; `Budget::SECONDS` allows a few seconds' worth.
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_algorithms::optimize; }
@@ -136,7 +138,8 @@ pub fn search(
     let mut bound = martello_toth_bound(capacity, items);
     if bound < bin_count(&best) {
         let kinds = ItemKinds::new(capacity, items);
-        let (patterns, improved_bound) = minimise_bins(&kinds, bin_count(&best), bound, &mut step_meter);
+        let (patterns, improved_bound) =
+            minimise_bins(&kinds, bin_count(&best), bound, &mut step_meter);
         bound = improved_bound;
         if let Some(patterns) = patterns {
             best = kinds.bin_indices(&patterns, items);

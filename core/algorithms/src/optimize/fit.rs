@@ -6,8 +6,8 @@
 //! or the maximum of its shares of the capacity: Panigrahy, Talwar, Uyeda and Wieder, *Heuristics
 //! for Vector Bin Packing* (2011). Their dot product rule prefers the bin whose free capacity is
 //! best aligned with the item. For one resource, next fit provably needs at most 2 OPT − 1 bins,
-//! first fit ⌊1.7 OPT⌋, and first fit decreasing 11/9 OPT + 6/9. None of these heuristics reconsiders
-//! an item once it is placed.
+//! first fit ⌊1.7 OPT⌋, and first fit decreasing 11/9 OPT + 6/9. None of these heuristics
+//! reconsiders an item once it is placed.
 
 use switchyard_base::order::Sort as _;
 

@@ -31,7 +31,8 @@ const KNAPSACK_BUDGET: Budget = Budget(10_000_000);
 /// Assigns jobs to agents at minimum cost. The solution lists the agent of each job. The tables are
 /// indexed as `cost[agent][job]` and `load[agent][job]`. Costs must not be negative, and the sums
 /// of all costs and of all loads must fit in 50 bits. `best` is `None` if no solution was found; if
-/// `proved` is also set, none exists. `budget` limits the search steps; [`Budget::SECONDS`] lasts a few seconds.
+/// `proved` is also set, none exists. `budget` limits the search steps; [`Budget::SECONDS`] lasts a
+/// few seconds.
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_algorithms::optimize; }

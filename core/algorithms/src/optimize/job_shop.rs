@@ -46,7 +46,7 @@ struct Shop {
     /// Whether each operation is the first of its job.
     is_first: Vec<bool>,
     /// Whether each operation is the last of its job.
-/*>>is_last_in_job*/     is_last: Vec<bool>,
+    is_last_in_job: Vec<bool>,
     /// The operations of each machine, excluding those with time 0.
     by_machine: Vec<Vec<usize>>,
 }
@@ -57,7 +57,7 @@ impl Shop {
             time: vec![],
             machine: vec![],
             is_first: vec![],
-            is_last: vec![],
+            is_last_in_job: vec![],
             by_machine: vec![Vec::new(); machines],
         };
         for job in jobs {
@@ -69,7 +69,7 @@ impl Shop {
                 shop.time.push(operation.time as i64);
                 shop.machine.push(operation.machine);
                 shop.is_first.push(step == 0);
-                shop.is_last.push(step + 1 == job.len());
+                shop.is_last_in_job.push(step + 1 == job.len());
             }
         }
         shop
@@ -82,7 +82,7 @@ impl Shop {
     /// Returns the next operation of the same job.
     #[inline]
     fn job_successor(&self, operation: usize) -> Option<usize> {
-        (!self.is_last[operation]).then_some(operation + 1)
+        (!self.is_last_in_job[operation]).then_some(operation + 1)
     }
 
     /// Returns the previous operation of the same job.
@@ -92,7 +92,9 @@ impl Shop {
     }
 }
 
-/// Minimises the makespan within a `budget` of search steps. The solution lists the start time of every operation, by job. Machine indices must be below `machines`, and the sum of all times must fit in 60 bits.
+/// Minimises the makespan within a `budget` of search steps. The solution lists the start time of
+/// every operation, by job. Machine indices must be below `machines`, and the sum of all times must
+/// fit in 60 bits.
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_algorithms::optimize; }

@@ -14,7 +14,9 @@ use switchyard_base::order::Sort as _;
 /// Maximum number of entries in `Core::nodes`.
 const NODES_MAX: usize = 1 << 23;
 
-/// Selects the items with the highest total profit within `capacity`. The solution has one flag per item. The sum of the weights and the sum of the profits must each fit in 63 bits. `budget` limits the search steps; `Budget::SECONDS` allows a few seconds' worth.
+/// Selects the items with the highest total profit within `capacity`. The solution has one flag per
+/// item. The sum of the weights and the sum of the profits must each fit in 63 bits. `budget`
+/// limits the search steps; `Budget::SECONDS` allows a few seconds' worth.
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_algorithms::optimize; }

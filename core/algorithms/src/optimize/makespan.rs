@@ -11,7 +11,8 @@ use super::{BestSolution, Budget, SearchResult, StepMeter};
 use switchyard_base::order::Sort as _;
 
 /// Minimises the makespan. The solution lists the machine of each job. There must be at least one
-/// machine, and the sum of `lengths` must fit in 62 bits. `budget` limits the search steps; `Budget::SECONDS` lasts a few seconds.
+/// machine, and the sum of `lengths` must fit in 62 bits. `budget` limits the search steps;
+/// `Budget::SECONDS` lasts a few seconds.
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_algorithms::optimize; }
@@ -35,7 +36,8 @@ pub fn search(machines: usize, lengths: &[u64], budget: Budget) -> SearchResult<
     while low < makespan(machines, lengths, &best) {
         let high = makespan(machines, lengths, &best);
         let middle = low + (high - low) / 2;
-        let mut sub_meter = StepMeter::new(Budget(step_meter.budget.saturating_sub(step_meter.steps) / 2));
+        let mut sub_meter =
+            StepMeter::new(Budget(step_meter.budget.saturating_sub(step_meter.steps) / 2));
         let found = try_pack_into_bins(middle, lengths, machines, &mut sub_meter);
         step_meter.spend(sub_meter.steps);
         match found {

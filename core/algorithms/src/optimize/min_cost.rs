@@ -49,7 +49,9 @@ type NodeSet = u128;
 /// node of each item. `conflicts` lists pairs of items that must not share a node. `best` is `None`
 /// if no solution was found; if `proved` is also set, none exists.
 ///
-/// The total capacity and total demand of each resource, and the total cost, must each fit in 62 bits. No search is made if the input exceeds [`NODES_MAX`], [`ITEMS_MAX`] or [`RESOURCES_MAX`]. `budget` limits the search steps; [`Budget::SECONDS`] lasts a few seconds.
+/// The total capacity and total demand of each resource, and the total cost, must each fit in 62
+/// bits. No search is made if the input exceeds [`NODES_MAX`], [`ITEMS_MAX`] or [`RESOURCES_MAX`].
+/// `budget` limits the search steps; [`Budget::SECONDS`] lasts a few seconds.
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_algorithms::optimize; }

@@ -18,7 +18,10 @@ pub struct Transport {
     pub cost: i128,
 }
 
-/// Ships all of `supply` to sinks with `capacity` at minimum cost. `cost[source][sink]` is the non-negative cost per unit, or `None` if there is no route. Returns `None` if the sinks cannot take everything or the `budget` of search steps runs out. A few hundred steps per source and sink are enough; `Budget::SECONDS` allows a few seconds' worth.
+/// Ships all of `supply` to sinks with `capacity` at minimum cost. `cost[source][sink]` is the
+/// non-negative cost per unit, or `None` if there is no route. Returns `None` if the sinks cannot
+/// take everything or the `budget` of search steps runs out. A few hundred steps per source and
+/// sink are enough; `Budget::SECONDS` allows a few seconds' worth.
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_algorithms::optimize; }

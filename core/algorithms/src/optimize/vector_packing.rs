@@ -258,7 +258,13 @@ struct OpenBin<'a> {
 
 impl OpenBin<'_> {
     /// Enumerates the fillings that add items from index `from` on to `contents`.
-    fn extend(&mut self, contents: Set, from: usize, available: Vec<u64>, step_meter: &mut StepMeter) {
+    fn extend(
+        &mut self,
+        contents: Set,
+        from: usize,
+        available: Vec<u64>,
+        step_meter: &mut StepMeter,
+    ) {
         // One call is estimated at 20 steps.
         if self.fillings.len() > FILLINGS_MAX || !step_meter.spend(20) {
             return;

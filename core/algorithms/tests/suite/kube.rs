@@ -1,6 +1,6 @@
-//! Property tests of the Kubernetes scheduler on random clusters. The score index decides like a full scan,
-//! past decisions keep their explanations, the filters agree with a naive implementation, and
-//! preemption evicts no pod that could stay.
+//! Property tests of the Kubernetes scheduler on random clusters. The score index decides like a
+//! full scan, past decisions keep their explanations, the filters agree with a naive
+//! implementation, and preemption evicts no pod that could stay.
 //!
 //! A failure names the seed of the cluster and the step.
 
@@ -69,7 +69,8 @@ proptest! {
         let sampling = if percent > 100 { Sampling::All } else { Sampling::Percentage(percent) };
         let mut generator = ActionGenerator::new(seed, PodFeatures::All);
         let mut scheduler = scheduler(Search::Index, Tie::First, sampling);
-        // A funnel explains a decision with each node's filter result and scores. `funnel(0)` is the latest.
+        // A funnel explains a decision with each node's filter result and scores. `funnel(0)` is
+        // the latest.
         let mut funnels = Vec::new();
         for _ in 0..120 {
             let Some(decision) = generator.next_action().apply(&mut scheduler) else { continue };

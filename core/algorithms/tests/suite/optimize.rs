@@ -11,6 +11,6 @@ mod shops; // job-shop scheduling
 use proptest::test_runner::{Config, RngSeed};
 
 /// Returns a proptest configuration with a fixed seed, so that every run tests the same cases.
-/*>>fixed_seed_config*/ fn config(cases: u32) -> Config {
+fn fixed_seed_config(cases: u32) -> Config {
     Config { cases, failure_persistence: None, rng_seed: RngSeed::Fixed(1), ..Config::default() }
 }

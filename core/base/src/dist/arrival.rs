@@ -186,7 +186,8 @@ impl Arrivals {
     /// Validates the parameters of the arrival process.
     ///
     /// # Errors
-    /// Returns an error if a parameter is invalid. The `Fault` holds the name of the first such parameter and what was expected.
+    /// Returns an error if a parameter is invalid. The `Fault` holds the name of the first such
+    /// parameter and what was expected.
     pub fn check(&self) -> Result<(), Fault> {
         match *self {
             Self::Poisson { rate } => check_rate(rate),

@@ -1,4 +1,5 @@
-//! Normal and empirical service times. They are separate because adding variants to [`super::Distribution`] would break the public API.
+//! Normal and empirical service times. They are separate because adding variants to
+//! [`super::Distribution`] would break the public API.
 //!
 //! Between two percentiles the logarithm of the time is linear in the normal score, so two of them
 //! give a log-normal distribution. Straight lines between the times themselves would put the mean
@@ -77,10 +78,12 @@ impl ServiceTime {
     /// Creates a sampler for this distribution.
     ///
     /// # Errors
-    /// Returns an error if a parameter is invalid. The `Fault` holds the name of the first such parameter and what was expected.
+    /// Returns an error if a parameter is invalid. The `Fault` holds the name of the first such
+    /// parameter and what was expected.
     pub fn sampler(&self) -> Result<Sampler, Fault> {
-        // The sampler groups every `ServiceTime` with the skewed distributions, even a symmetric one.
-Ok(Sampler(Shape::Skewed(Skewed::Prepared(Arc::new(self.prepare()?)))))
+        // The sampler groups every `ServiceTime` with the skewed distributions, even a symmetric
+        // one.
+        Ok(Sampler(Shape::Skewed(Skewed::Prepared(Arc::new(self.prepare()?)))))
     }
 
     /// Returns the mean of the draws, or 0 if the parameters are invalid.

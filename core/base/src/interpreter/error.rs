@@ -86,7 +86,8 @@ impl fmt::Display for ScriptError {
 
 impl std::error::Error for ScriptError {}
 
-/// Creates a [`ScriptError`] about a whole line. A simulation run stores the error for later display, so the error holds both languages.
+/// Creates a [`ScriptError`] about a whole line. A simulation run stores the error for later
+/// display, so the error holds both languages.
 pub fn script_error(line: u32, message: impl Into<Message>) -> ScriptError {
     let message = message.into();
     let error = ScriptError::new(line, message.english());

@@ -1,4 +1,5 @@
-//! The client for an interpreter of policy scripts that runs as a separate program, to which every request is copied.
+//! The client for an interpreter of policy scripts that runs as a separate program, to which every
+//! request is copied.
 //!
 //! The remote interpreter caches script states by version. A message carries the version, and the
 //! reply lists the edits, which the client applies to its own copy. A full state is therefore sent

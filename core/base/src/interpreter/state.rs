@@ -142,7 +142,9 @@ impl Key {
 }
 
 impl ScriptValue {
-    /// Returns the number of list and map entries at all depths. Map entries count twice, and every 8 bytes of text count as 1. The contents of a record (a task, node or set of metrics from the simulation) are not counted.
+    /// Returns the number of list and map entries at all depths. Map entries count twice, and every
+    /// 8 bytes of text count as 1. The contents of a record (a task, node or set of metrics from
+    /// the simulation) are not counted.
     pub fn size(&self) -> u64 {
         match self {
             Self::List(list) => list.iter().map(|entry| 1 + entry.size()).sum(),
@@ -155,7 +157,8 @@ impl ScriptValue {
     }
 }
 
-/// The hash that identifies a cell, a part of the state whose reads and writes are tracked. An edit can change what a read saw only if their cells intersect.
+/// The hash that identifies a cell, a part of the state whose reads and writes are tracked. An edit
+/// can change what a read saw only if their cells intersect.
 ///
 /// Each path has 2 cells: its content, which changes with every edit at or below it, and its
 /// identity, which changes when it is replaced. A read sees the content of its path and the

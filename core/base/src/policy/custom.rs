@@ -1,8 +1,11 @@
-//! Custom policies. Each family of policies, such as the queue disciplines, has a table of built-in entries. A program defines a custom entry outside that table.
+//! Custom policies. Each family of policies, such as the queue disciplines, has a table of built-in
+//! entries. A program defines a custom entry outside that table.
 
 use super::{Entry, Family, Param, Policy, ScoreUnit, Values, script};
 
-/// The [`Policy::index`] of every custom policy. Traces hash the index, so a run's fingerprint (the hash of its events) depends on the policy's decisions, and not on its key, its address or the program's other policies.
+/// The [`Policy::index`] of every custom policy. Traces hash the index, so a run's fingerprint (the
+/// hash of its events) depends on the policy's decisions, and not on its key, its address or the
+/// program's other policies.
 pub const CUSTOM_INDEX: usize = 254;
 
 /// The words that have another meaning where a scenario expects the key of a policy.

@@ -17,7 +17,8 @@ pub struct KeyedValues<'a> {
 }
 
 impl Values {
-    /// Returns a view that reads these values by key. `params` must be the declared parameters of the policy that the values belong to.
+    /// Returns a view that reads these values by key. `params` must be the declared parameters of
+    /// the policy that the values belong to.
     pub fn by_key<'a>(&'a self, params: &'a [Param]) -> KeyedValues<'a> {
         KeyedValues { params, values: self }
     }

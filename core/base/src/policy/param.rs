@@ -195,7 +195,8 @@ impl Param {
 }
 
 impl Values {
-    /// Returns the duration at `index`. Panics if the parameter is of another kind, which means that the policy's constructor disagrees with its own parameter declarations.
+    /// Returns the duration at `index`. Panics if the parameter is of another kind, which means
+    /// that the policy's constructor disagrees with its own parameter declarations.
     pub fn duration(&self, index: usize) -> Duration {
         match self.0[index] {
             Value::Duration(v) => v,

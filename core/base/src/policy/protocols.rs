@@ -3,7 +3,8 @@
 
 use super::{Family, Policy};
 
-/// The family (the table of interchangeable policies) of consensus protocols. Each function implements the corresponding method of [`Policy`].
+/// The family (the table of interchangeable policies) of consensus protocols. Each function
+/// implements the corresponding method of [`Policy`].
 #[allow(missing_docs)]
 pub trait Protocols: Family + Sized {
     /// The way in which a protocol numbers its leadership periods.

@@ -42,7 +42,8 @@ impl<'de, F: Family> Visitor<'de> for PolicyVisitor<F> {
                 "脚本需要源代码：{script: {source: ...}}"
             )));
         }
-        // A custom policy is one that a user of the library defines, outside the built-in `F::TABLE`.
+        // A custom policy is one that a user of the library defines, outside the built-in
+        // `F::TABLE`.
         let custom = custom_keys::read(F::NAME, key).map_err(E::custom)?;
         if let Some(entry) = custom.and_then(|entry| entry.downcast_ref()) {
             return Ok(Policy::with_defaults(CUSTOM_INDEX, entry));

@@ -1,6 +1,7 @@
 //! A policy that is written as a script: `{script: {source: "fn key(task, now) { task.work }"}}`.
 //!
-//! Each family (kind of policy, such as queue disciplines) lists its policies in a table. A scripted policy is not in that table, because it cannot be built without source text.
+//! Each family (kind of policy, such as queue disciplines) lists its policies in a table. A
+//! scripted policy is not in that table, because it cannot be built without source text.
 
 use super::Entry;
 use crate::interpreter::ScriptError;

@@ -1,4 +1,5 @@
-//! Deserialization of serde types from a YAML [`Node`], with a source position (the node's `mark`) for every error.
+//! Deserialization of serde types from a YAML [`Node`], with a source position (the node's `mark`)
+//! for every error.
 //!
 //! Serde's errors mention Rust types such as `f64` and `struct NodeSpec`. This module rewords them
 //! for users, as "a number" and "a map".
@@ -93,7 +94,7 @@ impl NodeDeserializer<'_, '_> {
     fn map<'de, V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
         match &self.0.value {
             Value::Map(pairs) => visitor
-                .visit_map(Pairs { pairs: pairs.iter(), node: None })
+                .visit_map(Pairs { pairs: pairs.iter(), pending_pair: None })
                 .map_err(|error| error.with_fallback_position(self.0.mark)),
             _ => Err(self.type_error(&visitor)),
         }
@@ -278,7 +279,7 @@ impl<'de> de::SeqAccess<'de> for Items<'_, '_> {
 struct Pairs<'n, 'a> {
     pairs: std::slice::Iter<'n, Pair<'a>>,
     /// The pair whose key was read and whose value was not.
-    /*>>pending_pair*/ node: Option<&'n Pair<'a>>,
+    pending_pair: Option<&'n Pair<'a>>,
 }
 
 impl<'de> de::MapAccess<'de> for Pairs<'_, '_> {
@@ -288,14 +289,14 @@ impl<'de> de::MapAccess<'de> for Pairs<'_, '_> {
         &mut self,
         seed: K,
     ) -> Result<Option<K::Value>, ReadError> {
-        self.node = self.pairs.next();
-        let Some(pair) = self.node else { return Ok(None) };
+        self.pending_pair = self.pairs.next();
+        let Some(pair) = self.pending_pair else { return Ok(None) };
         let key: de::value::StrDeserializer<ReadError> = pair.key.as_ref().into_deserializer();
         seed.deserialize(key).map(Some).map_err(|error| error.with_fallback_position(pair.key_mark))
     }
 
     fn next_value_seed<T: DeserializeSeed<'de>>(&mut self, seed: T) -> Result<T::Value, ReadError> {
-        let pair = self.node.take().expect("serde asks for a value after its key");
+        let pair = self.pending_pair.take().expect("serde asks for a value after its key");
         seed.deserialize(NodeDeserializer(&pair.node)).map_err(|error| {
             error.with_fallback_position(pair.node.mark).with_parent_key(&pair.key)
         })

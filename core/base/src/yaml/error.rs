@@ -16,7 +16,7 @@ pub struct ReadError(Box<Details>);
 
 #[derive(Clone, Debug)]
 struct Details {
-    /*>>position*/ mark: Option<SourcePosition>,
+    position: Option<SourcePosition>,
     /// Path segments, innermost first.
     path: Vec<String>,
     message: Message,
@@ -29,7 +29,7 @@ impl ReadError {
     #[cold]
     pub fn unlocated(message: impl Into<Message>) -> Self {
         Self(Box::new(Details {
-            mark: None,
+            position: None,
             path: Vec::new(),
             message: message.into(),
             unknown: None,
@@ -61,7 +61,7 @@ impl ReadError {
     #[cold]
     #[inline(never)]
     pub fn with_fallback_position(mut self, position: SourcePosition) -> Self {
-        self.0.mark.get_or_insert(position);
+        self.0.position.get_or_insert(position);
         self
     }
 
@@ -82,7 +82,7 @@ impl ReadError {
 
     /// Returns the line and column, which are 0 if the error has no position.
     pub fn position(&self) -> SourcePosition {
-        self.0.mark.unwrap_or_default()
+        self.0.position.unwrap_or_default()
     }
 
     /// Returns the dotted path, such as `policies.queue`.

@@ -1,4 +1,5 @@
-//! Admission of the pods of a Kubernetes cluster snapshot. The importer's admission rules run first; volume claims and host ports are then modelled as node resources.
+//! Admission of the pods of a Kubernetes cluster snapshot. The importer's admission rules run
+//! first; volume claims and host ports are then modelled as node resources.
 
 use super::pod::{Spec, controller_for_kind};
 use super::pod_draft::PodDraft;
@@ -41,9 +42,10 @@ impl Admission {
         spec: &Spec,
         stage: PodStage,
     ) -> Result<Pod, ReadError> {
-        let AdmittedPod { template, charge: quota_charge, unknown_classes, denial } =
+        let AdmittedPod { template, quota_charge, unknown_classes, denial } =
             self.api_server.admit(&spec.pod, stage);
-        // Details for explanations. `unchecked` lists fields and objects that affect the pod but are not simulated.
+        // Details for explanations. `unchecked` lists fields and objects that affect the pod but
+        // are not simulated.
         let facts = PodFacts {
             containers: spec.pod.amounts.container_names(),
             unchecked: spec.unchecked.clone(),
@@ -51,7 +53,7 @@ impl Admission {
         };
         let mut pod = PodDraft { spec, stage, template, facts, quota_charge };
         // The scheduler's default topology spread constraints.
-pod.add_default_spread();
+        pod.add_default_spread();
         unknown_classes.iter().for_each(|(kind, name)| pod.note_unchecked(kind, name));
         // A denial applies only to a pod that has not been submitted to the API server yet.
         let denial = denial.filter(|_| stage == PodStage::New || spec.is_unsubmitted());
@@ -87,7 +89,7 @@ pod.add_default_spread();
             quota_charge: Arc::new(quota_charge),
             facts: Arc::new(facts),
             // Pod disruption budgets.
-budgets: Vec::new(),
+            budgets: Vec::new(),
             hold_reason,
             message: None,
             replacement: None,

@@ -1,4 +1,5 @@
-//! Assembly of a Kubernetes cluster's snapshot: binds pods to their nodes and links them to workloads, disruption budgets and quotas.
+//! Assembly of a Kubernetes cluster's snapshot: binds pods to their nodes and links them to
+//! workloads, disruption budgets and quotas.
 
 use super::owner::{ModelPod, Owner};
 use super::pod::{Spec, phase};
@@ -53,7 +54,8 @@ struct Assembly {
     orphan_count: usize,
     /// Number of resource quotas that were skipped because their scopes are unknown.
     scoped_quotas: usize,
-    /// A cache, indexed by `PodStage` (new or existing), of the last admitted spec and its pod. The spec's name and startup time are cleared, so that replicas compare equal.
+    /// A cache, indexed by `PodStage` (new or existing), of the last admitted spec and its pod. The
+    /// spec's name and startup time are cleared, so that replicas compare equal.
     admitted: [Option<(Spec, Pod)>; 2],
 }
 
@@ -63,7 +65,8 @@ pub fn snapshot(items: &[FileObject]) -> Result<Snapshot, ClusterError> {
         1..=NODES_MAX => {}
         _ => return Err(Phrase::TooManyNodes.with(&[&NODES_MAX]).into()),
     }
-    // Queries schedule few pods per template, so an index would be built more often than used. No past decisions need to be remembered.
+    // Queries schedule few pods per template, so an index would be built more often than used. No
+    // past decisions need to be remembered.
     let profile = Profile { search: Search::Scan, remembered: 0, ..Profile::default() };
     let snapshot = Snapshot {
         scheduler: Scheduler::new(profile).expect("the weights are the defaults"),
@@ -163,7 +166,8 @@ impl Assembly {
             Some(index) => self.builders[index].add_pod(&pod, model),
             None => Owner::default().replacement_spec(&model, None),
         };
-        // The cause that keeps a pod from being ready may also affect its replacement, so list it among the constraints that the analysis leaves unchecked.
+        // The cause that keeps a pod from being ready may also affect its replacement, so list it
+        // among the constraints that the analysis leaves unchecked.
         replacement.unchecked.extend(
             (pod.phase == Phase::Unready).then(|| format!("Ready=False ({})", replacement.name)),
         );
@@ -227,7 +231,8 @@ impl Assembly {
     /// a dump, so most hit the cache.
     fn admit(&mut self, mut spec: Spec, stage: PodStage) -> Result<Pod, ReadError> {
         let Snapshot { admission, scheduler, .. } = &mut self.snapshot;
-        // Admission of volume claims and runtime classes depends on the pods admitted earlier, so it cannot be cached.
+        // Admission of volume claims and runtime classes depends on the pods admitted earlier, so
+        // it cannot be cached.
         if !spec.claims.is_empty() || !spec.pod.runtime_class.is_empty() {
             return admission.admit(scheduler, &spec, stage);
         }

@@ -1,4 +1,5 @@
-//! Reading of Kubernetes Node and PodDisruptionBudget objects. A plain `Node`, such as `object.node`, is a node of the parsed document.
+//! Reading of Kubernetes Node and PodDisruptionBudget objects. A plain `Node`, such as
+//! `object.node`, is a node of the parsed document.
 
 use crate::budget::{Budget, BudgetRule, IntOrPercent};
 use crate::node;
@@ -57,7 +58,7 @@ pub fn parse_budget(object: &Object) -> Result<Budget, ReadError> {
             healthy_pods: 0,
             reported_status,
             // Evictions that the pod counts allow but the reported status does not.
-withheld_evictions: 0,
+            withheld_evictions: 0,
         })
     })
 }

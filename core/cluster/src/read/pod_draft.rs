@@ -1,4 +1,5 @@
-//! A pod between admission and scheduling: default spread constraints, scheduling gates, and quota charges for volume claims.
+//! A pod between admission and scheduling: default spread constraints, scheduling gates, and quota
+//! charges for volume claims.
 
 use super::pod::Spec;
 use crate::node::{HOSTNAME_LABEL, ZONE_LABELS};

@@ -1,4 +1,6 @@
-//! Pruning of large inputs. Unused fields make up most of a cluster dump, and would take most of the parsing time. A `Shape` is the schema of the fields to keep, and `OBJECT_SHAPE` is that of a Kubernetes object.
+//! Pruning of large inputs. Unused fields make up most of a cluster dump, and would take most of
+//! the parsing time. A `Shape` is the schema of the fields to keep, and `OBJECT_SHAPE` is that of a
+//! Kubernetes object.
 
 use super::shape::{OBJECT_SHAPE, Shape};
 use serde::de::{DeserializeSeed, Deserializer, Error, IgnoredAny, MapAccess, SeqAccess, Visitor};
@@ -95,7 +97,7 @@ impl<'a> DeserializeSeed<'a> for Pruned<'_> {
 }
 
 impl Pruned<'_> {
-    /*>>count_kept_value*/ fn count<E: Error>(self) -> Result<(), E> {
+    fn count_kept_value<E: Error>(self) -> Result<(), E> {
         self.remaining
             .get()
             .checked_sub(1)
@@ -142,7 +144,7 @@ impl<'a> Visitor<'a> for Pruned<'_> {
     fn visit_seq<A: SeqAccess<'a>>(self, mut list: A) -> Result<Value<'a>, A::Error> {
         let mut items = Vec::new();
         while let Some(item) = list.next_element_seed(self)? {
-            self.count()?;
+            self.count_kept_value()?;
             items.push(item);
         }
         Ok(Value::List(items))
@@ -150,9 +152,11 @@ impl<'a> Visitor<'a> for Pruned<'_> {
 
     fn visit_map<A: MapAccess<'a>>(self, mut map: A) -> Result<Value<'a>, A::Error> {
         let mut pairs = Vec::new();
-        while let Some(Node { value: Value::Text(key), mark: key_position }) = map.next_key_seed(self)? {
+        while let Some(Node { value: Value::Text(key), mark: key_position }) =
+            map.next_key_seed(self)?
+        {
             if let Some(shape) = self.shape.field(&key) {
-                self.count()?;
+                self.count_kept_value()?;
                 pairs.push(Pair {
                     key,
                     key_mark: key_position,

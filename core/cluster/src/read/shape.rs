@@ -1,4 +1,5 @@
-//! The schema of the Kubernetes fields that the analysis of a cluster dump uses. All other fields are skipped in large files, and are never included when a user shares the dump.
+//! The schema of the Kubernetes fields that the analysis of a cluster dump uses. All other fields
+//! are skipped in large files, and are never included when a user shares the dump.
 
 use Shape::{Fields, Image, Labels, Name, Plain, Quantities, Text};
 use switchyard_import::kubernetes::placement::{PREFERRED_AFFINITY, REQUIRED_AFFINITY};

@@ -76,7 +76,9 @@ pub fn charge_quotas(snapshot: &mut Snapshot, unsubmitted: &[usize]) {
     for index in unsubmitted {
         let pod = &mut pods[*index];
         // Skip a pod whose reason, compared by its template values, says that it was not created.
-        if pod.hold_reason.as_ref()
+        if pod
+            .hold_reason
+            .as_ref()
             .is_some_and(|hold| hold.values.starts_with(&not_created_sentence().values))
         {
             continue;

@@ -1,4 +1,5 @@
-//! Kubernetes volume claims, volumes and storage classes: whether a claim blocks the scheduling of its pod, and to which nodes it restricts the pod.
+//! Kubernetes volume claims, volumes and storage classes: whether a claim blocks the scheduling of
+//! its pod, and to which nodes it restricts the pod.
 //!
 //! The rules are those of the scheduler's plugins VolumeBinding, VolumeZone and VolumeRestrictions.
 //! Limits on attached volumes and storage capacity are left out.
@@ -20,7 +21,8 @@ use switchyard_base::yaml::ReadError;
 use switchyard_import::kubernetes::admission::PodStage;
 use switchyard_import::kubernetes::object::Object;
 
-/// The sources from which a claim can get a volume. Each entry has node selector terms, of which a node must match one, and the number of volumes available on such a node.
+/// The sources from which a claim can get a volume. Each entry has node selector terms, of which a
+/// node must match one, and the number of volumes available on such a node.
 type VolumeSource = Vec<(Vec<NodeTerm>, i64)>;
 
 #[derive(Clone, Debug, Default)]
@@ -85,7 +87,8 @@ impl Storage {
             .get(&key)
             .filter(|_| !mounted.is_ephemeral || pod.stage == PodStage::Existing);
         let Some(claim) = existing.or(mounted.template.as_ref()).cloned() else {
-            // If there are no storage objects at all, the cluster's dump was made without those kinds. The user is then told that the claim was not checked.
+            // If there are no storage objects at all, the cluster's dump was made without those
+            // kinds. The user is then told that the claim was not checked.
             if pod.spec.was_bound
                 || self.claims.is_empty() && self.volumes.is_empty() && self.classes.is_empty()
             {
@@ -104,7 +107,9 @@ impl Storage {
             && (claim.has_only_mode("ReadWriteOnce") || claim.volume.is_empty())
         {
             // The claim is checked for one pod, but not for several that share it.
-            pod.facts.unchecked_if_shared.push(format!("PersistentVolumeClaim {name} ({})", claim.modes.join(", ")));
+            pod.facts
+                .unchecked_if_shared
+                .push(format!("PersistentVolumeClaim {name} ({})", claim.modes.join(", ")));
         }
         match self.volumes.get(&claim.volume) {
             _ if claim.is_deleted => Some(unbound().with_detail(Detail::ClaimDeleted, &[name])),
@@ -239,7 +244,9 @@ impl Storage {
     ) {
         let existing_index = self.sources.iter().position(|existing| *existing == source);
         let mut nodes = cluster.nodes().filter(|(_, node)| volume_count(&source, node) > 0);
-        // Local volumes, which a new node of the same kind (`healthy_copy`) would not reach, would need one resource per node, so pin the pod by node name instead. Unlike a node affinity, a node name does not change the domains of spread constraints.
+        // Local volumes, which a new node of the same kind (`healthy_copy`) would not reach, would
+        // need one resource per node, so pin the pod by node name instead. Unlike a node affinity,
+        // a node name does not change the domains of spread constraints.
         if existing_index.is_none()
             && let (Some((_, only_node)), None) = (nodes.next(), nodes.next())
             && pod.template.node_name.is_none()

@@ -15,7 +15,8 @@ pub struct WorkloadBuilder {
     key: ObjectKey,
     /// The settings of the object that owns the pods, such as a Deployment.
     pub owner: Owner,
-    /// The creation time of the newest pod, and that pod as the model from which new ones are copied.
+    /// The creation time of the newest pod, and that pod as the model from which new ones are
+    /// copied.
     newest: Option<(Option<i64>, ModelPod)>,
     /// The startup time, in seconds, of the last ready pod that was the newest pod when it was
     /// added.

@@ -5,7 +5,9 @@ use crate::{Ballot, Entries, Index, Outbox, Role, Value};
 use switchyard_base::ids::ReplicaId;
 
 impl<C: Value, S: Value> MultiPaxos<C, S> {
-    /// Checks a proposer's `ballot` against the promise, and raises the promise if `ballot` is higher. Returns `false` if the ballot is refused, and otherwise restarts the timeout for the leader's failure.
+    /// Checks a proposer's `ballot` against the promise, and raises the promise if `ballot` is
+    /// higher. Returns `false` if the ballot is refused, and otherwise restarts the timeout for the
+    /// leader's failure.
     #[inline]
     pub(super) fn admit_ballot(
         &mut self,
@@ -113,7 +115,8 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         entries: Entries<C>,
         out: &mut Outbox<Self>,
     ) {
-        // A ballot has only one value per instance, so a repeated `Accept` needs no write. Nor does an outbox that keeps only messages and responses.
+        // A ballot has only one value per instance, so a repeated `Accept` needs no write. Nor does
+        // an outbox that keeps only messages and responses.
         let is_accepted = |offset| {
             self.state.get(first.plus(offset)).is_some_and(|instance| instance.ballot == ballot)
         };

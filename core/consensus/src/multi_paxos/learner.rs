@@ -1,4 +1,5 @@
-//! The Multi-Paxos learner, which finds out which instances (log positions) are chosen and applies them in order. Instances are stored in runs: consecutive ones that differ only in their values.
+//! The Multi-Paxos learner, which finds out which instances (log positions) are chosen and applies
+//! them in order. Instances are stored in runs: consecutive ones that differ only in their values.
 
 use super::{Message, Mistake, MultiPaxos, Why, Write};
 use crate::{Ballot, Checkpoint, Entry, Index, Outbox, Payload, Role, Suffix, Term, Value};

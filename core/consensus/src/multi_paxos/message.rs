@@ -40,8 +40,9 @@ pub enum Message<C, S> {
 }
 
 impl_peer_message! {
-    // pattern => name, purpose, whether a reply grants the request;
-    // Purposes are common to all protocols: `Ask` seeks support as leader, `Beat` is a heartbeat, `State` transfers state, and `StateReply` includes requests for it.
+    // pattern => name, purpose, whether a reply grants the request; Purposes are common to all
+    // protocols: `Ask` seeks support as leader, `Beat` is a heartbeat, `State` transfers state, and
+    // `StateReply` includes requests for it.
     Message::Prepare { .. } => Prepare, Ask, None;
     Message::Promise { .. } => Promise, Vote, Some(true);
     Message::Accept { .. } => Accept, Replicate, None;

@@ -3,7 +3,7 @@
 use super::Mistake;
 use crate::common_params::{
     HEARTBEAT_PARAM, NODES_PARAM, SNAPSHOT_ENTRIES_PARAM, TIMEOUT_MAX_PARAM, TIMEOUT_MIN_PARAM,
-    reads_param, replica_plan,
+    reads_param, replicated_config,
 };
 use crate::protocol_table::{SESSIONS_PARAM, SYNC_PARAM, count_param};
 use crate::{AnyParams, Capabilities, CommonParams, ControlPlaneConfig, ProtocolParams, Reads};
@@ -23,7 +23,7 @@ pub const ENTRY: Entry<ControlPlaneConfig> = Entry {
     build: |values| {
         let values = values.by_key(PARAMS);
         let window = values.integer("window") as u32;
-        replica_plan(
+        replicated_config(
             values,
             AnyParams::MultiPaxos(Params {
                 common: CommonParams::from_values(values),
@@ -48,11 +48,11 @@ const PARAMS: &[Param] = &[
     SNAPSHOT_ENTRIES_PARAM,
     reads_param(Reads::ReadIndex),
     // The disk's fsync time.
-SYNC_PARAM,
-// The limit on open client sessions.
-SESSIONS_PARAM,
-// The deliberate bug to inject.
-Mistake::PARAM,
+    SYNC_PARAM,
+    // The limit on open client sessions.
+    SESSIONS_PARAM,
+    // The deliberate bug to inject.
+    Mistake::PARAM,
 ];
 
 /// The parameters of Multi-Paxos.

@@ -48,7 +48,8 @@ pub const PROFILE: Profile = Profile {
     reasons: REASONS,
 };
 
-// Each row: variant, key, the invariants that the bug can violate, and its description. Rows in braces have no variant.
+// Each row: variant, key, the invariants that the bug can violate, and its description. Rows in
+// braces have no variant.
 mistakes! {
     NoAdoption "no_adoption" [LeaderCompleteness, StateMachineSafety] "What if a new leader preferred its own values to those of the highest ballot?";
     CommitAnyBallot "commit_any_ballot" [StateMachineSafety] "What if Commit also counted for values of older ballots?";
@@ -58,7 +59,8 @@ mistakes! {
     }
 }
 
-// Each row: a reason with its fields => its protocol-independent kind, and its sentence. `binds` is whether the answer binds the voter.
+// Each row: a reason with its fields => its protocol-independent kind, and its sentence. `binds` is
+// whether the answer binds the voter.
 reasons! { "MultiPaxosWhy":
     Started { ballot: Ballot } => Became(Role::Follower, ballot.0),
         "{node} starts as an acceptor; its disk has the promise of ballot {ballot}";

@@ -101,11 +101,9 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         // A `mistake` is a bug that is switched on for teaching.
         let adopts_reported_values = self.params.mistake != Some(Mistake::NoAdoption);
         for (index, ballot, entry) in std::mem::take(&mut self.reported_values) {
-            if self
-                .state
-                .get(index)
-                .is_none_or(|local| adopts_reported_values && !local.chosen && local.ballot < ballot)
-            {
+            if self.state.get(index).is_none_or(|local| {
+                adopts_reported_values && !local.chosen && local.ballot < ballot
+            }) {
                 self.state.accept(ballot, index, Entries::one(entry));
             }
         }

@@ -1,4 +1,6 @@
-//! Back-off for a candidate for the Paxos lock, whose holder acts as the leader. The candidate retries later if its two phases outlast its timeout, and gives up if the current lock holder keeps winning decrees (instances of single-value Paxos).
+//! Back-off for a candidate for the Paxos lock, whose holder acts as the leader. The candidate
+//! retries later if its two phases outlast its timeout, and gives up if the current lock holder
+//! keeps winning decrees (instances of single-value Paxos).
 //!
 //! Only a late answer makes the timeout grow. A candidate that is cut off hears none, so it is
 //! quick again when it returns.

@@ -1,4 +1,5 @@
-//! Single-decree Paxos (the Synod protocol): proposer, acceptor and learner of one value ("Paxos Made Simple", sections 2.2 to 2.5).
+//! Single-decree Paxos (the Synod protocol): proposer, acceptor and learner of one value ("Paxos
+//! Made Simple", sections 2.2 to 2.5).
 
 use super::{Mistake, Synod, Why};
 use crate::group::ReplicaGroup;
@@ -51,7 +52,7 @@ pub struct Decree<V> {
     mistake: Option<Mistake>,
     /// Whether the deliberate bug `any_value` is enabled, which keeps the first value that a
     /// promise reports.
-/*>>adopts_any_accepted_value*/     pub(super) adopts_any: bool,
+    pub(super) adopts_any_accepted_value: bool,
     pub acceptor: Acceptor<V>,
     /// The highest ballot seen in any message.
     highest_seen: Ballot,
@@ -64,7 +65,7 @@ impl<V: Clone> Decree<V> {
         Self {
             group,
             mistake,
-            adopts_any: false,
+            adopts_any_accepted_value: false,
             acceptor,
             highest_seen: Ballot::NONE,
             attempt: None,
@@ -233,7 +234,7 @@ impl<V: Clone> Decree<V> {
         attempt.answers = attempt.answers.with(from);
         let is_higher = accepted.as_ref().map(|(accepted_ballot, _)| *accepted_ballot)
             > attempt.highest.as_ref().map(|(accepted_ballot, _)| *accepted_ballot);
-        if is_higher && !(self.adopts_any && attempt.highest.is_some()) {
+        if is_higher && !(self.adopts_any_accepted_value && attempt.highest.is_some()) {
             attempt.highest = accepted;
         }
         if !self.group.is_majority(attempt.answers) {

@@ -70,10 +70,11 @@ impl<C: Value, S: Value> Paxos<C, S> {
         handler: impl FnOnce(&mut Decree<Entries<C>>, &mut Vec<Step<Entries<C>>>),
     ) {
         let mut steps = Vec::new();
-        // `mistake` and `adopts_any` are deliberately injected bugs. The latter adopts the first value that a promise reports.
+        // `mistake` and `adopts_any` are deliberately injected bugs. The latter adopts the first
+        // value that a promise reports.
         let new_decree = || Decree::new(self.group, self.params.mistake, Acceptor::default());
         let decree = self.decrees.entry(index).or_insert_with(new_decree);
-        decree.adopts_any = self.adopts_any;
+        decree.adopts_any_accepted_value = self.adopts_any_accepted_value;
         handler(decree, &mut steps);
         self.perform(index, steps, out);
     }
@@ -142,7 +143,8 @@ impl<C: Value, S: Value> Paxos<C, S> {
         }
         out.record_reason(Why::Learned { index: values.last_index(), from });
         let lock = self.lock_ballot();
-        // The application that hosts a leader must see every entry applied, and a snapshot would skip some, so step down first.
+        // The application that hosts a leader must see every entry applied, and a snapshot would
+        // skip some, so step down first.
         if self.role == Role::Leader && values.previous > self.chosen.last_index() {
             self.follow(out);
         }

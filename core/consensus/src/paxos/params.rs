@@ -3,7 +3,7 @@
 use super::Mistake;
 use crate::common_params::{
     HEARTBEAT_PARAM, NODES_PARAM, SNAPSHOT_ENTRIES_PARAM, TIMEOUT_MAX_PARAM, TIMEOUT_MIN_PARAM,
-    reads_param, replica_plan,
+    reads_param, replicated_config,
 };
 use crate::protocol_table::{SESSIONS_PARAM, SYNC_PARAM};
 use crate::{AnyParams, Capabilities, CommonParams, ControlPlaneConfig, ProtocolParams, Reads};
@@ -20,7 +20,7 @@ pub const ENTRY: Entry<ControlPlaneConfig> = Entry {
     params: PARAMS,
     build: |values| {
         let values = values.by_key(PARAMS);
-        replica_plan(
+        replicated_config(
             values,
             AnyParams::Paxos(Params {
                 common: CommonParams::from_values(values),

@@ -48,7 +48,8 @@ pub const PROFILE: Profile = Profile {
     reasons: REASONS,
 };
 
-// Each row: variant, key, the invariants that the bug can violate, and its description. Rows in braces have no variant.
+// Each row: variant, key, the invariants that the bug can violate, and its description. Rows in
+// braces have no variant.
 mistakes! {
     PromiseForgotten "promise_forgotten" [StateMachineSafety, LeaderCompleteness] "What if the promise were not on disk?";
     OwnValue "own_value" [StateMachineSafety, LeaderCompleteness] "What if a proposer kept its own value?";
@@ -59,7 +60,8 @@ mistakes! {
     }
 }
 
-// Each row: a reason with its fields => its protocol-independent kind, and its sentence. `binds` is whether the answer binds the voter.
+// Each row: a reason with its fields => its protocol-independent kind, and its sentence. `binds` is
+// whether the answer binds the voter.
 reasons! { "PaxosWhy":
     Started { lock: Ballot } => Became(Role::Follower, lock.0),
         "{node} starts as an acceptor; the last lock on its disk is {lock}";

@@ -23,7 +23,8 @@ impl View {
     }
 }
 
-/// A message between primary-backup servers, or between a server and the view service. `C` is a command and `S` a snapshot of the state machine.
+/// A message between primary-backup servers, or between a server and the view service. `C` is a
+/// command and `S` a snapshot of the state machine.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 #[allow(missing_docs)]
@@ -46,7 +47,8 @@ pub enum Message<C, S> {
 }
 
 impl_peer_message! {
-    // pattern => name, protocol-independent purpose (`Beat` is a heartbeat, `State` a state transfer), whether a reply grants the request;
+    // pattern => name, protocol-independent purpose (`Beat` is a heartbeat, `State` a state
+    // transfer), whether a reply grants the request;
     Message::Ping { .. } => Ping, Beat, None;
     Message::View { .. } => View, Acknowledge, None;
     Message::Sync { .. } => Sync, State, None;

@@ -1,7 +1,7 @@
 //! The parameters of primary-backup, and its entry in the table of control planes.
 
 use super::Mistake;
-use crate::common_params::{SNAPSHOT_ENTRIES_PARAM, replica_plan};
+use crate::common_params::{SNAPSHOT_ENTRIES_PARAM, replicated_config};
 use crate::protocol_table::{SESSIONS_PARAM, SYNC_PARAM, duration_param};
 use crate::{AnyParams, CONTROL_NODES_MAX, Capabilities, ControlPlaneConfig, ProtocolParams};
 use switchyard_base::clock::Duration;
@@ -20,7 +20,7 @@ pub const ENTRY: Entry<ControlPlaneConfig> = Entry {
     params: PARAMS,
     build: |values| {
         let values = values.by_key(PARAMS);
-        replica_plan(
+        replicated_config(
             values,
             AnyParams::PrimaryBackup(Params {
                 backups: values.integer("backups") as u8,
@@ -56,9 +56,9 @@ const PARAMS: &[Param] = &[
     },
     SNAPSHOT_ENTRIES_PARAM,
     // The disk's write latency, the limit on client sessions, and the choice of a deliberate bug.
-SYNC_PARAM,
-SESSIONS_PARAM,
-Mistake::PARAM,
+    SYNC_PARAM,
+    SESSIONS_PARAM,
+    Mistake::PARAM,
 ];
 
 /// The parameters of primary-backup.

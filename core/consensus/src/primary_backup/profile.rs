@@ -12,37 +12,40 @@ pub const PROFILE: Profile = Profile {
     numbering: Numbering::FromOne,
     // This protocol's column in the table that compares the protocols.
     rosetta: [
-    "view", // Term or equivalent.
-    "primary", // Leader role.
-    "backup, spare", // Other roles.
-    "index", // Log position.
-    "Ping, to the view service", // Election message.
-    "a backup of the last view", // Who may lead.
-    "all that the backup has is kept", // Uncommitted entries after failover.
-    "Replicate", // Replication message.
-    "on every backup up to", // Committed.
-    "2 for each backup", // Messages per command.
-    "1, to every backup", // Round trips per command.
-    "1", // Disk writes per command per replica.
-    "a ping, and 2 for each backup", // Messages for a new leader.
-    "2", // Disk writes for a new leader.
+        "view",                            // Term or equivalent.
+        "primary",                         // Leader role.
+        "backup, spare",                   // Other roles.
+        "index",                           // Log position.
+        "Ping, to the view service",       // Election message.
+        "a backup of the last view",       // Who may lead.
+        "all that the backup has is kept", // Uncommitted entries after failover.
+        "Replicate",                       // Replication message.
+        "on every backup up to",           // Committed.
+        "2 for each backup",               // Messages per command.
+        "1, to every backup",              // Round trips per command.
+        "1",                               // Disk writes per command per replica.
+        "a ping, and 2 for each backup",   // Messages for a new leader.
+        "2",                               // Disk writes for a new leader.
     ],
     // The labels of the three phases of a failover.
     failover: ["state", "state", "first write"],
-    // Extra invariants to check: at most one replica serves under a lease, and none holds data from a view above its own.
+    // Extra invariants to check: at most one replica serves under a lease, and none holds data from
+    // a view above its own.
     promises: &[Invariant::OneLease, Invariant::PeriodOrder],
     mistakes: MISTAKES,
     reasons: REASONS,
 };
 
-// Defines `MISTAKES`. Each row has a variant, its key, the invariants that it breaks, and a question for the user.
+// Defines `MISTAKES`. Each row has a variant, its key, the invariants that it breaks, and a
+// question for the user.
 mistakes! {
     SlowClock "slow_clock" [OneLease] "What if the lease made no allowance for a slow clock?";
     ViewUnacked "view_unacked" [LeaderCompleteness, StateMachineSafety] "What if the service changed a view that its primary has not acknowledged?";
     AnswerFirst "answer_first" [LeaderCompleteness, StateMachineSafety] "What if the primary answered before its backups have the write?";
 }
 
-// Defines `REASONS` and an enum with this schema name. Each row has a variant, the milestone that it marks (a new role, a commit, or `Other`), and its sentence.
+// Defines `REASONS` and an enum with this schema name. Each row has a variant, the milestone that
+// it marks (a new role, a commit, or `Other`), and its sentence.
 reasons! { "PrimaryBackupWhy":
     Started { view: Term } => Became(Role::Follower, view),
         "{node} starts with view {view} from its disk";

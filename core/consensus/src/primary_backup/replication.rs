@@ -56,7 +56,8 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
             self.send_state(view.backups.difference(self.synced), out);
             return self.count_synced(out);
         }
-        // `resend_up_to` is where the log ended at the previous resend. Later entries may still be in flight.
+        // `resend_up_to` is where the log ended at the previous resend. Later entries may still be
+        // in flight.
         let is_idle = self.resend_up_to == last;
         for backup in view.backups.iter() {
             if self.acks.get(backup) < self.resend_up_to

@@ -6,7 +6,9 @@
 use super::{Message, PrimaryBackup};
 use crate::{Outbox, Value};
 
-/// The number of a backup's periodic pings to the view service, without a message from the primary, after which it asks for the state. They span two leases, which is long enough for the view service to replace a failed primary.
+/// The number of a backup's periodic pings to the view service, without a message from the primary,
+/// after which it asks for the state. They span two leases, which is long enough for the view
+/// service to replace a failed primary.
 const SILENT_PINGS_MAX: u8 = 8;
 
 /// The time for which a backup has not heard from its primary, counted in pings.

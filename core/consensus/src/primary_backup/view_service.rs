@@ -23,7 +23,8 @@ pub struct ViewService {
 }
 
 impl ViewService {
-    /// Records a ping, and returns whether its sender may still have been waiting for its first state. `synced_view` is the latest view whose state the sender has, or 0 if it has none.
+    /// Records a ping, and returns whether its sender may still have been waiting for its first
+    /// state. `synced_view` is the latest view whose state the sender has, or 0 if it has none.
     fn is_joining(&mut self, server: ReplicaId, synced_view: Term, ping: u64) -> bool {
         let last = std::mem::take(&mut self.last_pings[server.index()]);
         // The bits above `PING_BITS` count the server's earlier starts.
@@ -98,7 +99,8 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         out.set_timer(Timer::Tick, Duration::ZERO, Duration::ZERO);
     }
 
-    /// Returns whether the view is acknowledged, or a deliberate bug (a `Mistake`) skips that check.
+    /// Returns whether the view is acknowledged, or a deliberate bug (a `Mistake`) skips that
+    /// check.
     fn can_change_view(&self) -> bool {
         self.is_view_acked() || self.params.mistake == Some(Mistake::ViewUnacked)
     }

@@ -20,7 +20,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.on_leader_heard(out);
     }
 
-    /// Handles `AppendEntries`: stores `entries` if the log contains `previous`, and rejects them otherwise. The reply echoes `round`, the number of the leader's heartbeat round.
+    /// Handles `AppendEntries`: stores `entries` if the log contains `previous`, and rejects them
+    /// otherwise. The reply echoes `round`, the number of the leader's heartbeat round.
     pub(super) fn on_append_entries(
         &mut self,
         from: ReplicaId,
@@ -37,7 +38,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.follow(from, out);
         let outcome = match self.store(from, previous, entries, out) {
             Ok(match_index) => {
-                // Each rule holds unless it is switched off as a deliberate bug. These two limit the commit and the acknowledgement to the entries known to match the leader's.
+                // Each rule holds unless it is switched off as a deliberate bug. These two limit
+                // the commit and the acknowledgement to the entries known to match the leader's.
                 let rules = &self.params.rules;
                 let last = self.storage.log.last_index();
                 let commit_limit = if rules.only_matched_commit { match_index } else { last };
@@ -64,7 +66,9 @@ impl<C: Value, S: Value> Raft<C, S> {
         out.send_with(from, || Message::AppendEntriesReply { term, round, outcome });
     }
 
-    /// Truncates the log after an append that had no new entries, which only a deliberate bug does. Committed entries are kept, since the state machine has applied them. Returns the new last index if anything was removed.
+    /// Truncates the log after an append that had no new entries, which only a deliberate bug does.
+    /// Committed entries are kept, since the state machine has applied them. Returns the new last
+    /// index if anything was removed.
     #[cold]
     fn truncate_after(&mut self, index: Index, out: &mut RaftOutbox<C, S>) -> Option<Index> {
         let end = Some(index.max(self.commit_index))

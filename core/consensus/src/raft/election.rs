@@ -32,11 +32,12 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    /// Restarts the election timer and the stickiness timer (during which candidates are refused) after hearing from the current leader.
+    /// Restarts the election timer and the stickiness timer (during which candidates are refused)
+    /// after hearing from the current leader.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn on_leader_heard(&mut self, out: &mut RaftOutbox<C, S>) {
         // Skip the work if the outbox keeps only messages and responses.
-if out.keeps_all_effects() {
+        if out.keeps_all_effects() {
             self.set_election_timer(out);
         }
         if self.params.leader_stickiness {
@@ -87,7 +88,8 @@ if out.keeps_all_effects() {
         }
     }
 
-    /// Returns whether a log that ends at `last` is too old to get this replica's vote. Like each of `rules`, the check can be switched off as a deliberate bug.
+    /// Returns whether a log that ends at `last` is too old to get this replica's vote. Like each
+    /// of `rules`, the check can be switched off as a deliberate bug.
     fn is_candidate_log_behind(&self, last: LastEntry) -> bool {
         self.params.rules.log_up_to_date && last < self.last_entry()
     }
@@ -334,8 +336,9 @@ if out.keeps_all_effects() {
         self.votes_refused = ReplicaSet::EMPTY;
         self.incoming_snapshot = None;
         self.leadership.peers.clear();
-        // Start without a lease: one is held only while a quorum has confirmed a heartbeat round later than the last one whose lease lapsed.
-self.leadership.confirmed_round = self.leadership.heartbeat_round;
+        // Start without a lease: one is held only while a quorum has confirmed a heartbeat round
+        // later than the last one whose lease lapsed.
+        self.leadership.confirmed_round = self.leadership.heartbeat_round;
         self.leadership.lapsed_round = self.leadership.heartbeat_round;
         self.leadership.gave_up_lease = false;
         self.leadership.is_ready = false;

@@ -49,7 +49,9 @@ impl<C: Value, S: Value> Raft<C, S> {
         if self.membership_index > self.commit_index || self.membership.is_joint() {
             return Err(Refusal::ChangeInProgress);
         }
-        // The rule `change_after_commit` makes a leader commit in its own term first. Otherwise this change and one left over by an earlier leader could both commit, with disjoint majorities.
+        // The rule `change_after_commit` makes a leader commit in its own term first. Otherwise
+        // this change and one left over by an earlier leader could both commit, with disjoint
+        // majorities.
         if !self.committed_in_term() && self.params.rules.change_after_commit {
             return Err(Refusal::NothingCommittedInTerm);
         }

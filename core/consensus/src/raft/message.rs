@@ -171,7 +171,8 @@ impl<C, S> Message<C, S> {
 }
 
 impl<C: Value, S: Value> PeerMessage for Message<C, S> {
-    /// The name and protocol-independent purpose of each kind: `Ask` seeks support for a leader, `Beat` is a heartbeat, and `State` is a state transfer.
+    /// The name and protocol-independent purpose of each kind: `Ask` seeks support for a leader,
+    /// `Beat` is a heartbeat, and `State` is a state transfer.
     const KINDS: &'static [(&'static str, MessagePurpose)] = &[
         ("pre_vote", MessagePurpose::Ask),
         ("request_vote", MessagePurpose::Ask),

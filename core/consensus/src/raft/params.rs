@@ -59,7 +59,8 @@ pub struct Params {
     /// The time after which the leader aborts a leadership transfer; about an election timeout.
     /// Default 300 ms.
     pub transfer_timeout: Duration,
-    /// The protocol rules that are enforced. A scenario's `mistake` parameter injects a bug by disabling one.
+    /// The protocol rules that are enforced. A scenario's `mistake` parameter injects a bug by
+    /// disabling one.
     #[doc(hidden)]
     #[serde(skip)]
     pub rules: Rules,

@@ -25,7 +25,7 @@ pub const ENTRY: Entry<ControlPlaneConfig> = Entry {
     source: "Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm (2014); Ongaro's dissertation (2014)",
     measure: ScoreUnit::Count, // Unused: the policy scores no candidates.
     params: PARAMS,
-    build: |values| Box::new(plan(values)),
+    build: |values| Box::new(build_config(values)),
 };
 
 /// The parameters of [`ENTRY`].
@@ -90,7 +90,7 @@ const PARAMS: &[Param] = &[
     Mistake::PARAM,
 ];
 
-/*>>build_config*/ fn plan(values: &Values) -> ControlPlaneConfig {
+fn build_config(values: &Values) -> ControlPlaneConfig {
     // The rules of Raft that are in force. A deliberate bug switches one off.
     let rules = Rules::from_values(values.by_key(PARAMS));
     let values = values.by_key(PARAMS);

@@ -42,7 +42,8 @@ pub struct PresetState {
 pub use self::PresetState as Setting;
 
 impl<C: Value, S: Value> Raft<C, S> {
-    /// Creates a replica with the durable state of `config` and the volatile state of `preset`. Only a follower's timers are set through `out`, whatever the role.
+    /// Creates a replica with the durable state of `config` and the volatile state of `preset`.
+    /// Only a follower's timers are set through `out`, whatever the role.
     pub fn from_preset(
         config: StartupConfig<Self>,
         preset: PresetState,
@@ -100,7 +101,8 @@ impl<C: Value, S: Value> Raft<C, S> {
                 .max(peer.match_index.next())
                 .min(last.next());
             peer.progress = Progress::Replicate;
-            // The exercise prescribes the peer's `match_index`. Date it after every heartbeat round, so that no rejected append resets it.
+            // The exercise prescribes the peer's `match_index`. Date it after every heartbeat
+            // round, so that no rejected append resets it.
             peer.matched_round = u64::MAX;
         }
     }

@@ -10,34 +10,35 @@ use switchyard_base::policy::{KeyedValues, ParamKind};
 pub const PROFILE: Profile = Profile {
     numbering: Numbering::FromOne,
     // Raft's column in the table that compares the protocols.
-rosetta: [
-"term",
-"leader",
-"follower",
-"index",
-"RequestVote",
-// Who may lead.
-"a node whose log is up to date",
-// What happens to an uncommitted entry after a failover.
-"keeps its term, commits with a later entry",
-"AppendEntries",
-"commitIndex",
-// Per command: messages, round trips, and disk writes per replica.
-"2 (n − 1)",
-"1, to a majority",
-"1",
-// For a new leader: messages and disk writes.
-"2 (n − 1), and a no-op",
-"1",
+    rosetta: [
+        "term",
+        "leader",
+        "follower",
+        "index",
+        "RequestVote",
+        // Who may lead.
+        "a node whose log is up to date",
+        // What happens to an uncommitted entry after a failover.
+        "keeps its term, commits with a later entry",
+        "AppendEntries",
+        "commitIndex",
+        // Per command: messages, round trips, and disk writes per replica.
+        "2 (n − 1)",
+        "1, to a majority",
+        "1",
+        // For a new leader: messages and disk writes.
+        "2 (n − 1), and a no-op",
+        "1",
     ],
     failover: ["pre-votes", "votes", "no-op"],
     // The invariants that Raft guarantees beyond those of every protocol.
-promises: &[Invariant::LogMatching],
+    promises: &[Invariant::LogMatching],
     mistakes: MISTAKES,
     reasons: &[],
 };
 
-// Each row has a variant of `Mistake`, its key in scenarios, the invariants that it can violate, and a question that describes it. The rows in braces have no variant.
+// Each row has a variant of `Mistake`, its key in scenarios, the invariants that it can violate,
+// and a question that describes it. The rows in braces have no variant.
 mistakes! {
     VoteForgotten "vote_forgotten" [ElectionSafety] "What if the vote were not on disk?";
     AnyLog "any_log" [LeaderCompleteness] "What if a log that is behind got votes too?";
@@ -58,7 +59,8 @@ mistakes! {
 }
 
 impl Rules {
-    /// Returns the rules of Raft that stay in force under the mistake that the parameter `values` select.
+    /// Returns the rules of Raft that stay in force under the mistake that the parameter `values`
+    /// select.
     pub(super) fn from_values(values: KeyedValues<'_>) -> Self {
         let mistake = Mistake::from_values(values);
         let choice = values.choice(MISTAKE_PARAM_KEY);

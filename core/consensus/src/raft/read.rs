@@ -79,9 +79,14 @@ impl<C: Value, S: Value> Raft<C, S> {
             return out.respond(Response::ReadAt { id, index });
         }
         match (self.role, self.leader) {
-            (Role::Leader, _) => self.read_as_leader(ReadOrigin { id, replica: None, reads: read_mode }, out),
+            (Role::Leader, _) => {
+                self.read_as_leader(ReadOrigin { id, replica: None, reads: read_mode }, out)
+            }
             (_, Some(leader)) => {
-                out.send(leader, Message::ReadIndex { term: self.storage.current_term, id, reads: read_mode });
+                out.send(
+                    leader,
+                    Message::ReadIndex { term: self.storage.current_term, id, reads: read_mode },
+                );
             }
             (_, None) => out.respond(Response::NotLeader { id, leader: None }),
         }
@@ -95,7 +100,9 @@ impl<C: Value, S: Value> Raft<C, S> {
         out: &mut RaftOutbox<C, S>,
     ) {
         match self.role {
-            Role::Leader => self.read_as_leader(ReadOrigin { id, replica: Some(from), reads: read_mode }, out),
+            Role::Leader => {
+                self.read_as_leader(ReadOrigin { id, replica: Some(from), reads: read_mode }, out)
+            }
             _ => out.send(
                 from,
                 Message::ReadIndexReply { term: self.storage.current_term, id, index: None },

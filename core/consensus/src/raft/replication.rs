@@ -151,7 +151,8 @@ impl<C: Value, S: Value> Raft<C, S> {
                 self.send_entries(peer_index, out);
             }
         }
-        // No follower has the entries yet, so they can commit now only if there are no other voters. `outgoing` holds the old voters during joint consensus.
+        // No follower has the entries yet, so they can commit now only if there are no other
+        // voters. `outgoing` holds the old voters during joint consensus.
         let Membership { voters, outgoing, .. } = self.quorum_membership();
         if voters.union(outgoing).without(self.id).is_empty() {
             self.advance_commit(out);
@@ -257,7 +258,9 @@ impl<C: Value, S: Value> Raft<C, S> {
         let base = self.storage.log.base_index();
         let rules = &self.params.rules;
         match &mut peer.progress {
-            // These two rules keep a follower from committing or acknowledging beyond the end of an append. Disabling one as a deliberate bug only does harm if a heartbeat stops at `match_index`. A normal probe would overwrite the entries after it and hide the bug.
+            // These two rules keep a follower from committing or acknowledging beyond the end of an
+            // append. Disabling one as a deliberate bug only does harm if a heartbeat stops at
+            // `match_index`. A normal probe would overwrite the entries after it and hide the bug.
             Progress::Probe { .. }
                 if !(rules.only_matched_commit && rules.only_matched_acknowledged)
                     && peer.match_index >= base =>
@@ -393,7 +396,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    /// Handles a rejected append by backtracking to where the logs may match. `hint` is the index and term of the peer's last entry that may match.
+    /// Handles a rejected append by backtracking to where the logs may match. `hint` is the index
+    /// and term of the peer's last entry that may match.
     ///
     /// Only replies to messages sent since the last backtrack count. Otherwise a mix of accepted
     /// and rejected replies to many small reordered messages would move `next_index` back and

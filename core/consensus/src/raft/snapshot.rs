@@ -19,7 +19,9 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.storage.snapshot.as_ref().map_or(Index::ZERO, |snapshot| snapshot.last_included_index)
     }
 
-    /// Asks the host (the application that runs this replica) for a snapshot if one is due. Waits while a responsive peer is being sent the previous snapshot, because the transfer would restart.
+    /// Asks the host (the application that runs this replica) for a snapshot if one is due. Waits
+    /// while a responsive peer is being sent the previous snapshot, because the transfer would
+    /// restart.
     pub(super) fn ask_for_snapshot(&self, out: &mut RaftOutbox<C, S>) {
         let interval = self.params.snapshot_entries;
         if interval == 0 || self.last_applied.since(self.snapshot_index()) < interval {
@@ -56,11 +58,13 @@ impl<C: Value, S: Value> Raft<C, S> {
     /// Returns the last entry that a snapshot up to `index` removes from the log.
     fn compaction_base(&self, index: Index) -> Index {
         let trailing = Index(index.0.saturating_sub(self.params.trailing_entries));
-        // A peer that lags by at most its `retained_entries` must still find those entries in the log.
+        // A peer that lags by at most its `retained_entries` must still find those entries in the
+        // log.
         let holds_back_compaction = |peer: &&super::Peer| {
             peer.is_responsive() && index.since(peer.match_index) <= peer.retained_entries
         };
-        let match_indices = self.leadership.peers.iter().filter(holds_back_compaction).map(|peer| peer.match_index);
+        let match_indices =
+            self.leadership.peers.iter().filter(holds_back_compaction).map(|peer| peer.match_index);
         match_indices.fold(trailing, Index::min).max(self.storage.log.base_index())
     }
 

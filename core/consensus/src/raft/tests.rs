@@ -9,7 +9,8 @@ use switchyard_base::ids::ReplicaId;
 
 type Server = Raft<u32, ()>;
 
-/// Returns an entry of `term`. Its stamp, the client session and serial number that identify a retry, does not matter here.
+/// Returns an entry of `term`. Its stamp, the client session and serial number that identify a
+/// retry, does not matter here.
 fn entry(term: u64) -> Entry<u32> {
     Entry { term: Term(term), payload: Payload::Command { stamp: Stamp::default(), command: 0 } }
 }
@@ -173,11 +174,7 @@ fn server(id: u8, terms: &[u64], role: PresetRole, params: Params) -> Server {
         membership: Membership::from_voters(ReplicaSet::first_n(2)),
         storage,
     };
-    Raft::from_preset(
-        boot,
-        PresetState { role, commit_index: Index(0) },
-        &mut Outbox::default(),
-    )
+    Raft::from_preset(boot, PresetState { role, commit_index: Index(0) }, &mut Outbox::default())
 }
 
 /// Empties the outbox and returns its first message.

@@ -15,7 +15,8 @@ pub(super) struct Transfer {
 }
 
 impl<C: Value, S: Value> Raft<C, S> {
-    /// Handles a request to transfer leadership to `to`. Each decision is recorded for the trace as a [`Why`].
+    /// Handles a request to transfer leadership to `to`. Each decision is recorded for the trace as
+    /// a [`Why`].
     pub(super) fn on_transfer(&mut self, id: RequestId, to: ReplicaId, out: &mut RaftOutbox<C, S>) {
         if self.role != Role::Leader {
             return out.respond(Response::NotLeader { id, leader: self.leader });

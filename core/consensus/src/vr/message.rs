@@ -3,7 +3,8 @@
 use crate::profile::impl_peer_message;
 use crate::{Entries, Index, ProtocolTimer, Suffix, TimerPurpose};
 
-/// A log or a suffix of one, with its commit number. `C` is the command type and `S` the snapshot type.
+/// A log or a suffix of one, with its commit number. `C` is the command type and `S` the snapshot
+/// type.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct State<C, S> {
@@ -41,8 +42,8 @@ pub enum Message<C, S> {
 }
 
 impl_peer_message! {
-    // Among the purposes, `Beat` is a heartbeat and `Ask` a request for a new leader or for recovery.
-    // pattern => name, purpose, whether a reply grants the request;
+    // Among the purposes, `Beat` is a heartbeat and `Ask` a request for a new leader or for
+    // recovery. pattern => name, purpose, whether a reply grants the request;
     Message::Prepare { .. } => Prepare, Replicate, None;
     Message::PrepareOk { .. } => PrepareOk, Acknowledge, Some(true);
     Message::Commit { .. } => Commit, Beat, None;

@@ -49,7 +49,7 @@ impl<C: Value, S: Value> Serve for Vr<C, S> {
 impl<C: Value, S: Value> Vr<C, S> {
     fn append(&mut self, entries: Entries<C>, out: &mut Outbox<Self>) {
         let keeps_log_on_disk = self.params.disk;
-if keeps_log_on_disk {
+        if keeps_log_on_disk {
             self.persist_log(Edit::Append(entries.clone()), out);
         }
         self.log.append(entries);

@@ -3,7 +3,7 @@
 use super::Mistake;
 use crate::common_params::{
     HEARTBEAT_PARAM, NODES_PARAM, SNAPSHOT_ENTRIES_PARAM, TIMEOUT_MAX_PARAM, TIMEOUT_MIN_PARAM,
-    reads_param, replica_plan,
+    reads_param, replicated_config,
 };
 use crate::protocol_table::{SESSIONS_PARAM, SYNC_PARAM, flag_param};
 use crate::{AnyParams, Capabilities, CommonParams, ControlPlaneConfig, ProtocolParams, Reads};
@@ -21,7 +21,7 @@ pub const ENTRY: Entry<ControlPlaneConfig> = Entry {
     build: |values| {
         let values = values.by_key(PARAMS);
         let disk = values.flag("disk");
-        replica_plan(
+        replicated_config(
             values,
             AnyParams::Vr(Params {
                 common: CommonParams::from_values(values),
@@ -45,10 +45,10 @@ const PARAMS: &[Param] = &[
     SNAPSHOT_ENTRIES_PARAM,
     reads_param(Reads::ReadIndex),
     // The duration of a disk sync.
-SYNC_PARAM,
-SESSIONS_PARAM,
-// The choice of a deliberate bug.
-Mistake::PARAM,
+    SYNC_PARAM,
+    SESSIONS_PARAM,
+    // The choice of a deliberate bug.
+    Mistake::PARAM,
 ];
 
 /// The parameters of Viewstamped Replication.
@@ -67,7 +67,8 @@ impl ProtocolParams for Params {
         self.common.check()
     }
 
-    /// Returns the shortest and longest time for which a backup waits for the primary before it starts a view change.
+    /// Returns the shortest and longest time for which a backup waits for the primary before it
+    /// starts a view change.
     fn patience(&self) -> [Duration; 2] {
         self.common.timeout
     }

@@ -11,38 +11,41 @@ use switchyard_base::ids::ReplicaId;
 pub const PROFILE: Profile = Profile {
     numbering: Numbering::FromZero,
     // The protocol's column in the table that compares protocols.
-rosetta: [
-"view", // Term or equivalent
-"primary", // Leader role
-"backup", // Other roles
-"op-number", // Log position
-"StartViewChange, DoViewChange", // Election message
-"the node whose turn it is", // Who may lead
-"the best log is taken whole", // Uncommitted entries after failover
-"Prepare, PrepareOk", // Replication message
-"commit-number", // Committed
-"2 (n − 1)", // Messages per command
-"1, to a majority", // Round trips per command
-"0", // Disk writes per command per replica
-"n (n − 1) + 2 (n − 1)", // Messages for a new leader
-"1", // Disk writes for a new leader
-],
-// The labels of the three phases of a failover.
+    rosetta: [
+        "view",                          // Term or equivalent
+        "primary",                       // Leader role
+        "backup",                        // Other roles
+        "op-number",                     // Log position
+        "StartViewChange, DoViewChange", // Election message
+        "the node whose turn it is",     // Who may lead
+        "the best log is taken whole",   // Uncommitted entries after failover
+        "Prepare, PrepareOk",            // Replication message
+        "commit-number",                 // Committed
+        "2 (n − 1)",                     // Messages per command
+        "1, to a majority",              // Round trips per command
+        "0",                             // Disk writes per command per replica
+        "n (n − 1) + 2 (n − 1)",         // Messages for a new leader
+        "1",                             // Disk writes for a new leader
+    ],
+    // The labels of the three phases of a failover.
     failover: ["view change", "logs", "first write"],
-    // The invariants checked besides the common ones. `PeriodOrder` forbids data from a view later than the replica's own.
-promises: &[Invariant::LogMatching, Invariant::PeriodOrder],
+    // The invariants checked besides the common ones. `PeriodOrder` forbids data from a view later
+    // than the replica's own.
+    promises: &[Invariant::LogMatching, Invariant::PeriodOrder],
     mistakes: MISTAKES,
     reasons: REASONS,
 };
 
-// Defines `MISTAKES`. Each row has a variant, its key, the invariants that it breaks, and its description.
+// Defines `MISTAKES`. Each row has a variant, its key, the invariants that it breaks, and its
+// description.
 mistakes! {
     LongestLog "longest_log" [LeaderCompleteness, StateMachineSafety] "What if a new primary took the longest log?";
     Amnesia "amnesia" [LeaderCompleteness, StateMachineSafety] "What if a replica took part right after a crash, without recovery?";
     DisklessView "diskless_view" [LeaderCompleteness, StateMachineSafety] "What if the view number were not on disk, as in the paper?";
 }
 
-// Defines the enum `Why` and `REASONS`. Each row has a variant, its protocol-independent meaning, and its sentence. A vote that `binds` restarts the voter's election timeout.
+// Defines the enum `Why` and `REASONS`. Each row has a variant, its protocol-independent meaning,
+// and its sentence. A vote that `binds` restarts the voter's election timeout.
 reasons! { "VrWhy":
     Leads { view: u64, quorum: ReplicaSet } => Became(Role::Leader, view_to_term(view)),
         "{node} is the primary of view {view}, with the best log of {quorum}";

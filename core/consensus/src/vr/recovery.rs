@@ -6,7 +6,8 @@ use switchyard_base::clock::Duration;
 use switchyard_base::ids::ReplicaId;
 
 impl<C: Value, S: Value> Vr<C, S> {
-    /// Resumes operation after a start or restart. The durable `numbers` hold the view numbers and the count of starts, which is the recovery nonce.
+    /// Resumes operation after a start or restart. The durable `numbers` hold the view numbers and
+    /// the count of starts, which is the recovery nonce.
     pub(super) fn resume(&mut self, out: &mut Outbox<Self>) {
         self.numbers.starts += 1;
         out.persist((self.numbers, None));

@@ -56,7 +56,8 @@ impl<C: Value, S: Value> Vr<C, S> {
             // `numbers` is the durable state: the view numbers and the start count.
             self.numbers.view = view;
             self.responses = Responses::default();
-            // A mistake is a deliberately injected bug. This one keeps the view number off the disk.
+            // A mistake is a deliberately injected bug. This one keeps the view number off the
+            // disk.
             if self.params.mistake != Some(Mistake::DisklessView) {
                 out.persist((self.numbers, None));
             }

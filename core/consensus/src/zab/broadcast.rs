@@ -6,7 +6,8 @@ use crate::request_handling::{CommitWaiters, Serve};
 use crate::{Edit, Entries, Index, Outbox, ReplicaSet, Value};
 use switchyard_base::ids::ReplicaId;
 
-/// The operations that serve client requests. `C` is a command, and `S` a snapshot of the state machine.
+/// The operations that serve client requests. `C` is a command, and `S` a snapshot of the state
+/// machine.
 impl<C: Value, S: Value> Serve for Zab<C, S> {
     fn replicate(&mut self, entries: Entries<C>, out: &mut Outbox<Self>) {
         let zxid = self.last_zxid.plus(self.current_epoch, 1);
@@ -69,7 +70,8 @@ impl<C: Value, S: Value> Zab<C, S> {
         let follows_sender = self.leader == Some(from)
             && zxid.epoch == self.accepted_epoch
             && self.phase > Phase::Discovery;
-        // A mistake is a deliberately injected bug. `TwoEpochs` accepts proposals from a leader that is no longer followed.
+        // A mistake is a deliberately injected bug. `TwoEpochs` accepts proposals from a leader
+        // that is no longer followed.
         if zxid.epoch != self.current_epoch
             || !(follows_sender || self.params.mistake == Some(Mistake::TwoEpochs))
         {

@@ -1,4 +1,5 @@
-//! Zab's fast leader election, which ranks candidates by epoch and by last transaction ID (zxid). It only picks a prospective leader: safety rests on the phases after it.
+//! Zab's fast leader election, which ranks candidates by epoch and by last transaction ID (zxid).
+//! It only picks a prospective leader: safety rests on the phases after it.
 //!
 //! ZooKeeper's connections break in both directions at once. Here a replica may be able to send
 //! while it hears nothing, so two rules are added: a candidate that did not answer is passed over,

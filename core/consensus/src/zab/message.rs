@@ -91,8 +91,9 @@ pub enum Message<C, S> {
 }
 
 impl_peer_message! {
-    // pattern => name, purpose, whether a reply grants the request;
-    // Among the purposes, `Ask` seeks support for a leader, `Vote` answers that, `State` transfers state, and `Beat` is a heartbeat or commit notice.
+    // pattern => name, purpose, whether a reply grants the request; Among the purposes, `Ask` seeks
+    // support for a leader, `Vote` answers that, `State` transfers state, and `Beat` is a heartbeat
+    // or commit notice.
     Message::Vote { .. } => Vote, Ask, None;
     Message::Leading => Leading, Vote, None;
     Message::Nominate => Nominate, Ask, None;

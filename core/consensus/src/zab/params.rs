@@ -3,7 +3,7 @@
 use super::Mistake;
 use crate::common_params::{
     HEARTBEAT_PARAM, NODES_PARAM, SNAPSHOT_ENTRIES_PARAM, TIMEOUT_MAX_PARAM, TIMEOUT_MIN_PARAM,
-    reads_param, replica_plan,
+    reads_param, replicated_config,
 };
 use crate::protocol_table::{SESSIONS_PARAM, SYNC_PARAM, duration_param};
 use crate::{AnyParams, Capabilities, CommonParams, ControlPlaneConfig, ProtocolParams, Reads};
@@ -24,7 +24,7 @@ pub const ENTRY: Entry<ControlPlaneConfig> = Entry {
     build: |values| {
         let values = values.by_key(PARAMS);
         let settle = values.duration("settle");
-        replica_plan(
+        replicated_config(
             values,
             AnyParams::Zab(Params {
                 common: CommonParams::from_values(values),
@@ -47,8 +47,8 @@ const PARAMS: &[Param] = &[
     ),
     SNAPSHOT_ENTRIES_PARAM,
     reads_param(Reads::Local),
-// The disk's write latency, the limit on client sessions, and the choice of a deliberate bug.
-SYNC_PARAM,
+    // The disk's write latency, the limit on client sessions, and the choice of a deliberate bug.
+    SYNC_PARAM,
     SESSIONS_PARAM,
     Mistake::PARAM,
 ];

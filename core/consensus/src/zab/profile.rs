@@ -41,7 +41,8 @@ pub const PROFILE: Profile = Profile {
     reasons: REASONS,
 };
 
-// Each row has a variant, its key, the invariants that the bug can violate, and a question that describes it.
+// Each row has a variant, its key, the invariants that the bug can violate, and a question that
+// describes it.
 mistakes! {
     EpochForgotten "epoch_forgotten" [ElectionSafety] "What if the promised epoch were not on disk?";
     ZxidOnly "zxid_only" [LeaderCompleteness, StateMachineSafety] "What if histories were compared by their last zxid alone?";
@@ -51,7 +52,8 @@ mistakes! {
     CommitAcked "commit_acked" [StateMachineSafety, LeaderCompleteness] "What if a joining follower were told to commit what it acknowledged?";
 }
 
-// Each row has a reason with its fields, its protocol-independent meaning, and its sentence. A vote that `binds` cannot be changed.
+// Each row has a reason with its fields, its protocol-independent meaning, and its sentence. A vote
+// that `binds` cannot be changed.
 reasons! { "ZabWhy":
     Looks { epoch: Term, zxid: Zxid } => Became(Role::PreCandidate, epoch),
         "{node} looks for a leader and votes for itself, with zxid {zxid}";

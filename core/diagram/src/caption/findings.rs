@@ -246,7 +246,8 @@ fn explain_edge(labels: &OperationLabels, edge: &Edge, cycle: &[Edge]) -> (Strin
     }
 }
 
-/// Describes the observation behind a write-write (ww) dependency between the transactions named `from` and `to`.
+/// Describes the observation behind a write-write (ww) dependency between the transactions named
+/// `from` and `to`.
 fn write_evidence(labels: &OperationLabels, edge: &Edge, from: &str, to: &str) -> String {
     let language = labels.language;
     let key = key_name(&edge.key);

@@ -51,7 +51,9 @@ pub(super) fn headline(labels: &OperationLabels, mismatch: &Mismatch) -> String 
                 "{client} 读到的 {value} 来自一次失败的写"
             )
         }
-        Some(Obstacle::Between(intervening_operation)) => reads_after(labels, index, intervening_operation),
+        Some(Obstacle::Between(intervening_operation)) => {
+            reads_after(labels, index, intervening_operation)
+        }
         Some(Obstacle::OtherAnswers) => fallback,
     }
 }
@@ -135,7 +137,8 @@ pub(super) fn summary(
     }
 }
 
-/// Returns (question, answer) pairs that rule out each source of the value that the operation `needs`.
+/// Returns (question, answer) pairs that rule out each source of the value that the operation
+/// `needs`.
 pub(super) fn reasons(
     labels: &OperationLabels,
     consistency: Consistency,
@@ -184,7 +187,8 @@ pub(super) fn reasons(
         let answer = translate!(language, "No operation produces it.", "没有任何操作产生这个值。");
         reasons
             .push((translate!(language, "Where is {value} from?", "{value} 从何而来？"), answer));
-    } else if mismatch.alternatives.iter().all(|ruled_out_source| ruled_out_source.source.is_none()) {
+    } else if mismatch.alternatives.iter().all(|ruled_out_source| ruled_out_source.source.is_none())
+    {
         let answer = translate!(
             language,
             "No: no operation writes that value again.",
@@ -260,8 +264,9 @@ fn counterargument(
 /// texts are checked.
 fn names_every_source(labels: &OperationLabels, mismatch: &Mismatch, needed_value: &Value) -> bool {
     let key = &labels.operation(mismatch.operation).key;
-    let is_named =
-        |index| mismatch.alternatives.iter().any(|ruled_out_source| ruled_out_source.source == Some(index));
+    let is_named = |index| {
+        mismatch.alternatives.iter().any(|ruled_out_source| ruled_out_source.source == Some(index))
+    };
     let is_simple_value = labels.history.model == Model::Register
         || matches!(needed_value, Value::Int(_) | Value::Text(_));
     is_simple_value

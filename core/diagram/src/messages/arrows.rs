@@ -1,4 +1,5 @@
-//! The arrow, label and description of a message in a space-time diagram, in which each process has a vertical lane.
+//! The arrow, label and description of a message in a space-time diagram, in which each process has
+//! a vertical lane.
 
 use super::layout::{Event, Layout, STUB_HEIGHT};
 use super::scene::{Columns, Scene};
@@ -28,7 +29,8 @@ enum Delivery {
     Never,
 }
 
-/// Returns an arrow for each message of `scene`, the visible part of a recorded run. Messages whose labels begin with the same word share a colour.
+/// Returns an arrow for each message of `scene`, the visible part of a recorded run. Messages whose
+/// labels begin with the same word share a colour.
 pub(super) fn arrows(scene: &Scene, layout: &Layout, columns: Columns) -> Vec<Arrow> {
     let mut kinds: Vec<&str> = Vec::new();
     let mut arrows = Vec::new();

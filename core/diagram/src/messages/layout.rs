@@ -1,4 +1,5 @@
-//! The vertical layout of a space-time diagram. Each node's lane is a column, and the `Scene` is the part of the run that is shown.
+//! The vertical layout of a space-time diagram. Each node's lane is a column, and the `Scene` is
+//! the part of the run that is shown.
 //!
 //! The y axis preserves the order of times but not their scale. Each instant starts below
 //! everything of the previous one, and is as tall as its labels require. Within an instant, an

@@ -1,4 +1,5 @@
-//! The labels of marks (instant events) and spans in a sequence diagram, where each node has a vertical lane. Each label is in a box whose style shows its severity.
+//! The labels of marks (instant events) and spans in a sequence diagram, where each node has a
+//! vertical lane. Each label is in a box whose style shows its severity.
 
 use super::scene::Columns;
 use crate::canvas::Canvas;
@@ -17,7 +18,9 @@ pub(super) struct Note {
     anchor_x: Option<f64>,
 }
 
-/// Lays out a note centred on its lane, or as one line beside it if the lanes are too close. `free_y` holds the y coordinate below which each column is empty. The note goes below that in every column that it overlaps, and advances them.
+/// Lays out a note centred on its lane, or as one line beside it if the lanes are too close.
+/// `free_y` holds the y coordinate below which each column is empty. The note goes below that in
+/// every column that it overlaps, and advances them.
 pub(super) fn lay_out(
     columns: Columns,
     column: usize,

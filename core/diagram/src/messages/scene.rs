@@ -1,11 +1,13 @@
-//! The selection of what a space-time diagram shows: lanes (one for each participant), messages, marks (instantaneous events) and spans (events with a duration).
+//! The selection of what a space-time diagram shows: lanes (one for each participant), messages,
+//! marks (instantaneous events) and spans (events with a duration).
 
 use crate::window::WindowBudget;
 use crate::{Mark, Message, Options, Recording, Severity, Span};
 use std::collections::BTreeSet;
 use std::ptr;
 
-/// The limits on the number of events in one picture. `requested_max` applies to a time window that the user chose.
+/// The limits on the number of events in one picture. `requested_max` applies to a time window that
+/// the user chose.
 const BUDGET: WindowBudget =
     WindowBudget { show_all_max: 240, page_size: super::PAGE_SIZE, requested_max: 400 };
 const LANES_MAX: usize = 40;
@@ -16,7 +18,8 @@ const LANE_WIDTH_MIN: f64 = 30.0;
 /// delivered ones. They are kept if no message is delivered.
 const UNDELIVERED_MAX: usize = 40;
 
-/// The part of a recorded run that is shown. `lanes` includes every lane that its messages, marks and spans refer to.
+/// The part of a recorded run that is shown. `lanes` includes every lane that its messages, marks
+/// and spans refer to.
 pub(super) struct Scene<'r> {
     /// The visible time range.
     pub window: (i64, i64),
@@ -37,7 +40,9 @@ pub(super) struct Scene<'r> {
 }
 
 impl<'r> Scene<'r> {
-    /// Selects the events to show. `cited` marks the operations that the caption mentions, and `focus` has the times that the window should include. Returns `None` if no lane has any events.
+    /// Selects the events to show. `cited` marks the operations that the caption mentions, and
+    /// `focus` has the times that the window should include. Returns `None` if no lane has any
+    /// events.
     pub fn new(
         recording: &'r Recording,
         cited: &'r [Mark],

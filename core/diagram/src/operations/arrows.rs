@@ -10,11 +10,12 @@ use switchyard_history::verdict::Dependency;
 /// The control points of a cubic Bézier curve.
 type Curve = [(f64, f64); 4];
 
-/// Returns the curve and label of each arrow whose ends are both visible in `scene`, the shown part of the history, in which each operation is a bar.
+/// Returns the curve and label of each arrow whose ends are both visible in `scene`, the shown part
+/// of the history, in which each operation is a bar.
 pub(super) fn arrows(checked_history: &JudgedHistory, scene: &Scene) -> Vec<(Curve, String)> {
     let bar = |operation| scene.bars.iter().find(|bar| bar.operation == operation);
     // A link says that operation `from` has to come before operation `to`.
-    let links = checked_history.index.links.iter().filter(|link| link.from != link.to);
+    let links = checked_history.index.precedence_arrows.iter().filter(|link| link.from != link.to);
     let arrow = |link: &super::index::Link| {
         let label = link.dependency.as_ref().map_or(String::new(), |(dependency, key)| {
             let kind = match dependency {

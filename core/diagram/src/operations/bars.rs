@@ -31,7 +31,8 @@ pub(super) enum BarKind {
     Culprit,
 }
 
-/// Returns the appearance of `bar`. `judged` is the history with its consistency verdict, and `scene` is the part of it that is shown.
+/// Returns the appearance of `bar`. `judged` is the history with its consistency verdict, and
+/// `scene` is the part of it that is shown.
 pub(super) fn kind(judged: &JudgedHistory, scene: &Scene, bar: &Bar) -> BarKind {
     let operation = judged.labels.operation(bar.operation);
     let spans_violation = scene

@@ -11,13 +11,15 @@ use switchyard_text::{translate, truncate_with_ellipsis};
 const FAULTS_MAX: usize = 20;
 const FONT: Font = Font::bold(11.5);
 
-/// A fault's time span, and the row of the client that has the same name as the span's lane (the node on which it was recorded).
+/// A fault's time span, and the row of the client that has the same name as the span's lane (the
+/// node on which it was recorded).
 pub(super) struct Fault<'r> {
     span: &'r Span,
     pub row: usize,
 }
 
-/// Returns the faults in the time window of `scene`, the laid-out diagram of the checked history `judged`.
+/// Returns the faults in the time window of `scene`, the laid-out diagram of the checked history
+/// `judged`.
 pub(super) fn visible_faults<'r>(
     recording: &'r Recording,
     judged: &JudgedHistory,

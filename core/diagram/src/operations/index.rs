@@ -1,4 +1,5 @@
-//! An index of a history of operations and of a consistency checker's verdict on it, built once for all its pictures.
+//! An index of a history of operations and of a consistency checker's verdict on it, built once for
+//! all its pictures.
 
 use crate::caption::likeliest_source;
 use crate::svg::Colour;
@@ -23,7 +24,7 @@ pub(crate) struct HistoryIndex {
     pub culprits: Vec<usize>,
     /// The other operations that the caption mentions.
     pub witnesses: BTreeSet<usize>,
-/*>>precedence_arrows*/     pub links: Vec<Link>,
+    pub precedence_arrows: Vec<Link>,
 }
 
 /// An arrow: `from` has to come before `to`.
@@ -38,7 +39,8 @@ pub(crate) struct Link {
 impl HistoryIndex {
     pub fn new(history: &History, consistency: Consistency, verdict: &Verdict) -> Self {
         let mut index = Self { colours: colours(history), ..Self::default() };
-        // The misfit is the operation whose response no valid order produces. A source could have written the value that it needs.
+        // The misfit is the operation whose response no valid order produces. A source could have
+        // written the value that it needs.
         if let Some(mismatch) = &verdict.misfit {
             index.culprits.push(mismatch.operation);
             if let Some(alternative) = likeliest_source(mismatch) {
@@ -108,11 +110,13 @@ impl HistoryIndex {
     }
 
     fn add_link(&mut self, link: Link) {
-        let is_duplicate =
-            self.links.iter().any(|existing| (existing.from, existing.to) == (link.from, link.to));
-        if self.links.len() < LINKS_MAX && !is_duplicate {
+        let is_duplicate = self
+            .precedence_arrows
+            .iter()
+            .any(|existing| (existing.from, existing.to) == (link.from, link.to));
+        if self.precedence_arrows.len() < LINKS_MAX && !is_duplicate {
             self.culprits.push(link.to);
-            self.links.push(link);
+            self.precedence_arrows.push(link);
         }
     }
 }

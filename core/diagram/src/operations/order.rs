@@ -1,4 +1,5 @@
-//! The order of operations that the consistency checker found, drawn as points on the operations' bars, and the object's value along that order, drawn as a coloured band.
+//! The order of operations that the consistency checker found, drawn as points on the operations'
+//! bars, and the object's value along that order, drawn as a coloured band.
 
 use super::JudgedHistory;
 use super::bars::changes_state;

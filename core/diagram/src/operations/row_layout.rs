@@ -1,4 +1,5 @@
-//! The vertical layout of a history's diagram, which has a row for each client and a bar for each operation: which labels fit, and the heights of the rows.
+//! The vertical layout of a history's diagram, which has a row for each client and a bar for each
+//! operation: which labels fit, and the heights of the rows.
 
 use super::JudgedHistory;
 use super::bars::{self, LINE_HEIGHT};
@@ -45,7 +46,8 @@ impl RowLayout {
         let has_labels = (numbers_fit && labels_fit) || labels.len() <= FEW_BARS;
         let mut callouts = Vec::new();
         for (bar_index, (bar, lines)) in scene.bars.iter().zip(&mut labels).enumerate() {
-            // The caption mentions the culprits (the operations that violate the consistency model) and the operations that show it.
+            // The caption mentions the culprits (the operations that violate the consistency model)
+            // and the operations that show it.
             let is_mentioned = judged.index.is_mentioned(bar.operation);
             let is_culprit = judged.index.culprits.contains(&bar.operation);
             // The fill of a bar distinguishes a write from a read, but any other verb has to be
@@ -81,7 +83,7 @@ impl RowLayout {
 
     fn stack_rows(&mut self, judged: &JudgedHistory, scene: &mut Scene) {
         let is_compact = scene.rows.len() > FEW_ROWS;
-        let has_arrows = !judged.index.links.is_empty();
+        let has_arrows = !judged.index.precedence_arrows.is_empty();
         let height = match self.labels.iter().map(Vec::len).max().unwrap_or(0) {
             lines if is_compact => lines.max(1) as f64 * LINE_HEIGHT + 1.0,
             0 => 22.0,

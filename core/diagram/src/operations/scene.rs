@@ -34,8 +34,8 @@ pub(super) struct Scene<'h> {
 pub(super) struct Bar {
     pub operation: usize,
     pub row: usize,
-    /// The operation's position in the order that the consistency checker found, counted from 1, and the time at which it
-    /// takes effect.
+    /// The operation's position in the order that the consistency checker found, counted from 1,
+    /// and the time at which it takes effect.
     pub order_position: Option<(usize, Option<i64>)>,
     /// The bar's rectangle. Its y coordinate and height are set later, when the rows are laid out.
     pub area: Area,

@@ -81,7 +81,8 @@ impl Log {
         Ok(())
     }
 
-    /// Converts the log for a sequence diagram, with a lane for each host and a mark for each event.
+    /// Converts the log for a sequence diagram, with a lane for each host and a mark for each
+    /// event.
     pub fn into_recording(self) -> Result<Recording, Error> {
         let mut recording = Recording { scale: TimeScale::Steps, ..Recording::default() };
         let names: BTreeMap<_, _> =

@@ -1,8 +1,9 @@
 //! A parser for OpenTelemetry traces in OTLP JSON, as a single object or one object per line.
 //!
-//! Each service becomes a lane (a column of the sequence diagram), and each span event a mark on it. A span whose parent is in another
-//! service implies a request message. If that parent is a client span that outlasts the child, the
-//! child's end implies the reply. Attributes and links are ignored.
+//! Each service becomes a lane (a column of the sequence diagram), and each span event a mark on
+//! it. A span whose parent is in another service implies a request message. If that parent is a
+//! client span that outlasts the child, the child's end implies the reply. Attributes and links are
+//! ignored.
 
 use super::{START_OF_FILE, error_at, json_error, sanitised};
 use crate::{Mark, Message, Recording, Severity, Span, Text, TimeScale, text};
@@ -198,7 +199,7 @@ pub(super) fn recording_from_spans(
     let spans_text = count_with_noun(spans, "span");
     let traces_text = count_with_noun(traces, "trace");
     // Facts are the sentences that summarise a recording.
-recording.facts.push(Text {
+    recording.facts.push(Text {
         en: format!("{spans_text} in {traces_text}. Times count from the first span, and messages are inferred from parent spans."),
         zh: format!("{traces} 条追踪，共 {spans} 个跨度。时间从第一个跨度算起，消息由父子关系推出。"),
     });

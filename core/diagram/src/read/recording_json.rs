@@ -1,4 +1,6 @@
-//! A recording of a run as a file: JSON with a line for each mark (an instant on a lane), span (an interval on a lane) and message. A lane is the timeline of one node or client, and facts are general statements about the run. `switchyard test` writes the file.
+//! A recording of a run as a file: JSON with a line for each mark (an instant on a lane), span (an
+//! interval on a lane) and message. A lane is the timeline of one node or client, and facts are
+//! general statements about the run. `switchyard test` writes the file.
 //!
 //! ```text
 //! {"switchyard_recording":1,"lanes":["n0","n1"],"facts":[],"broken":[9,"n1 lacks 7.","n1 lacks 7."],

@@ -6,7 +6,8 @@ use std::fmt::Write as _;
 /// The palette in which a figure is rendered.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum ColourScheme {
-    /// The palette for light backgrounds. Inside a page that defines the style sheet's colour variables, the page's colours apply instead.
+    /// The palette for light backgrounds. Inside a page that defines the style sheet's colour
+    /// variables, the page's colours apply instead.
     #[default]
     Light,
     /// The palette for dark backgrounds, such as on a projector.
@@ -70,9 +71,8 @@ impl ColourScheme {
 
 macro_rules! colours {
     ($($name:ident $key:literal $token:literal $light:literal $dark:literal $print:literal;)*) => {
-        /// A colour, named by its role. `Ground` is the page's background, `Soft` secondary text,
-        /// `Strong` a prominent line, a `Wash` a pale fill, and `OnTerm` and `OnClass` text on
-        /// those colours.
+        /// A colour, named by its role. The palettes of consensus terms and of task classes are
+        /// named by hue.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
         pub enum Colour { $($name),* }
 
@@ -113,36 +113,36 @@ macro_rules! colours {
 // has only greys, so there consensus terms and task classes are recognised by their numbers and
 // shapes.
 colours! {
-    Ground "ground" "ground" "#faf9f6" "#12151b" "#ffffff";
-    Stage "stage" "stage" "#f5f3ee" "#151920" "#ffffff";
+    PageBackground "ground" "ground" "#faf9f6" "#12151b" "#ffffff";
+    StageBackground "stage" "stage" "#f5f3ee" "#151920" "#ffffff";
     Panel "panel" "panel" "#ffffff" "#191d25" "#ffffff";
     Text "ink" "ink" "#1c2330" "#e8eaee" "#000000";
-    Soft "soft" "soft" "#5c6675" "#9aa4b2" "#333333";
+    MutedText "soft" "soft" "#5c6675" "#9aa4b2" "#333333";
     Line "line" "line" "#e4e1d9" "#2a303b" "#bbbbbb";
-    Link "link" "link" "#8e8a7c" "#616a78" "#777777";
-    Strong "strong" "line-strong" "#8b8778" "#6d7787" "#555555";
+    NetworkLink "link" "link" "#8e8a7c" "#616a78" "#777777";
+    StrongLine "strong" "line-strong" "#8b8778" "#6d7787" "#555555";
     Accent "accent" "accent" "#2f55d4" "#8ea6ff" "#000000";
     Bad "bad" "bad" "#b3261e" "#ff8d84" "#000000";
-    AccentWash "accent-wash" "accent-wash" "#eef1fd" "#222a42" "#eeeeee";
-    BadWash "bad-wash" "bad-wash" "#fbeae8" "#3a2225" "#eeeeee";
-    Wash "wash" "figure-wash" "#2f55d4" "#8ea6ff" "#ffffff";
+    AccentTint "accent-wash" "accent-wash" "#eef1fd" "#222a42" "#eeeeee";
+    BadTint "bad-wash" "bad-wash" "#fbeae8" "#3a2225" "#eeeeee";
+    Tint "wash" "figure-wash" "#2f55d4" "#8ea6ff" "#ffffff";
     Good "good" "good" "#1f7a31" "#6fc982" "#000000";
-    Term0 "t0" "term-0" "#2a74d0" "#6c9dd5" "#4d4d4d";
-    Term1 "t1" "term-1" "#c44760" "#e2617c" "#000000";
-    Term2 "t2" "term-2" "#325d18" "#5c9439" "#6e6e6e";
-    Term3 "t3" "term-3" "#817619" "#d3b547" "#262626";
-    Term4 "t4" "term-4" "#0550a3" "#7acce0" "#5e5e5e";
-    Term5 "t5" "term-5" "#891863" "#f38eaf" "#3a3a3a";
-    OnTerm "on" "on-term-ink" "#ffffff" "#12151b" "#ffffff";
-    OnClass "on-class" "on-class" "#ffffff" "#12151b" "#ffffff";
-    Class0 "c0" "class-0" "#2139b6" "#6d7ae0" "#5a5a5a";
-    Class1 "c1" "class-1" "#bd5714" "#eab138" "#9a9a9a";
-    Class2 "c2" "class-2" "#8b023e" "#e782a6" "#111111";
-    Class3 "c3" "class-3" "#27837a" "#45c7c3" "#777777";
-    Class4 "c4" "class-4" "#5a4e06" "#c2c07f" "#333333";
-    Class5 "c5" "class-5" "#7d5cbb" "#ae9ae6" "#888888";
-    Class6 "c6" "class-6" "#8e5241" "#b7735e" "#444444";
-    Class7 "c7" "class-7" "#4a5266" "#c3cfbc" "#666666";
+    Blue "t0" "term-0" "#2a74d0" "#6c9dd5" "#4d4d4d";
+    Rose "t1" "term-1" "#c44760" "#e2617c" "#000000";
+    Green "t2" "term-2" "#325d18" "#5c9439" "#6e6e6e";
+    Amber "t3" "term-3" "#817619" "#d3b547" "#262626";
+    Azure "t4" "term-4" "#0550a3" "#7acce0" "#5e5e5e";
+    Magenta "t5" "term-5" "#891863" "#f38eaf" "#3a3a3a";
+    TextOnTerm "on" "on-term-ink" "#ffffff" "#12151b" "#ffffff";
+    TextOnFill "on-class" "on-class" "#ffffff" "#12151b" "#ffffff";
+    Indigo "c0" "class-0" "#2139b6" "#6d7ae0" "#5a5a5a";
+    Orange "c1" "class-1" "#bd5714" "#eab138" "#9a9a9a";
+    Crimson "c2" "class-2" "#8b023e" "#e782a6" "#111111";
+    Teal "c3" "class-3" "#27837a" "#45c7c3" "#777777";
+    Olive "c4" "class-4" "#5a4e06" "#c2c07f" "#333333";
+    Violet "c5" "class-5" "#7d5cbb" "#ae9ae6" "#888888";
+    Brown "c6" "class-6" "#8e5241" "#b7735e" "#444444";
+    Slate "c7" "class-7" "#4a5266" "#c3cfbc" "#666666";
 }
 
 impl Colour {
@@ -157,7 +157,7 @@ impl Colour {
             Colour::Magenta,
         ];
         match term {
-            0 => Self::Strong,
+            0 => Self::StrongLine,
             term => TERMS[((term - 1) % 6) as usize],
         }
     }

@@ -99,7 +99,7 @@ fn recorded_violation_comes_first_in_the_caption_and_the_views() {
     recording.history = judged_in_microseconds("A,write,x,1,0,1").recording.history;
     recording.broken = Some(ViolatedProperty {
         // The name of the property.
-promise: "one_leader",
+        promise: "one_leader",
         at: 7,
         text: text!("Two lead.", "两个领导者。"),
     });
@@ -154,7 +154,8 @@ fn eventual_consistency_holds_only_where_the_replicas_were_compared() {
     let default_check = ConsistencyCheck::default_for(recording.history.as_ref().unwrap());
     for (work, eventual) in [(WorkBudget::DEFAULT, Some(true)), (WorkBudget(0), None)] {
         // A recording's question is the check that it asks for.
-recording.question = Some(ConsistencyCheck { consistency: Consistency::EVENTUAL, work, ..default_check });
+        recording.question =
+            Some(ConsistencyCheck { consistency: Consistency::EVENTUAL, work, ..default_check });
         let holds = |consistency| {
             JudgedRecording::new(recording.clone(), Some(consistency)).unwrap().caption(En).holds
         };

@@ -1,4 +1,5 @@
-//! Space-time diagrams, which have one lane per node, arrows for messages, and marks for local events. A `JudgedRecording` is their input, with its consistency verdict.
+//! Space-time diagrams, which have one lane per node, arrows for messages, and marks for local
+//! events. A `JudgedRecording` is their input, with its consistency verdict.
 
 use crate::samples::{STALE_READ_HISTORY, election_recording, judged_in_microseconds};
 use crate::svg_helpers::{

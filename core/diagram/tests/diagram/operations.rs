@@ -1,4 +1,6 @@
-//! Tests of the diagram that draws a history's operations as bars, once a consistency checker has judged the history. Each bar is a stop: an element that takes keyboard focus and has a descriptive sentence.
+//! Tests of the diagram that draws a history's operations as bars, once a consistency checker has
+//! judged the history. Each bar is a stop: an element that takes keyboard focus and has a
+//! descriptive sentence.
 
 use crate::samples::{
     STALE_READ_HISTORY, TWO_KEYS, UNFENCED, WRITE_SKEW, judged_in_microseconds, read_and_judge,
@@ -41,8 +43,11 @@ fn order_numbers_lie_on_their_bars_above_the_matching_value() {
         );
     }
     assert_eq!(drawing.stops[10].sentence, "B: read 2, from 71 ms to 83 ms. It fits nowhere.");
-    let violation_line_x = svg_helpers::first_path_coordinates(find_part(&document, "line").unwrap())[0];
-    assert!((violation_line_x - first_rect_bounds(find_focus_stop(&document, 10)).right).abs() < 0.2);
+    let violation_line_x =
+        svg_helpers::first_path_coordinates(find_part(&document, "line").unwrap())[0];
+    assert!(
+        (violation_line_x - first_rect_bounds(find_focus_stop(&document, 10)).right).abs() < 0.2
+    );
 }
 
 #[test]

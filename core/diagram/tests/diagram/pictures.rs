@@ -1,4 +1,5 @@
-//! Properties of every diagram of a recorded run. A judged recording includes the verdict of a consistency check, and a lane is one participant's timeline.
+//! Properties of every diagram of a recorded run. A judged recording includes the verdict of a
+//! consistency check, and a lane is one participant's timeline.
 
 use crate::samples::{self, Lcg, failure_estimates, read_and_judge};
 use crate::svg_helpers::{assert_valid_layout, elements_by_tag, parse, text_contents};
@@ -218,7 +219,8 @@ fn disorderly_recordings_with_extreme_times_are_drawn_tidily() {
 
 #[test]
 fn point_of_no_return_is_where_failure_becomes_certain_or_rises_most() {
-    // Each number counts the failures among 40 continuations of a run, sampled from one point in time.
+    // Each number counts the failures among 40 continuations of a run, sampled from one point in
+    // time.
     let cases: [(&[u32], _); 5] = [
         (&[1, 40, 39, 40, 40], Some(3)),
         (&[40, 40], Some(0)),
@@ -227,7 +229,11 @@ fn point_of_no_return_is_where_failure_becomes_certain_or_rises_most() {
         (&[], None),
     ];
     for (failure_counts, expected_index) in cases {
-        assert_eq!(point_of_no_return(&failure_estimates(failure_counts)), expected_index, "{failure_counts:?}");
+        assert_eq!(
+            point_of_no_return(&failure_estimates(failure_counts)),
+            expected_index,
+            "{failure_counts:?}"
+        );
     }
     let drawing = draw_failure_probability(
         &failure_estimates(&[3, 40, 40]),

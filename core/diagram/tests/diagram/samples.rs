@@ -151,7 +151,8 @@ pub fn election_recording(nodes: usize, steps: i64) -> JudgedRecording {
     JudgedRecording::new(recording, None).expect("no history")
 }
 
-/// Returns a failure probability for each of `hits`, the number of a run's 40 random continuations that failed.
+/// Returns a failure probability for each of `hits`, the number of a run's 40 random continuations
+/// that failed.
 pub fn failure_estimates(hits: &[u32]) -> Vec<FailureEstimate> {
     let estimate = |(index, &hits): (usize, &u32)| {
         let causes =

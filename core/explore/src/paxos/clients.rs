@@ -1,4 +1,5 @@
-//! The clients of the Paxos register model, and as much of their history as linearizability depends on. Each client writes its own index, and then reads.
+//! The clients of the Paxos register model, and as much of their history as linearizability depends
+//! on. Each client writes its own index, and then reads.
 //!
 //! All writes are called at the start, so only reads have operations that must come before them.
 

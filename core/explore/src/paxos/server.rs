@@ -1,4 +1,5 @@
-//! A Paxos server: proposer, acceptor and learner in one. Its messages to itself are handled at once, without a step of the model checker.
+//! A Paxos server: proposer, acceptor and learner in one. Its messages to itself are handled at
+//! once, without a step of the model checker.
 
 use super::{Ballot, Envelope, Message, Outbox, Paxos, Proposal, SERVERS, Value};
 

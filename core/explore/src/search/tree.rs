@@ -86,7 +86,7 @@ impl<M: Model> Tree<M> {
         self.levels.push(level);
     }
 
-/*>>cache_frontier_if_small*/     pub fn cache_if_narrow(&mut self, model: &M) {
+    pub fn cache_frontier_if_small(&mut self, model: &M) {
         if self.frontier_size() <= CACHED_WIDTH_MAX {
             let mut walk = FrontierWalk::new();
             self.cached = (0..self.frontier_size())

@@ -1,4 +1,5 @@
-//! The part of the model checker's breadth-first search that runs on several threads: it computes successor states, and changes nothing that is shared.
+//! The part of the model checker's breadth-first search that runs on several threads: it computes
+//! successor states, and changes nothing that is shared.
 
 use super::UndecidedProperties;
 use super::fingerprint_set::FingerprintSet;

@@ -1,4 +1,5 @@
-//! Tests of the model checker's breadth-first search, on seeded random graphs and on a few that are made to be awkward.
+//! Tests of the model checker's breadth-first search, on seeded random graphs and on a few that are
+//! made to be awkward.
 
 use crate::reference::{states_by_depth, successors};
 use switchyard_explore::{

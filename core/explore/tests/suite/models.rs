@@ -41,7 +41,8 @@ fn counterexample<M: Describe<Step: Debug>>(model: &M) -> Vec<String> {
     for step in explore_fully(model).findings.remove(0).path.expect("a counterexample") {
         let mut steps = Vec::new();
         model.steps(&state, &mut steps);
-        // `tell` describes a step: its text (`words`), the acting node's index (`lane`), its messages, and that node's change of state (`becomes`).
+        // `tell` describes a step: its text (`words`), the acting node's index (`lane`), its
+        // messages, and that node's change of state (`becomes`).
         let step_texts: BTreeSet<_> =
             steps.iter().map(|step| model.tell(&state, step).words).collect();
         assert_eq!(step_texts.len(), steps.len(), "{step_texts:?}");

@@ -27,7 +27,8 @@ pub fn operations<M: Translated>(history: &History) -> Vec<Operation<M>> {
     history.operations.iter().filter(is_relevant).map(translate).collect()
 }
 
-/// Converts `operations` to the sequence of calls and responses that the `todc-utils` checker takes.
+/// Converts `operations` to the sequence of calls and responses that the `todc-utils` checker
+/// takes.
 pub fn actions(operations: &[Operation<Register>]) -> todc_utils::History<Step> {
     use todc_utils::Action::{Call, Response};
     let call_and_response = |(number, operation): (usize, &Operation<Register>)| {

@@ -181,7 +181,7 @@ pub(super) fn anomalies(case: &JsonInput) -> Result<Json, Problem> {
             |finding| matches!(finding, Finding::Anomaly { anomaly, .. } if *anomaly == wanted),
         );
         // A verdict with a caveat may have missed an anomaly.
-(is_found || verdict.caveat.is_none()).then_some(is_found)
+        (is_found || verdict.caveat.is_none()).then_some(is_found)
     };
     Ok(json!({
         "G0": has_anomaly(Anomaly::G0),

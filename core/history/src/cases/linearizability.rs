@@ -1,4 +1,5 @@
-//! The JSON exercise `history/check`: is a list of calls and returns linearizable, and is it sequentially consistent?
+//! The JSON exercise `history/check`: is a list of calls and returns linearizable, and is it
+//! sequentially consistent?
 //!
 //! An event is `[client, "call", operation, argument]` or `[client, "ret", answer]`; `"fail"` and
 //! `"info"` complete a call as in Jepsen. In a key-value store the argument begins with the key:

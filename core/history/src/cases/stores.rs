@@ -1,4 +1,5 @@
-//! Solvers for exercises on version vectors, quorums and a lock with leases. Each takes one exercise (`case`) as JSON.
+//! Solvers for exercises on version vectors, quorums and a lock with leases. Each takes one
+//! exercise (`case`) as JSON.
 
 use super::histories::is_write;
 use super::{JsonInput, Problem};
@@ -34,7 +35,10 @@ pub(super) fn version_vectors(case: &JsonInput) -> Result<Json, Problem> {
             );
         }
         if clocks
-            .insert(value.short_text()?, key.put(value.value(), node.short_text()?, &causal_context))
+            .insert(
+                value.short_text()?,
+                key.put(value.value(), node.short_text()?, &causal_context),
+            )
             .is_some()
         {
             return Err(value.expected_error("a value that is put once"));
@@ -78,7 +82,8 @@ pub(super) fn quorum(case: &JsonInput) -> Result<Json, Problem> {
     let mut acknowledged = Vec::new();
     let mut reads = Vec::new();
     for step in case.field("steps")?.items_at_most(STEPS_MAX)? {
-        // A write has a value, a timestamp and the nodes that it reaches. A read has the nodes and a flag for read repair.
+        // A write has a value, a timestamp and the nodes that it reaches. A read has the nodes and
+        // a flag for read repair.
         let [verb, first, second, third] = step.tuple()?;
         if is_write(&verb)? {
             let value =
@@ -109,7 +114,8 @@ pub(super) fn quorum(case: &JsonInput) -> Result<Json, Problem> {
 
 pub(super) fn lock(case: &JsonInput) -> Result<Json, Problem> {
     let mut lock = Lock::new(case.field("ttlMs")?.non_negative_integer()?);
-    // The resource that the lock protects either rejects outdated fencing tokens or trusts every write.
+    // The resource that the lock protects either rejects outdated fencing tokens or trusts every
+    // write.
     let mut resource =
         if case.field("fencing")?.flag()? { Resource::Fenced(0) } else { Resource::Trusting };
     let mut tokens = BTreeMap::new();

@@ -77,7 +77,8 @@ impl Describer<'_> {
         format_steps(heading.as_deref().unwrap_or(anomaly_heading(anomaly)), lines.into_iter())
     }
 
-    /// Describes a dependency between two transactions: write-write (ww), write-read (wr), read-write (rw) or read-read (rr).
+    /// Describes a dependency between two transactions: write-write (ww), write-read (wr),
+    /// read-write (rw) or read-read (rr).
     fn edge(&self, edge: &Edge) -> String {
         let from = self.operation_label(edge.from);
         let to = self.operation_label(edge.to);

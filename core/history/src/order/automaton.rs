@@ -1,6 +1,9 @@
-//! A data type's sequential model with its states numbered, so that a step of the search for a valid order of operations compares and copies integers.
+//! A data type's sequential model with its states numbered, so that a step of the search for a
+//! valid order of operations compares and copies integers.
 //!
-//! Reads, writes and compare-and-set become rules over state numbers, and appends become steps through [`Prefixes`], the prefixes of the values that are read. All other operations call [`Model::apply`] once per state and cache the result.
+//! Reads, writes and compare-and-set become rules over state numbers, and appends become steps
+//! through [`Prefixes`], the prefixes of the values that are read. All other operations call
+//! [`Model::apply`] once per state and cache the result.
 
 use super::prefixes::{Prefixes, State};
 use crate::{Action, History, Model, Operation, Value};
@@ -13,7 +16,7 @@ use std::rc::Rc;
 pub(super) enum Rule {
     Set(State),
     /// A transition from the first state to the second. For a read, both states are the same.
-/*>>Transition*/     Swap(State, State),
+    Transition(State, State),
     /// A failed compare-and-set: the state must differ from this one, and is unchanged.
     IsNot(State),
     /// An append, with an index into `Automaton::suffixes`.
@@ -26,7 +29,7 @@ impl Rule {
     /// Returns whether the rule always results in the same state. Such rules reach finitely many
     /// states however often they are applied.
     pub(super) fn has_fixed_result(self) -> bool {
-        matches!(self, Self::Set(_) | Self::Swap(..))
+        matches!(self, Self::Set(_) | Self::Transition(..))
     }
 }
 
@@ -65,16 +68,16 @@ impl<'h> Automaton<'h> {
         match (&operation.action, operation.answer(), &self.prefixes) {
             (Action::Read, Some(value), _) if is_register => {
                 let state = self.state_number(value);
-                Rule::Swap(state, state)
+                Rule::Transition(state, state)
             }
             (Action::Write(value), ..) => Rule::Set(self.state_number(value)),
-            (Action::Cas(from, _), ..) if operation.was_refused() => {
+            (Action::Cas(from, _), ..) if operation.returned_false() => {
                 Rule::IsNot(self.state_number(from))
             }
             // Without a response, a failed compare-and-set is equivalent to one that never took
             // effect.
             (Action::Cas(from, to), ..) => {
-                Rule::Swap(self.state_number(from), self.state_number(to))
+                Rule::Transition(self.state_number(from), self.state_number(to))
             }
             (Action::Append(value), _, Some(prefixes)) => {
                 self.suffixes.push(prefixes.suffix(value));
@@ -92,7 +95,7 @@ impl<'h> Automaton<'h> {
     pub(super) fn step(&mut self, state: State, rule: Rule) -> Option<State> {
         match rule {
             Rule::Set(next) => Some(next),
-            Rule::Swap(from, to) => (state == from).then_some(to),
+            Rule::Transition(from, to) => (state == from).then_some(to),
             Rule::IsNot(other) => (state != other).then_some(state),
             Rule::Append(index) => {
                 let (next, cost) =

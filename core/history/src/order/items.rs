@@ -1,4 +1,5 @@
-//! The input to the search for a linearizable or sequentially consistent order of a history: completed operations arranged in lanes, and operations without a response kept separately.
+//! The input to the search for a linearizable or sequentially consistent order of a history:
+//! completed operations arranged in lanes, and operations without a response kept separately.
 //!
 //! A lane is a chain of operations that every valid order respects, so only its first operation can
 //! come next. Without real-time constraints, each client has one lane. With them, an operation
@@ -50,7 +51,9 @@ pub(super) struct SearchItems {
 }
 
 impl SearchItems {
-    /// Builds the items for the operations at `indices`, which must be ascending and, under real-time constraints, have a single key. `automaton` numbers the objects' states and gives each operation's transition.
+    /// Builds the items for the operations at `indices`, which must be ascending and, under
+    /// real-time constraints, have a single key. `automaton` numbers the objects' states and gives
+    /// each operation's transition.
     pub(super) fn new<'h>(
         history: &'h History,
         indices: &[usize],

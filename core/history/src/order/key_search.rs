@@ -1,8 +1,9 @@
 //! Linearizability of one key.
 //!
 //! A search reaches a violation quickly, and then spends its time proving that no order gets past
-//! it. So if the first turn (the keys take turns, each with a limited work budget) is inconclusive, two cheaper proofs look for a *blocker*, an operation
-//! that no order gets past. The search then only has to reach that operation. The proofs are:
+//! it. So if the first turn (the keys take turns, each with a limited work budget) is inconclusive,
+//! two cheaper proofs look for a *blocker*, an operation that no order gets past. The search then
+//! only has to reach that operation. The proofs are:
 //!
 //! - finding a read whose possible source writes have all been visibly overwritten, which takes one
 //!   pass for any number of clients;

@@ -1,6 +1,7 @@
 //! Explanation of an operation whose response no valid order can produce.
 //!
-//! The search has already shown that no valid order exists. For the sources (the operations that could have supplied the required value), this module names the simplest reason why each did not.
+//! The search has already shown that no valid order exists. For the sources (the operations that
+//! could have supplied the required value), this module names the simplest reason why each did not.
 
 use super::OrderConstraints;
 use super::search::DeadEnd;
@@ -78,7 +79,9 @@ impl Explainer<'_> {
             .collect()
     }
 
-    /// Returns why `source` (`None` for the initial state) cannot have supplied `required`. `Between` names an intervening operation, and `OtherAnswers` means that no single operation is to blame.
+    /// Returns why `source` (`None` for the initial state) cannot have supplied `required`.
+    /// `Between` names an intervening operation, and `OtherAnswers` means that no single operation
+    /// is to blame.
     fn obstacle(&self, source: Option<usize>, required: &Value) -> Obstacle {
         let operations = &self.history.operations;
         let is_between = |&index: &usize| {
@@ -110,15 +113,17 @@ impl Explainer<'_> {
     }
 }
 
-/// Returns the only state in which `operation` is valid, if there is exactly one. A compare-and-set or lock operation was refused if it returned false, and a lock's state is a flag for whether it is held.
+/// Returns the only state in which `operation` is valid, if there is exactly one. A compare-and-set
+/// or lock operation was refused if it returned false, and a lock's state is a flag for whether it
+/// is held.
 pub(super) fn required_state(model: Model, operation: &Operation) -> Option<Value> {
     match &operation.action {
         Action::Read if matches!(model, Model::Register | Model::KeyValue) => {
             Some(model.canonical_state(operation.answer()?))
         }
-        Action::Cas(from, _) if !operation.was_refused() => Some(model.canonical_state(from)),
-        Action::Acquire => Some(Value::Flag(operation.was_refused())),
-        Action::Release => Some(Value::Flag(!operation.was_refused())),
+        Action::Cas(from, _) if !operation.returned_false() => Some(model.canonical_state(from)),
+        Action::Acquire => Some(Value::Flag(operation.returned_false())),
+        Action::Release => Some(Value::Flag(!operation.returned_false())),
         _ => None,
     }
 }
@@ -127,7 +132,7 @@ pub(super) fn required_state(model: Model, operation: &Operation) -> Option<Valu
 pub(super) fn written_state(model: Model, operation: &Operation) -> Option<Value> {
     match &operation.action {
         Action::Write(value) => Some(model.canonical_state(value)),
-        _ if operation.was_refused() => None,
+        _ if operation.returned_false() => None,
         Action::Cas(_, value) => Some(model.canonical_state(value)),
         Action::Acquire => Some(Value::Flag(true)),
         Action::Release => Some(Value::Flag(false)),

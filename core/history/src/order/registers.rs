@@ -1,6 +1,8 @@
 //! Search for a serial order of register transactions that respects real time.
 //!
-//! The general search, which works for any data type, notices that two writes are in the wrong order only when a read fails, which can be much later. This search looks ahead at the reads that are still waiting for each *version* (a key with a value):
+//! The general search, which works for any data type, notices that two writes are in the wrong
+//! order only when a read fails, which can be much later. This search looks ahead at the reads that
+//! are still waiting for each *version* (a key with a value):
 //!
 //! 1. A version with waiting readers is not overwritten, unless it can be written again.
 //! 2. A version is not written for the last time while another write of its key has to come before
@@ -30,7 +32,8 @@ pub(super) fn find_serial_order(
     // Each move is an item (an operation to order), with the length of the path that it continues.
     let mut visited = VisitedSet::default();
     let mut moves = Vec::new();
-    // A lane is a chain of completed items that every valid order respects, so only its head can come next. `front` is the head with the earliest response.
+    // A lane is a chain of completed items that every valid order respects, so only its head can
+    // come next. `front` is the head with the earliest response.
     while let Some(front) =
         search.items.lane_heads.iter().copied().min().filter(|front| *front != NO_ITEM)
     {
@@ -71,7 +74,8 @@ struct Register {
     /// The register's versions along the current path, starting with the initial one. Invariant:
     /// not empty.
     versions: Vec<usize>,
-    /// The items not yet in the order that write this register. The first has the earliest deadline, the time after which any newly called operation must follow it.
+    /// The items not yet in the order that write this register. The first has the earliest
+    /// deadline, the time after which any newly called operation must follow it.
     writers: BTreeSet<usize>,
 }
 
@@ -130,7 +134,10 @@ impl Search {
                     }
                     Access::Read(..) if operation.answer().is_none() => {}
                     Access::Read(_, value) => {
-                        match (search.intern_version(&mut version_indices, key, value), writes.get(&key)) {
+                        match (
+                            search.intern_version(&mut version_indices, key, value),
+                            writes.get(&key),
+                        ) {
                             (read, None) => drop(reads.insert(read)),
                             (read, Some(written)) if read == *written => {}
                             _ => return None,
@@ -157,12 +164,12 @@ impl Search {
         key: usize,
         value: &'h Value,
     ) -> usize {
-        *version_indices.entry((key, if value.is_empty() { &Value::Nil } else { value })).or_insert_with(
-            || {
+        *version_indices
+            .entry((key, if value.is_empty() { &Value::Nil } else { value }))
+            .or_insert_with(|| {
                 self.versions.push(Version { key, readers: 0, writers: 0, last_read: i64::MIN });
                 self.versions.len() - 1
-            },
-        )
+            })
     }
 
     /// Registers the transaction of `item`. Completed items come first, so all readers are known

@@ -42,7 +42,9 @@ pub(super) struct Search<'h> {
     /// The sequential specification, which applies an operation's `rule` (its effect) to a state.
     automaton: Automaton<'h>,
     constraints: OrderConstraints,
-    /// The operations to order. The completed ones form lanes: chains that every valid order respects, so only a lane's head can come next. The lane heads and the keys' states reflect the current position.
+    /// The operations to order. The completed ones form lanes: chains that every valid order
+    /// respects, so only a lane's head can come next. The lane heads and the keys' states reflect
+    /// the current position.
     items: SearchItems,
     /// A bitset of the placed items that have no response.
     used: Vec<u64>,
@@ -212,7 +214,8 @@ impl<'h> Search<'h> {
                 self.add_move(index);
             }
         }
-        let needed = if let Rule::Swap(from, _) = front_item.rule { Some(from) } else { None };
+        let needed =
+            if let Rule::Transition(from, _) = front_item.rule { Some(from) } else { None };
         let answered = self.items.answered_count;
         self.moves[first..].sort_unstable_by_key(|next| {
             let helps = next.item == front || Some(next.state) == needed;

@@ -22,7 +22,8 @@ pub(super) fn expand(history: &mut History) -> Result<(), Error> {
             Outcome::Ok(answer) if operation.name == "drain" => std::mem::take(answer),
             Outcome::Unknown if operation.name == "drain" => {
                 let source_position = &operation.place;
-return Err(source_position.error("this drain may have taken any items: expected an answer to it"));
+                return Err(source_position
+                    .error("this drain may have taken any items: expected an answer to it"));
             }
             _ => Value::Nil,
         };

@@ -78,7 +78,7 @@ impl HistoryBuilder {
             clients: self.clients.names,
             operations: self.operations,
             // Times are whole numbers.
-decimals: 0,
+            decimals: 0,
         }
     }
 

@@ -61,7 +61,8 @@ pub(super) fn is_log(text: &str) -> bool {
     text.lines().filter_map(split_log_line).any(|(process, ..)| process.parse::<i64>().is_ok())
 }
 
-/// Parses the client events of a log, and adds the numbers of all other non-empty lines to `skipped_lines`.
+/// Parses the client events of a log, and adds the numbers of all other non-empty lines to
+/// `skipped_lines`.
 pub(super) fn read_log(text: &str, skipped_lines: &mut Vec<usize>) -> Result<History, Error> {
     let mut events = Vec::new();
     for (number, line) in (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty()) {

@@ -42,7 +42,7 @@ const OPERATION: usize = 1;
 const VALUE: usize = 3;
 const CALLED: usize = 4;
 const ANSWERED: usize = 5;
-/*>>EXPECTED_COLUMNS*/ const EXPECTED: &str = "client, operation, key, value, called, answered";
+const EXPECTED_COLUMNS: &str = "client, operation, key, value, called, answered";
 /// Maximum number of decimal places in a time, which gives nanoseconds for times in seconds.
 /// Further digits are truncated.
 const DECIMALS_MAX: usize = 9;
@@ -135,10 +135,12 @@ fn columns(rows: &[Vec<Cell>]) -> Result<(Columns, &[Vec<Cell>]), Error> {
         None => return Ok((Columns { indices, width: first.len() }, rest)),
         Some(_) if indices.iter().all(Option::is_none) => {
             format!(
-                "this is no history: expected Jepsen's log, events in EDN or JSON, or a table of {EXPECTED}"
+                "this is no history: expected Jepsen's log, events in EDN or JSON, or a table of {EXPECTED_COLUMNS}"
             )
         }
-        Some(column) => format!("there is no column {}: expected {EXPECTED}", COLUMNS[column][0]),
+        Some(column) => {
+            format!("there is no column {}: expected {EXPECTED_COLUMNS}", COLUMNS[column][0])
+        }
     };
     Err(first[0].position.error(message))
 }

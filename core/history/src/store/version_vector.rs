@@ -34,7 +34,8 @@ impl Clock {
 pub enum SupersedeRule {
     /// A version is superseded if the new write's clock covers its clock.
     Plain,
-    /// A version is superseded if the context (the clock that the new writer had read) covers its dot (its node and write number).
+    /// A version is superseded if the context (the clock that the new writer had read) covers its
+    /// dot (its node and write number).
     Dotted,
 }
 

@@ -1,4 +1,7 @@
-//! The dependency edges between committed transactions (write-write `Ww`, write-read `Wr`, read-write `Rw`), and the anomalies that can be detected without a cycle search. `Rr` only points to reads that disagree. Names such as `G1a` (aborted read) and `G1b` (intermediate read) are Adya's.
+//! The dependency edges between committed transactions (write-write `Ww`, write-read `Wr`,
+//! read-write `Rw`), and the anomalies that can be detected without a cycle search. `Rr` only
+//! points to reads that disagree. Names such as `G1a` (aborted read) and `G1b` (intermediate read)
+//! are Adya's.
 
 use super::versions::{KeyVersions, Versions};
 use crate::verdict::Dependency::{self, Rr, Rw, Wr, Ww};
@@ -185,7 +188,8 @@ impl Dependencies {
             return;
         };
         let other_writer = match next.first().map(|next| key.writes[next]) {
-            // `rank` is a write's position in the version order, if known. An append that no read returns is ordered after all appends that are read.
+            // `rank` is a write's position in the version order, if known. An append that no read
+            // returns is ordered after all appends that are read.
             Some(next) if next.rank.is_some() => key.writes[last]
                 .rank
                 .is_none_or(|rank| Some(rank) > next.rank)
@@ -217,7 +221,8 @@ impl Dependencies {
         let writer = key.writes[version].writer;
         if *first_reads.entry(name).or_insert(version) != version && writer != reader {
             // G-single is a cycle with exactly one read-write edge.
-            self.add_anomaly(Anomaly::GSingle,
+            self.add_anomaly(
+                Anomaly::GSingle,
                 vec![edge(reader, Rw, writer, name), edge(writer, Wr, reader, name)],
             );
         }

@@ -43,7 +43,7 @@ fn judge(history: &History, versions: &Versions, work: WorkBudget) -> Verdict {
     let mut work = plus_linear_pass_cost(history, work);
     let mut cycle_finding = None;
     let searched = dependencies.collect(history, versions, &mut work).and_then(|()| {
-        cycle_finding = cycle(history, &versions.committed, &dependencies.edges, &mut work)?;
+        cycle_finding = find_cycle(history, &versions.committed, &dependencies.edges, &mut work)?;
         if cycle_finding.is_some() {
             // The verdict is already certain, so running out of work for further findings is
             // harmless.
@@ -66,7 +66,7 @@ fn judge(history: &History, versions: &Versions, work: WorkBudget) -> Verdict {
 }
 
 /// Finds a cycle with as few anti-dependencies as the work budget allows.
-/*>>find_cycle*/ fn cycle(
+fn find_cycle(
     history: &History,
     committed: &[bool],
     edges: &[Edge],
@@ -79,7 +79,7 @@ fn judge(history: &History, versions: &Versions, work: WorkBudget) -> Verdict {
         graph
     };
     // Information flows along write-write and write-read dependencies. `Rw` is an anti-dependency.
-    let flow_graph = with_edges(real_time(history, committed), &[Ww, Wr]);
+    let flow_graph = with_edges(real_time_graph(history, committed), &[Ww, Wr]);
     let full_graph = with_edges(flow_graph.clone(), &[Rw]);
     let components = full_graph.components();
     // Real time alone has no cycle.
@@ -121,7 +121,7 @@ fn anti_dependencies(edges: &[Edge], mut edge_indices: Vec<usize>) -> Vec<usize>
 
 /// Builds the real-time graph, whose nodes are the transactions followed by their calls. A
 /// transaction without a response precedes nothing.
-/*>>real_time_graph*/ fn real_time(history: &History, committed: &[bool]) -> Graph {
+fn real_time_graph(history: &History, committed: &[bool]) -> Graph {
     let operations = &history.operations;
     let count = history.operations.len();
     let mut graph = Graph::new(2 * count);
@@ -169,7 +169,8 @@ fn shorten_cycle(operations: &[Operation], cycle: &[&Edge]) -> Vec<Edge> {
     shortened
 }
 
-/// Classifies a cycle by Adya's anomalies: only write-write edges (G0), write-read edges too (G1c), one anti-dependency (G-single), or several (G2).
+/// Classifies a cycle by Adya's anomalies: only write-write edges (G0), write-read edges too (G1c),
+/// one anti-dependency (G-single), or several (G2).
 fn anomaly(edges: &[Edge]) -> Anomaly {
     let count = |kind| edges.iter().filter(|edge| edge.dependency == kind).count();
     match (count(Rw), count(Wr)) {

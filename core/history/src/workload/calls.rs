@@ -58,7 +58,8 @@ pub(super) fn pair_calls(history: &[Entry]) -> Vec<Call<'_>> {
 }
 
 impl<'h> Call<'h> {
-    /// Returns the outcome, which is never [`Kind::Invoke`]: an incomplete call counts as `Info`, Jepsen's name for an unknown outcome.
+    /// Returns the outcome, which is never [`Kind::Invoke`]: an incomplete call counts as `Info`,
+    /// Jepsen's name for an unknown outcome.
     pub(super) fn outcome(&self) -> Kind {
         if self.completion.kind == Kind::Invoke { Kind::Info } else { self.completion.kind }
     }
@@ -92,14 +93,16 @@ impl<'h> Call<'h> {
         format!("{} {failure}", self.node())
     }
 
-    /// Returns the finding for a call whose value does not have the `expected` shape. It counts only under the strict rules, which go beyond Maelstrom's.
+    /// Returns the finding for a call whose value does not have the `expected` shape. It counts
+    /// only under the strict rules, which go beyond Maelstrom's.
     pub(super) fn malformed_finding(&self, expected: &str) -> Finding {
         let function_name = self.invoke.f;
         let node = self.node();
         let time = self.time_text();
         let value = format_json(&self.completion.value);
-        let sentence =
-            format!("the {function_name} on {node} at {time} has the value {value}: expected {expected}");
+        let sentence = format!(
+            "the {function_name} on {node} at {time} has the value {value}: expected {expected}"
+        );
         Finding::new("malformed", sentence, [self.end_index]).with_rules(Rules::Strict)
     }
 

@@ -1,6 +1,9 @@
-//! The checker of Maelstrom's `g-counter` and `pn-counter` workloads: a final read is the sum of all `ok` (acknowledged) adds and of some of the `info` (indeterminate) adds.
+//! The checker of Maelstrom's `g-counter` and `pn-counter` workloads: a final read is the sum of
+//! all `ok` (acknowledged) adds and of some of the `info` (indeterminate) adds.
 //!
-//! The strict rules, which go beyond Maelstrom's, also require a final read from every node. Each earlier read must lie between the sums of the negative and of the positive adds invoked so far, because a node may have seen any subset of those and no others.
+//! The strict rules, which go beyond Maelstrom's, also require a final read from every node. Each
+//! earlier read must lie between the sums of the negative and of the positive adds invoked so far,
+//! because a node may have seen any subset of those and no others.
 
 use super::calls::{Call, check_final_reads};
 use super::report::{CheckResult, EXAMPLES_MAX, Finding, Rules};

@@ -1,4 +1,5 @@
-//! The checker of Maelstrom's `echo` workload: every request gets its payload back. An error or a time-out is a fault too.
+//! The checker of Maelstrom's `echo` workload: every request gets its payload back. An error or a
+//! time-out is a fault too.
 
 use super::Edn;
 use super::calls::{Call, format_json};

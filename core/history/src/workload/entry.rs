@@ -3,7 +3,8 @@
 
 use serde_json::Value as Json;
 
-/// The error codes of Maelstrom's protocol, each with its name and whether the operation definitely did not take effect.
+/// The error codes of Maelstrom's protocol, each with its name and whether the operation definitely
+/// did not take effect.
 const CODES: [(i64, &str, bool); 11] = [
     (0, "timeout", false),
     (1, "node-not-found", true),
@@ -31,7 +32,8 @@ pub struct Entry {
     pub node: String,
     /// Jepsen's `type`.
     pub kind: Kind,
-    /// Jepsen's `:f`: the name of the operation, such as `read` (see the table in [the module](super)), or of a fault.
+    /// Jepsen's `:f`: the name of the operation, such as `read` (see the table in [the
+    /// module](super)), or of a fault.
     pub f: &'static str,
     /// The argument or result. Invariant: nested at most 128 levels deep, like everything that
     /// `serde_json` parses.

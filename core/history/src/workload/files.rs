@@ -1,4 +1,5 @@
-//! Rendering of Jepsen's `history.edn`, `history.txt` and `results.edn`. [`read`](crate::read()) can parse the first two if it knows the workload's operations, as for `lin-kv` and transactions.
+//! Rendering of Jepsen's `history.edn`, `history.txt` and `results.edn`. [`read`](crate::read())
+//! can parse the first two if it knows the workload's operations, as for `lin-kv` and transactions.
 
 use super::edn::JsonAsEdn;
 use super::{Edn, Entry, Failure, Process};

@@ -1,4 +1,5 @@
-//! The checker of Maelstrom's `kafka` workload: each key is a log in which an offset has 1 message, no acknowledged message is lost, and clients move forward without skipping.
+//! The checker of Maelstrom's `kafka` workload: each key is a log in which an offset has 1 message,
+//! no acknowledged message is lost, and clients move forward without skipping.
 //!
 //! Offsets may have gaps, so a skip is a jump over an entry that some send or poll has revealed.
 //! Maelstrom checks neither committed offsets nor whether a polled message was sent; the strict

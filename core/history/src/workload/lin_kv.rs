@@ -1,6 +1,8 @@
 //! `lin-kv`: each key is a linearizable register that starts empty.
 //!
-//! Maelstrom ignores failed operations. But errors 20 and 22 are observations, of an empty register and of one that does not hold a compare-and-set's `from`, so this checker's additional strict rules require them to be linearizable too.
+//! Maelstrom ignores failed operations. But errors 20 and 22 are observations, of an empty register
+//! and of one that does not hold a compare-and-set's `from`, so this checker's additional strict
+//! rules require them to be linearizable too.
 
 use super::calls::{self, Call, array_items, canonical_value, format_json};
 use super::report::{CheckResult, Finding, Rules, verdict_as_edn};
@@ -50,13 +52,13 @@ fn check_register(
     work: WorkBudget,
     check_result: &mut CheckResult,
 ) -> (Holds, Edn) {
-    let (_, strict) = judge(register, work);
+    let (_, strict) = check_linearizability(register, work);
     if strict.holds == Holds::Yes {
         return (Holds::Yes, Edn::map([("valid?", true.into())]));
     }
     let lenient: Register =
         register.iter().filter(|(call, _)| call.outcome() != Kind::Fail).cloned().collect();
-    let (history, verdict) = judge(&lenient, work);
+    let (history, verdict) = check_linearizability(&lenient, work);
     let (first_call, _) = &register[0];
     let key = format_json(&first_call.invoke.value[0]);
     for (rules, register, verdict) in
@@ -94,7 +96,7 @@ fn check_register(
     (verdict.holds, Edn::map(result))
 }
 
-/*>>check_linearizability*/ fn judge(register: &Register, work: WorkBudget) -> (History, Verdict) {
+fn check_linearizability(register: &Register, work: WorkBudget) -> (History, Verdict) {
     let history = calls::build_history(Model::Register, register.iter().cloned());
     let verdict =
         order::linearizable(&history, work).expect("a register knows read, write and cas");

@@ -1,4 +1,5 @@
-//! The result of checking a Maelstrom workload. Both verdicts (under Maelstrom's rules and under stricter ones) are derived from the findings, so a failure always has a reason.
+//! The result of checking a Maelstrom workload. Both verdicts (under Maelstrom's rules and under
+//! stricter ones) are derived from the findings, so a failure always has a reason.
 
 use super::Edn;
 use crate::Holds;

@@ -1,4 +1,5 @@
-//! Checker for Maelstrom's `broadcast` and `g-set` workloads: an added value is never lost, and is eventually read on every node.
+//! Checker for Maelstrom's `broadcast` and `g-set` workloads: an added value is never lost, and is
+//! eventually read on every node.
 //!
 //! In Jepsen's terms, a value is *known* from the first completion that proves its existence: that
 //! of its add, or of a read. Among the reads that end after the add was invoked, the one invoked
@@ -6,7 +7,9 @@
 //! began after it was known, it is *lost*; otherwise it is *never read*. The stable latency is the
 //! time from becoming known to the last read that lacked the value.
 //!
-//! The deciding read may come from any one node, so the strict rules (this checker's additions to Maelstrom's) check every final read, which is a read at the end of the test. They also reject values that nobody added, and values that a read contains twice.
+//! The deciding read may come from any one node, so the strict rules (this checker's additions to
+//! Maelstrom's) check every final read, which is a read at the end of the test. They also reject
+//! values that nobody added, and values that a read contains twice.
 
 use super::calls::{Call, canonical_value, check_final_reads, format_json};
 use super::report::{CheckResult, EXAMPLES_MAX, Finding, Latencies, MissingValue, Rules};

@@ -1,4 +1,6 @@
-//! Checks common to all Maelstrom workloads: each kind of operation succeeds at least once, and the overall success rate is high enough. As in Jepsen, `f` names an operation's function, and `Info` is an unknown outcome.
+//! Checks common to all Maelstrom workloads: each kind of operation succeeds at least once, and the
+//! overall success rate is high enough. As in Jepsen, `f` names an operation's function, and `Info`
+//! is an unknown outcome.
 
 use super::calls::Call;
 use super::report::{CheckResult, Finding, Rules};
@@ -29,7 +31,7 @@ pub(super) fn check_counts(calls: &[Call]) -> CheckResult {
     if calls.is_empty() {
         let finding = Finding::new("no-operations", "no operation was invoked".to_owned(), []);
         // Maelstrom misses this case, so it counts only under the strict rules.
-findings.push(finding.undecided().with_rules(Rules::Strict));
+        findings.push(finding.undecided().with_rules(Rules::Strict));
     }
     let fields = outcomes(calls).into_iter().chain([("by-f", Edn::map(by_function))]).collect();
     CheckResult { findings, fields, ..CheckResult::default() }

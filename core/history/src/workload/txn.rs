@@ -113,9 +113,13 @@ impl<'c> Run<'c> {
         let search_budget = options.work;
         let verdict = match self.level {
             READ_UNCOMMITTED => transactions::read_uncommitted(history, search_budget),
-            READ_COMMITTED => transactions::check(history, None, Isolation::ReadCommitted, search_budget),
+            READ_COMMITTED => {
+                transactions::check(history, None, Isolation::ReadCommitted, search_budget)
+            }
             SNAPSHOT => transactions::check(history, None, Isolation::Snapshot, search_budget),
-            SERIALIZABLE => transactions::check(history, None, Isolation::Serializable, search_budget),
+            SERIALIZABLE => {
+                transactions::check(history, None, Isolation::Serializable, search_budget)
+            }
             _ => transactions::strictly_serializable_by_reads(history, search_budget),
         }?;
         let mut anomalies = Vec::new();

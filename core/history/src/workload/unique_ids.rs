@@ -1,4 +1,5 @@
-//! The checker of Maelstrom's `unique-ids` workload: no 2 answers have equal ids. Ids are any JSON, compared by structure.
+//! The checker of Maelstrom's `unique-ids` workload: no 2 answers have equal ids. Ids are any JSON,
+//! compared by structure.
 
 use super::Edn;
 use super::calls::{Call, canonical_value, format_json};

@@ -1,4 +1,5 @@
-//! All integration tests of the consistency checkers for operation histories, in one binary, because each additional binary costs link time.
+//! All integration tests of the consistency checkers for operation histories, in one binary,
+//! because each additional binary costs link time.
 
 mod random;
 mod cases; // exercises given as JSON

@@ -115,7 +115,9 @@ fn cycles_agree_with_running_the_transactions() {
 #[test]
 fn list_reads_reveal_anomalies_without_cycles() {
     use Anomaly::{Duplicate, G1a, G1b, G2, IncompatibleOrder, Internal, LostUpdate};
-    // The anomalies are named as by Adya and by Jepsen's checker Elle: G1a is an aborted read, G1b an intermediate read, and G2 an anti-dependency cycle. `Internal` is a read that contradicts its own transaction.
+    // The anomalies are named as by Adya and by Jepsen's checker Elle: G1a is an aborted read, G1b
+    // an intermediate read, and G2 an anti-dependency cycle. `Internal` is a read that contradicts
+    // its own transaction.
     let cases: [(&[&str], &[Anomaly]); 7] = [
         (&["fail [[:append :x 1]]", "ok [[:r :x [1]]]"], &[G1a]),
         (&["info [[:append :x 1]]", "ok [[:r :x [1]]]"], &[]),

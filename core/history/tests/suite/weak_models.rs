@@ -62,7 +62,9 @@ fn returns_latest(history: &History, read: usize, writes: &[usize]) -> bool {
     reads(&history.operations[read]).into_iter().all(|(key, source)| last(key) == source)
 }
 
-/// Evaluates causal consistency (CC), causal convergence (CCv) and causal memory (CM) by definitions 4 to 6 of Bouajjani et al., *On Verifying Causal Consistency*, using the smallest causal order.
+/// Evaluates causal consistency (CC), causal convergence (CCv) and causal memory (CM) by
+/// definitions 4 to 6 of Bouajjani et al., *On Verifying Causal Consistency*, using the smallest
+/// causal order.
 fn causal_by_definition(history: &History, orders: &[Vec<usize>]) -> [bool; 3] {
     let operations = &history.operations;
     let indices = 0..history.operations.len();
@@ -147,7 +149,8 @@ fn session_by_definition(history: &History, order: &[usize], guarantees: &[Guara
                 .filter(|index| bits >> index & 1 == 1)
                 .map(|index| order[index])
                 .collect();
-            let required = required_writes(read, Guarantee::ReadYourWrites, Guarantee::MonotonicReads);
+            let required =
+                required_writes(read, Guarantee::ReadYourWrites, Guarantee::MonotonicReads);
             returns_latest(history, read, &set)
                 && set
                     .iter()
@@ -158,7 +161,9 @@ fn session_by_definition(history: &History, order: &[usize], guarantees: &[Guara
     };
     (0..order.len()).all(|index| {
         implied_writes(order[index]).iter().all(|earlier| order[..index].contains(earlier))
-    }) && (0..operations.len()).filter(|&read| !is_write(&operations[read])).all(has_valid_write_set)
+    }) && (0..operations.len())
+        .filter(|&read| !is_write(&operations[read]))
+        .all(has_valid_write_set)
 }
 
 #[test]

@@ -1,4 +1,5 @@
-//! Tests of the checkers for Maelstrom's workloads. A case is a script of operations, and the findings (anomalies) that it must give.
+//! Tests of the checkers for Maelstrom's workloads. A case is a script of operations, and the
+//! findings (anomalies) that it must give.
 //!
 //! | in a script, between `;` | is |
 //! | --- | --- |
@@ -35,8 +36,13 @@ fn history_from_script(script: &'static str) -> Vec<Entry> {
         let (call, outcome) = rest.split_once("=> ").unwrap_or((rest, ""));
         if let Some((operation_name, value)) = call.split_once(' ') {
             let node = format!("n{}", process % 10);
-            let mut call =
-                Entry::invoke(history.len() as u64 * 100_000_000, process, &node, operation_name, json(value));
+            let mut call = Entry::invoke(
+                history.len() as u64 * 100_000_000,
+                process,
+                &node,
+                operation_name,
+                json(value),
+            );
             call.is_final = is_final;
             history.push(call);
         }
@@ -63,7 +69,8 @@ fn check_script(workload: Workload, script: &'static str) -> Report {
     check(workload, &history_from_script(script), &Options::default())
 }
 
-/// Returns the names of the findings. Those that only the strict rules report, and Maelstrom's do not, are in brackets. Undecided ones end with `?`.
+/// Returns the names of the findings. Those that only the strict rules report, and Maelstrom's do
+/// not, are in brackets. Undecided ones end with `?`.
 fn finding_names(report: &Report) -> String {
     let names = report.findings.iter().map(|finding| {
         let name = finding.name.clone() + if finding.holds == Holds::Unknown { "?" } else { "" };

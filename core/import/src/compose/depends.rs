@@ -24,7 +24,8 @@ pub(super) struct Dependencies {
     pub optional: BTreeSet<String>,
 }
 
-/// Reads the dependencies of `service`, an entry of the YAML map `services`. `names` holds the names of all defined services.
+/// Reads the dependencies of `service`, an entry of the YAML map `services`. `names` holds the
+/// names of all defined services.
 pub(super) fn read_dependencies(
     service: &Pair,
     names: &BTreeSet<&str>,
@@ -51,7 +52,9 @@ struct Reader<'r, 'b> {
 }
 
 impl Reader<'_, '_> {
-    /// Adds a dependency on the service `name`, which is written at the position `mark`. An undefined service is an error, unless an included file is missing or the dependency comes from another file than the service; then it is skipped with a note.
+    /// Adds a dependency on the service `name`, which is written at the position `mark`. An
+    /// undefined service is an error, unless an included file is missing or the dependency comes
+    /// from another file than the service; then it is skipped with a note.
     fn add(
         &mut self,
         mark: SourcePosition,
@@ -63,7 +66,7 @@ impl Reader<'_, '_> {
             return Ok(());
         }
         if self.files.has_missing_file || !is_same_file(mark, self.service.key_mark) {
-            self.files.ignored.add(message!(
+            self.files.notes.add(message!(
                 "{} depends on {}, which is not defined",
                 "{} 等待 {}，而它不存在",
                 self.service.key,
@@ -104,11 +107,11 @@ impl Reader<'_, '_> {
                      depends on",
                     "depends_on 中的 restart 未使用：所依赖的服务重启时，服务不会随之重启"
                 );
-                self.files.ignored.add(message);
+                self.files.notes.add(message);
             }
             if !required {
                 if !self.names.contains(pair.key.as_ref()) {
-                    self.files.ignored.add(message!(
+                    self.files.notes.add(message!(
                         "{} is not defined and not required",
                         "{} 不存在，也不是必需的",
                         pair.key

@@ -34,7 +34,8 @@ const MODES: [(&str, Mode); 4] = [
     ("global-job", Mode::GlobalJob),
 ];
 
-/// Reads the YAML `node` into `spec`, and adds a note to `ignored` for each setting that is not simulated.
+/// Reads the YAML `node` into `spec`, and adds a note to `ignored` for each setting that is not
+/// simulated.
 pub(super) fn read_deploy(
     node: &Node,
     spec: &mut ServiceSpec,

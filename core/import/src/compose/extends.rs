@@ -133,7 +133,7 @@ fn resolve_service<'a>(
                 )?
             }
             None => {
-                files.ignored.add(message!(
+                files.notes.add(message!(
                     "{} extends {name} of {file}, which is not read",
                     "{} 继承 {file} 中的 {name}，而该文件未读取",
                     pair.key

@@ -24,7 +24,7 @@ pub(super) struct Files<'b> {
     /// Whether an included file was not found.
     pub has_missing_file: bool,
     /// The notes on parts of the files that the import ignores.
-/*>>notes*/     pub ignored: ImportNotes,
+    pub notes: ImportNotes,
 }
 
 impl<'b> Files<'b> {
@@ -34,7 +34,7 @@ impl<'b> Files<'b> {
             names: Vec::new(),
             bytes_left: TEXT_LIMIT,
             has_missing_file: false,
-            ignored: ImportNotes::default(),
+            notes: ImportNotes::default(),
         }
     }
 
@@ -50,7 +50,10 @@ impl<'b> Files<'b> {
             return Ok(None);
         };
         let decoded = decode_file(&bytes).map_err(|error| {
-            ReadError::at(position, message!("{}: {error}", "{}：{error}", truncate_for_message(path)))
+            ReadError::at(
+                position,
+                message!("{}: {error}", "{}：{error}", truncate_for_message(path)),
+            )
         })?;
         self.bytes_left = self.bytes_left.checked_sub(bytes.len()).ok_or_else(|| {
             ReadError::at(
@@ -65,7 +68,8 @@ impl<'b> Files<'b> {
         Ok(Some(decoded.into_owned()))
     }
 
-    /// Loads a YAML file, if it is available, and repairs copy-and-paste damage as for the root file.
+    /// Loads a YAML file, if it is available, and repairs copy-and-paste damage as for the root
+    /// file.
     pub fn load_yaml(
         &mut self,
         path: &str,

@@ -11,8 +11,13 @@ use std::collections::BTreeSet;
 use switchyard_scenario::ServiceKind;
 use switchyard_text::message;
 
-/// Scales the services of inactive profiles to zero replicas. `active` is a comma-separated list of profiles. Explanations for the user go to `import_notes`.
-pub(super) fn apply_profiles(services: &mut [Service], active: &str, import_notes: &mut ImportNotes) {
+/// Scales the services of inactive profiles to zero replicas. `active` is a comma-separated list of
+/// profiles. Explanations for the user go to `import_notes`.
+pub(super) fn apply_profiles(
+    services: &mut [Service],
+    active: &str,
+    import_notes: &mut ImportNotes,
+) {
     // An empty list activates the profile named "", which files use for services that start unless
     // another profile is chosen.
     let mut active: BTreeSet<&str> = active.split(',').map(str::trim).collect();

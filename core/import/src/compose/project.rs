@@ -60,7 +60,7 @@ impl Project {
         for override_name in OVERRIDES.iter().filter(|_| has_default_name) {
             if let Some(text) = files.load_yaml(override_name, root.mark)? {
                 merge(&mut root, &into_owned_node(self.read(override_name, &text, files)?));
-                files.ignored.add(message!(
+                files.notes.add(message!(
                     "{override_name} was found too: it overrides {name}",
                     "{override_name} 也存在：它的内容优先于 {name}"
                 ));
@@ -180,7 +180,8 @@ impl Project {
         Ok(())
     }
 
-    /// Reads and merges the files of one `include` entry. Missing files are skipped with a note to the user.
+    /// Reads and merges the files of one `include` entry. Missing files are skipped with a note to
+    /// the user.
     fn read_included(
         &mut self,
         entry: &Entry,
@@ -227,7 +228,7 @@ impl Project {
             for path in entry.env_files.iter().rev().filter(|path| *path != "/dev/null") {
                 let path = join_path(&self.folder, path);
                 if !project.load_env_file(&path, entry.mark, files)? {
-                    files.ignored.add(message!(
+                    files.notes.add(message!(
                         "the env file {} is missing",
                         "{} 中定义了变量，但文件不存在",
                         truncate_for_message(&path)
@@ -239,7 +240,7 @@ impl Project {
         for path in &paths {
             let Some(text) = files.load_yaml(path, entry.mark)? else {
                 files.has_missing_file = true;
-                files.ignored.add(message!(
+                files.notes.add(message!(
                     "{} is included but missing: its services are left out",
                     "{} 被包含但不存在：其中的服务略去",
                     truncate_for_message(path)
@@ -252,7 +253,7 @@ impl Project {
                 None => merged = Some(included),
             }
         }
-        self.variables.merge_lookups(project.variables);
+        self.variables.merge_failed_lookups(project.variables);
         Ok(merged)
     }
 
@@ -265,7 +266,7 @@ impl Project {
     ) -> Result<bool, ReadError> {
         let text = files.load_text(path, mark)?;
         if let Some(text) = &text {
-            self.variables.load_dotenv(path, text, &mut files.ignored);
+            self.variables.load_dotenv(path, text, &mut files.notes);
         }
         Ok(text.is_some())
     }

@@ -61,13 +61,14 @@ pub(super) fn read_restart(node: &Node, restart: &mut Restart) -> Result<(), Rea
                 choices.join(", ")
             );
             let position = node.mark;
-return Err(ReadError::at(position, message));
+            return Err(ReadError::at(position, message));
         }
     });
     Ok(())
 }
 
-/// Parses `deploy.restart_policy`, which takes precedence over `restart`. Adds a warning to `ignored` for keys that the import does not use.
+/// Parses `deploy.restart_policy`, which takes precedence over `restart`. Adds a warning to
+/// `ignored` for keys that the import does not use.
 pub(super) fn read_restart_policy(
     node: &Node,
     restart: &mut Restart,

@@ -1,4 +1,5 @@
-//! Durations, numbers and booleans in a Docker Compose file. Each may be a string, as it may come from a variable.
+//! Durations, numbers and booleans in a Docker Compose file. Each may be a string, as it may come
+//! from a variable.
 
 use crate::tree::{self, unexpected_value_error};
 use switchyard_base::clock::{Duration, LONGEST_MICROS};

@@ -3,8 +3,8 @@
 //!
 //! `${NAME:-default}`, `${NAME:+other}` and `${NAME:?message}` treat an empty value as unset; the
 //! forms without a colon do not. All may contain nested variables, and `$$` is a literal dollar
-//! sign. An unset variable is empty. An unset required variable is empty too, with a note to the user, because
-//! files are often imported without their `.env`.
+//! sign. An unset variable is empty. An unset required variable is empty too, with a note to the
+//! user, because files are often imported without their `.env`.
 
 use super::dotenv;
 use crate::tree::ImportNotes;
@@ -66,7 +66,7 @@ impl Variables {
 
     /// Takes over the failed lookups and the byte count of `other`, which began as a clone of
     /// `self`.
-/*>>merge_failed_lookups*/     pub fn merge_lookups(&mut self, other: Self) {
+    pub fn merge_failed_lookups(&mut self, other: Self) {
         self.expanded_bytes = other.expanded_bytes;
         self.unset.extend(other.unset);
         self.required.extend(other.required);

@@ -3,8 +3,8 @@
 //!
 //! A job is due at the next release unless its task has a deadline. The run lasts one hyperperiod,
 //! the least common multiple of the periods. If tasks have phases, it lasts the largest phase plus
-//! two hyperperiods, after which a feasible schedule repeats (Leung and Merrill 1980). The workload sources
-//! never end, so a later `until` yields more jobs.
+//! two hyperperiods, after which a feasible schedule repeats (Leung and Merrill 1980). The workload
+//! sources never end, so a later `until` yields more jobs.
 
 use super::CLASSES_MAX;
 use switchyard_base::clock::{Duration, LONGEST_MICROS, Time};
@@ -17,7 +17,8 @@ use switchyard_text::{Message, message};
 /// hyperperiod of years.
 const JOBS_MAX: f64 = 100_000.0;
 
-/// Returns the end time of the run. Adds notes for the user about it and about the assumed deadlines.
+/// Returns the end time of the run. Adds notes for the user about it and about the assumed
+/// deadlines.
 pub(super) fn end_time(tasks: &[TaskSpec], notes: &mut Vec<Message>) -> Time {
     let periods = || tasks.iter().filter_map(|task| task.period).map(|period| period.0);
     let hyperperiod =

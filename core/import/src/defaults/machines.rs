@@ -1,7 +1,13 @@
 //! Generates machines with the labels that services require, so that every service can be
 //! scheduled.
 //!
-//! There are three identical machines (`NODE_COUNT`), or more if the number of pods, a service's anti-affinity to itself or the `min_domains` of its topology spread constraints requires it. If no machine has the labels that a service requires, they are added to every machine, unless the machine has conflicting labels or would no longer match an earlier service. If no machine can accept them, new machines are added. Finally, all machines get the topology labels used by affinity and spread rules, such as zones. If containers are already bound to nodes that no file describes, those nodes are the initial machines.
+//! There are three identical machines (`NODE_COUNT`), or more if the number of pods, a service's
+//! anti-affinity to itself or the `min_domains` of its topology spread constraints requires it. If
+//! no machine has the labels that a service requires, they are added to every machine, unless the
+//! machine has conflicting labels or would no longer match an earlier service. If no machine can
+//! accept them, new machines are added. Finally, all machines get the topology labels used by
+//! affinity and spread rules, such as zones. If containers are already bound to nodes that no file
+//! describes, those nodes are the initial machines.
 
 use super::NODE_COUNT;
 use super::labels::{Labels, add_kubelet_labels, canonical_key, label_value_not_in};

@@ -37,7 +37,7 @@ impl<'a> Lexer<'a> {
     /// Returns the next token and its source position, or `None` at the end of the input.
     pub fn next(&mut self) -> Result<Option<(Token, SourcePosition)>, ReadError> {
         self.skip_trivia()?;
-        let position = self.mark();
+        let position = self.position();
         let rest = &self.text[self.offset..];
         let Some(first) = rest.chars().next() else { return Ok(None) };
         let token = match first {
@@ -48,7 +48,9 @@ impl<'a> Lexer<'a> {
             }
             '"' => self.quoted(position)?,
             '<' => self.html(position)?,
-            first if first.is_ascii_digit() || first == '-' || first == '.' => self.number(position)?,
+            first if first.is_ascii_digit() || first == '-' || first == '.' => {
+                self.number(position)?
+            }
             first if is_letter(first) => {
                 let end =
                     rest.find(|c: char| !is_letter(c) && !c.is_ascii_digit()).unwrap_or(rest.len());
@@ -87,7 +89,7 @@ impl<'a> Lexer<'a> {
         self.offset += length;
     }
 
-    /*>>position*/ fn mark(&self) -> SourcePosition {
+    fn position(&self) -> SourcePosition {
         SourcePosition { line: self.line, column: self.column + 1 }
     }
 
@@ -103,7 +105,7 @@ impl<'a> Lexer<'a> {
             } else if let Some(comment) = rest.strip_prefix("/*") {
                 let Some(end) = comment.find("*/") else {
                     return Err(ReadError::at(
-                        self.mark(),
+                        self.position(),
                         phrase!("unterminated comment", "这个注释没有结束"),
                     ));
                 };

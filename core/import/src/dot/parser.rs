@@ -1,4 +1,5 @@
-//! The parser of Graphviz DOT, in which each vertex describes a task. Subgraphs are kept on an explicit stack, so that their depth has a bound.
+//! The parser of Graphviz DOT, in which each vertex describes a task. Subgraphs are kept on an
+//! explicit stack, so that their depth has a bound.
 
 use super::Attributes;
 use super::lexer::{Lexer, Token};

@@ -2,8 +2,8 @@
 //! rejecting it.
 //!
 //! Priority classes, runtime classes and limit ranges apply to new pods; an existing pod keeps the
-//! values that it was admitted with. A class counts as missing only if the imported files define other
-//! classes of the same kind. Quotas are applied last, in [`super::quota`].
+//! values that it was admitted with. A class counts as missing only if the imported files define
+//! other classes of the same kind. Quotas are applied last, in [`super::quota`].
 
 use super::limits::{self, LimitRangeItem};
 use super::object::Object;
@@ -32,7 +32,7 @@ pub enum PodStage {
 pub struct AdmittedPod {
     pub template: PodTemplate,
     /// The amounts that the pod counts against resource quotas.
-/*>>quota_charge*/     pub charge: QuotaCharge,
+    pub quota_charge: QuotaCharge,
     /// The kind and name of each class that the pod refers to and that cannot be checked, because
     /// the files do not list the classes of that kind.
     pub unknown_classes: Vec<(&'static str, String)>,
@@ -229,7 +229,7 @@ impl Admission {
         }
         let total = amounts.apply_to_template(&mut pod.template);
         let denial = limits().find_map(|limit| limit.denial(&amounts, &total));
-        pod.charge = QuotaCharge::new(spec, &pod.template, &amounts, total);
+        pod.quota_charge = QuotaCharge::new(spec, &pod.template, &amounts, total);
         denial.or_else(|| limits::request_above_limit_denial(&amounts))
     }
 

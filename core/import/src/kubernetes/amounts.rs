@@ -51,7 +51,7 @@ impl PodResources {
                 },
             )
         })?);
-        let pod_level = read_optional(spec, "resources", resources)
+        let pod_level = read_optional(spec, "resources", read_resources)
             .or_else(|error| on_error(error).map(|()| None))?;
         let mut pod_level = pod_level.filter(|amounts| *amounts != Container::default());
         if let Some(Container { requests, limits, .. }) = &mut pod_level {
@@ -171,7 +171,7 @@ impl PodResources {
 }
 
 fn read_container(node: &Node, role: Role) -> Result<NamedContainer, ReadError> {
-    let mut amounts = read_optional(node, "resources", resources)?.unwrap_or_default();
+    let mut amounts = read_optional(node, "resources", read_resources)?.unwrap_or_default();
     amounts.image = read_optional(node, "image", read_string)?.unwrap_or_default();
     let implied = Container { requests: amounts.limits.clone(), ..Container::default() };
     merge_resources(&mut amounts, &implied, |explicit, _| explicit);
@@ -182,7 +182,7 @@ fn read_container(node: &Node, role: Role) -> Result<NamedContainer, ReadError> 
     })
 }
 
-/*>>read_resources*/ fn resources(node: &Node) -> Result<Container, ReadError> {
+fn read_resources(node: &Node) -> Result<Container, ReadError> {
     Ok(Container {
         image: String::new(),
         requests: read_quantities(node, "requests")?,

@@ -3,7 +3,7 @@
 //! A scenario has only labels, so namespaces, host ports and the names of nodes become labels too.
 
 use super::spec::{HOST_PORT_CAPACITY, NOT_READY_TAINT, PodSpec, UNREACHABLE_TAINT};
-use super::{Context, ENTRIES_MAX, NAMESPACE_LABEL};
+use super::{Context, NAMESPACE_LABEL, SCENARIO_LIST_LEN_MAX};
 use switchyard_algorithms::kube::{
     self, Effect, NodePolicy, NodeTerm, PodTemplate, Selector, SpreadConstraint, WhenUnsatisfiable,
 };
@@ -14,7 +14,8 @@ use switchyard_scenario::{
 };
 use switchyard_text::{message, phrase};
 
-/// Copies the labels and constraints of `pod` to `service`. `pod` is `spec` after Kubernetes admission.
+/// Copies the labels and constraints of `pod` to `service`. `pod` is `spec` after Kubernetes
+/// admission.
 pub fn apply(service: &mut ServiceSpec, spec: &PodSpec, pod: &PodTemplate, cx: &mut Context) {
     service.labels.clone_from(&pod.labels);
     service.node_selector.clone_from(&pod.node_selector);
@@ -76,11 +77,11 @@ pub fn add_self_anti_affinity(service: &mut ServiceSpec) {
 /// Models host ports: a pod gets a label for each port, and has anti-affinity to that label if it
 /// needs the port exclusively.
 fn add_host_ports(service: &mut ServiceSpec, spec: &PodSpec, cx: &mut Context) {
-    // A scenario limits each list to `ENTRIES_MAX` entries.
+    // A scenario limits each list to `SCENARIO_LIST_LEN_MAX` entries.
     let entries = service.labels.len().max(service.affinity.anti.required.len()) + spec.ports.len();
     // The number of generated machines depends on each service's anti-affinity to itself, so use
     // that form if there are no nodes.
-    if cx.nodes.is_empty() || entries >= ENTRIES_MAX {
+    if cx.nodes.is_empty() || entries >= SCENARIO_LIST_LEN_MAX {
         if !cx.nodes.is_empty() {
             cx.ignored.add(message!(
                 "{} has too many host ports: only its own pods compete for them",
@@ -164,7 +165,9 @@ fn namespaces(term: &kube::PodTerm, cx: &mut Context) -> Match {
         .flat_map(Selector::requirement_parts)
         .any(|(key, ..)| key != NAMESPACE_LABEL);
     // The namespaces of a manifest may have labels that it does not show.
-    if needs_labels && cx.nodes.is_empty() || selected.len().min(others.len()) > ENTRIES_MAX {
+    if needs_labels && cx.nodes.is_empty()
+        || selected.len().min(others.len()) > SCENARIO_LIST_LEN_MAX
+    {
         cx.ignored.add(phrase!(
             "the namespaceSelector of a pod affinity is taken to match every namespace",
             "按标签选择命名空间的亲和性，视为针对所有命名空间的 Pod"
@@ -174,7 +177,7 @@ fn namespaces(term: &kube::PodTerm, cx: &mut Context) -> Match {
     match selected.len() {
         0 => match_nothing(),
         _ if others.is_empty() => Match::new(),
-        1..=ENTRIES_MAX => vec![names(selected)],
+        1..=SCENARIO_LIST_LEN_MAX => vec![names(selected)],
         _ => vec![Expression { operator: Operator::NotIn, ..names(others) }],
     }
 }

@@ -16,10 +16,11 @@ use switchyard_base::hint::truncate_for_message;
 use switchyard_scenario::{ServiceKind, ServiceSpec};
 use switchyard_text::{Message, message, phrase};
 
-/// Reduces each service to the replicas that Kubernetes would admit, and explains each reduction in `cx.ignored`, the import's notes to the user.
+/// Reduces each service to the replicas that Kubernetes would admit, and explains each reduction in
+/// `cx.ignored`, the import's notes to the user.
 pub fn admit_replicas(services: &mut [NamespacedService], quotas: &mut [Quota], cx: &mut Context) {
     let existing = services.iter().flat_map(|service| &service.converted.existing_pods);
-    quota::charge_existing(quotas, existing.map(|(pod, count)| (&pod.charge, *count as i64)));
+    quota::charge_existing(quotas, existing.map(|(pod, count)| (&pod.quota_charge, *count as i64)));
     if !quotas.is_empty() {
         cx.ignored.add(phrase!(
             "quotas limit the pods at the start of a run, and not later scaling or updates",
@@ -39,11 +40,12 @@ pub fn admit_replicas(services: &mut [NamespacedService], quotas: &mut [Quota], 
 /// replicas are blocked, makes the service itself unschedulable and returns `None`. Daemons are
 /// never split.
 pub fn split_unplaced(converted: &mut ConvertedService, cx: &mut Context) -> Option<ServiceSpec> {
-    let ConvertedService {
-        service, next_pod, existing_pods, is_scheduling_blocked, ..
-    } = converted;
+    let ConvertedService { service, next_pod, existing_pods, is_scheduling_blocked, .. } =
+        converted;
     let placed = service.placed_on.len() as u16;
-    if service.kind == ServiceKind::Daemon || service.replicas <= placed || placed == 0 && !*is_scheduling_blocked
+    if service.kind == ServiceKind::Daemon
+        || service.replicas <= placed
+        || placed == 0 && !*is_scheduling_blocked
     {
         return None;
     }
@@ -84,7 +86,7 @@ pub fn split_unplaced(converted: &mut ConvertedService, cx: &mut Context) -> Opt
 fn admit(converted: &mut ConvertedService, quotas: &mut [Quota], cx: &mut Context) {
     let ConvertedService {
         service,
-        next_pod: AdmittedPod { template, charge, denial, .. },
+        next_pod: AdmittedPod { template, quota_charge: charge, denial, .. },
         existing_pods,
         ..
     } = converted;
@@ -155,7 +157,8 @@ fn gets_daemon(node: &Node, pod: &PodTemplate) -> bool {
         && node.taints.iter().all(is_tolerated)
 }
 
-/// Adds a note for each priority or runtime class that is not in the file, unless existing pods already show its effect.
+/// Adds a note for each priority or runtime class that is not in the file, unless existing pods
+/// already show its effect.
 fn note_unknown_classes(
     ConvertedService { service, next_pod, existing_pods, .. }: &ConvertedService,
     cx: &mut Context,

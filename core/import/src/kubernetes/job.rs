@@ -19,7 +19,8 @@ pub const VOLCANO_GROUP: &str = "batch.volcano.sh";
 /// The default `backoffLimit` of a Job in Kubernetes.
 const DEFAULT_BACKOFF_LIMIT: u32 = 6;
 
-/// Converts a job-like object to the simulator's services. Returns `None` for other kinds. `cx.ignored` collects warnings about the parts that the conversion omits.
+/// Converts a job-like object to the simulator's services. Returns `None` for other kinds.
+/// `cx.ignored` collects warnings about the parts that the conversion omits.
 pub fn convert_job_workload(
     object: &Object,
     cx: &mut Context,
@@ -41,7 +42,9 @@ pub fn convert_job_workload(
     Ok(Some(converted))
 }
 
-/// Converts the `spec` of a Job, a document node whose `mark` is its position in the file. `restart` is the policy that the controller fills in if the pods have none. The API server rejects a Job without any.
+/// Converts the `spec` of a Job, a document node whose `mark` is its position in the file.
+/// `restart` is the policy that the controller fills in if the pods have none. The API server
+/// rejects a Job without any.
 fn job(
     name: String,
     spec: &Node,

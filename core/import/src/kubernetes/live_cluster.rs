@@ -13,7 +13,7 @@ use super::pod::{
 };
 use super::spec::PodSpec;
 use super::value::{text_at, value_at};
-use super::{Context, ENTRIES_MAX, job, workload};
+use super::{Context, SCENARIO_LIST_LEN_MAX, job, workload};
 use crate::tree::{field, list_items, read_optional, read_string, read_u32};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::yaml::{Node, ReadError, Value};
@@ -285,9 +285,9 @@ fn adopt_pod_demands(
             && cx
                 .admission
                 .admit(&other, PodStage::Existing)
-                .charge
+                .quota_charge
                 .requests()
-                .ne(pod.charge.requests())
+                .ne(pod.quota_charge.requests())
         {
             let name = &converted.service.name;
             let sample_pod = group[0].object.name().unwrap_or_default();
@@ -401,7 +401,7 @@ pub fn orphan_services(
                 drop_node_names(&mut service.affinity.node.required);
                 let hosts: BTreeSet<_> =
                     pods.iter().filter_map(|pod| Some(cx.hostname(pod.node.as_ref()?))).collect();
-                if owner.kind == "Node" && hosts.len() <= ENTRIES_MAX {
+                if owner.kind == "Node" && hosts.len() <= SCENARIO_LIST_LEN_MAX {
                     service.affinity.node.required =
                         vec![vec![label_in(HOSTNAME, hosts.into_iter().collect())]];
                 }

@@ -8,7 +8,7 @@ use super::spec::{NOT_READY_TAINT, UNREACHABLE_TAINT};
 use super::value::{
     is_condition_true, metadata_labels, read_quantities, status_condition, value_at,
 };
-use super::{Context, DEFAULT_POD_CAPACITY, ENTRIES_MAX, read_list};
+use super::{Context, DEFAULT_POD_CAPACITY, SCENARIO_LIST_LEN_MAX, read_list};
 use crate::defaults;
 use crate::tree::{field, read_bool, read_optional, read_string};
 use switchyard_algorithms::kube::{Effect, HOSTNAME_LABEL, Node, Taint};
@@ -19,7 +19,8 @@ use switchyard_text::message;
 /// The taint of a cordoned node, which accepts no new pods.
 pub const UNSCHEDULABLE_TAINT: &str = "node.kubernetes.io/unschedulable";
 
-/// Parses a Node object into the scheduler's type, omitting its images. `object.node` is the object's parsed document tree.
+/// Parses a Node object into the scheduler's type, omitting its images. `object.node` is the
+/// object's parsed document tree.
 pub fn read_node(object: &Object) -> Result<Node, ReadError> {
     let mut node =
         Node { name: object.name()?, labels: metadata_labels(object.node)?, ..Node::default() };
@@ -59,7 +60,8 @@ pub fn read_node(object: &Object) -> Result<Node, ReadError> {
     Ok(node)
 }
 
-/// Converts a Node object to a scenario's `NodeSpec`. Also stores the node in `cx`, since pods refer to its name and taints. Warnings go to `cx.ignored`.
+/// Converts a Node object to a scenario's `NodeSpec`. Also stores the node in `cx`, since pods
+/// refer to its name and taints. Warnings go to `cx.ignored`.
 pub(super) fn convert_node(object: &Object, cx: &mut Context) -> Result<NodeSpec, ReadError> {
     let mut node = read_node(object)?;
     defaults::add_kubelet_labels(&mut node.labels);
@@ -93,7 +95,7 @@ pub(super) fn convert_node(object: &Object, cx: &mut Context) -> Result<NodeSpec
         extended: amounts.extended,
         containers: node.pods_max,
         taints: node.taints.iter().map(scenario_taint).collect(),
-        images: images.into_iter().flatten().flatten().take(ENTRIES_MAX).collect(),
+        images: images.into_iter().flatten().flatten().take(SCENARIO_LIST_LEN_MAX).collect(),
         ..NodeSpec::default()
     };
     cx.nodes.insert(name, node);

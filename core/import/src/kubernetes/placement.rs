@@ -16,7 +16,8 @@ use switchyard_text::{Phrase, phrase};
 pub const REQUIRED_AFFINITY: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 pub const PREFERRED_AFFINITY: &str = "preferredDuringSchedulingIgnoredDuringExecution";
 
-/// Returns a pod template that holds only the scheduling constraints of `spec`. A `Node` is a node of the parsed document, and its `mark` is its position in the file.
+/// Returns a pod template that holds only the scheduling constraints of `spec`. A `Node` is a node
+/// of the parsed document, and its `mark` is its position in the file.
 pub(super) fn read_scheduling_constraints(spec: &Node) -> Result<PodTemplate, ReadError> {
     let mut pod = PodTemplate {
         node_selector: read_optional(spec, "nodeSelector", read_label_map)?.unwrap_or_default(),
@@ -150,7 +151,7 @@ fn spread(node: &Node) -> Result<SpreadConstraint, ReadError> {
         node_taints_policy: policy("nodeTaintsPolicy")?.unwrap_or(NodePolicy::Ignore),
         match_label_keys: read_list(node, "matchLabelKeys", read_string)?,
         // Only the default constraints also score nodes that lack the topology label.
-optional: false,
+        optional: false,
     })
 }
 

@@ -1,4 +1,6 @@
-//! Converts a pod that has been through Kubernetes admission to a service (the simulator's set of identical containers). Settings that a service cannot express become notes for the user in `Context::ignored`.
+//! Converts a pod that has been through Kubernetes admission to a service (the simulator's set of
+//! identical containers). Settings that a service cannot express become notes for the user in
+//! `Context::ignored`.
 
 use super::admission::{AdmittedPod, PodStage};
 use super::placement::{PREFERRED_AFFINITY, REQUIRED_AFFINITY};
@@ -136,7 +138,7 @@ pub fn read_spec(node: &Node, cx: &mut Context) -> Result<PodSpec, ReadError> {
     let mut spec =
         PodSpec::read(node, cx.namespace.clone(), &mut |error| cx.note_unreadable(error))?;
     // Apply any in-place resize in the pod's status to its resource amounts.
-spec.amounts.resize(node).or_else(|error| cx.note_unreadable(error))?;
+    spec.amounts.resize(node).or_else(|error| cx.note_unreadable(error))?;
     let has_claim = |volume: &Node| {
         ["persistentVolumeClaim", "ephemeral"].iter().any(|key| field(volume, key).is_some())
     };
@@ -186,7 +188,7 @@ pub fn is_scheduling_blocked(pod: &Node) -> bool {
 
 /// Copies the requests, priority and preemption policy of `pod` to `service`.
 pub fn set_requests_and_priority(service: &mut ServiceSpec, pod: &AdmittedPod) {
-    service.requests = scenario_amounts(&mut pod.charge.requests());
+    service.requests = scenario_amounts(&mut pod.quota_charge.requests());
     service.priority = pod.template.priority;
     service.preempts = !pod.template.never_preempts;
 }

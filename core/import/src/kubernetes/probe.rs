@@ -1,4 +1,5 @@
-//! Converts the probes of a pod's containers to health checks (`Health`). A pod is simulated as a service with one container, so it gets one probe of each kind.
+//! Converts the probes of a pod's containers to health checks (`Health`). A pod is simulated as a
+//! service with one container, so it gets one probe of each kind.
 
 use super::read_list;
 use crate::tree::{read_optional, read_u32};

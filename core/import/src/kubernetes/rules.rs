@@ -55,7 +55,8 @@ struct Scaler {
 }
 
 impl WorkloadRules {
-    /// Records `object` if it is a budget, quota, autoscaler or admission object (such as a LimitRange). Returns whether it was one.
+    /// Records `object` if it is a budget, quota, autoscaler or admission object (such as a
+    /// LimitRange). Returns whether it was one.
     pub fn try_add(&mut self, object: &Object, cx: &mut Context) -> Result<bool, ReadError> {
         // The object's YAML tree.
         let node = object.node;
@@ -92,7 +93,8 @@ impl WorkloadRules {
         Ok(true)
     }
 
-    /// Applies the autoscaler bounds, admission control and disruption budgets to `services`, the imported workloads. Notes for the user about what is not simulated go to `cx.ignored`.
+    /// Applies the autoscaler bounds, admission control and disruption budgets to `services`, the
+    /// imported workloads. Notes for the user about what is not simulated go to `cx.ignored`.
     pub fn apply(&mut self, services: &mut [NamespacedService], cx: &mut Context) {
         clamp_replicas(services, self, cx);
         creation::admit_replicas(services, &mut self.quotas, cx);
@@ -203,7 +205,8 @@ fn budget(spec: &Node, cx: &mut Context) -> Result<(Option<Match>, Budget), Read
     let max_unavailable = read_optional(spec, "maxUnavailable", read_count_or_percent)?;
     if min_available.is_some() && max_unavailable.is_some() {
         let source_position = spec.mark;
-        return Err(ReadError::at(source_position,
+        return Err(ReadError::at(
+            source_position,
             phrase!(
                 "minAvailable and maxUnavailable: expected one of them",
                 "minAvailable 和 maxUnavailable 只能写其中之一"

@@ -65,7 +65,8 @@ pub fn starts_as_manifest(text: &str) -> bool {
     }
 }
 
-/// Returns whether `text` looks like a manifest, kustomization or Helm file rather than a scenario (the simulator's own format). `keys` are the top-level keys of its first document.
+/// Returns whether `text` looks like a manifest, kustomization or Helm file rather than a scenario
+/// (the simulator's own format). `keys` are the top-level keys of its first document.
 pub fn is_kubernetes(text: &str, keys: &[String]) -> bool {
     let has = |key: &str| keys.iter().any(|candidate| candidate == key);
     let mentions =
@@ -94,7 +95,7 @@ pub fn unrendered_source_error(node: &Node) -> Option<ReadError> {
         return None;
     };
     let position = node.mark;
-Some(ReadError::at(position, hint))
+    Some(ReadError::at(position, hint))
 }
 
 /// Returns an explanation if `object` is a Kustomization that must be rendered first.

@@ -1,4 +1,5 @@
-//! Readers of scalar fields in the YAML nodes of Kubernetes objects: strings, quantities, timestamps, conditions.
+//! Readers of scalar fields in the YAML nodes of Kubernetes objects: strings, quantities,
+//! timestamps, conditions.
 
 use super::resource::is_cpu;
 use crate::quantity::read_quantity;
@@ -107,7 +108,8 @@ pub fn timestamp_at(node: &Node, path: &[&str]) -> Option<i64> {
     Some(((days * 24 + number(11, 2)?) * 60 + number(14, 2)?) * 60 + number(17, 2)?)
 }
 
-/// Creates a label requirement. The error is in both English and Chinese, because an import warning may quote it.
+/// Creates a label requirement. The error is in both English and Chinese, because an import warning
+/// may quote it.
 pub fn new_requirement(
     key: String,
     operator: Operator,

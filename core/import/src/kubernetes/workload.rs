@@ -15,7 +15,8 @@ use switchyard_scenario::{
 };
 use switchyard_text::{message, phrase};
 
-/// Converts a workload object to services. Returns `None` for kinds that create no pods. Settings that cannot be simulated are reported in `cx.ignored`.
+/// Converts a workload object to services. Returns `None` for kinds that create no pods. Settings
+/// that cannot be simulated are reported in `cx.ignored`.
 pub fn convert_workload(
     object: &Object,
     cx: &mut Context,
@@ -131,7 +132,8 @@ fn strategy(node: &Node, cx: &mut Context) -> Result<UpdateStrategy, ReadError> 
     let update = found.unwrap_or(default);
     if update.surge.is_zero() && update.unavailable.is_zero() {
         let source_position = node.mark;
-Err(ReadError::at(source_position,
+        Err(ReadError::at(
+            source_position,
             phrase!(
                 "maxSurge and maxUnavailable are both 0: then no pod could ever be replaced",
                 "maxSurge 和 maxUnavailable 都是 0：这样就无法替换任何 Pod"

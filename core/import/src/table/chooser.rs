@@ -1,4 +1,5 @@
-//! The state of a form in which the user assigns the headings of an imported table of tasks to known columns, such as `arrival` and `length`.
+//! The state of a form in which the user assigns the headings of an imported table of tasks to
+//! known columns, such as `arrival` and `length`.
 
 use super::columns::{Columns, Heading};
 use super::conventions::TableConventions;
@@ -30,7 +31,8 @@ pub struct ColumnChooser {
 }
 
 impl ColumnChooser {
-    /// Creates a chooser for the table in `text`. Returns `None` if it has no header, or if every column is recognised or holds scheduling results instead of inputs.
+    /// Creates a chooser for the table in `text`. Returns `None` if it has no header, or if every
+    /// column is recognised or holds scheduling results instead of inputs.
     pub fn from_text(text: &str) -> Option<Self> {
         let head = sheet::leading_lines(text);
         let map = ColumnMap::default();

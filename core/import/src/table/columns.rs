@@ -4,7 +4,8 @@
 use super::bursts::{self, BurstColumn};
 use super::map::ColumnMap;
 use super::names::{
-    AFFIXES, Affixes, COLUMN_SYMBOLS, FOREIGN_NAMES, KNOWN_COLUMNS, RESULT_HEADINGS, fold_letter,
+    AFFIXES, Affixes, COLUMN_SYMBOLS, FOREIGN_NAMES, KNOWN_COLUMNS, RESULT_HEADINGS,
+    normalise_letter,
 };
 use super::number::{NumberFormat, size_unit, time_unit};
 use csv::StringRecord;
@@ -32,7 +33,7 @@ impl Heading {
         let is_significant =
             |ch: &char| (*ch == '\t' || !ch.is_whitespace()) && !"_-.*`:/'’的".contains(*ch);
         let word: String =
-            name.to_lowercase().chars().filter(is_significant).map(fold_letter).collect();
+            name.to_lowercase().chars().filter(is_significant).map(normalise_letter).collect();
         let bracket = bracket.trim().to_lowercase();
         let word =
             if bracket.starts_with("abs") && word == "deadline" { word + "absolute" } else { word };

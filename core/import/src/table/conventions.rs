@@ -1,4 +1,5 @@
-//! A first pass over an imported table of jobs: its formats of numbers and dates, its epoch, and the program that printed it.
+//! A first pass over an imported table of jobs: its formats of numbers and dates, its epoch, and
+//! the program that printed it.
 
 use super::calendar::{self, Date, DateOrder, SECONDS_PER_DAY, SECONDS_PER_HOUR};
 use super::columns::Columns;
@@ -100,7 +101,7 @@ impl TableConventions {
             }
         }
         let number_format =
-            NumberFormat { date_order: seen.order(), ..seen.number_format(sheet.separator) };
+            NumberFormat { date_order: seen.date_order(), ..seen.number_format(sheet.separator) };
         // Decide whether one of the CPU burst columns is the total of the others.
         sheet.columns.resolve_total(&sheet.header, &first_rows, number_format);
         let arrival = sheet.columns.position_of("arrival").map(|(index, _)| index);
@@ -145,7 +146,7 @@ fn cell<'r>(row: &'r StringRecord, columns: &Columns, column: &str) -> Option<&'
 struct Observations {
     number_format: Option<NumberFormat>,
     /// The order of day and month, once a date has implied it.
-    /*>>date_order*/ order: Option<DateOrder>,
+    date_order: Option<DateOrder>,
     /// The day and month numbers of the first ambiguous date.
     day: Option<[i64; 2]>,
     /// Whether a later date differs from `day`.
@@ -179,7 +180,7 @@ struct Observations {
 impl Observations {
     fn learn(&mut self, row: &StringRecord, columns: &Columns) {
         let cell = |column: &str| cell(row, columns, column);
-        let format = self.number_format.get_or_insert(NumberFormat::UNCLEAR);
+        let format = self.number_format.get_or_insert(NumberFormat::UNDETECTED);
         INSTANT_COLUMNS
             .into_iter()
             .chain(AMOUNT_COLUMNS)
@@ -199,8 +200,8 @@ impl Observations {
         for date in
             INSTANT_COLUMNS.into_iter().chain(["deadline"]).filter_map(cell).filter_map(Date::parse)
         {
-            self.order =
-                self.order.or(Some(date.order()).filter(|order| *order != DateOrder::Unclear));
+            self.date_order =
+                self.date_order.or(Some(date.order()).filter(|order| *order != DateOrder::Unclear));
             self.day = self.day.or(date.ambiguous_numbers());
             self.has_other_days |= self.day.is_some() && date.ambiguous_numbers() != self.day;
         }
@@ -248,7 +249,7 @@ impl Observations {
     }
 
     fn number_format(&self, separator: Separator) -> NumberFormat {
-        let settled = self.number_format.unwrap_or(NumberFormat::UNCLEAR).finalise();
+        let settled = self.number_format.unwrap_or(NumberFormat::UNDETECTED).finalise();
         match (separator, settled.comma) {
             (Separator::Comma, _) => NumberFormat::ENGLISH,
             // Spreadsheets separate columns with semicolons in locales that use a decimal comma.
@@ -261,8 +262,8 @@ impl Observations {
 
     /// Returns the order of day and month. If all dates are on one day, either order gives the same
     /// run.
-    /*>>date_order*/ fn order(&self) -> DateOrder {
-        self.order.unwrap_or(if self.has_other_days {
+    fn date_order(&self) -> DateOrder {
+        self.date_order.unwrap_or(if self.has_other_days {
             DateOrder::Unclear
         } else {
             DateOrder::DayFirst

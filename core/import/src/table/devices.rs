@@ -14,8 +14,12 @@ const GENERIC_WORDS: &[&str] = &[
 /// The endings that may follow the digits of a number.
 const NUMBER_ENDINGS: [&str; 5] = ["", "st", "nd", "rd", "th"];
 
-/// Parses a list of CPU and I/O bursts such as `3 (disk 2) 2`, each number by `parse_time`. A label that names no device, as in `(I/O 2)`, is dropped.
-pub fn parse_burst_list(text: &str, parse_time: impl Fn(&str) -> Option<Duration>) -> Option<Bursts> {
+/// Parses a list of CPU and I/O bursts such as `3 (disk 2) 2`, each number by `parse_time`. A label
+/// that names no device, as in `(I/O 2)`, is dropped.
+pub fn parse_burst_list(
+    text: &str,
+    parse_time: impl Fn(&str) -> Option<Duration>,
+) -> Option<Bursts> {
     let mut bursts = Bursts::parse(text, parse_time)?;
     for burst in bursts.io.iter_mut().filter(|burst| !is_device(&burst.device)) {
         burst.device.clear();

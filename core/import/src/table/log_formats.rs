@@ -19,7 +19,9 @@ const JMETER_TIMES: [&str; 4] = ["elapsed", "latency", "connect", "idletime"];
 const JMETER_TYPICAL_COLUMNS: [&str; 5] =
     ["responsecode", "responsemessage", "threadname", "grpthreads", "allthreads"];
 
-/// Returns whether `header` belongs to a known program's log. If so, adjusts `columns` to that program's columns and units. A column's position is its index and the factor that converts its unit. `set_unless_mapped` keeps a column that the user chose.
+/// Returns whether `header` belongs to a known program's log. If so, adjusts `columns` to that
+/// program's columns and units. A column's position is its index and the factor that converts its
+/// unit. `set_unless_mapped` keeps a column that the user chose.
 pub(super) fn recognise(header: &StringRecord, columns: &mut Columns) -> bool {
     let words: Vec<String> =
         header.iter().map(|cell| Heading::parse(cell).normalised_name).collect();

@@ -1,4 +1,5 @@
-//! A user-defined mapping from the columns that the importer knows, such as `arrival`, to the headings of an imported table. It overrides automatic detection.
+//! A user-defined mapping from the columns that the importer knows, such as `arrival`, to the
+//! headings of an imported table. It overrides automatic detection.
 
 use super::columns::{Heading, column_by_name};
 use super::names::KNOWN_COLUMNS;

@@ -262,8 +262,8 @@ pub(super) const KNOWN_COLUMNS: [(&str, &[&str]); 27] = [
 ];
 
 /// Further headings: abbreviations, and Chinese, Spanish, Portuguese, French and German names as
-/// normalised by [`fold_letter`]. They rank below all names in [`KNOWN_COLUMNS`], and are never
-/// suggested as spelling corrections.
+/// normalised by [`normalise_letter`]. They rank below all names in [`KNOWN_COLUMNS`], and are
+/// never suggested as spelling corrections.
 #[rustfmt::skip]
 pub(super) const FOREIGN_NAMES: [(&str, &[&str]); 11] = [
     ("arrival", &[
@@ -293,7 +293,7 @@ pub(super) const FOREIGN_NAMES: [(&str, &[&str]); 11] = [
 
 /// Removes the accent from a lower-case letter, or simplifies a traditional Chinese character that
 /// occurs in headings.
-/*>>normalise_letter*/ pub(super) fn fold_letter(ch: char) -> char {
+pub(super) fn normalise_letter(ch: char) -> char {
     const FOLD_FROM: &str = "áàâãäçéèêíîñóôõöúûü達時間執運務優權級進業稱號緒隊處計發長開結週編數順";
     const FOLD_TO: &str = "aaaaaceeeiinoooouuu达时间执运务优权级进业称号绪队处计发长开结周编数顺";
     let mut pairs = FOLD_FROM.chars().zip(FOLD_TO.chars()).take_while(|_| !ch.is_ascii());

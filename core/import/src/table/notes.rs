@@ -1,4 +1,5 @@
-//! Notes for the user on an imported table of tasks: the rows that are skipped, and the assumptions about the others.
+//! Notes for the user on an imported table of tasks: the rows that are skipped, and the assumptions
+//! about the others.
 
 use super::calendar;
 use super::columns::unused_column_note;
@@ -105,7 +106,8 @@ impl Notes {
     pub fn note_header(&mut self, sheet: &Sheet, conventions: &TableConventions) {
         let Sheet { header, columns, .. } = sheet;
         self.messages.extend_from_slice(&columns.notes);
-        let headings: Vec<_> = conventions.unused_columns(sheet).map(|index| &header[index]).collect();
+        let headings: Vec<_> =
+            conventions.unused_columns(sheet).map(|index| &header[index]).collect();
         if headings.len() <= UNUSED_MAX {
             headings.into_iter().for_each(|heading| self.add(unused_column_note(heading)));
         } else {
@@ -191,14 +193,17 @@ impl Notes {
                 cells.find(|cell| calendar::is_two_part_clock(cell)).map(truncate_for_message);
         }
         // The epoch is the origin from which the table's arrival times count.
-if row.survey.epoch != Epoch::RunStart && row.survey.slurm.is_none() {
+        if row.conventions.epoch != Epoch::RunStart && row.conventions.slurm.is_none() {
             let is_bare = row
                 .cell_text("length")
-                .is_some_and(|cell| row.survey.number_format.parse_number(cell).is_ok());
+                .is_some_and(|cell| row.conventions.number_format.parse_number(cell).is_ok());
             self.has_bare_lengths |= is_bare;
         }
         self.rows += 1;
-        if self.rows <= UNIT_SAMPLE && row.survey.epoch == Epoch::RunStart && !row.survey.is_log {
+        if self.rows <= UNIT_SAMPLE
+            && row.conventions.epoch == Epoch::RunStart
+            && !row.conventions.is_log
+        {
             self.units.record_times(row, bursts.is_some());
         }
         if let Some(bursts) = bursts {

@@ -30,14 +30,14 @@ pub(super) struct NumberFormat {
 
 impl NumberFormat {
     /// The initial format, before any cell has been examined.
-/*>>UNDETECTED*/     pub const UNCLEAR: Self = Self {
+    pub const UNDETECTED: Self = Self {
         comma: SeparatorRole::Unclear,
         point: SeparatorRole::Unclear,
         date_order: DateOrder::Unclear,
     };
     /// The format with a decimal point, which is assumed for comma-separated tables.
     pub const ENGLISH: Self =
-        Self { comma: SeparatorRole::Thousands, point: SeparatorRole::Decimal, ..Self::UNCLEAR };
+        Self { comma: SeparatorRole::Thousands, point: SeparatorRole::Decimal, ..Self::UNDETECTED };
 
     /// Updates the format from an unambiguous cell, such as `2,5`.
     pub fn infer_from_cell(&mut self, cell: &str) {
@@ -267,7 +267,7 @@ mod tests {
     use super::{NumberError, NumberFormat, SECONDS_PER_HOUR};
 
     fn infer_format(cells: &[&str]) -> NumberFormat {
-        let mut format = NumberFormat::UNCLEAR;
+        let mut format = NumberFormat::UNDETECTED;
         cells.iter().for_each(|cell| format.infer_from_cell(cell));
         format.finalise()
     }

@@ -48,7 +48,7 @@ const TOTALS: [&str; 16] = [
 pub(super) struct Row<'r> {
     pub record: &'r StringRecord,
     pub columns: &'r Columns,
-    /*>>conventions*/ pub survey: &'r TableConventions,
+    pub conventions: &'r TableConventions,
 }
 
 impl<'r> Row<'r> {
@@ -62,8 +62,9 @@ impl<'r> Row<'r> {
     /// Returns the cell in a numeric `column`, unless it is empty or a placeholder for an unknown
     /// value.
     fn numeric_cell(&self, column: &str) -> Option<&'r str> {
-        let is_unknown =
-            |cell: &str| self.survey.is_log && cell.starts_with('-') && cell.parse() == Ok(-1.0);
+        let is_unknown = |cell: &str| {
+            self.conventions.is_log && cell.starts_with('-') && cell.parse() == Ok(-1.0)
+        };
         self.cell_text(column).filter(|cell| !is_placeholder(cell) && !is_unknown(cell))
     }
 
@@ -81,7 +82,7 @@ impl<'r> Row<'r> {
         };
         let is_timed = || matches!(self.instant("arrival"), Ok(Some(_)));
         let has_length = || matches!(self.length(), Ok(Some(_)));
-        if self.survey.is_log {
+        if self.conventions.is_log {
             has_id() || has_length() || is_timed()
         } else {
             !self.columns.has("length") && is_timed()
@@ -94,7 +95,11 @@ impl<'r> Row<'r> {
         let length = self.length().ok()?;
         let is_unstarted = self.columns.has("start") && self.numeric_cell("start").is_none()
             || self.cell_text("cpu") == Some("0")
-            || self.survey.slurm.as_ref().is_some_and(|slurm| slurm.may_be_unstarted(self.record));
+            || self
+                .conventions
+                .slurm
+                .as_ref()
+                .is_some_and(|slurm| slurm.may_be_unstarted(self.record));
         let is_unsubmitted = self.columns.has("arrival") && self.numeric_cell("arrival").is_none();
         match length {
             None | Some(Duration::ZERO) if is_unstarted => Some(JobAnomaly::Unstarted),
@@ -107,12 +112,12 @@ impl<'r> Row<'r> {
         self.numeric_cell("start").is_some()
             && self.columns.has("end")
             && self.numeric_cell("end").is_none()
-            || self.survey.slurm.as_ref().is_some_and(|slurm| slurm.is_unfinished(self.record))
+            || self.conventions.slurm.as_ref().is_some_and(|slurm| slurm.is_unfinished(self.record))
     }
 
     /// Returns whether the row is a comment, footnote or summary rather than a task.
     pub fn is_comment_or_summary(&self, is_last: impl FnOnce() -> bool) -> bool {
-        let format = self.survey.number_format;
+        let format = self.conventions.number_format;
         let is_time = |column| self.cell_text(column).is_some_and(|cell| format.is_time(cell));
         let length = if self.columns.has("length") { "length" } else { "end" };
         let needed = ["arrival", length].into_iter().filter(|column| self.columns.has(column));
@@ -196,7 +201,7 @@ impl<'r> Row<'r> {
         };
         let leading_unit =
             if unit == 60.0 || unit == SECONDS_PER_HOUR { unit } else { leading_unit };
-        self.survey
+        self.conventions
             .number_format
             .parse_time(cell, unit, leading_unit)
             .map(Some)
@@ -207,7 +212,7 @@ impl<'r> Row<'r> {
     /// arrival is a clock time. Otherwise it means minutes and seconds, as it always does in Slurm,
     /// which omits the hours of short times.
     pub fn clock_starts_with_hours(&self) -> bool {
-        self.survey.slurm.is_none()
+        self.conventions.slurm.is_none()
             && self.cell_text("arrival").is_some_and(|cell| cell.contains(':'))
     }
 
@@ -229,12 +234,13 @@ impl<'r> Row<'r> {
         let Some(time) = self.parse_duration(column, SECONDS_PER_HOUR)? else { return Ok(None) };
         let seconds = time.as_secs_f64();
         let cell = self.cell_text(column).unwrap_or_default();
-        Ok(Some(Time(match self.survey.epoch {
+        Ok(Some(Time(match self.conventions.epoch {
             // The number counts days. Six decimals are enough to recover the second.
             Epoch::SpreadsheetDays => ((seconds * SECONDS_PER_DAY + 0.5) as u64)
                 .saturating_mul(MICROS_PER_SECOND)
                 .min(LONGEST_MICROS),
-            // The table runs from an evening to the next morning, so a time before noon is on the second day.
+            // The table runs from an evening to the next morning, so a time before noon is on the
+            // second day.
             Epoch::Overnight
                 if seconds < SECONDS_PER_DAY / 2.0
                     && calendar::parse_clock(cell, SECONDS_PER_HOUR).is_some() =>
@@ -249,7 +255,7 @@ impl<'r> Row<'r> {
     fn length(&self) -> Result<Option<Duration>, ScenarioError> {
         if let Some(length) = self.time("length")? {
             let is_summed_over_processors =
-                self.survey.slurm.as_ref().is_some_and(|slurm| slurm.has_cpu_time);
+                self.conventions.slurm.as_ref().is_some_and(|slurm| slurm.has_cpu_time);
             let processors =
                 if is_summed_over_processors { self.cpu()?.unwrap_or(1.0) as u64 } else { 1 };
             return Ok(Some(Duration(length.0 / processors.max(1))));
@@ -307,7 +313,7 @@ impl<'r> Row<'r> {
         };
         self.check_range(
             (column, cell),
-            self.survey.number_format.parse_amount(cell, unit, number::size_unit),
+            self.conventions.number_format.parse_amount(cell, unit, number::size_unit),
             range,
             expected,
         )
@@ -320,23 +326,25 @@ impl<'r> Row<'r> {
 
     /// Returns the cell in `column`, or else the entry `key` of Slurm's resource list.
     fn resource(&self, column: &str, key: &str) -> Option<&'r str> {
-        self.numeric_cell(column).or_else(|| self.survey.slurm.as_ref()?.resource(self.record, key))
+        self.numeric_cell(column)
+            .or_else(|| self.conventions.slurm.as_ref()?.resource(self.record, key))
     }
 
     /// Parses a number of processors or nodes from the cell that [`Self::resource`] returns.
     fn count(&self, column: &str, key: &str) -> Result<Option<f64>, ScenarioError> {
         let Some(cell) = self.resource(column, key) else { return Ok(None) };
         // Slurm counts whole processors, so `1.024` is 1024 as formatted by a spreadsheet.
-        let format =
-            if self.survey.slurm.is_some() && cell.ends_with(|last: char| last.is_ascii_digit()) {
-                NumberFormat {
-                    comma: SeparatorRole::Thousands,
-                    point: SeparatorRole::Thousands,
-                    ..self.survey.number_format
-                }
-            } else {
-                self.survey.number_format
-            };
+        let format = if self.conventions.slurm.is_some()
+            && cell.ends_with(|last: char| last.is_ascii_digit())
+        {
+            NumberFormat {
+                comma: SeparatorRole::Thousands,
+                point: SeparatorRole::Thousands,
+                ..self.conventions.number_format
+            }
+        } else {
+            self.conventions.number_format
+        };
         self.check_range(
             (column, cell),
             format.parse_count(cell),
@@ -367,13 +375,13 @@ impl<'r> Row<'r> {
         };
         let unit = self.columns.position_of("memory").map_or(1.0, |(_, unit)| unit);
         let parsed = self
-            .survey
+            .conventions
             .number_format
             .parse_amount(amount, unit, number::size_unit)
             .map(|amount| amount * multiplier.unwrap_or(1.0));
         // If a Slurm job exceeds the limit, the caller drops memory for all jobs instead of
         // failing.
-        let max = if self.survey.slurm.is_some() { f64::MAX } else { AMOUNT_MAX };
+        let max = if self.conventions.slurm.is_some() { f64::MAX } else { AMOUNT_MAX };
         self.check_range(
             ("memory", cell),
             parsed,
@@ -483,7 +491,7 @@ impl<'r> Row<'r> {
             work: work
                 .map_or_else(|| self.length(), |work| Ok(Some(work)))?
                 .ok_or_else(|| self.missing_error("length"))?,
-            priority: if self.survey.slurm.is_some() { None } else { self.priority()? },
+            priority: if self.conventions.slurm.is_some() { None } else { self.priority()? },
             cpu: self.cpu()?,
             memory: self.memory()?,
             disk: self.amount("disk")?,

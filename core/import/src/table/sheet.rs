@@ -1,6 +1,9 @@
 //! Detection of a table's separator and header row.
 //!
-//! The header is the first row that, with some separator, names columns for a task's arrival time and length (duration). Titles and comments may precede it. A table may come from a file, a spreadsheet's clipboard (tabs), Markdown (pipes), a page of text (runs of spaces) or Slurm's `sacct`.
+//! The header is the first row that, with some separator, names columns for a task's arrival time
+//! and length (duration). Titles and comments may precede it. A table may come from a file, a
+//! spreadsheet's clipboard (tabs), Markdown (pipes), a page of text (runs of spaces) or Slurm's
+//! `sacct`.
 
 use super::columns::{Columns, did_you_mean, find_heading};
 use super::error::TableError;
@@ -108,7 +111,8 @@ pub(super) struct Sheet<'t> {
 }
 
 impl<'t> Sheet<'t> {
-    /// Finds the table in `text`, transposing it if necessary. `map` holds the headings that the user has assigned to columns.
+    /// Finds the table in `text`, transposing it if necessary. `map` holds the headings that the
+    /// user has assigned to columns.
     ///
     /// # Errors
     /// Returns an error if a required column or the header is missing. The message names the column
@@ -136,7 +140,8 @@ impl<'t> Sheet<'t> {
         {
             return Err(missing_column("arrival", &header, &hint));
         }
-        // Splitting at spaces separates `9 ms` into two cells, so rejoin them in rows wider than the header.
+        // Splitting at spaces separates `9 ms` into two cells, so rejoin them in rows wider than
+        // the header.
         let text = match separator {
             Separator::MultipleSpaces | Separator::SingleSpace => {
                 Cow::Owned(space_separated::attach_units_in_wide_rows(&text, columns.width))
@@ -442,7 +447,7 @@ fn no_header_error(head: &str, map: &ColumnMap) -> TableError {
 }
 
 fn is_number(cell: &str) -> bool {
-    NumberFormat::UNCLEAR.finalise().is_time(cell)
+    NumberFormat::UNDETECTED.finalise().is_time(cell)
 }
 
 /// Guesses column names for rows that have no header.

@@ -41,7 +41,8 @@ pub(super) struct SlurmTable {
     state: Option<usize>,
     /// The index of the `AllocTRES` or `ReqTRES` column.
     resources: Option<usize>,
-    /// Whether the only column with a job's duration is `CPUTime`, which is summed over all processors.
+    /// Whether the only column with a job's duration is `CPUTime`, which is summed over all
+    /// processors.
     pub has_cpu_time: bool,
     /// The ids of the jobs that have a row of their own.
     jobs: BTreeSet<String>,
@@ -62,7 +63,8 @@ pub(super) enum RowKind {
 }
 
 impl SlurmTable {
-    /// Recognises Slurm output by its header or by step IDs among `ids`, and adjusts `columns` to the most suitable Slurm columns, except those that the user has mapped.
+    /// Recognises Slurm output by its header or by step IDs among `ids`, and adjusts `columns` to
+    /// the most suitable Slurm columns, except those that the user has mapped.
     pub fn detect(header: &StringRecord, columns: &mut Columns, ids: &[String]) -> Option<Self> {
         let words: Vec<String> =
             header.iter().map(|cell| Heading::parse(cell).normalised_name).collect();
@@ -70,13 +72,15 @@ impl SlurmTable {
             names.iter().find_map(|name| words.iter().position(|word| word == name))
         };
         let has = |names: &[&str]| find(names).is_some();
-        let duration_heading = columns.position_of("length").map_or("elapsed", |(index, _)| &words[index]);
+        let duration_heading =
+            columns.position_of("length").map_or("elapsed", |(index, _)| &words[index]);
         let is_cpu_time = ["cputime", "cputimeraw"].contains(&duration_heading);
         let has_slurm_headings = has(&SLURM_HEADINGS)
             || has(&["jobid"]) && has(&["submit", "elapsed", "eligible", "state"]);
         let has_steps = ids.iter().any(|id| id.ends_with(".batch") || id.ends_with(".extern"));
         if !(has_steps
-            || has_slurm_headings && (is_cpu_time || ["elapsed", "elapsedraw"].contains(&duration_heading)))
+            || has_slurm_headings
+                && (is_cpu_time || ["elapsed", "elapsedraw"].contains(&duration_heading)))
         {
             return None;
         }
@@ -201,8 +205,9 @@ pub(super) fn fixed_width_to_tabs(text: &str) -> Option<String> {
     let is_slurm_heading =
         |word: &str| ["JobID", "Elapsed", "Submit", "AllocCPUS", "NCPUS", "NNodes"].contains(&word);
     let mut pairs = text.lines().zip(text.lines().skip(1)).take(super::sheet::HEAD_LINES_MAX);
-    let (header, underline) = pairs
-        .find(|(header, underline)| is_underline(underline) && header.split_whitespace().any(is_slurm_heading))?;
+    let (header, underline) = pairs.find(|(header, underline)| {
+        is_underline(underline) && header.split_whitespace().any(is_slurm_heading)
+    })?;
     let gaps: Vec<usize> =
         underline.trim_end().match_indices("- ").map(|(offset, _)| offset + 1).collect();
     if header.split_whitespace().count() != gaps.len() + 1 {

@@ -2,7 +2,8 @@
 
 use super::units::attach_units;
 
-/// Column headings of several words, which `to_tabs` would otherwise split or join to the heading before them.
+/// Column headings of several words, which `to_tabs` would otherwise split or join to the heading
+/// before them.
 const PHRASES: [[&str; 3]; 3] =
     [["time", "units", "required"], ["time", "units", "needed"], ["cpu", "time", "required"]];
 /// The maximum number of words in brackets that are kept in one cell.

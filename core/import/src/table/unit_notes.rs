@@ -48,7 +48,7 @@ impl UnitNotes {
             else {
                 continue;
             };
-            let number = row.survey.number_format.parse_number(cell).ok();
+            let number = row.conventions.number_format.parse_number(cell).ok();
             let heading_unit = number.and(row.columns.has_unit(index).then_some(column_unit));
             match heading_unit.or_else(|| split_unit(cell).map(|(_, unit)| unit)) {
                 Some(unit) => insert(&mut units.written, unit),

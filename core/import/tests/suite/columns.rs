@@ -3,7 +3,8 @@
 use switchyard_import::open_table_with_columns;
 use switchyard_import::table::{ColumnChooser, ColumnMap, read_with_columns};
 
-/// A table with Finnish headings (order, arrived, duration, remark), which the importer does not recognise.
+/// A table with Finnish headings (order, arrived, duration, remark), which the importer does not
+/// recognise.
 const ORDERS: &str = "Tilaus;Saapui;Kesto (ms);Huom\nA;0;2;x\nB;1;4,5;y\n";
 
 fn column_map(pairs: &str) -> ColumnMap {

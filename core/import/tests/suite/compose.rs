@@ -76,7 +76,7 @@ impl ImportedProject {
 
     /// Asserts that one of the importer's notes on what it ignored contains `part`.
     #[track_caller]
-/*>>expect_import_notice*/     fn expect_note(&self, part: &str) {
+    fn expect_import_notice(&self, part: &str) {
         assert!(
             self.0.ignored.iter().any(|note| note.contains(part)),
             "{part:?} is not in {:#?}",

@@ -34,7 +34,7 @@ fn a_log_becomes_one_machine_and_a_class_for_each_queue() {
     assert_eq!(scenario.nodes[0].cpu, 16.0);
     assert_eq!(scenario.nodes[0].memory, 32.0);
     // Late binding keeps jobs in a central queue until they can start.
-assert_eq!(scenario.policies.binding, Binding::Late);
+    assert_eq!(scenario.policies.binding, Binding::Late);
     assert_eq!(scenario.policies.queue.key(), "fcfs");
     let [interactive, batch] = &scenario.workload[..] else { panic!("{:?}", scenario.workload) };
     assert_eq!(interactive.class.as_str(), "interactive");

@@ -583,9 +583,7 @@ fn owners_and_what_they_own_are_one_service() {
     assert_eq!(placed, expected.map(|(name, replicas, nodes)| (name, replicas, nodes.to_owned())));
     assert_eq!(find_service(&scenario, "web").requests.cpu, Some(1.0), "as the pods have it");
     assert!(
-        notes
-            .iter()
-            .any(|line| line.contains("pods and jobs that have finished hold no room: 2")),
+        notes.iter().any(|line| line.contains("pods and jobs that have finished hold no room: 2")),
         "{notes:?}"
     );
 }

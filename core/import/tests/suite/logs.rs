@@ -1,4 +1,5 @@
-//! Job logs in the Standard Workload Format as archives have them, with odd headers and odd jobs. `Imported::ignored` holds the importer's notes on what it left out or assumed.
+//! Job logs in the Standard Workload Format as archives have them, with odd headers and odd jobs.
+//! `Imported::ignored` holds the importer's notes on what it left out or assumed.
 
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::TaskId;
@@ -162,7 +163,7 @@ fn jobs_that_are_submitted_together_keep_their_order() {
     world.run(Time(7_000_000), &mut ());
     let names: Vec<_> = (0..6).map(|task| world.task_name(TaskId(task))).collect();
     assert_eq!(names, ["J1", "J2", "J3", "J4", "J5", "J6"]);
-// The jobs fall into four task classes, by their processor counts.
+    // The jobs fall into four task classes, by their processor counts.
     assert_eq!(
         world.view().classes.iter().map(|class| class.name.as_str()).collect::<Vec<_>>().len(),
         4

@@ -517,7 +517,8 @@ fn an_unschedulable_pod_stays_pending_with_a_reason() {
     assert_eq!(rejected_nodes, 3);
 }
 
-/// A disruption budget applies only within its namespace. A budget or affinity term without a selector matches no pods.
+/// A disruption budget applies only within its namespace. A budget or affinity term without a
+/// selector matches no pods.
 #[test]
 fn a_missing_selector_selects_nothing() {
     let deployment = |name: &str, namespace: &str, spec: &str| {

@@ -15,7 +15,9 @@ fn import_table(text: &str) -> Imported {
     imported
 }
 
-/// Asserts that the tasks, formatted as `name arrival length xPROCESSORS`, equal `expected`, and that each of `notes` occurs in an import note: a line of `Imported::ignored`, which tells the user what was left out or assumed.
+/// Asserts that the tasks, formatted as `name arrival length xPROCESSORS`, equal `expected`, and
+/// that each of `notes` occurs in an import note: a line of `Imported::ignored`, which tells the
+/// user what was left out or assumed.
 #[track_caller]
 fn assert_tasks(text: &str, expected: &str, notes: &[&str]) -> Vec<TaskSpec> {
     let Imported { mut scenario, ignored } = import_table(text);

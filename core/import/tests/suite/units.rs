@@ -1,4 +1,5 @@
-//! Tests of time units in imported task tables: units that are separated from their numbers by spaces, implied by a program's log, or given by the user.
+//! Tests of time units in imported task tables: units that are separated from their numbers by
+//! spaces, implied by a program's log, or given by the user.
 
 use switchyard_import::table::{ColumnMap, Table, read, read_with_columns};
 

@@ -1,4 +1,6 @@
-//! Checks two rules of Raft's elections: refusing a vote leaves the election timer running, and a pre-vote counts only for the term that it names. Breaking them harms only progress, which a finite schedule of messages and timeouts cannot observe directly.
+//! Checks two rules of Raft's elections: refusing a vote leaves the election timer running, and a
+//! pre-vote counts only for the term that it names. Breaking them harms only progress, which a
+//! finite schedule of messages and timeouts cannot observe directly.
 
 use super::node::Register;
 use crate::guarantee::Guarantee;
@@ -14,7 +16,8 @@ pub(super) struct Reaction {
 }
 
 impl Reaction {
-    /// Returns the rule that this reaction to `message` breaks. `Register` is the replicated state machine.
+    /// Returns the rule that this reaction to `message` breaks. `Register` is the replicated state
+    /// machine.
     pub fn violation(&self, message: &AnyMessage<u8, Register>) -> Option<Guarantee> {
         // A leader has no election timer, so it must start one when it steps down.
         if self.refused_vote && self.restarted_election_timer && self.before.role != Role::Leader {

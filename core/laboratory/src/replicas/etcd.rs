@@ -1,4 +1,5 @@
-//! Writes a schedule (a sequence of deliveries, timeouts and faults) of Raft as the lines that etcd's trace specification reads (`tla/Traceetcdraft.tla` of etcd-io/raft).
+//! Writes a schedule (a sequence of deliveries, timeouts and faults) of Raft as the lines that
+//! etcd's trace specification reads (`tla/Traceetcdraft.tla` of etcd-io/raft).
 //!
 //! etcd sends its own vote and its own acknowledgements to itself, and releases messages with
 //! `Ready`. Replicas here do neither, so those lines are added. etcd also keeps its commit index
@@ -72,7 +73,8 @@ struct Tracer {
     voters: ReplicaSet,
     nodes: Vec<Node>,
     sent: Vec<SentMessage>,
-    /// The index in `sent` of each message that has a line, by the message's serial number on the network. A duplicate shares the index of its original.
+    /// The index in `sent` of each message that has a line, by the message's serial number on the
+    /// network. A duplicate shares the index of its original.
     by_serial: Vec<Option<usize>>,
     /// The lines of the trace, in groups. A group has one line, except that the line which sends a
     /// request is repeated for each time that the request arrives.

@@ -1,4 +1,5 @@
-//! Exposes the roles, terms, logs and commit indexes of `Replicas`, an untimed model of a consensus protocol, to predicates (conditions that a user writes about a run).
+//! Exposes the roles, terms, logs and commit indexes of `Replicas`, an untimed model of a consensus
+//! protocol, to predicates (conditions that a user writes about a run).
 
 use super::Replicas;
 use crate::condition::Condition;
@@ -6,7 +7,8 @@ use switchyard_consensus::{Protocol as _, Role, Status};
 use switchyard_trace::predicate::{Facts, NodeGauge, NodeGroup, NodeState, TaskState, ValidNames};
 
 impl Replicas {
-    /// Returns the names that a predicate may use. The replicas count as control nodes, and `figures`, the validator of metric names, rejects all.
+    /// Returns the names that a predicate may use. The replicas count as control nodes, and
+    /// `figures`, the validator of metric names, rejects all.
     pub fn names(&self) -> ValidNames<'static> {
         let control = self.replica_set().iter().map(super::step::replica_name).collect();
         let check_metric = Box::new(|_: &str| {

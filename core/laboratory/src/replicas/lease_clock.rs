@@ -1,4 +1,5 @@
-//! The model checker's notion of time for leases: a lease lasts until the timers that have fired prove that it is over.
+//! The model checker's notion of time for leases: a lease lasts until the timers that have fired
+//! prove that it is over.
 //!
 //! Messages take no time, and a timer may be late but never early. So a timer that was set during a
 //! lease proves, when it fires, that its shortest delay has passed since then. The model assumes

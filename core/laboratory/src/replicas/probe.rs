@@ -7,7 +7,9 @@ use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::{Protocol as _, Role};
 
 impl Replicas {
-    /// Writes to the latest leader while an earlier one is cut off, and then reads from the earlier one. Returns these steps if the read is stale. Only replicas that model time for their leases (`lease_clock`) are probed.
+    /// Writes to the latest leader while an earlier one is cut off, and then reads from the earlier
+    /// one. Returns these steps if the read is stale. Only replicas that model time for their
+    /// leases (`lease_clock`) are probed.
     pub fn probe_stale_read(&self) -> Option<Vec<Step>> {
         if self.lease_clock.is_none() || self.violation.is_some() {
             return None;
@@ -19,7 +21,7 @@ impl Replicas {
             let mut steps = vec![
                 Step::Write(latest),
                 // Deliver the messages among all other replicas.
-Step::Talk(self.replica_set().without(earlier)),
+                Step::Talk(self.replica_set().without(earlier)),
                 Step::Read(earlier),
             ];
             let mut replicas = self.clone();

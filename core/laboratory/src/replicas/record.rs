@@ -42,7 +42,8 @@ struct Recorder<'a> {
     cause: Option<usize>,
 }
 
-/// Replays `steps` on `replicas`, which must have event recording enabled. A step that is not enabled is skipped and noted in the recording's `facts`, its general statements about the run.
+/// Replays `steps` on `replicas`, which must have event recording enabled. A step that is not
+/// enabled is skipped and noted in the recording's `facts`, its general statements about the run.
 pub(crate) fn record_steps(
     mut replicas: Replicas,
     control: &ControlPolicy,
@@ -118,7 +119,11 @@ fn format_log(control: &ControlPolicy, node: &Node) -> String {
     };
     let Status { base: snapshot_index, last, .. } = node.replica.status();
     let snapshot = (snapshot_index > Index::ZERO).then(|| format!("≤{snapshot_index}"));
-    snapshot.into_iter().chain((snapshot_index.0 + 1..=last.0).map(entry)).collect::<Vec<_>>().join(", ")
+    snapshot
+        .into_iter()
+        .chain((snapshot_index.0 + 1..=last.0).map(entry))
+        .collect::<Vec<_>>()
+        .join(", ")
 }
 
 impl Recorder<'_> {

@@ -1,4 +1,5 @@
-//! The steps of a schedule (an exact sequence of events for the replicas of a consensus protocol), and their text format.
+//! The steps of a schedule (an exact sequence of events for the replicas of a consensus protocol),
+//! and their text format.
 
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;

@@ -16,7 +16,9 @@ const TIMEOUTS_MAX: u64 = 5;
 /// delays its messages.
 pub(crate) fn faults_with_late_messages(scenario: &Scenario, seed: u64) -> Vec<Step> {
     let mut steps = random_faults(scenario, seed);
-    let Some(protocol) = scenario.control.as_ref().map(|control| control.build()) else { return steps };
+    let Some(protocol) = scenario.control.as_ref().map(|control| control.build()) else {
+        return steps;
+    };
     let Some(params) = protocol.params() else { return steps };
     // A forced timeout is a clock that jumps, which no lease allows for.
     steps.retain(|step| !params.abilities().leases || !matches!(step.input, Input::Timeout(_)));
@@ -25,7 +27,8 @@ pub(crate) fn faults_with_late_messages(scenario: &Scenario, seed: u64) -> Vec<S
     let control_node_names = scenario.condition_names().control;
     let mut rng = Rng::stream(seed, "late messages");
     for _ in 0..PERIODS_MAX {
-        let [from, to] = [(); 2].map(|()| &control_node_names[rng.below(protocol.nodes() as u64) as usize]);
+        let [from, to] =
+            [(); 2].map(|()| &control_node_names[rng.below(protocol.nodes() as u64) as usize]);
         if from == to {
             continue;
         }
@@ -42,7 +45,9 @@ pub(crate) fn faults_with_late_messages(scenario: &Scenario, seed: u64) -> Vec<S
         let at = Time(rng.below(end.0 / 1_000 + 1) * 1_000);
         steps.push(Step {
             at,
-            input: impair(Duration(max_election_timeout.0.saturating_mul(1 + rng.below(TIMEOUTS_MAX)))),
+            input: impair(Duration(
+                max_election_timeout.0.saturating_mul(1 + rng.below(TIMEOUTS_MAX)),
+            )),
         });
         steps.push(Step { at: end.min(at + max_election_timeout), input: impair(Duration::ZERO) });
     }

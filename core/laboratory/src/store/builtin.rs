@@ -1,4 +1,5 @@
-//! The built-in experiments with a replicated key-value store. Their files are in `static/lab/scenarios/store`.
+//! The built-in experiments with a replicated key-value store. Their files are in
+//! `static/lab/scenarios/store`.
 
 macro_rules! builtin {
     ($name:literal, $is_coordination:literal, $title:literal, $summary:literal $(,)?) => {

@@ -98,7 +98,8 @@ impl Sim<'_> {
             self.clients[client].leader = (contacted + 1) % self.nodes.len();
         }
         match (&call.command, reply) {
-            // `Data` is a plain key-value operation. Other commands belong to coordination recipes, such as locks and barriers.
+            // `Data` is a plain key-value operation. Other commands belong to coordination recipes,
+            // such as locks and barriers.
             (Command::Data(op), Some(reply)) => self.on_data_reply(client, op, &reply),
             (Command::Data(_), None) => self.finish_operation(client, Outcome::Unknown),
             (_, reply) => self.on_recipe_reply(call, reply),

@@ -1,4 +1,5 @@
-//! The conditions that a search over random runs of a simulated key-value store can look for. A condition counts as false if its checker runs out of budget.
+//! The conditions that a search over random runs of a simulated key-value store can look for. A
+//! condition counts as false if its checker runs out of budget.
 //!
 //! A recipe is a coordination pattern, such as a lock, that each client runs for several rounds.
 
@@ -34,7 +35,8 @@ pub(super) enum Condition {
 }
 
 impl Store {
-    /// Returns the conditions that apply to this store, as texts that the search [`Self::hunt`] accepts. The first is the default.
+    /// Returns the conditions that apply to this store, as texts that the search [`Self::hunt`]
+    /// accepts. The first is the default.
     pub fn conditions(&self) -> Vec<Text> {
         self.known_conditions().into_iter().map(|(_, label)| label).collect()
     }
@@ -164,7 +166,9 @@ impl Sim<'_> {
         }
     }
 
-    /// Returns whether the run violates the consistency model in `check`. Session guarantees are defined by the store's write order, which the general checker [`judge`] does not have. With write-back, the version counters order only the writes of one key.
+    /// Returns whether the run violates the consistency model in `check`. Session guarantees are
+    /// defined by the store's write order, which the general checker [`judge`] does not have. With
+    /// write-back, the version counters order only the writes of one key.
     pub fn violates_model(&self, check: Option<ConsistencyCheck>) -> bool {
         match check.zip(self.history()) {
             Some((
@@ -183,11 +187,10 @@ impl Sim<'_> {
         }
     }
 
-    /// Returns whether the history alone, without the store's write order, violates the model in `check`.
+    /// Returns whether the history alone, without the store's write order, violates the model in
+    /// `check`.
     pub fn history_violates_model(&self, check: Option<ConsistencyCheck>) -> bool {
-        check
-            .zip(self.history())
-            .is_some_and(|(check, history)| is_refuted(&history, &check))
+        check.zip(self.history()).is_some_and(|(check, history)| is_refuted(&history, &check))
     }
 
     fn write_order(&self, history: &History) -> Vec<usize> {

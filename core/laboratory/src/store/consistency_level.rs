@@ -101,7 +101,8 @@ impl ConsistencyLevel {
         !matches!(self, Self::Linearizable | Self::Sequential | Self::Eventual)
     }
 
-    /// Returns the text for "the run violates this level", a condition that the counterexample search can look for.
+    /// Returns the text for "the run violates this level", a condition that the counterexample
+    /// search can look for.
     pub(super) fn violation_text(self) -> Text {
         let (en, zh) = match self {
             Self::Linearizable => ("not linearizable", "不满足线性一致性"),

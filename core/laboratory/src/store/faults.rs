@@ -1,4 +1,7 @@
-//! Applies the scripted faults of a key-value store simulation, and marks them in the run's space-time diagram. A fault that does not apply, such as the restart of a running node, has no effect. A lane is the index of a participant: a client, a node or the resource that the clients' lock protects.
+//! Applies the scripted faults of a key-value store simulation, and marks them in the run's
+//! space-time diagram. A fault that does not apply, such as the restart of a running node, has no
+//! effect. A lane is the index of a participant: a client, a node or the resource that the clients'
+//! lock protects.
 
 use super::Step;
 use super::network::Link;
@@ -99,7 +102,8 @@ impl Sim<'_> {
         self.disconnect(lane);
         match lane.checked_sub(self.first_node_lane()) {
             Some(node) => self.nodes.get_mut(node).into_iter().for_each(|node| node.crash()),
-            // A recipe is a coordination pattern, such as a lock, that clients run instead of plain operations.
+            // A recipe is a coordination pattern, such as a lock, that clients run instead of plain
+            // operations.
             None if self.recipe_clients.is_empty() => self.crash_client(lane),
             None => self.crash_recipe_client(lane),
         }

@@ -94,7 +94,7 @@ impl Sim<'_> {
         if self.uses_bounded_staleness() {
             self.schedule_after(Duration::ZERO, lane, Event::Tick);
         }
-        let ControlPlaneConfig::Replicas { nodes, params, .. } = self.protocol_plan else {
+        let ControlPlaneConfig::Replicas { nodes, params, .. } = self.protocol_config else {
             return self.start_lease_timers(lane);
         };
         let id = self.replica_id(lane);
@@ -130,7 +130,7 @@ impl Sim<'_> {
     pub fn is_leader(&self, lane: usize) -> bool {
         match &self.node(lane).replica {
             Some(replica) => replica.status().role == Role::Leader,
-            None => self.protocol_plan == ControlPlaneConfig::None,
+            None => self.protocol_config == ControlPlaneConfig::None,
         }
     }
 
@@ -232,7 +232,7 @@ impl Sim<'_> {
             }
         }
         let writes = effects.iter().any(|effect| matches!(effect, Effect::Persist(_)));
-        let sync = match self.protocol_plan {
+        let sync = match self.protocol_config {
             ControlPlaneConfig::Replicas { sync, .. } if writes => sync,
             _ => Duration::ZERO,
         };

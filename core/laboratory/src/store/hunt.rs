@@ -19,7 +19,8 @@ use switchyard_scenario::{ALL_PEERS, All, DirectedLink, LEADER};
 
 /// The maximum number of events in a counterexample's narrative. The latest events are kept.
 const STORYBOARD_MAX: usize = 40;
-/// The budget of simulation work for finding the time at which the condition first holds, in the units of [`Sim::cost`].
+/// The budget of simulation work for finding the time at which the condition first holds, in the
+/// units of [`Sim::cost`].
 const BISECTION_BUDGET: u64 = 500_000;
 
 /// A shrunk run of a store in which a condition holds.
@@ -157,11 +158,8 @@ impl Store {
             |rng: &mut Rng, names: &[String]| names[rng.below(names.len() as u64) as usize].clone();
         let (clients, nodes) = participants.split_at(self.clients.count as usize);
         let uses_consensus = self.control.is_some();
-        let node = if uses_consensus && rng.below(3) == 0 {
-            LEADER.to_owned()
-        } else {
-            pick(rng, nodes)
-        };
+        let node =
+            if uses_consensus && rng.below(3) == 0 { LEADER.to_owned() } else { pick(rng, nodes) };
         let victim = if self.recipe.is_some() && rng.below(2) == 0 {
             pick(rng, clients)
         } else {

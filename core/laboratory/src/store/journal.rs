@@ -1,4 +1,6 @@
-//! The journal of a simulated run of a replicated store. It always records the operation history, and records messages and annotations only for a space-time diagram, which has a lane for each client and node.
+//! The journal of a simulated run of a replicated store. It always records the operation history,
+//! and records messages and annotations only for a space-time diagram, which has a lane for each
+//! client and node.
 //!
 //! A recipe is a coordination pattern, such as a lock, that each client runs for several rounds.
 
@@ -14,7 +16,8 @@ use switchyard_history::{
     Access, Action, History, Model, Operation, Outcome, SourcePosition, Value,
 };
 
-/// The maximum number of messages, of marks (instantaneous events) and of spans (events with a duration) in a recording. Later ones are dropped.
+/// The maximum number of messages, of marks (instantaneous events) and of spans (events with a
+/// duration) in a recording. Later ones are dropped.
 pub(super) const RECORDED_ITEMS_MAX: usize = 4_000;
 
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
@@ -41,7 +44,8 @@ pub(super) struct Journal {
     /// The first violation of each safety property.
     pub violations: Vec<ViolatedProperty>,
     pub timeout_count: usize,
-    /// The position of each write in the store's write order, by key and value. A position is `(log index, 0)`, or `(timestamp, index in the history)` in a quorum store.
+    /// The position of each write in the store's write order, by key and value. A position is
+    /// `(log index, 0)`, or `(timestamp, index in the history)` in a quorum store.
     pub write_ranks: BTreeMap<(String, u32), (u64, usize)>,
     /// Writes whose log entry was replaced by another after they were applied.
     pub replaced_writes: BTreeSet<(String, u32)>,
@@ -52,7 +56,8 @@ pub(super) struct Journal {
     pub holders_max: usize,
     /// The arrivals at a barrier, as pairs of round and client.
     pub barrier_arrivals: BTreeSet<(u32, usize)>,
-    /// The highest fencing token that the resource protected by the lock has accepted, and the client that sent it.
+    /// The highest fencing token that the resource protected by the lock has accepted, and the
+    /// client that sent it.
     pub newest_writer: Option<(u64, usize)>,
     /// The number of writes that the resource has refused.
     pub refused_writes: usize,
@@ -153,7 +158,8 @@ impl Sim<'_> {
         }
     }
 
-    /// Records the first violation of the safety property that the store promises under the name `property`.
+    /// Records the first violation of the safety property that the store promises under the name
+    /// `property`.
     pub fn record_violation(&mut self, property: &'static str, text: Text) {
         if self.journal.violations.iter().all(|violation| violation.promise != property) {
             self.journal.violations.push(ViolatedProperty {
@@ -183,7 +189,7 @@ impl Sim<'_> {
             clients,
             operations: self.journal.operations.clone(),
             // Timestamps have no decimal places.
-decimals: 0,
+            decimals: 0,
         })
     }
 

@@ -1,4 +1,5 @@
-//! The links and packets of a simulated replicated key-value store. A cut link loses the messages sent during the cut, except on ordered connections, which hold them back.
+//! The links and packets of a simulated replicated key-value store. A cut link loses the messages
+//! sent during the cut, except on ordered connections, which hold them back.
 
 use super::call::ReadTarget;
 use super::host::Message;
@@ -125,7 +126,7 @@ impl Packet {
 impl Sim<'_> {
     pub fn send(&mut self, from: usize, to: usize, packet: Packet) {
         let is_ordered = matches!(packet, Packet::Peer { .. })
-            && self.protocol_plan.params().is_some_and(|params| params.abilities().ordered_links);
+            && self.protocol_config.params().is_some_and(|params| params.abilities().ordered_links);
         // Each directed link has its own random stream, with the receiver in the low byte.
         let latency = self.latency.sample(&mut self.rng_for(DrawPurpose::Latency, from << 8 | to));
         let link = &mut self.links[from][to];
@@ -162,7 +163,8 @@ impl Sim<'_> {
     ) {
         let label = packet.label();
         let is_background = packet.is_background();
-        // The journal records the run for its diagram, in which a mark is a labelled event on one participant's lane.
+        // The journal records the run for its diagram, in which a mark is a labelled event on one
+        // participant's lane.
         let marks_before = self.journal.marks.len();
         match packet {
             Packet::Query { op, key } => self.on_query((from, to), op, &key),

@@ -1,4 +1,5 @@
-//! Estimates the probability of a condition over time, by sampling futures (random continuations) from points in one run of a simulated data store.
+//! Estimates the probability of a condition over time, by sampling futures (random continuations)
+//! from points in one run of a simulated data store.
 //!
 //! A future keeps the state, the messages in flight, the timers and the script; all later random
 //! draws are new.

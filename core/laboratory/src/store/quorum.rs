@@ -84,7 +84,8 @@ impl QuorumState {
     }
 }
 
-// `Sim` simulates the store that `self.store` configures. `work_spent` counts its effort, which is limited.
+// `Sim` simulates the store that `self.store` configures. `work_spent` counts its effort, which is
+// limited.
 impl<'a> Sim<'a> {
     pub fn quorum(&self) -> &'a Quorum {
         self.store.quorum.as_ref().expect("only a store with quorums sends their messages")

@@ -40,14 +40,14 @@ pub(super) struct RawRecipe {
     #[serde(skip_serializing_if = "equals_millis::<600>")]
     ttl: Duration,
     /// The time for which a client holds the lock, the leadership or the permit.
-#[serde(skip_serializing_if = "equals_millis::<100>")]
+    #[serde(skip_serializing_if = "equals_millis::<100>")]
     hold: Duration,
     #[serde(skip_serializing_if = "equals_number::<2>")]
     permits: u32,
-/// Whether the protected resource refuses stale fencing tokens.
+    /// Whether the protected resource refuses stale fencing tokens.
     #[serde(skip_serializing_if = "is_true")]
     fencing: bool,
-/// Whether a leader or permit holder stops once its lease may have expired.
+    /// Whether a leader or permit holder stops once its lease may have expired.
     #[serde(skip_serializing_if = "is_true")]
     step_down: bool,
     #[serde(skip_serializing_if = "is_default")]

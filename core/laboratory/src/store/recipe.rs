@@ -248,16 +248,16 @@ impl<'a> Sim<'a> {
                 self.call_leader(client, Command::Create { name, value: 0, owner: None });
             }
             RecipeKind::Queue if client < self.clients.len().div_ceil(2) => {
-                self.last_drawn_value += 1;
+                self.last_generated_value += 1;
                 self.record_recipe_call(
                     client,
                     "enqueue",
                     "queue",
-                    Action::Add(int_value(self.last_drawn_value)),
+                    Action::Add(int_value(self.last_generated_value)),
                 );
                 self.call_leader(
                     client,
-                    Command::Create { name, value: self.last_drawn_value, owner: None },
+                    Command::Create { name, value: self.last_generated_value, owner: None },
                 );
             }
             RecipeKind::Queue => {

@@ -1,4 +1,7 @@
-//! Evaluates a finished simulation of a replicated key-value store: finds lost writes, compares the replicas, and builds the recording with its summary sentences (`facts`). The recording describes a space-time diagram, with a lane for each client or node, marks for instants and spans for intervals. These come from the journal, the log of what happened in the run.
+//! Evaluates a finished simulation of a replicated key-value store: finds lost writes, compares the
+//! replicas, and builds the recording with its summary sentences (`facts`). The recording describes
+//! a space-time diagram, with a lane for each client or node, marks for instants and spans for
+//! intervals. These come from the journal, the log of what happened in the run.
 //!
 //! A recipe is a coordination pattern, such as a lock, that each client runs for several rounds.
 
@@ -26,7 +29,8 @@ impl Sim<'_> {
         let arrivals =
             self.journal.messages.iter().map(|message| message.arrived.unwrap_or(message.sent));
         let last = arrivals.chain(self.journal.marks.iter().map(|mark| mark.at)).max().unwrap_or(0);
-        // Close the spans that are still open: of clients that hold a lock or the like, and of outages.
+        // Close the spans that are still open: of clients that hold a lock or the like, and of
+        // outages.
         (0..self.recipe_clients.len()).for_each(|client| self.record_holding_span(client));
         self.now.0 = last as u64;
         (0..self.lanes.len()).for_each(|lane| self.end_outage(lane));
@@ -66,7 +70,8 @@ impl Sim<'_> {
             bound: staleness::StalenessBound::default(),
             work,
         };
-        (self.store.checked_consistency() == ConsistencyLevel::Eventual).then_some(consistency_check)
+        (self.store.checked_consistency() == ConsistencyLevel::Eventual)
+            .then_some(consistency_check)
     }
 
     /// Returns whether all replicas of each key are equal. Returns `None` unless the run has
@@ -92,7 +97,8 @@ impl Sim<'_> {
         let entries = &self.journal.operations;
         let Some(quorum) = &self.store.quorum else { return self.lost_from_log() };
         let is_lost = |(key, write): &&(String, Version)| {
-            // `quorum.versions` is the conflict resolution rule, and `stamp` is a write's timestamp.
+            // `quorum.versions` is the conflict resolution rule, and `stamp` is a write's
+            // timestamp.
             let supersedes_write = |older: &Version| match quorum.versions {
                 ConflictResolution::LastWriterWins => older.stamp > write.stamp,
                 ConflictResolution::Vectors => older.vector_clock.covers(&write.vector_clock),
@@ -117,7 +123,8 @@ impl Sim<'_> {
             .established_leader()
             .filter(|_| self.has_healed())
             .map_or(u64::MAX, |leader| leader.applied_index.0);
-        // A write's rank is its position in the store's order of writes, starting with its log index.
+        // A write's rank is its position in the store's order of writes, starting with its log
+        // index.
         let beyond = self
             .journal
             .write_ranks
@@ -288,7 +295,8 @@ impl Sim<'_> {
         };
         let mut facts = Vec::new();
         let lags = staleness::lags(&history, VERDICT_WORK_MAX).ok().flatten().unwrap_or_default();
-        // A read's lag is the number of versions that it missed, and how many microseconds it was behind.
+        // A read's lag is the number of versions that it missed, and how many microseconds it was
+        // behind.
         let stale: Vec<_> =
             lags.iter().filter(|lag| lag.versions > 0).map(|lag| lag.behind as u64).collect();
         if let Some(max_lag) = stale.iter().max() {

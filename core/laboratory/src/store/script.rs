@@ -1,4 +1,5 @@
-//! Steps of the script that drives a simulated key-value store: an operation of a client, or a fault.
+//! Steps of the script that drives a simulated key-value store: an operation of a client, or a
+//! fault.
 
 use super::ConsistencyLevel;
 use serde::{Deserialize, Serialize};

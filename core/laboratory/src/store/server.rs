@@ -38,16 +38,14 @@ impl Sim<'_> {
     ) {
         let key =
             if let Command::Data(Op::Read(key)) = &command { Some(key.clone()) } else { None };
-        let ready = match target {
-            ReadTarget::Replica { revision, min_proposal_time: closed } => {
-                Some((Index::ZERO, revision, closed))
-            }
-            ReadTarget::Leader => (self.protocol_plan == ControlPlaneConfig::None).then_some((
-                Index::ZERO,
-                0,
-                Time::ZERO,
-            )),
-        };
+        let ready =
+            match target {
+                ReadTarget::Replica { revision, min_proposal_time: closed } => {
+                    Some((Index::ZERO, revision, closed))
+                }
+                ReadTarget::Leader => (self.protocol_config == ControlPlaneConfig::None)
+                    .then_some((Index::ZERO, 0, Time::ZERO)),
+            };
         let is_read = key.is_some();
         self.node_mut(lane).accepted_calls.insert(
             request_id,
@@ -64,7 +62,7 @@ impl Sim<'_> {
             self.answer_reads(lane);
         } else {
             let leases =
-                self.protocol_plan.params().is_some_and(|params| params.abilities().leases);
+                self.protocol_config.params().is_some_and(|params| params.abilities().leases);
             let read = Request::ReadAs(
                 RequestId(request_id),
                 if leases { Reads::Lease } else { Reads::ReadIndex },
@@ -187,7 +185,8 @@ impl Sim<'_> {
     }
 
     fn schedule_lease_expiry(&mut self, lane: usize, session: Session) {
-        // The recipe (the coordination pattern that clients run, such as a lock) sets the lease's TTL.
+        // The recipe (the coordination pattern that clients run, such as a lock) sets the lease's
+        // TTL.
         if let Some((recipe, renewal)) =
             self.store.recipe.as_ref().zip(self.node(lane).state_machine.sessions.get(&session))
         {
@@ -199,11 +198,12 @@ impl Sim<'_> {
     fn propose(&mut self, lane: usize, request_id: u64, command: Command) {
         let is_background = command.is_background();
         let command = Arc::new(Proposal { request_id, at: self.now, command });
-        if self.protocol_plan == ControlPlaneConfig::None {
+        if self.protocol_config == ControlPlaneConfig::None {
             self.apply_entry(lane, self.node(lane).applied_index.next(), Some(&command));
             return self.answer_reads(lane);
         }
-        // The default stamp has no client session or serial number, so retries are not deduplicated.
+        // The default stamp has no client session or serial number, so retries are not
+        // deduplicated.
         let proposal =
             consensus::Proposal { id: RequestId(request_id), stamp: Stamp::default(), command };
         self.call_handler(lane, is_background, |replica, out| {

@@ -1,4 +1,5 @@
-//! Shrinking a counterexample of a simulated replicated store: delta debugging over the steps of its script, which are timed client operations and faults.
+//! Shrinking a counterexample of a simulated replicated store: delta debugging over the steps of
+//! its script, which are timed client operations and faults.
 //!
 //! Random operations are first turned into script steps. When no step can be removed under the same
 //! seed, the script without that step is tried with other seeds, since random delays can often have
@@ -14,7 +15,8 @@ use switchyard_base::clock::Time;
 use switchyard_base::order::Sort as _;
 use switchyard_base::rng::Rng;
 
-/// The total budget for shrinking, in units of simulation work ([`Sim::cost`]). Once it is spent, the smallest counterexample so far is the result.
+/// The total budget for shrinking, in units of simulation work ([`Sim::cost`]). Once it is spent,
+/// the smallest counterexample so far is the result.
 const BUDGET: u64 = 1_000_000;
 /// The budget for trying other seeds on a script with one step removed.
 const STEP_BUDGET: u64 = 4_000;
@@ -23,7 +25,8 @@ const FAULTS_BUDGET: u64 = 50_000;
 /// The maximum number of steps in a script for which other seeds are tried.
 const RESEEDED_STEPS_MAX: usize = 12;
 
-/// The configuration of a store, with its script, and a seed under which the searched-for condition holds.
+/// The configuration of a store, with its script, and a seed under which the searched-for condition
+/// holds.
 pub(super) struct Shrinker {
     pub store: Store,
     pub seed: u64,

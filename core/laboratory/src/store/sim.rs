@@ -96,7 +96,7 @@ pub(super) struct Sim<'a> {
     pub now: Time,
     pub lane_names: Arc<[String]>,
     /// The consensus protocol and its parameters.
-    /*>>protocol_config*/ pub protocol_plan: ControlPlaneConfig,
+    pub protocol_config: ControlPlaneConfig,
     pub latency: Sampler,
     pub think_sampler: Sampler,
     pub keys: KeySampler,
@@ -110,7 +110,7 @@ pub(super) struct Sim<'a> {
     /// The number of random operations still to be generated.
     pub random_operations_left: u32,
     /// The last value generated for a write.
-/*>>last_generated_value*/     pub last_drawn_value: u32,
+    pub last_generated_value: u32,
     pub steps_left: usize,
     pub quorum_state: QuorumState,
     /// The nodes of a log-based store. Empty for a quorum store.
@@ -120,9 +120,11 @@ pub(super) struct Sim<'a> {
     /// The client requests in progress, by request ID.
     pub calls: BTreeMap<u64, Call>,
     pub last_request_id: u64,
-    /// Each client's progress through the recipe (a coordination pattern, such as a lock). Empty if there is none.
+    /// Each client's progress through the recipe (a coordination pattern, such as a lock). Empty if
+    /// there is none.
     pub recipe_clients: Vec<RecipeClient>,
-    /// The resource that a lock protects: `Fenced` checks fencing tokens, and `Trusting` accepts every write.
+    /// The resource that a lock protects: `Fenced` checks fencing tokens, and `Trusting` accepts
+    /// every write.
     pub resource: Resource,
     /// The record of the run: its operation history and, optionally, its diagram.
     pub journal: Journal,
@@ -168,7 +170,7 @@ impl<'a> Sim<'a> {
             seed,
             now: Time::ZERO,
             lane_names,
-            protocol_plan: store.control_plan(),
+            protocol_config: store.control_plan(),
             latency: sampler(&store.network.latency),
             think_sampler: sampler(&store.clients.think),
             keys: KeySampler::new(&store.clients.keys),
@@ -179,7 +181,7 @@ impl<'a> Sim<'a> {
             links: vec![vec![Link::default(); count]; count],
             clients: vec![Client::default(); clients],
             random_operations_left: store.clients.operations,
-            last_drawn_value: scripted.max().unwrap_or(0),
+            last_generated_value: scripted.max().unwrap_or(0),
             steps_left: store.script.len(),
             quorum_state: QuorumState::new(store),
             nodes: if store.quorum.is_some() {

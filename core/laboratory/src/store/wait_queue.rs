@@ -1,4 +1,6 @@
-//! The lock, election and semaphore recipes (coordination patterns on a store like ZooKeeper or etcd). Clients wait in a queue of items, each of which is deleted when its lease ends. In each round a client takes these steps, and then pauses for a think time:
+//! The lock, election and semaphore recipes (coordination patterns on a store like ZooKeeper or
+//! etcd). Clients wait in a queue of items, each of which is deleted when its lease ends. In each
+//! round a client takes these steps, and then pauses for a think time:
 //!
 //! 1. Open a session, and renew it three times in each `ttl`.
 //! 2. Create an item that the session owns. Its create revision, or its sequence number, is the
@@ -113,12 +115,12 @@ impl Sim<'_> {
             }
             (ClientTimer::LeaseExpiry, Phase::Holding) => self.lose_lease(client),
             (ClientTimer::WorkDone, Phase::Holding) if self.recipe().kind == RecipeKind::Lock => {
-                self.last_drawn_value += 1;
+                self.last_generated_value += 1;
                 self.record_recipe_call(
                     client,
                     "write",
                     "file",
-                    Action::Write(int_value(self.last_drawn_value)),
+                    Action::Write(int_value(self.last_generated_value)),
                 );
                 self.recipe_clients[client].phase = Phase::Writing;
                 let op = self.journal.operations.len() - 1;
@@ -127,7 +129,8 @@ impl Sim<'_> {
                     client,
                     Event::ClientTimer(ClientTimer::WriteTimeout(op), session),
                 );
-                // The resource is the last participant. A participant's index is its lane in the run's diagram.
+                // The resource is the last participant. A participant's index is its lane in the
+                // run's diagram.
                 self.send(
                     client,
                     self.lane_names.len() - 1,
@@ -140,7 +143,8 @@ impl Sim<'_> {
         }
     }
 
-    /// Handles a write that reaches the resource which the lock protects. The result goes into the journal (the run's record), and into the diagram as a mark (a labelled event).
+    /// Handles a write that reaches the resource which the lock protects. The result goes into the
+    /// journal (the run's record), and into the diagram as a mark (a labelled event).
     pub fn on_resource_write(&mut self, (client, lane): (usize, usize), op: usize, token: u64) {
         let is_accepted = self.resource.write(token);
         let name = self.lane_names[client].clone();

@@ -1,7 +1,9 @@
 //! Clients that read and write: the choice of their next operation, and the session state that
 //! their guarantees need.
 //!
-//! A recipe is a coordination pattern, such as a lock, that each client runs for several rounds. Each client and node has a lane, its line in the run's diagram. The journal records the history of operations.
+//! A recipe is a coordination pattern, such as a lock, that each client runs for several rounds.
+//! Each client and node has a lane, its line in the run's diagram. The journal records the history
+//! of operations.
 
 use super::call::ReadTarget;
 use super::journal::JournalDetail;
@@ -51,7 +53,8 @@ impl Sim<'_> {
             }
     }
 
-    /// Returns the end of a random think time, rounded up to a whole millisecond so that a minimised counterexample has readable times.
+    /// Returns the end of a random think time, rounded up to a whole millisecond so that a
+    /// minimised counterexample has readable times.
     pub fn sample_think_time_end(&self, client: usize) -> Time {
         let end =
             self.now + self.think_sampler.sample(&mut self.rng_for(DrawPurpose::Think, client));
@@ -164,17 +167,17 @@ impl Sim<'_> {
         if kind < read {
             return Op::Read(key);
         }
-        self.last_drawn_value += 1;
+        self.last_generated_value += 1;
         if kind < read + write {
-            Op::Write(key, self.last_drawn_value)
+            Op::Write(key, self.last_generated_value)
         } else if kind < read + write + cas {
             Op::Cas(Cas {
                 from: self.clients[client].values.get(&key).copied().unwrap_or(0),
                 key,
-                to: self.last_drawn_value,
+                to: self.last_generated_value,
             })
         } else {
-            let write = [(key_name(self.keys.sample(rng)), self.last_drawn_value)].into();
+            let write = [(key_name(self.keys.sample(rng)), self.last_generated_value)].into();
             Op::Transaction(Transaction { read: vec![key], write })
         }
     }

@@ -9,7 +9,7 @@ use super::channel::encrypt_record;
 use super::envelope::{Command, Credential, MessageBody, Refusal, SignedMessage};
 use super::knowledge::Knowledge;
 use super::script::WILDCARD_NAME;
-use super::sim::{Event, Origin, Packet, Sim};
+use super::sim::{AttackSimulation, Event, Origin, Packet};
 use super::term::{Key, Nonce, Term};
 use super::{Action, Attack, Capability};
 use std::collections::{BTreeMap, BTreeSet};
@@ -21,7 +21,8 @@ const FORGED_SERIALS: u64 = 1_000_000;
 
 #[derive(Default)]
 pub(super) struct AttackerState {
-    /// The terms (symbolic messages, keys and secrets, as in the Dolev-Yao model) that the attacker can derive.
+    /// The terms (symbolic messages, keys and secrets, as in the Dolev-Yao model) that the attacker
+    /// can derive.
     pub knowledge: Knowledge,
     /// All terms that the attacker was given or has read.
     pub seen_terms: Vec<Term>,
@@ -61,7 +62,7 @@ pub(super) enum AttackOutcome {
     MissingInput,
 }
 
-impl Sim<'_> {
+impl AttackSimulation<'_> {
     pub fn init_attacker(&mut self) {
         let attacker = &self.threat.attacker;
         for name in &attacker.stolen_tokens {
@@ -81,7 +82,8 @@ impl Sim<'_> {
         }
     }
 
-    /// Reveals a node's new secret to the attacker if the attacker has captured (taken control of) that node.
+    /// Reveals a node's new secret to the attacker if the attacker has captured (taken control of)
+    /// that node.
     pub fn leak_if_captured(&mut self, lane: usize, secret: Term) {
         if self.is_captured(lane) {
             self.learn(secret);
@@ -205,8 +207,10 @@ impl Sim<'_> {
         let key = Key::Ephemeral(self.events.next_sequence_number());
         self.learn(Term::PrivateKey(key));
         // The ephemeral public key is attached to the `Hello`.
-        let term =
-            self.best_envelope(ends, MessageBody::Hello.into_content_with([Term::PublicKey(key)]));
+        let term = self.best_envelope(
+            ends,
+            MessageBody::Hello.into_content_with_attachments([Term::PublicKey(key)]),
+        );
         self.inject(Packet {
             from: ends[0],
             to: ends[1],
@@ -387,9 +391,9 @@ impl Sim<'_> {
             .links
             .iter()
             .any(|link| link.can.contains(&capability) && self.matches_link(&link.between, ends))
-            || ends
-                .into_iter()
-                .any(|end| self.is_captured(end) || capability == Capability::Read && is_neighbour(end))
+            || ends.into_iter().any(|end| {
+                self.is_captured(end) || capability == Capability::Read && is_neighbour(end)
+            })
     }
 
     fn matches_link(&self, [first, second]: &[String; 2], [from, to]: [usize; 2]) -> bool {

@@ -1,4 +1,5 @@
-//! Channels between honest endpoints: handshakes, encrypted records and sender authentication. Messages and keys are symbolic `Term`s. A lane is the index of a client or node.
+//! Channels between honest endpoints: handshakes, encrypted records and sender authentication.
+//! Messages and keys are symbolic `Term`s. A lane is the index of a client or node.
 //!
 //! A handshake takes one round trip, as in TLS 1.3 (RFC 8446). `Hello` carries an ephemeral public
 //! key, and `Welcome` the session's key encrypted for it, so a long-term key opens no recorded
@@ -6,7 +7,7 @@
 
 use super::Defence;
 use super::envelope::{Credential, MessageBody, Refusal, SignedMessage};
-use super::sim::{Origin, Packet, Sim};
+use super::sim::{AttackSimulation, Origin, Packet};
 use super::term::{Key, Nonce, Term};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_diagram::{Severity, Text};
@@ -50,7 +51,7 @@ pub(super) fn encrypt_record(key: Term, from: usize, number: u64, message: Term)
     Term::encrypted(key, Term::list([Term::Name(from), Term::Number(number), message]))
 }
 
-impl Sim<'_> {
+impl AttackSimulation<'_> {
     pub fn send(&mut self, from: usize, to: usize, body: MessageBody, origin: Origin) {
         let mut sessions = self.endpoints[from].sessions.iter();
         let key = sessions
@@ -83,7 +84,7 @@ impl Sim<'_> {
             let term = self.wrap_in_envelope(
                 from,
                 to,
-                MessageBody::Hello.into_content_with([Term::PublicKey(key)]),
+                MessageBody::Hello.into_content_with_attachments([Term::PublicKey(key)]),
             );
             self.transmit(
                 [from, to],
@@ -261,7 +262,7 @@ impl Sim<'_> {
             lane,
             peer,
             MessageBody::Welcome
-                .into_content_with([Term::encrypted(public_key.clone(), key.clone())]),
+                .into_content_with_attachments([Term::encrypted(public_key.clone(), key.clone())]),
         );
         self.endpoints[lane].sessions.push(Session {
             peer,

@@ -45,9 +45,9 @@ impl ThreatScenario {
         for (index, step) in self.script.iter().enumerate() {
             check_range(&format!("script.{index}.at"), step.at, Duration::ZERO..=self.until)?;
             let action = &step.does;
-let allowed_actors = match action {
+            let allowed_actors = match action {
                 Action::Crash => self.node_lanes(),
-                Action::Campaign => self.control_lanes(),
+                Action::Campaign => self.control_node_indices(),
                 _ => self.client_lanes(),
             };
             self.check_name(&format!("script.{index}.who"), &step.who, allowed_actors)?;
@@ -79,7 +79,7 @@ let allowed_actors = match action {
         let attacker = &self.attacker;
         check_range("attacker.links", attacker.links.len(), 0..=LIST_MAX)?;
         for (index, link) in attacker.links.iter().enumerate() {
-            self.check_ends(&format!("attacker.links.{index}.between"), &link.between)?;
+            self.check_link_ends(&format!("attacker.links.{index}.between"), &link.between)?;
             let capabilities = &link.can;
             check_range(&format!("attacker.links.{index}.can"), capabilities.len(), 1..=4)?;
         }
@@ -123,18 +123,18 @@ let allowed_actors = match action {
                 self.check_forgery(&format!("{path}.alter"), victim, command)
             }
             Attack::Heartbeat(name) => {
-                self.check_name(&format!("{path}.heartbeat"), name, self.worker_lanes())
+                self.check_name(&format!("{path}.heartbeat"), name, self.worker_indices())
             }
             Attack::Drop { between, lasting: duration } => {
-                self.check_ends(&format!("{path}.drop.between"), between)?;
+                self.check_link_ends(&format!("{path}.drop.between"), between)?;
                 check_range(&format!("{path}.drop.lasting"), *duration, DURATION_RANGE)
             }
             Attack::VoteTwice(name) => {
-                self.check_name(&format!("{path}.vote_twice"), name, self.control_lanes())
+                self.check_name(&format!("{path}.vote_twice"), name, self.control_node_indices())
             }
             // This attack removes an entry from the victim's audit log.
             Attack::Erase { of: victim, entry } => {
-                self.check_name(&format!("{path}.erase.of"), victim, self.control_lanes())?;
+                self.check_name(&format!("{path}.erase.of"), victim, self.control_node_indices())?;
                 check_range(&format!("{path}.erase.entry"), *entry, 1..=2 * STEPS_MAX as u32)
             }
         }
@@ -155,13 +155,13 @@ let allowed_actors = match action {
                 check_range(&format!("{path}.submit.work"), *work, DURATION_RANGE)
             }
             Action::Drain(worker) => {
-                self.check_name(&format!("{path}.drain"), worker, self.worker_lanes())
+                self.check_name(&format!("{path}.drain"), worker, self.worker_indices())
             }
             _ => Ok(()),
         }
     }
 
-    /*>>check_link_ends*/ fn check_ends(&self, path: &str, ends: &[String; 2]) -> CheckResult {
+    fn check_link_ends(&self, path: &str, ends: &[String; 2]) -> CheckResult {
         let mut named = ends.iter().enumerate().filter(|(_, name)| *name != WILDCARD_NAME);
         named.try_for_each(|(end, name)| {
             self.check_name(&format!("{path}.{end}"), name, self.lanes())
@@ -182,11 +182,11 @@ let allowed_actors = match action {
     }
 
     fn lanes(&self) -> Range<usize> {
-        0..self.worker_lanes().end
+        0..self.worker_indices().end
     }
 
     fn node_lanes(&self) -> Range<usize> {
-        self.clients.len()..self.worker_lanes().end
+        self.clients.len()..self.worker_indices().end
     }
 }
 

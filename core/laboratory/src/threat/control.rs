@@ -6,7 +6,7 @@
 use super::audit::AuditLog;
 use super::envelope::{Command, MessageBody, Refusal};
 use super::scheduler::{LogEntry, Scheduler};
-use super::sim::{Event, Origin, Packet, SUSPICION_TIMEOUT, Sim};
+use super::sim::{AttackSimulation, Event, Origin, Packet, SUSPICION_TIMEOUT};
 use super::{Action, Defence};
 use std::collections::BTreeMap;
 use switchyard_base::clock::Time;
@@ -30,11 +30,11 @@ pub(super) struct Node {
     last_heartbeats: BTreeMap<usize, u64>,
 }
 
-impl Sim<'_> {
+impl AttackSimulation<'_> {
     /// Starts the replicas. n1 campaigns at once, so that a short run does not begin with an
     /// election timeout.
     pub fn start_replicas(&mut self) {
-        let lanes = self.threat.control_lanes();
+        let lanes = self.threat.control_node_indices();
         let params = Params { check_quorum: true, ..Params::without_extensions() };
         let membership = Membership::from_voters(ReplicaSet::first_n(lanes.len()));
         for lane in lanes.clone() {
@@ -65,10 +65,10 @@ impl Sim<'_> {
     /// Returns the node that clients and workers send to: the running leader with the highest term,
     /// or n1 if there is none.
     pub fn leader(&self) -> usize {
-        let leaders = self.threat.control_lanes().filter(|lane| self.is_leader(*lane));
+        let leaders = self.threat.control_node_indices().filter(|lane| self.is_leader(*lane));
         leaders
             .max_by_key(|lane| self.nodes[lane].raft.term())
-            .unwrap_or(self.threat.control_lanes().start)
+            .unwrap_or(self.threat.control_node_indices().start)
     }
 
     pub fn is_leader(&self, lane: usize) -> bool {
@@ -109,8 +109,9 @@ impl Sim<'_> {
             MessageBody::Done(task) => self.propose(lane, LogEntry::Done(*task)),
             MessageBody::Assign(task, command) => self.on_assign(lane, *task, command),
             MessageBody::Stop(task) if self.is_running(lane, *task) => self.stop_task(lane),
-            // The check ends the run if a leader lacks an entry that this node knows to be committed.
-            MessageBody::Raft(message) if self.check_commits_kept(lane, message) => {
+            // The check ends the run if a leader lacks an entry that this node knows to be
+            // committed.
+            MessageBody::Raft(message) if self.check_leader_completeness(lane, message) => {
                 let from = self.replica_id(from);
                 // Background messages are heartbeats and their replies, which are not drawn.
                 let reply_origin =
@@ -126,7 +127,7 @@ impl Sim<'_> {
     }
 
     pub fn detect_failures(&mut self, lane: usize) {
-        for worker in self.threat.worker_lanes() {
+        for worker in self.threat.worker_indices() {
             let node = &self.nodes[&lane];
             let is_silent = node
                 .last_heartbeats
@@ -151,7 +152,7 @@ impl Sim<'_> {
         handler(&mut self.node_mut(lane).raft, &mut out);
         if !was_leader && self.is_leader(lane) {
             self.node_mut(lane).last_heartbeats =
-                self.threat.worker_lanes().map(|worker| (worker, self.now)).collect_ordered();
+                self.threat.worker_indices().map(|worker| (worker, self.now)).collect_ordered();
             self.on_elected(lane);
         } else if was_leader && !self.is_leader(lane) {
             self.record_mark(lane, Severity::Fault, text!("steps down", "退位"));
@@ -262,7 +263,9 @@ impl Sim<'_> {
         let node = self.node_mut(lane);
         let outcome = node.scheduler.authorize(threat, command).map(|()| {
             let no_attachments = [];
-node.audit_log.append(MessageBody::Command(command.clone()).into_content_with(no_attachments));
+            node.audit_log.append(
+                MessageBody::Command(command.clone()).into_content_with_attachments(no_attachments),
+            );
             node.scheduler.execute(threat, command)
         });
         match outcome {

@@ -1,4 +1,5 @@
-//! The protocol's messages as symbolic terms (in the Dolev-Yao model), and the reasons for which a receiver refuses one.
+//! The protocol's messages as symbolic terms (in the Dolev-Yao model), and the reasons for which a
+//! receiver refuses one.
 //!
 //! A [`SignedMessage`] is a list of its content, a credential and a signature; the last two may be
 //! empty. The content is a [`MessageBody`] followed by any attached keys and secrets.
@@ -89,10 +90,10 @@ impl MessageBody {
                 .collect(),
             _ => Vec::new(),
         };
-        self.into_content_with(inputs)
+        self.into_content_with_attachments(inputs)
     }
 
-    /*>>into_content_with_attachments*/ pub fn into_content_with(
+    pub fn into_content_with_attachments(
         self,
         attachments: impl IntoIterator<Item = Term, IntoIter: DoubleEndedIterator>,
     ) -> Term {

@@ -1,8 +1,10 @@
-//! The checker of security and safety properties, which observes the whole run without taking part. A lane is the index of a client or node, and a mark is a label on that participant's timeline in the run's diagram.
+//! The checker of security and safety properties, which observes the whole run without taking part.
+//! A lane is the index of a client or node, and a mark is a label on that participant's timeline in
+//! the run's diagram.
 
 use super::control::RaftMessage;
 use super::envelope::{Command, Refusal};
-use super::sim::{SUSPICION_TIMEOUT, Sim};
+use super::sim::{AttackSimulation, SUSPICION_TIMEOUT};
 use std::collections::BTreeMap;
 use switchyard_consensus::{Index, Protocol as _, Term, raft};
 use switchyard_diagram::{Severity, Text, ViolatedProperty, text};
@@ -69,7 +71,7 @@ impl Guarantee {
     }
 }
 
-impl Sim<'_> {
+impl AttackSimulation<'_> {
     /// Checks election safety for a new leader. A second leader in one term ends the run, since
     /// Raft's assumptions no longer hold.
     pub fn on_elected(&mut self, lane: usize) {
@@ -99,7 +101,7 @@ impl Sim<'_> {
 
     /// Returns false, and ends the run, if `message` shows that a leader of the node's term or a
     /// later one lacks an entry that the node knows to be committed.
-    /*>>check_leader_completeness*/ pub fn check_commits_kept(&mut self, lane: usize, message: &RaftMessage) -> bool {
+    pub fn check_leader_completeness(&mut self, lane: usize, message: &RaftMessage) -> bool {
         let raft::Message::AppendEntries { term, prev_log_index, prev_log_term, entries, .. } =
             message
         else {
@@ -187,7 +189,7 @@ impl Sim<'_> {
                 text!(": no control node leads", "：没有领导者")
             } else if !self
                 .threat
-                .worker_lanes()
+                .worker_indices()
                 .any(|worker| self.nodes[&leader].scheduler.is_in_service(worker))
             {
                 text!(": no worker is in service", "：没有可用的工作节点")
@@ -228,7 +230,7 @@ impl Sim<'_> {
     }
 
     pub fn verify_audit_logs(&mut self) {
-        for lane in self.threat.control_lanes() {
+        for lane in self.threat.control_node_indices() {
             let log = &self.nodes[&lane].audit_log;
             let node = self.participant_name(lane);
             if !log.verify() {

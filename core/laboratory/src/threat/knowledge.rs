@@ -1,4 +1,5 @@
-//! The attacker's knowledge: what it can derive from the terms (symbolic messages, as in the Dolev-Yao model) that it has seen.
+//! The attacker's knowledge: what it can derive from the terms (symbolic messages, as in the
+//! Dolev-Yao model) that it has seen.
 //!
 //! Analysis takes terms apart: a pair gives both halves, a signature its content, a ciphertext its
 //! plaintext once the key is derivable, a hash nothing. Synthesis builds pairs, ciphertexts and

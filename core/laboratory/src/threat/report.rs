@@ -3,7 +3,7 @@
 
 use super::attacker::AttackOutcome;
 use super::channel::HandshakeCost;
-use super::sim::Sim;
+use super::sim::AttackSimulation;
 use super::term::{Key, Nonce, Term};
 use super::{Defence, ThreatScenario};
 use switchyard_base::clock::Duration;
@@ -12,16 +12,17 @@ use switchyard_scenario::is_default;
 
 /// Runs the scenario, and runs it again with each defence toggled, using the same seed.
 pub(super) fn compare_defences(threat: &ThreatScenario, seed: u64) -> Recording {
-    let sim = Sim::run(threat, seed);
+    let sim = AttackSimulation::run(threat, seed);
     let mut facts = vec![sim.knowledge_text()];
     facts.extend(sim.attack_summary_lines());
-    // The most severe violation is reported as the recording's `broken` property, so only the others are listed.
+    // The most severe violation is reported as the recording's `broken` property, so only the
+    // others are listed.
     facts.extend(sim.checker.violations.values().skip(1).map(|violation| violation.text.clone()));
     let mut cost = sim.handshake_cost;
     let mut without_effect = Vec::new();
     for defence in Defence::ALL {
         let toggled = threat.with_toggled(defence);
-        let other = Sim::run(&toggled, seed);
+        let other = AttackSimulation::run(&toggled, seed);
         if defence == Defence::Encryption && toggled.has_defence(defence) {
             cost = other.handshake_cost;
         }
@@ -48,7 +49,7 @@ pub(super) fn compare_defences(threat: &ThreatScenario, seed: u64) -> Recording 
     Recording { broken: sim.checker.violations.into_values().next(), facts, ..sim.recording }
 }
 
-impl Sim<'_> {
+impl AttackSimulation<'_> {
     fn knowledge_text(&self) -> Text {
         let secrets = collapse_duplicates(
             self.attacker_state.knowledge.terms().iter().filter_map(|term| self.secret_label(term)),
@@ -60,7 +61,8 @@ impl Sim<'_> {
         text!("The attacker knows: {en}.", "攻击者掌握了：{zh}。")
     }
 
-    /// Names the secret that the symbolic cryptographic `term` stands for, if any. A `lane` is the index of a participant.
+    /// Names the secret that the symbolic cryptographic `term` stands for, if any. A `lane` is the
+    /// index of a participant.
     fn secret_label(&self, term: &Term) -> Option<Text> {
         let (Text { en, zh }, owner) = match *term {
             Term::PrivateKey(Key::Identity { lane, .. }) => {
@@ -118,7 +120,7 @@ impl Sim<'_> {
 
     /// Describes the properties that hold in only one of the two runs, or returns `None` if the
     /// runs agree.
-    fn describe_difference(&self, other: &Sim<'_>, defence: Defence) -> Option<Text> {
+    fn describe_difference(&self, other: &AttackSimulation<'_>, defence: Defence) -> Option<Text> {
         let original_violations = &self.checker.violations;
         let toggled_violations = &other.checker.violations;
         let gained = original_violations

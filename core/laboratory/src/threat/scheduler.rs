@@ -1,4 +1,5 @@
-//! The replicated state machine of a simulated scheduler under attack: tasks, workers, and the authorization of commands. Workers are identified by their index among all participants.
+//! The replicated state machine of a simulated scheduler under attack: tasks, workers, and the
+//! authorization of commands. Workers are identified by their index among all participants.
 
 use super::envelope::{Command, Refusal};
 use super::{Action, Defence, Policy, Role, ThreatScenario};
@@ -9,10 +10,7 @@ use std::collections::BTreeSet;
 pub(super) enum LogEntry {
     /// A client command. `attack_step` is the index of the attack that injected it, if any, and is
     /// used only for the report.
-    Command {
-        command: Command,
-        attack_step: Option<usize>,
-    },
+    Command { command: Command, attack_step: Option<usize> },
     /// The worker with this index is suspected to have failed.
     Suspect(usize),
     /// The worker with this index is no longer suspected.
@@ -111,8 +109,9 @@ impl Scheduler {
     pub fn assign_next_task(&mut self, threat: &ThreatScenario) -> Option<(usize, u32, Command)> {
         let is_free =
             |worker| self.tasks.iter().all(|(_, state)| *state != State::RunningOn(worker));
-        let worker =
-            threat.worker_lanes().find(|worker| self.is_in_service(*worker) && is_free(*worker))?;
+        let worker = threat
+            .worker_indices()
+            .find(|worker| self.is_in_service(*worker) && is_free(*worker))?;
         let mut waiting =
             self.tasks.iter_mut().enumerate().filter(|(_, (_, state))| *state == State::Waiting);
         let (index, (command, state)) = match self.policy {

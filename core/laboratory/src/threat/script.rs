@@ -69,7 +69,8 @@ pub struct Attacker {
     /// The clients whose initial authentication token the attacker has.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub stolen_tokens: Vec<String>,
-    /// The clients and nodes whose initial private key the attacker has. A node's key comes with its certificate.
+    /// The clients and nodes whose initial private key the attacker has. A node's key comes with
+    /// its certificate.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub stolen_keys: Vec<String>,
     /// The compromised nodes. The attacker has all their keys, including later ones, and every

@@ -22,7 +22,7 @@ pub(super) const SUSPICION_TIMEOUT: u64 = 300_000;
 /// The number of events after which a run is cut short, which its report mentions.
 const EVENTS_MAX: u64 = 10_000;
 
-/*>>AttackSimulation*/ pub(super) struct Sim<'a> {
+pub(super) struct AttackSimulation<'a> {
     pub threat: &'a ThreatScenario,
     seed: u64,
     /// The current time. All times in this simulation are in microseconds.
@@ -86,7 +86,7 @@ pub(super) enum Origin {
     AttackStep(usize),
 }
 
-impl<'a> Sim<'a> {
+impl<'a> AttackSimulation<'a> {
     /// Runs a checked scenario to its end.
     pub fn run(threat: &'a ThreatScenario, seed: u64) -> Self {
         let mut lanes = threat.participant_names();
@@ -138,7 +138,7 @@ impl<'a> Sim<'a> {
         for (index, step) in threat.script.iter().enumerate() {
             self.schedule_after(step.at.0, self.lane_by_name(&step.who), Event::Step(index));
         }
-        for lane in threat.control_lanes().chain(threat.worker_lanes()) {
+        for lane in threat.control_node_indices().chain(threat.worker_indices()) {
             self.schedule_after(HEARTBEAT_INTERVAL, lane, Event::Tick);
         }
     }

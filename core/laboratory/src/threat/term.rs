@@ -51,15 +51,9 @@ pub(super) enum Nonce {
         generation: u64,
     },
     /// The confidential input of a task.
-    Input {
-        client: usize,
-        serial: u64,
-    },
+    Input { client: usize, serial: u64 },
     /// The key of a session between two participants.
-    Session {
-        ends: [usize; 2],
-        number: u64,
-    },
+    Session { ends: [usize; 2], number: u64 },
 }
 
 impl Term {

@@ -1,4 +1,5 @@
-//! The clients of the workbench, which tests nodes that speak Maelstrom's protocol. Each operation becomes a request, and its reply or timeout becomes an entry in the history.
+//! The clients of the workbench, which tests nodes that speak Maelstrom's protocol. Each operation
+//! becomes a request, and its reply or timeout becomes an entry in the history.
 //!
 //! As in Jepsen, a worker issues one operation at a time and never retries. After an unknown
 //! outcome it continues as a new logical process, since the old operation may still take effect.
@@ -159,7 +160,7 @@ impl Host<'_> {
                 ("poll", json!([["poll"]]), json!({"offsets": self.workers[worker].next_offsets}))
             }
             // `unpolled` also assigns the keys with entries that nobody has polled.
-Operation::Assign { keys, unpolled } => {
+            Operation::Assign { keys, unpolled } => {
                 return self
                     .assign_keys(worker, self.kafka_offsets.keys_to_assign(&keys, unpolled));
             }

@@ -110,11 +110,16 @@ impl Host<'_> {
                 .into_iter()
                 .map(|neighbour| names[neighbour].as_str())
         };
-        let listed_node_count = if topology == Topology::Line && names.len() == 1 { 0 } else { names.len() };
-        (0..listed_node_count).map(|node| (names[node].clone(), neighbours(node).collect())).collect()
+        let listed_node_count =
+            if topology == Topology::Line && names.len() == 1 { 0 } else { names.len() };
+        (0..listed_node_count)
+            .map(|node| (names[node].clone(), neighbours(node).collect()))
+            .collect()
     }
 
-    /// Returns whether `event` must be deferred for the node at index `node`. A node's first input must be `init`. After a restart it gets no requests until it is ready, but does get replies, which it may need to become ready.
+    /// Returns whether `event` must be deferred for the node at index `node`. A node's first input
+    /// must be `init`. After a restart it gets no requests until it is ready, but does get replies,
+    /// which it may need to become ready.
     pub fn must_defer(&self, node: usize, event: &Event) -> bool {
         match (self.hosted_nodes.get(node).map(|hosted| hosted.status), event) {
             (Some(NodeStatus::Paused), _) => true,
@@ -131,7 +136,8 @@ impl Host<'_> {
         }
     }
 
-    /// Marks `node` as up, and queues its deferred events with a rank that puts them before other events at the same time.
+    /// Marks `node` as up, and queues its deferred events with a rank that puts them before other
+    /// events at the same time.
     fn wake(&mut self, node: usize) {
         self.hosted_nodes[node].status = NodeStatus::Up;
         for event in std::mem::take(&mut self.hosted_nodes[node].deferred) {

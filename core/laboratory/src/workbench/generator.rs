@@ -1,4 +1,5 @@
-//! Generates the client operations of a Maelstrom-style test run in advance, so that a shrinker can remove some without changing the others.
+//! Generates the client operations of a Maelstrom-style test run in advance, so that a shrinker can
+//! remove some without changing the others.
 //!
 //! Details that depend on the run are resolved later: a call goes to the next free worker, a
 //! `lin-kv` key is that of the worker's group, and a `kafka` consumer polls from its current
@@ -173,8 +174,10 @@ impl Generator<'_> {
     /// Draws a key slot, each twice as likely as the one before. This works because each extra
     /// trailing zero bit is half as likely.
     fn random_slot(&mut self) -> u64 {
-        let mut zero_counts = std::iter::repeat_with(|| u64::from(self.rng.next_u64().trailing_zeros()));
-        zero_counts.find_map(|zero_count| (self.test.key_count as u64).checked_sub(zero_count + 1))
+        let mut zero_counts =
+            std::iter::repeat_with(|| u64::from(self.rng.next_u64().trailing_zeros()));
+        zero_counts
+            .find_map(|zero_count| (self.test.key_count as u64).checked_sub(zero_count + 1))
             .expect("the draws do not end")
     }
 }

@@ -1,4 +1,5 @@
-//! Hints that accompany the verdict on a test of a user's node program: likely bugs in the program, and caveats about an overloaded machine.
+//! Hints that accompany the verdict on a test of a user's node program: likely bugs in the program,
+//! and caveats about an overloaded machine.
 
 use super::run::Symptom;
 use super::{FailureReason, Run, count_with_noun};
@@ -50,7 +51,7 @@ impl Run {
     /// Returns a clause that explains why a slow machine may have caused a real-time run's failure,
     /// if that is plausible.
     pub(super) fn timing_caveat(&self, reason: &FailureReason) -> Option<String> {
-        let lag = self.lag?;
+        let lag = self.machine_lag?;
         match reason.name.as_str() {
             // Latencies add up over hops, and messages on a timer are spread over fewer operations.
             "threshold" => (self.overload_text())
@@ -68,7 +69,7 @@ impl Run {
 
     /// Returns a clause that describes how the machine fell behind, if it did.
     pub(super) fn overload_text(&self) -> Option<String> {
-        let lag = self.lag?;
+        let lag = self.machine_lag?;
         let starved = || {
             format!(
                 "a node waited for a processor during {:.0} % of the run",

@@ -1,4 +1,5 @@
-//! The event loop of a Maelstrom-style test of a user's nodes: initialisation, the operations of the script, and the final reads.
+//! The event loop of a Maelstrom-style test of a user's nodes: initialisation, the operations of
+//! the script, and the final reads.
 //!
 //! The loop polls the nodes for output until its next event is due, and has no other notion of a
 //! clock.
@@ -136,7 +137,7 @@ impl<'a> Host<'a> {
                 abort: None,
                 initialised_at: None,
                 ended_at: Time::ZERO,
-                lag: None,
+                machine_lag: None,
                 planned_call_count: script.calls.len(),
                 // Message patterns that suggest a bug in a node.
                 symptoms: BTreeMap::new(),
@@ -273,7 +274,8 @@ impl<'a> Host<'a> {
         self.run.initialised_at = Some(self.now);
         for (index, fault) in self.script.faults.iter().enumerate() {
             self.schedule(self.absolute_time(fault.from), FIRST_RANK, Event::BeginFault(index));
-            // The last network partition outlasts the open operations, as in Maelstrom: a node that waits for its end is not available.
+            // The last network partition outlasts the open operations, as in Maelstrom: a node that
+            // waits for its end is not available.
             if fault.until.0 < self.test.time_limit.0
                 || !matches!(fault.effect, FaultEffect::Cut(_))
             {

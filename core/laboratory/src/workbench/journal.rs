@@ -71,18 +71,19 @@ pub(super) struct SentMessage {
     pub is_between_servers: bool,
     pub delivery: Delivery,
     /// The message's JSON text, or `None` if it was not kept.
-/*>>json_line*/     pub line: Option<Arc<str>>,
+    pub json_line: Option<Arc<str>>,
 }
 
 impl SentMessage {
     /// Returns the message's body, or null if its text was not kept.
     pub fn body(&self) -> Value {
-        let message = self.line.as_ref().and_then(|line| serde_json::from_str::<Value>(line).ok());
+        let message =
+            self.json_line.as_ref().and_then(|line| serde_json::from_str::<Value>(line).ok());
         message.map(|mut message| message["body"].take()).unwrap_or_default()
     }
 
     pub fn describe(&self, test: &TestSettings) -> String {
-        let line = truncate_chars(self.line.as_deref().unwrap_or("a message"), 300);
+        let line = truncate_chars(self.json_line.as_deref().unwrap_or("a message"), 300);
         format!("at {} {} sends {line}", format_seconds(self.at), self.from.name(test))
     }
 }
@@ -99,8 +100,9 @@ pub(super) struct Journal {
 
 impl Journal {
     pub fn record(&mut self, mut sent: SentMessage) {
-        self.bytes = self.bytes.saturating_add(sent.line.as_ref().map_or(0, |line| line.len()));
-        sent.line = sent.line.filter(|_| self.bytes <= BYTES_MAX);
+        self.bytes =
+            self.bytes.saturating_add(sent.json_line.as_ref().map_or(0, |line| line.len()));
+        sent.json_line = sent.json_line.filter(|_| self.bytes <= BYTES_MAX);
         self.messages.push(sent);
     }
 

@@ -1,4 +1,6 @@
-//! The clients of Maelstrom's `kafka` workload: each has a position in the logs that it is assigned, polls from there, and commits what it got. A worker issues operations through one client at a time.
+//! The clients of Maelstrom's `kafka` workload: each has a position in the logs that it is
+//! assigned, polls from there, and commits what it got. A worker issues operations through one
+//! client at a time.
 //!
 //! Unlike Maelstrom's, a client starts a new key at its committed offset.
 
@@ -28,7 +30,8 @@ struct HighestOffsets {
 }
 
 impl KafkaOffsets {
-    /// Returns the keys for an `assign` operation: the randomly `drawn` ones and, if `unpolled` is set, those with entries that nobody has polled.
+    /// Returns the keys for an `assign` operation: the randomly `drawn` ones and, if `unpolled` is
+    /// set, those with entries that nobody has polled.
     pub fn keys_to_assign(&self, drawn: &[u64], unpolled: bool) -> BTreeSet<String> {
         let unpolled_keys = self
             .0

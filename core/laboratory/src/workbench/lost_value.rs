@@ -44,7 +44,7 @@ impl Run {
                 .enumerate()
                 .filter(|(_, sent)| sent.at >= since && sent.is_between_servers)
         };
-        if later().any(|(_, sent)| sent.line.is_none()) {
+        if later().any(|(_, sent)| sent.json_line.is_none()) {
             return None;
         }
         // The nodes that have the value. A message of another node cannot carry it, whatever its
@@ -52,8 +52,8 @@ impl Run {
         let mut informed = BTreeSet::from([origin]);
         let mut carriers = Vec::new();
         let mut learned = (origin == node).then_some(since);
-        for (id, sent) in
-            later().filter(|(_, sent)| sent.line.as_ref().is_some_and(|line| line.contains(&text)))
+        for (id, sent) in later()
+            .filter(|(_, sent)| sent.json_line.as_ref().is_some_and(|line| line.contains(&text)))
         {
             let may_know = !matches!(sent.from, Address::Node(from) if !informed.contains(&from));
             let Address::Node(to) = sent.to else { continue };

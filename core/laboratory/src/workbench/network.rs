@@ -1,4 +1,6 @@
-//! The simulated network of a Maelstrom-style test, which a `Host` drives: parses the nodes' output lines as messages, and delays, drops or delivers them. The run's journal records every message, and its symptoms are patterns that suggest a bug in a node.
+//! The simulated network of a Maelstrom-style test, which a `Host` drives: parses the nodes' output
+//! lines as messages, and delays, drops or delivers them. The run's journal records every message,
+//! and its symptoms are patterns that suggest a bug in a node.
 //!
 //! A message is delivered as it was printed, with an `id` added, so its numbers and the order of
 //! its fields are preserved. Messages that are sent while their link is cut are lost.
@@ -195,7 +197,7 @@ impl Host<'_> {
             to,
             is_between_servers,
             delivery,
-            line: Some(line.clone()),
+            json_line: Some(line.clone()),
         });
         if delivery != Delivery::Pending {
             return;
@@ -219,7 +221,9 @@ impl Host<'_> {
         }
     }
 
-    /// Returns a message's random stream, which depends on its link, its time and the number of earlier messages on that link at that time. The draws therefore do not change when other operations are removed to minimise a failing test.
+    /// Returns a message's random stream, which depends on its link, its time and the number of
+    /// earlier messages on that link at that time. The draws therefore do not change when other
+    /// operations are removed to minimise a failing test.
     fn rng_for(&mut self, src: Address, to: Address) -> Rng {
         // Each endpoint fits into a byte: nodes count up from 0, services down from 0xff, and all
         // clients share 0x80.

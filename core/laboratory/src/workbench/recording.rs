@@ -1,4 +1,5 @@
-//! A Maelstrom-style test run as a recording for the space-time diagram. Each server has a lane (its timeline); an operation is a mark on the lane of its node.
+//! A Maelstrom-style test run as a recording for the space-time diagram. Each server has a lane
+//! (its timeline); an operation is a mark on the lane of its node.
 
 use super::journal::{Address, Delivery, SentMessage};
 use super::lost_value::LostValue;

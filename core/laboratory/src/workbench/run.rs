@@ -1,4 +1,5 @@
-//! A finished Maelstrom-style test of a user's program, and the diagnostics that need only its recorded messages.
+//! A finished Maelstrom-style test of a user's program, and the diagnostics that need only its
+//! recorded messages.
 
 use super::journal::{Address, Journal};
 use super::{Abort, Script, TestSettings, format_seconds};
@@ -24,7 +25,7 @@ pub struct Run {
     /// The time at which the run ended.
     pub ended_at: Time,
     /// The delays caused by the machine, or `None` in virtual time.
-/*>>machine_lag*/     pub lag: Option<MachineLag>,
+    pub machine_lag: Option<MachineLag>,
     /// The number of calls in the original script, some of which may have found no free worker.
     pub(super) planned_call_count: usize,
     /// A description of the first occurrence of each symptom.
@@ -77,7 +78,7 @@ impl Run {
     pub fn divergence_from(&self, other: &Self) -> Option<String> {
         let runs = [self, other].map(|run| &run.journal.messages);
         let sent = |id: usize| {
-            runs.map(|run| run.get(id).map(|sent| (sent.at, sent.from, sent.to, &sent.line)))
+            runs.map(|run| run.get(id).map(|sent| (sent.at, sent.from, sent.to, &sent.json_line)))
         };
         let id = (0..runs[0].len().max(runs[1].len())).find(|id| sent(*id)[0] != sent(*id)[1])?;
         let [first, second] = [self, other].map(|run| match run.journal.messages.get(id) {

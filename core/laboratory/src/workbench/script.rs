@@ -1,4 +1,5 @@
-//! A script: the operations and faults of one run of a Jepsen-style test. With the same test and nodes in virtual time, it gives the same run.
+//! A script: the operations and faults of one run of a Jepsen-style test. With the same test and
+//! nodes in virtual time, it gives the same run.
 
 use super::generator::{self, Call};
 use super::nemesis::{self, Fault, FaultEffect};
@@ -14,12 +15,14 @@ const VERSION: u32 = 1;
 #[non_exhaustive]
 pub struct Script {
     version: u32,
-    /// The seed for message latencies and losses, the built-in services that nodes call, and the nodes' own random numbers.
+    /// The seed for message latencies and losses, the built-in services that nodes call, and the
+    /// nodes' own random numbers.
     pub seed: u64,
     pub(super) faults: Vec<Fault>,
     /// The client calls. Invariant: sorted by time.
     pub(super) calls: Vec<Call>,
-    /// Whether each call's key is still a placeholder, which the run replaces with a key that is in use at that time. A finished run's script, which is the one that is stored, has real keys.
+    /// Whether each call's key is still a placeholder, which the run replaces with a key that is in
+    /// use at that time. A finished run's script, which is the one that is stored, has real keys.
     #[serde(skip)]
     pub(super) has_unresolved_keys: bool,
 }

@@ -55,7 +55,8 @@ pub struct TestSettings {
     pub checks: Options,
     /// The performance limits, if the test is a predefined challenge that has any.
     pub thresholds: Option<Thresholds>,
-    /// Whether the strict verdict, which checks more than Maelstrom does, requires each node to read a value that another node has written.
+    /// Whether the strict verdict, which checks more than Maelstrom does, requires each node to
+    /// read a value that another node has written.
     pub needs_replication: bool,
 }
 
@@ -203,7 +204,9 @@ impl TestSettings {
     }
 }
 
-/// Returns whether `name` is a valid node name. It is also used as a file name, and appears unescaped in messages. Names that begin with `c` are reserved for clients, and `SERVICES` for Maelstrom's services, such as `lin-kv`.
+/// Returns whether `name` is a valid node name. It is also used as a file name, and appears
+/// unescaped in messages. Names that begin with `c` are reserved for clients, and `SERVICES` for
+/// Maelstrom's services, such as `lin-kv`.
 fn is_valid_node_name(name: &str) -> bool {
     (1..=32).contains(&name.len())
         && name.chars().all(|ch| ch.is_ascii_alphanumeric() || "-_".contains(ch))

@@ -1,6 +1,9 @@
-//! Shrinking a failed run: delta debugging over its script, which lists its faults and its client calls.
+//! Shrinking a failed run: delta debugging over its script, which lists its faults and its client
+//! calls.
 //!
-//! A trial starts every node of the program under test anew, and so costs far more than a step of a built-in simulated protocol. The first candidates are therefore guesses: only the calls that the checker cites as evidence of the failure, or those up to the last of them.
+//! A trial starts every node of the program under test anew, and so costs far more than a step of a
+//! built-in simulated protocol. The first candidates are therefore guesses: only the calls that the
+//! checker cites as evidence of the failure, or those up to the last of them.
 
 use super::{FailureReason, Run, Script, Verdict};
 use crate::shrink::shrink as delta_debug;
@@ -19,7 +22,8 @@ pub type ScriptRunner<'t> = &'t mut dyn FnMut(&Script) -> Run;
 /// `run`. A valid `run` is returned unchanged.
 pub fn shrink(run: Run, verdict: Verdict, rules: Rules, trial: ScriptRunner) -> (Run, Verdict) {
     let Some(reason) = verdict.failure_reason(rules).cloned() else { return (run, verdict) };
-    let mut shrinker = Shrinker { run, verdict, reason, rules, trial, trials: 0, messages: 0 };
+    let mut shrinker =
+        Shrinker { run, verdict, reason, rules, run_script: trial, trials: 0, messages: 0 };
     shrinker.guess_calls();
     shrinker.remove(|script| &mut script.faults);
     shrinker.remove(|script| &mut script.calls);
@@ -33,7 +37,7 @@ struct Shrinker<'t> {
     reason: FailureReason,
     /// The standard by which a run counts as invalid.
     rules: Rules,
-    /*>>run_script*/ trial: ScriptRunner<'t>,
+    run_script: ScriptRunner<'t>,
     trials: usize,
     messages: usize,
 }
@@ -42,7 +46,8 @@ impl Shrinker<'_> {
     fn guess_calls(&mut self) {
         let cited_history_entries = &self.reason.entries;
         let is_cited = |(call, outcome): &(usize, Option<usize>)| {
-            cited_history_entries.contains(call) || outcome.is_some_and(|outcome| cited_history_entries.contains(&outcome))
+            cited_history_entries.contains(call)
+                || outcome.is_some_and(|outcome| cited_history_entries.contains(&outcome))
         };
         let cited: Vec<_> = operation_entry_indices(&self.run.history)
             .into_iter()
@@ -83,7 +88,7 @@ impl Shrinker<'_> {
 
     /// Adopts `candidate` if it fails for the same kind of reason. Returns whether it was adopted.
     fn try_candidate(&mut self, candidate: &Script) -> bool {
-        let run = (self.trial)(candidate);
+        let run = (self.run_script)(candidate);
         self.trials += 1;
         self.messages += run.journal.messages.len();
         if run.abort.is_some() {

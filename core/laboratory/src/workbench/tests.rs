@@ -1,4 +1,5 @@
-//! Tests the workbench (the Maelstrom-style tester of users' nodes) with in-memory nodes that broadcast by flooding, without retries.
+//! Tests the workbench (the Maelstrom-style tester of users' nodes) with in-memory nodes that
+//! broadcast by flooding, without retries.
 
 use super::journal::Delivery;
 use super::{
@@ -78,7 +79,8 @@ fn the_messages_and_the_latency_of_flooding_follow_from_the_topology() {
     {
         let run =
             run(&TestSettings { topology, time_limit: Duration::from_secs(4), ..challenge("3d") });
-        // Each broadcast has 2 history entries: its invocation and its completion. As in Jepsen, `f` names the operation.
+        // Each broadcast has 2 history entries: its invocation and its completion. As in Jepsen,
+        // `f` names the operation.
         let values = run.history.iter().filter(|entry| entry.f == "broadcast").count() / 2;
         assert_eq!(run.journal.server_message_count(), values * (2 * links - 24));
         let report =
@@ -161,7 +163,7 @@ fn every_node_has_the_last_final_read_with_some_seed() {
 fn on_a_machine_that_fell_behind_a_late_value_is_unknown() {
     let verdict_with_lag = |name, host_delay_ms, mean_wait_us, wait_share_max| {
         let mut run = run(&TestSettings { time_limit: Duration::from_secs(2), ..challenge(name) });
-        run.lag = Some(MachineLag {
+        run.machine_lag = Some(MachineLag {
             host_delay_max: Duration::from_millis(host_delay_ms),
             mean_wait: Duration(mean_wait_us),
             wait_share_max,

@@ -1,4 +1,5 @@
-//! The verdict on a Maelstrom-style test run of a user's node program, from the checkers' findings, the test's performance thresholds and the recorded messages (the journal).
+//! The verdict on a Maelstrom-style test run of a user's node program, from the checkers' findings,
+//! the test's performance thresholds and the recorded messages (the journal).
 
 use super::clients::is_unhandled_failure;
 use super::lost_value::LostValue;
@@ -277,7 +278,11 @@ impl Run {
 impl Thresholds {
     /// Returns a sentence that lists the metrics which are not below their thresholds, if there are
     /// any.
-    fn missed_text(self, messages_per_operation: f64, latencies: Option<Latencies>) -> Option<String> {
+    fn missed_text(
+        self,
+        messages_per_operation: f64,
+        latencies: Option<Latencies>,
+    ) -> Option<String> {
         let Self { messages_per_operation: message_limit, median_ms, maximum_ms } = self;
         let (median, max) = latencies.map_or((0, 0), |latencies| (latencies.median, latencies.max));
         let clauses = [

@@ -1,4 +1,5 @@
-//! Tests the laboratory through `LabInput` (an experiment, a scenario or an imported history): random searches, exhaustive explorations, probability estimates, files and links.
+//! Tests the laboratory through `LabInput` (an experiment, a scenario or an imported history):
+//! random searches, exhaustive explorations, probability estimates, files and links.
 
 use serde_json::Value;
 use switchyard_base::policy::Family as _;

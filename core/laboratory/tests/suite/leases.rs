@@ -1,4 +1,5 @@
-//! The model of time for leader leases, and the searches that use it: `explore` tries every interleaving, and `hunt` tries random ones for a range of seeds.
+//! The model of time for leader leases, and the searches that use it: `explore` tries every
+//! interleaving, and `hunt` tries random ones for a range of seeds.
 
 use switchyard_diagram::{JudgedRecording, Language};
 use switchyard_laboratory::{Exploration, LabInput, SearchLimits};
@@ -9,7 +10,8 @@ const RAFT: &str = "{raft: {reads: lease}}";
 /// The steps that elect n1. `talk` delivers all messages between the named replicas.
 const ELECTION: &str = "campaign n1, talk n1 n2 n3";
 
-/// Builds an experiment that runs `steps` under the protocol `control`. `at_most` bounds the searches and the clock drift.
+/// Builds an experiment that runs `steps` under the protocol `control`. `at_most` bounds the
+/// searches and the clock drift.
 fn schedule(control: &str, steps: &str, at_most: &str) -> LabInput {
     LabInput::open(&format!(
         "{{version: 1, schedule: {{control: {control}, steps: [{steps}], at_most: {{{at_most}}}}}}}"

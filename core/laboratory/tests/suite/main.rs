@@ -1,4 +1,5 @@
-//! Tests of the laboratory (the crate that searches small distributed systems for counterexamples), with one module per topic.
+//! Tests of the laboratory (the crate that searches small distributed systems for counterexamples),
+//! with one module per topic.
 
 #![allow(clippy::unwrap_used)]
 

@@ -1,7 +1,9 @@
 //! Reads tables exported by a course system or form, which have a student and their answers in each
 //! row.
 //!
-//! The header is the row with the most known headings above the first completion code (a student's proof of solving an exercise, which starts with `SY1.`). Rows above it are titles. A later row with known headings begins another table.
+//! The header is the row with the most known headings above the first completion code (a student's
+//! proof of solving an exercise, which starts with `SY1.`). Rows above it are titles. A later row
+//! with known headings begins another table.
 
 use super::headings::{ColumnKind, classify_heading, look_up_heading};
 use super::pasted;
@@ -99,7 +101,8 @@ impl Table {
         let starts_table = |(_, cells): &Record| {
             !self.header.is_empty() && (*cells == self.header || is_later_header(cells))
         };
-        let later_headers = self.rows.iter().filter(|row| starts_table(row)).map(|(_, cells)| cells);
+        let later_headers =
+            self.rows.iter().filter(|row| starts_table(row)).map(|(_, cells)| cells);
         let tables =
             [&self.header].into_iter().chain(later_headers).zip(self.rows.split(starts_table));
         tables.flat_map(|(header, rows)| attempts_from_rows(header, rows, is_answer)).collect()
@@ -165,8 +168,9 @@ fn find_header_row(rows: &[Record]) -> Option<usize> {
         look_up_heading(cell).is_some()
             && !below().any(|cells| cells.get(column) == Some(cell) && cells != header)
     };
-    let wider =
-        below().filter(|cells| cells.iter().skip(header.len()).any(|cell| !cell.is_empty())).count();
+    let wider = below()
+        .filter(|cells| cells.iter().skip(header.len()).any(|cell| !cell.is_empty()))
+        .count();
     (header.len() > 1 && header.iter().enumerate().any(is_heading) && 2 * wider <= below().count())
         .then_some(index)
 }
@@ -183,10 +187,11 @@ fn needs_cells(rows: &[Record], is_answer: AnswerPredicate) -> bool {
 }
 
 /// Returns the kind of each column, with its rank among the columns of that kind.
-/*>>column_kinds*/ fn column_fields(header: &[String], rows: &[Record]) -> Vec<(ColumnKind, usize)> {
+fn column_kinds(header: &[String], rows: &[Record]) -> Vec<(ColumnKind, usize)> {
     let mut kinds: Vec<_> = header.iter().map(|heading| classify_heading(heading)).collect();
     // The "ID" of Microsoft Forms counts the responses.
-    if header.len() > 2 && header[0].eq_ignore_ascii_case("id") && kinds[1].0 == ColumnKind::Skipped {
+    if header.len() > 2 && header[0].eq_ignore_ascii_case("id") && kinds[1].0 == ColumnKind::Skipped
+    {
         kinds[0].0 = ColumnKind::Skipped;
     }
     for (column, (field, _)) in kinds.iter_mut().enumerate() {
@@ -205,7 +210,7 @@ fn attempts_from_rows(
     rows: &[Record],
     is_answer: AnswerPredicate,
 ) -> Vec<Attempt> {
-    let kinds = column_fields(header, rows);
+    let kinds = column_kinds(header, rows);
     let cell = |cells: &[String], column: usize| {
         let text = pasted::clean_name(&pasted::without_codes(
             cells.get(column).map_or("", String::as_str),
@@ -215,10 +220,8 @@ fn attempts_from_rows(
     let columns = |wanted: ColumnKind| {
         let is_used =
             |column: &usize| rows.iter().any(|(_, cells)| !cell(cells, *column).is_empty());
-        let mut found: Vec<_> = (0..kinds.len())
-            .filter(|column| kinds[*column].0 == wanted)
-            .filter(is_used)
-            .collect();
+        let mut found: Vec<_> =
+            (0..kinds.len()).filter(|column| kinds[*column].0 == wanted).filter(is_used).collect();
         found.order_by_key(|column| kinds[*column].1);
         found
     };

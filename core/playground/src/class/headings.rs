@@ -20,7 +20,8 @@ pub enum ColumnKind {
     Answer,
 }
 
-/// The `|`-separated headings of each column kind. If two columns are of one kind, the heading listed earlier wins.
+/// The `|`-separated headings of each column kind. If two columns are of one kind, the heading
+/// listed earlier wins.
 const HEADINGS: [(ColumnKind, &str); 10] = [
     (
         ColumnKind::Id,
@@ -53,7 +54,8 @@ fn normalise(heading: &str) -> String {
         .join(" ")
 }
 
-/// Returns the column kind of a heading listed in `HEADINGS`, and its rank among that kind's headings.
+/// Returns the column kind of a heading listed in `HEADINGS`, and its rank among that kind's
+/// headings.
 pub fn look_up_heading(heading: &str) -> Option<(ColumnKind, usize)> {
     // A cell of 200 bytes or more is too long for a heading.
     let heading = normalise(Some(heading).filter(|heading| heading.len() < 200)?);
@@ -62,7 +64,8 @@ pub fn look_up_heading(heading: &str) -> Option<(ColumnKind, usize)> {
     })
 }
 
-/// Returns the column kind and rank of any heading. Falls back to keywords, because a form's heading is a question such as "What is your student ID?".
+/// Returns the column kind and rank of any heading. Falls back to keywords, because a form's
+/// heading is a question such as "What is your student ID?".
 pub fn classify_heading(heading: &str) -> (ColumnKind, usize) {
     let text = normalise(heading);
     let has = |word: &str| text.split(' ').any(|token| token == word);

@@ -1,4 +1,5 @@
-//! Decides which rows of a class roster are the same student. The result does not depend on the order of the rows.
+//! Decides which rows of a class roster are the same student. The result does not depend on the
+//! order of the rows.
 //!
 //! An identity has four parts: name, ID, email address and participant number. For every
 //! combination of parts, the rows that agree in those parts form a group. A group is one student

@@ -1,4 +1,5 @@
-//! The guesses that were made while reading the submissions of a class of students, as sentences for the teacher.
+//! The guesses that were made while reading the submissions of a class of students, as sentences
+//! for the teacher.
 
 use crate::markup::Lang;
 use switchyard_base::hint::truncate_chars;

@@ -1,5 +1,5 @@
-//! Extracts students' names and completion codes (proofs of a solved exercise) from pasted text: rows without a header, a list, a chat, or
-//! whole emails.
+//! Extracts students' names and completion codes (proofs of a solved exercise) from pasted text:
+//! rows without a header, a list, a chat, or whole emails.
 //!
 //! A code belongs to the student named on the rest of its line, or on the line above if the code is
 //! alone. In an email, it belongs to the sender. A code that an email client wrapped is rejoined if

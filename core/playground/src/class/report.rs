@@ -1,4 +1,6 @@
-//! Formats the results of a class of students as tables and CSV: one row per completion code (the text that a student submits as proof of solving an exercise), or a gradebook with one row per student.
+//! Formats the results of a class of students as tables and CSV: one row per completion code (the
+//! text that a student submits as proof of solving an exercise), or a gradebook with one row per
+//! student.
 
 use super::{ClassEntry, CodeVerdict, GradedClass};
 use crate::markup::{Markup, element, table, table_row, text_element};
@@ -122,7 +124,8 @@ impl GradedClass {
             .collect()
     }
 
-    /// Returns the notes on what was guessed while reading the submissions, followed by the table of [`Self::rows`], as markup for a web page.
+    /// Returns the notes on what was guessed while reading the submissions, followed by the table
+    /// of [`Self::rows`], as markup for a web page.
     pub fn table(&self) -> Markup {
         let rows = self.rows();
         let styled_row = |(entry, cells): (&ClassEntry, &Vec<String>)| {

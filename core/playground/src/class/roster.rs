@@ -1,4 +1,5 @@
-//! Identifies the students of a class, and the owner of the student ID embedded in a completion code (the proof that an exercise was solved).
+//! Identifies the students of a class, and the owner of the student ID embedded in a completion
+//! code (the proof that an exercise was solved).
 
 use super::id::{self, ParsedId, comparison_key};
 use super::matching::{find_possible_duplicates, group_by_key, match_rows};
@@ -130,14 +131,19 @@ impl Roster {
         let mut merged_counts = vec![0; self.students.len()];
         for (row, &number) in rows.iter().zip(&self.student_of_row) {
             let student = &self.students[number];
-            let is_identified_by_path = matches!(row.origin, IdentitySource::File | IdentitySource::Submission);
+            let is_identified_by_path =
+                matches!(row.origin, IdentitySource::File | IdentitySource::Submission);
             if !student.moodle_participant.is_empty() {
                 notes.add(NoteKind::MoodleParticipant, "");
             } else if is_identified_by_path || row.origin == IdentitySource::NameList {
                 merged_counts[number] += if is_identified_by_path { row.answer_count } else { 1 };
                 if merged_counts[number] > 1 {
                     notes.add(
-                        if is_identified_by_path { NoteKind::MergedByPath } else { NoteKind::MergedByName },
+                        if is_identified_by_path {
+                            NoteKind::MergedByPath
+                        } else {
+                            NoteKind::MergedByName
+                        },
                         student.label(),
                     );
                 }
@@ -152,7 +158,8 @@ impl Roster {
         }
     }
 
-    /// Empties a field wherever several students have the same value, because a course system imports grades by that value.
+    /// Empties a field wherever several students have the same value, because a course system
+    /// imports grades by that value.
     fn remove_shared(
         &mut self,
         field: fn(&mut Student) -> &mut String,

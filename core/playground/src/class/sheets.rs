@@ -1,4 +1,6 @@
-//! Reads students' attempts at an exercise from a text: chooses among the sheets of a workbook, and reads each as a table or as a list. A workbook arrives as CSV in which a `SHEET_MARKER` line starts each sheet.
+//! Reads students' attempts at an exercise from a text: chooses among the sheets of a workbook, and
+//! reads each as a table or as a list. A workbook arrives as CSV in which a `SHEET_MARKER` line
+//! starts each sheet.
 
 use super::exported_table::{AnswerPredicate, Attempt, Table};
 use super::headings::look_up_heading;
@@ -7,7 +9,8 @@ use super::student::{IdentitySource, Student};
 use super::{pasted, totals};
 use switchyard_import::table::SHEET_MARKER;
 
-/// Returns the attempts in any text, without summary rows such as totals. Guesses about the text's layout are recorded in `notes`.
+/// Returns the attempts in any text, without summary rows such as totals. Guesses about the text's
+/// layout are recorded in `notes`.
 pub fn read_attempts(text: &str, is_answer: AnswerPredicate, notes: &mut Notes) -> Vec<Attempt> {
     let mut attempts = if text.starts_with(SHEET_MARKER) {
         read_workbook(text, is_answer, notes)
@@ -42,7 +45,8 @@ pub fn is_class_table(text: &str, is_answer: AnswerPredicate) -> bool {
         .filter(Table::has_student_column)
         .flat_map(|table| table.attempts(is_answer))
         .collect();
-    // One student may write "Name, …" and "Code, …" on lines of their own. The supposed student names are then column headings.
+    // One student may write "Name, …" and "Code, …" on lines of their own. The supposed student
+    // names are then column headings.
     let is_form = attempts.iter().any(|attempt| look_up_heading(attempt.student.label()).is_some());
     !is_form
         && attempts.iter().any(|attempt| attempt.has_answer(is_answer))
@@ -102,7 +106,8 @@ fn read_workbook(text: &str, is_answer: AnswerPredicate, notes: &mut Notes) -> V
     all_attempts
 }
 
-/// Reads a pasted list or email of names and answer codes (encoded submissions), one attempt per line.
+/// Reads a pasted list or email of names and answer codes (encoded submissions), one attempt per
+/// line.
 fn read_list(text: &str) -> Vec<Attempt> {
     let origin =
         if pasted::is_mail(text) { IdentitySource::Mail } else { IdentitySource::NameList };

@@ -97,7 +97,9 @@ impl Student {
 }
 
 impl RosterRow {
-    /// Replaces the written id by `id`, and empties the parts that identify nobody, with warnings for the teacher in `notes`. Returns the text of an id that a spreadsheet has rounded ([`ParsedId::Rounded`]), if the row has one.
+    /// Replaces the written id by `id`, and empties the parts that identify nobody, with warnings
+    /// for the teacher in `notes`. Returns the text of an id that a spreadsheet has rounded
+    /// ([`ParsedId::Rounded`]), if the row has one.
     pub(super) fn normalise_identity(&mut self, id: ParsedId, notes: &mut Notes) -> Option<String> {
         let is_from_table_or_list =
             matches!(self.origin, IdentitySource::TableWithIds | IdentitySource::NameList);

@@ -1,4 +1,5 @@
-//! Recognises the rows, such as "Total", that a teacher or a course system adds below the students in an exported table of answers.
+//! Recognises the rows, such as "Total", that a teacher or a course system adds below the students
+//! in an exported table of answers.
 
 use super::exported_table::Attempt;
 use super::student::IdentitySource;
@@ -14,12 +15,15 @@ const COMMON_NAMES: &str = "max|min";
 const QUALIFIERS: &str =
     "grand|class|group|overall|number|of|students|responses|submitted|solved|score|points|人";
 
-/// Returns the label of a row, read as a student's `Attempt`, if it really sums up other rows. The caller has checked that the row holds no answer.
+/// Returns the label of a row, read as a student's `Attempt`, if it really sums up other rows. The
+/// caller has checked that the row holds no answer.
 pub fn summary_label(
     Attempt { student, origin: identity_source, .. }: &Attempt,
     follows_summary: bool,
 ) -> Option<&str> {
-    if student.mail.contains('@') || matches!(identity_source, IdentitySource::Mail | IdentitySource::File) {
+    if student.mail.contains('@')
+        || matches!(identity_source, IdentitySource::Mail | IdentitySource::File)
+    {
         return None;
     }
     // The label may be in the column of ids, with a count in that of names.

@@ -1,6 +1,8 @@
 //! The scheduling decisions that a student makes when solving an exercise by hand.
 //!
-//! The decisions are derived from the Gantt bars of a finished schedule. They provide the worked solution, and show where a tie had to be broken. They ignore I/O and context switches; if the exercise's job table has those, the decisions are not printed and only estimate the ties.
+//! The decisions are derived from the Gantt bars of a finished schedule. They provide the worked
+//! solution, and show where a tie had to be broken. They ignore I/O and context switches; if the
+//! exercise's job table has those, the decisions are not printed and only estimate the ties.
 
 use crate::jobs::{Discipline, Job, Schedule, SchedulingMethod, SchedulingRules};
 use switchyard_base::clock::Time;

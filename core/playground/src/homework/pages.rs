@@ -63,8 +63,11 @@ pub fn answer_page(homework: &Homework, sheet: &Sheet) -> Markup {
     let section = |(method, solution): (&SchedulingMethod, &Solution)| {
         let mut content = vec![gantt(lang, jobs, solution)];
         let schedule = &solution.schedule;
-        let has_no_io_or_switch_time = !sheet.job_set.has_io() && homework.settings.context_switch.is_zero();
-        content.extend(decision_list(lang, *method, jobs, schedule).filter(|_| has_no_io_or_switch_time));
+        let has_no_io_or_switch_time =
+            !sheet.job_set.has_io() && homework.settings.context_switch.is_zero();
+        content.extend(
+            decision_list(lang, *method, jobs, schedule).filter(|_| has_no_io_or_switch_time),
+        );
         content.push(results_table(lang, worked_solution(lang, &sheet.job_set, schedule)));
         policy_section(homework, *method, content)
     };

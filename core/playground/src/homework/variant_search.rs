@@ -1,4 +1,7 @@
-//! Searches for variants of a CPU scheduling homework, one for each student's sheet, by a random walk. It starts at the teacher's table of jobs, changes one or two numbers, and keeps the change if the difficulty is the same. Independent random tables would rarely match the difficulty under several policies at once.
+//! Searches for variants of a CPU scheduling homework, one for each student's sheet, by a random
+//! walk. It starts at the teacher's table of jobs, changes one or two numbers, and keeps the change
+//! if the difficulty is the same. Independent random tables would rarely match the difficulty under
+//! several policies at once.
 //!
 //! Jobs keep their names and arrival order, and the first arrival is fixed. Bursts, the span of the
 //! arrivals and relative deadlines stay in the table's ranges, widened by a quarter. The sum of the
@@ -82,7 +85,10 @@ impl VariantSearch {
         let ends_alike = |(a, b): (&Solution, &Solution)| {
             a.schedule.times.iter().zip(&b.schedule.times).all(|(a, b)| a.end == b.end)
         };
-        !self.used_solutions.iter().any(|earlier_sheet| earlier_sheet.iter().zip(&self.solutions).any(ends_alike))
+        !self
+            .used_solutions
+            .iter()
+            .any(|earlier_sheet| earlier_sheet.iter().zip(&self.solutions).any(ends_alike))
     }
 
     fn try_a_change(&mut self) {

@@ -6,7 +6,8 @@ use super::{
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::order::Sort as _;
 use switchyard_scenario::{
-    Additions, IoBurst, NodeSpec, Policies, Problem, RunConfig, Scenario, Source, TaskSpec, VERSION,
+    AddedScenarioKeys, IoBurst, NodeSpec, Policies, Problem, RunConfig, Scenario, Source, TaskSpec,
+    VERSION,
 };
 use switchyard_session::session::Session;
 use switchyard_world::view::TaskPhase;
@@ -65,7 +66,8 @@ impl JobSet {
             name: Some(job.name.clone()),
             arrival: job.arrival,
             work: job.burst,
-            // Negate the priority here instead of using the policy's `larger_first`, to match share links from earlier releases.
+            // Negate the priority here instead of using the policy's `larger_first`, to match share
+            // links from earlier releases.
             priority: Some(
                 job.priority.map_or(LOWEST_PRIORITY, |priority| self.signed_priority(priority)),
             ),
@@ -80,7 +82,7 @@ impl JobSet {
             policies: Policies { queue: method.policy(&self.settings), ..Policies::default() },
             ..Scenario::default()
         };
-        let mut additions = Additions::default();
+        let mut additions = AddedScenarioKeys::default();
         additions.context_switch = self.settings.context_switch;
         self.io
             .iter()

@@ -1,4 +1,5 @@
-//! The CPU scheduling disciplines that operating systems exams ask for, and the settings on which their questions differ.
+//! The CPU scheduling disciplines that operating systems exams ask for, and the settings on which
+//! their questions differ.
 
 use super::table::{self, format_micros, parse_micros};
 use super::{Discipline, SchedulingRules};
@@ -105,7 +106,8 @@ impl Settings {
                 .filter(|(is_set, _)| *is_set)
                 .map(|(_, suffix)| *suffix)
                 .collect::<String>();
-        let with_levels = format!("{link_value};levels={}", FeedbackLevel::format_all(&self.levels));
+        let with_levels =
+            format!("{link_value};levels={}", FeedbackLevel::format_all(&self.levels));
         if with_levels.len() > LINK_VALUE_BYTES_MAX || self.levels == Self::from(self.rules).levels
         {
             link_value
@@ -248,7 +250,8 @@ impl SchedulingMethod {
         }
     }
 
-    /// Returns the closest discipline: one that needs the same columns in the table of jobs, and preempts similarly.
+    /// Returns the closest discipline: one that needs the same columns in the table of jobs, and
+    /// preempts similarly.
     pub fn closest_discipline(self) -> Discipline {
         match self {
             Self::Basic(discipline) => discipline,

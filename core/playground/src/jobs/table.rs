@@ -1,6 +1,7 @@
 //! Converts between jobs and the text cells of the table that a user types or pastes.
 //!
-//! Invalid text stays in its cell and is reported with a reason. Rows without a burst (the CPU time needed) are skipped until they have one.
+//! Invalid text stays in its cell and is reported with a reason. Rows without a burst (the CPU time
+//! needed) are skipped until they have one.
 
 mod paste;
 
@@ -212,7 +213,9 @@ pub fn split_pasted_rows(text: &str) -> Vec<Row> {
 /// The older name of [`split_pasted_rows`].
 pub use self::split_pasted_rows as pasted;
 
-/// Encodes `rules` compactly for a share link, such as `3;after;larger`: a quantum of 3, an arrival queues after a job whose quantum ends at the same time, and the larger priority number goes first.
+/// Encodes `rules` compactly for a share link, such as `3;after;larger`: a quantum of 3, an arrival
+/// queues after a job whose quantum ends at the same time, and the larger priority number goes
+/// first.
 pub fn encode_rules(rules: &SchedulingRules) -> String {
     let after = if rules.arrival_first { "" } else { ";after" };
     let larger = if rules.larger_first { ";larger" } else { "" };

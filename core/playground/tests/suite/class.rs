@@ -1,4 +1,5 @@
-//! Grading a class of students: pasted names and completion codes (strings that prove that an exercise was solved), their verdicts, and the CSV output.
+//! Grading a class of students: pasted names and completion codes (strings that prove that an
+//! exercise was solved), their verdicts, and the CSV output.
 
 use switchyard_playground::class::{CodeVerdict, GradedClass};
 use switchyard_playground::markup::Lang;

@@ -11,7 +11,8 @@ use switchyard_playground::jobs::{Discipline, JobSet, Schedule, SchedulingMethod
 const FCFS: SchedulingMethod = SchedulingMethod::Basic(Discipline::Fcfs);
 const SRTF: SchedulingMethod = SchedulingMethod::Basic(Discipline::Srtf);
 
-/// Parses a job table. `settings` is written as in a link: the quantum, then options separated by `;`.
+/// Parses a job table. `settings` is written as in a link: the quantum, then options separated by
+/// `;`.
 fn job_set(rows: &[Row], settings: &str) -> JobSet {
     let (parsed_table, io) = table::parse_jobs_with_io(rows);
     assert_eq!(parsed_table.faults, []);

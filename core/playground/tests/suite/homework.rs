@@ -1,4 +1,5 @@
-//! Homework sheets, which are per-student variations of a teacher's table of jobs: they stay as they were handed out, are as difficult as the table, and their answers show the working.
+//! Homework sheets, which are per-student variations of a teacher's table of jobs: they stay as
+//! they were handed out, are as difficult as the table, and their answers show the working.
 
 use serde_json::Value;
 use switchyard_playground::homework::{Homework, HomeworkOptions};

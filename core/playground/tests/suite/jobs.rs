@@ -45,12 +45,15 @@ fn mean_times_match_a_manual_calculation() {
     assert_eq!(means_under(Discipline::Sjf, rules), [8.2, 13.8, 8.2]);
     assert_eq!(means_under(Discipline::Srtf, rules), [6.6, 12.2, 4.4]);
     assert_eq!(means_under(Discipline::RoundRobin, rules), [14.6, 20.2, 4.6]);
-    // Without `arrival_first`, a job that arrives as a quantum ends queues behind the preempted job.
-    assert_eq!(means_under(Discipline::RoundRobin, SchedulingRules { arrival_first: false, ..rules })[2],
+    // Without `arrival_first`, a job that arrives as a quantum ends queues behind the preempted
+    // job.
+    assert_eq!(
+        means_under(Discipline::RoundRobin, SchedulingRules { arrival_first: false, ..rules })[2],
         5.2
     );
     assert_eq!(means_under(Discipline::Priority, rules), [10.6, 16.2, 10.6]);
-    // The largest priority number first: after P1 come P5, P3, P4 and P2, which have waited 4, 8, 16 and 23.
+    // The largest priority number first: after P1 come P5, P3, P4 and P2, which have waited 4, 8,
+    // 16 and 23.
     assert_eq!(
         means_under(Discipline::Priority, SchedulingRules { larger_first: true, ..rules })[0],
         10.2

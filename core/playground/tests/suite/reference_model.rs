@@ -1,4 +1,5 @@
-//! A naive tick-by-tick model of one processor that shares no code with the simulator. Both must give the same schedule for random tables of jobs.
+//! A naive tick-by-tick model of one processor that shares no code with the simulator. Both must
+//! give the same schedule for random tables of jobs.
 //!
 //! Each tick handles arrivals, then I/O completions, then the end of a burst or quantum, and then
 //! picks a job. If the expired job queues before arrivals, the end of a quantum is handled first.
@@ -55,7 +56,9 @@ impl Model<'_> {
         bursts.map(|burst| if let Burst::Cpu(ticks) = burst { *ticks as i64 } else { 0 }).sum()
     }
 
-    /// Returns the value that selection and preemption compare. Smaller values run first. With `next_burst`, SJF and SRTF compare only the next CPU burst, and with `larger_first`, a larger priority number wins.
+    /// Returns the value that selection and preemption compare. Smaller values run first. With
+    /// `next_burst`, SJF and SRTF compare only the next CPU burst, and with `larger_first`, a
+    /// larger priority number wins.
     fn key(&self, job: usize) -> i64 {
         match self.method.closest_discipline() {
             _ if self.method == SchedulingMethod::Feedback => self.jobs[job].level as i64,

@@ -1,7 +1,9 @@
 //! Controlled delay, RFC 8289: drops at the head of a queue whose delay has been above `target` for
 //! a whole `interval`.
 //!
-//! Further drops follow at `interval` / √count. The count resumes if the last episode of drops ended less than 16 intervals ago. A request with at most one other behind it is never dropped. The rule is made for senders that slow down, which open-loop clients do not.
+//! Further drops follow at `interval` / √count. The count resumes if the last episode of drops
+//! ended less than 16 intervals ago. A request with at most one other behind it is never dropped.
+//! The rule is made for senders that slow down, which open-loop clients do not.
 
 use super::{Admitter, QueueHead};
 use switchyard_base::clock::{Duration, Time};

@@ -1,4 +1,5 @@
-//! Leaky bucket as a queue: attempts (requests and their retries) leave the gateway evenly, 1 / `rate` apart.
+//! Leaky bucket as a queue: attempts (requests and their retries) leave the gateway evenly, 1 /
+//! `rate` apart.
 //!
 //! Turner, *New Directions in Communications* (1986). An attempt that would have to wait is
 //! rejected if `queue` others are already waiting. An attempt that leaves at the current instant
@@ -63,7 +64,7 @@ mod tests {
 
     #[test]
     fn queue_slot_is_freed_when_an_attempt_leaves() {
-// An arrival is (time in ms, queue length, priority). `+` means admitted and `-` rejected.
+        // An arrival is (time in ms, queue length, priority). `+` means admitted and `-` rejected.
         assert_eq!(
             admission_pattern(
                 "leaky_bucket: {rate: 10, queue: 1}",

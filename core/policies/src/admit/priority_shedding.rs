@@ -1,4 +1,5 @@
-//! Shedding by priority: the less important a client's attempt at a request, the shorter the queue at which it is refused.
+//! Shedding by priority: the less important a client's attempt at a request, the shorter the queue
+//! at which it is refused.
 //!
 //! Beyer et al., *Site Reliability Engineering*, chapter 21, on criticality. Priority 0 and below
 //! is refused at `limit`, and each further level at half the length of the one before. A share
@@ -61,7 +62,8 @@ mod tests {
 
     #[test]
     fn low_priorities_are_shed_first_except_for_the_reserve() {
-        // An arrival is (time in ms, queue length, priority), and every random draw is 0.5. `+` is admitted and `-` rejected.
+        // An arrival is (time in ms, queue length, priority), and every random draw is 0.5. `+` is
+        // admitted and `-` rejected.
         let arrivals = [(0, 9, 1), (0, 10, 1), (0, 10, 0), (0, 20, -5), (0, 0, 99)];
         assert_eq!(admission_pattern("priority_shedding", &arrivals), "+-+-+");
         assert_eq!(admission_pattern("priority_shedding: {reserve: 0.6}", &arrivals), "+++-+");

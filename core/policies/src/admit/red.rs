@@ -51,7 +51,8 @@ impl Red {
 }
 
 impl Admitter for Red {
-    /// Admits the arrival with a delay of 0, or sheds it. `arrival.queue` is the queue length, and `arrival.draw` a random number in [0, 1).
+    /// Admits the arrival with a delay of 0, or sheds it. `arrival.queue` is the queue length, and
+    /// `arrival.draw` a random number in [0, 1).
     fn admit(&mut self, arrival: &Arrival) -> Result<f64, Failure> {
         self.average += self.weight * (f64::from(arrival.queue) - self.average);
         if self.average < self.random_drop_range.start {
@@ -82,7 +83,7 @@ mod tests {
 
     #[test]
     fn the_count_spaces_drops_evenly() {
-// An arrival is (time in ms, queue length, priority). `+` means admitted and `-` rejected.
+        // An arrival is (time in ms, queue length, priority). `+` means admitted and `-` rejected.
         assert_eq!(
             admission_pattern("red: {weight: 1, max_p: 0.5}", &[(0, 10, 0); 10]),
             "+++-++-++-"

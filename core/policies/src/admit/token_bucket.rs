@@ -77,7 +77,8 @@ mod tests {
 
     #[test]
     fn fractional_refills_add_up_to_a_whole_token() {
-        // Each arrival is (time in ms, queue length, priority). In the pattern, `+` is admitted and `-` rejected.
+        // Each arrival is (time in ms, queue length, priority). In the pattern, `+` is admitted and
+        // `-` rejected.
         let arrivals: Vec<_> = (0..=10).map(|step| (step * 10, 0, 0)).collect();
         assert_eq!(
             admission_pattern("token_bucket: {rate: 10, burst: 1}", &arrivals),

@@ -64,7 +64,9 @@ impl Balancer for BoundedLoad {
         let eligible = || nodes.iter().filter(|node| node.eligible);
         let unfinished_tasks = eligible().map(|node| u64::from(node.active)).sum::<u64>() + 1;
         let weight = eligible().map(|node| u64::from(node.weight.max(1))).sum::<u64>();
-        let bound = |node: &NodeState| load_bound(self.factor, unfinished_tasks, node.weight.max(1), weight);
+        let bound = |node: &NodeState| {
+            load_bound(self.factor, unfinished_tasks, node.weight.max(1), weight)
+        };
         let is_below_bound = |node: &NodeState| u64::from(node.active) < bound(node);
         let mut seen = vec![false; nodes.len()];
         for id in self.ring.walk(request, nodes) {
@@ -73,7 +75,7 @@ impl Balancer for BoundedLoad {
                 continue;
             }
             // Report the node's load, in thousandths of its bound, to explain the decision.
-cx.record_candidate(id, (u64::from(node.active) * 1_000 / bound(node).max(1)) as i64);
+            cx.record_candidate(id, (u64::from(node.active) * 1_000 / bound(node).max(1)) as i64);
             if is_below_bound(node) {
                 return Some(id);
             }

@@ -25,7 +25,8 @@ struct Geo;
 
 impl Balancer for Geo {
     fn pick(&mut self, cx: &mut Context, request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
-        // The best node so far, ranked by distance and then by its number of unfinished (`active`) tasks.
+        // The best node so far, ranked by distance and then by its number of unfinished (`active`)
+        // tasks.
         let mut best: Option<((Duration, u32), NodeId)> = None;
         for node in nodes.iter().filter(|node| node.eligible) {
             let distance = (cx.distance)(request.region, node.region);

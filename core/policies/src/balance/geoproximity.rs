@@ -88,7 +88,8 @@ mod tests {
         }
     }
 
-    /// The regions of the test harness `BalancerDriver` lie 100 km apart on a line, and have no coordinates from region 5 on.
+    /// The regions of the test harness `BalancerDriver` lie 100 km apart on a line, and have no
+    /// coordinates from region 5 on.
     #[test]
     fn picks_the_nearest_and_treats_missing_coordinates_as_farthest() {
         let mut driver = BalancerDriver::new("geoproximity");

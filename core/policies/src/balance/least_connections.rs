@@ -1,6 +1,10 @@
 //! Least connections: the node with the fewest unfinished tasks for its weight.
 //!
-//! nginx, `ngx_http_upstream_least_conn`. The ratios active / weight are compared by multiplying crosswise, so without rounding. Among nodes that tie for the smallest ratio one step of the smooth weighted round robin decides, with the tied nodes alone taking part; its credits (nginx's current weights) are kept between picks. A single best node does not touch them. nginx's lowering of a weight after errors is left out.
+//! nginx, `ngx_http_upstream_least_conn`. The ratios active / weight are compared by multiplying
+//! crosswise, so without rounding. Among nodes that tie for the smallest ratio one step of the
+//! smooth weighted round robin decides, with the tied nodes alone taking part; its credits (nginx's
+//! current weights) are kept between picks. A single best node does not touch them. nginx's
+//! lowering of a weight after errors is left out.
 
 use super::smooth_weighted_round_robin::RoundRobinState;
 use super::tiers::{self, LoadTiers};
@@ -27,7 +31,8 @@ const SCANS_BEFORE_INDEXING: u32 = 32;
 #[derive(Clone, Default)]
 struct LeastConnections {
     round_robin: RoundRobinState,
-    /// Index that groups the nodes into tiers of equal load and weight. While it exists, it holds the credits instead of `round_robin`.
+    /// Index that groups the nodes into tiers of equal load and weight. While it exists, it holds
+    /// the credits instead of `round_robin`.
     index: Option<LoadTiers>,
     scan_count: u32,
 }

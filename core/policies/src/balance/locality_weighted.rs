@@ -8,7 +8,9 @@
 //! proportionally. If the overall health is below 100 and fewer than `healthy_panic_threshold`
 //! percent of the nodes are up, regions are ignored and all remaining nodes share the load.
 //!
-//! In that panic mode Envoy also sends to nodes that are down, but this scheduler rejects such assignments. Envoy configures a region's weight separately; here it is the sum of the weights of its nodes in service.
+//! In that panic mode Envoy also sends to nodes that are down, but this scheduler rejects such
+//! assignments. Envoy configures a region's weight separately; here it is the sum of the weights of
+//! its nodes in service.
 
 use super::locality::{
     HEALTHY_PANIC_THRESHOLD, Locality, OVERPROVISIONING_FACTOR, factor_to_percent, health_percent,

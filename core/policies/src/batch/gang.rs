@@ -5,7 +5,8 @@
 //! member, two can each hold a part of the slots for ever. At one instant slots are freed before
 //! any are taken. Left out: time slices, reservations, and members of different sizes.
 //!
-//! Only the exercise solver (`solve`) uses this; a simulation admits its gangs through its own batch scheduler.
+//! Only the exercise solver (`solve`) uses this; a simulation admits its gangs through its own
+//! batch scheduler.
 
 use switchyard_base::clock::{Duration, Time};
 

@@ -23,7 +23,8 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
     params: &[
         PERIOD,
         // Key, minimum, default and help text.
-        Param::millis("fail",
+        Param::millis(
+            "fail",
             1,
             15_000,
             "How long a counter may stay unchanged: updates take about log n periods to spread.",

@@ -20,7 +20,7 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
     measure: ScoreUnit::Ratio, // Unused: the policy scores no candidates.
     params: &[
         HEARTBEAT,
-        Param::choice("formula", FORMULAS, "Formula used for φ."),
+        Param::choice("formula", PHI_FORMULA_NAMES, "Formula used for φ."),
         Param::real(
             "threshold",
             0.1,
@@ -46,13 +46,13 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
 };
 
 /// The names of the formulas for φ in scenario files.
-/*>>PHI_FORMULA_NAMES*/ pub const FORMULAS: &[&str] = &["akka", "exact_normal", "cassandra"];
+pub const PHI_FORMULA_NAMES: &[&str] = &["akka", "exact_normal", "cassandra"];
 const AKKA: usize = 0;
-/*>>EXACT_NORMAL*/ const EXACT: usize = 1;
+const EXACT_NORMAL: usize = 1;
 const CASSANDRA: usize = 2;
 
-/// Computes φ with the formula at index `formula` of [`FORMULAS`]. Akka's formula overflows to
-/// infinity, as it does in Akka.
+/// Computes φ with the formula at index `formula` of [`PHI_FORMULA_NAMES`]. Akka's formula
+/// overflows to infinity, as it does in Akka.
 pub fn phi(formula: usize, silence: f64, mean: f64, deviation: f64) -> f64 {
     let y = (silence - mean) / deviation;
     match formula {
@@ -132,7 +132,7 @@ impl Monitor for PhiAccrual {
     fn on_heartbeat(&mut self, _sent: Time, now: Time) -> bool {
         if let Some(last) = self
             .last_heartbeat
-            .filter(|_| self.formula == EXACT || (now.0 as f64) < self.deadline())
+            .filter(|_| self.formula == EXACT_NORMAL || (now.0 as f64) < self.deadline())
         {
             self.gaps.add(now.since(last).0 as i64);
         }

@@ -153,7 +153,7 @@ impl Member {
             self.forget_suspicions(cx.now);
         }
         // Report the refutation and its incarnation number to the simulation.
-cx.refutes = Some(answer.incarnation);
+        cx.refutes = Some(answer.incarnation);
         self.adopt(cx, member, answer);
     }
 
@@ -292,7 +292,8 @@ impl Membership for Swim {
         }
     }
 
-    /// Returns how strongly the control plane (the member `OBSERVER`) suspects `member`, from 0 to 1.
+    /// Returns how strongly the control plane (the member `OBSERVER`) suspects `member`, from 0
+    /// to 1.
     fn suspicion(&self, member: usize, now: Time) -> f64 {
         let entry = self.members.get(OBSERVER).and_then(|observer| observer.table.get(&member));
         entry.map_or(0.0, |(belief, since)| match belief.status {

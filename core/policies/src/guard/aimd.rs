@@ -9,7 +9,8 @@ use switchyard_base::clock::Duration;
 use switchyard_base::failure::Failure;
 use switchyard_base::policy::{Entry, Param, ScoreUnit};
 
-/// The policy's row in the table of client guards. It builds a [`Gate`], which permits or refuses each call.
+/// The policy's row in the table of client guards. It builds a [`Gate`], which permits or refuses
+/// each call.
 pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     key: "aimd",
     name: "Adaptive concurrency (AIMD)",

@@ -174,7 +174,8 @@ impl Gate for Breaker {
         Some(self.state)
     }
 
-    /// Returns `[current, maximum]` for display: failures among calls, time spent open, or trials sent.
+    /// Returns `[current, maximum]` for display: failures among calls, time spent open, or trials
+    /// sent.
     fn gauge_reading(&self, call: &Call) -> [f64; 2] {
         match self.state {
             Circuit::Closed => [self.totals.failed, self.totals.calls].map(f64::from),

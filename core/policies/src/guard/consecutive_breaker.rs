@@ -162,7 +162,8 @@ impl Gate for Breaker {
         Some(self.state)
     }
 
-    /// Returns `[current, total]` for display: failures while closed, seconds waited while open, and trial calls while half open.
+    /// Returns `[current, total]` for display: failures while closed, seconds waited while open,
+    /// and trial calls while half open.
     fn gauge_reading(&self, call: &Call) -> [f64; 2] {
         match self.state {
             Circuit::Closed if self.ratio > 0.0 => {
@@ -182,7 +183,7 @@ mod tests {
 
     #[test]
     fn a_success_starts_the_count_again_unless_a_ratio_decides() {
-// One call per second: `o` succeeds, `f` fails, and `-` in the result was refused.
+        // One call per second: `o` succeeds, `f` fails, and `-` in the result was refused.
         assert_eq!(
             permit_pattern("consecutive_breaker: {failures: 2, wait: 2s}", "ffofffoooo"),
             "ffofff--oo"

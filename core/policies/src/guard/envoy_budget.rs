@@ -50,7 +50,8 @@ impl Budget {
 impl Gate for Budget {
     fn permit(&mut self, call: &Call) -> Permit {
         let retries_in_flight = call.retrying;
-        Permit::refuse_if(call.retry && retries_in_flight >= self.retry_limit(call.in_flight),
+        Permit::refuse_if(
+            call.retry && retries_in_flight >= self.retry_limit(call.in_flight),
             Failure::BudgetSpent,
         )
     }

@@ -11,7 +11,8 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::failure::Failure;
 use switchyard_base::policy::{Entry, Param, ScoreUnit};
 
-/// This policy's row in the table of guards. A client consults the guard's `Gate` before it sends an attempt.
+/// This policy's row in the table of guards. A client consults the guard's `Gate` before it sends
+/// an attempt.
 pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     key: "finagle_budget",
     name: "Retry budget (Finagle)",
@@ -105,7 +106,8 @@ mod tests {
 
     #[test]
     fn five_requests_pay_for_a_retry_and_the_reserve_returns() {
-// One call per second: `o` is a successful request and `r` a failing retry. `-` marks a refused call.
+        // One call per second: `o` is a successful request and `r` a failing retry. `-` marks a
+        // refused call.
         assert_eq!(permit_pattern("finagle_budget: {reserve: 0}", "oooororr"), "oooo-or-");
         assert_eq!(permit_pattern("finagle_budget: {reserve: 0.5, ttl: 4s}", "rrrrrrr"), "rr--rr-");
     }

@@ -34,7 +34,8 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     build: |values| Box::new(Gradient::new(values)),
 };
 
-/// A concurrency limit that follows the gradient of the round-trip time. As a [`Gate`], it decides whether a client may send a call.
+/// A concurrency limit that follows the gradient of the round-trip time. As a [`Gate`], it decides
+/// whether a client may send a call.
 #[derive(Clone, Default)]
 pub struct Gradient {
     limit: u32,

@@ -16,7 +16,8 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     measure: ScoreUnit::Count, // Unused: the policy scores no candidates.
     params: &[
         // Key, minimum, maximum, default and help text.
-        Param::real("tokens",
+        Param::real(
+            "tokens",
             0.001,
             1e6,
             10.0,

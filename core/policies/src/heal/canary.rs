@@ -50,7 +50,8 @@ struct Canary {
 }
 
 impl Healer for Canary {
-    /// Starts a trial when a change of balancer is requested, counts its answers, and decides when its end is due.
+    /// Starts a trial when a change of balancer is requested, counts its answers, and decides when
+    /// its end is due.
     fn on(&mut self, cx: &mut Context, signal: Signal) {
         match signal {
             Signal::Change => {

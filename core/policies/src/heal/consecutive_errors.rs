@@ -56,7 +56,8 @@ impl Healer for Consecutive {
         }
     }
 
-    /// Returns the time of the next `Signal::Due`, the periodic check for ejections that have expired.
+    /// Returns the time of the next `Signal::Due`, the periodic check for ejections that have
+    /// expired.
     fn next(&self) -> Option<Time> {
         Some(self.ejections.next_sweep)
     }
@@ -80,7 +81,8 @@ mod tests {
                 },
             )
         });
-        // The log has the second and name of each action. `Withheld` is an ejection that the limit prevents.
+        // The log has the second and name of each action. `Withheld` is an ejection that the limit
+        // prevents.
         let log =
             remedy_log("consecutive_errors: {errors: 2, slow: 999ms, max_percent: 20}", &slow);
         assert_eq!(log, "1 Eject, 1 Withheld, 40 Return");

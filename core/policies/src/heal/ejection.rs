@@ -28,7 +28,8 @@ pub(super) struct Host {
     /// Earliest end of the host's ejection, if it is ejected. The host returns at the first sweep
     /// from then on.
     ejected_until: Option<Time>,
-    /// The length of the host's ejection, in multiples of the base time. Sweeps lower it while the host is not ejected.
+    /// The length of the host's ejection, in multiples of the base time. Sweeps lower it while the
+    /// host is not ejected.
     multiplier: u64,
     /// The number of responses from the host since the last sweep, if the detector counts them.
     pub answers: u32,
@@ -38,9 +39,9 @@ pub(super) struct Host {
 #[derive(Clone)]
 pub(super) struct Ejections {
     interval: Duration,
-    /*>>base_ejection_time*/ base: Duration,
-    /*>>max_ejection_time*/ cap: Duration,
-    /*>>max_ejected_percent*/ percent: f64,
+    base_ejection_time: Duration,
+    max_ejection_time: Duration,
+    max_ejected_percent: f64,
     pub slow_threshold: Duration,
     pub hosts: Vec<Host>,
     pub next_sweep: Time,
@@ -56,9 +57,9 @@ impl Ejections {
         let slow_threshold = values.duration("slow");
         Self {
             interval,
-            base,
-            cap,
-            percent: values.real("max_percent"),
+            base_ejection_time: base,
+            max_ejection_time: cap,
+            max_ejected_percent: values.real("max_percent"),
             slow_threshold,
             hosts: Vec::new(),
             next_sweep: Time::ZERO + interval,
@@ -71,16 +72,18 @@ impl Ejections {
         Some(&mut self.hosts[node.index()]).filter(|host| host.ejected_until.is_none())
     }
 
-    /// Adds the ejection of `node` to `cx.remedies`, the actions for the simulation to take. Reports it as withheld instead if too many workers would be ejected.
+    /// Adds the ejection of `node` to `cx.remedies`, the actions for the simulation to take.
+    /// Reports it as withheld instead if too many workers would be ejected.
     pub fn eject(&mut self, cx: &mut Context, node: NodeId) {
         let ejected_count =
             1 + self.hosts.iter().filter(|host| host.ejected_until.is_some()).count();
-        if ejected_count as f64 * 100.0 > self.percent * cx.nodes as f64 {
+        if ejected_count as f64 * 100.0 > self.max_ejected_percent * cx.nodes as f64 {
             return cx.remedies.push(Remedy::Withheld { node });
         }
         let host = &mut self.hosts[node.index()];
         host.multiplier += 1;
-        let length = Duration(self.base.0.saturating_mul(host.multiplier)).min(self.cap);
+        let length = Duration(self.base_ejection_time.0.saturating_mul(host.multiplier))
+            .min(self.max_ejection_time);
         host.ejected_until = Some(cx.now + length);
         cx.remedies.push(Remedy::Eject { node, length });
     }

@@ -77,8 +77,9 @@ mod tests {
 
     #[test]
     fn migration_starts_when_the_imbalance_reaches_the_gap() {
-        // The log has the second and name of each corrective action, for workers with 0 to 12 tasks.
-assert_eq!(remedy_log("migrate: {interval: 40s, gap: 12}", &[]), "40 Migrate, 80 Migrate");
+        // The log has the second and name of each corrective action, for workers with 0 to 12
+        // tasks.
+        assert_eq!(remedy_log("migrate: {interval: 40s, gap: 12}", &[]), "40 Migrate, 80 Migrate");
         assert_eq!(remedy_log("migrate: {gap: 13}", &[]), "");
     }
 }

@@ -40,7 +40,8 @@ mod tests {
     #[test]
     fn the_first_loss_is_forgiven() {
         let losses = [1, 2].map(|times| (times.into(), Signal::Lost { task: TaskId(0), times }));
-        // The losses occur at seconds 1 and 2. The log has the second and name of each action taken.
+        // The losses occur at seconds 1 and 2. The log has the second and name of each action
+        // taken.
         assert_eq!(remedy_log("quarantine", &losses), "2 Quarantine");
     }
 }

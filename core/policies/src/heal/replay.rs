@@ -1,10 +1,13 @@
-//! A driver that runs one self-healing rule on a list of signals, which are events such as a worker going down.
+//! A driver that runs one self-healing rule on a list of signals, which are events such as a worker
+//! going down.
 
 use super::{Context, Healer, Remedy, Signal};
 use switchyard_base::clock::Time;
 use switchyard_base::ids::NodeId;
 
-/// Feeds timed `signals` to `rule` outside a simulation, and returns its remedies (the actions that it requests). `loads` holds each worker's task count. Signals come before the rule's own timer, [`Signal::Due`], at the same instant.
+/// Feeds timed `signals` to `rule` outside a simulation, and returns its remedies (the actions that
+/// it requests). `loads` holds each worker's task count. Signals come before the rule's own timer,
+/// [`Signal::Due`], at the same instant.
 pub fn replay_signals(
     rule: &mut dyn Healer,
     loads: &[(NodeId, u32)],
@@ -15,7 +18,8 @@ pub fn replay_signals(
     let mut remedies = Vec::new();
     loop {
         let timer_at = rule.next().unwrap_or(Time::NEVER);
-        let (now, signal) = signals.next_if(|&(at, _)| at <= timer_at).unwrap_or((timer_at, Signal::Due));
+        let (now, signal) =
+            signals.next_if(|&(at, _)| at <= timer_at).unwrap_or((timer_at, Signal::Due));
         if now > until {
             return remedies;
         }

@@ -94,7 +94,7 @@ impl Healer for SuccessRate {
                 }
             }
             // The time of the next sweep has come.
-Signal::Due => {
+            Signal::Due => {
                 self.ejections.sweep(cx);
                 let counts: Vec<_> = self
                     .ejections

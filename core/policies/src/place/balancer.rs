@@ -1,9 +1,9 @@
 //! The default placement rule, which leaves the choice to the load balancer.
 //!
-//! Late binding (keeping tasks in a central queue) works as in a batch system's default: the head of the queue is dispatched as soon
-//! as some node has capacity for it, and the balancer chooses the node. The balancer sees one task
-//! and not the rest of the queue. The simulation calls the balancer directly, so this rule never
-//! places anything itself.
+//! Late binding (keeping tasks in a central queue) works as in a batch system's default: the head
+//! of the queue is dispatched as soon as some node has capacity for it, and the balancer chooses
+//! the node. The balancer sees one task and not the rest of the queue. The simulation calls the
+//! balancer directly, so this rule never places anything itself.
 
 use super::{Context, NodeState, Placement, Placer, Request};
 use switchyard_base::policy::{Entry, ScoreUnit};

@@ -27,7 +27,9 @@ mod tests {
     use crate::place::graph_planner::placed_nodes;
     use switchyard_base::ids::NodeId;
 
-    /// `placed_nodes` returns the node of each task of a three-task test graph, on a slow node 0 and a fast node 1. Tasks 1 and 2 form the critical path, of length 6.25, and stay on the fast node. Task 0 would end there at 6.7 s, so it runs on the slow node and ends at 6.4 s.
+    /// `placed_nodes` returns the node of each task of a three-task test graph, on a slow node 0
+    /// and a fast node 1. Tasks 1 and 2 form the critical path, of length 6.25, and stay on the
+    /// fast node. Task 0 would end there at 6.7 s, so it runs on the slow node and ends at 6.4 s.
     #[test]
     fn the_critical_path_stays_on_the_fast_node() {
         assert_eq!(placed_nodes("cpop"), [0, 1, 1].map(NodeId));

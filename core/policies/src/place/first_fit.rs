@@ -38,7 +38,7 @@ impl Placer for FirstFit {
         self.order.task_indices(waiting, nodes).into_iter().find_map(|task| {
             let node = nodes.iter().find(|node| node.can_take(&waiting[task]))?.id;
             // The score in the trace is the node's turn: its position in the order, from 1.
-cx.record_candidate(node, i64::from(node.0) + 1);
+            cx.record_candidate(node, i64::from(node.0) + 1);
             Some(Placement { task, node })
         })
     }

@@ -73,6 +73,6 @@ mod tests {
         assert_eq!(candidates[1].score, 2_000_000);
         assert_eq!(candidates[0].score, 2_000_000);
         // The plan is proved optimal.
-assert_eq!(candidates[0].verdict, CandidateVerdict::Proved);
+        assert_eq!(candidates[0].verdict, CandidateVerdict::Proved);
     }
 }

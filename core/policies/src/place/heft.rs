@@ -26,9 +26,9 @@ mod tests {
     use crate::place::graph_planner::placed_nodes;
     use switchyard_base::ids::NodeId;
 
-    /// In the three-task graph of `placed_nodes`, the ranks are 4.8, 6.25 and 0.75. The fast node runs task 1 until 3 s and then task 0 until
-    /// 6.2 s, which is sooner than the slow node would finish it. Task 2 therefore ends sooner on
-    /// the slow node, at 5 s.
+    /// In the three-task graph of `placed_nodes`, the ranks are 4.8, 6.25 and 0.75. The fast node
+    /// runs task 1 until 3 s and then task 0 until 6.2 s, which is sooner than the slow node would
+    /// finish it. Task 2 therefore ends sooner on the slow node, at 5 s.
     #[test]
     fn tasks_go_by_rank_to_the_node_that_finishes_them_first() {
         assert_eq!(placed_nodes("heft"), [1, 1, 0].map(NodeId));

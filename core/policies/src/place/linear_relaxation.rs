@@ -91,7 +91,8 @@ mod tests {
             run_placer("linear_relaxation", &waiting, &[fast.clone(), node_with_cpus(1, 6)]);
         // The small tasks save the most time per CPU on the fast node.
         assert_eq!(plan, [(0, 1), (1, 0), (2, 0)]);
-        // Candidate 0 reports the bound and candidate 1 the plan's cost. Equal scores prove the plan optimal.
+        // Candidate 0 reports the bound and candidate 1 the plan's cost. Equal scores prove the
+        // plan optimal.
         assert_eq!(candidates[1].score, 2_000_000);
         assert_eq!(candidates[0].score, 2_000_000);
         assert_eq!(candidates[0].verdict, CandidateVerdict::Proved);

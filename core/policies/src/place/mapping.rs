@@ -1,4 +1,6 @@
-//! Shared code of the heuristics for independent tasks on heterogeneous machines. The whole window (the first waiting tasks) is mapped to machines as if no more tasks will arrive, and the tasks that can start now are dispatched. Each decision computes a new mapping.
+//! Shared code of the heuristics for independent tasks on heterogeneous machines. The whole window
+//! (the first waiting tasks) is mapped to machines as if no more tasks will arrive, and the tasks
+//! that can start now are dispatched. Each decision computes a new mapping.
 
 use super::{Context, NodeState, Placement, Placer, Request};
 use switchyard_algorithms::optimize::list::{Rule, map_tasks};

@@ -44,7 +44,8 @@ mod tests {
         ];
         let (plan, candidates) = run_placer("min_cost", &waiting, &nodes);
         assert!(plan.iter().all(|(_, node)| *node != 0), "{plan:?}");
-        // The decision records the lower bound on the cost and the plan's cost. `Proved` means proved optimal.
+        // The decision records the lower bound on the cost and the plan's cost. `Proved` means
+        // proved optimal.
         let lower_bound = &candidates[0];
         let plan_cost = &candidates[1];
         assert_eq!(plan_cost.score, 16_000);

@@ -25,7 +25,7 @@ pub(crate) fn pack_on_three_nodes(policy: &str, capacity: u32, tasks: &str) -> V
             distance: &|_, _| Duration::ZERO,
             kilometres: &|_, _| None,
             // No list of candidates is collected to explain the decision.
-why: None,
+            why: None,
         };
         // The waiting tasks that the policy considers at once.
         let window = &waiting[..waiting.len().min(placer.window())];
@@ -39,7 +39,10 @@ why: None,
     assigned
 }
 
-/// Runs `policy` until it places nothing more. Returns the (task index, node index) pairs in task order, and the candidates that the first decision compared. For a policy that searches for an optimal placement, candidate 0 holds the bound on the objective and candidate 1 the value of the placement found.
+/// Runs `policy` until it places nothing more. Returns the (task index, node index) pairs in task
+/// order, and the candidates that the first decision compared. For a policy that searches for an
+/// optimal placement, candidate 0 holds the bound on the objective and candidate 1 the value of the
+/// placement found.
 pub(crate) fn run_placer(
     policy: &str,
     tasks: &[Request<'static>],
@@ -99,7 +102,7 @@ pub(crate) fn request_for_cpus(id: u32, cpu: u32) -> Request<'static> {
     Request {
         task: TaskId(id),
         // The task is not part of a dependency graph.
-vertex: None,
+        vertex: None,
         work: Duration::SECOND,
         region: RegionId(0),
         key: Key::Task(TaskId(id)),

@@ -23,7 +23,7 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     build: |values| {
         Box::new(BatchPlacer::new(values.by_key(ENTRY.params), |waiting, nodes| {
             // Every idle node costs 1, so the cheapest placement uses the fewest.
-cheapest_plan(waiting, nodes, |_| 1)
+            cheapest_plan(waiting, nodes, |_| 1)
         }))
     },
 };
@@ -54,8 +54,9 @@ mod tests {
         let waiting = [request_for_cpus(0, 4), request_for_cpus(1, 9), request_for_cpus(2, 3)];
         let (plan, candidates) = run_placer("vector_packing", &waiting, &nodes);
         assert_eq!(plan.iter().map(|(_, node)| *node).filter(|node| *node == 1).count(), 2);
-        // In the decision's explanation, candidate 1 has the plan's cost and candidate 0 the lower bound.
-assert_eq!(candidates[1].score, 1);
+        // In the decision's explanation, candidate 1 has the plan's cost and candidate 0 the lower
+        // bound.
+        assert_eq!(candidates[1].score, 1);
         assert_eq!(candidates[0].score, 1);
         assert_eq!(candidates[0].verdict, CandidateVerdict::Proved);
     }

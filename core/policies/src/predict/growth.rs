@@ -8,7 +8,7 @@ use switchyard_base::policy::Family;
 use switchyard_base::rng::Rng;
 use switchyard_support::growth::{MeasuredPolicy, assert_cost_scales, counted, queue_lengths};
 
-/*>>DECISIONS_PER_SIZE*/ const STEPS: u64 = 50;
+const DECISIONS_PER_SIZE: u64 = 50;
 
 /// Runs the measured decisions of every policy at every size. `assert_cost_scales` finds this test
 /// by its name.
@@ -23,7 +23,7 @@ fn decides() {
         for &size in queue_lengths() {
             (learnt..size).for_each(|_| predictor.learn(&task, work()));
             learnt = size;
-            counted(STEPS, &mut || {
+            counted(DECISIONS_PER_SIZE, &mut || {
                 assert_ne!(predictor.predict(&task), Some(Duration::ZERO), "{}", entry.key);
                 predictor.learn(&task, work());
             });
@@ -40,5 +40,5 @@ fn no_cost_bends_upwards() {
         .iter()
         .map(|entry| MeasuredPolicy { policy: entry.key.to_owned(), window: 1 })
         .collect();
-    assert_cost_scales("predict", &rows, STEPS);
+    assert_cost_scales("predict", &rows, DECISIONS_PER_SIZE);
 }

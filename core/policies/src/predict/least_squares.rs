@@ -61,7 +61,8 @@ struct LeastSquares {
     observations: PerScope<Option<Observations>>,
 }
 
-/// The fitted model and the range of observed lengths for one scope: a group of tasks that share a history, as selected by the parameter [`HISTORY_SCOPE`].
+/// The fitted model and the range of observed lengths for one scope: a group of tasks that share a
+/// history, as selected by the parameter [`HISTORY_SCOPE`].
 #[derive(Clone)]
 struct Observations {
     model: LinearModel<FEATURE_COUNT>,

@@ -78,7 +78,9 @@ impl Cfs {
         virtual_work.min(VIRTUAL_TIME_MAX.into()) as i64
     }
 
-    /// Encodes `virtual_runtime` for `Item::mark`, a queue's private state for each task. The mark holds the virtual runtime minus the task's own work, which stays constant while the task runs. It is stored as 2x + 1, because 0 means unset.
+    /// Encodes `virtual_runtime` for `Item::mark`, a queue's private state for each task. The mark
+    /// holds the virtual runtime minus the task's own work, which stays constant while the task
+    /// runs. It is stored as 2x + 1, because 0 means unset.
     fn mark(virtual_runtime: i64, item: &Item) -> i64 {
         2 * (virtual_runtime.min(VIRTUAL_TIME_MAX) - Self::virtual_work(item)) + 1
     }
@@ -136,7 +138,8 @@ impl QueueDiscipline for Cfs {
         (item.mark >> 1) + Self::virtual_work(item)
     }
 
-    /// Returns the unspent part of the slice assigned by `dequeue`, or a fresh slice if that is used up.
+    /// Returns the unspent part of the slice assigned by `dequeue`, or a fresh slice if that is
+    /// used up.
     fn slice(&self, item: &Item) -> Option<Duration> {
         Some(if item.unspent.is_zero() { self.time_slice(item) } else { item.unspent })
     }
@@ -181,8 +184,12 @@ mod tests {
     #[test]
     fn a_slice_is_never_below_the_granularity() {
         let jobs: Vec<_> = (0..10).map(|_| (0, 12_000, 1_024)).collect();
-        let gantt_bars = run_to_completion(&mut *parse_policy("cfs").build(), &weighted_items(&jobs));
-        assert!(gantt_bars[..10].iter().all(|(_, start, end)| end - start == 6_000), "{gantt_bars:?}");
+        let gantt_bars =
+            run_to_completion(&mut *parse_policy("cfs").build(), &weighted_items(&jobs));
+        assert!(
+            gantt_bars[..10].iter().all(|(_, start, end)| end - start == 6_000),
+            "{gantt_bars:?}"
+        );
     }
 
     #[test]

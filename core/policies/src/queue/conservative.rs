@@ -32,7 +32,8 @@ mod tests {
 
     #[test]
     fn every_task_has_a_reservation() {
-        // The machine has 4 processors. A job is `arrival,work`, then `c` with its processors and optionally `e` with its predicted work.
+        // The machine has 4 processors. A job is `arrival,work`, then `c` with its processors and
+        // optionally `e` with its predicted work.
         assert_eq!(
             reserved_starts("conservative", 4, "0,10,c3 1,5,c2 2,9,c2 3,12,c1"),
             [Some(10), Some(10), Some(15)]

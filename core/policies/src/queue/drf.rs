@@ -53,7 +53,8 @@ mod tests {
     /// Section 4.1: 9 processors and 18 GB; tasks of A need <1, 4>, those of B <3, 1>.
     #[test]
     fn allocation_matches_the_papers_example() {
-        // A job is its arrival and work, then processors (`c`), memory (`m`), tenant (`u`) and weight (`w`).
+        // A job is its arrival and work, then processors (`c`), memory (`m`), tenant (`u`) and
+        // weight (`w`).
         let jobs = ["0,9,c1,m4,u0"; 5]
             .into_iter()
             .chain(["0,9,c3,m1,u1"; 5])

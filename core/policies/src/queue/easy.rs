@@ -29,7 +29,8 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
 
 #[cfg(test)]
 mod tests {
-    // A job is written as `arrival,work`, then `c` with its processors and optionally `e` with its estimated work.
+    // A job is written as `arrival,work`, then `c` with its processors and optionally `e` with its
+    // estimated work.
     use crate::queue::machine_harness::{gantt, reserved_starts};
 
     #[test]

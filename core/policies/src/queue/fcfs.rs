@@ -22,7 +22,9 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
 #[derive(Clone, Default)]
 struct Fcfs {
     waiting: VecDeque<Item>,
-    /// Invariant: tasks queued at or after this time are sorted by key (the time at which they were queued), arrival and ID. Before it, a requeued task may be behind younger tasks that were queued at the same instant.
+    /// Invariant: tasks queued at or after this time are sorted by key (the time at which they were
+    /// queued), arrival and ID. Before it, a requeued task may be behind younger tasks that were
+    /// queued at the same instant.
     ordered_from: Time,
 }
 

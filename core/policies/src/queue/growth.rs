@@ -64,7 +64,8 @@ impl BusyMachine {
     /// Starts tasks for as long as they fit.
     fn fill(&mut self) {
         loop {
-            // A discipline whose order depends on the machines and their running tasks "watches" them.
+            // A discipline whose order depends on the machines and their running tasks "watches"
+            // them.
             if self.queue.watches() {
                 self.queue
                     .watch(self.now, &Cluster { machines: &[self.machine], held: &self.held });

@@ -19,7 +19,8 @@ pub(super) const NEXT_BURST: Param = Param {
 pub(super) struct KeyedQueue {
     key: fn(&Item) -> i64,
     preemptive: bool,
-    /// Whether `Item::mark`, the discipline's private state for a queued task, holds the work that the task will have done at the end of its CPU burst, or 0 in its last burst.
+    /// Whether `Item::mark`, the discipline's private state for a queued task, holds the work that
+    /// the task will have done at the end of its CPU burst, or 0 in its last burst.
     marks_bursts: bool,
     waiting: TaskHeap,
 }

@@ -55,7 +55,9 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
 
 #[derive(Clone)]
 struct LeastLaxity {
-    /// The waiting tasks, in a priority queue whose order may change with time. `Item::mark`, the discipline's own per-task state, is 0 for a waiting task, [`RUNNING`] for a running one, and [`ran_until_mark`] for one that was requeued at the end of a tick.
+    /// The waiting tasks, in a priority queue whose order may change with time. `Item::mark`, the
+    /// discipline's own per-task state, is 0 for a waiting task, [`RUNNING`] for a running one, and
+    /// [`ran_until_mark`] for one that was requeued at the end of a tick.
     waiting: KineticTournament<Laxity>,
     tick: Duration,
 }

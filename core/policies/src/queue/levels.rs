@@ -1,7 +1,10 @@
 //! The levels of a multilevel queue, highest first. Each level is ordered by a sequence number
 //! called the turn.
 //!
-//! A task's position (its level, the time slices that it has used there, and its turn) is packed into `Item::mark`, an integer that each queued task carries for its discipline's use. A preempted task therefore returns to exactly its old position, even if others were inserted before it meanwhile.
+//! A task's position (its level, the time slices that it has used there, and its turn) is packed
+//! into `Item::mark`, an integer that each queued task carries for its discipline's use. A
+//! preempted task therefore returns to exactly its old position, even if others were inserted
+//! before it meanwhile.
 
 use super::Item;
 use std::collections::VecDeque;
@@ -50,7 +53,8 @@ impl LevelPosition {
     }
 }
 
-/// Returns the level encoded in a sort key whose unit is [`switchyard_base::policy::ScoreUnit::Level`].
+/// Returns the level encoded in a sort key whose unit is
+/// [`switchyard_base::policy::ScoreUnit::Level`].
 pub fn level_of_key(key: i64) -> i64 {
     key >> TURN_BITS
 }

@@ -90,7 +90,7 @@ mod tests {
     #[test]
     fn the_newest_runs_first_while_the_queue_is_long() {
         // `gantt` takes each job as `arrival,work`.
-assert_eq!(gantt("lifo", "0,4 1,1 2,1 3,1"), "P1 0-4 P4 4-5 P3 5-6 P2 6-7");
+        assert_eq!(gantt("lifo", "0,4 1,1 2,1 3,1"), "P1 0-4 P4 4-5 P3 5-6 P2 6-7");
         assert_eq!(
             gantt(r#"{"lifo": {"above": 2}}"#, "0,4 1,1 2,1 3,1"),
             "P1 0-4 P4 4-5 P2 5-6 P3 6-7"

@@ -142,7 +142,8 @@ impl QueueDiscipline for Lottery {
         Some(self.quantum)
     }
 
-    /// Returns `true`: a task is requeued after its quantum even if no other waits, so that every quantum consumes a draw.
+    /// Returns `true`: a task is requeued after its quantum even if no other waits, so that every
+    /// quantum consumes a draw.
     fn requeues_alone(&self) -> bool {
         true
     }

@@ -18,8 +18,8 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     measure: ScoreUnit::Longest,
     params: &[],
     build: |_| {
-    let is_preemptive = false;
-    KeyedQueue::boxed(|item| -(item.work.0 as i64), is_preemptive)
+        let is_preemptive = false;
+        KeyedQueue::boxed(|item| -(item.work.0 as i64), is_preemptive)
     },
 };
 

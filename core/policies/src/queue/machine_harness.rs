@@ -90,13 +90,13 @@ impl Harness {
         let now = Time(self.now);
         let running_tasks: Vec<_> = self.running.iter().map(|(placed, _)| *placed).collect();
         // Show the discipline the current state of the cluster before it chooses.
-self.queue.watch(now, &Cluster { machines: &[self.machine], held: &running_tasks });
+        self.queue.watch(now, &Cluster { machines: &[self.machine], held: &running_tasks });
         if !self.queue.peek(now).is_some_and(|item| self.machine.free.fits(&item.demand)) {
             return false;
         }
         let item = self.queue.dequeue(now).expect("what is shown is given");
         let true_remaining_work = item.left.get();
-let end = self.now + true_remaining_work.0;
+        let end = self.now + true_remaining_work.0;
         self.machine.free.reserve(&item.demand);
         self.running.push((PlacedTask { item, node: NodeId(0), since: now }, end));
         self.bars.push((item.task.0, self.now, end));

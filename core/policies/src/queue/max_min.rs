@@ -6,9 +6,9 @@
 //! tenant can gain except at the cost of one that has no more. Tenants with small demands get what
 //! they want, and the others share the rest by weight. Only processors count, like time on whole
 //! machines in other systems; see dominant resource fairness for several resources. A tenant's
-//! weight is that of the first task in its queue. With `reclaim` (preemption of tenants above their share), it is that of its latest arrival,
-//! and each tenant's weighted share is guaranteed. Other minimum shares and hierarchies of tenants
-//! are not modelled.
+//! weight is that of the first task in its queue. With `reclaim` (preemption of tenants above their
+//! share), it is that of its latest arrival, and each tenant's weighted share is guaranteed. Other
+//! minimum shares and hierarchies of tenants are not modelled.
 
 use super::QueueDiscipline;
 use super::tenants::{RECLAIM, Share, TenantQueues};

@@ -17,10 +17,11 @@
 //!   of the highest level, the lowest level first, with a fresh slice and allotment; running tasks
 //!   and those in I/O get both too.
 //!
-//! Exams have two variants. With `preempted_to_back`, the rule of China's graduate entrance exam in computer science ("408"), a preempted
-//! task goes to the end of its level and later gets a fresh slice. A level in `fcfs_levels` or
-//! `sjf_levels` has no quantum: a task leaves it only when it is done or boosted, and is
-//! interrupted only by higher levels. An SJF level runs the least remaining work first.
+//! Exams have two variants. With `preempted_to_back`, the rule of China's graduate entrance exam in
+//! computer science ("408"), a preempted task goes to the end of its level and later gets a fresh
+//! slice. A level in `fcfs_levels` or `sjf_levels` has no quantum: a task leaves it only when it is
+//! done or boosted, and is interrupted only by higher levels. An SJF level runs the least remaining
+//! work first.
 //!
 //! If a list of quanta or allotments is shorter than the number of levels, its last entry applies
 //! to the rest. An empty list means the default, and extra entries are ignored. Under late binding,

@@ -6,7 +6,9 @@
 //! discipline only enables sharing. No task waits for a processor, but a task does wait, first
 //! come, first served, when there is too little memory or disk for it.
 //!
-//! A worker shares its processors among its own tasks. Even under late binding (a central queue), each task is therefore dispatched on arrival to the node that the balancer picks, and never migrates to a less loaded node.
+//! A worker shares its processors among its own tasks. Even under late binding (a central queue),
+//! each task is therefore dispatched on arrival to the node that the balancer picks, and never
+//! migrates to a less loaded node.
 
 use super::{EnqueueReason, Item, QueueDiscipline};
 use std::collections::VecDeque;
@@ -87,6 +89,6 @@ mod tests {
         assert_eq!(left.collect::<Vec<_>>(), [0, 2]);
         assert!(queue.shares());
         let time_slice = queue.slice(&queue_item(0, 0, 1, 0));
-assert!(time_slice.is_none());
+        assert!(time_slice.is_none());
     }
 }

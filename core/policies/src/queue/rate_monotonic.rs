@@ -30,7 +30,8 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     build: |values| {
         let is_preemptive = true;
         KeyedQueue::boxed(
-            if values.by_key(ENTRY.params).choice("by") == 0 { period } else { relative_deadline }, is_preemptive,
+            if values.by_key(ENTRY.params).choice("by") == 0 { period } else { relative_deadline },
+            is_preemptive,
         )
     },
 };

@@ -20,9 +20,9 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         let is_preemptive = false;
         // With `next_burst`, the sort key is the task's next CPU burst instead of all its work.
         if values.by_key(ENTRY.params).flag("next_burst") {
-        KeyedQueue::by_next_burst(is_preemptive)
+            KeyedQueue::by_next_burst(is_preemptive)
         } else {
-        KeyedQueue::boxed(|item| item.work.0 as i64, is_preemptive)
+            KeyedQueue::boxed(|item| item.work.0 as i64, is_preemptive)
         }
     },
 };

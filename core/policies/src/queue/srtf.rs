@@ -20,8 +20,8 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     build: |values| {
         let preemptive = true;
         if values.by_key(ENTRY.params).flag("next_burst") {
-        // Order by what is left of the current CPU burst, up to the task's next I/O.
-        KeyedQueue::by_next_burst(preemptive)
+            // Order by what is left of the current CPU burst, up to the task's next I/O.
+            KeyedQueue::by_next_burst(preemptive)
         } else {
             KeyedQueue::boxed(|item| item.remaining.0 as i64, preemptive)
         }
@@ -34,7 +34,7 @@ mod tests {
 
     #[test]
     fn a_shorter_arrival_takes_over() {
-// Each job is `arrival,work`, and the jobs are called P1, P2, ... in this order.
+        // Each job is `arrival,work`, and the jobs are called P1, P2, ... in this order.
         assert_eq!(gantt("srtf", "0,8 1,4 2,9 3,5"), "P1 0-1 P2 1-5 P4 5-10 P1 10-17 P3 17-26");
     }
 

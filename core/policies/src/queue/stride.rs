@@ -68,7 +68,9 @@ impl Stride {
         advance.min(VIRTUAL_TIME_MAX.into()) as i64
     }
 
-    /// Encodes `pass` for `Item::mark`, a queue's private state for each task. The mark holds the pass minus the task's own advance, which stays constant while the task runs. It is stored as 2x + 1, because 0 means unset.
+    /// Encodes `pass` for `Item::mark`, a queue's private state for each task. The mark holds the
+    /// pass minus the task's own advance, which stays constant while the task runs. It is stored as
+    /// 2x + 1, because 0 means unset.
     fn mark(&self, pass: i64, item: &Item) -> i64 {
         2 * (pass.min(VIRTUAL_TIME_MAX) - self.pass_advance(item)) + 1
     }

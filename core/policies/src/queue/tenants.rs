@@ -194,7 +194,8 @@ impl QueueDiscipline for TenantQueues {
         true
     }
 
-    /// Recomputes each tenant's resources from the tasks placed in `cluster`, and chooses the next tenant.
+    /// Recomputes each tenant's resources from the tasks placed in `cluster`, and chooses the next
+    /// tenant.
     fn watch(&mut self, _now: Time, cluster: &Cluster) {
         self.tenants.iter_mut().for_each(|tenant| tenant.held = [0; 3]);
         for placed in cluster.held {

@@ -1,4 +1,5 @@
-//! A test harness that runs a queue discipline on one worker. It takes jobs and returns a Gantt chart, both as text.
+//! A test harness that runs a queue discipline on one worker. It takes jobs and returns a Gantt
+//! chart, both as text.
 //!
 //! A job is `arrival,work` in microseconds, followed by optional attributes: a bare number is its
 //! priority, `d9` its deadline, `t9` its period, `w9` its weight, and `i2:5` an I/O of 5 after
@@ -62,7 +63,7 @@ pub(crate) fn queue_item(id: u32, arrival: u64, work: u64, priority: i32) -> Ite
         remaining: Duration(work),
         done: Duration::ZERO,
         // The true remaining work, whereas `remaining` is a prediction.
-left: RemainingWork::new(Duration(work)),
+        left: RemainingWork::new(Duration(work)),
         priority,
         deadline: Time::NEVER,
         weight: 1,
@@ -70,8 +71,8 @@ left: RemainingWork::new(Duration(work)),
         tenant: TenantId(0),
         demand: Resources::default(),
         // The discipline's private state for the task.
-mark: 0,
-// The unused part of the last time slice.
+        mark: 0,
+        // The unused part of the last time slice.
         unspent: Duration::ZERO,
         attempt: 1,
     }
@@ -171,7 +172,7 @@ impl Worker<'_> {
             self.finish_or_block(now);
         }
         let arrivals_precede_slice_end = self.queue.arrival_first();
-if arrivals_precede_slice_end {
+        if arrivals_precede_slice_end {
             self.boost(now);
             self.take_arrivals(now);
             self.end_slice(now);

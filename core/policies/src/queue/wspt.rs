@@ -44,7 +44,8 @@ mod tests {
 
     #[test]
     fn the_least_work_for_its_weight_runs_first() {
-        // A job is `arrival,work,wWEIGHT`. The Gantt chart names the jobs P1, P2, ... in this order.
+        // A job is `arrival,work,wWEIGHT`. The Gantt chart names the jobs P1, P2, ... in this
+        // order.
         let jobs = "0,7,w3 0,9,w4 0,6,w6 0,1,w9 0,7,w2 0,2,w4 0,1,w9";
         assert_eq!(gantt("wspt", jobs), "P4 0-1 P7 1-2 P6 2-4 P3 4-10 P2 10-19 P1 19-26 P5 26-33");
     }

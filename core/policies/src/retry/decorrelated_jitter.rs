@@ -16,9 +16,9 @@ pub(super) const ENTRY: Entry<Schedule> = Entry {
     params: &[ATTEMPTS, BASE_DELAY, DELAY_CAP],
     build: |values| {
         Schedule::backoff(values.by_key(ENTRY.params), |&Schedule { base, cap, .. }, retry| {
-        let random_fraction = retry.draw;
-        let previous_delay = retry.previous.unwrap_or(base);
-        cap.min(base + random_fraction * (3.0 * previous_delay - base))
+            let random_fraction = retry.draw;
+            let previous_delay = retry.previous.unwrap_or(base);
+            cap.min(base + random_fraction * (3.0 * previous_delay - base))
         })
     },
 };

@@ -3,7 +3,7 @@
 //! Brooker (2015). No retry comes at once.
 //! Clients spread over half the time that full jitter gives them.
 
-use super::{BACKOFF, BROOKER_CITATION, Schedule};
+use super::{BACKOFF_PARAMS, BROOKER_CITATION, Schedule};
 use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<Schedule> = Entry {
@@ -12,11 +12,11 @@ pub(super) const ENTRY: Entry<Schedule> = Entry {
     summary: "Waits half of the exponential delay plus a random part: never retries at once, but spreads less than full jitter.",
     source: BROOKER_CITATION,
     measure: ScoreUnit::Duration, // Unused: the policy scores no candidates.
-    params: BACKOFF,
+    params: BACKOFF_PARAMS,
     build: |values| {
         Schedule::backoff(values.by_key(ENTRY.params), |schedule, retry| {
-        let random_fraction = retry.draw;
-        (1.0 + random_fraction) * schedule.capped_delay(retry) / 2.0
+            let random_fraction = retry.draw;
+            (1.0 + random_fraction) * schedule.capped_delay(retry) / 2.0
         })
     },
 };

@@ -3,7 +3,7 @@
 //! Brooker (2015) uses this as the baseline. A few attempts can span a long outage.
 //! Clients that failed together retry together.
 
-use super::{BACKOFF, BROOKER_CITATION, Schedule};
+use super::{BACKOFF_PARAMS, BROOKER_CITATION, Schedule};
 use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<Schedule> = Entry {
@@ -12,7 +12,7 @@ pub(super) const ENTRY: Entry<Schedule> = Entry {
     summary: "Waits longer before each retry: few attempts outlast a long outage, but clients that failed together return together.",
     source: BROOKER_CITATION,
     measure: ScoreUnit::Duration, // Unused: the policy scores no candidates.
-    params: BACKOFF,
+    params: BACKOFF_PARAMS,
     build: |values| Schedule::backoff(values.by_key(ENTRY.params), Schedule::capped_delay),
 };
 

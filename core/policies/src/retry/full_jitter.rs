@@ -3,7 +3,7 @@
 //! Brooker (2015). Jitter spreads a thundering herd over time. It does not reduce the load, so it
 //! does not end a metastable failure.
 
-use super::{BACKOFF, BROOKER_CITATION, Schedule};
+use super::{BACKOFF_PARAMS, BROOKER_CITATION, Schedule};
 use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<Schedule> = Entry {
@@ -12,11 +12,11 @@ pub(super) const ENTRY: Entry<Schedule> = Entry {
     summary: "Waits a random time up to the exponential delay: breaks up a thundering herd, but removes no load.",
     source: BROOKER_CITATION,
     measure: ScoreUnit::Duration, // Unused: the policy scores no candidates.
-    params: BACKOFF,
+    params: BACKOFF_PARAMS,
     build: |values| {
         Schedule::backoff(values.by_key(ENTRY.params), |schedule, retry| {
-let random_share = retry.draw;
-random_share * schedule.capped_delay(retry)
+            let random_share = retry.draw;
+            random_share * schedule.capped_delay(retry)
         })
     },
 };

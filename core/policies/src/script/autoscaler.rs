@@ -22,8 +22,9 @@ impl Family for AutoscalerFamily {
         entry: scripted_entry(
             "Recommends as many replicas as `replicas(metrics)` of a script returns.",
         ),
-        // Compiling returns the script's adjustable parameters (sliders), which are not needed here.
-        check: |script| super::compile_sliders(Role::Autoscaler, script).map(drop),
+        // Compiling returns the script's adjustable parameters (sliders), which are not needed
+        // here.
+        check: |script| super::compile_and_list_params(Role::Autoscaler, script).map(drop),
         build: |script| Box::new(ScriptedAutoscaler::new(script, Rng::from_key(0, [0, 0]))),
     });
 }
@@ -35,14 +36,14 @@ pub struct AutoscalerMetrics {
     pub replicas: u32,
     pub ready: u32,
     /// The current value of the metric that is scaled on.
-pub value: f64,
+    pub value: f64,
     pub target: f64,
     /// The mean number of requests being served.
-pub busy: f64,
+    pub busy: f64,
     /// The number of requests that a replica serves at once.
-pub slots: u32,
+    pub slots: u32,
     /// The mean number of requests waiting or being served.
-pub backlog: f64,
+    pub backlog: f64,
     pub now: Time,
     pub service: String,
 }

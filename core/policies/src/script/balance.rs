@@ -15,7 +15,7 @@ pub(crate) const SCRIPTED: ScriptSupport<dyn Balancer> = ScriptSupport {
         "Gives each task to the node that `pick(task, nodes)` of a script returns.",
     ),
     // Only compile errors matter here, not the script's sliders (adjustable parameters).
-    check: |script| super::compile_sliders(Role::Balance, script).map(drop),
+    check: |script| super::compile_and_list_params(Role::Balance, script).map(drop),
     build: |script| {
         Box::new(ScriptedBalancer { runner: Runner::new(Role::Balance, script), next_item: None })
     },

@@ -1,4 +1,5 @@
-//! Tracking of the parts (cells) of a queue script's state that the script read while computing the sort keys of waiting tasks, to detect edits that make a key stale.
+//! Tracking of the parts (cells) of a queue script's state that the script read while computing the
+//! sort keys of waiting tasks, to detect edits that make a key stale.
 
 use std::collections::BTreeMap;
 use switchyard_base::interpreter::{CellHash, Edit};

@@ -1,6 +1,9 @@
-//! The meter of one step of the simulation: how many operations its user-written policy scripts took, what they printed, and their first error.
+//! The meter of one step of the simulation: how many operations its user-written policy scripts
+//! took, what they printed, and their first error.
 //!
-//! The policy traits are a stable public API and cannot return this information. The meter is therefore thread-local, and is empty between steps. Building a read-only view of the simulation is metered like a step, but its error and printed lines are dropped.
+//! The policy traits are a stable public API and cannot return this information. The meter is
+//! therefore thread-local, and is empty between steps. Building a read-only view of the simulation
+//! is metered like a step, but its error and printed lines are dropped.
 
 use super::{PrintedLine, Role, ScriptError, ScriptFailure};
 use std::cell::RefCell;

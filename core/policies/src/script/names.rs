@@ -15,7 +15,8 @@ pub struct ScriptIdentifier {
 /// The older name of [`ScriptIdentifier`].
 pub use self::ScriptIdentifier as Name;
 
-/// Each row has the roles (the kinds of policy that a script can implement) that offer a name, the name, and its description.
+/// Each row has the roles (the kinds of policy that a script can implement) that offer a name, the
+/// name, and its description.
 const NAMES: &[(&[Role], &str, &str)] = &[
     (&[Queue, Balance, Place], "task.work", "seconds of work that it needs in all"),
     (&[Queue, Balance, Place], "task.remaining", "seconds of work still to do"),

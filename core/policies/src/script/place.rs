@@ -15,7 +15,7 @@ pub(crate) const SCRIPTED: ScriptSupport<dyn Placer> = ScriptSupport {
         "Places each task on the node with the highest `score(task, node)` of a script.",
     ),
     // Only compile errors matter here, not the script's adjustable parameters (sliders).
-    check: |script| super::compile_sliders(Role::Place, script).map(drop),
+    check: |script| super::compile_and_list_params(Role::Place, script).map(drop),
     build: |script| {
         Box::new(ScriptedPlacer { runner: Runner::new(Role::Place, script), next_item: None })
     },

@@ -22,7 +22,7 @@ use switchyard_text::{Phrase, phrase};
 
 pub(crate) const SCRIPTED: ScriptSupport<dyn QueueDiscipline> = ScriptSupport {
     entry: scripted_entry("Runs the task with the smallest `key(task, now)` of a script."),
-    check: |script| super::compile_sliders(Role::Queue, script).map(drop),
+    check: |script| super::compile_and_list_params(Role::Queue, script).map(drop),
     build: |script| Box::new(ScriptedQueue::new(script)),
 };
 
@@ -168,7 +168,7 @@ impl QueueDiscipline for ScriptedQueue {
             self.keyed_at = Some(now);
         }
         // Once any script has failed, no script makes a decision.
-self.waiting.first().filter(|_| !meter::has_failed())
+        self.waiting.first().filter(|_| !meter::has_failed())
     }
 
     fn dequeue(&mut self, now: Time) -> Option<Item> {

@@ -2,7 +2,8 @@
 //! [`RecordKind::fields`].
 //!
 //! Times are seconds. Every quantity is a real number, counts too, because Rhai truncates the
-//! quotient of integers. Only IDs and `task.turn` (a task's sequence number in its queue) are integers.
+//! quotient of integers. Only IDs and `task.turn` (a task's sequence number in its queue) are
+//! integers.
 
 use super::Script;
 use crate::balance::{NodeState, Request};

@@ -13,7 +13,7 @@ use switchyard_text::phrase;
 
 pub(crate) const SCRIPTED: ScriptSupport<Schedule> = ScriptSupport {
     entry: scripted_entry("Waits for as long as `delay(attempt)` of a script says, or gives up."),
-    check: |script| super::compile_sliders(Role::Retry, script).map(drop),
+    check: |script| super::compile_and_list_params(Role::Retry, script).map(drop),
     build: |_| Box::new(Schedule::IMMEDIATE_RETRIES),
 };
 
@@ -31,7 +31,8 @@ impl ScriptedRetry {
     pub fn delay(&mut self, pending: PendingRetry, time_left: f64) -> Option<f64> {
         Schedule::IMMEDIATE_RETRIES.delay(pending, time_left)?;
         let random_seed = pending.draw.to_bits();
-let value = self.0
+        let value = self
+            .0
             .call("delay", vec![ScriptValue::Integer(pending.retry.into())], random_seed)?
             .value;
         let seconds = self.0.require_number(
@@ -41,7 +42,7 @@ let value = self.0
             phrase!("seconds from 0 up, or ()", "非负的秒数或 ()"),
         )?;
         let delay_micros = to_millionths(seconds) as f64;
-Some(delay_micros)
+        Some(delay_micros)
             .filter(|delay| *delay < time_left.min(switchyard_base::clock::LONGEST_MICROS as f64))
     }
 }

@@ -1,4 +1,6 @@
-//! A runner holds one policy script and its state. It calls the script's functions, and stops the run on any error. The `meter` module collects the operation count, printed lines and first error of all scripts in one simulation step.
+//! A runner holds one policy script and its state. It calls the script's functions, and stops the
+//! run on any error. The `meter` module collects the operation count, printed lines and first error
+//! of all scripts in one simulation step.
 
 use super::{Role, Script, ScriptError, meter};
 use std::borrow::Cow;

@@ -9,14 +9,18 @@ use switchyard_base::interpreter::UnusedName;
 /// `should_preempt`.
 const PREFIX_LEN: usize = 5;
 
-/// Returns the unused definitions of `script` under `roles` (the kinds of policy that it implements), each with the signature that was probably intended, if any. An unused value, unlike a function, is listed only if its name resembles a missing function.
+/// Returns the unused definitions of `script` under `roles` (the kinds of policy that it
+/// implements), each with the signature that was probably intended, if any. An unused value, unlike
+/// a function, is listed only if its name resembles a missing function.
 pub fn unused_definitions(roles: &[Role], script: &Script) -> Vec<(UnusedName, Option<String>)> {
-    let Some(definitions) = roles.first().and_then(|role| runner::compile(*role, script).ok()) else {
+    let Some(definitions) = roles.first().and_then(|role| runner::compile(*role, script).ok())
+    else {
         return Vec::new();
     };
     let called_by_simulator = || roles.iter().flat_map(|role| role.functions());
     let missing = || {
-        called_by_simulator().filter(|(name, _)| definitions.functions.iter().all(|function| function.name != *name))
+        called_by_simulator()
+            .filter(|(name, _)| definitions.functions.iter().all(|function| function.name != *name))
     };
     let explain = |unused: &UnusedName| {
         let lower = unused.name.to_lowercase();

@@ -1,4 +1,5 @@
-//! Active-active: all redundant units (workers) serve, and the service is up while enough of them are.
+//! Active-active: all redundant units (workers) serve, and the service is up while enough of them
+//! are.
 //!
 //! Trivedi, chapter 8, calls this k out of n. There is no failover.
 //! A write counts when all units that are up have it, so none is lost.
@@ -26,7 +27,7 @@ mod tests {
         let spare = build_policy::<Standby>("active_active");
         assert_eq!(spare.data_loss(Time(4_000_000_000)).as_secs_f64(), 0.0);
         let relative_failure_rate = spare.wear;
-assert_eq!(relative_failure_rate, 1.0);
+        assert_eq!(relative_failure_rate, 1.0);
         assert!(spare.serves);
     }
 }

@@ -32,7 +32,7 @@ mod tests {
         let spare = build_policy::<Standby>("hot");
         assert_eq!(spare.data_loss(Time(4_000_000_000)).as_secs_f64(), 0.0);
         let relative_idle_failure_rate = spare.wear;
-assert_eq!(relative_idle_failure_rate, 1.0);
+        assert_eq!(relative_idle_failure_rate, 1.0);
         assert!(!spare.serves);
     }
 }

@@ -1,11 +1,13 @@
-//! Checks of the scenario keys that were added after the first release (see `Additions`).
+//! Checks of the scenario keys that were added after the first release (see `AddedScenarioKeys`).
 
 use super::{CheckResult, Problem};
-use crate::{Additions, Binding, CallGraph, IoBurst, Scenario, ServiceKind, Source, TaskSpec};
+use crate::{
+    AddedScenarioKeys, Binding, CallGraph, IoBurst, Scenario, ServiceKind, Source, TaskSpec,
+};
 use switchyard_base::clock::{Duration, LONGEST_MICROS};
 use switchyard_text::{message, phrase};
 
-pub(crate) fn check(additions: &Additions, scenario: &Scenario) -> CheckResult {
+pub(crate) fn check(additions: &AddedScenarioKeys, scenario: &Scenario) -> CheckResult {
     check_duration("context_switch", additions.context_switch)?;
     check_duration("warm_up", additions.warm_up)?;
     if scenario.until.is_some_and(|until| additions.warm_up.0 >= until.0) {
@@ -49,7 +51,11 @@ pub(crate) fn check(additions: &Additions, scenario: &Scenario) -> CheckResult {
 }
 
 /// Checks the service that is named to serve the task class of the workload source at `index`.
-fn check_served_by(additions: &Additions, scenario: &Scenario, index: usize) -> CheckResult {
+fn check_served_by(
+    additions: &AddedScenarioKeys,
+    scenario: &Scenario,
+    index: usize,
+) -> CheckResult {
     let Some(name) = &additions.source(index).served_by else { return Ok(()) };
     let Source { class, .. } = &scenario.workload[index];
     let scalers = scenario.autoscale.iter().flat_map(|autoscale| &autoscale.services);
@@ -81,7 +87,8 @@ fn check_served_by(additions: &Additions, scenario: &Scenario, index: usize) -> 
     Err(Problem::new("served_by", message))
 }
 
-/// Checks a task's I/O bursts. Each begins `after` an amount of the task's work. `binding` says whether tasks get a node on arrival (early) or when one has room (late).
+/// Checks a task's I/O bursts. Each begins `after` an amount of the task's work. `binding` says
+/// whether tasks get a node on arrival (early) or when one has room (late).
 fn check_bursts(bursts: &[IoBurst], task: &TaskSpec, binding: Binding) -> CheckResult {
     if task.io.is_some() {
         return Err(Problem::new(

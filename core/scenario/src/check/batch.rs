@@ -69,7 +69,7 @@ fn check_rules(batch: &Batch) -> CheckResult {
         check().map_err(|problem| problem.within(index).within("queues"))?;
     }
     // `late` configures LATE (Longest Approximate Time to End) speculative execution.
-check_range("late.every", batch.late.every.as_secs_f64(), 0.1, 1e6)?;
+    check_range("late.every", batch.late.every.as_secs_f64(), 0.1, 1e6)?;
     check_range("late.slow", batch.late.slow, 0.0, 1.0)?;
     check_range("late.copies", batch.late.copies, 0.0, 1.0)?;
     check_range("locality_wait", batch.locality_wait.as_secs_f64(), 0.0, 1e6)?;

@@ -1,4 +1,5 @@
-//! Checks that several sections of a scenario file share: nodes, sources (of tasks), distributions, task attributes, regions. Messages are given in English and Chinese.
+//! Checks that several sections of a scenario file share: nodes, sources (of tasks), distributions,
+//! task attributes, regions. Messages are given in English and Chinese.
 
 use super::{CheckResult, LISTED_TASKS_MAX, NAME_LENGTH_MAX, Problem};
 use crate::{DeclaredAttributes, Distribution, Input, NodeSpec, Scenario, Source, Step};
@@ -98,9 +99,12 @@ impl Source {
         check_name("class", Some(&self.class))?;
         let defaults = self.declared_attributes();
         check_attributes(&defaults, regions)?;
-        // A source's tasks may call other sources. `Scenario` stores only the first of those calls, so any caller might reach this source. One that is never called gets a warning instead of an error.
+        // A source's tasks may call other sources. `Scenario` stores only the first of those calls,
+        // so any caller might reach this source. One that is never called gets a warning instead of
+        // an error.
         let is_called = || scenario.workload.iter().any(|other| other.calls.is_some());
-        // `think` is the think time of closed-loop clients, and `service` the distribution of a task's work.
+        // `think` is the think time of closed-loop clients, and `service` the distribution of a
+        // task's work.
         match (&self.arrivals, self.tasks.is_empty()) {
             (None, true) if self.think.is_some() || is_called() => {
                 largest.check(&defaults)?;

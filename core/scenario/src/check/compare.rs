@@ -12,7 +12,8 @@ use switchyard_text::{Message, message, phrase};
 const OTHERS_MAX: usize = 5;
 
 pub(super) fn check(scenario: &Scenario) -> CheckResult {
-    // The optional features that the protocol supports, or `None` without a replicated control plane.
+    // The optional features that the protocol supports, or `None` without a replicated control
+    // plane.
     let abilities = scenario.control.as_ref().and_then(ControlPolicy::abilities);
     if scenario.disks.is_some() && abilities.is_none() {
         return Err(Problem::new(
@@ -85,7 +86,8 @@ fn check_lanes(scenario: &Scenario, compare: &Compare, is_replicated: bool) -> C
                 .within("compare.with")
         };
         other.build().check().map_err(to_problem)?;
-        // A lane may lack a node that the script (the scenario's timed inputs) names, or an ability that it needs.
+        // A lane may lack a node that the script (the scenario's timed inputs) names, or an ability
+        // that it needs.
         let lane = Scenario {
             control: Some(other.clone()),
             compare: Some(Compare::default()),

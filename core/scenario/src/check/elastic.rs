@@ -14,7 +14,8 @@ pub const DATA_NODES_MAX: usize = 256;
 
 /// The older name of [`DATA_NODES_MAX`].
 pub use self::DATA_NODES_MAX as DATA_NODES;
-/// Maximum number of pools, autoscalers, scaling policies per direction, schedule entries, or task classes that read the sharded data.
+/// Maximum number of pools, autoscalers, scaling policies per direction, schedule entries, or task
+/// classes that read the sharded data.
 const LIST_MAX: usize = 100;
 /// Maximum number of autoscaler evaluations in a window, period or season. The autoscaler stores
 /// all of them.
@@ -151,7 +152,8 @@ fn check_window(path: &str, length: Duration, every: Duration) -> CheckResult {
     check_range(path, length.as_secs_f64(), 0.0, every.as_secs_f64() * SAMPLES_MAX)
 }
 
-/// Checks that the task class `class` exists and that its tasks can be routed to specific nodes, which needs early binding (assignment on arrival).
+/// Checks that the task class `class` exists and that its tasks can be routed to specific nodes,
+/// which needs early binding (assignment on arrival).
 pub(super) fn check_routable_class(scenario: &Scenario, class: &str) -> CheckResult {
     if !scenario.classes().contains(&class) {
         Err(Problem::new("", message!("there is no class {class:?}", "没有类别“{class}”")))

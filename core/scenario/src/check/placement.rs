@@ -1,4 +1,5 @@
-//! Validation of a scenario's Kubernetes-style labels, taints, tolerations, affinities and topology spread constraints.
+//! Validation of a scenario's Kubernetes-style labels, taints, tolerations, affinities and topology
+//! spread constraints.
 
 use super::common::check_name;
 use super::{CheckResult, Problem};

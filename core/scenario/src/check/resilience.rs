@@ -3,8 +3,8 @@
 use super::common::{check_name, check_positive, check_range};
 use super::{CheckResult, Problem};
 use crate::{
-    Additions, AlarmMetric, AlarmRule, Binding, CallGraph, Client, Errors, Input, Redundancy,
-    Scenario, Source,
+    AddedScenarioKeys, AlarmMetric, AlarmRule, Binding, CallGraph, Client, Errors, Input,
+    Redundancy, Scenario, Source,
 };
 use switchyard_base::clock::Duration;
 use switchyard_policies::detect::{DetectionMethod, PEERS_MAX};
@@ -23,7 +23,8 @@ const CLIENTS_WITH_DEPENDENCIES: Phrase = phrase!(
     "相互依赖的任务不能由客户端重试"
 );
 
-/// The facts about a run that determine whether it accepts an input (a scripted or manual action) about clients, failure detectors, self-healing or standby nodes.
+/// The facts about a run that determine whether it accepts an input (a scripted or manual action)
+/// about clients, failure detectors, self-healing or standby nodes.
 pub struct ResilienceContext<'a> {
     /// Whether the run has an end time.
     pub has_end: bool,
@@ -76,7 +77,8 @@ impl ResilienceContext<'_> {
                         .map_err(|problem| problem.within("nodes")),
                 )
             }
-            // For the given time, `Stall` pauses a worker, and `Warn` makes it show signs of failure before it crashes.
+            // For the given time, `Stall` pauses a worker, and `Warn` makes it show signs of
+            // failure before it crashes.
             Input::Stall(condition) | Input::Warn(condition) => self
                 .check_worker("node", &condition.node)
                 .and(check_positive("for", condition.length)),
@@ -122,7 +124,7 @@ pub(super) fn check(scenario: &Scenario, workers: &[String]) -> CheckResult {
     let context = scenario.resilience_context(workers.len(), &is_worker);
     let policies = &scenario.policies;
     let has_endless_timers = scenario.is_supervised();
-if has_endless_timers && !context.has_end {
+    if has_endless_timers && !context.has_end {
         return Err(Problem::new("until", NEEDS_END_TIME));
     }
     if scenario.has_clients() && context.has_dependencies {
@@ -146,7 +148,7 @@ if has_endless_timers && !context.has_end {
         checked.map_err(|problem| problem.within(index).within("workload"))?;
         clients_left -= clients;
     }
-    CallGraph::new(scenario, &Additions::default())?;
+    CallGraph::new(scenario, &AddedScenarioKeys::default())?;
     for (index, alarm) in scenario.alarms.iter().enumerate() {
         check_alarm(alarm).map_err(|problem| problem.within(index).within("alarms"))?;
     }
@@ -159,7 +161,7 @@ if has_endless_timers && !context.has_end {
 fn check_source(scenario: &Scenario, source: &Source, workers: &[String]) -> CheckResult {
     check_positive_if_set("timeout", source.timeout)?;
     // The share of requests that crash their worker.
-check_range("poison", source.poison, 0.0, 1.0)?;
+    check_range("poison", source.poison, 0.0, 1.0)?;
     if let Err(name) = scenario.select_workers(workers, &source.nodes) {
         return Err(Problem::new(
             "nodes",
@@ -167,7 +169,7 @@ check_range("poison", source.poison, 0.0, 1.0)?;
         ));
     }
     // Under late binding, all tasks wait in one central queue.
-if !source.nodes.is_empty() && scenario.policies.binding == Binding::Late {
+    if !source.nodes.is_empty() && scenario.policies.binding == Binding::Late {
         return Err(Problem::new(
             "nodes",
             phrase!(
@@ -194,7 +196,7 @@ if !source.nodes.is_empty() && scenario.policies.binding == Binding::Late {
 fn check_alarm(alarm: &AlarmRule) -> CheckResult {
     check_name("name", Some(&alarm.name))?;
     let window = alarm.over;
-check_range("over", window.as_secs_f64(), 0.06, 1e9)?;
+    check_range("over", window.as_secs_f64(), 0.06, 1e9)?;
     match (alarm.above, alarm.below) {
         (Some(above), None) => check_range("above", above, 0.0, 1e12),
         (None, Some(below)) => check_range("below", below, 0.0, 1e12),
@@ -225,7 +227,7 @@ fn check_redundancy(redundancy: &Redundancy, workers: usize) -> CheckResult {
     }
     check_range("needed", redundancy.needed.into(), 1.0, workers as f64)?;
     let repair_crews = redundancy.crews;
-check_range("crews", repair_crews.into(), 1.0, UNITS_MAX)?;
+    check_range("crews", repair_crews.into(), 1.0, UNITS_MAX)?;
     check_range("common_cause", redundancy.common_cause, 0.0, 1.0)?;
     check_positive("mttf", redundancy.mttf).and(check_positive("repair", redundancy.repair))?;
     check_positive_if_set("zone_mttf", redundancy.zone_mttf)

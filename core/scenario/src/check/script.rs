@@ -1,4 +1,5 @@
-//! Checks of the scenario's script (its timed inputs): every step must name nodes that exist at its time, and task classes that the scenario has.
+//! Checks of the scenario's script (its timed inputs): every step must name nodes that exist at its
+//! time, and task classes that the scenario has.
 
 mod known_names;
 
@@ -139,7 +140,8 @@ pub(super) fn check(
                 .map_err(|problem| problem.within("scale")),
             Input::Drain(name) => roster.check_worker("drain", name, step.at),
             Input::Uncordon(name) => roster.check_worker("uncordon", name, step.at),
-            // These inputs name no node: they act on all services (`Down`, `Up`), on election timers, on one message, or on the whole network.
+            // These inputs name no node: they act on all services (`Down`, `Up`), on election
+            // timers, on one message, or on the whole network.
             Input::Down(_)
             | Input::Up(_)
             | Input::SplitVote(_)
@@ -153,8 +155,10 @@ pub(super) fn check(
                 roster.check_slow(slow, step.at).map_err(|problem| problem.within("slow"))
             }
             Input::RemoveNode(name) => roster.remove(name, step.at),
-            Input::Submit(submit) => check_submit(submit, scenario, largest_nodes, regions, &mut tasks)
-                .map_err(|problem| problem.within("submit")),
+            Input::Submit(submit) => {
+                check_submit(submit, scenario, largest_nodes, regions, &mut tasks)
+                    .map_err(|problem| problem.within("submit"))
+            }
             Input::SetPlace(policy) => scenario
                 .policies
                 .check_place_policy(policy)
@@ -167,7 +171,8 @@ pub(super) fn check(
                 "cancel",
                 message!("there is no class {class:?}", "没有类别“{class}”"),
             )),
-            // `Stall` pauses a worker for a while. `Warn` makes it show signs of failure, and then crash.
+            // `Stall` pauses a worker for a while. `Warn` makes it show signs of failure, and then
+            // crash.
             input @ (Input::Stall(condition) | Input::Warn(condition))
                 if roster.selector(&condition.node).is_some() =>
             {

@@ -121,7 +121,8 @@ pub(super) fn service_named<'s>(
     found.ok_or_else(|| Problem::new(path, unknown_service_message(scenario, name)))
 }
 
-/// Checks a rolling update: its service, its new image, and the failures injected into it (`fails`).
+/// Checks a rolling update: its service, its new image, and the failures injected into it
+/// (`fails`).
 pub(super) fn check_rollout(scenario: &Scenario, rollout: &Rollout) -> CheckResult {
     service_named(scenario, "service", &rollout.service)?;
     rollout.image.check().map_err(|problem| problem.within("image"))?;

@@ -1,8 +1,10 @@
-//! The locations of the added keys in a scenario file's YAML tree. These keys are newer than the released `Scenario` struct, which has no fields for them, and are stored in `Additions`. They are split off for reading, and merged back for writing.
+//! The locations of the added keys in a scenario file's YAML tree. These keys are newer than the
+//! released `Scenario` struct, which has no fields for them, and are stored in `AddedScenarioKeys`.
+//! They are split off for reading, and merged back for writing.
 
 use super::field_names::field_names;
 use super::scale_up::parse_large_percent;
-use crate::{Additions, ServiceTime, SourceAdditions, TaskAdditions};
+use crate::{AddedScenarioKeys, ServiceTime, SourceAdditions, TaskAdditions};
 use switchyard_base::yaml::{Node, Pair, SourcePosition, Value};
 
 /// The added keys of a map, or of each map in a list.
@@ -27,11 +29,11 @@ enum AddedForm {
 }
 
 pub(crate) const ADDED_KEYS: AddedKeys = AddedKeys {
-    fields: field_names::<Additions>,
+    fields: field_names::<AddedScenarioKeys>,
     forms: &[],
-    children: &[("workload", SOURCE), ("autoscale", AUTOSCALE)],
+    children: &[("workload", TASK_SOURCE), ("autoscale", AUTOSCALE)],
 };
-/*>>TASK_SOURCE*/ const SOURCE: AddedKeys = AddedKeys {
+const TASK_SOURCE: AddedKeys = AddedKeys {
     fields: field_names::<SourceAdditions>,
     forms: &[("calls", AddedForm::List), ("service", AddedForm::Kinds(ServiceTime::KINDS))],
     children: &[("tasks", TASK)],
@@ -40,14 +42,16 @@ const TASK: AddedKeys =
     AddedKeys { fields: field_names::<TaskAdditions>, forms: &[], children: &[] };
 const AUTOSCALE: AddedKeys =
     AddedKeys { fields: || &[], forms: &[], children: &[("services", SCALER)] };
-const SCALER: AddedKeys = AddedKeys { fields: || &[], forms: &[], children: &[("up", PACE)] };
-/*>>SCALE_UP_RULES*/ const PACE: AddedKeys =
-    AddedKeys { fields: || &[], forms: &[], children: &[("policies", PACE_POLICY)] };
-/*>>SCALE_UP_POLICY*/ const PACE_POLICY: AddedKeys =
+const SCALER: AddedKeys =
+    AddedKeys { fields: || &[], forms: &[], children: &[("up", SCALE_UP_RULES)] };
+const SCALE_UP_RULES: AddedKeys =
+    AddedKeys { fields: || &[], forms: &[], children: &[("policies", SCALE_UP_POLICY)] };
+const SCALE_UP_POLICY: AddedKeys =
     AddedKeys { fields: || &[], forms: &[("by", AddedForm::LargePercent)], children: &[] };
 
 impl AddedKeys {
-    /// Removes the additions from `node` and returns them as a tree with the same paths and source positions (`mark`), or `None` if there are none.
+    /// Removes the additions from `node` and returns them as a tree with the same paths and source
+    /// positions (`mark`), or `None` if there are none.
     pub fn split<'a>(&self, node: &mut Node<'a>) -> Option<Node<'a>> {
         let value = match &mut node.value {
             Value::List(items) => {

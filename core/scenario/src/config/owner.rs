@@ -1,11 +1,13 @@
-//! Detects that a task source was removed from or moved in `Scenario::workload` without its additions: its further settings, which are stored at the same index of `Additions::workload`.
+//! Detects that a task source was removed from or moved in `Scenario::workload` without its
+//! additions: its further settings, which are stored at the same index of
+//! `AddedScenarioKeys::workload`.
 //!
 //! Both lists are public, [`Source`] cannot gain an identifier, and classes are not unique. So each
 //! entry of the additions remembers the workload that it was joined with, and sources are
 //! recognised by their contents, as Git recognises a renamed file. Editing a source in place,
 //! appending one, and changing both lists alike are all accepted.
 
-use crate::{Additions, Problem, Scenario, Source, is_default};
+use crate::{AddedScenarioKeys, Problem, Scenario, Source, is_default};
 use std::fmt;
 use std::sync::Arc;
 use switchyard_text::message;
@@ -19,17 +21,19 @@ pub(super) struct Owner(Option<Snapshot>);
 #[derive(Clone)]
 struct Snapshot {
     sources: Arc<Vec<Source>>,
-    /// The length of `Additions::workload`.
+    /// The length of `AddedScenarioKeys::workload`.
     entry_count: usize,
     /// The index of the owner. Invariant: `index < sources.len()`.
     index: usize,
 }
 
-/// The evidence that two values are versions of one source, from weakest to strongest. `equal_keys` counts the settings in which they agree.
+/// The evidence that two values are versions of one source, from weakest to strongest. `equal_keys`
+/// counts the settings in which they agree.
 #[derive(Clone, Copy, PartialEq, PartialOrd)]
 enum Similarity {
     Unrelated,
-    /// The task class differs, but the listed tasks, the arrivals, the think time and the service time are the same.
+    /// The task class differs, but the listed tasks, the arrivals, the think time and the service
+    /// time are the same.
     Renamed {
         equal_keys: usize,
     },
@@ -39,7 +43,7 @@ enum Similarity {
     Equal,
 }
 
-impl Additions {
+impl AddedScenarioKeys {
     /// Checks that no source of `scenario` was removed or moved without its additions.
     /// [`crate::RunConfig::check`] includes this check.
     ///

@@ -1,9 +1,10 @@
-//! Scale-up policies of more than 255 %, which [`Portion`] (a replica count or a `u8` percentage) cannot hold without breaking the released API.
+//! Scale-up policies of more than 255 %, which [`Portion`] (a replica count or a `u8` percentage)
+//! cannot hold without breaking the released API.
 //!
 //! The structs mirror the path `autoscale.services.N.up.policies.N.by`. The [`Scenario`] has 255 %
 //! at that path.
 
-use crate::{Additions, Portion, Problem, Scenario, is_default};
+use crate::{AddedScenarioKeys, Portion, Problem, Scenario, is_default};
 use serde::{Deserialize, Serialize};
 use switchyard_text::phrase;
 
@@ -44,7 +45,7 @@ pub(super) fn parse_large_percent(text: &str) -> Option<u32> {
     (percent > u8::MAX.into() && percent <= PERCENT_MAX).then_some(percent)
 }
 
-impl Additions {
+impl AddedScenarioKeys {
     /// Returns, for each scale-up policy of the autoscaler at `index`, its percentage if that is
     /// above 255. The iterator ends after the last such policy.
     pub fn scale_up_percents(&self, index: usize) -> impl Iterator<Item = Option<u32>> {

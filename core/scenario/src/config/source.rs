@@ -1,4 +1,5 @@
-//! The scenario keys that a workload source has gained since [`Source`] was released, and their checks. Adding fields to that struct would break its API.
+//! The scenario keys that a workload source has gained since [`Source`] was released, and their
+//! checks. Adding fields to that struct would break its API.
 
 use super::owner::Owner;
 use crate::check::CheckResult;

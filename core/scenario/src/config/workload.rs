@@ -1,4 +1,5 @@
-//! Access to a workload source together with its additions (the scenario keys that `Source` has no field for). The two are stored in parallel lists.
+//! Access to a workload source together with its additions (the scenario keys that `Source` has no
+//! field for). The two are stored in parallel lists.
 
 use crate::{RunConfig, Source, SourceAdditions};
 

@@ -1,4 +1,5 @@
-//! Notes (warnings to the user, in English and Chinese) on scenario fields that are set but never read, with one function per section.
+//! Notes (warnings to the user, in English and Chinese) on scenario fields that are set but never
+//! read, with one function per section.
 
 use super::{Context, NO_TASKS_REASON, Note};
 use crate::{
@@ -154,7 +155,8 @@ fn note_additions(cx: &Context, root: &mut Section) {
                 "它没有 arrivals，也没有任务来源调用它"
             ),
         );
-        // With `holds_worker`, a task keeps its CPU until its calls are answered. A stage is a group of calls that start together.
+        // With `holds_worker`, a task keeps its CPU until its calls are answered. A stage is a
+        // group of calls that start together.
         let added = additions.source(index);
         section.note_if(
             "holds_worker",
@@ -272,7 +274,8 @@ fn note_batch(cx: &Context, section: &mut Section, batch: &Batch) {
     let has_input =
         batch.jobs.iter().flat_map(|job| &job.stages).any(|stage| stage.input.is_some());
     // `late` holds the settings of LATE, the algorithm for speculative execution.
-    section.note_if("late",
+    section.note_if(
+        "late",
         !is_default(&batch.late) && !batch.speculate,
         phrase!("batch.speculate is false", "没有开启 batch.speculate"),
     );

@@ -1,4 +1,5 @@
-//! Notes (warnings to a scenario's author) on policies that have no effect, and on parameters that their policy does not read.
+//! Notes (warnings to a scenario's author) on policies that have no effect, and on parameters that
+//! their policy does not read.
 
 use super::{Context, NO_TASKS_REASON, Note};
 use crate::steps::StepPath;

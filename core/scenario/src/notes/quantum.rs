@@ -1,4 +1,5 @@
-//! A note (a warning to the scenario's author) for a time quantum in whole seconds when the tasks take milliseconds, which nearly always means that the unit was forgotten.
+//! A note (a warning to the scenario's author) for a time quantum in whole seconds when the tasks
+//! take milliseconds, which nearly always means that the unit was forgotten.
 
 use super::{Context, Note};
 use switchyard_base::clock::{Duration, MICROS_PER_SECOND};

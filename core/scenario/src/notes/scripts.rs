@@ -1,4 +1,5 @@
-//! Notes (warnings) about likely mistakes in policy scripts: a script or a function that is never called, and `^` in place of a power.
+//! Notes (warnings) about likely mistakes in policy scripts: a script or a function that is never
+//! called, and `^` in place of a power.
 
 use super::{Context, NOTES_MAX, Note};
 use crate::Input;
@@ -76,7 +77,8 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     }
 }
 
-/// Returns each distinct script and role, with the path of the first scenario field that activates it.
+/// Returns each distinct script and role, with the path of the first scenario field that activates
+/// it.
 fn scripts<'a>(cx: &Context<'a>) -> Vec<(String, Role, &'a Script)> {
     let mut entries: Vec<(String, Role, &Script)> = Vec::new();
     for (path, role, script) in cx.scenario.scripts_under(cx.policies, cx.steps.iter().copied()) {

@@ -1,4 +1,5 @@
-//! A note (a warning to the scenario's author) for a control plane whose timeouts are too short for the delays of its links and disks.
+//! A note (a warning to the scenario's author) for a control plane whose timeouts are too short for
+//! the delays of its links and disks.
 
 use super::{Context, Note};
 use crate::Network;
@@ -14,7 +15,9 @@ const SAMPLES: usize = 100;
 
 pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     let Some(control) = &cx.scenario.control else { return };
-    let ControlPlaneConfig::Replicas { nodes: nodes @ 2.., sync: disk_write_latency, params, .. } = *control.build()
+    let ControlPlaneConfig::Replicas {
+        nodes: nodes @ 2.., sync: disk_write_latency, params, ..
+    } = *control.build()
     else {
         return;
     };
@@ -22,10 +25,15 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     let latency =
         network.latency.as_ref().map_or(Network::REPLICATED_LATENCY, |latency| latency.mean());
     let one_way = latency + max_region_latency(network, nodes.into());
-    // A request for a vote waits for a disk on both sides. The pings of primary-backup (the protocol that `waits_for_all` replicas) wait for none, unless a disk stalls.
+    // A request for a vote waits for a disk on both sides. The pings of primary-backup (the
+    // protocol that `waits_for_all` replicas) wait for none, unless a disk stalls.
     let leader_timeout_range = params.patience();
-let [min_timeout, _] = leader_timeout_range;
-    let write = if params.waits_for_all() && disk_write_latency < min_timeout { Duration::ZERO } else { disk_write_latency };
+    let [min_timeout, _] = leader_timeout_range;
+    let write = if params.waits_for_all() && disk_write_latency < min_timeout {
+        Duration::ZERO
+    } else {
+        disk_write_latency
+    };
     let round_trip = one_way + one_way + write + write;
     let limit = params.round_trip_max();
     let heartbeat_gap = control.entry().params.iter().zip(&control.values().0).find_map(

@@ -20,7 +20,8 @@ pub struct Health {
     /// Grace period after the start, in which failed checks do not count until one has passed.
     /// Default 0 s.
     pub start_period: Duration,
-    // `startup` and `liveness` are the service's startup and liveness probes, which also have this type.
+    // `startup` and `liveness` are the service's startup and liveness probes, which also have this
+    // type.
     /// Initial delay: the time from the start, or from passing `startup`, to the first check.
     /// Default: one check interval.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -28,9 +28,12 @@ impl Scenario {
         let mut waves: Vec<Option<u16>> = vec![None; self.services.len()];
         // One wave at a time: there are at most as many waves as services.
         for wave in 0..=self.services.len() as u16 {
-            let is_in_earlier_wave = |other: &usize| waves[*other].is_some_and(|other| other < wave);
+            let is_in_earlier_wave =
+                |other: &usize| waves[*other].is_some_and(|other| other < wave);
             let ready: Vec<_> = (0..waves.len())
-                .filter(|index| waves[*index].is_none() && dependencies(*index).all(is_in_earlier_wave))
+                .filter(|index| {
+                    waves[*index].is_none() && dependencies(*index).all(is_in_earlier_wave)
+                })
                 .collect();
             if ready.is_empty() {
                 break;

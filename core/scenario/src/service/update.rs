@@ -173,7 +173,8 @@ impl Visitor<'_> for PortionVisitor {
         let percent = text.strip_suffix('%').and_then(|number| number.parse().ok());
         let max = self.max_percent;
         let error = || {
-            // Valid scale-up percentages above 255 never reach this visitor, because they are read into `Additions`, which holds the settings that `Scenario` cannot represent.
+            // Valid scale-up percentages above 255 never reach this visitor, because they are read
+            // into `Additions`, which holds the settings that `Scenario` cannot represent.
             E::custom(if max == u8::MAX {
                 localise!(
                     "{text:?} is not a valid change: expected a number, or at most {PERCENT_MAX}% \

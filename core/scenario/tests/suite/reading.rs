@@ -403,7 +403,8 @@ fn script_override_matches_set_script() {
     use switchyard_policies::script::{Role, Script};
     let start = Scenario::parse(&format!("{NODE}policies: {{}}")).unwrap();
     let with_placement = start.with(&[("policies", "{place: best_fit, binding: late}")]).unwrap();
-    // A role is a kind of policy that a script can implement. `script_override` is the extra setting that such a script needs.
+    // A role is a kind of policy that a script can implement. `script_override` is the extra
+    // setting that such a script needs.
     for (role, start) in
         Role::ALL.into_iter().flat_map(|role| [(role, &start), (role, &with_placement)])
     {

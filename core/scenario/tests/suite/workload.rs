@@ -1,4 +1,5 @@
-//! Edits of the workload never give the additions of one task source to another. Additions are the keys, such as `patience`, that `Source` has no field for; they are stored in a parallel list.
+//! Edits of the workload never give the additions of one task source to another. Additions are the
+//! keys, such as `patience`, that `Source` has no field for; they are stored in a parallel list.
 
 use switchyard_scenario::{Distribution, RunConfig, Source, SourceAdditions};
 

@@ -1,4 +1,5 @@
-//! Selects an example for each policy: a built-in scenario that uses the policy, and whose expectations (bounds on its metrics) fail under the adjacent policies in its family's table.
+//! Selects an example for each policy: a built-in scenario that uses the policy, and whose
+//! expectations (bounds on its metrics) fail under the adjacent policies in its family's table.
 
 use super::{SCENARIOS, scenario};
 use switchyard_base::clock::Time;
@@ -145,7 +146,9 @@ pub fn demonstrates_policy<F: PolicySlot>(name: &str, key: &str, alternatives: &
 /// The older name of [`demonstrates_policy`].
 pub use self::demonstrates_policy as shows;
 
-/// Counts the scenario's non-default features, as a measure of its complexity. A family's default is the first policy in its table, which is the simplest. A supervised scenario has a failure detector, healing rules, alarms or redundancy.
+/// Counts the scenario's non-default features, as a measure of its complexity. A family's default
+/// is the first policy in its table, which is the simplest. A supervised scenario has a failure
+/// detector, healing rules, alarms or redundancy.
 fn non_default_count(scenario: &Scenario) -> usize {
     fn non_default<F: PolicySlot>(scenario: &Scenario) -> usize {
         usize::from(F::key_in(scenario) != F::TABLE[0].key)
@@ -196,7 +199,9 @@ pub fn best_example<F: PolicySlot>(
 /// The older name of [`best_example`].
 pub use self::best_example as shown;
 
-/// Returns the built-in scenario `name` and the length of its source, if it uses the policy `key`. Elastic scenarios (with autoscalers or sharded data) and those with batch jobs are excluded, because their expectations test those features and not the policies.
+/// Returns the built-in scenario `name` and the length of its source, if it uses the policy `key`.
+/// Elastic scenarios (with autoscalers or sharded data) and those with batch jobs are excluded,
+/// because their expectations test those features and not the policies.
 fn scenario_using_policy<F: PolicySlot>(name: &str, key: &str) -> Option<(Scenario, usize)> {
     let may_have = |text: &str| text.contains(key) || F::key_in(&Scenario::default()) == key;
     let (_, text) =

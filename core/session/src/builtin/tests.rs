@@ -1,4 +1,6 @@
-//! Tests that built-in scenarios and exercises keep the YAML keys added after version 0.1.0, which a `RunConfig` holds but a `Scenario` cannot. In unit tests, each table of built-ins has one more entry, which uses those keys.
+//! Tests that built-in scenarios and exercises keep the YAML keys added after version 0.1.0, which
+//! a `RunConfig` holds but a `Scenario` cannot. In unit tests, each table of built-ins has one more
+//! entry, which uses those keys.
 
 use super::{config, key_of, key_of_config, scenario};
 use crate::exercise::{self, Assignment, ReplayMatch};

@@ -22,7 +22,8 @@ use switchyard_trace::trace::{Event, EventKind, Site, Trace};
 /// The maximum number of links in a chain. A longer chain is cut off, with the origin
 /// [`Origin::Forgotten`].
 pub const LINKS_MAX: usize = 256;
-/// The number of recent events of a task or container that are searched for one at a particular site (a client, the gateway or a node).
+/// The number of recent events of a task or container that are searched for one at a particular
+/// site (a client, the gateway or a node).
 const RECENT_EVENTS_MAX: usize = 16;
 
 /// The relation between an event and the earlier event that is next in its causal chain.
@@ -94,7 +95,8 @@ pub struct Chain {
     pub origin: Origin,
 }
 
-/// Returns the causal chain of event `seq` on the session's current timeline, or `None` if the event is no longer retained.
+/// Returns the causal chain of event `seq` on the session's current timeline, or `None` if the
+/// event is no longer retained.
 pub fn chain(session: &Session, seq: Seq) -> Option<Chain> {
     CausalHistory::from_session(session).chain(seq)
 }
@@ -188,7 +190,8 @@ impl<'a> CausalHistory<'a> {
     fn reason(&self, event: &Event) -> Option<Explanation> {
         let trace = self.trace;
         if let Some(cause) = event.cause {
-            // An omission is a cause that consists of something not happening, such as a message not arriving.
+            // An omission is a cause that consists of something not happening, such as a message
+            // not arriving.
             let omission =
                 explain_message_loss(trace, event).or_else(|| explain_node_down(trace, event));
             return Some(omission.unwrap_or((
@@ -265,7 +268,7 @@ impl<'a> CausalHistory<'a> {
                 Site::Control(_),
             ) => since_last(|kind| {
                 let replica_decision = kind.milestone();
-matches!(replica_decision, Some(DecisionKind::Became(Role::Leader, _)))
+                matches!(replica_decision, Some(DecisionKind::Became(Role::Leader, _)))
             }),
             _ => None,
         }

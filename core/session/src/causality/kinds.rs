@@ -13,7 +13,9 @@ pub(super) fn is_not_in_transit(event: &Event) -> bool {
     !matches!(event.kind, EventKind::MessageSent { .. } | EventKind::MessageDropped { .. })
 }
 
-/// Returns whether `event` is of a kind that always or sometimes results from an external input. An `Operate` message carries an operator's change request, and `ServicesSwitched` stops or starts all services.
+/// Returns whether `event` is of a kind that always or sometimes results from an external input. An
+/// `Operate` message carries an operator's change request, and `ServicesSwitched` stops or starts
+/// all services.
 pub(super) fn may_be_input(event: &Event) -> bool {
     is_fault(&event.kind)
         || is_arrival(&event.kind)
@@ -77,7 +79,8 @@ pub(super) fn is_fault(kind: &EventKind) -> bool {
 
 /// Returns whether an event of `kind` can be the first effect of `input`.
 pub(super) fn can_cause(input: &Input, kind: &EventKind) -> bool {
-    // Only a consensus replica's decision has a milestone, which is its protocol-independent meaning.
+    // Only a consensus replica's decision has a milestone, which is its protocol-independent
+    // meaning.
     if kind.milestone().is_none() {
         return is_arrival(kind) == matches!(input, Input::Submit(_));
     }
@@ -94,7 +97,8 @@ pub(super) fn can_cause(input: &Input, kind: &EventKind) -> bool {
     }
 }
 
-/// Returns whether a control node becomes a candidate or pre-candidate for leader, or is due to but is barred from campaigning.
+/// Returns whether a control node becomes a candidate or pre-candidate for leader, or is due to but
+/// is barred from campaigning.
 pub(super) fn is_candidacy(kind: &EventKind) -> bool {
     let milestone = kind.milestone();
     matches!(

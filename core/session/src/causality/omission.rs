@@ -69,7 +69,8 @@ pub(super) fn explain_election_start(trace: &Trace, event: &Event) -> Option<Exp
     {
         return explain_silence(trace, event, leader.site, last_received);
     }
-    // `milestone` is the protocol-independent meaning of a consensus event. A candidate's timer expires if its election stays undecided.
+    // `milestone` is the protocol-independent meaning of a consensus event. A candidate's timer
+    // expires if its election stays undecided.
     let was_candidate = matches!(
         timer_reset.kind.milestone(),
         Some(DecisionKind::Became(Role::PreCandidate | Role::Candidate, _))
@@ -128,7 +129,9 @@ fn is_from_leader(kind: &EventKind) -> bool {
     matches!(kind, EventKind::MessageDelivered { what, .. } if what.purpose().is_some_and(MessagePurpose::is_from_leader))
 }
 
-/// Returns whether a Raft replica leaves its election timer running at `event`, because it only adopted the term of a candidate that it refuses to vote for. A leader that steps down (`LeftOffice`) starts its timer even then.
+/// Returns whether a Raft replica leaves its election timer running at `event`, because it only
+/// adopted the term of a candidate that it refuses to vote for. A leader that steps down
+/// (`LeftOffice`) starts its timer even then.
 fn keeps_timer(trace: &Trace, event: &Event) -> bool {
     let later = |count| trace.get(Seq(event.seq.0 + count));
     // A refusal is an answer to a candidate that does not bind the voter.

@@ -1,7 +1,10 @@
 //! Assignments: an exercise together with its title, task and hints. An assignment is built in, or
 //! written by a teacher and loaded from a file or a link.
 //!
-//! A link is `e1.` followed by the file as JSON, compressed and encoded like the link to a run. A teacher's exercise is named `own-` plus 12 hex digits of a hash of its rules, so completion codes (the strings with which students prove a solution) identify it and stay valid when only its wording changes.
+//! A link is `e1.` followed by the file as JSON, compressed and encoded like the link to a run. A
+//! teacher's exercise is named `own-` plus 12 hex digits of a hash of its rules, so completion
+//! codes (the strings with which students prove a solution) identify it and stay valid when only
+//! its wording changes.
 
 use super::file::{ExerciseFile, SUPPORTED_INPUTS, parse_goals};
 use super::{
@@ -13,7 +16,7 @@ use crate::{builtin, link::packing};
 use serde_json::Value;
 use switchyard_base::clock::Time;
 use switchyard_base::hint;
-use switchyard_scenario::{Additions, RunConfig, Scenario, Step};
+use switchyard_scenario::{AddedScenarioKeys, RunConfig, Scenario, Step};
 use switchyard_text::{localise, phrase};
 use switchyard_trace::predicate::Predicate;
 use xxhash_rust::xxh64::xxh64;
@@ -39,7 +42,7 @@ pub struct Assignment {
     file: ExerciseFile,
     exercise: Exercise,
     /// The scenario keys added after 0.1.0.
-    additions: Additions,
+    additions: AddedScenarioKeys,
     /// The possible answers to a multiple-choice question, as conditions on the run.
     choices: Vec<Predicate>,
     /// The rules of a code exercise, in which the student writes a policy as a script.
@@ -83,7 +86,7 @@ impl Assignment {
         Some(Self::from_parts(exercise, additions, file))
     }
 
-    fn from_parts(exercise: Exercise, additions: Additions, file: ExerciseFile) -> Self {
+    fn from_parts(exercise: Exercise, additions: AddedScenarioKeys, file: ExerciseFile) -> Self {
         let name = completion_code::versioned_name(&exercise);
         let seed = exercise.scenario.seed;
         Self {
@@ -175,7 +178,8 @@ impl Assignment {
             ));
         }
         // Only a code exercise has tests, a starter script (`start`), seeds and scenario variants.
-        if file.write.is_none() && (!file.tests.is_empty()
+        if file.write.is_none()
+            && (!file.tests.is_empty()
                 || !file.start.is_empty()
                 || file.seeds > 0
                 || !file.variants.is_empty())
@@ -217,7 +221,8 @@ impl Assignment {
         }
         world.check_scripts().map_err(|problem| problem.to_string())?;
         let choices = parse_goals(&file.choices, &exercise.scenario)?;
-        // Hash only the rules, so that rewording the exercise does not change its name. The goals are conditions to reach, never to meet, and to meet at the end.
+        // Hash only the rules, so that rewording the exercise does not change its name. The goals
+        // are conditions to reach, never to meet, and to meet at the end.
         let conditions = [&file.reach, &file.never, &file.end]
             .map(|goals| goals.iter().map(|goal| &goal.when).collect::<Vec<_>>());
         let mut rules =
@@ -276,7 +281,7 @@ impl Assignment {
     }
 
     /// Returns the scenario keys added after 0.1.0.
-    pub fn additions(&self) -> &Additions {
+    pub fn additions(&self) -> &AddedScenarioKeys {
         &self.additions
     }
 
@@ -345,7 +350,7 @@ impl Assignment {
         self.student = Some(id).filter(|id| !id.is_empty());
         let seed = self
             .student()
-            .filter(|_| self.has_codes())
+            .filter(|_| self.has_completion_codes())
             .and_then(|id| completion_code::student_seed(id, &self.file.student_seeds));
         self.exercise.scenario.seed = seed.unwrap_or(self.seed);
         self
@@ -362,7 +367,7 @@ impl Assignment {
         super::adapt_to_run(self.exercise.clone(), &self.file.student_seeds, scenario)
     }
 
-    /*>>has_completion_codes*/ fn has_codes(&self) -> bool {
+    fn has_completion_codes(&self) -> bool {
         self.choices.is_empty() && self.coding.is_none()
     }
 
@@ -407,7 +412,11 @@ impl Assignment {
             })
         };
         completion_code::verify_among(text, |name| {
-            if name == self.name { self.has_codes().then(rules) } else { earlier_version(name) }
+            if name == self.name {
+                self.has_completion_codes().then(rules)
+            } else {
+                earlier_version(name)
+            }
         })
     }
 }

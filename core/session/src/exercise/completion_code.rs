@@ -9,7 +9,7 @@ use miniz_oxide::inflate::decompress_to_vec_with_limit;
 use std::fmt;
 use switchyard_base::clock::Time;
 use switchyard_base::hint::truncate_for_message;
-use switchyard_scenario::{Additions, Step, from_text};
+use switchyard_scenario::{AddedScenarioKeys, Step, from_text};
 use switchyard_text::{localise, phrase};
 use switchyard_world::world::World;
 use xxhash_rust::xxh64::xxh64;
@@ -143,7 +143,7 @@ pub fn is_intact(code: &str) -> bool {
 /// Returns an error if the inputs are not allowed or do not solve the exercise; in the latter case
 /// it contains their grade.
 pub fn code(exercise: &Exercise, inputs: &[Step]) -> Result<String, CodeError> {
-    make_code(&versioned_name(exercise), (exercise, &Additions::default()), None, inputs)
+    make_code(&versioned_name(exercise), (exercise, &AddedScenarioKeys::default()), None, inputs)
 }
 
 /// Returns the name of a built-in exercise in codes: its key, followed by the version unless that
@@ -183,7 +183,7 @@ pub(super) fn student_seed(student: &str, seeds: &[u64]) -> Option<u64> {
 
 pub(super) fn make_code(
     name: &str,
-    (exercise, additions): (&Exercise, &Additions),
+    (exercise, additions): (&Exercise, &AddedScenarioKeys),
     student: Option<&str>,
     inputs: &[Step],
 ) -> Result<String, CodeError> {
@@ -207,7 +207,7 @@ pub(super) fn find_exercise(name: &str) -> Option<Rules> {
     let (key, version) =
         name.rsplit_once('-').and_then(parse_version).unwrap_or_else(|| (name.to_owned(), 1));
     // Codes may refer to the rules of an earlier release.
-released::find_version(&key, version)
+    released::find_version(&key, version)
 }
 
 /// Verifies a completion code by replaying its inputs. The documentation of the `exercise` module
@@ -254,7 +254,11 @@ pub(super) fn verify_among(
 /// Returns the grade of the first perturbed run that is solved with `inputs` but not without them.
 /// Attempts alternate between using other random draws and also shifting the inputs by 1% to 10% of
 /// their time.
-fn solved_nearby(exercise: &Exercise, additions: &Additions, inputs: &[Step]) -> Option<Grade> {
+fn solved_nearby(
+    exercise: &Exercise,
+    additions: &AddedScenarioKeys,
+    inputs: &[Step],
+) -> Option<Grade> {
     (1..=NEARBY_RUNS_MAX).find_map(|attempt| {
         let seed_offset = attempt.div_ceil(2);
         let shift_percent = seed_offset % SHIFT_PERCENT_MAX + 1;
@@ -374,7 +378,7 @@ mod tests {
         assert_eq!(perturbed.now(), session.now());
         assert!(perturbed.fingerprint() != session.fingerprint(), "{divergence}");
         let diverged_by_event = divergence.by;
-assert!(diverged_by_event.is_some(), "{divergence}");
+        assert!(diverged_by_event.is_some(), "{divergence}");
     }
 
     #[test]

@@ -12,7 +12,8 @@ use switchyard_scenario::{RunConfig, Scenario, from_text};
 use switchyard_text::{localise, phrase};
 use switchyard_trace::predicate::Predicate;
 
-/// The inputs (actions that a student applies to the running simulation) that an exercise may allow, which are those that the web page has a control for.
+/// The inputs (actions that a student applies to the running simulation) that an exercise may
+/// allow, which are those that the web page has a control for.
 pub const SUPPORTED_INPUTS: [&str; 12] = [
     "crash",
     "restart",

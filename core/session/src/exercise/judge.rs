@@ -1,4 +1,5 @@
-//! The grader for code exercises, in which a student writes a policy as a script. Runs the script with each seed and compares the metrics with the tests' bounds.
+//! The grader for code exercises, in which a student writes a policy as a script. Runs the script
+//! with each seed and compares the metrics with the tests' bounds.
 //!
 //! A script fails every test when it stops a run, takes too many steps, or leaves tasks undone. The
 //! last rule is needed because times are measured over completed tasks: a script that ran only the
@@ -65,7 +66,7 @@ impl TestVerdict {
 /// A grader that holds an exercise's tests and their bounds for a set of seeds.
 #[derive(Clone, Debug)]
 pub struct Judge {
-    /*>>rules*/ coding: CodeExerciseRules,
+    rules: CodeExerciseRules,
     trials: Vec<Trial>,
 }
 
@@ -106,7 +107,7 @@ impl Judge {
     pub fn new(rules: &CodeExerciseRules, seeds: &[u64]) -> Self {
         let seeds = if seeds.is_empty() { rules.seeds() } else { seeds.to_vec() };
         Self {
-            coding: rules.clone(),
+            rules: rules.clone(),
             trials: seeds.into_iter().map(|seed| Trial::new(rules, seed)).collect(),
         }
     }
@@ -138,7 +139,7 @@ impl Judge {
         let Some(trial) = self.trials.get(grading.trial_index) else {
             return Some(grading.worst.clone());
         };
-        let values = match trial.advance(&self.coding, grading, steps).transpose()? {
+        let values = match trial.advance(&self.rules, grading, steps).transpose()? {
             Ok(values) => values,
             Err(fault) => {
                 let failed = |test_index| TestVerdict {
@@ -184,7 +185,8 @@ impl GradingState {
 
 impl Trial {
     fn new(rules: &CodeExerciseRules, seed: u64) -> Self {
-        // The configurations for this seed: the scenario's own policy (the baseline), and each test's reference policy, whose result scales the test's bounds.
+        // The configurations for this seed: the scenario's own policy (the baseline), and each
+        // test's reference policy, whose result scales the test's bounds.
         let variant = rules.variant(seed);
         let mut runs = Vec::<(&RunConfig, Option<Measurement>)>::new();
         for config in [&variant.baseline].into_iter().chain(variant.references.iter().flatten()) {
@@ -195,8 +197,7 @@ impl Trial {
                 .ok();
                 runs.push((
                     config,
-                    world
-                        .and_then(|world| measure(rules, &mut Run::new(world), STEPS_MAX).ok()?),
+                    world.and_then(|world| measure(rules, &mut Run::new(world), STEPS_MAX).ok()?),
                 ));
             }
         }
@@ -231,7 +232,7 @@ impl Trial {
         steps: u64,
     ) -> Result<Option<Vec<Option<f64>>>, ScriptError> {
         let start_run = || {
-            script::compile_sliders(rules.role(), &grading.script)?;
+            script::compile_and_list_params(rules.role(), &grading.script)?;
             let config = rules.config(&grading.script, self.seed);
             with_bilingual_error(|| World::from_config(&config))
                 .map(Run::new)

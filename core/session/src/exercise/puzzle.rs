@@ -1,6 +1,10 @@
-//! Puzzles: exercises in which a student configures a simulated protocol experiment with a few choices, and a checker grades the result.
+//! Puzzles: exercises in which a student configures a simulated protocol experiment with a few
+//! choices, and a checker grades the result.
 //!
-//! A puzzle has so few combinations that its solutions are listed here, so completion codes (a student's proof of a solution) are verified without the checkers. The website's build grades every combination and fails if this list differs. The content of a code is the base64url encoding of the choices (one byte each) and the four-byte checksum that every code has.
+//! A puzzle has so few combinations that its solutions are listed here, so completion codes (a
+//! student's proof of a solution) are verified without the checkers. The website's build grades
+//! every combination and fails if this list differs. The content of a code is the base64url
+//! encoding of the choices (one byte each) and the four-byte checksum that every code has.
 
 use super::completion_code::{CODE_PREFIX, checksum};
 use super::{CodeError, Grade};
@@ -65,7 +69,8 @@ pub fn verify(text: &str) -> Result<&'static str, CodeError> {
     if solutions.contains(&choices) {
         Ok(key)
     } else {
-        // A puzzle has no goals to reach on the way, no prohibitions to break and no trace to hash. Its only goal applies at the end, and is missed.
+        // A puzzle has no goals to reach on the way, no prohibitions to break and no trace to hash.
+        // Its only goal applies at the end, and is missed.
         Err(CodeError::Unsolved(Grade {
             reached: Vec::new(),
             broken: None,

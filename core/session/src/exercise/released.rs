@@ -1,4 +1,5 @@
-//! The released versions of the exercises. A completion code (a student's proof of a solution) is checked against the version that it was issued for.
+//! The released versions of the exercises. A completion code (a student's proof of a solution) is
+//! checked against the version that it was issued for.
 //!
 //! If an exercise or its built-in scenario is improved, its file in `static/learn/exercises/` gets
 //! the next `version`, and new codes name that version. The files of each released version stay in
@@ -7,7 +8,7 @@
 
 use super::{EXERCISES, Exercise, ExerciseFile, Rules, adapt_to_run};
 use crate::builtin;
-use switchyard_scenario::{Additions, Scenario};
+use switchyard_scenario::{AddedScenarioKeys, Scenario};
 
 /// A released exercise: its key, version and YAML source, and the key and source of the built-in
 /// scenario that it uses, if any.
@@ -60,13 +61,15 @@ released! {
     2 "turns",
 }
 
-/// Returns every released version of every exercise. [`Rules`] is an exercise together with its further settings, such as the seeds that students are given.
+/// Returns every released version of every exercise. [`Rules`] is an exercise together with its
+/// further settings, such as the seeds that students are given.
 fn all() -> impl Iterator<Item = Rules> {
     RELEASED.iter().map(|(key, _, text, scenarios)| read(key, text, scenarios))
 }
 
-/// Returns the exercise that uses `scenario` with `additions` (the settings that [`Scenario`] has no field for), preferring a current version.
-pub(super) fn find_run(scenario: &Scenario, additions: &Additions) -> Option<Exercise> {
+/// Returns the exercise that uses `scenario` with `additions` (the settings that [`Scenario`] has
+/// no field for), preferring a current version.
+pub(super) fn find_run(scenario: &Scenario, additions: &AddedScenarioKeys) -> Option<Exercise> {
     let current = EXERCISES.iter().map(|(key, text)| read(key, text, builtin::SCENARIOS));
     current
         .chain(all())
@@ -104,7 +107,14 @@ mod tests {
     /// Formats everything that determines whether inputs solve `exercise`, which excludes the
     /// scenario's title and summary.
     fn describe(Rules { exercise, additions, .. }: &Rules) -> String {
-        let Exercise { may: allowed_inputs, inputs_max, reach: goals, never: forbidden_conditions, end: final_conditions, .. } = exercise;
+        let Exercise {
+            may: allowed_inputs,
+            inputs_max,
+            reach: goals,
+            never: forbidden_conditions,
+            end: final_conditions,
+            ..
+        } = exercise;
         let scenario =
             Scenario { title: String::new(), summary: String::new(), ..exercise.scenario.clone() };
         format!(

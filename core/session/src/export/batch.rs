@@ -32,7 +32,11 @@ pub(super) fn write_batch(out: &mut String, view: &View) -> Result {
         )?;
         let tasks_with_reservation = job.held;
         if tasks_with_reservation > 0 {
-            write!(out, "  capacity reserved for {}", count_with_noun(tasks_with_reservation, "task"))?;
+            write!(
+                out,
+                "  capacity reserved for {}",
+                count_with_noun(tasks_with_reservation, "task")
+            )?;
         }
         writeln!(out)?;
     }
@@ -46,12 +50,18 @@ pub(super) fn write_batch(out: &mut String, view: &View) -> Result {
             "queue", "guaranteed", "in use", "longest starvation"
         )?;
     }
-    for BatchQueueView { name, depth, guaranteed, share, starved: longest_starvation } in &batch.queues {
+    for BatchQueueView { name, depth, guaranteed, share, starved: longest_starvation } in
+        &batch.queues
+    {
         // Indent by at most 4 levels, so that the column has space for the name.
         let name = "  ".repeat((*depth).min(4) as usize) + name;
         let [guaranteed, share] =
             [guaranteed, share].map(|share| format!("{:.1} %", share * 100.0));
-        writeln!(out, "{name:<20.19}{guaranteed:>16}{share:>12}{:>24}", format_seconds(*longest_starvation))?;
+        writeln!(
+            out,
+            "{name:<20.19}{guaranteed:>16}{share:>12}{:>24}",
+            format_seconds(*longest_starvation)
+        )?;
     }
     let BatchView { preempted, wasted, copies, copies_won, .. } = batch;
     write!(

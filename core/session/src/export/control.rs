@@ -1,4 +1,6 @@
-//! The section of the text summary on the control plane: its metrics, a mistake (a deliberately injected protocol bug), any safety violation, and the measurements of the probe (a client that sends test writes).
+//! The section of the text summary on the control plane: its metrics, a mistake (a deliberately
+//! injected protocol bug), any safety violation, and the measurements of the probe (a client that
+//! sends test writes).
 
 use super::summary::format_seconds;
 use std::fmt::{Result, Write as _};
@@ -8,7 +10,7 @@ use switchyard_text::count_with_noun;
 use switchyard_world::progress::Progress;
 use switchyard_world::view::{ControlCounts, ProbeMetrics, Stat, View};
 
-/*>>write_injected_bug*/ pub(super) fn write_mistake(out: &mut String, scenario: &Scenario) -> Result {
+pub(super) fn write_injected_bug(out: &mut String, scenario: &Scenario) -> Result {
     let injected = scenario
         .control
         .as_ref()
@@ -18,7 +20,8 @@ use switchyard_world::view::{ControlCounts, ProbeMetrics, Stat, View};
     })
 }
 
-/// Writes the section from `view`, a snapshot of the run, and from `progress`, its liveness and availability metrics.
+/// Writes the section from `view`, a snapshot of the run, and from `progress`, its liveness and
+/// availability metrics.
 pub(super) fn write_control(
     out: &mut String,
     scenario: &Scenario,
@@ -58,7 +61,7 @@ pub(super) fn write_control(
             writeln!(out, "{stale} of {} requested", progress.reads)?;
         }
     }
-    write_mistake(out, scenario)?;
+    write_injected_bug(out, scenario)?;
     if let Some(violation) = view.broken {
         let event = view.broken_at.map_or_else(String::new, |seq| format!(", event {seq}"));
         writeln!(
@@ -83,7 +86,8 @@ pub(super) fn write_control(
             out,
             "{writes} acknowledged, {lost} lost; total outage {total}, longest outage {longest}"
         )?;
-        if let Some(probe_settings) = scenario.compare.as_ref().filter(|_| probe.total_outage > 0.0) {
+        if let Some(probe_settings) = scenario.compare.as_ref().filter(|_| probe.total_outage > 0.0)
+        {
             writeln!(
                 out,
                 "a write that takes over {} (compare.timeout) counts as an outage",
@@ -163,8 +167,11 @@ pub fn exceeds_lease_drift(scenario: &Scenario) -> bool {
     };
     let node_names = scenario.condition_names();
     // The `swarm` module expands the scenario's fault rates into scripted steps.
-    let random_faults =
-        switchyard_world::swarm::random_fault_steps(scenario, &node_names.control, &node_names.workers);
+    let random_faults = switchyard_world::swarm::random_fault_steps(
+        scenario,
+        &node_names.control,
+        &node_names.workers,
+    );
     // The extra 0.5 ppm absorbs floating-point error in a rate that is exactly at the limit.
     let exceeds_allowance = |rate: f64| (rate - 1.0).abs() * 1e6 > f64::from(allowed_ppm) + 0.5;
     scenario

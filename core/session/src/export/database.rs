@@ -1,4 +1,5 @@
-//! The database of simulation runs and parameter sweeps: its schema, and the conversion of a run to rows.
+//! The database of simulation runs and parameter sweeps: its schema, and the conversion of a run to
+//! rows.
 //!
 //! The database is an SQLite file, which this module does not write. The command-line program
 //! passes the rows to SQLite during the run, and the web page encodes them as SQLite pages itself.
@@ -10,7 +11,8 @@ mod outages;
 mod recorder;
 
 pub use batch::{Batch, Cell, Table};
-// `SweepDesign` is the stored part of a sweep's plan. `Design` and `Stop` are older names of it and of `EarlyStopRule`.
+// `SweepDesign` is the stored part of a sweep's plan. `Design` and `Stop` are older names of it and
+// of `EarlyStopRule`.
 pub use design::{Design, EarlyStopRule, SETTINGS_MAX, Stop, SweepDesign};
 // `Origin`, `End` and `Reached` are older names of `RunInputs`, `RunResults` and `RunStatus`.
 pub use recorder::{End, Origin, Reached, Recorder, RunInputs, RunResults, RunStatus};

@@ -6,7 +6,13 @@ use switchyard_world::view::{DiskMetrics, View};
 pub(super) fn write_disks(out: &mut String, view: &View) -> Result {
     let Some(metrics) = view.metrics.disks else { return Ok(()) };
     let DiskMetrics {
-        corrupted, repaired: repaired_entries, truncated: truncated_entries, down: nodes_down, discarded_results, wrong_results, ..
+        corrupted,
+        repaired: repaired_entries,
+        truncated: truncated_entries,
+        down: nodes_down,
+        discarded_results,
+        wrong_results,
+        ..
     } = metrics;
     writeln!(
         out,

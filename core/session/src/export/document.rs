@@ -46,7 +46,8 @@ pub struct ReportProvenance<'a> {
 pub use self::ReportProvenance as MadeBy;
 
 impl<'a> ReportProvenance<'a> {
-    /// Creates a provenance record. `scenario` is `None` for a laboratory experiment, which runs outside the scheduler simulation and has no policies.
+    /// Creates a provenance record. `scenario` is `None` for a laboratory experiment, which runs
+    /// outside the scheduler simulation and has no policies.
     pub fn new(
         source: &'a str,
         overrides: Vec<(&'a str, &'a str)>,

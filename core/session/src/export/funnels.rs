@@ -23,7 +23,7 @@ pub struct FunnelWriter {
     unwritten: Vec<Event>,
     written_count: u64,
     /// The number of decisions that the `World` discarded before they could be written.
-    /*>>discarded_count*/ evicted_count: u64,
+    discarded_count: u64,
 }
 
 /// The older name of [`FunnelWriter`].
@@ -71,7 +71,7 @@ impl FunnelWriter {
                     write_funnel(world, &event, &funnel, out)?;
                 }
                 None => {
-                    self.evicted_count +=
+                    self.discarded_count +=
                         u64::from(first.is_some_and(|first: Seq| event.seq < first))
                 }
             }
@@ -90,7 +90,7 @@ impl FunnelWriter {
     /// # Errors
     /// Returns an error if writing to `out` fails.
     pub fn finish(&self, out: &mut impl Write) -> io::Result<()> {
-        match (self.written_count, self.evicted_count) {
+        match (self.written_count, self.discarded_count) {
             (0, 0) => writeln!(out, "no placement by the kube-scheduler's rules"),
             (_, 0) => Ok(()),
             (_, count) => writeln!(out, "\n{count} more: too many at one moment to keep them all"),
@@ -122,7 +122,8 @@ fn write_funnel(
     }
     writeln!(out)?;
     write_stage(out, "nodes", funnel.looked_at, "")?;
-    // Each stage is one filter. `out` counts the nodes that it ruled out, and `left` those that remain.
+    // Each stage is one filter. `out` counts the nodes that it ruled out, and `left` those that
+    // remain.
     for stage in funnel.stages.iter().filter(|stage| stage.out > 0) {
         let is_rejected_by_stage = |candidate: &&FunnelNode| match &candidate.outcome {
             Outcome::Rejected(reasons) => {

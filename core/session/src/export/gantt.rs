@@ -19,7 +19,7 @@ pub struct Bars {
     open: BTreeMap<(NodeId, TaskId), usize>,
     /// The class of each task, indexed by task ID.
     classes: Vec<ClassId>,
-    /*>>task_names*/ names: Vec<String>,
+    task_names: Vec<String>,
 }
 
 struct Bar {
@@ -35,8 +35,8 @@ impl Bars {
     /// Stores the names of the tasks that arrived since the last call, because `world` discards
     /// tasks that finished long ago.
     pub fn record_task_names(&mut self, world: &World) {
-        for task in self.names.len()..self.classes.len() {
-            self.names.push(world.task_name(TaskId(task as u32)));
+        for task in self.task_names.len()..self.classes.len() {
+            self.task_names.push(world.task_name(TaskId(task as u32)));
         }
     }
 
@@ -55,7 +55,7 @@ impl Bars {
         csv.write_record(HEADER).map_err(io_error)?;
         for bar in &self.bars {
             let class = self.classes.get(bar.task.index()).copied().unwrap_or_default();
-            let name = self.names.get(bar.task.index()).cloned();
+            let name = self.task_names.get(bar.task.index()).cloned();
             csv.write_record([
                 &*text_cell(&world.node_name(bar.node)),
                 &text_cell(&name.unwrap_or_else(|| bar.task.to_string())),

@@ -84,7 +84,8 @@ pub struct LifecycleTracker {
 pub use self::LifecycleTracker as Lives;
 
 impl LifecycleTracker {
-    /// Updates the lifecycles with `event`. If it is a decision, `candidates` are the options that were compared.
+    /// Updates the lifecycles with `event`. If it is a decision, `candidates` are the options that
+    /// were compared.
     pub fn on_event(&mut self, event: &Event, candidates: &[DecisionCandidate]) {
         match event.kind {
             EventKind::TaskArrived { task, class, work, priority } => {

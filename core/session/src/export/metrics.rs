@@ -1,6 +1,7 @@
 //! Time series as CSV: a row for each metric and interval. Times in seconds.
 //!
-//! Each row has its own interval, because percentiles use longer intervals than the other metrics. The columns are `from,to,figure,value`, where `figure` is the metric's name.
+//! Each row has its own interval, because percentiles use longer intervals than the other metrics.
+//! The columns are `from,to,figure,value`, where `figure` is the metric's name.
 
 use super::io_error;
 use std::io::{self, Write};

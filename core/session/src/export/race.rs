@@ -58,14 +58,16 @@ fn write_text(
     if !scenario.title.is_empty() {
         writeln!(out, "{}", scenario.title)?;
     }
-    super::control::write_mistake(out, scenario)?;
+    super::control::write_injected_bug(out, scenario)?;
     writeln!(
         out,
         "the same tasks in {} lanes, {}\n",
         table.lanes.len(),
         describe_seeds(scenario.seed, table.seeds)
     )?;
-    // In a scenario with clients, show the clients' metrics instead of the servers' task metrics. There may be no tasks at all if it compares consensus protocols or is supervised (has failure detection, healing, alarms or redundancy).
+    // In a scenario with clients, show the clients' metrics instead of the servers' task metrics.
+    // There may be no tasks at all if it compares consensus protocols or is supervised (has failure
+    // detection, healing, alarms or redundancy).
     let has_tasks = !scenario.has_clients()
         && (scenario.compare.is_none() && !scenario.is_supervised()
             || !scenario.workload.is_empty());
@@ -401,7 +403,7 @@ pub fn csv_with_percentiles(
             divergence.difference.at.as_secs_f64().to_string()
         }));
         // The fingerprint is a hash of the lane's events.
-row.push(format!("{:016x}", lane.fingerprint));
+        row.push(format!("{:016x}", lane.fingerprint));
         if let Some(percentiles) = percentiles.get(lane_index) {
             let values = reported_metrics(&table.lanes)
                 .flat_map(|(index, _)| Percentiles::values(percentiles[index]));
@@ -473,7 +475,8 @@ pub fn json_with_percentiles(
     document
 }
 
-/// Returns one lane as JSON. `sets` holds the scenario paths that the lane overrides, with their values.
+/// Returns one lane as JSON. `sets` holds the scenario paths that the lane overrides, with their
+/// values.
 fn lane_json((lane, shortfall): (&Row, Option<WorkCounts>)) -> Value {
     let metric = |(index, metric): (usize, &RaceMetric)| {
         let mut value = estimate_json(lane.figures[index]);

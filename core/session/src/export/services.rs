@@ -30,7 +30,10 @@ pub(super) fn write_services(out: &mut String, view: &View) -> std::fmt::Result 
         (container_counts.completed, "completed"),
         (container_counts.failed, "failed"),
         (container_counts.pending, "pending"),
-        (container_counts.restarts, if container_counts.restarts == 1 { "restart" } else { "restarts" }),
+        (
+            container_counts.restarts,
+            if container_counts.restarts == 1 { "restart" } else { "restarts" },
+        ),
         (container_counts.displaced, "moved off lost nodes"),
         (container_counts.evicted, "evicted"),
         (container_counts.blocked, "blocking a drain"),

@@ -31,7 +31,8 @@ const JS_INHERITED_PROPERTIES: &str = "constructor hasOwnProperty isPrototypeOf 
 /// An event sink that collects events with their vector clocks.
 #[derive(Default)]
 pub struct VectorClockLog {
-    /// The host index of each site (client, gateway or node), assigned in the order of the sites' first events.
+    /// The host index of each site (client, gateway or node), assigned in the order of the sites'
+    /// first events.
     hosts: BTreeMap<Site, usize>,
     /// The clock of each host's latest event.
     latest: Vec<Vec<u32>>,

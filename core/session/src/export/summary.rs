@@ -15,7 +15,8 @@ const WORKERS_MAX: usize = 32;
 /// The width of bars and sparklines, in characters.
 const WIDTH: usize = 60;
 
-/// Returns the text summary of a run for which no `Progress` (liveness and availability metrics) is available.
+/// Returns the text summary of a run for which no `Progress` (liveness and availability metrics) is
+/// available.
 pub fn text(scenario: &Scenario, view: &View, report: &Report) -> String {
     text_with_progress(scenario, view, report, &Progress::default())
 }
@@ -89,7 +90,9 @@ fn write_header(out: &mut String, scenario: &Scenario, view: &View) -> std::fmt:
     )
 }
 
-/// Formats a policy of the family `F`, such as queue disciplines, with its parameters. A custom policy is not in the family's table, so its choices are named only if it is the scenario's `initial` policy, and are numbered otherwise.
+/// Formats a policy of the family `F`, such as queue disciplines, with its parameters. A custom
+/// policy is not in the family's table, so its choices are named only if it is the scenario's
+/// `initial` policy, and are numbered otherwise.
 fn describe_policy<F: Family>(policy: &PolicyView, initial: &Policy<F>) -> String {
     let entry = F::entry_of(policy.key).or((initial.key() == policy.key).then(|| initial.entry()));
     let mut kinds = entry.into_iter().flat_map(|entry| entry.params).map(|param| param.kind);
@@ -136,7 +139,7 @@ fn write_tasks(
     )?;
     write_task_stats(out, "all tasks", &view.metrics.all)?;
     // Break the statistics down by task class.
-if view.classes.len() > 1 {
+    if view.classes.len() > 1 {
         for task_class in &view.classes {
             write_task_stats(out, &task_class.name, &task_class.metrics)?;
         }
@@ -173,7 +176,7 @@ if view.classes.len() > 1 {
     if let Some(unfinished) = &progress.unfinished {
         write!(out, "\n{}", unfinished.sentence)?;
         let violates_liveness = unfinished.broken;
-if violates_liveness {
+        if violates_liveness {
             write!(out, "\nliveness violated: no progress for more than {}", unfinished.bound)?;
         }
     }
@@ -185,7 +188,8 @@ if violates_liveness {
         "\nmakespan {makespan}, {throughput:.3} tasks per second, {:.2} tasks in the system on average",
         metrics.mean_in_system
     )?;
-    let TaskSummary { due: tasks_with_deadline, late, max_lateness, mean_tardiness, .. } = metrics.all;
+    let TaskSummary { due: tasks_with_deadline, late, max_lateness, mean_tardiness, .. } =
+        metrics.all;
     if tasks_with_deadline > 0 || metrics.missed > 0 {
         let sign = if max_lateness < 0.0 { "-" } else { "" };
         let lateness = format_seconds(max_lateness.abs());
@@ -300,10 +304,11 @@ fn write_queue_sparkline(out: &mut String, series: &Series) -> std::fmt::Result 
 
 const SPARKLINE_LEVELS: [char; 9] = [' ', '▁', '▂', '▃', '▄', '▅', '▆', '▇', '█'];
 
-/// Writes the hash (fingerprint) and number of the run's events, and whether each of the scenario's expectations (`claims`) is met.
+/// Writes the hash (fingerprint) and number of the run's events, and whether each of the scenario's
+/// expectations (`claims`) is met.
 fn write_footer(out: &mut String, view: &View, report: &Report) -> std::fmt::Result {
     let event_count = view.next.0;
-writeln!(out, "\nfingerprint {} of {} events", report.fingerprint, event_count)?;
+    writeln!(out, "\nfingerprint {} of {} events", report.fingerprint, event_count)?;
     for claim in &report.claims {
         writeln!(out, "{} {claim}", if ExpectationResult::is_met(claim) { "✓" } else { "✗" })?;
     }

@@ -85,9 +85,10 @@ impl DivergenceDetector {
             let Some(at) = next.filter(|at| *at < end) else { return };
             let [left, right] = [0, 1].map(|lane| self.take_instant(lane, at));
             if left != right {
-                let first_missing = |transitions: &[TaskTransition], other_transitions: &[TaskTransition]| {
-                    transitions.iter().copied().find(|entry| !other_transitions.contains(entry))
-                };
+                let first_missing =
+                    |transitions: &[TaskTransition], other_transitions: &[TaskTransition]| {
+                        transitions.iter().copied().find(|entry| !other_transitions.contains(entry))
+                    };
                 self.found = Some(Difference {
                     at,
                     here: first_missing(&left, &right),

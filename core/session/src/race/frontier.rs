@@ -15,7 +15,8 @@ pub fn frontier(points: &[Option<[f64; 2]>]) -> Vec<bool> {
     points.iter().map(|point| point.as_ref().is_some_and(|point| !is_dominated(point))).collect()
 }
 
-/// Returns the [`frontier`] of the lanes without a shortfall (work left undone). A lane that leaves work undone is cheap and fast for that reason, so it is excluded.
+/// Returns the [`frontier`] of the lanes without a shortfall (work left undone). A lane that leaves
+/// work undone is cheap and fast for that reason, so it is excluded.
 pub fn frontier_without_shortfalls(
     shortfalls: &[Option<WorkCounts>],
     points: &[Option<[f64; 2]>],

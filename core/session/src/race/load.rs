@@ -1,7 +1,10 @@
 //! Offered load: the tasks' demand divided by the nodes' capacity, and a scenario rescaled to
 //! another load.
 //!
-//! The load ρ is the mean number of processors that the tasks would keep busy on nodes of speed 1, divided by the number of processors weighted by their speed. It uses the arrival rates of the workload's task sources while they are active, and the nodes at the start. Crashes and submissions in the scenario's script affect every run but not ρ. Memory and disk are ignored.
+//! The load ρ is the mean number of processors that the tasks would keep busy on nodes of speed 1,
+//! divided by the number of processors weighted by their speed. It uses the arrival rates of the
+//! workload's task sources while they are active, and the nodes at the start. Crashes and
+//! submissions in the scenario's script affect every run but not ρ. Memory and disk are ignored.
 
 use switchyard_scenario::{NodeSpec, Problem, Scenario, Source};
 use switchyard_text::{Phrase, phrase};
@@ -102,14 +105,15 @@ mod tests {
             .unwrap()
     }
 
-    /*>>MIXED_WORKLOAD*/ const MIXED: &str =
+    const MIXED_WORKLOAD: &str =
         "[{arrivals: {poisson: {rate: 2}}, service: {exponential: {mean: 1500ms}}, cpu: 2},
         {arrivals: {deterministic: {every: 500ms}}, service: {uniform: {low: 1s, high: 2s}}}]";
 
     #[test]
     fn load_is_demand_divided_by_capacity() {
         // The demand is 2 × 1.5 × 2 + 2 × 1.5, and the capacity is 2 × 2 × 0.5 + 4 × 2.
-        let mixed = scenario("[{count: 2, cpu: 2, speed: 0.5}, {cpu: 4, speed: 2}]", MIXED);
+        let mixed =
+            scenario("[{count: 2, cpu: 2, speed: 0.5}, {cpu: 4, speed: 2}]", MIXED_WORKLOAD);
         assert_eq!(offered_load(&mixed), Ok(9.0 / 10.0));
         let pareto =
             "[{arrivals: {poisson: {rate: 0.1}}, service: {pareto: {scale: 1s, shape: 2}}}]";
@@ -118,7 +122,7 @@ mod tests {
 
     #[test]
     fn a_scaled_scenario_has_the_load_that_was_asked_for() {
-        let mixed = scenario("[{count: 4, cpu: 2}]", MIXED);
+        let mixed = scenario("[{count: 4, cpu: 2}]", MIXED_WORKLOAD);
         for rho in [0.1, 0.5, 0.95, 2.0] {
             let scaled = scale_to_load(&mixed, rho).unwrap();
             assert!((offered_load(&scaled).unwrap() - rho).abs() < 1e-5, "{rho}");

@@ -1,4 +1,5 @@
-//! The metrics by which parameter sweeps and races are compared. A race runs one workload under several settings, called lanes. The command line, the web page and the tests share this table.
+//! The metrics by which parameter sweeps and races are compared. A race runs one workload under
+//! several settings, called lanes. The command line, the web page and the tests share this table.
 
 use super::estimate::Estimate;
 use super::work::WorkCounts;
@@ -26,7 +27,8 @@ pub use self::RaceMetric as Figure;
 enum Source {
     /// A function of the run's metrics and task counts.
     View(fn(&Metrics, &TaskCounts) -> Option<f64>),
-    /// A lookup by key through `Facts`, the query interface of a run, for values that [`Metrics`] does not hold. The key is an alias of a metric in a scenario's `expect` section.
+    /// A lookup by key through `Facts`, the query interface of a run, for values that [`Metrics`]
+    /// does not hold. The key is an alias of a metric in a scenario's `expect` section.
     Facts,
 }
 
@@ -81,7 +83,9 @@ impl RaceMetric {
         self.display_key()
     }
 
-    /// Returns whether only some scenarios have this metric: those with a probe (a client that measures the control plane), clients, a failure detector, redundancy, autoscalers or sharded data (both `elastic`), batch jobs, disks or a replicated control plane.
+    /// Returns whether only some scenarios have this metric: those with a probe (a client that
+    /// measures the control plane), clients, a failure detector, redundancy, autoscalers or sharded
+    /// data (both `elastic`), batch jobs, disks or a replicated control plane.
     pub fn is_optional(&self) -> bool {
         [
             "probe_",
@@ -113,10 +117,15 @@ impl RaceMetric {
             "batch_wasted",
             "batch_locality",
         ];
-        task_metrics.iter().chain(&clients).chain(&others).any(|prefix| self.key.starts_with(prefix))
+        task_metrics
+            .iter()
+            .chain(&clients)
+            .chain(&others)
+            .any(|prefix| self.key.starts_with(prefix))
     }
 
-    /// Returns whether a lane with `shortfall` (work left undone), as computed by [`super::shortfalls`], is disqualified from winning this metric.
+    /// Returns whether a lane with `shortfall` (work left undone), as computed by
+    /// [`super::shortfalls`], is disqualified from winning this metric.
     pub fn disqualifies(&self, shortfall: Option<WorkCounts>) -> bool {
         shortfall.is_some() && self.favours_undone_work()
     }

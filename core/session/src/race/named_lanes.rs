@@ -1,11 +1,14 @@
-//! Races whose lanes are given as values instead of as overrides in text. A race runs one workload under several configurations, its lanes.
+//! Races whose lanes are given as values instead of as overrides in text. A race runs one workload
+//! under several configurations, its lanes.
 
 use super::setting::{check_seeds, remove_policy_changes};
 use super::{Race, RaceError, Setting, lane_configs, settings_from_policies};
 use switchyard_scenario::{Policies, RunConfig};
 
 impl Race {
-    /// Creates a race with a lane for each pair of a name and the policies that replace those of `base`. Unlike a [`Setting`] (a named list of text overrides), a lane can have a [custom policy](switchyard_base::policy::Policy::custom).
+    /// Creates a race with a lane for each pair of a name and the policies that replace those of
+    /// `base`. Unlike a [`Setting`] (a named list of text overrides), a lane can have a [custom
+    /// policy](switchyard_base::policy::Policy::custom).
     ///
     /// ```
     /// # mod switchyard {
@@ -44,7 +47,8 @@ impl Race {
         for ((lane, setting), policies) in
             lanes.iter_mut().zip(settings_from_policies(&policies)).zip(policies)
         {
-            // The overrides in `sets` only describe the lane. Applying them would fail for a custom policy.
+            // The overrides in `sets` only describe the lane. Applying them would fail for a custom
+            // policy.
             lane.setting.sets = setting.sets;
             lane.config.scenario.policies = policies;
         }

@@ -1,4 +1,5 @@
-//! Paired comparison: checks that each task is the same in all lanes (compared settings) of a race (side-by-side runs of one workload), and compares its turnaround times.
+//! Paired comparison: checks that each task is the same in all lanes (compared settings) of a race
+//! (side-by-side runs of one workload), and compares its turnaround times.
 //!
 //! Tasks are numbered in order of arrival, so equal IDs mean the same task. A task is retained only
 //! until it has ended in all lanes.

@@ -13,7 +13,8 @@ pub struct Percentiles {
     max: f64,
 }
 
-/// The percentiles of each metric for one lane (setting) of a race (a comparison of settings on the same tasks), in the order of [`super::RACE_METRICS`].
+/// The percentiles of each metric for one lane (setting) of a race (a comparison of settings on the
+/// same tasks), in the order of [`super::RACE_METRICS`].
 pub type LanePercentiles = Vec<Option<Percentiles>>;
 
 impl Percentiles {

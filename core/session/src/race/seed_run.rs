@@ -1,4 +1,5 @@
-//! The part of a race (a comparison of settings on the same tasks) that uses one seed: a run of every lane (compared setting), in lockstep.
+//! The part of a race (a comparison of settings on the same tasks) that uses one seed: a run of
+//! every lane (compared setting), in lockstep.
 //!
 //! The first unfinished lane leads: it takes some steps, and the others catch up to its time. Only
 //! the events between the lanes are buffered, not whole runs.
@@ -44,7 +45,8 @@ pub(super) struct SeedOutcome {
     /// Each lane's metric values, in the order of [`RACE_METRICS`].
     pub metrics: Vec<Vec<Option<f64>>>,
     pub fingerprints: Vec<Fingerprint>,
-    /// Each lane's differences in turnaround from the first lane, over the tasks that both completed.
+    /// Each lane's differences in turnaround from the first lane, over the tasks that both
+    /// completed.
     pub paired_totals: Vec<PairedTotals>,
     /// Each lane's first difference from the first lane, which itself has `None`.
     pub first_differences: Vec<Option<NamedDifference>>,
@@ -163,7 +165,8 @@ impl SeedRun {
         let lane_metrics = |(runner, lane): (&LaneRun, &LaneConfig)| {
             let metrics = runner.world.metrics();
             let tally = runner.world.tally();
-            // `undone` is all work that was not completed; `stuck` is the part that waits while nothing runs.
+            // `undone` is all work that was not completed; `stuck` is the part that waits while
+            // nothing runs.
             let WorkCounts { offered, undone, in_flight, stuck, .. } =
                 WorkCounts::at_end(&metrics, &tally, lane.config.scenario.until);
             let work = [offered, undone, in_flight, stuck].map(Some);

@@ -398,7 +398,8 @@ pub fn parse_setting(text: &str) -> Result<Setting, String> {
 /// The older name of [`parse_setting`].
 pub use self::parse_setting as setting;
 
-/// Returns a setting for each lane's policies, as stored in a shareable link to a race. Each is named after the policies that differ between lanes.
+/// Returns a setting for each lane's policies, as stored in a shareable link to a race. Each is
+/// named after the policies that differ between lanes.
 pub fn settings_from_policies(lanes: &[Policies]) -> Vec<Setting> {
     let serialized: Vec<Value> =
         lanes.iter().map(|policies| serde_json::to_value(policies).unwrap_or_default()).collect();
@@ -475,7 +476,8 @@ pub fn settings_from_link(
 /// The older name of [`settings_from_link`].
 pub use self::settings_from_link as of_link;
 
-/// Returns a setting for each protocol in the scenario's `compare` section, named after the protocol and any injected bug.
+/// Returns a setting for each protocol in the scenario's `compare` section, named after the
+/// protocol and any injected bug.
 pub fn settings_from_protocols(scenario: &Scenario) -> Vec<Setting> {
     let setting = |control: &ControlPolicy| Setting {
         name: control.injected_bug().map_or_else(

@@ -1,4 +1,5 @@
-//! Load sweeps. A sweep repeats a race, which compares lanes (competing settings) on the same tasks, at rising load, and finds where the best lane changes.
+//! Load sweeps. A sweep repeats a race, which compares lanes (competing settings) on the same
+//! tasks, at rising load, and finds where the best lane changes.
 //!
 //! The arrivals of all lanes are scaled by the same factor, so that the first lane's nodes have the
 //! load ρ ([`super::load`]). Every load uses the same random draws. A run with a fixed end time
@@ -348,7 +349,8 @@ fn create_world(
     let scaled = scale_arrivals(&lane.config.scenario, rho / base_load).map_err(at_rho)?;
     let mut config = lane.config.clone();
     config.scenario.seed = scaled.seed.wrapping_add(seed as u64);
-    // `RunConfig::with_scenario` would assume that the workload's sources were reordered if a scaled one equalled an unscaled one, so edit each in place.
+    // `RunConfig::with_scenario` would assume that the workload's sources were reordered if a
+    // scaled one equalled an unscaled one, so edit each in place.
     for (index, scaled_source) in scaled.workload.into_iter().enumerate() {
         config.edit_source(index, |source, _| *source = scaled_source);
     }
@@ -370,10 +372,17 @@ impl LoadPoint {
     /// Returns each lane's work if the lane leaves too much undone at this load: see
     /// [`shortfalls`].
     pub fn shortfalls(&self) -> Vec<Option<WorkCounts>> {
-        shortfalls(&self.lanes.iter().map(|lane_results| WorkCounts::mean(&lane_results.work)).collect::<Vec<_>>())
+        shortfalls(
+            &self
+                .lanes
+                .iter()
+                .map(|lane_results| WorkCounts::mean(&lane_results.work))
+                .collect::<Vec<_>>(),
+        )
     }
 
-    /// Returns the lanes that may win, with `None` for those that have a shortfall or [`UnusableSeeds`], under which they have no finite value.
+    /// Returns the lanes that may win, with `None` for those that have a shortfall or
+    /// [`UnusableSeeds`], under which they have no finite value.
     fn eligible_lanes(&self) -> Vec<Option<&LaneAtLoad>> {
         let means: Vec<_> = self
             .lanes
@@ -587,7 +596,10 @@ mod tests {
             runs: [runs.map(Some).to_vec(), Vec::new()],
             work: Vec::new(),
         };
-        let point = |rho, other| LoadPoint { rho, lanes: vec![lane_results([1.0, 5.0, 9.0]), lane_results(other)] };
+        let point = |rho, other| LoadPoint {
+            rho,
+            lanes: vec![lane_results([1.0, 5.0, 9.0]), lane_results(other)],
+        };
         // The second lane is 0.1 slower with every seed at the first load, but only on average at
         // the second.
         let points = vec![point(0.1, [1.1, 5.1, 9.1]), point(0.2, [2.1, 4.1, 9.1])];

@@ -108,10 +108,9 @@ impl Table {
                 metric.key,
                 &(0..lanes.len()).map(by_seed).collect::<Vec<_>>(),
             );
-            let may_win = unusable_seeds
-                .iter()
-                .zip(&shortfalls)
-                .map(|(unusable, shortfall)| unusable.is_empty() && !metric.disqualifies(*shortfall));
+            let may_win = unusable_seeds.iter().zip(&shortfalls).map(|(unusable, shortfall)| {
+                unusable.is_empty() && !metric.disqualifies(*shortfall)
+            });
             for (row, is_best) in table.lanes.iter_mut().zip(metric.best_among(&estimates, may_win))
             {
                 row.best.push(is_best);
@@ -162,7 +161,7 @@ fn describe(named: &NamedDifference) -> FirstDifference {
     FirstDifference {
         difference: *difference,
         // In a `Difference`, `here` is the first lane and `there` the lane compared with it.
-here: describe_action(difference.there, lane_names),
+        here: describe_action(difference.there, lane_names),
         first: describe_action(difference.here, first_lane_names),
     }
 }

@@ -1,6 +1,9 @@
-//! The seeds under which a setting (one of the compared configurations) has no usable value of a metric.
+//! The seeds under which a setting (one of the compared configurations) has no usable value of a
+//! metric.
 //!
-//! A mean over the remaining seeds would leave out exactly the worst runs, so a setting with such gaps cannot be best in that metric. Races (side-by-side runs), load sweeps and parameter sweeps all apply this rule.
+//! A mean over the remaining seeds would leave out exactly the worst runs, so a setting with such
+//! gaps cannot be best in that metric. Races (side-by-side runs), load sweeps and parameter sweeps
+//! all apply this rule.
 
 use serde::Serialize;
 

@@ -1,7 +1,10 @@
 //! Counts the work that a run was offered and left undone, and finds the runs that leave too much
 //! undone to be compared fairly.
 //!
-//! Times are measured over finished tasks, so a run that drops or never finishes its hard tasks looks fast and cheap (survivorship bias). Such a run has a *shortfall*, and cannot win any metric that leaving work undone improves. Races (comparisons of policies on one scenario), load sweeps, sweeps from plan files and the web page all use [`shortfalls`].
+//! Times are measured over finished tasks, so a run that drops or never finishes its hard tasks
+//! looks fast and cheap (survivorship bias). Such a run has a *shortfall*, and cannot win any
+//! metric that leaving work undone improves. Races (comparisons of policies on one scenario), load
+//! sweeps, sweeps from plan files and the web page all use [`shortfalls`].
 //!
 //! A run has a shortfall if it is stuck, or if it leaves a far larger fraction undone than another
 //! run. Tasks that are merely in flight at the end are not counted, up to the number that a stable

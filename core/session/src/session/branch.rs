@@ -1,4 +1,5 @@
-//! One branch (alternative timeline) of an interactive simulation: the user's inputs, the trace of events, and checkpoints to go back to.
+//! One branch (alternative timeline) of an interactive simulation: the user's inputs, the trace of
+//! events, and checkpoints to go back to.
 
 use super::history::Position;
 use super::shared::{IntermediateHash, IntermediateHashes};
@@ -72,7 +73,7 @@ struct Record {
     /// The bars of the Gantt chart.
     spans: Spans,
     /// The values that the hash of all events had at points along the run.
-    /*>>intermediate_hashes*/ marks: IntermediateHashes,
+    intermediate_hashes: IntermediateHashes,
     /// The sequence number of the first event that has not been simulated yet.
     first_unseen_seq: Seq,
 }
@@ -89,7 +90,7 @@ impl Sink for Recorder<'_> {
         if event.seq >= self.record.first_unseen_seq {
             self.record.first_unseen_seq = Seq(event.seq.0 + 1);
             self.record.spans.on_event(&event);
-            self.record.marks.record_hash(event.seq, *self.fingerprint);
+            self.record.intermediate_hashes.record_hash(event.seq, *self.fingerprint);
             self.record.trace.emit(event, candidates);
         }
     }
@@ -101,7 +102,7 @@ impl Branch {
         let record = Record {
             trace: Trace::new(events_max),
             spans: Spans::default(),
-            marks: IntermediateHashes::default(),
+            intermediate_hashes: IntermediateHashes::default(),
             first_unseen_seq,
         };
         Self {
@@ -155,7 +156,7 @@ impl Branch {
         branch.advance(&mut snapshot, until, u64::MAX);
         let next = snapshot.world.next_seq();
         branch.record.trace.truncate(next);
-        branch.record.marks.truncate(next);
+        branch.record.intermediate_hashes.truncate(next);
         branch.record.spans = Spans::before_event(&branch.record.trace, &self.record.spans, next);
         branch.record.first_unseen_seq = next;
         branch.simulated_until = until;
@@ -199,7 +200,7 @@ impl Branch {
         let record = Record {
             trace: Trace::new(events_max),
             spans: Spans::default(),
-            marks: IntermediateHashes::default(),
+            intermediate_hashes: IntermediateHashes::default(),
             first_unseen_seq,
         };
         let input_count = snapshot.world.added_input_count();
@@ -218,7 +219,12 @@ impl Branch {
     fn empty_copy(&self) -> Self {
         let spans = Spans::default();
         let marks = IntermediateHashes::default();
-        let record = Record { trace: Trace::new(1), spans, marks, first_unseen_seq: Seq(0) };
+        let record = Record {
+            trace: Trace::new(1),
+            spans,
+            intermediate_hashes: marks,
+            first_unseen_seq: Seq(0),
+        };
         Self {
             id: self.id,
             revision: self.revision,
@@ -236,8 +242,8 @@ impl Branch {
         &self.record.trace
     }
 
-    /*>>intermediate_hashes*/ pub fn marks(&self) -> &[IntermediateHash] {
-        self.record.marks.all()
+    pub fn intermediate_hashes(&self) -> &[IntermediateHash] {
+        self.record.intermediate_hashes.all()
     }
 
     pub fn spans(&self) -> &[Span] {
@@ -332,7 +338,8 @@ impl Branch {
         snapshot
     }
 
-    /// Returns whether nothing is left to happen, or an error in a user's script has stopped the run. An idle world is not finished while an input is pending.
+    /// Returns whether nothing is left to happen, or an error in a user's script has stopped the
+    /// run. An idle world is not finished while an input is pending.
     pub fn is_over(&self, snapshot: &Snapshot) -> bool {
         let has_pending_input =
             self.next_input(snapshot).is_some_and(|step| step.at <= snapshot.world.end_time());

@@ -1,4 +1,5 @@
-//! Comparison of the current branch (one alternative history of a run) with a second one, which is kept at the same simulated time. Also tracks where the two first diverge.
+//! Comparison of the current branch (one alternative history of a run) with a second one, which is
+//! kept at the same simulated time. Also tracks where the two first diverge.
 
 use super::Session;
 use super::branch::Snapshot;

@@ -1,4 +1,5 @@
-//! The differences between two branches (alternative timelines) of a run at one moment: nodes, tasks, metrics.
+//! The differences between two branches (alternative timelines) of a run at one moment: nodes,
+//! tasks, metrics.
 
 use serde::Serialize;
 use std::collections::BTreeMap;

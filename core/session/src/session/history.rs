@@ -1,4 +1,5 @@
-//! Undo and redo of the user's actions in a session: an interactive run whose branches are alternative timelines.
+//! Undo and redo of the user's actions in a session: an interactive run whose branches are
+//! alternative timelines.
 //!
 //! Each undo entry is a `SessionSpec`: the timed inputs of each branch, and the user's position.
 //! Restoring one reuses the unchanged branches and rebuilds the others from branches that share

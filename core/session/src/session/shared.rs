@@ -1,4 +1,6 @@
-//! The shareable part of a session: its branches (alternative timelines of one run), and intermediate hashes ("marks") of the current branch. The hashes let a recipient detect whether and where their replay diverges.
+//! The shareable part of a session: its branches (alternative timelines of one run), and
+//! intermediate hashes ("marks") of the current branch. The hashes let a recipient detect whether
+//! and where their replay diverges.
 
 use super::history::{BranchSpec, Position, SessionSpec};
 use super::tree::BranchId;
@@ -238,7 +240,12 @@ impl Session {
     /// Returns the current branch's intermediate hashes up to the current time.
     pub fn intermediate_hashes(&self) -> Vec<IntermediateHash> {
         let next = self.snapshot.world.next_seq();
-        self.branches[self.current].marks().iter().copied().filter(|mark| mark.seq < next).collect()
+        self.branches[self.current]
+            .intermediate_hashes()
+            .iter()
+            .copied()
+            .filter(|mark| mark.seq < next)
+            .collect()
     }
 
     /// The older name of [`Self::intermediate_hashes`].
@@ -249,7 +256,7 @@ impl Session {
     /// Finds where this run diverged from a shared one, by comparing its hashes with `shared`. This
     /// run must have been simulated as far as the shared one.
     pub fn find_divergence(&self, shared: &[IntermediateHash]) -> ReplayDivergence {
-        let local_marks = self.branches[self.current].marks();
+        let local_marks = self.branches[self.current].intermediate_hashes();
         let mut divergence = ReplayDivergence { equal: 0, by: None, until: None };
         for mark in shared {
             match local_marks.iter().find(|local| local.seq == mark.seq) {

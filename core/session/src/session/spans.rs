@@ -13,7 +13,8 @@ const SPANS_MAX: usize = 50_000;
 /// The number of most recent tasks whose class (kind of workload) is retained.
 const CLASSES_MAX: usize = 65_536;
 
-/// The bars of one branch (alternative history) of a run. A bar's `stretch` is the task's phase, and `started` is the sequence number of the event that began it.
+/// The bars of one branch (alternative history) of a run. A bar's `stretch` is the task's phase,
+/// and `started` is the sequence number of the event that began it.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Spans {
     bars: Vec<Span>,

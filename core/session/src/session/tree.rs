@@ -1,4 +1,5 @@
-//! The branches of a session (an interactive run that can be rewound). An input, such as a manual crash, in the past creates a new branch, and the old one keeps its future.
+//! The branches of a session (an interactive run that can be rewound). An input, such as a manual
+//! crash, in the past creates a new branch, and the old one keeps its future.
 
 use super::branch::{Branch, Snapshot};
 use super::history::UserAction;
@@ -197,7 +198,8 @@ impl Session {
         self.replace_scenario(scenario)
     }
 
-    /// Replaces the scenario like [`Session::replace_scenario`], including the settings that only a `RunConfig` can hold.
+    /// Replaces the scenario like [`Session::replace_scenario`], including the settings that only a
+    /// `RunConfig` can hold.
     ///
     /// # Errors
     /// Returns an error if the configuration is invalid. The session is then unchanged.
@@ -206,7 +208,7 @@ impl Session {
         self.push_undo(UserAction::Edited);
         self.compare(None);
         // A new revision number tells caches that this is a different history.
-let first = Branch::new(
+        let first = Branch::new(
             BranchId(0),
             self.next_ids.next_revision(),
             snapshot.clone(),

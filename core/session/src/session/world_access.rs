@@ -11,7 +11,8 @@ impl Session {
         &self.snapshot.world
     }
 
-    /// Returns the world at the current time on the branch (alternative timeline) that this run is compared with.
+    /// Returns the world at the current time on the branch (alternative timeline) that this run is
+    /// compared with.
     pub fn compared_world(&self) -> Option<&World> {
         self.comparison.as_ref().map(|comparison| &comparison.snapshot.world)
     }

@@ -74,7 +74,8 @@ fn an_election_leads_back_to_the_crash_of_the_leader() {
     let chain = chain(&session, elected).unwrap();
     assert_eq!(chain.links.last().unwrap().seq, crash);
     assert_eq!(chain.origin, Origin::Hand);
-    // `how` is the kind of causal link: here, a timer expired because messages stopped. `beside` is a contributing cause that the chain does not follow.
+    // `how` is the kind of causal link: here, a timer expired because messages stopped. `beside` is
+    // a contributing cause that the chain does not follow.
     let silence = chain.links.iter().find(|link| link.how == EdgeKind::Silence).unwrap();
     let (edge, last_received) = silence.beside.unwrap();
     assert_eq!(edge, EdgeKind::LastHeard);

@@ -66,7 +66,8 @@ fn services_start_when_their_dependency_conditions_are_met() {
     let expected = [("api", 9.0), ("db", 3.0), ("seed", 3.0), ("web", 10.0)];
     assert_eq!(starts, expected.map(|(name, at)| (name.to_owned(), at)).into());
     let view = world.view();
-    // A service's `wave` is its depth in the dependency order. It is `opened` once its dependencies are met.
+    // A service's `wave` is its depth in the dependency order. It is `opened` once its dependencies
+    // are met.
     assert_eq!(view.services.iter().map(|service| service.wave).collect::<Vec<_>>(), [3, 2, 1, 0]);
     assert_eq!(view.services[2].completed, 1);
     assert!(view.services.iter().all(|service| service.opened));
@@ -439,7 +440,8 @@ script: [{at: 10s, crash: w1}, {at: 30s, restart: w1}]
     );
 }
 
-/// A node that was only paused still has containers that now run elsewhere, and is ordered to stop them (`ExitReason::Told`).
+/// A node that was only paused still has containers that now run elsewhere, and is ordered to stop
+/// them (`ExitReason::Told`).
 #[test]
 fn resumed_node_stops_containers_that_moved_elsewhere() {
     let text = "

@@ -174,7 +174,8 @@ fn run_with_faults(seed: u64, binding: &str, extra_task_keys: &str) -> BTreeMap<
     assert_eq!(count_unique_completions(&trace), 50, "{} {:?}", reproduction(), world.tally());
     let mut seen = BTreeMap::new();
     for event in trace.iter() {
-        // `Fenced` refuses an outdated attempt, and `OrderRefused` a deposed leader's command. `TookOffice` is a new leader starting to schedule. `Why` is a Raft node's decision.
+        // `Fenced` refuses an outdated attempt, and `OrderRefused` a deposed leader's command.
+        // `TookOffice` is a new leader starting to schedule. `Why` is a Raft node's decision.
         let label = match &event.kind {
             EventKind::Fenced { .. } => "fenced reports",
             EventKind::OrderRefused { .. } => "refused orders",
@@ -283,7 +284,7 @@ fn messages_are_held_dropped_and_delivered_by_the_event_that_sent_them() {
         _ => None,
     });
     let removed_by_input = DropReason::Taken;
-assert_eq!(dropped, Some(removed_by_input));
+    assert_eq!(dropped, Some(removed_by_input));
     assert!(session.apply_input(Input::Deliver(held.0)).is_err(), "it is gone");
 }
 

@@ -67,7 +67,9 @@ fn task_starts_when_its_last_dependency_completes() {
             [true, true, false, true]
         );
         // A task is free once it no longer waits for any dependency.
-        assert!(world.graph_progress()
+        assert!(
+            world
+                .graph_progress()
                 .iter()
                 .all(|progress| progress.status == Some(TaskStatus::Completed) && progress.free)
         );

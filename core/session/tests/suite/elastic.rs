@@ -41,7 +41,7 @@ impl Run {
     }
 
     /// Returns the scaling and data movement events, with their times in whole seconds.
-/*>>scaling_events*/     fn adjustments(&self) -> impl Iterator<Item = (u64, ScalingEvent)> {
+    fn scaling_events(&self) -> impl Iterator<Item = (u64, ScalingEvent)> {
         self.trace.iter().filter_map(|event| match event.kind.resilience_event()? {
             ResilienceEvent::Elastic(adjustment) => Some((event.at.0 / 1_000_000, adjustment)),
             _ => None,

@@ -130,7 +130,9 @@ fn read(
         _ => None,
     });
     let stale = events.iter().find_map(|event| match event.kind {
-        EventKind::ReadAnswered { index: answered_at_index, recorded: latest_index_at_request } => Some(answered_at_index < latest_index_at_request),
+        EventKind::ReadAnswered { index: answered_at_index, recorded: latest_index_at_request } => {
+            Some(answered_at_index < latest_index_at_request)
+        }
         _ => None,
     });
     (rule, stale)

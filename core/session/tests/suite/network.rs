@@ -1,4 +1,5 @@
-//! Tests of network faults and slow receivers. Faults work on every link between two sites (clients, their gateway, control nodes and workers), and all message buffers are bounded.
+//! Tests of network faults and slow receivers. Faults work on every link between two sites
+//! (clients, their gateway, control nodes and workers), and all message buffers are bounded.
 
 use crate::world::parse_scenario;
 use std::collections::BTreeMap;

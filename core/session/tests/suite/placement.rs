@@ -68,7 +68,10 @@ fn every_task_is_done_and_no_node_overfull_under_every_rule() {
                 }
             }
             let task_counts = world.tally();
-            assert_eq!(task_counts.completed, task_counts.arrived, "{policy}, seed {seed}: {task_counts:?}");
+            assert_eq!(
+                task_counts.completed, task_counts.arrived,
+                "{policy}, seed {seed}: {task_counts:?}"
+            );
             assert_eq!(world.violation(), None, "{policy}, seed {seed}: {task_counts:?}");
         }
     }
@@ -101,7 +104,8 @@ fn decision_records_feasible_nodes_and_their_scores() {
     assert!(ruled_out > 10, "{seen} decisions, {ruled_out} nodes ruled out");
 }
 
-/// Runs `policy` and returns how many decisions reported a bound (a score that no placement can beat), and how many of those were proved optimal.
+/// Runs `policy` and returns how many decisions reported a bound (a score that no placement can
+/// beat), and how many of those were proved optimal.
 fn count_bounded_and_proved_decisions(policy: &str) -> (u32, u32) {
     let scenario = switchyard_session::builtin::scenario("widths-linear-relaxation").unwrap();
     let text = serde_json::to_string(&scenario).unwrap().replace("linear_relaxation", policy);
@@ -176,7 +180,7 @@ fn packing_leaves_capacity_for_a_large_task_but_spreading_does_not() {
     let wait = |policy| {
         let view = run_fragmentation(policy);
         let task_classes = &view.classes;
-task_classes.iter().find(|class| class.name == "large").unwrap().metrics.wait.max
+        task_classes.iter().find(|class| class.name == "large").unwrap().metrics.wait.max
     };
     for (policy, expected) in
         [("first_fit", 0.0), ("best_fit", 0.0), ("next_fit", 0.0), ("worst_fit", 8.0)]

@@ -188,10 +188,7 @@ fn a_run_stops_at_exactly_the_event() {
         );
     }
     let leaders_that_served = session.view().control_tally.offices;
-assert_eq!(leaders_that_served,
-        1,
-        "the second one leads and has not taken office"
-    );
+    assert_eq!(leaders_that_served, 1, "the second one leads and has not taken office");
 }
 
 #[test]

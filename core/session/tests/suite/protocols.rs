@@ -236,7 +236,7 @@ fn restarted_zab_follower_joins_the_current_epoch() {
         ["Looks", "Joins", "TookHistory"]
     );
     let leaders_elected = view.control_tally.offices;
-assert_eq!(leaders_elected, 1);
+    assert_eq!(leaders_elected, 1);
 }
 
 #[test]

@@ -32,8 +32,7 @@ fn queue_policy(key: &str) -> QueuePolicy {
 }
 
 fn race(scenario: &Scenario, settings: &[Setting], seeds: u32) -> Table {
-    let mut race =
-        Race::new(scenario, settings, seeds).unwrap_or_else(|error| panic!("{error}"));
+    let mut race = Race::new(scenario, settings, seeds).unwrap_or_else(|error| panic!("{error}"));
     let mut progress = 0.0;
     while !race.advance(97).unwrap_or_else(|error| panic!("{error}\n{}", scenario.to_yaml())) {
         assert!((progress..=1.0).contains(&race.progress()), "{progress} then {}", race.progress());
@@ -43,7 +42,8 @@ fn race(scenario: &Scenario, settings: &[Setting], seeds: u32) -> Table {
     race.table()
 }
 
-/// Returns the mean of a lane's metric `key` over all seeds. A lane's `figures` are its estimates of `RACE_METRICS`.
+/// Returns the mean of a lane's metric `key` over all seeds. A lane's `figures` are its estimates
+/// of `RACE_METRICS`.
 fn metric_mean(table: &Table, lane: usize, key: &str) -> f64 {
     let index = RACE_METRICS.iter().position(|metric| metric.key == key).unwrap();
     table.lanes[lane].figures[index].unwrap().mean
@@ -146,7 +146,8 @@ fn identical_lanes_never_diverge_and_none_is_best() {
     assert_eq!(&first.figures, &second.figures);
     assert_eq!(first.fingerprint, second.fingerprint);
     assert!(!first.best.iter().chain(&second.best).any(|best| *best));
-    // `paired` compares each task with the first lane's, and `parted` is the first divergence from that lane.
+    // `paired` compares each task with the first lane's, and `parted` is the first divergence from
+    // that lane.
     let paired = second.paired.unwrap();
     assert_eq!(paired.difference.interval, Some([0.0, 0.0]));
     assert_eq!(paired.faster, 0);
@@ -166,7 +167,7 @@ fn paired_comparison_shows_the_convoy_effect() {
     assert_eq!(paired.difference.mean, -14.0);
     assert_eq!(paired.faster, 2);
     let equally_fast = paired.alike;
-assert_eq!(equally_fast, 0);
+    assert_eq!(equally_fast, 0);
     assert_eq!(paired.slower, 1);
     let divergence = table.lanes[1].parted.clone().unwrap();
     assert_eq!(divergence.difference.at, Time::ZERO);
@@ -184,7 +185,8 @@ assert_eq!(equally_fast, 0);
     assert_eq!(best("utilisation"), Some(false));
 }
 
-/// An input (a scripted or manual action) that replaces a policy is replayed in every lane, unless that policy is the one under comparison.
+/// An input (a scripted or manual action) that replaces a policy is replayed in every lane, unless
+/// that policy is the one under comparison.
 #[test]
 fn policy_change_input_does_not_override_the_raced_policy() {
     let base = builtin::scenario("shortest-remaining-time").unwrap();
@@ -227,10 +229,7 @@ fn lanes_with_other_tasks_are_refused() {
     let scenario = builtin::scenario("single-queue").unwrap();
     let error_message = |text: &str| {
         let settings = [parse_setting("as-is").unwrap(), parse_setting(text).unwrap()];
-        Race::new(&scenario, &settings, 1)
-            .err()
-            .map(|error| error.to_string())
-            .unwrap_or_default()
+        Race::new(&scenario, &settings, 1).err().map(|error| error.to_string()).unwrap_or_default()
     };
     for path in ["workload.0.limit=5", "seed=7", "until=5s"] {
         let top = path.split(['.', '=']).next().unwrap();
@@ -293,7 +292,7 @@ workload: [{arrivals: {poisson: {rate: 1}}, service: {hyperexponential: {p: 0.95
     let crossings = curves.crossings(TurnaroundStatistic::Mean);
     assert_eq!(crossings.len(), 1);
     let is_significant = crossings[0].clear;
-assert!(is_significant, "{crossings:?}");
+    assert!(is_significant, "{crossings:?}");
     assert!((0.1..=0.3).contains(&crossings[0].rho), "{crossings:?}");
     // All lanes and loads use common random numbers, so sweeping the load 0.5 alone gives the same
     // point.
@@ -324,7 +323,7 @@ fn a_sweep_needs_a_load_to_change() {
 }
 
 /// Generates a scenario with one worker and a random list of tasks.
-/*>>single_worker_scenario*/ fn worker_harness() -> impl Strategy<Value = String> {
+fn single_worker_scenario() -> impl Strategy<Value = String> {
     let task = (0..30_000_u32, 0..9_000_u32);
     proptest::collection::vec(task, 1..25).prop_map(|tasks| {
         let mut text = "version: 1\nnodes: [{}]\nworkload:\n  - tasks:\n".to_owned();
@@ -371,7 +370,7 @@ proptest! {
     /// under FCFS is never sooner than under SJF, as both servers have done the same work at any
     /// time.
     #[test]
-    fn srpt_is_never_behind_sjf_nor_sjf_behind_fcfs(text in worker_harness()) {
+    fn srpt_is_never_behind_sjf_nor_sjf_behind_fcfs(text in single_worker_scenario()) {
         let scenario = Scenario::parse(&text).unwrap();
         let table = race(&scenario, &settings(&["queue=srtf,sjf,fcfs"]), 1);
         let [srpt, sjf, fcfs] = [0, 1, 2].map(|lane| metric_mean(&table, lane, "turnaround_mean"));

@@ -1,4 +1,6 @@
-//! Tests that any scenario survives a round trip through YAML, that scenarios and branch trees (a run's alternative timelines) survive one through a shareable link, and that damaged links give clear errors.
+//! Tests that any scenario survives a round trip through YAML, that scenarios and branch trees (a
+//! run's alternative timelines) survive one through a shareable link, and that damaged links give
+//! clear errors.
 
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -233,7 +235,10 @@ fn control_plane_input() -> impl Strategy<Value = Input> {
         (text(), real()).prop_map(|(node, rate)| Input::Drift { node, rate }),
         (text(), duration()).prop_map(|(node, sync)| Input::SlowDisk { node, sync }),
         (text(), any::<u32>()).prop_map(|(node, writes)| Input::LyingDisk { node, writes }),
-        (text(), any::<u32>()).prop_map(|(node, offset_from_last_entry)| Input::CorruptDisk { node, back: offset_from_last_entry }),
+        (text(), any::<u32>()).prop_map(|(node, offset_from_last_entry)| Input::CorruptDisk {
+            node,
+            back: offset_from_last_entry
+        }),
         text().prop_map(Input::CorruptResults),
         text().prop_map(Input::FillDisk),
         text().prop_map(Input::FreeDisk),
@@ -353,7 +358,7 @@ fn scenario() -> impl Strategy<Value = Scenario> {
                 faults,
                 expect,
                 // Lanes are the configurations that run side by side; any texts will do.
-lanes: notes.clone(),
+                lanes: notes.clone(),
                 notes,
                 services,
                 ..Scenario::default()

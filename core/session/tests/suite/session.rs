@@ -1,4 +1,5 @@
-//! Tests that the state of a session (an interactive, rewindable simulation) at a given time does not depend on how that time was reached.
+//! Tests that the state of a session (an interactive, rewindable simulation) at a given time does
+//! not depend on how that time was reached.
 
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
@@ -40,7 +41,8 @@ const TIME_SHARING_POLICIES: [&str; 4] = [
     "processor_sharing",
 ];
 
-/// Asserts that the session's state, including its fingerprint (the hash of its events), equals that of a fresh run of the same scenario and inputs to the same time.
+/// Asserts that the session's state, including its fingerprint (the hash of its events), equals
+/// that of a fresh run of the same scenario and inputs to the same time.
 fn assert_same_as_fresh(session: &mut Session, context: &str) {
     let now = session.now();
     session.seek(now); // Finish all events of the current microsecond.
@@ -179,7 +181,8 @@ script: [{at: 7500ms, crash: w1}]
 ";
     let mut session = Session::new(Scenario::parse(scenario).unwrap()).unwrap();
     session.seek(Time(20_000_000));
-    // A span is a Gantt bar. Its `stretch` is the phase (running or I/O), and its `lane` is its row. Times are in tenths of a second.
+    // A span is a Gantt bar. Its `stretch` is the phase (running or I/O), and its `lane` is its
+    // row. Times are in tenths of a second.
     let bar = |span: &Span| {
         (
             span.task.0,

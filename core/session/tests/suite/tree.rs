@@ -1,4 +1,6 @@
-//! Tests of a session's branches (alternative histories of a run): any navigation gives the same state as a fresh run, undo restores the earlier state, and the divergence of two branches is found.
+//! Tests of a session's branches (alternative histories of a run): any navigation gives the same
+//! state as a fresh run, undo restores the earlier state, and the divergence of two branches is
+//! found.
 
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
@@ -355,7 +357,7 @@ fn compared_branch_follows_the_current_time_and_differences_are_reported() {
     let differences = diff_views(&session.view(), &session.compared_view().unwrap());
     assert!(!differences.tasks.is_empty(), "{differences:?}");
     let differing_metrics = &differences.figures;
-assert!(!differing_metrics.is_empty(), "{differences:?}");
+    assert!(!differing_metrics.is_empty(), "{differences:?}");
     // Switching to the compared branch swaps the two sides.
     let current = session.view();
     session.switch_branch(crashed);

@@ -51,7 +51,7 @@ fn gantt(trace: &Trace) -> Vec<(u32, u64, u64)> {
 
 /// Returns a scenario with the jobs of Silberschatz's SRTF example, whose arrivals and lengths are
 /// (0, 8) (1, 4) (2, 9) (3, 5).
-/*>>textbook_scenario*/ fn silberschatz(queue: &str, binding: &str) -> String {
+fn textbook_scenario(queue: &str, binding: &str) -> String {
     format!(
         "version: 1
 nodes: [{{cpu: 1}}]
@@ -90,7 +90,7 @@ fn one_worker_schedules_like_the_textbook_under_both_bindings() {
     for (queue, bars) in cases {
         // Early binding assigns a task to a node on arrival, and late binding once a node has room.
         for binding in ["early", "late"] {
-            let (_, trace) = run_traced(&silberschatz(queue, binding));
+            let (_, trace) = run_traced(&textbook_scenario(queue, binding));
             // Under round robin, the first job's slice ends at 4 s, and it queues behind those that
             // arrived at 1, 2 and 3 s.
             let expected = bars.to_vec();

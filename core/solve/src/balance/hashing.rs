@@ -59,7 +59,7 @@ fn solve_key_picks(
     check_steps(case, "keys", servers.len(), keys.len() as u64)?;
     let nodes = named_nodes(servers, weights);
     let mut harness = BalancerHarness::new(policy);
-    let pick = |key: &&str| number(harness.pick_by_key(key, &nodes).index());
+    let pick = |key: &&str| number_answer(harness.pick_by_key(key, &nodes).index());
     let picks = keys.iter().map(pick).collect();
     Ok(Answer::Record(vec![("picks", Answer::List(picks))]))
 }
@@ -100,7 +100,7 @@ pub(in super::super) fn ring_hash(case: &JsonInput) -> Result<Answer, Problem> {
     let ring =
         build_ring(function, &hosts, minimum as u64, maximum.map_or(POINTS_MAX, |max| max as u64));
     let pair = |at: u64, node: NodeId| {
-        Answer::List(vec![Answer::Text(at.to_string()), number(node.index())])
+        Answer::List(vec![Answer::Text(at.to_string()), number_answer(node.index())])
     };
     let pick = |input: &JsonInput| {
         let hash = input.as_u64()?;
@@ -132,7 +132,7 @@ pub(in super::super) fn maglev(case: &JsonInput) -> Result<Answer, Problem> {
         }
     };
     check_steps(case, "M", members.len(), slots)?;
-    let table = build_maglev_table(&members, slots).into_iter().map(number).collect();
+    let table = build_maglev_table(&members, slots).into_iter().map(number_answer).collect();
     Ok(Answer::Record(vec![("table", Answer::List(table))]))
 }
 
@@ -159,7 +159,7 @@ fn read_offsets_and_skips(
 pub(in super::super) fn jump_hash(case: &JsonInput) -> Result<Answer, Problem> {
     let key = case.field("key", "a whole number of 64 bits, as a text or a number")?.as_u64()?;
     let buckets = case.integer("buckets", 1, i64::from(i32::MAX))? as u32;
-    Ok(Answer::Record(vec![("bucket", number(jump_bucket(key, buckets) as usize))]))
+    Ok(Answer::Record(vec![("bucket", number_answer(jump_bucket(key, buckets) as usize))]))
 }
 
 /// Computes `picks`, the name of each key's node, from `nodes` and `keys`.
@@ -177,7 +177,7 @@ pub(in super::super) fn rendezvous(case: &JsonInput) -> Result<Answer, Problem> 
     Ok(Answer::Record(vec![("picks", Answer::Verbatim(Value::Object(picks)))]))
 }
 
-/*>>number_answer*/ fn number(number: usize) -> Answer {
+fn number_answer(number: usize) -> Answer {
     Answer::Number(number as f64)
 }
 

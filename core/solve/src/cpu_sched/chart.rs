@@ -1,6 +1,9 @@
 //! The Gantt chart of a run, drawn from its events as they happen.
 //!
-//! A bar's start is derived from the work done, because a context switch delays the real start. In a multi-level queue each bar belongs to one level. When a task starts, its level is decoded from its queue sort key, which is its score among the decision's candidates. A priority boost moves all tasks to the highest level.
+//! A bar's start is derived from the work done, because a context switch delays the real start. In
+//! a multi-level queue each bar belongs to one level. When a task starts, its level is decoded from
+//! its queue sort key, which is its score among the decision's candidates. A priority boost moves
+//! all tasks to the highest level.
 
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::TaskId;

@@ -26,7 +26,8 @@ pub(super) struct AnswerFormat {
     pub time_scale: f64,
 }
 
-/// Builds the answer from the simulated Gantt `chart`. `order` maps each simulated task's ID to its index in `jobs`.
+/// Builds the answer from the simulated Gantt `chart`. `order` maps each simulated task's ID to its
+/// index in `jobs`.
 pub(super) fn schedule_answer(
     jobs: &[Job],
     order: &[usize],

@@ -56,7 +56,8 @@ pub(super) fn solve(
         ));
     }
     let params = case.object_or_empty("params")?;
-    // Exercises quote the utilisation, but it follows from the tasks. Mark it as read, so that it is not reported as unused.
+    // Exercises quote the utilisation, but it follows from the tasks. Mark it as read, so that it
+    // is not reported as unused.
     params.mark_read(&["utilisation"]);
     let horizon = params.field("horizon", "a number of ticks above 0")?;
     let horizon = Time(read_positive_ticks(&horizon)?.0);
@@ -104,8 +105,12 @@ pub(super) fn solve(
     Ok(answer(&tasks, &jobs, &chart.merged_bars(), horizon))
 }
 
-/// Adds a warning if an entry of `jobs` has a period by which it would be released again before `end`.
-/*>>warn_of_unlisted_periodic_releases*/ pub(super) fn note_missing_releases(case: &JsonInput, end: Time) -> Result<(), Problem> {
+/// Adds a warning if an entry of `jobs` has a period by which it would be released again before
+/// `end`.
+pub(super) fn warn_of_unlisted_periodic_releases(
+    case: &JsonInput,
+    end: Time,
+) -> Result<(), Problem> {
     for job in case.list("jobs")? {
         let Some(period) = job.optional_field("period")? else { continue };
         let arrival = Time::ZERO + read_ticks(&job.field("arrival", "a number of ticks")?)?;

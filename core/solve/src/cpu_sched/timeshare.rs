@@ -1,4 +1,5 @@
-//! Reads the parameters, tickets, weights and I/O of time-sharing exercises, and builds the answer for lottery scheduling. A tick, the exercises' unit of time, is one simulated second.
+//! Reads the parameters, tickets, weights and I/O of time-sharing exercises, and builds the answer
+//! for lottery scheduling. A tick, the exercises' unit of time, is one simulated second.
 
 use super::chart::Chart;
 use super::{Job, one_or_many, read_positive_ticks, read_ticks, time_answer, with_params};
@@ -244,7 +245,8 @@ pub(super) fn time_scale(policy: &QueuePolicy, jobs: &[Job]) -> u64 {
     if fits { TIME_SCALE } else { 1 }
 }
 
-/// Builds the answer with `winner_sequence` and `finish` from the run's Gantt `chart`. `order` maps a task's index to its index in `jobs`.
+/// Builds the answer with `winner_sequence` and `finish` from the run's Gantt `chart`. `order` maps
+/// a task's index to its index in `jobs`.
 pub(super) fn lottery_answer(jobs: &[Job], order: &[usize], chart: &Chart) -> Answer {
     let id = |index: usize| Answer::Verbatim(jobs[index].id.clone());
     let winners = chart.start_order.iter().map(|task| id(order[task.index()])).collect();

@@ -1,4 +1,5 @@
-//! Job weights. A textbook exercise may give decimals, the simulator takes integers, and only the ratios matter.
+//! Job weights. A textbook exercise may give decimals, the simulator takes integers, and only the
+//! ratios matter.
 
 use super::Job;
 use crate::Problem;

@@ -20,7 +20,9 @@ const STRIDE_MAX: i64 = 60_000;
 /// The maximum number of scheduling decisions.
 const PICKS_MAX: i64 = 100_000;
 
-/// Computes `strides`, `order` and `passes_after` from either `strides`, or `tickets` and `big` (the number that is divided by them, default 10000). Makes `picks` decisions if that is set, and otherwise runs until all pass values are equal again.
+/// Computes `strides`, `order` and `passes_after` from either `strides`, or `tickets` and `big`
+/// (the number that is divided by them, default 10000). Makes `picks` decisions if that is set, and
+/// otherwise runs until all pass values are equal again.
 pub(crate) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let strides = read_strides(case)?;
     let picks = case

@@ -40,7 +40,8 @@ impl Queue {
     }
 }
 
-/// Computes `shares` from the fields `total` and `queues` of an exercise's input, `case`. Each queue has `min`, `max` (null for none) and `weight`.
+/// Computes `shares` from the fields `total` and `queues` of an exercise's input, `case`. Each
+/// queue has `min`, `max` (null for none) and `weight`.
 pub(crate) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let total = case.integer("total", 0, AMOUNT_MAX)?;
     let queues = case.list("queues")?;

@@ -1,4 +1,5 @@
-//! Parsing of kube-scheduler exercises from JSON: labels, selectors, taints, tolerations, affinity terms and resource quantities.
+//! Parsing of kube-scheduler exercises from JSON: labels, selectors, taints, tolerations, affinity
+//! terms and resource quantities.
 
 use crate::Problem;
 use crate::json_input::JsonInput;

@@ -1,4 +1,5 @@
-//! Solves Kubernetes scheduling cases, given as JSON, about resources: allocation scores, fit, and the victims of preemption.
+//! Solves Kubernetes scheduling cases, given as JSON, about resources: allocation scores, fit, and
+//! the victims of preemption.
 
 use super::{SchedulerHarness, read, to_problem};
 use crate::Problem;

@@ -31,7 +31,8 @@ impl AmountUnit {
         if amounts.into_iter().any(decimal) { Self::Millionth } else { Self::One }
     }
 
-    /// Reads a non-negative amount as a multiple of this unit, or returns a `Problem` that says what was expected.
+    /// Reads a non-negative amount as a multiple of this unit, or returns a `Problem` that says
+    /// what was expected.
     pub(super) fn read(self, input: &JsonInput) -> Result<u64, Problem> {
         match self {
             Self::One => Ok(input.as_integer(0, INTEGER_MAX)? as u64),

@@ -46,7 +46,8 @@ pub(in super::super) fn generalized_assignment(case: &JsonInput) -> Result<Answe
             .map(|row| row.iter().map(|&value| transform(value) as i64).collect())
             .collect()
     };
-    // The two searches each get half of `Budget::SECONDS`, a number of steps that takes a few seconds. A result counts only if it is proved optimal or infeasible.
+    // The two searches each get half of `Budget::SECONDS`, a number of steps that takes a few
+    // seconds. A result counts only if it is proved optimal or infeasible.
     let budget = Budget(Budget::SECONDS.0 / 2);
     let best = |costs: &[Vec<i64>]| match search(costs, &load, &capacity, budget) {
         found if found.proved => Ok(found.best.map(|best| best.value)),

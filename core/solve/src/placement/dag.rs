@@ -21,7 +21,10 @@ const EDGES_MAX: usize = 100_000;
 const CONDITIONS: [&str; 3] =
     ["service_started", "service_healthy", "service_completed_successfully"];
 
-/// Schedules tasks by Heterogeneous Earliest Finish Time. The inputs are `computation` (times by task and processor) and `edges` (`[from, to, data]`, with tasks numbered from 1 and `data` the transfer time). The outputs are `rank_u` (the upward ranks), `order`, `schedule` (each task's start, finish and processor) and `makespan`. A `Problem` is an error in the input.
+/// Schedules tasks by Heterogeneous Earliest Finish Time. The inputs are `computation` (times by
+/// task and processor) and `edges` (`[from, to, data]`, with tasks numbered from 1 and `data` the
+/// transfer time). The outputs are `rank_u` (the upward ranks), `order`, `schedule` (each task's
+/// start, finish and processor) and `makespan`. A `Problem` is an error in the input.
 pub(in super::super) fn heft(case: &JsonInput) -> Result<Answer, Problem> {
     let computation = read_bounded_list(case, "computation", ITEMS_MAX)?;
     let times = computation.iter().map(read_row).collect::<Result<Vec<_>, _>>()?;
@@ -95,7 +98,10 @@ fn edge_parts<'a>(
     Ok((task(from)?, task(to)?, data.clone()))
 }
 
-/// Computes `start_waves` (the groups that can start together) and `lexicographic_topological_order` from `services`, `depends_on` (service → list) and `conditions` (service → service → condition). A dependency cycle is reported as an error that lists its services.
+/// Computes `start_waves` (the groups that can start together) and
+/// `lexicographic_topological_order` from `services`, `depends_on` (service → list) and
+/// `conditions` (service → service → condition). A dependency cycle is reported as an error that
+/// lists its services.
 pub(in super::super) fn start_order(case: &JsonInput) -> Result<Answer, Problem> {
     let services = read_bounded_list(case, "services", ITEMS_MAX)?;
     let mut names = BTreeMap::new();

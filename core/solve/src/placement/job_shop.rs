@@ -14,7 +14,8 @@ const TOTAL_TIME_MAX: u128 = 1 << 60;
 /// The maximum total number of operations in all jobs.
 const OPERATIONS_MAX: usize = 2_000;
 
-/// Computes `optimum` (the best makespan found) and `proved` (whether it is known to be optimal) from the count `machines` and `jobs` (lists of `[machine, time]`).
+/// Computes `optimum` (the best makespan found) and `proved` (whether it is known to be optimal)
+/// from the count `machines` and `jobs` (lists of `[machine, time]`).
 pub(in super::super) fn job_shop(case: &JsonInput) -> Result<Answer, Problem> {
     let machines = case.integer("machines", 1, DIMENSION_MAX as i64)? as usize;
     let jobs = read_bounded_list(case, "jobs", ITEMS_MAX)?;

@@ -9,7 +9,10 @@ use switchyard_algorithms::optimize::linear::{
     self, Illconditioned, Program, Relation, Row, Sense,
 };
 
-/// Solves the linear program given by the fields `sense` (`max` or `min`), `c`, `A_ub` and `b_ub` of `case`: optimise `c·x` subject to `A_ub x ≤ b_ub`. The outputs are `optimum` (a number, `unbounded` or `infeasible`) and `x` (null if there is no optimum). A [`Problem`] is an error in the input.
+/// Solves the linear program given by the fields `sense` (`max` or `min`), `c`, `A_ub` and `b_ub`
+/// of `case`: optimise `c·x` subject to `A_ub x ≤ b_ub`. The outputs are `optimum` (a number,
+/// `unbounded` or `infeasible`) and `x` (null if there is no optimum). A [`Problem`] is an error in
+/// the input.
 ///
 /// `bounds` is `x>=0` (the default), one `[low, high]` pair for all variables, or a list with a
 /// pair for each. Null means unbounded. `A_eq` and `b_eq` may add equalities.

@@ -15,7 +15,8 @@ use switchyard_algorithms::optimize::{Budget, bin_packing, vector_packing};
 /// The maximum number of resources per item.
 const RESOURCES_MAX: usize = 8;
 
-/// Computes `optimum` (the fewest bins found), `proved` (whether that is known to be minimal) and `heuristics` from the `capacity` and `items` of `case`, a problem instance in JSON.
+/// Computes `optimum` (the fewest bins found), `proved` (whether that is known to be minimal) and
+/// `heuristics` from the `capacity` and `items` of `case`, a problem instance in JSON.
 pub(in super::super) fn bin_packing_1d(case: &JsonInput) -> Result<Answer, Problem> {
     let capacity = case.field("capacity", "a number")?;
     let inputs = read_bounded_numbers(case, "items", ITEMS_MAX)?;

@@ -8,7 +8,8 @@ use switchyard_consensus::group::ReplicaGroup;
 use switchyard_consensus::paxos::decree::{Decree, Step};
 use switchyard_consensus::paxos::{Acceptor, Synod};
 
-/// Runs one test vector, and returns the server's final state and the messages that the last event caused.
+/// Runs one test vector, and returns the server's final state and the messages that the last event
+/// caused.
 pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
     // The mapping between the case's server numbers and replica IDs.
     let servers = ServerNumbers::from_voters(case)?;
@@ -39,7 +40,7 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
                     to.iter().map(|to| servers.with_receiver(to, message_json(&servers, &message))),
                 ),
                 // A note only explains a decision, and retry timeouts come from the case's events.
-Step::Note(_) | Step::BackOff => {}
+                Step::Note(_) | Step::BackOff => {}
             }
         }
     }

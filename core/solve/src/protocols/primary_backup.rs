@@ -40,7 +40,9 @@ struct Host {
     servers: ServerNumbers,
     server: Server<PrimaryBackup<String, ()>>,
     now: u64,
-    /// The expiry time of each timer, past or future. `Hold` ends a server's lease, `Lease` ends the last one that the view service granted, and `Silent` is the service's timeout for a server.
+    /// The expiry time of each timer, past or future. `Hold` ends a server's lease, `Lease` ends
+    /// the last one that the view service granted, and `Silent` is the service's timeout for a
+    /// server.
     timer_expiries: BTreeMap<Timer, u64>,
     /// Ping sequence numbers, keyed by send time.
     pings: BTreeMap<u64, u64>,
@@ -206,7 +208,7 @@ impl Host {
             "Tick" => self.server.fire_timer(Timer::Tick),
             "PingTimeout" => self.ping(self.now),
             // Cases give a command no stamp (client session and serial number).
-"Request" => self.server.propose(event.text("op")?, Stamp::default()),
+            "Request" => self.server.propose(event.text("op")?, Stamp::default()),
             "Read" => self.server.submit(Request::Read(RequestId(0))),
             "Restart" => {
                 self.timer_expiries.clear();

@@ -1,4 +1,6 @@
-//! The solver for the exercise `vr/vectors`, whose test vectors give a Viewstamped Replication replica's state and the events that it handles. As in a simulation, requests pass the client table before they reach the replica.
+//! The solver for the exercise `vr/vectors`, whose test vectors give a Viewstamped Replication
+//! replica's state and the events that it handles. As in a simulation, requests pass the client
+//! table before they reach the replica.
 
 use super::{
     Answer, JsonInput, ReadResult, Server, ServerNumbers, answer_from_json, command_entry,
@@ -57,7 +59,8 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
     );
     let view = initial.count_or("view", 0)?;
     let commit = Index(initial.count_or("commit", 0)?);
-    // The counters that a replica keeps on disk, as the first part of its storage. `starts` counts its boots.
+    // The counters that a replica keeps on disk, as the first part of its storage. `starts` counts
+    // its boots.
     let numbers =
         Numbers { starts: 1, view, last_normal_view: initial.count_or("lastNormalView", view)? };
     server.replica.mode = initial.choice("status", &MODES)?;

@@ -20,7 +20,8 @@ const PHASES: [(&str, Phase); 4] = [
 const ROLES: [(&str, Option<bool>); 3] =
     [("looking", None), ("following", Some(false)), ("leading", Some(true))];
 
-/// Solves a test vector: applies a case's events to one server, and returns its final state and the messages that it sent.
+/// Solves a test vector: applies a case's events to one server, and returns its final state and the
+/// messages that it sent.
 pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
     let servers = ServerNumbers::from_voters(case)?;
     let initial = case.field("given", "an object")?;

@@ -111,7 +111,7 @@ impl SimulationPlan {
         sources: &[(f64, &ServiceDistribution)],
         servers: u16,
         policy: &str,
-    ) -> Result<Meter, Problem> {
+    ) -> Result<JobRecorder, Problem> {
         let rate: f64 = sources.iter().map(|(rate, _)| rate).sum();
         // Simulated seconds per time unit of the case.
         let scale = rate / sources.iter().map(|(rate, service)| rate * service.mean()).sum::<f64>();
@@ -136,7 +136,8 @@ impl SimulationPlan {
         };
         let mut world = World::new(&scenario)
             .map_err(|problem| case.problem_at("params", problem.to_string()))?;
-        let mut recorder = Meter { jobs: Vec::with_capacity(self.samples as usize), scale, servers };
+        let mut recorder =
+            JobRecorder { jobs: Vec::with_capacity(self.samples as usize), scale, servers };
         if world.run_with_step_limit(
             Time::NEVER,
             self.samples.saturating_mul(STEPS_PER_JOB),
@@ -254,14 +255,14 @@ impl Job {
 
 /// An event sink that records each job's arrival and end. It reports metrics in the case's time
 /// unit.
-/*>>JobRecorder*/ struct Meter {
+struct JobRecorder {
     jobs: Vec<Job>,
     /// The simulated seconds per time unit of the case.
     scale: f64,
     servers: u16,
 }
 
-impl Sink for Meter {
+impl Sink for JobRecorder {
     fn emit(&mut self, event: Event, _candidates: &[DecisionCandidate]) {
         match event.kind {
             EventKind::TaskArrived { class, work, .. } => {
@@ -273,7 +274,7 @@ impl Sink for Meter {
     }
 }
 
-impl Meter {
+impl JobRecorder {
     /// Drops the first tenth of the jobs, which arrived before the steady state.
     fn without_warm_up(mut self, case: &JsonInput) -> Result<Self, Problem> {
         self.jobs.drain(..self.jobs.len() / 10);
@@ -346,7 +347,7 @@ impl Meter {
 }
 
 /// Builds the metrics of M/M/c. `L` and `Lq` follow from Little's law over the measured jobs.
-fn markov_metrics(recorder: &Meter, is_single_server: bool) -> Answer {
+fn markov_metrics(recorder: &JobRecorder, is_single_server: bool) -> Answer {
     let rate = recorder.arrival_rate();
     let time = recorder.mean_time_in_system();
     let wait = recorder.mean_wait();
@@ -365,7 +366,7 @@ fn markov_metrics(recorder: &Meter, is_single_server: bool) -> Answer {
     number_record(fields)
 }
 
-fn fcfs_metrics(recorder: &Meter) -> Answer {
+fn fcfs_metrics(recorder: &JobRecorder) -> Answer {
     let rate = recorder.arrival_rate();
     let time = recorder.mean_time_in_system();
     let wait = recorder.mean_wait();

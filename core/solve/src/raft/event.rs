@@ -22,7 +22,9 @@ impl RaftHarness {
         let kind = event.text("type")?;
         match kind {
             "ElectionTimeout" => {
-                // The minimum election timeout has also passed, after which a follower may grant votes again (leader stickiness ends) and a leader abandons a leadership transfer (Ongaro's dissertation, section 3.10).
+                // The minimum election timeout has also passed, after which a follower may grant
+                // votes again (leader stickiness ends) and a leader abandons a leadership transfer
+                // (Ongaro's dissertation, section 3.10).
                 self.fire_if_set(Timer::Stickiness);
                 self.fire_if_set(Timer::Transfer);
                 self.on_timer(Timer::Election);
@@ -33,7 +35,8 @@ impl RaftHarness {
                 self.fire_if_set(Timer::Transfer);
             }
             "ClientRequest" => {
-                // A stamp is a client session and serial number, for detecting retries. Exercises need none.
+                // A stamp is a client session and serial number, for detecting retries. Exercises
+                // need none.
                 let proposal = Proposal { id: RequestId(0), stamp: Stamp::default(), command: () };
                 self.on_request(Request::Propose(proposal));
             }
@@ -230,7 +233,7 @@ impl RaftHarness {
         let optional =
             |key: &str| event.optional_field(key)?.map(|list| read_replicas(&list)).transpose();
         let membership = match optional("members")? {
-            None => self.boot.membership,
+            None => self.startup_config.membership,
             Some(voters) => {
                 let learners = optional("learners")?.unwrap_or_default().difference(voters);
                 Membership { voters, outgoing: ReplicaSet::EMPTY, learners }

@@ -1,7 +1,7 @@
 //! Exercises about gangs, borrowed quota and speculative copies.
 
 use super::{
-    Answer, JsonInput, Problem, SolveResult, list_answer, record_answer, text_answer, time_answer,
+    Answer, JsonInput, Problem, SolveResult, list_answer, object_answer, text_answer, time_answer,
 };
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::order::Sort as _;
@@ -48,7 +48,7 @@ pub(crate) fn gang_admit(case: &JsonInput) -> SolveResult {
         .iter()
         .zip(starts)
         .map(|(name, at)| ((*name).to_owned(), at.map_or(Answer::Null, time_answer)));
-    record_answer([("starts", Answer::Map(starts.collect()))])
+    object_answer([("starts", Answer::Map(starts.collect()))])
 }
 
 fn name_index(input: &JsonInput, names: &[&str], expected: &str) -> Result<usize, Problem> {
@@ -98,15 +98,15 @@ pub(crate) fn reclaim(case: &JsonInput) -> SolveResult {
         .map_or("waits", |victims| if victims.is_empty() { "admitted" } else { "preempts" });
     let mut preempted: Vec<_> = victims.into_iter().flatten().map(|index| names[index]).collect();
     preempted.order_by(Ord::cmp);
-    record_answer([
+    object_answer([
         ("outcome", text_answer(outcome)),
         ("preempted", list_answer(preempted, text_answer)),
     ])
 }
 
 /// Applies LATE speculative execution to `running`, with `nowS`, `copies`, `copiesMax`, `slowRate`,
-/// `askerSlow` (whether the node that asks for work is slow), `minimumAgeS` and `copied`. The outputs are each task's remaining time `leftS`
-/// (null without progress) and the task to `copy`.
+/// `askerSlow` (whether the node that asks for work is slow), `minimumAgeS` and `copied`. The
+/// outputs are each task's remaining time `leftS` (null without progress) and the task to `copy`.
 pub(crate) fn late_speculation(case: &JsonInput) -> SolveResult {
     let now = case.read("nowS", JsonInput::as_non_negative)?;
     let rule = LateScheduler {
@@ -141,7 +141,7 @@ pub(crate) fn late_speculation(case: &JsonInput) -> SolveResult {
     };
     let time_left =
         fields.iter().zip(&tasks).map(|((name, _), task)| (name.clone(), time_left(task)));
-    record_answer([
+    object_answer([
         ("leftS", Answer::Map(time_left.collect())),
         ("copy", copy.map_or(Answer::Null, |index| text_answer(&fields[index].0))),
     ])

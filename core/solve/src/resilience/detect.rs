@@ -2,13 +2,14 @@
 
 use super::{
     Answer, JsonInput, Problem, SolveResult, list_answer, millis_answer_from_micros, number_answer,
-    read_mapped_policy, record_answer, text_answer, time_answer,
+    object_answer, read_mapped_policy, text_answer, time_answer,
 };
 use std::collections::BTreeMap;
 use switchyard_base::clock::{LONGEST_MICROS, Time};
 use switchyard_policies::detect::{Detection, DetectionMethod, Monitor as _};
 use switchyard_policies::internals::{
-    Belief, FORMULAS, HeartbeatEntry, PhiAccrual, Status, accrual_phi, periods_to_detection,
+    Belief, HeartbeatEntry, PHI_FORMULA_NAMES, PhiAccrual, Status, accrual_phi,
+    periods_to_detection,
 };
 
 /// Converts `phi` to an answer. Infinity becomes a string, because JSON has no such number.
@@ -17,16 +18,20 @@ fn phi_value(phi: f64) -> Answer {
 }
 
 pub(crate) fn phi(case: &JsonInput) -> SolveResult {
-    let formula = case.field("formula", "a text")?.as_option_index(FORMULAS)?;
-    let deviation =
-        if FORMULAS[formula] == "cassandra" { 1.0 } else { case.positive_number("sd_ms")? };
+    let formula = case.field("formula", "a text")?.as_option_index(PHI_FORMULA_NAMES)?;
+    let deviation = if PHI_FORMULA_NAMES[formula] == "cassandra" {
+        1.0
+    } else {
+        case.positive_number("sd_ms")?
+    };
     let silence = case.read("t_ms", JsonInput::as_non_negative)?;
     let mean = case.read("mean_ms", JsonInput::as_non_negative)?;
-    record_answer([("phi", phi_value(accrual_phi(formula, silence, mean, deviation)))])
+    object_answer([("phi", phi_value(accrual_phi(formula, silence, mean, deviation)))])
 }
 
 pub(crate) fn phi_accrual_script(case: &JsonInput) -> SolveResult {
-    // Pairs of a JSON field and the policy parameter that it sets. A leading `!` would mark a required field.
+    // Pairs of a JSON field and the policy parameter that it sets. A leading `!` would mark a
+    // required field.
     let names = "threshold:threshold max_sample_size:window min_std_deviation_ms:min_deviation \
         acceptable_heartbeat_pause_ms:pause first_heartbeat_estimate_ms:heartbeat";
     let mut monitor = PhiAccrual::new(
@@ -49,7 +54,7 @@ pub(crate) fn phi_accrual_script(case: &JsonInput) -> SolveResult {
             _ => values.push(Answer::Flag(monitor.suspicion(now) < 1.0)),
         }
     }
-    record_answer([("values", Answer::List(values))])
+    object_answer([("values", Answer::List(values))])
 }
 
 /// Runs the detector of Chen, Toueg and Aguilera, which estimates when the next heartbeat arrives.
@@ -88,14 +93,14 @@ pub(crate) fn chen(case: &JsonInput) -> SolveResult {
         (suspected_from < case.read("untilMs", JsonInput::as_non_negative)? * 1e3)
             .then(|| vec![millis_answer_from_micros(suspected_from), Answer::Null]),
     );
-    record_answer([
+    object_answer([
         ("deadlinesMs", Answer::List(deadlines)),
         ("suspected", list_answer(suspected, Answer::List)),
     ])
 }
 
 pub(crate) fn first_detection(case: &JsonInput) -> SolveResult {
-    record_answer([(
+    object_answer([(
         "first_detection_expected_periods",
         Answer::Number(periods_to_detection(case.integer("n", 2, 1_000_000_000)? as f64)),
     )])
@@ -103,7 +108,8 @@ pub(crate) fn first_detection(case: &JsonInput) -> SolveResult {
 
 const STATUSES: [&str; 3] = ["alive", "suspect", "confirm"];
 
-/// Reads what a SWIM member believes about another. `Confirm` means confirmed dead. The generation rises only when such a member rejoins, which exercises leave out.
+/// Reads what a SWIM member believes about another. `Confirm` means confirmed dead. The generation
+/// rises only when such a member rejoins, which exercises leave out.
 fn read_member_state(status: &JsonInput, incarnation: &JsonInput) -> Result<Belief, Problem> {
     let status =
         [Status::Alive, Status::Suspect, Status::Confirm][status.as_option_index(&STATUSES)?];
@@ -149,7 +155,7 @@ pub(crate) fn swim(case: &JsonInput) -> SolveResult {
             ]),
         )
     };
-    record_answer([
+    object_answer([
         ("members", Answer::Map(members.into_iter().map(member_entry).collect())),
         ("incarnation", number_answer(self_belief.incarnation)),
         ("tells", list_answer(announcements, Answer::List)),
@@ -183,5 +189,5 @@ pub(crate) fn gossip(case: &JsonInput) -> SolveResult {
             );
         }
     }
-    record_answer([("alive", Answer::List(polls))])
+    object_answer([("alive", Answer::List(polls))])
 }

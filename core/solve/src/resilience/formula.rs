@@ -1,7 +1,8 @@
-//! Formulas for retry amplification, closed queueing networks and availability. Each solver reads its problem from the JSON object `case`. Tests compare simulations against them.
+//! Formulas for retry amplification, closed queueing networks and availability. Each solver reads
+//! its problem from the JSON object `case`. Tests compare simulations against them.
 
 use super::{
-    COUNT_MAX, JsonInput, Problem, SolveResult, list_answer, number_answer, record_answer,
+    COUNT_MAX, JsonInput, Problem, SolveResult, list_answer, number_answer, object_answer,
 };
 use switchyard_policies::standby::markov::{AvailabilityChain, YEAR_MINUTES};
 
@@ -14,7 +15,7 @@ pub(crate) fn amplification(case: &JsonInput) -> SolveResult {
         .product();
     let p_failure = case.read("failure", JsonInput::as_proportion)?;
     let p_all_fail = libm::pow(p_failure, max_calls);
-    record_answer([
+    object_answer([
         ("worst", number_answer(max_calls)),
         (
             "expected",
@@ -59,7 +60,7 @@ pub(crate) fn closed_network(case: &JsonInput) -> SolveResult {
         .map(|(demand, _)| *demand)
         .reduce(f64::max);
     let cycle = stations.iter().map(|(demand, _)| *demand).sum::<f64>() + think;
-    record_answer([
+    object_answer([
         ("throughput", number_answer(throughput)),
         ("responseTime", number_answer(response)),
         ("queues", list_answer(queues, number_answer)),
@@ -91,7 +92,7 @@ pub(crate) fn availability_with_repair(case: &JsonInput) -> SolveResult {
         ..read_markov_chain(case, ["failureRate", "repairRate"])?
     };
     let down = chain.probability_more_down_than(chain.spares);
-    record_answer([
+    object_answer([
         ("availability", number_answer(1.0 - down)),
         ("downMinutesPerYear", number_answer(down * YEAR_MINUTES)),
         ("mttf", number_answer(chain.mttf())),
@@ -103,7 +104,7 @@ pub(crate) fn n_plus_m(case: &JsonInput) -> SolveResult {
     let cold = read_markov_chain(case, ["failure_rate", "repair_rate"])?;
     let spare_failure =
         if case.field("hot", "true or false")?.as_flag()? { cold.failure } else { 0.0 };
-    record_answer([("mttf", number_answer(AvailabilityChain { spare_failure, ..cold }.mttf()))])
+    object_answer([("mttf", number_answer(AvailabilityChain { spare_failure, ..cold }.mttf()))])
 }
 
 /// Computes the availability of `k` out of `n` independent units, as a Markov chain with hot spares
@@ -122,7 +123,7 @@ pub(crate) fn k_of_n(case: &JsonInput) -> SolveResult {
         fails_while_down: true,
     };
     let down = chain.probability_more_down_than(chain.spares);
-    record_answer([
+    object_answer([
         ("availability", number_answer(1.0 - down)),
         ("downtime_minutes_per_year", number_answer(down * YEAR_MINUTES)),
     ])

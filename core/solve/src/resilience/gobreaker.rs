@@ -5,7 +5,7 @@
 //! that begins with one, or `[second, text]`.
 
 use super::guard::try_send;
-use super::{Answer, JsonInput, Problem, SolveResult, list_answer, record_answer, text_answer};
+use super::{Answer, JsonInput, Problem, SolveResult, list_answer, object_answer, text_answer};
 use crate::answer::number_record;
 use switchyard_base::clock::{Duration, Time, seconds_per_unit};
 use switchyard_base::policy::{Policy, Value};
@@ -43,7 +43,7 @@ pub(crate) fn solve(case: &JsonInput) -> SolveResult {
             ("consecutive_failures", counts.failures_in_a_row.into()),
         ]))
     })?;
-    record_answer([("states", list_answer(states, text_answer)), ("counts", Answer::List(counts))])
+    object_answer([("states", list_answer(states, text_answer)), ("counts", Answer::List(counts))])
 }
 
 fn seconds(input: &JsonInput) -> Result<Duration, Problem> {
@@ -51,7 +51,8 @@ fn seconds(input: &JsonInput) -> Result<Duration, Problem> {
 }
 
 fn read_policy(config: &JsonInput) -> Result<Policy<Guard>, Problem> {
-    // Guards are the policies that hold back a client's calls. The last argument maps a field of `config` to a parameter of the policy.
+    // Guards are the policies that hold back a client's calls. The last argument maps a field of
+    // `config` to a parameter of the policy.
     let mut policy = super::read_mapped_policy::<Guard>(
         "consecutive_breaker",
         Some(config),

@@ -1,7 +1,8 @@
-//! Solvers for exercises on guards, which decide whether a client may send a call: retry budgets, resilience4j's circuit breaker, and adaptive concurrency. A `Gate` is a running guard.
+//! Solvers for exercises on guards, which decide whether a client may send a call: retry budgets,
+//! resilience4j's circuit breaker, and adaptive concurrency. A `Gate` is a running guard.
 
 use super::{
-    Answer, JsonInput, SolveResult, list_answer, number_answer, read_mapped_policy, record_answer,
+    Answer, JsonInput, SolveResult, list_answer, number_answer, object_answer, read_mapped_policy,
     text_answer, time_answer,
 };
 use std::collections::BTreeSet;
@@ -49,7 +50,7 @@ fn finagle(case: &JsonInput) -> SolveResult {
         let sent = (0..calls).take_while(|_| try_send(&mut *gate, now, retry)).count();
         granted.extend(retry.then_some(sent as f64));
     }
-    record_answer([("granted", list_answer(granted, number_answer))])
+    object_answer([("granted", list_answer(granted, number_answer))])
 }
 
 fn grpc(case: &JsonInput) -> SolveResult {
@@ -69,7 +70,7 @@ fn grpc(case: &JsonInput) -> SolveResult {
         may_retry.extend((!ok).then(|| try_send(&mut gate, now, true)));
         Ok(f64::from(gate.tokens) / 1e3)
     })?;
-    record_answer([
+    object_answer([
         ("tokens", list_answer(tokens, number_answer)),
         ("mayRetry", list_answer(may_retry, Answer::Flag)),
     ])
@@ -90,7 +91,7 @@ fn envoy(case: &JsonInput) -> SolveResult {
         retrying: case.read("retrying", JsonInput::as_small_count)?,
         ..Call::default()
     };
-    record_answer([
+    object_answer([
         ("limit", number_answer(gate.retry_limit(in_flight))),
         ("mayRetry", Answer::Flag(gate.permit(&call) == Permit::Send)),
     ])
@@ -140,7 +141,7 @@ pub(crate) fn breaker(case: &JsonInput) -> SolveResult {
             ]);
         }
     }
-    record_answer([
+    object_answer([
         ("permitted", list_answer(permitted, Answer::Flag)),
         ("changes", list_answer(changes, Answer::List)),
     ])
@@ -163,9 +164,10 @@ pub(crate) fn concurrency_limit(case: &JsonInput) -> SolveResult {
             Ok(gate.limit().unwrap_or(0))
         })
     } else {
-        let mut gate =
-            Gradient::new(read_mapped_policy::<Guard>("gradient", Some(case), field_mapping)?.values());
+        let mut gate = Gradient::new(
+            read_mapped_policy::<Guard>("gradient", Some(case), field_mapping)?.values(),
+        );
         case.map_list("samples", |sample| Ok(gate.update_limit(sample.as_non_negative()? * 1e3)))
     };
-    record_answer([("limits", list_answer(limits?, number_answer))])
+    object_answer([("limits", list_answer(limits?, number_answer))])
 }

@@ -1,8 +1,9 @@
-//! Exercises on rate limiters and active queue management. Each solver reads one `case`, the exercise's input in JSON.
+//! Exercises on rate limiters and active queue management. Each solver reads one `case`, the
+//! exercise's input in JSON.
 
 use super::{
     Answer, JsonInput, Problem, SolveResult, list_answer, millis_answer_from_micros, number_answer,
-    read_mapped_policy, record_answer, time_answer,
+    object_answer, read_mapped_policy, time_answer,
 };
 use switchyard_base::clock::Time;
 use switchyard_policies::admit::{Admit, Admitter as _, Arrival, QueueHead};
@@ -14,7 +15,8 @@ fn read_ordered_times(case: &JsonInput, key: &str) -> Result<Vec<Time>, Problem>
 }
 
 pub(crate) fn token_bucket(case: &JsonInput) -> SolveResult {
-    // Each pair maps a field of the case to a parameter of the admission policy, and `!` marks a required field.
+    // Each pair maps a field of the case to a parameter of the admission policy, and `!` marks a
+    // required field.
     let mut bucket = TokenBucket::new(
         read_mapped_policy::<Admit>("token_bucket", Some(case), "!ratePerSec:rate !burst:burst")?
             .values(),
@@ -29,7 +31,7 @@ pub(crate) fn token_bucket(case: &JsonInput) -> SolveResult {
             row.get(1).map_or(Ok(1.0), JsonInput::as_non_negative)?,
         ))
     })?;
-    record_answer([
+    object_answer([
         ("allowed", list_answer(&taken, |taken| Answer::Flag(taken.is_ok()))),
         (
             "waitMs",
@@ -50,7 +52,7 @@ pub(crate) fn leaky_bucket(case: &JsonInput) -> SolveResult {
             .admit(&Arrival { now, ..Arrival::default() })
             .map_or(Answer::Null, |delay| millis_answer_from_micros(now.0 as f64 + delay))
     };
-    record_answer([("leavesMs", list_answer(read_ordered_times(case, "arrivals")?, departure))])
+    object_answer([("leavesMs", list_answer(read_ordered_times(case, "arrivals")?, departure))])
 }
 
 /// Solves an exercise on the generic cell rate algorithm.
@@ -67,7 +69,7 @@ pub(crate) fn gcra(case: &JsonInput) -> SolveResult {
         .into_iter()
         .map(|now| gcra.arrive(now).0 as f64)
         .collect();
-    record_answer([
+    object_answer([
         ("allowed", list_answer(&early_by, |early_by| Answer::Flag(*early_by == 0.0))),
         ("retryAfterMs", list_answer(early_by, millis_answer_from_micros)),
         ("theoreticalArrivalMs", time_answer(gcra.theoretical_arrival)),
@@ -102,7 +104,7 @@ pub(crate) fn red(case: &JsonInput) -> SolveResult {
             Ok(dropped)
         }
     })?;
-    record_answer([
+    object_answer([
         ("averages", list_answer(averages, number_answer)),
         ("dropped", list_answer(dropped, Answer::Flag)),
     ])
@@ -132,5 +134,5 @@ pub(crate) fn codel(case: &JsonInput) -> SolveResult {
         }
         Answer::Null
     });
-    record_answer([("served", served), ("dropped", list_answer(dropped, number_answer))])
+    object_answer([("served", served), ("dropped", list_answer(dropped, number_answer))])
 }

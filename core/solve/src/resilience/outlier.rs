@@ -1,7 +1,8 @@
-//! Solvers for problems about Envoy's outlier ejection. Each reads its problem from the JSON object `case` and runs one of the simulator's self-healing ([`Heal`]) policies.
+//! Solvers for problems about Envoy's outlier ejection. Each reads its problem from the JSON object
+//! `case` and runs one of the simulator's self-healing ([`Heal`]) policies.
 
 use super::{
-    Answer, JsonInput, SolveResult, list_answer, number_answer, read_mapped_policy, record_answer,
+    Answer, JsonInput, SolveResult, list_answer, number_answer, object_answer, read_mapped_policy,
     text_answer, time_answer,
 };
 use switchyard_base::clock::{Duration, Time};
@@ -13,7 +14,8 @@ use switchyard_policies::internals::{SuccessRate, replay_signals};
 /// The limit on the number of ejection sweeps times the number of hosts.
 const EFFORT_MAX: u64 = 10_000_000;
 
-/// Replays a script of the hosts' responses, and returns when each host is ejected and when it returns.
+/// Replays a script of the hosts' responses, and returns when each host is ejected and when it
+/// returns.
 pub(crate) fn script(case: &JsonInput) -> SolveResult {
     // Each pair maps a JSON field to a parameter of the policy.
     let field_mapping = "consecutive5xx:errors intervalMs:interval baseEjectionMs:base maxEjectionMs:cap maxEjectionPercent:max_percent";
@@ -53,7 +55,7 @@ pub(crate) fn script(case: &JsonInput) -> SolveResult {
             }
             _ => None,
         });
-    record_answer([("changes", list_answer(changes, Answer::List))])
+    object_answer([("changes", list_answer(changes, Answer::List))])
 }
 
 pub(crate) fn success_rate(case: &JsonInput) -> SolveResult {
@@ -73,7 +75,7 @@ pub(crate) fn success_rate(case: &JsonInput) -> SolveResult {
         Ok((requests as u32, (requests - row[1].as_integer(0, requests)?) as u32))
     })?;
     let (threshold, ejected) = SuccessRate::new(policy.values()).outliers(&counts).unzip();
-    record_answer([
+    object_answer([
         ("threshold", threshold.map_or(Answer::Null, number_answer)),
         ("ejected", list_answer(ejected.unwrap_or_default(), |host| number_answer(host as f64))),
     ])

@@ -1,8 +1,9 @@
-//! Solvers for exercises on retry schedules, hedged requests, and a deadline along a call chain. A case is the JSON input of one exercise.
+//! Solvers for exercises on retry schedules, hedged requests, and a deadline along a call chain. A
+//! case is the JSON input of one exercise.
 
 use super::{
     Answer, JsonInput, Problem, SolveResult, list_answer, millis_answer_from_micros, number_answer,
-    read_mapped_policy, record_answer, time_answer,
+    object_answer, read_mapped_policy, time_answer,
 };
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::policy::Value;
@@ -22,7 +23,8 @@ pub(crate) fn schedule(case: &JsonInput) -> SolveResult {
         "decorrelated",
     ])?;
     let key = ["fixed", "exponential", "full_jitter", "equal_jitter", "decorrelated_jitter"][kind];
-    // Each `field:parameter` maps a field of the case to a parameter of the policy, and `!` marks a required one.
+    // Each `field:parameter` maps a field of the case to a parameter of the policy, and `!` marks a
+    // required one.
     let mut policy = read_mapped_policy::<Retry>(
         key,
         Some(case),
@@ -53,7 +55,7 @@ pub(crate) fn schedule(case: &JsonInput) -> SolveResult {
             PendingRetry { retry: retries as u32 + 1, previous: delays.last().copied(), draw },
             deadline - now,
         ) else {
-            return record_answer([
+            return object_answer([
                 ("delaysMs", list_answer(delays, millis_answer_from_micros)),
                 ("startsMs", list_answer(starts, millis_answer_from_micros)),
                 ("gaveUpMs", millis_answer_from_micros(now)),
@@ -114,7 +116,7 @@ pub(crate) fn hedge(case: &JsonInput) -> SolveResult {
             latency.min(winner.map_or(Time::NEVER, |(end, ..)| end).since(sent[copy]))
         })
         .sum();
-    record_answer([
+    object_answer([
         ("sentMs", list_answer(sent, time_answer)),
         ("answeredMs", winner.map_or(Answer::Null, |(end, ..)| time_answer(end))),
         ("winner", winner.map_or(Answer::Null, |(_, _, index)| number_answer(index as f64))),
@@ -144,7 +146,7 @@ pub(crate) fn deadline(case: &JsonInput) -> SolveResult {
         }
     }
     let clients = world.metrics().resilience.and_then(|view| view.clients).unwrap_or_default();
-    record_answer([
+    object_answer([
         (
             "answeredMs",
             if clients.answered > 0 {

@@ -1,7 +1,8 @@
-//! Solvers of exercises about Kubernetes autoscalers, and about the keys that move between nodes when nodes come and go. A case is one exercise's JSON input.
+//! Solvers of exercises about Kubernetes autoscalers, and about the keys that move between nodes
+//! when nodes come and go. A case is one exercise's JSON input.
 
 use super::{
-    Answer, COUNT_MAX, JsonInput, Problem, SolveResult, list_answer, number_answer, record_answer,
+    Answer, COUNT_MAX, JsonInput, Problem, SolveResult, list_answer, number_answer, object_answer,
     text_answer,
 };
 use switchyard_algorithms::kube::hpa::{Autoscaler, Behavior, Policy, PolicyKind, SelectPolicy};
@@ -55,7 +56,7 @@ pub(crate) fn hpa_over_time(case: &JsonInput) -> SolveResult {
         steps.push(replicas);
         now = now + sync;
     }
-    record_answer([("replicas", list_answer(steps, number_answer))])
+    object_answer([("replicas", list_answer(steps, number_answer))])
 }
 
 fn behavior(case: &JsonInput, key: &str, mut behavior: Behavior) -> Result<Behavior, Problem> {
@@ -100,10 +101,11 @@ pub(crate) fn vpa(case: &JsonInput) -> SolveResult {
     );
     let [target, lower, upper] =
         [recommendation.target, recommendation.lower, recommendation.upper].map(Answer::Exact);
-    record_answer([("target", target), ("lowerBound", lower), ("upperBound", upper)])
+    object_answer([("target", target), ("lowerBound", lower), ("upperBound", upper)])
 }
 
-/// Computes the `nodes` that each of `pools` would add for `pods`, and the `pick` of the `expander` (the cluster autoscaler's rule for choosing a pool).
+/// Computes the `nodes` that each of `pools` would add for `pods`, and the `pick` of the `expander`
+/// (the cluster autoscaler's rule for choosing a pool).
 pub(crate) fn nodes_up(case: &JsonInput) -> SolveResult {
     use Expander::{LeastNodes, LeastWaste, MostPods, Price, Priority};
     let size = |input: &JsonInput| -> Result<Size, Problem> {
@@ -142,7 +144,7 @@ pub(crate) fn nodes_up(case: &JsonInput) -> SolveResult {
     let pick = expander
         .pick(&offers, &mut Rng::stream(0, "expander"))
         .map(|index| pools[index].text("name"));
-    record_answer([
+    object_answer([
         ("nodes", Answer::Map(nodes)),
         ("pick", pick.transpose()?.map_or(Answer::Null, text_answer)),
     ])
@@ -163,7 +165,8 @@ pub(crate) fn nodes_down(case: &JsonInput) -> SolveResult {
     };
     let last_add =
         case.read_or("lastAddS", |field| Ok(Some(Time::ZERO + field.as_seconds()?)), None)?;
-    // A node that is missing from a poll loses the time for which it has been a candidate for removal (unneeded). `tracked` and `removed_names` are sorted by name.
+    // A node that is missing from a poll loses the time for which it has been a candidate for
+    // removal (unneeded). `tracked` and `removed_names` are sorted by name.
     let mut clock = Time::ZERO;
     let mut tracked = Vec::<(String, UnneededSince)>::new();
     let mut removed_names = Vec::new();
@@ -196,7 +199,7 @@ pub(crate) fn nodes_down(case: &JsonInput) -> SolveResult {
             tracked.push((name, since));
         }
     }
-    record_answer([("removed", Answer::List(removed))])
+    object_answer([("removed", Answer::List(removed))])
 }
 
 /// Computes the fraction of keys `moved` under `scheme` when the node count changes from `from` to
@@ -214,5 +217,5 @@ pub(crate) fn data_moved(case: &JsonInput) -> SolveResult {
         "slots" => moved::fixed_slots(from, to, case.read("slots", JsonInput::as_positive_count)?),
         _ => moved::consistent(from, to),
     };
-    record_answer([("moved", number_answer(share))])
+    object_answer([("moved", number_answer(share))])
 }

@@ -124,7 +124,8 @@ fn consistent_hashing_moves_only_the_keys_of_the_changed_node() {
                 "{policy} {n}: {forced}"
             );
             assert!(
-                is_within_sampling_error(taken, expected_share_on_join, KEYS.into()) || (taken - expected_share_on_join).abs() < spread,
+                is_within_sampling_error(taken, expected_share_on_join, KEYS.into())
+                    || (taken - expected_share_on_join).abs() < spread,
                 "{policy} {n}: {taken}"
             );
         }
@@ -162,7 +163,7 @@ fn ring_hash_and_maglev_move_few_extra_keys_but_modulo_moves_most() {
     assert_eq!(others, 0.0);
 }
 
-/*>>solve_balance_case*/ fn answer(kind: &str, case: &Value) -> Value {
+fn solve_balance_case(kind: &str, case: &Value) -> Value {
     let answers = solve(&json!({"kind": format!("balance/{kind}"), "cases": [case]}).to_string());
     assert!(answers.all_solved, "{}", answers.text);
     serde_json::from_str::<Value>(&answers.text).unwrap()[0].take()
@@ -173,7 +174,7 @@ fn numbers(list: &Value) -> Vec<usize> {
 }
 
 fn maglev_table(hosts: &[String], size: u64) -> Vec<usize> {
-    numbers(&answer("maglev", &json!({"hosts": hosts, "M": size}))["table"])
+    numbers(&solve_balance_case("maglev", &json!({"hosts": hosts, "M": size}))["table"])
 }
 
 fn min_and_max_slots(table: &[usize], hosts: usize) -> (usize, usize) {
@@ -215,7 +216,7 @@ fn ring_imbalance_is_the_inverse_square_root_of_points_per_host() {
     let hosts: Vec<_> = (0..50).map(|host| format!("10.0.0.{host}:80")).collect();
     for (points, expected) in [(25, 0.2), (100, 0.1), (1_000, 0.0316)] {
         let case = json!({"hash": "xxhash64", "hosts": hosts, "minimum_ring_size": 50 * points, "hashes": []});
-        let ring = answer("ring_hash", &case)["ring"].take();
+        let ring = solve_balance_case("ring_hash", &case)["ring"].take();
         let ring: Vec<(f64, usize)> = ring
             .as_array()
             .unwrap()
@@ -309,7 +310,7 @@ proptest! {
         let divisor = |a: u32, b: u32| { let (mut a, mut b) = (a, b); while b > 0 { (a, b) = (b, a % b); } a };
         let divisor = weights.iter().copied().fold(0, divisor);
         for (kind, key) in [("smooth_weighted_round_robin", "sequence_one_cycle"), ("lvs_weighted_round_robin", "sequence")] {
-            let actual = answer(kind, &json!({"weights": weights}));
+            let actual = solve_balance_case(kind, &json!({"weights": weights}));
             for (backend, weight) in ('a'..).zip(&weights) {
                 prop_assert_eq!(actual[key].as_str().unwrap().matches(backend).count() as u32, weight / divisor);
             }
@@ -319,7 +320,7 @@ proptest! {
     /// Lamping and Veach (2014): adding a bucket moves keys only to the new bucket.
     #[test]
     fn jumps_are_monotone(key: u64, buckets in 1..5_000_u32) {
-        let bucket = |buckets: u32| answer("jump_hash", &json!({"key": key.to_string(), "buckets": buckets}))["bucket"].as_u64().unwrap();
+        let bucket = |buckets: u32| solve_balance_case("jump_hash", &json!({"key": key.to_string(), "buckets": buckets}))["bucket"].as_u64().unwrap();
         let (before, after) = (bucket(buckets), bucket(buckets + 1));
         let new = u64::from(buckets);
         prop_assert!(before < new && (after == before || after == new));

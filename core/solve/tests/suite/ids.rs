@@ -1,4 +1,5 @@
-//! Tests that the exercise solver breaks ties in favour of the lower id, whose digits count as numbers.
+//! Tests that the exercise solver breaks ties in favour of the lower id, whose digits count as
+//! numbers.
 
 use crate::solve::solve_document;
 use serde_json::{Value, json};

@@ -1,4 +1,5 @@
-//! Tests that each parameter of an exercise either takes effect or is reported in a note (a warning that comes with the solver's answer).
+//! Tests that each parameter of an exercise either takes effect or is reported in a note (a warning
+//! that comes with the solver's answer).
 
 use crate::solve::solve_document;
 use serde_json::{Value, json};

@@ -1,4 +1,5 @@
-//! Checks `solve`, which answers exercises given as JSON, and through it the pod scheduler and the autoscaler, against the expectations of Kubernetes' own tests.
+//! Checks `solve`, which answers exercises given as JSON, and through it the pod scheduler and the
+//! autoscaler, against the expectations of Kubernetes' own tests.
 //!
 //! `oracles/kube.json` has published vectors of `kubernetes/kubernetes` (Apache-2.0), facts only:
 //! unit tests of the plugins `noderesources`, `nodeaffinity`, `tainttoleration`,
@@ -390,7 +391,14 @@ fn interpod_affinity_scores_and_filters_nodes() {
         (
             security("S1"),
             json!([term("affinity", json!(6), "S2", "region")]),
-            json!([s2_pod_on("n0"), s2_pod_on("n0"), s2_pod_on("n1"), s2_pod_on("n2"), s2_pod_on("n3"), s2_pod_on("n4")]),
+            json!([
+                s2_pod_on("n0"),
+                s2_pod_on("n0"),
+                s2_pod_on("n1"),
+                s2_pod_on("n2"),
+                s2_pod_on("n3"),
+                s2_pod_on("n4")
+            ]),
             five_nodes(),
             1,
             json!([100, 0, 100, 100, 0]),

@@ -33,7 +33,7 @@ fn schedule(policy: &str, params: Value, jobs: &[Job]) -> Value {
     )
 }
 
-/*>>per_job_values*/ fn column(answer: &Value, key: &str) -> Vec<i64> {
+fn per_job_values(answer: &Value, key: &str) -> Vec<i64> {
     answer["per_job"].as_array().unwrap().iter().map(|job| job[key].as_i64().unwrap()).collect()
 }
 
@@ -207,17 +207,17 @@ proptest! {
     #[test]
     fn no_schedule_has_a_smaller_mean_turnaround_than_srtf(jobs in jobs(4)) {
         let optimum = exhaustive_min_cost(&jobs, &|job, done| done - job.arrival, |a, b| a + b, 0);
-        prop_assert_eq!(column(&schedule("srtf", json!({}), &jobs), "turnaround").iter().sum::<i64>(), optimum);
+        prop_assert_eq!(per_job_values(&schedule("srtf", json!({}), &jobs), "turnaround").iter().sum::<i64>(), optimum);
     }
 
     /// Horn (1974), against every schedule; so EDF meets all deadlines when any schedule does.
     #[test]
     fn no_schedule_has_a_smaller_largest_lateness_than_edf(jobs in jobs(4)) {
         let optimum = exhaustive_min_cost(&jobs, &|job, done| done - job.deadline, i64::max, i64::MIN);
-        let edf = column(&schedule("edf", json!({}), &jobs), "lateness").into_iter().max();
+        let edf = per_job_values(&schedule("edf", json!({}), &jobs), "lateness").into_iter().max();
         prop_assert_eq!(edf, Some(optimum));
         if optimum <= 0 {
-            let llf = column(&schedule("llf", json!({"tick": 1}), &jobs), "lateness").into_iter().max();
+            let llf = per_job_values(&schedule("llf", json!({"tick": 1}), &jobs), "lateness").into_iter().max();
             prop_assert!(llf <= Some(0), "least laxity meets them too: {llf:?}");
         }
     }
@@ -226,7 +226,7 @@ proptest! {
     #[test]
     fn the_earliest_due_date_needs_no_preemption_when_all_arrive_together(jobs in jobs(6)) {
         let jobs: Vec<_> = jobs.into_iter().map(|job| Job { arrival: 0, ..job }).collect();
-        let lateness = |params| column(&schedule("edf", params, &jobs), "lateness").into_iter().max();
+        let lateness = |params| per_job_values(&schedule("edf", params, &jobs), "lateness").into_iter().max();
         prop_assert_eq!(lateness(json!({"preemptive": false})), lateness(json!({})));
     }
 

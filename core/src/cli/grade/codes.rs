@@ -13,7 +13,8 @@ use switchyard::scenario::RunConfig;
 use switchyard::session::BranchTree;
 
 const TEST_NAME: &str = "The exercise is solved";
-/// The maximum number of completion codes replayed from one text. A student gets such a code as proof of a solution.
+/// The maximum number of completion codes replayed from one text. A student gets such a code as
+/// proof of a solution.
 const CODES_MAX: usize = 100;
 
 /// The grader of an exercise whose submissions are completion codes or links to runs.

@@ -33,7 +33,7 @@ fn suite(report: &Report, graded: &GradedSubmission) -> String {
             &format!("    <properties><property name=\"seed\" value=\"{seed}\"/></properties>\n");
     }
     for (index, test) in report.test_names.iter().enumerate() {
-        let result = match graded.work.as_ref().map(|work| &work.results[index]) {
+        let result = match graded.graded_work.as_ref().map(|work| &work.results[index]) {
             Ok(test_result) if test_result.passed => {
                 format!("<system-out>{}</system-out>", escape_xml(&test_result.message))
             }

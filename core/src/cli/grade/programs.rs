@@ -1,4 +1,5 @@
-//! The grader of a challenge, a named set of tests of `switchyard test`. A submission is a program, which runs with the privileges of the grading user.
+//! The grader of a challenge, a named set of tests of `switchyard test`. A submission is a program,
+//! which runs with the privileges of the grading user.
 
 use super::{Attempt, GradedWork, Grader, TestResult};
 use crate::cli::test;

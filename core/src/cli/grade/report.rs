@@ -37,7 +37,8 @@ pub struct GradedWork {
     /// The content that is compared to detect copied submissions. Empty if equal content would not
     /// indicate copying.
     pub duplicate_key: String,
-    /// The student ID embedded in the completion code (the token that the site issues for a solved exercise), or an empty string.
+    /// The student ID embedded in the completion code (the token that the site issues for a solved
+    /// exercise), or an empty string.
     pub code_student_id: String,
 }
 
@@ -65,17 +66,17 @@ pub struct GradedSubmission {
     pub name: String,
     pub student: Student,
     /// The test results, or the reason why the submission could not be read.
-/*>>graded_work*/     pub work: Result<GradedWork, String>,
+    pub graded_work: Result<GradedWork, String>,
 }
 
 impl GradedSubmission {
     pub fn has_passed(&self) -> bool {
-        self.work.as_ref().is_ok_and(GradedWork::has_passed)
+        self.graded_work.as_ref().is_ok_and(GradedWork::has_passed)
     }
 
     /// Returns the test results, which are empty if the submission could not be read.
     pub fn results(&self) -> &[TestResult] {
-        self.work.as_ref().map_or(&[], |work| &work.results)
+        self.graded_work.as_ref().map_or(&[], |work| &work.results)
     }
 }
 
@@ -92,7 +93,7 @@ pub struct Report {
 
 impl Report {
     pub fn unreadable_count(&self) -> usize {
-        self.submissions.iter().filter(|graded| graded.work.is_err()).count()
+        self.submissions.iter().filter(|graded| graded.graded_work.is_err()).count()
     }
 
     /// Returns, for each submission, the 1-based number of its group of identical submissions, or
@@ -101,7 +102,7 @@ impl Report {
         let contents = self
             .submissions
             .iter()
-            .map(|graded| graded.work.as_ref().map_or("", |work| &work.duplicate_key));
+            .map(|graded| graded.graded_work.as_ref().map_or("", |work| &work.duplicate_key));
         identical_groups(&contents.collect::<Vec<_>>())
     }
 
@@ -122,7 +123,7 @@ impl Report {
                 .results()
                 .iter()
                 .map(|result| if result.passed { "pass" } else { "FAIL" }.to_owned());
-            let score = graded.work.as_ref().map_or("not read".to_owned(), |work| {
+            let score = graded.graded_work.as_ref().map_or("not read".to_owned(), |work| {
                 format!("{}/{}", work.score(), work.results.len())
             });
             [one_line(&graded.name), score]
@@ -145,7 +146,7 @@ impl Report {
             text += &format!("\n{}\n", one_line(&graded.name));
             text.extend(
                 graded
-                    .work
+                    .graded_work
                     .as_ref()
                     .err()
                     .map(|reason| format!("  not read: {}\n", one_line(reason))),
@@ -188,7 +189,7 @@ impl Report {
         let header = header.chain(has_participants.then_some("moodle_participant"));
         writer.write_record(header.map(|cell| text_cell(cell).into_owned()))?;
         for (graded, group) in self.submissions.iter().zip(self.duplicate_groups()) {
-            let work = graded.work.as_ref();
+            let work = graded.graded_work.as_ref();
             let failed = graded.results().iter().find(|result| !result.passed);
             let score = work.map(|work| work.score().to_string()).unwrap_or_default();
             let mut row = vec![graded.name.clone(), score, self.test_names.len().to_string()];
@@ -218,7 +219,7 @@ impl Report {
     pub fn json(&self) -> Result<String> {
         let test = |(name, result): (&String, &TestResult)| json!({"name": name, "passed": result.passed, "message": result.message, "link": result.run_link});
         let submission = |(graded, group): (&GradedSubmission, Option<usize>)| {
-            let work = graded.work.as_ref();
+            let work = graded.graded_work.as_ref();
             let Student { name, id, mail, .. } = &graded.student;
             json!({
                 "submission": graded.name,
@@ -264,7 +265,8 @@ impl Report {
         let summary = format!("Exercise {}.{}", self.exercise, self.seed_hint());
         let mut results = json!({ "output": summary, "output_format": "text", "tests": tests });
         // Gradescope does not display results without a score.
-        if let Some(reason) = self.submissions.iter().find_map(|graded| graded.work.as_ref().err())
+        if let Some(reason) =
+            self.submissions.iter().find_map(|graded| graded.graded_work.as_ref().err())
         {
             results["output"] =
                 format!("Not read, and not graded: {reason}. Please upload it again.").into();

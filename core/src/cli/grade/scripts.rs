@@ -19,7 +19,7 @@ const DAMAGED_CELL_ADVICE: &str = "Moodle's tables lose line ends and the text a
 const SCRIPT_STARTS: [&str; 6] = ["//", "/*", "fn ", "private fn ", "let ", "const "];
 
 pub struct ScriptGrader<'a> {
-    /*>>rules*/ coding: &'a CodeExerciseRules,
+    rules: &'a CodeExerciseRules,
     tests: &'a [Test],
     judge: Judge,
     /// The URL of the simulator page, used as the prefix of links to runs.
@@ -42,7 +42,7 @@ impl<'a> ScriptGrader<'a> {
                 tests[test_index].metric
             );
         }
-        Ok(Self { coding, tests, judge, page_url })
+        Ok(Self { rules: coding, tests, judge, page_url })
     }
 
     /// Returns the script from `link` if there is one, and otherwise from `text`. Returns an error
@@ -52,7 +52,7 @@ impl<'a> ScriptGrader<'a> {
             exercise::exercise_name_in_code(text).is_none(),
             "this is a completion code: expected a script or its link"
         );
-        let role = self.coding.role();
+        let role = self.rules.role();
         let script_from_link = |RunLink { link, .. }| {
             let script = link.scenario.policies.script(role).cloned();
             script.with_context(|| format!("the link's run has no {} script", role.key()))
@@ -60,7 +60,7 @@ impl<'a> ScriptGrader<'a> {
         let script = link.map_or_else(|| Ok(Script::new(text)), script_from_link)?;
         // Only the errors matter here, not the script's sliders (its tunable parameters).
         let check_compiles =
-            |script: Script| script::compile_sliders(role, &script).map(|_| script);
+            |script: Script| script::compile_and_list_params(role, &script).map(|_| script);
         Ok(check_compiles(script).or_else(|fault| {
             check_compiles(Script::new(&normalise_typography(text))).map_err(|_| fault)
         })?)
@@ -76,7 +76,7 @@ impl<'a> ScriptGrader<'a> {
             format!(
                 "{}#{}",
                 self.page_url,
-                RunLink::from_config(self.coding.config(script, verdict.seed)).encode()
+                RunLink::from_config(self.rules.config(script, verdict.seed)).encode()
             )
         };
         TestResult {
@@ -159,7 +159,7 @@ impl Grader for ScriptGrader<'_> {
         // The notes point out likely mistakes, such as a misspelt function.
         if let Some(failed) = results.iter_mut().find(|result| !result.passed) {
             failed.message.extend(
-                self.coding.notes(&script).iter().map(|note| format!("; note: {}", note.reason)),
+                self.rules.notes(&script).iter().map(|note| format!("; note: {}", note.reason)),
             );
         }
         Ok(GradedWork {

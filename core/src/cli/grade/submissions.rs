@@ -1,4 +1,6 @@
-//! Reads the arguments of `switchyard grade` and groups their contents by student. An argument is a completion code (the token that a solved exercise issues), a link, a file, a table of answers, or a folder or archive of these.
+//! Reads the arguments of `switchyard grade` and groups their contents by student. An argument is a
+//! completion code (the token that a solved exercise issues), a link, a file, a table of answers,
+//! or a folder or archive of these.
 
 use super::{Grader, html};
 use crate::cli::input;
@@ -71,7 +73,9 @@ impl Entry {
     }
 }
 
-/// Returns a submission for each student of the roster, in the roster's order. If `is_single_student` is set, a whole folder or archive belongs to one student. `notes` collects the guesses made about the input.
+/// Returns a submission for each student of the roster, in the roster's order. If
+/// `is_single_student` is set, a whole folder or archive belongs to one student. `notes` collects
+/// the guesses made about the input.
 pub fn read(
     arguments: &[String],
     grader: &dyn Grader,

@@ -142,7 +142,8 @@ const EXPLORE: HelpPage = HelpPage {
     ],
 };
 
-/// The page of `futures`, which samples continuations of a run to estimate how likely a condition is.
+/// The page of `futures`, which samples continuations of a run to estimate how likely a condition
+/// is.
 const FUTURES: HelpPage = page(
     "futures",
     "manual/en/searches",

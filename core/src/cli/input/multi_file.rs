@@ -81,7 +81,9 @@ pub(super) fn import(sources: &[String]) -> Result<Imported> {
         let describe_file =
             || format!("{} is {}", display_name(&file.path), format_description(file.format));
         match file.format {
-            None if !file.is_named => skipped_file_warnings.push(format!("{}: it is skipped", describe_file())),
+            None if !file.is_named => {
+                skipped_file_warnings.push(format!("{}: it is skipped", describe_file()))
+            }
             None if format == Format::Compose => accepted.push((display_name(&file.path), file)),
             Some(file_format @ (Format::Kubernetes | Format::Compose)) => {
                 ensure!(

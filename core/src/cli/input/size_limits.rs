@@ -1,4 +1,5 @@
-//! Size limits for input files: workload logs, task tables and scenarios. The limits are fractions of the program's memory limit and apply to the decompressed data.
+//! Size limits for input files: workload logs, task tables and scenarios. The limits are fractions
+//! of the program's memory limit and apply to the decompressed data.
 //!
 //! A file is loaded completely before it is parsed. Parsing takes many times longer, so an
 //! oversized file is rejected quickly. Loading first also stops an endless stream that the parser

@@ -36,8 +36,13 @@ impl<'a> TableFile<'a> {
         let head = opened.incoming.head();
         let checked = match content {
             // A `--column` mapping lets any program's table be read as tasks.
-            TableContent::Tasks(column_map) if !column_map.is_empty() && has_mapped_header(head, column_map) => Ok(()),
-            // A history of operations may also be a Jaeger or OpenTelemetry trace, which can be drawn.
+            TableContent::Tasks(column_map)
+                if !column_map.is_empty() && has_mapped_header(head, column_map) =>
+            {
+                Ok(())
+            }
+            // A history of operations may also be a Jaeger or OpenTelemetry trace, which can be
+            // drawn.
             TableContent::History => UnsupportedFormat::reject_unless_drawable(head),
             _ => UnsupportedFormat::reject_if_detected(head),
         };
@@ -78,5 +83,6 @@ impl<'a> TableFile<'a> {
 }
 
 fn has_mapped_header(head: &[u8], column_map: &ColumnMap) -> bool {
-    import::decode_file(head).is_ok_and(|text| import::table::known_column_count(&text, column_map) > 0)
+    import::decode_file(head)
+        .is_ok_and(|text| import::table::known_column_count(&text, column_map) > 0)
 }

@@ -100,7 +100,7 @@ impl Draw {
         let drawing =
             judged.draw(&Options { window: self.page.map(page).transpose()?, ..options.clone() });
         let shows_whole_time_range = drawing.window == drawing.whole;
-if !shows_whole_time_range && pages.len() > 1 {
+        if !shows_whole_time_range && pages.len() > 1 {
             output::print_note(format_args!(
                 "this is one page of the recording: use --page 1 to {} for the others",
                 pages.len()
@@ -132,11 +132,7 @@ pub fn report_experiment(
     })?;
     output::write(file, &text)?;
     let is_property_violated = caption.holds == Some(false);
-Ok(if is_property_violated {
-        ExitCode::from(EXIT_NEGATIVE_VERDICT)
-    } else {
-        ExitCode::SUCCESS
-    })
+    Ok(if is_property_violated { ExitCode::from(EXIT_NEGATIVE_VERDICT) } else { ExitCode::SUCCESS })
 }
 
 /// Returns the verdict for the JSON output. Eventual consistency has no mismatching operation of

@@ -66,7 +66,8 @@ impl MetricsHistory {
         }
     }
 
-    /// Writes all samples as OpenMetrics text. `info_labels` are the labels of the `run_info` metric, and `epoch` is the start of the run as Unix time in microseconds.
+    /// Writes all samples as OpenMetrics text. `info_labels` are the labels of the `run_info`
+    /// metric, and `epoch` is the start of the run as Unix time in microseconds.
     pub fn write(&self, info_labels: &str, epoch: u64, out: &mut impl Write) -> io::Result<()> {
         let info = BTreeMap::from([(
             info_labels.to_owned(),

@@ -82,7 +82,7 @@ impl Sink for OtlpTraces {
             }
             // A request that its client holds back is sent later.
             Some(
-            ResilienceEvent::RequestRetried { request, .. }
+                ResilienceEvent::RequestRetried { request, .. }
                 | ResilienceEvent::RequestHeld { request, .. },
             ) => {
                 self.attempts.insert(event.seq, request);
@@ -108,7 +108,8 @@ impl OtlpTraces {
         self.tasks.extend(self.task_tracker.take_ended(world));
     }
 
-    /// Writes all spans as one JSON line. The run's fingerprint is the hash of its events, and `epoch` is its start as Unix time in microseconds.
+    /// Writes all spans as one JSON line. The run's fingerprint is the hash of its events, and
+    /// `epoch` is its start as Unix time in microseconds.
     pub fn write(
         mut self,
         run: (&Scenario, &World, Fingerprint),

@@ -1,4 +1,5 @@
-//! The flags of `switchyard node`, which runs one real consensus replica, and the configuration that they describe.
+//! The flags of `switchyard node`, which runs one real consensus replica, and the configuration
+//! that they describe.
 
 use anyhow::{Context as _, Result, anyhow, ensure};
 use clap::Args;

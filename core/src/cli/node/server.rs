@@ -1,4 +1,5 @@
-//! The dispatch of Maelstrom messages: `init` starts the host, which runs the consensus replica, and later messages go to it.
+//! The dispatch of Maelstrom messages: `init` starts the host, which runs the consensus replica,
+//! and later messages go to it.
 
 use super::host::Host;
 use super::options::Config;
@@ -29,7 +30,8 @@ impl Server {
         Self { config, seed, host: None, replies: Vec::new() }
     }
 
-    /// Handles a line of input. Invalid input gets an error reply or a line on standard error; only a failure to start the host, such as an unusable log, is returned as an error.
+    /// Handles a line of input. Invalid input gets an error reply or a line on standard error; only
+    /// a failure to start the host, such as an unusable log, is returned as an error.
     pub fn handle(&mut self, now: Time, line_number: u64, json: Result<Value>) -> Result<()> {
         let ignore = |error: Error| {
             let reason =

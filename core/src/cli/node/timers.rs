@@ -26,13 +26,10 @@ impl Timers {
 
     /// Removes and returns the earliest due timer whose kind passes the filter.
     pub fn pop_due(&mut self, now: Time, filter: fn(TimerPurpose) -> bool) -> Option<AnyTimer> {
-        let due = self
-            .deadlines
-            .iter()
-            .filter(|(timer, deadline)| {
+        let due = self.deadlines.iter().filter(|(timer, deadline)| {
             let purpose = timer.alarm();
             **deadline <= now && filter(purpose)
-            });
+        });
         let (&timer, _) = due.min_by_key(|(_, deadline)| **deadline)?;
         self.cancel(timer);
         Some(timer)

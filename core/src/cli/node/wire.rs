@@ -1,4 +1,5 @@
-//! The messages of Maelstrom, Jepsen's workbench for distributed systems: parsing the requests of clients, and formatting the replies.
+//! The messages of Maelstrom, Jepsen's workbench for distributed systems: parsing the requests of
+//! clients, and formatting the replies.
 
 use super::store::{ErrorCode, Operation, Outcome};
 use anyhow::{Context as _, Result, ensure};

@@ -1,9 +1,9 @@
 //! Refuses an output that would replace an input, a database or another output.
 //!
-//! The command line does not name all inputs: a parameter sweep's plan refers to a scenario file, and a
-//! folder expands to its files. So each file is [protected](protect) when it is opened. The outputs
-//! are declared at the start, which makes a command fail when it opens such an input, and not after
-//! it has done its work.
+//! The command line does not name all inputs: a parameter sweep's plan refers to a scenario file,
+//! and a folder expands to its files. So each file is [protected](protect) when it is opened. The
+//! outputs are declared at the start, which makes a command fail when it opens such an input, and
+//! not after it has done its work.
 
 use clap::ArgMatches;
 use std::collections::BTreeMap;

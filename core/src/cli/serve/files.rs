@@ -1,4 +1,7 @@
-//! Serves a page that opens local files in the web site as if they had been dragged and dropped: recordings in the laboratory page (the checkers), and other files in the playground page (the simulator). Each of those two forwards files meant for the other. The page works from any folder of the site.
+//! Serves a page that opens local files in the web site as if they had been dragged and dropped:
+//! recordings in the laboratory page (the checkers), and other files in the playground page (the
+//! simulator). Each of those two forwards files meant for the other. The page works from any folder
+//! of the site.
 
 use std::path::PathBuf;
 use switchyard_serve::Reply;

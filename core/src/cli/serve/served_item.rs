@@ -32,7 +32,8 @@ impl ServedItem {
         if let Some(store) = TestResultStore::open(path) {
             return Ok(Self::Store(store));
         }
-        // Scenarios open on the simulator's page, `play`, and experiments on the laboratory page, `lab`.
+        // Scenarios open on the simulator's page, `play`, and experiments on the laboratory page,
+        // `lab`.
         let scenarios = builtin::SCENARIOS.iter().map(|(key, _)| ("play", *key));
         let builtins: Vec<_> =
             scenarios.chain(lab::builtins().map(|experiment| ("lab", experiment.name))).collect();

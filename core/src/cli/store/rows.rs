@@ -1,4 +1,5 @@
-//! Numbering, inserting and deleting simulation runs and parameter sweeps in a database that users may also edit with SQL.
+//! Numbering, inserting and deleting simulation runs and parameter sweeps in a database that users
+//! may also edit with SQL.
 //!
 //! Deletes do not cascade, so a user's `DELETE FROM runs` leaves the run's other rows behind. A
 //! user may also have added columns to a table.

@@ -9,7 +9,7 @@ use std::sync::mpsc::{self, Receiver, SyncSender};
 use std::thread::{self, JoinHandle};
 use std::time::Duration;
 use switchyard::export::database::{Batch, Recorder, RunInputs, RunResults, RunStatus};
-use switchyard::scenario::Additions;
+use switchyard::scenario::AddedScenarioKeys;
 use switchyard::trace::{DecisionCandidate, Event, Fingerprint, Sink};
 use switchyard::world::World;
 
@@ -42,8 +42,9 @@ struct Writer {
 }
 
 impl StoreWriter {
-    /// Adds a run to the database, as unfinished. `additions` holds the scenario's settings that `Scenario` has no fields for.
-    pub fn begin(file: &Path, inputs: &RunInputs, additions: &Additions) -> Result<Self> {
+    /// Adds a run to the database, as unfinished. `additions` holds the scenario's settings that
+    /// `Scenario` has no fields for.
+    pub fn begin(file: &Path, inputs: &RunInputs, additions: &AddedScenarioKeys) -> Result<Self> {
         let mut db = super::open_or_create(file)?;
         let run = insert::insert_run(&mut db, inputs, additions)
             .with_context(|| file.display().to_string())?;
@@ -76,7 +77,9 @@ impl StoreWriter {
         })
     }
 
-    /// Sends the current batch to the writer if it is full or a metrics update is due. Must be called between simulation steps, at least once every 1,000 steps. `fingerprint` is the hash of the events so far.
+    /// Sends the current batch to the writer if it is full or a metrics update is due. Must be
+    /// called between simulation steps, at least once every 1,000 steps. `fingerprint` is the hash
+    /// of the events so far.
     pub fn flush_if_due(&mut self, world: &World, fingerprint: Fingerprint) -> Result<()> {
         self.recorder.add_pending_rows(world);
         let are_metrics_due = self.since_metrics.elapsed() >= METRICS_INTERVAL;

@@ -1,4 +1,5 @@
-//! The result of a parameter sweep as SVG: for each metric, a row per setting with its mean as a dot and its confidence interval as a line.
+//! The result of a parameter sweep as SVG: for each metric, a row per setting with its mean as a
+//! dot and its confidence interval as a line.
 
 use super::report;
 use super::result::{Comparison, SweepResult};
@@ -14,11 +15,8 @@ const NUMBERS_WIDTH: f64 = 190.0;
 const FONT_SIZE: f64 = 13.0;
 
 pub fn svg(result: &SweepResult) -> String {
-    let name_widths = result
-        .design
-        .settings
-        .iter()
-        .map(|setting| Font::plain(FONT_SIZE).width(&setting.name));
+    let name_widths =
+        result.design.settings.iter().map(|setting| Font::plain(FONT_SIZE).width(&setting.name));
     let left = 2.0 * MARGIN + name_widths.fold(0.0, f64::max);
     let title = &result.design.title;
     let subtitle = report::provenance_line(result);
@@ -31,17 +29,13 @@ pub fn svg(result: &SweepResult) -> String {
         builder.transformed(0.0, top, 1.0, |builder| draw_panel(builder, comparison, left));
         top += ROW_HEIGHT * (comparison.rows.len() + 1) as f64;
     }
-    let warnings = report::shortfall_notes(result);
+    let warnings = report::unfinished_work_warnings(result);
     for line in &warnings {
         top += ROW_HEIGHT;
         builder.text(MARGIN, top, TextStyle::new(FONT_SIZE, Colour::Bad), line);
     }
-    let lines = result
-        .comparisons
-        .iter()
-        .map(report::headline)
-        .chain(warnings)
-        .chain([subtitle.clone()]);
+    let lines =
+        result.comparisons.iter().map(report::headline).chain(warnings).chain([subtitle.clone()]);
     let widths =
         lines.map(|line| Font::bold(FONT_SIZE).width(&line)).chain([Font::bold(16.0).width(title)]);
     let width =
@@ -59,13 +53,18 @@ fn draw_panel(builder: &mut SvgBuilder, comparison: &Comparison, left: f64) {
     let bottom = ROW_HEIGHT * (comparison.rows.len() as f64 + 0.5);
     for (tick, label) in axis.ticks() {
         builder.line([x(*tick), 10.0, x(*tick), bottom], Style::line(Colour::Line, 1.0));
-        builder.text(x(*tick), bottom + 14.0, TextStyle::new(11.0, Colour::MutedText).centred(), label);
+        builder.text(
+            x(*tick),
+            bottom + 14.0,
+            TextStyle::new(11.0, Colour::MutedText).centred(),
+            label,
+        );
     }
     for (index, row) in comparison.rows.iter().enumerate() {
         let y = ROW_HEIGHT * (index + 1) as f64;
         let colour = match comparison.winner {
             Some(winner) if winner == row.setting => Colour::Good,
-            _ if row.leaves_work_undone || !row.gaps.is_empty() => Colour::Bad,
+            _ if row.leaves_work_undone || !row.unusable_seeds.is_empty() => Colour::Bad,
             _ => Colour::Slate,
         };
         builder.text(MARGIN, y + 4.0, text_style, row.setting);

@@ -1,4 +1,5 @@
-//! Generates an indexed Kubernetes Job for a parameter sweep. A ConfigMap carries the sweep's plan, and each part (one pod's share of the runs) writes its own database on a shared volume.
+//! Generates an indexed Kubernetes Job for a parameter sweep. A ConfigMap carries the sweep's plan,
+//! and each part (one pod's share of the runs) writes its own database on a shared volume.
 
 use super::plan::LoadedSweep;
 use crate::cli::memory;

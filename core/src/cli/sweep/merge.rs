@@ -1,4 +1,5 @@
-//! `switchyard merge`: combines the parameter sweeps of several databases into one. A trial (one run with one setting and seed) that occurs in several is counted once.
+//! `switchyard merge`: combines the parameter sweeps of several databases into one. A trial (one
+//! run with one setting and seed) that occurs in several is counted once.
 
 use super::result;
 use super::trials::{self, Trials};
@@ -27,7 +28,8 @@ pub fn merge(options: &Options) -> Result<ExitCode> {
         merge_file(&mut db, part)?;
     }
     for (number, design, _) in trials::read_sweeps(&db)? {
-        if let Some(sweep_result) = result::from_trials(&design, &Trials::read(&db, number, &design)?)
+        if let Some(sweep_result) =
+            result::from_trials(&design, &Trials::read(&db, number, &design)?)
         {
             sweep_result.save(&mut db, number)?;
         }
@@ -48,13 +50,14 @@ pub(super) fn merge_file(db: &mut Connection, file: &Path) -> Result<()> {
         }
         for (number, mut design, scenario) in trials::read_sweeps(&part)? {
             let incoming = Trials::read(&part, number, &design)?;
-            // If the two designs (the sweep's settings and seeds) differ in their number of seeds, keep the larger one.
+            // If the two designs (the sweep's settings and seeds) differ in their number of seeds,
+            // keep the larger one.
             let existing = trials::find_sweep(db, &design, &scenario)?;
             design = existing
                 .map(|(_, existing)| existing)
                 .filter(|existing| existing.seeds >= design.seeds)
                 .unwrap_or(design);
-            super::stored::note_other_versions(db, &design, &scenario)?;
+            super::stored::warn_of_other_program_versions(db, &design, &scenario)?;
             let mut merged = Trials::register_and_read(db, &design, &scenario)?;
             let mut new_trials = Vec::new();
             for (index, trial) in incoming

@@ -1,4 +1,5 @@
-//! The metrics that a parameter sweep can compare: the standard ones of `switchyard race` (the command that compares policies), and any that a scenario's `expect` section accepts.
+//! The metrics that a parameter sweep can compare: the standard ones of `switchyard race` (the
+//! command that compares policies), and any that a scenario's `expect` section accepts.
 
 use anyhow::{Result, anyhow};
 use switchyard::expect;
@@ -25,7 +26,8 @@ impl Metric {
         definition.map_or_else(|| Self::Expectation(key.to_owned()), Self::Standard)
     }
 
-    /// Parses a metric name from a sweep's plan file. Returns an error unless it is a standard metric or one that `scenario` provides.
+    /// Parses a metric name from a sweep's plan file. Returns an error unless it is a standard
+    /// metric or one that `scenario` provides.
     pub fn parse(name: &str, scenario: &Scenario) -> Result<Self> {
         let metric = Self::from_key(name);
         match (&metric, scenario.check_metric_name(&canonical_metric_key(name))) {
@@ -42,7 +44,8 @@ impl Metric {
         }
     }
 
-    /// Returns the key that is stored with a sweep in the database. A standard metric uses its originally released name, so that both of its spellings identify the same sweep.
+    /// Returns the key that is stored with a sweep in the database. A standard metric uses its
+    /// originally released name, so that both of its spellings identify the same sweep.
     pub fn key(&self) -> &str {
         match self {
             Self::Standard(definition) => definition.key,
@@ -75,7 +78,8 @@ impl Metric {
         }
     }
 
-    /// Returns whether the undone work in `shortfall` disqualifies a setting (one of the compared configurations) from winning on this metric.
+    /// Returns whether the undone work in `shortfall` disqualifies a setting (one of the compared
+    /// configurations) from winning on this metric.
     pub fn disqualifies(&self, shortfall: Option<WorkCounts>) -> bool {
         match self {
             Self::Standard(definition) => definition.disqualifies(shortfall),

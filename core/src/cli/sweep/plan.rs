@@ -1,4 +1,5 @@
-//! A parameter sweep's plan: its file format, and the scenarios that it expands to. A setting is one combination of the varied values, and a trial runs one setting under one seed.
+//! A parameter sweep's plan: its file format, and the scenarios that it expands to. A setting is
+//! one combination of the varied values, and a trial runs one setting under one seed.
 
 use super::metric::Metric;
 use crate::cli::scripts::{self, ScriptFile};
@@ -58,7 +59,8 @@ pub struct LoadedSweep {
 }
 
 impl LoadedSweep {
-    /// Reads the plan in `file`. The `script_files` are applied before the plan's own overrides. `columns` maps the headings if the scenario is a table of tasks.
+    /// Reads the plan in `file`. The `script_files` are applied before the plan's own overrides.
+    /// `columns` maps the headings if the scenario is a table of tasks.
     pub fn read(
         file: &Path,
         script_files: &[ScriptFile],
@@ -260,7 +262,8 @@ fn config_for(base: &RunConfig, setting: &Setting) -> Result<RunConfig> {
     policies.sets.retain(|(path, _)| path.starts_with("policies."));
     if !scenario.script.is_empty() {
         // A race (a comparison of policies) filters the script, but needs two lanes (competitors).
-        scenario.script = race::lanes(scenario, &[policies.clone(), policies])?.swap_remove(0).scenario.script;
+        scenario.script =
+            race::lanes(scenario, &[policies.clone(), policies])?.swap_remove(0).scenario.script;
     }
     Ok(config)
 }

@@ -1,4 +1,5 @@
-//! The result of a parameter sweep as text and as CSV. A sweep's design lists the settings to compare, the seeds and the metrics. A trial is one run of a setting with one seed.
+//! The result of a parameter sweep as text and as CSV. A sweep's design lists the settings to
+//! compare, the seeds and the metrics. A trial is one run of a setting with one seed.
 
 use super::metric::Metric;
 use super::result::{Comparison, Row, SweepResult};
@@ -32,7 +33,7 @@ pub fn text(result: &SweepResult) -> String {
             text += &format!("\n{}", percentile_table(comparison));
         }
     }
-    let notes = shortfall_notes(result);
+    let notes = unfinished_work_warnings(result);
     if !notes.is_empty() {
         text += &format!("\n{}\n", notes.join("\n"));
     }
@@ -49,12 +50,14 @@ pub fn text(result: &SweepResult) -> String {
 /// `seeds` is the number of seeds used.
 fn row_note(row: &Row, seeds: usize) -> String {
     match row.difference {
-        _ if row.gaps.infinite > 0 => {
-            format!("infinite with {} of {seeds} seeds", row.gaps.infinite)
+        _ if row.unusable_seeds.infinite > 0 => {
+            format!("infinite with {} of {seeds} seeds", row.unusable_seeds.infinite)
         }
         _ if row.leaves_work_undone => "leaves work undone".to_owned(),
         _ if row.fails_expectations => "fails expectations".to_owned(),
-        _ if row.gaps.missing > 0 => format!("no value with {} of {seeds} seeds", row.gaps.missing),
+        _ if row.unusable_seeds.missing > 0 => {
+            format!("no value with {} of {seeds} seeds", row.unusable_seeds.missing)
+        }
         Some(difference) if !difference.is_significant() => "not significant".to_owned(),
         _ => String::new(),
     }
@@ -70,7 +73,8 @@ fn percentile_table(comparison: &Comparison) -> String {
     output::format_table(["setting", median, p99, max], comparison.rows.iter().map(line))
 }
 
-/// Returns lines that list the settings that meet the scenario's expectations (its assertions) with every seed, and those that do so with only some.
+/// Returns lines that list the settings that meet the scenario's expectations (its assertions) with
+/// every seed, and those that do so with only some.
 fn expectation_lines(
     SweepResult { design, seeds, passing_seed_counts: met, .. }: &SweepResult,
 ) -> String {
@@ -92,7 +96,7 @@ fn expectation_lines(
 }
 
 /// Returns a sentence for each setting that leaves too much work undone.
-/*>>unfinished_work_warnings*/ pub fn shortfall_notes(result: &SweepResult) -> Vec<String> {
+pub fn unfinished_work_warnings(result: &SweepResult) -> Vec<String> {
     let describe = |(setting, share): (&str, f64)| {
         format!(
             "{setting} leaves {:.1} % of its work undone, so it cannot win on times or cost.",
@@ -105,7 +109,9 @@ fn expectation_lines(
 /// Returns a line with the seeds, the confidence level and the program version behind the result.
 pub fn provenance_line(SweepResult { design, seeds, .. }: &SweepResult) -> String {
     let stopped = match design.stop.filter(|_| *seeds < design.seeds as usize) {
-        Some(stopping_rule) => format!(" (enough for intervals within {} of their means)", stopping_rule.within),
+        Some(stopping_rule) => {
+            format!(" (enough for intervals within {} of their means)", stopping_rule.within)
+        }
         None => String::new(),
     };
     format!(

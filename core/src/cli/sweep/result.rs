@@ -1,9 +1,10 @@
 //! The result of a sweep: means with Student's 95 % confidence intervals, and differences paired by
 //! seed.
 //!
-//! Settings (the scenario variants that a sweep compares) share their seeds, and so their tasks (common random numbers). The confidence interval
-//! of a difference is computed from the per-seed differences, which vary far less than the metrics
-//! themselves (Law, Simulation Modeling and Analysis, 10.2 and 11.2).
+//! Settings (the scenario variants that a sweep compares) share their seeds, and so their tasks
+//! (common random numbers). The confidence interval of a difference is computed from the per-seed
+//! differences, which vary far less than the metrics themselves (Law, Simulation Modeling and
+//! Analysis, 10.2 and 11.2).
 
 use super::metric::Metric;
 use super::trials::Trials;
@@ -99,11 +100,13 @@ pub struct Row<'a> {
     /// The counts of seeds with an infinite or missing value. Any such seed disqualifies the
     /// setting on this metric.
     #[serde(skip_serializing_if = "UnusableSeeds::is_empty")]
-/*>>unusable_seeds*/     pub gaps: UnusableSeeds,
+    #[serde(rename = "gaps")]
+    pub unusable_seeds: UnusableSeeds,
 }
 
 /// The rule for stopping a sweep early. It is evaluated at fixed seed counts, each about 10 % above
-/// the last, so that the stopping point does not depend on threads, interruptions or how the sweep is split up.
+/// the last, so that the stopping point does not depend on threads, interruptions or how the sweep
+/// is split up.
 pub struct StoppingRule<'a> {
     design: &'a SweepDesign,
     seeds: usize,
@@ -178,8 +181,10 @@ pub fn from_trials_with<'a>(
     let passing_seed_counts: Vec<_> = (0..design.settings.len())
         .map(|setting| trials.passing_seed_count(setting, seeds))
         .collect();
-    let are_binding = expectations == ExpectationRule::Required || passing_seed_counts.contains(&seeds);
-    let failing: Vec<_> = passing_seed_counts.iter().map(|count| are_binding && *count < seeds).collect();
+    let are_binding =
+        expectations == ExpectationRule::Required || passing_seed_counts.contains(&seeds);
+    let failing: Vec<_> =
+        passing_seed_counts.iter().map(|count| are_binding && *count < seeds).collect();
     Some(SweepResult {
         passing_seed_counts: if failing.contains(&true) { passing_seed_counts } else { Vec::new() },
         design,
@@ -246,7 +251,7 @@ fn compare<'a>(
         .filter(|difference| setting != best && difference.mean.is_finite()),
         leaves_work_undone: is_disqualified(setting),
         fails_expectations: failing[setting],
-        gaps: gaps[setting],
+        unusable_seeds: gaps[setting],
     };
     let rows: Vec<_> = estimates.into_iter().enumerate().map(row).collect();
     let is_beaten = |row: &&Row| {
@@ -279,7 +284,7 @@ fn estimate(values: impl Iterator<Item = Option<f64>>) -> Option<Estimate> {
 
 impl Row<'_> {
     fn may_win(&self) -> bool {
-        !(self.leaves_work_undone || self.fails_expectations) && self.gaps.is_empty()
+        !(self.leaves_work_undone || self.fails_expectations) && self.unusable_seeds.is_empty()
     }
 }
 
@@ -296,7 +301,8 @@ impl SweepResult<'_> {
         }
     }
 
-    /// Returns the name of each setting that leaves too much work undone, with the unfinished fraction.
+    /// Returns the name of each setting that leaves too much work undone, with the unfinished
+    /// fraction.
     pub fn shortfalls(&self) -> impl Iterator<Item = (&str, f64)> {
         let settings = self.design.settings.iter().zip(&self.shortfalls);
         settings.filter_map(|(setting, work)| {

@@ -1,4 +1,6 @@
-//! Runs the missing trials of a sweep, which compares several settings of a scenario over many seeds. A trial is the run of one setting with one seed. Worker threads take the trials in seed order, and the calling thread stores the results.
+//! Runs the missing trials of a sweep, which compares several settings of a scenario over many
+//! seeds. A trial is the run of one setting with one seed. Worker threads take the trials in seed
+//! order, and the calling thread stores the results.
 
 use super::Part;
 use super::plan::LoadedSweep;
@@ -25,7 +27,8 @@ const BACKLOG_MAX: usize = 4_096;
 const STEPS_PER_CHECK: u64 = 20_000;
 const THREADS_MAX: usize = 1_024;
 
-/// Runs and stores the missing trials of the sweep, or of one `part` (a subset of its seeds). A whole sweep ends early once its stopping rule is met. Returns the number of trials stored.
+/// Runs and stores the missing trials of the sweep, or of one `part` (a subset of its seeds). A
+/// whole sweep ends early once its stopping rule is met. Returns the number of trials stored.
 pub fn run_missing_trials(
     sweep: &LoadedSweep,
     trials: &mut Trials,
@@ -67,8 +70,7 @@ pub fn run_missing_trials(
                 while let Some(&(index, (seed_index, setting))) =
                     pending.get(next.fetch_add(1, Relaxed))
                     && let Some(trial) =
-                        run_trial(sweep, setting, design.seed(seed_index), is_cancelled)
-                            .transpose()
+                        run_trial(sweep, setting, design.seed(seed_index), is_cancelled).transpose()
                     && sender.send(trial.map(|trial| (index, trial))).is_ok()
                 {}
             })?;

@@ -1,4 +1,6 @@
-//! Runs a parameter sweep as a Slurm job array. Its trials (one setting under one seed) are divided by seed into parts, one per array task. Each invocation takes the next step: it submits the array, reports that it is still running, or merges its results.
+//! Runs a parameter sweep as a Slurm job array. Its trials (one setting under one seed) are divided
+//! by seed into parts, one per array task. Each invocation takes the next step: it submits the
+//! array, reports that it is still running, or merges its results.
 //!
 //! Each part has a separate database, which is read only while no part is running, because SQLite's
 //! write-ahead log does not work across hosts.

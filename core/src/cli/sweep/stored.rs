@@ -1,4 +1,5 @@
-//! Lists and formats the parameter sweeps stored in a database, for `switchyard show` and `switchyard merge`.
+//! Lists and formats the parameter sweeps stored in a database, for `switchyard show` and
+//! `switchyard merge`.
 
 use super::trials::{self, Trials};
 use super::{report, result};
@@ -63,14 +64,16 @@ pub fn format_sweeps(db: &Connection) -> Result<String> {
 
 /// Prints a note for each stored sweep that differs from `design` only in the program version. Its
 /// trials are not reused, because results may differ between versions.
-/*>>warn_of_other_program_versions*/ pub(super) fn note_other_versions(
+pub(super) fn warn_of_other_program_versions(
     db: &Connection,
     design: &SweepDesign,
     scenario: &str,
 ) -> Result<()> {
     for (number, mut other, other_scenario) in trials::read_sweeps(db)? {
         let version = std::mem::replace(&mut other.version, design.version.clone());
-        if version != design.version && other.results_hash(&other_scenario) == design.results_hash(scenario) {
+        if version != design.version
+            && other.results_hash(&other_scenario) == design.results_hash(scenario)
+        {
             output::print_note(output::escape_controls(&format!(
                 "sweep {number} is the same plan under version {version}. Its trials are kept apart from those of {}",
                 design.version

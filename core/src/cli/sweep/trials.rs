@@ -1,4 +1,5 @@
-//! The trials of a sweep, in memory and in the database. A sweep's design lists the settings (variants of a scenario), the seeds to run them with, and the metrics (`figures`).
+//! The trials of a sweep, in memory and in the database. A sweep's design lists the settings
+//! (variants of a scenario), the seeds to run them with, and the metrics (`figures`).
 
 use crate::cli::store::rows::{self, RowOwner};
 use anyhow::{Context as _, Result, ensure};
@@ -15,8 +16,8 @@ pub struct Trial {
     pub unmet_expectations: Option<String>,
     /// The value of each metric, in the design's order.
     pub values: Vec<Option<f64>>,
-    /// The totals of offered and unfinished (`undone`) work, or `None` if the trial was stored by a version
-    /// without the `trial_work` table.
+    /// The totals of offered and unfinished (`undone`) work, or `None` if the trial was stored by a
+    /// version without the `trial_work` table.
     pub work: Option<WorkCounts>,
 }
 

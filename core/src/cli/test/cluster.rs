@@ -118,7 +118,7 @@ impl<'a> Cluster<'a> {
         let waits: Vec<_> = self
             .nodes
             .iter()
-            .map(|member| member.waits_now().since(member.initial_waits))
+            .map(|member| member.current_cpu_waits().since(member.initial_waits))
             .collect();
         let (total, count) = waits.iter().fold((0, 0), |(total, count), wait| {
             (total + wait.total.as_micros() as u64, count + wait.count)
@@ -327,7 +327,9 @@ impl Nodes for Cluster<'_> {
             // All nodes are initialised, and the client operations begin.
             RunNotification::Operating if !self.is_virtual() => {
                 self.operations_start = Some(self.stopwatch.elapsed());
-                self.nodes.iter_mut().for_each(|member| member.initial_waits = member.waits_now());
+                self.nodes
+                    .iter_mut()
+                    .for_each(|member| member.initial_waits = member.current_cpu_waits());
             }
             RunNotification::MessageStorm(node, _) if self.setup.clock == Clock::Auto => {
                 return Err(
@@ -349,7 +351,7 @@ fn has_idle_message_appended(line: &str) -> bool {
 }
 
 impl ClusterNode {
-    /*>>current_cpu_waits*/ fn waits_now(&self) -> CpuWaits {
+    fn current_cpu_waits(&self) -> CpuWaits {
         self.process.as_ref().map(|process| CpuWaits::for_process(process.id())).unwrap_or_default()
     }
 

@@ -1,4 +1,5 @@
-//! Tests a program against a challenge (a named set of distributed systems tests) for `switchyard grade`, without printing anything or saving files.
+//! Tests a program against a challenge (a named set of distributed systems tests) for
+//! `switchyard grade`, without printing anything or saving files.
 
 use super::cluster::Clock;
 use super::program::Program;

@@ -38,10 +38,10 @@ pub struct ProcessRun {
 }
 
 impl ProgramRunner {
-    /// Runs `script` (the client operations, faults and seed), in virtual time if that is allowed and works. Before falling back to real
-    /// time, calls `on_fallback` with the reason. If `check_determinism` is set, a second,
-    /// concurrent run checks that the seed reproduces the run. The nodes' logs are written to the
-    /// folder `logs`.
+    /// Runs `script` (the client operations, faults and seed), in virtual time if that is allowed
+    /// and works. Before falling back to real time, calls `on_fallback` with the reason. If
+    /// `check_determinism` is set, a second, concurrent run checks that the seed reproduces the
+    /// run. The nodes' logs are written to the folder `logs`.
     pub fn run_with_fallback(
         &mut self,
         (test, script): (&TestSettings, &Script),
@@ -136,7 +136,7 @@ impl ProgramRunner {
         let mut cluster = Cluster::new(setup, logs);
         let mut run = test.run(script, &mut cluster);
         run.abort = run.abort.or_else(|| cluster.unnoticed_exit());
-        run.lag = cluster.lag();
+        run.machine_lag = cluster.lag();
         cluster.stop();
         let describe_abort = |abort: &Abort| format!("{} {}", test.nodes[abort.node], abort.reason);
         let crash =

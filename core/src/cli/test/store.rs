@@ -67,7 +67,8 @@ impl RunFolder {
         let width = (120 * run.test.nodes.len() as u32).clamp(960, 2_400);
         let options =
             Options { view: View::Messages, theme: Theme::Light, width, ..Options::default() };
-        // A `JudgedRecording` is a drawable recording with an optional consistency verdict. If a broadcast value was lost, the diagram shows only how that value spread.
+        // A `JudgedRecording` is a drawable recording with an optional consistency verdict. If a
+        // broadcast value was lost, the diagram shows only how that value spread.
         write(
             "messages.svg",
             &JudgedRecording::new(run.lost_value_recording(reason), None)?.draw(&options).svg,

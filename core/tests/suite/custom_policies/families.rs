@@ -1,4 +1,6 @@
-//! Tests a custom policy of each family (queue disciplines, balancers and so on) in a simulation, a seekable session, a race (a comparison of policies, each in a lane), files and exports. The custom policy is `Probe`, whose decisions reveal its parameter `target`.
+//! Tests a custom policy of each family (queue disciplines, balancers and so on) in a simulation, a
+//! seekable session, a race (a comparison of policies, each in a lane), files and exports. The
+//! custom policy is `Probe`, whose decisions reveal its parameter `target`.
 
 use super::probe::{COUNTDOWN_START, Probe};
 use super::{Build, config, custom, run};
@@ -251,7 +253,8 @@ fn seconds_until_down(trace: &Trace) -> Option<u64> {
     seconds_until(trace, |kind| matches!(kind, EventKind::NodeDown { .. }))
 }
 
-/// Returns the seconds to the first matching event from `COUNTDOWN_START`, when the probe begins to wait.
+/// Returns the seconds to the first matching event from `COUNTDOWN_START`, when the probe begins to
+/// wait.
 fn seconds_until(trace: &Trace, is_match: fn(&EventKind) -> bool) -> Option<u64> {
     let event = trace.iter().find(|event| is_match(&event.kind))?;
     Some(event.at.0.checked_sub(COUNTDOWN_START.0)? / MICROS_PER_SECOND)

@@ -1,4 +1,5 @@
-//! A test policy that implements the trait of every policy family (queue, balancer and so on), so that its `target` parameter shows in the trace.
+//! A test policy that implements the trait of every policy family (queue, balancer and so on), so
+//! that its `target` parameter shows in the trace.
 
 use super::PARAMS;
 use switchyard::admit::{Admitter, Arrival};
@@ -25,7 +26,7 @@ pub struct Probe {
     decisions: u64,
     waiting: Vec<Item>,
     /// The task last passed to `set_next_item`.
-    /*>>next_task*/ shown: Option<TaskId>,
+    next_task: Option<TaskId>,
 }
 
 impl Probe {
@@ -88,11 +89,11 @@ impl QueueDiscipline for Probe {
 /// Sends every task to the node `target`.
 impl Balancer for Probe {
     fn set_next_item(&mut self, item: &Item) {
-        self.shown = Some(item.task);
+        self.next_task = Some(item.task);
     }
 
     fn pick(&mut self, _: &mut Context, request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
-        assert_eq!(self.shown, Some(request.task));
+        assert_eq!(self.next_task, Some(request.task));
         Some(nodes[self.target as usize].id)
     }
 
@@ -104,7 +105,7 @@ impl Balancer for Probe {
 /// Lets every task wait for the node `target`.
 impl Placer for Probe {
     fn set_next_item(&mut self, item: &Item) {
-        self.shown = Some(item.task);
+        self.next_task = Some(item.task);
     }
 
     fn place(
@@ -113,7 +114,7 @@ impl Placer for Probe {
         waiting: &[Request],
         nodes: &[NodeState],
     ) -> Option<Placement> {
-        assert_eq!(self.shown, Some(waiting[0].task));
+        assert_eq!(self.next_task, Some(waiting[0].task));
         let node = &nodes[self.target as usize];
         node.can_take(&waiting[0]).then_some(Placement { task: 0, node: node.id })
     }

@@ -1,4 +1,5 @@
-//! The rules for custom policies that are the same for every policy family (queue, placement and so on), tested with a queue discipline.
+//! The rules for custom policies that are the same for every policy family (queue, placement and so
+//! on), tested with a queue discipline.
 
 use super::probe::Probe;
 use super::{config, custom, run};
@@ -12,7 +13,8 @@ use switchyard::race::Race;
 use switchyard::scenario::{Input, Policies, RunConfig, Step};
 use switchyard::session::Session;
 
-/// Builds the test policy `Probe`, which first starts the task whose priority is its `target` parameter.
+/// Builds the test policy `Probe`, which first starts the task whose priority is its `target`
+/// parameter.
 fn build(values: &Values) -> Box<dyn QueueDiscipline> {
     Probe::boxed(values)
 }

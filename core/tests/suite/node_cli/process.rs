@@ -95,7 +95,8 @@ pub fn run_single_node(folder: &Path, flags: &str, bodies: &[Value]) -> NodeOutp
 pub struct Process(Child);
 
 impl Process {
-    /// Starts a node whose messages go to `output`, and whose standard error is appended to the file `stderr` in its folder.
+    /// Starts a node whose messages go to `output`, and whose standard error is appended to the
+    /// file `stderr` in its folder.
     pub fn start(command: &mut Command, output: Sender<Value>) -> Self {
         let stderr_file = File::options()
             .create(true)

@@ -116,7 +116,8 @@ fn open_breaker_is_distinguished_from_an_unreachable_server() {
     let events: Vec<_> = failures
         .iter()
         .map(|reason_count| {
-            serde_json::to_value(&session.trace().get(reason_count.last.unwrap()).unwrap().kind).unwrap()
+            serde_json::to_value(&session.trace().get(reason_count.last.unwrap()).unwrap().kind)
+                .unwrap()
         })
         .collect();
     let brief = |event: &serde_json::Value| {
@@ -127,7 +128,11 @@ fn open_breaker_is_distinguished_from_an_unreachable_server() {
         [r#""request_failed" "breaker_open" 0"#, r#""request_failed" "unreachable" 1"#]
     );
     // The causal chain of each reason's last failure leads back to the workload.
-    assert!(failures.iter().all(|reason_count| chain(&session, reason_count.last.unwrap()).unwrap().origin == Origin::Workload)
+    assert!(
+        failures
+            .iter()
+            .all(|reason_count| chain(&session, reason_count.last.unwrap()).unwrap().origin
+                == Origin::Workload)
     );
     assert!(
         Failure::ALL.iter().enumerate().all(|(index, (reason, key))| *reason as usize == index

@@ -60,7 +60,9 @@ fn one_retry_sustains_the_outage_and_every_mitigation_except_jitter_ends_it() {
         // A run has recovered if its last outage was at least 5 s ago.
         let recovered_count =
             runs.iter().filter(|[time_since_outage, ..]| *time_since_outage >= 5.0).count();
-        println!("{setting}: {recovered_count} recovered, {outage} s of outage, goodput {goodput:.1}");
+        println!(
+            "{setting}: {recovered_count} recovered, {outage} s of outage, goodput {goodput:.1}"
+        );
         assert!(recovered_count == recovered, "{setting}");
         assert!((f64::from(min_outage)..=f64::from(max_outage)).contains(&outage), "{setting}");
         assert!(if recovered == 0 { goodput < 4.0 } else { goodput > 63.0 }, "{setting}");
@@ -69,9 +71,12 @@ fn one_retry_sustains_the_outage_and_every_mitigation_except_jitter_ends_it() {
 
 #[test]
 fn short_stall_or_low_load_recovers_unaided() {
-    for path_and_value in [("script.0.stall.for", "300ms"), ("workload.0.arrivals.poisson.rate", "40")] {
+    for path_and_value in
+        [("script.0.stall.for", "300ms"), ("workload.0.arrivals.poisson.rate", "40")]
+    {
         assert!(
-            final_metrics(&builtin_scenario("metastable", &[path_and_value]), ["clients.calm"])[0] > 20.0,
+            final_metrics(&builtin_scenario("metastable", &[path_and_value]), ["clients.calm"])[0]
+                > 20.0,
             "{path_and_value:?}"
         );
     }

@@ -1,4 +1,5 @@
-//! Tests `switchyard test`, a Maelstrom-style harness: virtual time with programs that are unaware of it, and the fallback to real time.
+//! Tests `switchyard test`, a Maelstrom-style harness: virtual time with programs that are unaware
+//! of it, and the fallback to real time.
 
 use super::{FIXTURES_DIR, Folder, assert_output};
 use switchyard_support::scope::{has_program, quick_or_full};

@@ -5,7 +5,7 @@ use super::{FIXTURES_DIR, Folder, assert_output};
 use std::fs;
 use std::process::Command;
 
-/*>>EXPECTED_LOG_TAIL*/ const LOG: &str = "the end of its log:\n    last words";
+const EXPECTED_LOG_TAIL: &str = "the end of its log:\n    last words";
 const MESSAGE: &str = r#"{"src":"n0","dest":"n0","body":{}}"#;
 
 /// Returns a test command whose node runs the shell `script` on its first request.
@@ -56,7 +56,7 @@ fn exit_or_invalid_line_is_reported_with_node_line_and_log() {
             assert_output(
                 &mut misbehaving_test(&folder, clock, script),
                 255,
-                &[message, line, LOG],
+                &[message, line, EXPECTED_LOG_TAIL],
             );
             assert_eq!(folder.read_latest_result("node-logs/n0.log"), "last words\n");
         }
@@ -69,7 +69,7 @@ fn a_flood_of_messages_ends_the_run_and_one_of_the_log_is_cut_off() {
     assert_output(
         &mut misbehaving_test(&folder, "virtual", &format!("yes '{MESSAGE}'")),
         255,
-        &["n0 floods the network", MESSAGE, LOG],
+        &["n0 floods the network", MESSAGE, EXPECTED_LOG_TAIL],
     );
     assert_output(
         &mut misbehaving_test(&folder, "virtual", "yes | head -c 40000000 >&2; exit"),
@@ -100,7 +100,7 @@ fn hanging_node_times_out() {
     assert_output(
         &mut misbehaving_test(&folder, "virtual", silent),
         1,
-        &["n0 has hung or fallen silent", "Please echo", LOG],
+        &["n0 has hung or fallen silent", "Please echo", EXPECTED_LOG_TAIL],
     );
 }
 

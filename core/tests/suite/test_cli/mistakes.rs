@@ -1,4 +1,5 @@
-//! Tests that `switchyard test` identifies common mistakes in students' Maelstrom node programs and does not let them pass.
+//! Tests that `switchyard test` identifies common mistakes in students' Maelstrom node programs and
+//! does not let them pass.
 
 use super::{EXAMPLES_DIR, FIXTURES_DIR, Folder, assert_output};
 use std::process::Command;

@@ -1,4 +1,7 @@
-//! Safety invariants of a replicated log, for any protocol: there is one leader per term, replicas agree on committed entries, and no acknowledged entry is lost. Each check examines one replica after one step. A [`Protocol`] can report violations of its own invariants too, through `broken`.
+//! Safety invariants of a replicated log, for any protocol: there is one leader per term, replicas
+//! agree on committed entries, and no acknowledged entry is lost. Each check examines one replica
+//! after one step. A [`Protocol`] can report violations of its own invariants too, through
+//! `broken`.
 //!
 //! The cost of a check is proportional to the changes since the previous one. Three facts make that
 //! sufficient. An entry is identified by its index and term, and its payload and predecessor by a

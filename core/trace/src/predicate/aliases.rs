@@ -27,7 +27,8 @@ const ENDINGS: [(&str, [&str; 2]); 13] = [
     ("queues.", ["longest_starvation", "starved"]),
 ];
 
-/// The prefixes of column names in tables that compare runs (races and sweeps), such as `wait_mean`, each with the prefix of the corresponding key.
+/// The prefixes of column names in tables that compare runs (races and sweeps), such as
+/// `wait_mean`, each with the prefix of the corresponding key.
 const COLUMNS: [(&str, &str); 12] = [
     ("turnaround_", "all.turnaround."),
     ("wait_", "all.wait."),

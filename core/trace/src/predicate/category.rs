@@ -83,7 +83,7 @@ impl EventCategories {
         let kinds: &[EventCategory] = match &event.kind {
             EventKind::Consensus { .. } | EventKind::Protocol { .. } => {
                 let protocol_decision = event.kind.milestone();
-match protocol_decision {
+                match protocol_decision {
                     Some(DecisionKind::Became(Role::Candidate, _)) => &[EventCategory::Election],
                     Some(DecisionKind::Became(Role::Leader, _)) => &[EventCategory::LeaderChange],
                     Some(DecisionKind::Committed) => &[EventCategory::Commit],

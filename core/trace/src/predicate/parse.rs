@@ -1,4 +1,5 @@
-//! The recursive descent parser of predicates (conditions on a run, such as `at least 2 leaders`): one function for each line of the grammar. Error messages are written in English and Chinese.
+//! The recursive descent parser of predicates (conditions on a run, such as `at least 2 leaders`):
+//! one function for each line of the grammar. Error messages are written in English and Chinese.
 //!
 //! ```text
 //! disjunction         = conjunction { "or" conjunction }

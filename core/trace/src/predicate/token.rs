@@ -1,4 +1,5 @@
-//! The tokenizer of predicates, which are conditions on a run that users write as text. Each token has its position.
+//! The tokenizer of predicates, which are conditions on a run that users write as text. Each token
+//! has its position.
 
 use super::ParseError;
 use switchyard_base::hint::truncate_for_message;

@@ -25,7 +25,8 @@ impl EventKind {
         }
     }
 
-    /// Returns the details of a resilience event (such as a retry, a healing action or autoscaling), or `None` for any other event.
+    /// Returns the details of a resilience event (such as a retry, a healing action or
+    /// autoscaling), or `None` for any other event.
     pub fn resilience_event(&self) -> Option<ResilienceEvent> {
         if let Self::Resilience(event) = self { Some(**event) } else { None }
     }

@@ -93,7 +93,8 @@ impl Hasher for Fingerprint {
 }
 
 impl Fingerprint {
-    /// Adds `event` to the hash, with the `candidates` that a policy chose among if the event is a decision.
+    /// Adds `event` to the hash, with the `candidates` that a policy chose among if the event is a
+    /// decision.
     #[inline]
     pub fn add_event(&mut self, event: &Event, candidates: &[DecisionCandidate]) {
         event.hash(self);

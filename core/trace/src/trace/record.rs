@@ -1,6 +1,8 @@
-//! An in-memory trace: the newest events, each with the candidates (such as nodes or tasks) that its scheduling decision compared.
+//! An in-memory trace: the newest events, each with the candidates (such as nodes or tasks) that
+//! its scheduling decision compared.
 //!
-//! Events are stored in chunks that are immutable once full, so clones of a trace share them. The common history of a run's alternative timelines is therefore stored only once.
+//! Events are stored in chunks that are immutable once full, so clones of a trace share them. The
+//! common history of a run's alternative timelines is therefore stored only once.
 
 use super::{DecisionCandidate, Event, Sink};
 use std::collections::VecDeque;

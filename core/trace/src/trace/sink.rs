@@ -14,7 +14,8 @@ pub trait Sink {
     /// Consumes `event` and the candidates that were compared for its decision.
     fn emit(&mut self, event: Event, candidates: &[DecisionCandidate]);
 
-    /// Returns this sink in the type-erased form that the simulation uses. A sink that only hashes returns its fingerprint (the running hash of all events) instead of itself.
+    /// Returns this sink in the type-erased form that the simulation uses. A sink that only hashes
+    /// returns its fingerprint (the running hash of all events) instead of itself.
     #[doc(hidden)]
     fn as_any_sink(&mut self) -> AnySink<'_>
     where

@@ -1,4 +1,5 @@
-//! The table of metrics that a scenario's `expect` section accepts, with the label and the unit under which each is printed.
+//! The table of metrics that a scenario's `expect` section accepts, with the label and the unit
+//! under which each is printed.
 
 use Unit::{Count, Money, Number, PerSecond, Seconds, Share};
 

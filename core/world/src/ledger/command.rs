@@ -1,4 +1,5 @@
-//! The commands of the ledger (the scheduler's replicated state machine), their outcomes, and its records of tasks and nodes.
+//! The commands of the ledger (the scheduler's replicated state machine), their outcomes, and its
+//! records of tasks and nodes.
 
 use super::ContainerCommand;
 use crate::view::TaskStatus;
@@ -103,7 +104,8 @@ pub enum Command {
     Write {
         /// The time at which the client sent the write.
         sent: Time,
-        /// The one-character name of the write in a scenario's script, or `None` for a write of the probe, a client that measures the control plane.
+        /// The one-character name of the write in a scenario's script, or `None` for a write of the
+        /// probe, a client that measures the control plane.
         letter: Option<char>,
     },
 }

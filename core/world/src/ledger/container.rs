@@ -1,4 +1,5 @@
-//! The container records of the ledger (the control plane's replicated state): each container's node and its last reported status.
+//! The container records of the ledger (the control plane's replicated state): each container's
+//! node and its last reported status.
 //!
 //! As with tasks, placing a container gives it an attempt number, and a node's report about an
 //! older attempt is refused. Reports within an attempt are numbered too, so that an earlier one
@@ -470,7 +471,8 @@ impl Ledger {
                     record.version == version && record.settled.replace(version) != Some(version)
                 })
             }
-            // `ordered` is the sequence number of the latest request to cordon or uncordon the node.
+            // `ordered` is the sequence number of the latest request to cordon or uncordon the
+            // node.
             ContainerCommand::Cordon { node, drain, order } => self.update_node(node, |record| {
                 if order <= record.ordered || record.removed {
                     return false;

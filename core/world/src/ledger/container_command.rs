@@ -1,4 +1,5 @@
-//! Container commands: log entries that change the containers or the shard map in the ledger (the control plane's replicated state).
+//! Container commands: log entries that change the containers or the shard map in the ledger (the
+//! control plane's replicated state).
 
 use crate::view::ContainerStatus;
 use switchyard_base::ids::{ContainerId, NodeId, ServiceId};

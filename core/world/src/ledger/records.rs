@@ -1,4 +1,5 @@
-//! The task records of the ledger (the control plane's replicated state): a queue indexed by task ID, whose older records are shared between clones (copy-on-write).
+//! The task records of the ledger (the control plane's replicated state): a queue indexed by task
+//! ID, whose older records are shared between clones (copy-on-write).
 //!
 //! A replica takes a snapshot after a fixed number of log entries, however many tasks are open.
 //! Deep copies would make the cost of a run quadratic in its load. The newest records (in most
@@ -61,7 +62,8 @@ impl Records {
         }
     }
 
-    /// Returns the record of `task`, unless it is forgotten. Extends the queue up to `task` with placeholder records (`UNRECORDED_TASK`) if necessary.
+    /// Returns the record of `task`, unless it is forgotten. Extends the queue up to `task` with
+    /// placeholder records (`UNRECORDED_TASK`) if necessary.
     #[inline]
     pub fn entry(&mut self, task: TaskId) -> Option<&mut TaskRecord> {
         let Some(index) = task.0.checked_sub(self.recent_start) else { return self.unshare(task) };

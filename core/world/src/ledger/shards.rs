@@ -1,4 +1,5 @@
-//! The shard map in the ledger (the control plane's replicated state): which nodes the dispatcher sends the reads of each shard to.
+//! The shard map in the ledger (the control plane's replicated state): which nodes the dispatcher
+//! sends the reads of each shard to.
 //!
 //! A node enters the map only after it has the whole shard, and it replaces a holder that the
 //! command names. So two leaders cannot both replace the same holder, and a late command is

@@ -1,4 +1,5 @@
-//! Tests of the commands that the ledger (the scheduler's replicated state machine) accepts and refuses.
+//! Tests of the commands that the ledger (the scheduler's replicated state machine) accepts and
+//! refuses.
 
 use super::*;
 
@@ -45,7 +46,8 @@ fn a_submit_sent_twice_is_recorded_once() {
 #[test]
 fn repeated_request_gets_the_original_reply() {
     let submit = Command::Submit { task: TASK, work: Duration::SECOND };
-    // A stamp identifies a client's command. `unanswered` is the lowest serial number that awaits a reply.
+    // A stamp identifies a client's command. `unanswered` is the lowest serial number that awaits a
+    // reply.
     let stamp = Stamp { session: SessionId(1), serial: 1, unanswered: 1 };
     let mut ledger = Ledger::default();
     ledger.reset_sessions(2, [SessionId(1)].into_iter());
@@ -97,7 +99,8 @@ fn every_replica_evicts_the_same_session() {
 
 #[test]
 fn orphans_are_kept_until_the_node_restarts_or_is_declared_down_again() {
-    // A node's orphans are the tasks that it was running when it was declared down, with their attempt numbers.
+    // A node's orphans are the tasks that it was running when it was declared down, with their
+    // attempt numbers.
     let down = Command::NodeDown { node: A, silence: Duration::SECOND };
     let mut ledger = ledger_after(&[
         Command::Submit { task: TASK, work: Duration::SECOND },

@@ -1,6 +1,8 @@
 //! Turnaround percentiles for each interval of time, and the distribution over the whole run.
 //!
-//! Each closed time bucket keeps a histogram with sixteen bins per power of two, so that buckets can be merged and their percentiles still be computed to within 1/16 of their value. Closed buckets are shared between clones of the simulation, which serve as checkpoints.
+//! Each closed time bucket keeps a histogram with sixteen bins per power of two, so that buckets
+//! can be merged and their percentiles still be computed to within 1/16 of their value. Closed
+//! buckets are shared between clones of the simulation, which serve as checkpoints.
 
 use super::histogram::Histogram;
 use super::nearest_rank;
@@ -13,7 +15,8 @@ const BUCKETS_PER_BIN: usize = 4;
 /// The number of [`Histogram`] buckets per bar of the whole run's distribution, which gives two
 /// bars per power of two.
 const BUCKETS_PER_BAR: usize = 32;
-/// The width of a time bucket, as a multiple of the bucket width of the run's other time series ([`crate::view::Series`]).
+/// The width of a time bucket, as a multiple of the bucket width of the run's other time series
+/// ([`crate::view::Series`]).
 const WIDTH_FACTOR: u64 = (crate::view::SERIES_BUCKETS / LATENCY_BUCKETS) as u64;
 
 /// The non-empty bins of a histogram as `(bin, count)`, in ascending order.

@@ -1,4 +1,5 @@
-//! CPU utilisation over time, in at most `SERIES_BUCKETS` buckets of equal width, like the task counts in [`super::TaskFlow`].
+//! CPU utilisation over time, in at most `SERIES_BUCKETS` buckets of equal width, like the task
+//! counts in [`super::TaskFlow`].
 //!
 //! Each worker integrates its own CPU use. At the end of each bucket the workers' totals are read
 //! and the differences are kept, so nothing is measured twice and each bucket is exact.
@@ -6,7 +7,8 @@
 use crate::view::SERIES_BUCKETS;
 use switchyard_base::clock::{Duration, Time};
 
-/// Meters of processor time: sums since the start of the run, in thousandths of a processor times microseconds.
+/// Meters of processor time: sums since the start of the run, in thousandths of a processor times
+/// microseconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct CpuMeters {
     /// Processors in use.

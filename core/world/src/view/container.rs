@@ -1,4 +1,5 @@
-//! The read-only view of services and their containers. Statuses come from the ledger, the control plane's replicated state.
+//! The read-only view of services and their containers. Statuses come from the ledger, the control
+//! plane's replicated state.
 
 use serde::Serialize;
 use switchyard_base::clock::Time;

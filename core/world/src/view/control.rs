@@ -1,4 +1,5 @@
-//! The view of a replicated control plane. Its state machine, the ledger, records the tasks and their assignments to workers.
+//! The view of a replicated control plane. Its state machine, the ledger, records the tasks and
+//! their assignments to workers.
 
 use super::Health;
 use serde::Serialize;

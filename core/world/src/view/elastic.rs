@@ -1,4 +1,5 @@
-//! The read-only view of a run's autoscalers, node costs (the bill) and shards. Its time series divide the run into buckets of equal length.
+//! The read-only view of a run's autoscalers, node costs (the bill) and shards. Its time series
+//! divide the run into buckets of equal length.
 
 use super::Trend;
 use serde::Serialize;
@@ -29,7 +30,7 @@ impl super::Metrics {
             .filter(|clients| clients.answered > 0)
             .map(|clients| clients.latency.p99);
         let all_tasks_summary = &self.all;
-client_p99.or((all_tasks_summary.tasks > 0).then_some(all_tasks_summary.turnaround.p99))
+        client_p99.or((all_tasks_summary.tasks > 0).then_some(all_tasks_summary.turnaround.p99))
     }
 }
 

@@ -10,7 +10,7 @@ pub struct GangView {
     pub(crate) job: usize,
     pub(crate) members: usize,
     pub(crate) demand: [f64; 3],
-    /*>>held_nodes*/ pub(crate) holds: Vec<NodeId>,
+    pub(crate) held_nodes: Vec<NodeId>,
     pub(crate) reservation: Option<Time>,
 }
 
@@ -32,7 +32,7 @@ impl GangView {
 
     /// Returns the nodes on which capacity is held, with one entry for each member that has some.
     pub fn held_nodes(&self) -> &[NodeId] {
-        &self.holds
+        &self.held_nodes
     }
 
     /// The older name of [`Self::held_nodes`].

@@ -1,4 +1,5 @@
-//! The metrics of a control plane, as measured by the probe: a client that sends writes while consensus protocols are compared ([`switchyard_scenario::Compare`]).
+//! The metrics of a control plane, as measured by the probe: a client that sends writes while
+//! consensus protocols are compared ([`switchyard_scenario::Compare`]).
 
 use serde::Serialize;
 use switchyard_base::clock::Time;

@@ -1,7 +1,11 @@
 //! Batch jobs: stages of tasks, gangs (tasks that must start together), queues with guaranteed
 //! shares, checkpoints and speculative copies.
 //!
-//! A job's tasks are ordinary tasks in the ledger (the control plane's replicated state) and on workers, but they wait in a `BatchLedger` instead of the central queue, and use the capacity that the central queue leaves. A new leader rebuilds its `BatchLedger` from the replicated ledger. As a simplification, job progress, checkpoints and the progress of running tasks are visible everywhere at once.
+//! A job's tasks are ordinary tasks in the ledger (the control plane's replicated state) and on
+//! workers, but they wait in a `BatchLedger` instead of the central queue, and use the capacity
+//! that the central queue leaves. A new leader rebuilds its `BatchLedger` from the replicated
+//! ledger. As a simplification, job progress, checkpoints and the progress of running tasks are
+//! visible everywhere at once.
 //!
 //! | module | holds |
 //! | --- | --- |
@@ -198,6 +202,6 @@ impl Timeline {
         cause: Option<Seq>,
         event: JobEvent,
     ) -> Option<Seq> {
-        self.emit_incident(sink, site, cause, ResilienceEvent::Batch(event))
+        self.emit_resilience_event(sink, site, cause, ResilienceEvent::Batch(event))
     }
 }

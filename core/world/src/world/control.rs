@@ -1,4 +1,6 @@
-//! The control plane: control nodes, the host of their consensus protocol (which provides its network, disk and timers), and the way from a proposal to the ledger (the replicated state machine).
+//! The control plane: control nodes, the host of their consensus protocol (which provides its
+//! network, disk and timers), and the way from a proposal to the ledger (the replicated state
+//! machine).
 //!
 //! | module | holds |
 //! | --- | --- |

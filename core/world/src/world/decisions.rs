@@ -50,7 +50,9 @@ impl Decisions {
         }
     }
 
-    /// Completes the balancer's list of candidates for the trace: the chosen node comes first, then the bound on the best possible score if the policy searched for an optimum, and the nodes that were ruled out are appended. Returns the number of nodes present.
+    /// Completes the balancer's list of candidates for the trace: the chosen node comes first, then
+    /// the bound on the best possible score if the policy searched for an optimum, and the nodes
+    /// that were ruled out are appended. Returns the number of nodes present.
     pub fn explain_nodes(
         &mut self,
         chosen: NodeId,
@@ -101,8 +103,9 @@ impl Decisions {
             } else if extensions.is_active()
                 && (!node.up || dispatcher.queue_limit.is_none() && node.free.fits(demand))
             {
-                // An extension (an optional feature of the run) keeps the node out, for example because it is ejected or a spare.
-CandidateVerdict::Excluded
+                // An extension (an optional feature of the run) keeps the node out, for example
+                // because it is ejected or a spare.
+                CandidateVerdict::Excluded
             } else {
                 CandidateVerdict::NoRoom
             };

@@ -1,6 +1,8 @@
 //! Elasticity: autoscalers, the bill for the nodes, and the rebalancing of shards.
 //!
-//! Controllers act only while a control node is serving as leader, and only through the ledger (the control plane's replicated state). As a simplification, their measurements and history are visible everywhere at once and survive a change of leader.
+//! Controllers act only while a control node is serving as leader, and only through the ledger (the
+//! control plane's replicated state). As a simplification, their measurements and history are
+//! visible everywhere at once and survive a change of leader.
 //!
 //! | module | holds |
 //! | --- | --- |
@@ -41,7 +43,7 @@ use std::collections::BTreeMap;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{NodeId, Seq};
 use switchyard_base::order::CollectOrdered as _;
-use switchyard_scenario::{Additions, Autoscale, Scenario, Shared};
+use switchyard_scenario::{AddedScenarioKeys, Autoscale, Scenario, Shared};
 use switchyard_trace::trace::{AnySink, ResilienceEvent, ScalingEvent, Site};
 
 /// The state of autoscalers, service endpoints, node pools and shards.
@@ -53,7 +55,7 @@ pub(super) struct Elastic {
     /// The endpoints of the services that serve a task class but have no autoscaler.
     fixed_endpoints: Vec<Endpoints>,
     pools: pools::Pools,
-/*>>shard_store*/     store: Option<ShardStore>,
+    shard_store: Option<ShardStore>,
     /// Time series over the whole run.
     trend: Trend,
 }
@@ -62,7 +64,7 @@ impl World {
     /// Sets up the elastic state. Must be called before the control plane is created, so that every
     /// ledger starts with the shard map.
     #[inline(never)]
-    pub(super) fn init_elastic(&mut self, scenario: &Scenario, additions: &Additions) {
+    pub(super) fn init_elastic(&mut self, scenario: &Scenario, additions: &AddedScenarioKeys) {
         let spec = scenario.autoscale.clone().unwrap_or_else(|| Autoscale::default().into());
         let mut fixed: BTreeMap<_, _> = additions.served_classes(scenario).collect_ordered();
         fixed.retain(|service, _| spec.services.iter().all(|scaler| scaler.service != **service));
@@ -80,7 +82,7 @@ impl World {
                 })
                 .collect(),
             pools: pools::Pools::new(scenario.seed),
-            store: scenario.data.clone().map(|sharding_spec| {
+            shard_store: scenario.data.clone().map(|sharding_spec| {
                 ShardStore::new(
                     sharding_spec,
                     scenario,
@@ -109,7 +111,8 @@ impl Elastic {
     /// Returns the approximate size of a clone in bytes.
     pub fn size_bytes(&self) -> usize {
         const SCALER_BYTES: usize = 6_144;
-        self.scalers.len() * SCALER_BYTES + self.store.as_ref().map_or(0, ShardStore::size_bytes)
+        self.scalers.len() * SCALER_BYTES
+            + self.shard_store.as_ref().map_or(0, ShardStore::size_bytes)
     }
 
     /// Updates backlogs, endpoints and the shard store for a command that is applied for the first
@@ -131,8 +134,8 @@ impl Elastic {
                 self.adjust_backlog(task, -1, workers, tasks, timeline.now)
             }
             // `boot` counts the node's starts, so this node has restarted and lost its state.
-Command::Join { boot: 2.., .. } => {
-                self.store.iter_mut().for_each(|store| store.must_plan = true);
+            Command::Join { boot: 2.., .. } => {
+                self.shard_store.iter_mut().for_each(|store| store.must_replan_moves = true);
                 self.sync_endpoints(ledger, workers, timeline);
             }
             Command::Container(
@@ -150,12 +153,12 @@ Command::Join { boot: 2.., .. } => {
 impl Extensions {
     #[inline]
     pub fn shards(&self) -> Option<&ShardStore> {
-        self.elastic()?.store.as_ref()
+        self.elastic()?.shard_store.as_ref()
     }
 
     #[inline]
     pub fn shards_mut(&mut self) -> Option<&mut ShardStore> {
-        self.elastic_mut()?.store.as_mut()
+        self.elastic_mut()?.shard_store.as_mut()
     }
 
     pub fn expect_shards(&self) -> &ShardStore {
@@ -169,7 +172,7 @@ impl Extensions {
 
 impl Timeline {
     /// Emits the event for a controller's decision.
-/*>>emit_scaling_event*/     fn emit_control_adjustment(
+    fn emit_scaling_event(
         &mut self,
         sink: &mut AnySink<'_>,
         cause: Option<Seq>,
@@ -177,16 +180,21 @@ impl Timeline {
         control_plane: &ControlPlane,
     ) -> Option<Seq> {
         let site = control_plane.serving_control().map_or(Site::Gateway, Site::Control);
-        self.emit_incident(sink, site, cause, ResilienceEvent::Elastic(adjustment))
+        self.emit_resilience_event(sink, site, cause, ResilienceEvent::Elastic(adjustment))
     }
 
-    /*>>emit_worker_scaling_event*/ fn emit_adjustment(
+    fn emit_worker_scaling_event(
         &mut self,
         sink: &mut AnySink<'_>,
         node: NodeId,
         cause: Option<Seq>,
         adjustment: ScalingEvent,
     ) -> Option<Seq> {
-        self.emit_incident(sink, Site::Worker(node), cause, ResilienceEvent::Elastic(adjustment))
+        self.emit_resilience_event(
+            sink,
+            Site::Worker(node),
+            cause,
+            ResilienceEvent::Elastic(adjustment),
+        )
     }
 }

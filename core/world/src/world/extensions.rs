@@ -92,7 +92,8 @@ impl Extensions {
 }
 
 impl World {
-    /// Reacts to `command` being applied for the first time to the ledger (the control plane's state machine). `cause` is the event emitted for it.
+    /// Reacts to `command` being applied for the first time to the ledger (the control plane's
+    /// state machine). `cause` is the event emitted for it.
     #[inline(never)]
     pub(super) fn update_extensions(
         &mut self,
@@ -140,7 +141,7 @@ impl World {
             detection.record_worker_health(node, &self.workers, self.timeline.now);
         }
         if self.extensions.has_resilience() {
-            self.assign_unit_roles(cause, sink);
+            self.fail_over_to_spares(cause, sink);
         }
         if let Some(store) = self.extensions.shards_mut() {
             store.on_shard_holder_changed(

@@ -70,7 +70,7 @@ impl ControlPlane {
         // successor.
         let (latest_leader, _) = latest;
         let is_primary_backup = plane.params.waits_for_all();
-if is_primary_backup
+        if is_primary_backup
             && plane.failovers.leader.is_some_and(|(leader, _)| leader == latest_leader)
         {
             plane.failovers.leader = Some(latest);

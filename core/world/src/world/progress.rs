@@ -1,4 +1,5 @@
-//! The liveness check: finds what each unfinished task waits for, and whether that violates the liveness property in [`crate::progress`].
+//! The liveness check: finds what each unfinished task waits for, and whether that violates the
+//! liveness property in [`crate::progress`].
 //!
 //! The check is read-only and emits no events, so it does not affect the run. Its cost grows with
 //! the number of unfinished tasks and of workers.
@@ -20,7 +21,8 @@ use switchyard_base::policy::Value;
 use switchyard_consensus::ProtocolParams as _;
 use waits::{LivenessSurvey, Wait};
 
-/// The part of every progress bound that covers the fixed timers: those of the gateway (which submits the clients' tasks), of worker reports, and of 16 consecutive message losses.
+/// The part of every progress bound that covers the fixed timers: those of the gateway (which
+/// submits the clients' tasks), of worker reports, and of 16 consecutive message losses.
 const FIXED_TIMER_ALLOWANCE: Duration = Duration(10_000_000);
 
 /// The attempt number from which a task counts as livelocked, if none of its work is kept and no

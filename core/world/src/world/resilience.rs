@@ -1,6 +1,7 @@
 //! Resilience: clients that wait for answers, and the parts that detect, heal and prevent failures.
 //!
-//! A run that uses none of this has no [`Resilience`] among its [`Extensions`] (the state of its optional features).
+//! A run that uses none of this has no [`Resilience`] among its [`Extensions`] (the state of its
+//! optional features).
 //!
 //! | module | holds |
 //! | --- | --- |
@@ -46,7 +47,7 @@ use redundancy::RedundantUnits;
 use std::collections::BTreeMap;
 use switchyard_base::ids::{NodeId, RequestId, Seq, TaskId};
 use switchyard_base::order::AscendingMap;
-use switchyard_scenario::{Additions, Errors, Scenario};
+use switchyard_scenario::{AddedScenarioKeys, Errors, Scenario};
 
 /// The state of all resilience features.
 #[derive(Clone, Default)]
@@ -82,7 +83,7 @@ impl World {
     pub(super) fn init_resilience(
         &mut self,
         scenario: &Scenario,
-        additions: &Additions,
+        additions: &AddedScenarioKeys,
         seed: u64,
     ) -> Result<(), String> {
         self.extensions.enable_resilience();

@@ -1,4 +1,5 @@
-//! The scheduler: decides which task runs where, from the ledger (the control plane's replicated record of tasks and nodes) and from workers' reports.
+//! The scheduler: decides which task runs where, from the ledger (the control plane's replicated
+//! record of tasks and nodes) and from workers' reports.
 //!
 //! | module | holds |
 //! | --- | --- |

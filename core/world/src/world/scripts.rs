@@ -1,4 +1,5 @@
-//! Runs with scripted policies: a meter counts the script operations of each step, and the first error of a script ends the run after its step.
+//! Runs with scripted policies: a meter counts the script operations of each step, and the first
+//! error of a script ends the run after its step.
 //!
 //! Script operations count as simulation steps. Any limit on steps, such as that of an animation
 //! frame or of grading an exercise, therefore limits scripts too.

@@ -1,4 +1,5 @@
-//! The immutable configuration of a run: names, workload sources, distances. Shared by all clones of a world (a simulation's state).
+//! The immutable configuration of a run: names, workload sources, distances. Shared by all clones
+//! of a world (a simulation's state).
 
 use super::scripts::pass_names_to_script;
 use crate::world::clients::keys::{KeyNames, TaskKey};
@@ -15,7 +16,8 @@ use switchyard_policies::internals::{EARTH_RADIUS_KM, central_angle};
 use switchyard_policies::place::TaskGraphInfo;
 use switchyard_policies::predict::TaskFeatures;
 use switchyard_scenario::{
-    Additions, Arrivals, Batch, DeclaredAttributes, IoBurst, Policies, Scenario, Source, TaskSpec,
+    AddedScenarioKeys, Arrivals, Batch, DeclaredAttributes, IoBurst, Policies, Scenario, Source,
+    TaskSpec,
 };
 use switchyard_text::localise;
 
@@ -35,7 +37,8 @@ pub(in crate::world) struct Setup {
     pub tenants: Vec<String>,
     tenant_ids: BTreeMap<String, TenantId>,
     pub regions: Vec<String>,
-    /// The task keys (which hashing balancers route by) that the scenario names. Keys added during the run are only in `World::keys`.
+    /// The task keys (which hashing balancers route by) that the scenario names. Keys added during
+    /// the run are only in `World::keys`.
     pub keys: Arc<KeyNames>,
     /// The region of the control plane.
     pub control_region: RegionId,
@@ -119,7 +122,7 @@ pub(in crate::world) struct TaskAttributes {
 }
 
 impl Setup {
-    pub fn new(scenario: &Scenario, additions: &Additions) -> Result<Self, String> {
+    pub fn new(scenario: &Scenario, additions: &AddedScenarioKeys) -> Result<Self, String> {
         let mut setup = Self {
             until: scenario.until.unwrap_or(Time::NEVER),
             warm_up_end: Time::ZERO + additions.warm_up,
@@ -318,7 +321,7 @@ impl Setup {
     fn add_source(
         &mut self,
         source: &Source,
-        additions: &Additions,
+        additions: &AddedScenarioKeys,
     ) -> Result<SourceSetup, String> {
         let class = ClassId(intern(&mut self.classes, &source.class));
         for class_name in source.tasks.iter().filter_map(|task| task.class.as_ref()) {

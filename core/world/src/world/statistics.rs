@@ -26,7 +26,7 @@ pub(super) struct Statistics {
     usage: Usage,
     /// The next time at which a bucket of `usage` or a one-second interval of the client metrics
     /// ends.
-/*>>next_usage_sample_at*/     pub next_meter_reading: Time,
+    pub next_usage_sample_at: Time,
     latency_percentiles: TailLatencies,
     pub by_class: Vec<ClassStats>,
     /// The number of completed tasks and the sum of their slowdowns in thousandths, indexed by
@@ -53,7 +53,8 @@ pub(super) struct Counts {
     pub requeued: u64,
     pub preempted: u64,
     pub slices_ended: u64,
-    /// The number of orders to workers and reports from them that were refused because their attempt was out of date.
+    /// The number of orders to workers and reports from them that were refused because their
+    /// attempt was out of date.
     pub fenced: u64,
     /// The number of times that a routing key went to a different node than before.
     pub keys_moved: u64,
@@ -183,9 +184,9 @@ impl Statistics {
     pub fn record_usage(&mut self, now: Time, workers: &Workers, setup: &Setup) {
         // The meters give the workers' used and available processor time.
         self.usage.close(now, |at| workers.meters(at));
-        self.next_meter_reading = self.usage.end();
+        self.next_usage_sample_at = self.usage.end();
         match setup.warm_up_end {
-            end if now < end => self.next_meter_reading = self.next_meter_reading.min(end),
+            end if now < end => self.next_usage_sample_at = self.next_usage_sample_at.min(end),
             end if self.warm_up_times.is_none() => self.warm_up_times = Some(self.task_times(end)),
             _ => {}
         }

@@ -44,7 +44,8 @@ impl Timeline {
         self.set_timer_at(self.now + delay, timer);
     }
 
-    /// Emits an event at `site` (a client, the gateway or a node) and returns its sequence number, for use as the cause of later events. Returns `None` if the sink is off.
+    /// Emits an event at `site` (a client, the gateway or a node) and returns its sequence number,
+    /// for use as the cause of later events. Returns `None` if the sink is off.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn emit(
         &mut self,
@@ -56,7 +57,9 @@ impl Timeline {
         if sink.is_enabled { Some(self.emit_to_sink(sink, site, cause, kind)) } else { None }
     }
 
-    /// Emits an event like [`Self::emit`], with a fast path for a sink that only computes a fingerprint (a hash of all events). It generates several times as much code, so it is meant for events that every task or message has.
+    /// Emits an event like [`Self::emit`], with a fast path for a sink that only computes a
+    /// fingerprint (a hash of all events). It generates several times as much code, so it is meant
+    /// for events that every task or message has.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn emit_frequent(
         &mut self,
@@ -76,7 +79,8 @@ impl Timeline {
         Some(self.count_event())
     }
 
-    /// Emits `note`, a consensus protocol's reason for a decision, with the fast path of [`Self::emit_frequent`]. Protocols produce notes only if the sink is on.
+    /// Emits `note`, a consensus protocol's reason for a decision, with the fast path of
+    /// [`Self::emit_frequent`]. Protocols produce notes only if the sink is on.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn emit_note(
         &mut self,
@@ -94,7 +98,7 @@ impl Timeline {
         self.count_event()
     }
 
-/*>>emit_resilience_event*/     pub fn emit_incident(
+    pub fn emit_resilience_event(
         &mut self,
         sink: &mut AnySink<'_>,
         site: Site,

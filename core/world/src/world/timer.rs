@@ -13,10 +13,7 @@ pub(super) enum Timer {
     /// The next task of the workload source with this index arrives.
     Arrival(u16),
     /// A timer of a control node's protocol is due.
-    Replica {
-        control: ReplicaId,
-        index: u16,
-    },
+    Replica { control: ReplicaId, index: u16 },
     /// A message between control nodes arrives, or is lost.
     Packet(u32),
     /// A slow control node finishes processing its current inbox entry.
@@ -29,7 +26,8 @@ pub(super) enum Timer {
     RetryProposals(ReplicaId),
     /// The simulated operator checks the progress of a membership change.
     MembershipOperator,
-    /// A request from the clients' gateway to the control plane times out. The fields are the kind of its command and its ID within that kind.
+    /// A request from the clients' gateway to the control plane times out. The fields are the kind
+    /// of its command and its ID within that kind.
     GatewayTimeout(u8, u32),
     /// A worker checks for reports that no leader has acknowledged, and sends them again.
     ResendReports(NodeId),
@@ -49,40 +47,26 @@ pub(super) enum Timer {
         attempt: u8,
     },
     /// The I/O of a task is done.
-    Unblock {
-        node: NodeId,
-        task: TaskId,
-    },
+    Unblock { node: NodeId, task: TaskId },
     /// A task returns from its I/O to the central queue.
-    CentralUnblock {
-        control: ReplicaId,
-        task: TaskId,
-    },
+    CentralUnblock { control: ReplicaId, task: TaskId },
     /// A server's queue boosts the priorities of its tasks.
     Boost(ServerId),
     /// The central queue boosts the priorities of its tasks.
     BoostCentral(ReplicaId),
     /// A container's next lifecycle step or health check is due.
-    Container {
-        node: NodeId,
-        container: ContainerId,
-    },
+    Container { node: NodeId, container: ContainerId },
     /// A worker sends a heartbeat.
     Heartbeat(NodeId),
     /// A control node's failure detector checks how long a worker has been silent.
-    LivenessCheck {
-        control: ReplicaId,
-        node: NodeId,
-    },
+    LivenessCheck { control: ReplicaId, node: NodeId },
     /// The eviction delay of the containers on a lost worker ends.
-    Evict {
-        control: ReplicaId,
-        node: NodeId,
-    },
+    Evict { control: ReplicaId, node: NodeId },
     /// The probe client, which measures the control plane, sends a write.
     Probe,
     // Timers of the `resilience` module. A nested enum would make every timer larger.
-    /// The think time of a closed-loop client ends. The fields are the index of its workload source and its number there.
+    /// The think time of a closed-loop client ends. The fields are the index of its workload source
+    /// and its number there.
     ThinkEnd(u16, u32),
     /// A client makes its next attempt at a request.
     Attempt(RequestId),
@@ -171,11 +155,11 @@ impl World {
             Timer::Replica { control, index } => self.on_replica_timer(control, index, sink),
             Timer::Packet(slot) => self.on_packet(slot, sink),
             Timer::InboxDone(control) => self.on_inbox_done(control, sink),
-            Timer::Synced(control) => self.on_synced(control, sink),
+            Timer::Synced(control) => self.on_disk_synced(control, sink),
             Timer::Repair(control) => self.on_repair_due(control, sink),
             Timer::Probe => self.on_probe(sink),
             Timer::MembershipOperator => self.run_membership_operator(sink),
-            Timer::RetryProposals(control) => self.control_plane.on_retry_drafts(control),
+            Timer::RetryProposals(control) => self.control_plane.retry_refused_proposals(control),
             Timer::GatewayTimeout(kind, number) => self.on_gateway_timeout((kind, number), sink),
             Timer::ResendReports(node) => self.on_resend_reports(node, sink),
             Timer::ReturnRefused(node) => self.workers.request_fit_check(node),

@@ -1,4 +1,5 @@
-//! Read-only views of the world (the simulation's state) for the web page, reports and predicates about a run.
+//! Read-only views of the world (the simulation's state) for the web page, reports and predicates
+//! about a run.
 //!
 //! | module | holds |
 //! | --- | --- |

@@ -37,7 +37,8 @@ fn assert_metric(yaml: &str, name: &str, expected: f64) {
 #[test]
 fn a_deadlock_is_an_outage_without_successes() {
     for system in ["", "policies: {binding: late},", "network: {latency: 1ms},", "control: raft,"] {
-        // With `holds_worker`, a page request keeps the only worker while it waits for its API call.
+        // With `holds_worker`, a page request keeps the only worker while it waits for its API
+        // call.
         let yaml = format!(
             "{system} nodes: [{{}}], workload: [{{class: api, service: 10ms}},
             {{class: page, TEN_A_SECOND, service: 10ms, calls: api, holds_worker: true}}]"
@@ -47,7 +48,8 @@ fn a_deadlock_is_an_outage_without_successes() {
     }
 }
 
-/// The `healthy` request class has 199 answers, and the 190 `page` requests that began by 19 s have stalled.
+/// The `healthy` request class has 199 answers, and the 190 `page` requests that began by 19 s have
+/// stalled.
 #[test]
 fn a_deadlock_across_two_nodes_is_found_beside_a_healthy_tier() {
     let yaml = "nodes: [{count: 3}], workload: [{class: healthy, TEN_A_SECOND, service: 10ms, nodes: [w3]},

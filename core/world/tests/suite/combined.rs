@@ -6,7 +6,8 @@ use switchyard_scenario::Scenario;
 use switchyard_world::expect::{check_expectations, metric_value};
 use switchyard_world::world::World;
 
-/// A scenario fragment that lets the service `web` serve the task class `a`, without any scaling within a test.
+/// A scenario fragment that lets the service `web` serve the task class `a`, without any scaling
+/// within a test.
 const WEB_SERVES_CLASS_A: &str =
     "autoscale: {services: [{service: web, class: a, max: 9, target: 70, every: 1h}]},";
 
@@ -346,7 +347,8 @@ fn a_task_that_runs_on_two_workers_at_once_keeps_its_wait() {
     assert_metrics(&[text], &[("tasks.requeued", 1.0), ("classes.b.wait.max", 1.0)]);
 }
 
-/// A scenario fragment with sharded data, but without any resilience feature such as retries or self-healing.
+/// A scenario fragment with sharded data, but without any resilience feature such as retries or
+/// self-healing.
 const ONE_SHARD_ON_ONE_WORKER: &str = "until: 60s, nodes: [{count: 1}],
     data: {shards: 1, size: 1, rate: 1, replicas: 1, read_by: [read]},";
 

@@ -1,4 +1,6 @@
-//! Tests of how the cost of a placement grows with the central queue; see [`switchyard_support::growth`]. The cost is counted in a whole simulation (`World`), since it includes the dispatcher's search for the window of waiting tasks that a policy sees.
+//! Tests of how the cost of a placement grows with the central queue; see
+//! [`switchyard_support::growth`]. The cost is counted in a whole simulation (`World`), since it
+//! includes the dispatcher's search for the window of waiting tasks that a policy sees.
 
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -39,7 +41,8 @@ fn policies() -> impl Iterator<Item = PlacePolicy> {
     Place::TABLE.iter().filter_map(|entry| PlacePolicy::new(entry.key))
 }
 
-/// Runs the placements whose instructions `no_cost_bends_upwards` counts. `assert_cost_scales` runs this test by name under Valgrind.
+/// Runs the placements whose instructions `no_cost_bends_upwards` counts. `assert_cost_scales` runs
+/// this test by name under Valgrind.
 #[test]
 fn decides() {
     let worlds: Vec<_> = queue_lengths().iter().map(|size| world_with_backlog(*size)).collect();
@@ -49,7 +52,7 @@ fn decides() {
             world.run(world.now(), &mut ());
             let mut placed = PlacementCounter(0);
             // `counted` repeats the closure, and Valgrind counts only the instructions inside it.
-counted(PLACEMENTS_PER_MEASUREMENT, &mut || {
+            counted(PLACEMENTS_PER_MEASUREMENT, &mut || {
                 let before = placed.0;
                 while placed.0 == before {
                     assert!(world.step(&mut placed), "{} places nothing", policy.key());

@@ -152,7 +152,8 @@ impl ContainerHistory {
     }
 }
 
-/// Checks capacities, job completions and disruption budgets. `evicted` holds each service's number of evicted containers at the previous check.
+/// Checks capacities, job completions and disruption budgets. `evicted` holds each service's number
+/// of evicted containers at the previous check.
 fn assert_invariants(scenario: &Scenario, view: &View, evicted: &mut BTreeMap<usize, usize>) {
     for (index, worker) in view.workers.iter().enumerate() {
         assert!(

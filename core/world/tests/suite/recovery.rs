@@ -31,7 +31,8 @@ fn final_view(text: &str) -> View {
     run(text).view()
 }
 
-/// Returns the longest outage, in seconds, seen by a probe client that writes to the leader periodically.
+/// Returns the longest outage, in seconds, seen by a probe client that writes to the leader
+/// periodically.
 fn longest_outage(text: &str) -> f64 {
     final_view(text).metrics.probe.unwrap().longest_outage
 }
@@ -390,7 +391,9 @@ fn timeouts_that_are_too_short_get_a_warning() {
         ))
         .notes();
         match expected {
-            Some(fragment) => assert!(warnings[0].reason.contains(fragment), "{control}: {warnings:?}"),
+            Some(fragment) => {
+                assert!(warnings[0].reason.contains(fragment), "{control}: {warnings:?}")
+            }
             None => assert_eq!(warnings, [], "{control}"),
         }
     }

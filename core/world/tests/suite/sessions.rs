@@ -54,7 +54,8 @@ fn submissions_and_repeats(trace: &Trace) -> (BTreeMap<TaskId, u32>, Vec<Repeat>
     (record_counts, repeats)
 }
 
-/// The leader's answers are lost, so the gateway, which submits the clients' tasks, keeps repeating its requests.
+/// The leader's answers are lost, so the gateway, which submits the clients' tasks, keeps repeating
+/// its requests.
 #[test]
 fn repeated_submission_gets_the_original_answer() {
     let (world, trace) =
@@ -79,7 +80,8 @@ fn repeated_submission_gets_the_original_answer() {
     assert!(first.values().all(|(.., serial, index)| *serial <= 40 && *index > 1));
 }
 
-/// The leader crashes after recording a request and before answering it. The next leader answers from its own copy of the ledger (the replicated record of tasks and sessions).
+/// The leader crashes after recording a request and before answering it. The next leader answers
+/// from its own copy of the ledger (the replicated record of tasks and sessions).
 #[test]
 fn the_next_leader_knows_what_the_last_one_answered() {
     let script = "  - {at: 1s, cut: {from: n1, to: gateway}}\n  - {at: 1300ms, crash: n1}\n  - {at: 5s, restart: n1}\n";

@@ -103,7 +103,8 @@ fn median(values: impl Iterator<Item = f64>) -> f64 {
     quantile(&mut values.collect::<Vec<_>>(), 0.5)
 }
 
-/// Measures the frames of a page that is already loaded and animating. The injected `meter.js` records them.
+/// Measures the frames of a page that is already loaded and animating. The injected `meter.js`
+/// records them.
 async fn measure_frames(page: &Page) -> Result<FrameStats> {
     sleep(WARM_UP_TIME).await;
     page.client.execute("meter.frames = []", vec![]).await?;

@@ -5,7 +5,8 @@ use super::setup::Setup;
 use super::{Law, Verdict, check_at_most, check_close};
 use switchyard::ids::TaskId;
 
-/// The named checks of a finished run. Each returns a `Verdict`: whether the law applied to the run, or else an error that describes the violation.
+/// The named checks of a finished run. Each returns a `Verdict`: whether the law applied to the
+/// run, or else an error that describes the violation.
 pub const LAWS: [Law<RunRecord>; 10] = [
     ("the capacity of nodes", node_capacity),
     ("the limits of containers", container_limits),
@@ -56,7 +57,7 @@ fn container_limits(RunRecord { setup, events, .. }: &RunRecord) -> Verdict {
     // A container that is scaled down, evicted or presumed lost finishes its requests while its
     // replacement already runs.
     if service.max_replicas > service.replicas
-        || !setup.detect.is_empty()
+        || !setup.failure_detector.is_empty()
         || setup.script.contains("drain")
     {
         return Ok(false);
@@ -89,7 +90,7 @@ fn requests(RunRecord { events, view, world, .. }: &RunRecord) -> Verdict {
         (events.tasks.len() - open) as f64,
     )?;
     let Some(clients) = view.metrics.clients() else { return Ok(false) };
-let individual_clients = &clients.each;
+    let individual_clients = &clients.each;
     let begun = events.requests_started as f64;
     let answered = events.requests_answered as f64;
     let failed = events.requests_failed as f64;
@@ -194,14 +195,15 @@ fn parts_of_turnaround(record @ RunRecord { setup, events, view, .. }: &RunRecor
     let completed_stats = &view.metrics.all;
     check_close(
         "turnaround less waiting",
-        (completed_stats.turnaround.mean - completed_stats.wait.mean) * completed_stats.tasks as f64,
+        (completed_stats.turnaround.mean - completed_stats.wait.mean)
+            * completed_stats.tasks as f64,
         busy.sum(),
     )
 }
 
 fn exported_waits(RunRecord { events, view, world, .. }: &RunRecord) -> Verdict {
     let mut csv = Vec::new();
-    events.table.write(world, &mut csv).map_err(|error| error.to_string())?;
+    events.task_table.write(world, &mut csv).map_err(|error| error.to_string())?;
     let csv = String::from_utf8_lossy(&csv);
     let column =
         csv.split(',').position(|heading| heading == "wait").ok_or("no column of waits")?;

@@ -49,13 +49,22 @@ fn check_equivalent(setups: [Setup; 2], metrics: &[&str]) -> Verdict {
     Ok(true)
 }
 
-/// Returns `setup` with early binding (tasks are assigned to nodes on arrival) and no service, and without what tiers (groups of nodes with their own workloads) would share: the replicated log, the failure detector, and the faults that move containers.
+/// Returns `setup` with early binding (tasks are assigned to nodes on arrival) and no service, and
+/// without what tiers (groups of nodes with their own workloads) would share: the replicated log,
+/// the failure detector, and the faults that move containers.
 fn on_plain_nodes(setup: &Setup) -> Setup {
     let script =
         if MILD_FAULTS.contains(&setup.script) { setup.script.clone() } else { String::new() };
     // `sections` holds further top-level keys of the scenario, as YAML.
     let sections = if setup.sections.contains("control") { "" } else { setup.sections };
-    Setup { service: None, is_late_binding: false, detect: "", script, sections, ..setup.clone() }
+    Setup {
+        service: None,
+        is_late_binding: false,
+        failure_detector: "",
+        script,
+        sections,
+        ..setup.clone()
+    }
 }
 
 /// Returns the setup of [`on_plain_nodes`] with a service that fills each node with one replica.

@@ -28,7 +28,7 @@ pub struct Events {
     pub requests_answered: u64,
     pub requests_failed: u64,
     /// The per-task table that the simulator exports.
-/*>>task_table*/     pub table: Table,
+    pub task_table: Table,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -118,6 +118,6 @@ impl Sink for Events {
             },
             _ => {}
         }
-        self.table.emit(event, candidates);
+        self.task_table.emit(event, candidates);
     }
 }

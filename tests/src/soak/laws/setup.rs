@@ -7,7 +7,8 @@ use switchyard::queue::Queue;
 use switchyard::rng::Rng;
 use switchyard::scenario::Scenario;
 
-// In these strings, `|` separates the alternatives from which `one_of` picks. An empty alternative omits the feature.
+// In these strings, `|` separates the alternatives from which `one_of` picks. An empty alternative
+// omits the feature.
 const QUEUES: &str = "{round_robin: {quantum: 200ms, context_switch: 30ms}}|{priority: {preemptive: true}}|processor_sharing";
 const CLIENTS: &str = "|||client: {},|client: {timeout: 2s},|client: {timeout: 1s, cancel: true}, retry: fixed,\
     |client: {timeout: 1s, deadline: 4s, propagate: true}, retry: {exponential: {attempts: 6, base: 1s}},|retry: hedge,";
@@ -45,7 +46,7 @@ pub struct Setup {
     pub clients: &'static str,
     pub admission: &'static str,
     /// The failure detector.
-/*>>failure_detector*/     pub detect: &'static str,
+    pub failure_detector: &'static str,
     /// Extra top-level sections of the scenario.
     pub sections: &'static str,
     /// The timed faults and policy changes.
@@ -133,7 +134,7 @@ impl Setup {
                 rng,
                 "||||queue_limit: 0,|queue_limit: 2,|admit: codel,|admit: {queue_length: {limit: 3}},",
             ),
-            detect: one_of(rng, "||detect: {heartbeat: 200ms, timeout: 1s},"),
+            failure_detector: one_of(rng, "||detect: {heartbeat: 200ms, timeout: 1s},"),
             sections: one_of(
                 rng,
                 "|||||network: {latency: {fixed: 5ms}},|network: {latency: {fixed: 40ms}},|control: raft,",
@@ -167,11 +168,21 @@ impl Setup {
 
     pub fn scenario(&self) -> Scenario {
         let Self {
-            seed, until, nodes, cpu, speed, queue, balance, clients, admission, detect, ..
+            seed,
+            until,
+            nodes,
+            cpu,
+            speed,
+            queue,
+            balance,
+            clients,
+            admission,
+            failure_detector: detect,
+            ..
         } = self;
         let Self { sections, script, more_nodes, more_sources, .. } = self;
         let sources: String = (0..self.sources).map(|index| self.source_yaml(index)).collect();
-        let service = self.service.as_ref().map(Service::sections).unwrap_or_default();
+        let service = self.service.as_ref().map(Service::yaml_sections).unwrap_or_default();
         let binding = if self.is_late_binding { "late" } else { "early" };
         let text = format!(
             "{{version: 1, seed: {seed}, until: {until}s, {sections} {service} script: [{script}], \
@@ -183,7 +194,7 @@ impl Setup {
 }
 
 impl Service {
-    /*>>yaml_sections*/ fn sections(&self) -> String {
+    fn yaml_sections(&self) -> String {
         let Self {
             replicas,
             max_replicas: max,

@@ -11,7 +11,8 @@ use switchyard::scenario::RunConfig;
 use switchyard::view::View;
 use switchyard::world::World;
 
-/// The relations (laws), each with its name and its check. A check's `Verdict` tells whether the law applied, or describes the violation.
+/// The relations (laws), each with its name and its check. A check's `Verdict` tells whether the
+/// law applied, or describes the violation.
 pub const LAWS: [Law<Tiers>; 11] = [
     ("the end of every call", every_call_ends),
     ("the count of calls", call_counts),

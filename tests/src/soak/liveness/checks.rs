@@ -8,7 +8,8 @@ use switchyard::scenario::{Input, Step};
 use switchyard::view::{ControlView, View};
 use switchyard::world::World;
 
-/// The part of every time bound that covers fixed times: the timers of the clients' gateway and the workers, and the backlog of a slow disk.
+/// The part of every time bound that covers fixed times: the timers of the clients' gateway and the
+/// workers, and the backlog of a slow disk.
 const BOUND_FIXED: Duration = Duration::from_millis(20_000);
 
 /// The part of every bound that is counted in shortest election timeouts.
@@ -17,7 +18,8 @@ const BOUND_TIMEOUTS: u64 = 150;
 /// A replica has to come within this many shortest election timeouts of its leader.
 const LAG_TIMEOUTS: u64 = 5;
 
-/// The limit on the steps of a run, so that a flood of messages cannot stall the random search for failures. The simulation stops there, and the checks that are not yet met fail.
+/// The limit on the steps of a run, so that a flood of messages cannot stall the random search for
+/// failures. The simulation stops there, and the checks that are not yet met fail.
 const STEPS_MAX: u64 = 1_000_000;
 
 pub(super) fn run(case: &Case, mut world: World) -> Result<(), String> {
@@ -140,7 +142,8 @@ impl Run<'_> {
         let is_stable =
             after.offices == before.offices && after.leaderless_us == before.leaderless_us;
         self.require(is_stable, "the leader changes without a fault")?;
-        // In primary-backup replication the term is the view number, and each view after the first adds a backup.
+        // In primary-backup replication the term is the view number, and each view after the first
+        // adds a backup.
         let has_only_grown = after.term
             <= self.view.control.iter().filter(|node| self.holds_log(node)).count() as u64;
         let is_exempt = !self.case.system.is_primary_backup() || self.case.faults.lasting.is_some();

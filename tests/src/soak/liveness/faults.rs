@@ -11,7 +11,8 @@ type Steps = Vec<(u64, String)>;
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum PermanentFault {
     Crashed,
-    /// The faulty control nodes reach each other, the workers and the clients' gateway, but not the other control nodes.
+    /// The faulty control nodes reach each other, the workers and the clients' gateway, but not the
+    /// other control nodes.
     Partitioned,
     /// The nodes can send to the other control nodes, but hear none of them.
     Deaf,
@@ -54,8 +55,8 @@ enum FaultKind {
     Snapshot,
     WorkerCrash,
     NewWorkers,
-    /*>>LeadershipTransfer*/ Transfer,
-    /*>>MembershipChange*/ Members,
+    LeadershipTransfer,
+    MembershipChange,
     Corruption,
 }
 
@@ -79,10 +80,10 @@ impl FaultKind {
             kinds.push(Self::Timeout);
         }
         if system.protocol == "raft" && system.nodes > 2 {
-            kinds.extend([Self::Transfer, Self::Corruption]);
+            kinds.extend([Self::LeadershipTransfer, Self::Corruption]);
         }
         if system.has_param_value("leader_stickiness", "true") {
-            kinds.push(Self::Members);
+            kinds.push(Self::MembershipChange);
         }
         kinds
     }
@@ -130,7 +131,8 @@ impl FaultGenerator<'_> {
         self.nodes[self.random.between(0, count - 1) as usize].clone()
     }
 
-    /// Returns the index of the node that the next fault strikes. A distant node (one with the extra latency `delays.distance`) is preferred, since it recovers most slowly.
+    /// Returns the index of the node that the next fault strikes. A distant node (one with the
+    /// extra latency `delays.distance`) is preferred, since it recovers most slowly.
     fn victim(&mut self) -> u64 {
         let delays = self.system.delays;
         match self.nodes.iter().position(|node| *node == format!("n{}", delays.distant_node)) {
@@ -231,8 +233,8 @@ impl FaultGenerator<'_> {
                     .map(|name| (start, format!("add_node: {{name: {name}, cpu: 64}}")));
                 added.chain(crash(&names[0])).collect()
             }
-            FaultKind::Transfer => vec![(start, format!("transfer: {node}"))],
-            FaultKind::Members => {
+            FaultKind::LeadershipTransfer => vec![(start, format!("transfer: {node}"))],
+            FaultKind::MembershipChange => {
                 let method = self.random.pick(&["joint", "single"]);
                 let voters = |nodes: &[String]| {
                     format!("set_replicas: {{voters: [{}], way: {method}}}", nodes.join(", "))
@@ -242,7 +244,8 @@ impl FaultGenerator<'_> {
         }
     }
 
-    /// Returns the only node whose disk may lose writes. The view service of primary-backup has no second copy, so it is never chosen.
+    /// Returns the only node whose disk may lose writes. The view service of primary-backup has no
+    /// second copy, so it is never chosen.
     fn damaged_node(&self) -> &str {
         if self.system.is_primary_backup() { "n2" } else { &self.nodes[self.nodes.len() - 1] }
     }

@@ -1,4 +1,5 @@
-//! Draws a random system: the protocol's parameters, the delays of links and disks, the workers and the load.
+//! Draws a random system: the protocol's parameters, the delays of links and disks, the workers and
+//! the load.
 //!
 //! All times are in microseconds. Delays are drawn as shares of the shortest timeout, and the load
 //! stays below what the parameters let the protocol commit. So a correct protocol makes progress in
@@ -201,7 +202,8 @@ impl System {
         self.set_param("snapshot_entries", random.pick(&[1_000, 100, 10, 2, 0]));
         self.set_param("trailing_entries", random.pick(&[0, 0, 5, 200]));
         self.set_param("catch_up_entries", random.pick(&[64, 2]).max(window_min));
-        // The replicated state keeps 32 bytes of each recent task, so this is about the size of a snapshot when the faults end.
+        // The replicated state keeps 32 bytes of each recent task, so this is about the size of a
+        // snapshot when the faults end.
         let snapshot_bytes =
             200 + (32.0 * self.rate * 25.0 * self.timeout as f64 / SECOND as f64) as u64;
         self.set_param(

@@ -1,11 +1,13 @@
-//! Writes Rust source that calls each public function and method in rustdoc's JSON, with the types and bounds of its signature. The source stops compiling if the API breaks.
+//! Writes Rust source that calls each public function and method in rustdoc's JSON, with the types
+//! and bounds of its signature. The source stops compiling if the API breaks.
 
 use super::ApiUse;
 use super::docs::{Item, json_array};
 use super::generics::Generics;
 use super::types::{TypeWriter, angle_brackets, has_placeholder};
 
-/// Generates code that uses the methods and constants of a trait or an `impl` block. `prefix` is their path, and `owner` replaces `Self`.
+/// Generates code that uses the methods and constants of a trait or an `impl` block. `prefix` is
+/// their path, and `owner` replaces `Self`.
 pub fn member_uses(
     types: &TypeWriter,
     block: Item,

@@ -1,4 +1,5 @@
-//! Generates code for the API compatibility check from rustdoc's JSON. The code uses a trait from both sides: as a caller of all its methods, and as an implementor of only the required ones.
+//! Generates code for the API compatibility check from rustdoc's JSON. The code uses a trait from
+//! both sides: as a caller of all its methods, and as an implementor of only the required ones.
 
 use serde_json::Value;
 

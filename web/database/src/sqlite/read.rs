@@ -4,8 +4,8 @@
 use super::record::{self, Encoding, Value};
 use super::{
     APPLICATION_ID_OFFSET, CHANGE_COUNTER_OFFSET, CorruptFile, FILE_HEADER_LEN, MAGIC,
-    PAGE_COUNT_OFFSET, PAGE_SIZE_OFFSET, RESERVED_OFFSET, TEXT_ENCODING_OFFSET, TreeKind,
-    USER_VERSION_OFFSET, VALID_FOR_OFFSET, page_header_len, u16_at, u32_at, wal,
+    PAGE_COUNT_OFFSET, PAGE_SIZE_OFFSET, RESERVED_BYTES_OFFSET, TEXT_ENCODING_OFFSET, TreeKind,
+    USER_VERSION_OFFSET, VERSION_VALID_FOR_OFFSET, page_header_len, u16_at, u32_at, wal,
 };
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
@@ -49,7 +49,7 @@ impl<'a> Reader<'a> {
             size => size,
         };
         let usable =
-            page_size.saturating_sub((*file.get(RESERVED_OFFSET).ok_or(CorruptFile)?).into());
+            page_size.saturating_sub((*file.get(RESERVED_BYTES_OFFSET).ok_or(CorruptFile)?).into());
         if !is_database(file) || !page_size.is_power_of_two() || usable < USABLE_MIN {
             return Err(CorruptFile);
         }
@@ -57,9 +57,10 @@ impl<'a> Reader<'a> {
             Self { file, wal_pages: wal::committed_pages(log, page_size), page_size, usable };
         let header = reader.page(1)?;
         let count = u32_at(header, PAGE_COUNT_OFFSET)?;
-        // The header's page count is valid only if its change counter equals its "version-valid-for" number.
+        // The header's page count is valid only if its change counter equals its
+        // "version-valid-for" number.
         if count > 0
-            && u32_at(header, CHANGE_COUNTER_OFFSET) == u32_at(header, VALID_FOR_OFFSET)
+            && u32_at(header, CHANGE_COUNTER_OFFSET) == u32_at(header, VERSION_VALID_FOR_OFFSET)
             && reader.wal_pages.is_empty()
         {
             reader.page(count)?;

@@ -4,7 +4,7 @@
 use super::record::{self, Value, put_varint};
 use super::{
     APPLICATION_ID_OFFSET, CHANGE_COUNTER_OFFSET, FILE_HEADER_LEN, MAGIC, PAGE_COUNT_OFFSET,
-    PAGE_SIZE_OFFSET, TreeKind, USER_VERSION_OFFSET, VALID_FOR_OFFSET, page_header_len,
+    PAGE_SIZE_OFFSET, TreeKind, USER_VERSION_OFFSET, VERSION_VALID_FOR_OFFSET, page_header_len,
 };
 
 const PAGE_SIZE: usize = 4_096;
@@ -44,13 +44,13 @@ impl Writer {
             rows.iter().map(|row| record::encode(row)).collect(),
             false,
         );
-        self.declare(["table", name, name], root, Value::Text(sql));
+        self.add_schema_row(["table", name, name], root, Value::Text(sql));
         for (number, columns) in (1..).zip(unique) {
             let entry = |(rowid, row): (i64, &Vec<_>)| {
                 columns.iter().map(|column| row[*column]).chain([Value::Integer(rowid)]).collect()
             };
             let root = self.write_index((1..).zip(rows).map(entry).collect(), columns.len());
-            self.declare(
+            self.add_schema_row(
                 ["index", &format!("sqlite_autoindex_{name}_{number}"), name],
                 root,
                 Value::Null,
@@ -68,12 +68,12 @@ impl Writer {
         rows: Vec<Vec<Value>>,
     ) {
         let root = self.write_index(rows, key);
-        self.declare(["table", name, name], root, Value::Text(sql));
+        self.add_schema_row(["table", name, name], root, Value::Text(sql));
     }
 
     /// Adds a view.
     pub fn add_view(&mut self, name: &str, sql: &str) {
-        self.declare(["view", name, name], 0, Value::Text(sql));
+        self.add_schema_row(["view", name, name], 0, Value::Text(sql));
     }
 
     /// Sets `PRAGMA application_id` and `PRAGMA user_version` and returns the file, or `None` if it
@@ -101,14 +101,14 @@ impl Writer {
             (USER_VERSION_OFFSET, version.cast_unsigned()),
             (APPLICATION_ID_OFFSET, application.cast_unsigned()),
             // SQLite's "version-valid-for" number, which must equal the change counter.
-            (VALID_FOR_OFFSET, 1),
+            (VERSION_VALID_FOR_OFFSET, 1),
         ] {
             file[offset..offset + 4].copy_from_slice(&word.to_be_bytes());
         }
         Some(file)
     }
 
-    /*>>add_schema_row*/ fn declare(&mut self, names: [&str; 3], root: u32, sql: Value) {
+    fn add_schema_row(&mut self, names: [&str; 3], root: u32, sql: Value) {
         let [kind, name, table] = names.map(Value::Text);
         self.schema.push(record::encode(&[kind, name, table, Value::Integer(root.into()), sql]));
     }

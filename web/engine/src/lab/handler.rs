@@ -1,4 +1,5 @@
-//! The request handler for one input of the laboratory page (a history, trace or experiment to check), which caches its last verdict and probability curve. It needs no browser.
+//! The request handler for one input of the laboratory page (a history, trace or experiment to
+//! check), which caches its last verdict and probability curve. It needs no browser.
 
 use super::search;
 use switchyard::import::UnsupportedFormat;

@@ -1,4 +1,5 @@
-//! Runs the simulator's searches for counterexamples and converts their progress and results for the lab page. The page cancels a search by terminating its web worker.
+//! Runs the simulator's searches for counterexamples and converts their progress and results for
+//! the lab page. The page cancels a search by terminating its web worker.
 
 use std::ops::Range;
 use switchyard::lab::{self, LabInput};
@@ -16,10 +17,18 @@ pub fn hunt(
         report(Reply::Tried(seeds_tried));
         true
     })?;
-    // The counterexample is shrunk: `steps_before` is its length before shrinking, `storyboard` narrates it, and `on_playground` says whether the playground page can show it.
+    // The counterexample is shrunk: `steps_before` is its length before shrinking, `storyboard`
+    // narrates it, and `on_playground` says whether the playground page can show it.
     Ok(found.map(
         |lab::Counterexample {
-             seed, steps_before, steps, text, link, on_playground, storyboard, ..
+             seed,
+             steps_before,
+             steps,
+             text,
+             link,
+             on_playground,
+             storyboard,
+             ..
          }| {
             Counterexample {
                 seed,

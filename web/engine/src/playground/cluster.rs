@@ -23,19 +23,20 @@ pub async fn reply(
             read(vec![File { name: "shop.yaml".to_owned(), bytes: cluster::EXAMPLE.into() }])
         }
         ClusterQuestion::ReadLink(link) => {
-            attempt(|| cluster::from_link(&link)).and_then(|file| read(vec![file]))
+            run_query(|| cluster::from_link(&link)).and_then(|file| read(vec![file]))
         }
         ClusterQuestion::ReadFiles => read_attachments(attached).await.and_then(read),
         question => LAST_SNAPSHOT.with_borrow(|cached| {
             let (files, snapshot) = cached.as_ref().ok_or("no cluster was read")?;
-            Ok::<_, String>(attempt(|| answer(files, snapshot, &question)))
+            Ok::<_, String>(run_query(|| answer(files, snapshot, &question)))
         })?,
     };
     serde_json::to_string(&answer.unwrap_or_else(ClusterAnswer::Refused))
         .map_err(|error| error.to_string())
 }
 
-/// Reads the attached files. Stops once their total size exceeds `DUMP_LIMIT`, which [`Snapshot::read`] then reports as an error.
+/// Reads the attached files. Stops once their total size exceeds `DUMP_LIMIT`, which
+/// [`Snapshot::read`] then reports as an error.
 async fn read_attachments(attached: Vec<web_sys::File>) -> Result<Vec<File>, QueryFailure> {
     let mut files = Vec::new();
     let mut size = 0;
@@ -54,7 +55,7 @@ async fn read_attachments(attached: Vec<web_sys::File>) -> Result<Vec<File>, Que
 }
 
 fn read(files: Vec<File>) -> Result<ClusterAnswer, QueryFailure> {
-    let snapshot = attempt(|| Snapshot::read(&files))?;
+    let snapshot = run_query(|| Snapshot::read(&files))?;
     let overview = snapshot.overview();
     LAST_SNAPSHOT.set(Some((files, snapshot)));
     Ok(ClusterAnswer::Read(overview))
@@ -81,17 +82,18 @@ fn answer(
             })?)
         }
         ClusterQuestion::Repack => ClusterAnswer::Repack(snapshot.repack()),
-        ClusterQuestion::Link(name_handling) => {
-            ClusterAnswer::Link(cluster::to_link(&cluster::export_for_sharing(files, *name_handling)?))
-        }
+        ClusterQuestion::Link(name_handling) => ClusterAnswer::Link(cluster::to_link(
+            &cluster::export_for_sharing(files, *name_handling)?,
+        )),
         ClusterQuestion::List(name_handling) => {
             ClusterAnswer::List(cluster::export_for_sharing(files, *name_handling)?)
         }
     })
 }
 
-/// Runs `query`, and converts its error for the page. After an error in a file, the query runs again to get the message in Chinese too. The page translates an error in the question itself.
-/*>>run_query*/ fn attempt<T>(query: impl Fn() -> Result<T, ClusterError>) -> Result<T, QueryFailure> {
+/// Runs `query`, and converts its error for the page. After an error in a file, the query runs
+/// again to get the message in Chinese too. The page translates an error in the question itself.
+fn run_query<T>(query: impl Fn() -> Result<T, ClusterError>) -> Result<T, QueryFailure> {
     let outcome = with_bilingual_error(|| match query() {
         Ok(value) => Ok(Ok(value)),
         Err(ClusterError::Question(sentence)) => Ok(Err(sentence)),

@@ -28,7 +28,8 @@ impl Lab {
             return html! { <h2 id="headline" class="loading" tabindex="-1">{ message }</h2> };
         };
         let input_info = &displayed.rendered.info;
-        // There are two searches: exploring all interleavings, and a "hunt" through random seeds for a run that meets one of `conditions`.
+        // There are two searches: exploring all interleavings, and a "hunt" through random seeds
+        // for a run that meets one of `conditions`.
         let awaits_search = displayed.rendered.consistency.is_none()
             && displayed.drawing.is_none()
             && (input_info.explorable || !input_info.conditions.is_empty());
@@ -61,7 +62,9 @@ impl Lab {
         }
     }
 
-    /// Renders a placeholder for an input without a picture: an experiment for which no search has found a run yet, or a scheduler run, which only the playground (the simulator's main page) can show.
+    /// Renders a placeholder for an input without a picture: an experiment for which no search has
+    /// found a run yet, or a scheduler run, which only the playground (the simulator's main page)
+    /// can show.
     fn placeholder(&self, displayed: &Displayed) -> Html {
         let language = self.language;
         let input_info = &displayed.rendered.info;

@@ -17,7 +17,8 @@ use yew::Context;
 /// The maximum file size in megabytes, which is the limit of the history parser in wasm. 100,000
 /// list-append transactions take 28 MB.
 const FILE_MB_MAX: u32 = 64;
-/// Number of leading bytes used to decide whether a file is for the laboratory (this page) or the playground (the simulator's page).
+/// Number of leading bytes used to decide whether a file is for the laboratory (this page) or the
+/// playground (the simulator's page).
 const SNIFF_BYTES: i32 = 131_072;
 /// The width of a picture that is saved.
 const SAVED_WIDTH: u32 = 960;
@@ -41,7 +42,8 @@ impl Lab {
             return;
         };
         let info = &shown.info;
-        // Only a scenario can be simulated, have its states explored, or be searched for conditions.
+        // Only a scenario can be simulated, have its states explored, or be searched for
+        // conditions.
         let is_scenario =
             info.playground_link.is_some() || info.explorable || !info.conditions.is_empty();
         let text = info.text.as_deref().map_or_else(|| view_settings.source.clone(), Source::from);
@@ -71,7 +73,8 @@ pub(super) async fn open_file(file: File, language: Language, embedded: bool) ->
     let name = file.name();
     let head = read_head(&file).await.unwrap_or_default();
     let is_for_playground = SiteSection::for_file(&name, &head) == Some(SiteSection::Playground);
-    // The workbook reader also identifies the format of a file that is too large for the history parser.
+    // The workbook reader also identifies the format of a file that is too large for the history
+    // parser.
     let needs_reader = workbook::is_zip(&head) || is_too_large(&file) && !is_for_playground;
     let sheet = if needs_reader { workbook::read_sheet(&file, true).await } else { Ok(None) };
     let sheet = match sheet {

@@ -1,4 +1,5 @@
-//! The layout of the laboratory page, whose root component is `Lab`: the header, the input selector, the figure, and the search panels next to it.
+//! The layout of the laboratory page, whose root component is `Lab`: the header, the input
+//! selector, the figure, and the search panels next to it.
 
 use super::{Displayed, InputOrigin, Lab, Message, SearchTarget};
 use crate::address::Query;
@@ -163,7 +164,8 @@ impl Lab {
         }
     }
 
-    /// Renders `Hunt`, the search for a seed under which a condition holds, and `Explore`, the model checker.
+    /// Renders `Hunt`, the search for a seed under which a condition holds, and `Explore`, the
+    /// model checker.
     fn search_panels(
         &self,
         cx: &Context<Self>,

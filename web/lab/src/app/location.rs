@@ -1,4 +1,5 @@
-//! Keeps the browser's URL in sync with the view that `Lab`, the root component of the laboratory page, displays.
+//! Keeps the browser's URL in sync with the view that `Lab`, the root component of the laboratory
+//! page, displays.
 
 use super::{InputOrigin, Lab, ViewSettings};
 use crate::address::Query;

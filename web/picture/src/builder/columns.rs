@@ -1,4 +1,6 @@
-//! Lays out the system builder's diagram of service tiers and the calls between them. Each call depth gets a column of evenly spaced slots, and wires (the lines that show calls) connect only neighbouring columns.
+//! Lays out the system builder's diagram of service tiers and the calls between them. Each call
+//! depth gets a column of evenly spaced slots, and wires (the lines that show calls) connect only
+//! neighbouring columns.
 //!
 //! A call that skips a column gets a slot in that column, so no wire passes behind a tier's card.
 //! Positions are fractions of the diagram's height, so nothing has to be measured, and the phone

@@ -1,4 +1,5 @@
-//! Plots the result of a search for the fewest replicas or workers that meet a latency goal: the goal's statistic against the varied value, with confidence intervals.
+//! Plots the result of a search for the fewest replicas or workers that meet a latency goal: the
+//! goal's statistic against the varied value, with confidence intervals.
 
 use super::goal::LatencyGoal;
 use super::system::CapacityVariable;

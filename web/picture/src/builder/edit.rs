@@ -1,4 +1,5 @@
-//! The edits that the scenario builder's controls apply. The builder shows a scenario as service tiers that call one another.
+//! The edits that the scenario builder's controls apply. The builder shows a scenario as service
+//! tiers that call one another.
 
 use super::fault::Fault;
 use super::goal::LatencyGoal;
@@ -31,7 +32,8 @@ pub enum Edit {
     Autoscale(usize, bool),
     /// Removes the fault at an index, adds a fault, or both.
     Fault(Option<usize>, Option<Fault>),
-    /// Sets the latency goal from a statistic and its upper bound as typed. An empty bound removes the goal.
+    /// Sets the latency goal from a statistic and its upper bound as typed. An empty bound removes
+    /// the goal.
     Goal(String, String),
 }
 

@@ -1,4 +1,5 @@
-//! Faults shown as bars on the timeline of the scenario builder, whose texts have the prefix `Build`. A fault consists of a step of the scenario's script and the later step that ends it.
+//! Faults shown as bars on the timeline of the scenario builder, whose texts have the prefix
+//! `Build`. A fault consists of a step of the scenario's script and the later step that ends it.
 
 use crate::numbers::{format_duration, format_percent};
 use crate::text::{Lang, Text};

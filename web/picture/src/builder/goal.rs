@@ -1,4 +1,5 @@
-//! The scenario builder's latency goal: the entry of a scenario's `expect` (its expected metric values) that puts an upper bound on a latency statistic.
+//! The scenario builder's latency goal: the entry of a scenario's `expect` (its expected metric
+//! values) that puts an upper bound on a latency statistic.
 
 use crate::numbers::{format_rate, format_seconds};
 use crate::text::{Lang, Text};

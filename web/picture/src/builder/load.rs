@@ -1,4 +1,5 @@
-//! The utilisation of a system's tiers (such as web servers or a database), both measured in a run and predicted by the utilisation law.
+//! The utilisation of a system's tiers (such as web servers or a database), both measured in a run
+//! and predicted by the utilisation law.
 
 use super::goal::{LatencyGoal, format_load};
 use super::system::{Tier, TieredSystem};
@@ -31,7 +32,8 @@ pub struct TierLoad {
 #[derive(Clone, Debug, PartialEq)]
 pub struct RunOutcome {
     pub load: TierLoad,
-    /// The value of the statistic that the system's latency goal bounds, or the p99 latency if there is no goal.
+    /// The value of the statistic that the system's latency goal bounds, or the p99 latency if
+    /// there is no goal.
     pub latency: Option<f64>,
     pub median: Option<f64>,
     /// The fraction of requests that failed, if the scenario has clients.
@@ -189,7 +191,8 @@ pub fn explain_load(
     })?;
     let service_seconds =
         |source: usize| Some(scenario.workload[source].service.as_ref()?.mean_micros()? / 1e6);
-    // Compute the duration of each call without queueing, callees first. The calls of one stage are parallel, and take at least as long as the longest one.
+    // Compute the duration of each call without queueing, callees first. The calls of one stage are
+    // parallel, and take at least as long as the longest one.
     let mut times = vec![0.0; scenario.workload.len()];
     let longest = |stage: &[(usize, f64)], times: &[f64]| {
         let expected_time = |&(callee, probability): &(usize, f64)| probability * times[callee];
@@ -201,7 +204,8 @@ pub fn explain_load(
             + calls.map(|(callee, p)| p * times[callee]).sum::<f64>();
     }
     let holds_worker_during_calls = system.holds_worker(source);
-    let held_seconds = if holds_worker_during_calls { times[source] } else { service_seconds(source)? };
+    let held_seconds =
+        if holds_worker_during_calls { times[source] } else { service_seconds(source)? };
     let term = |(callee, probability): (usize, f64)| {
         let call_text =
             format!("{} {}", format_seconds(times[callee]), scenario.workload[callee].class);

@@ -1,4 +1,5 @@
-//! A view of a scenario as service tiers, for the builder (the visual system editor). Settings for which the builder has no UI control are preserved and listed.
+//! A view of a scenario as service tiers, for the builder (the visual system editor). Settings for
+//! which the builder has no UI control are preserved and listed.
 
 use super::fault::Fault;
 use super::goal::LatencyGoal;
@@ -56,7 +57,7 @@ pub struct CapacityVariable {
     /// The name of the node group that the setting belongs to.
     pub group: String,
     /// Whether the setting is the number of replicas rather than the number of workers per replica.
-/*>>is_replica_count*/     pub is_replicas: bool,
+    pub is_replica_count: bool,
 }
 
 #[derive(Debug)]
@@ -189,7 +190,7 @@ impl TieredSystem {
                         value,
                         tier,
                         group: self.group_name(group),
-                        is_replicas: key == "count",
+                        is_replica_count: key == "count",
                     });
                 }
             }
@@ -271,14 +272,14 @@ impl TieredSystem {
 impl CapacityVariable {
     pub fn label(&self, lang: Lang) -> String {
         lang.translate_with(
-            if self.is_replicas { Text::BuildReplicasOf } else { Text::BuildWorkersOf },
+            if self.is_replica_count { Text::BuildReplicasOf } else { Text::BuildWorkersOf },
             &[&self.group],
         )
     }
 
     /// Formats `value` with its unit, such as "4 replicas".
     pub fn format_amount(&self, lang: Lang, value: u32) -> String {
-        let text = match (self.is_replicas, value) {
+        let text = match (self.is_replica_count, value) {
             (true, 1) => Text::BuildOneReplica,
             (true, _) => Text::BuildManyReplicas,
             (false, 1) => Text::BuildOneWorker,

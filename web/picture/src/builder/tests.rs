@@ -13,7 +13,8 @@ fn apply_edit(config: &RunConfig, edit: &Edit) -> Result<RunConfig, library::Ope
     edit.apply(config.clone(), &TieredSystem::from_config(config.clone()))
 }
 
-/// Applies `edits` to a starter scenario. Template 0 is a single server, and 1 a shop with web, cache and database tiers.
+/// Applies `edits` to a starter scenario. Template 0 is a single server, and 1 a shop with web,
+/// cache and database tiers.
 fn edited_template(template: usize, edits: &[Edit]) -> RunConfig {
     edits
         .iter()
@@ -33,14 +34,11 @@ fn edits_with_inverses(system: &TieredSystem) -> Vec<[Edit; 2]> {
         [Edit::set_from_text(path, &new), Edit::set_from_text(path, &old)]
     };
     let mut pairs = vec![set("seed", "99".to_owned(), scenario.seed.to_string())];
-    pairs.extend(
-        system
-            .variables
-            .iter()
-            .filter(|variable| variable.is_replicas)
-            .take(1)
-            .map(|variable| set(&variable.path, (variable.value + 1).to_string(), variable.value.to_string())),
-    );
+    pairs.extend(system.variables.iter().filter(|variable| variable.is_replica_count).take(1).map(
+        |variable| {
+            set(&variable.path, (variable.value + 1).to_string(), variable.value.to_string())
+        },
+    ));
     if let Some(node) = system.tiers.first().and_then(|tier| tier.first_replica.clone()) {
         let fault =
             Fault { kind: FaultKind::Slow(0.375), node, from: Time(1_234), to: Some(Time(2_345)) };
@@ -88,7 +86,8 @@ fn every_built_in_scenario_keeps_its_fingerprint_after_an_edit_and_its_opposite(
         let mut config = RunConfig::from(library::builtin(index).unwrap());
         config.scenario.summary.clear();
         let system = TieredSystem::from_config(config.clone());
-        // A wire is the line drawn for a call. Its ends are positions along two columns, from 0 to 1.
+        // A wire is the line drawn for a call. Its ends are positions along two columns, from 0
+        // to 1.
         assert!(
             layout_columns(&system)
                 .iter()

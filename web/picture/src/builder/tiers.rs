@@ -1,4 +1,6 @@
-//! Structural edits in the scenario builder: adding, removing and renaming service tiers, and setting their calls and autoscalers. A tier serves the tasks of one or more workload sources, each named by its task class.
+//! Structural edits in the scenario builder: adding, removing and renaming service tiers, and
+//! setting their calls and autoscalers. A tier serves the tasks of one or more workload sources,
+//! each named by its task class.
 
 use super::fault::Fault;
 use super::system::{TIER_LABEL, Tier, TieredSystem, is_builder_service};

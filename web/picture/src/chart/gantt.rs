@@ -1,4 +1,6 @@
-//! The Gantt chart of a run: a row of lanes for each node, and a bar for each span (a period in which a task runs or does I/O). Time that is already simulated but lies after the playhead is dimmed.
+//! The Gantt chart of a run: a row of lanes for each node, and a bar for each span (a period in
+//! which a task runs or does I/O). Time that is already simulated but lies after the playhead is
+//! dimmed.
 //!
 //! A node that runs several tasks at once has a lane for each, followed by lanes for tasks that do
 //! I/O. Spans beyond the lane limit are drawn in the last lane. A long run shows a window that
@@ -64,7 +66,8 @@ pub fn visible_spans<'a>(frame: &Frame, spans: &'a [Span]) -> (Window, Vec<&'a S
     (window, spans.iter().filter(|span| window.overlaps(span)).collect())
 }
 
-/// A node's row. `first_lane` is the index of its first lane, counted over all rows, and `lanes` is its number of lanes. The I/O lanes come last.
+/// A node's row. `first_lane` is the index of its first lane, counted over all rows, and `lanes` is
+/// its number of lanes. The I/O lanes come last.
 #[derive(Clone)]
 pub struct Row {
     pub node: NodeId,
@@ -312,8 +315,18 @@ mod tests {
             let node = NodeId(node);
             let start = Time(40);
             let end = end.map(Time);
-            let span =
-                Span { node, task, stretch: phase, class, attempt: 1, start, end, outcome, lane, started: start_event };
+            let span = Span {
+                node,
+                task,
+                stretch: phase,
+                class,
+                attempt: 1,
+                start,
+                end,
+                outcome,
+                lane,
+                started: start_event,
+            };
             [(Time::ZERO, now), (now, Time::NEVER)].map(|part| chart.span_area(&span, part))
         };
         assert_eq!(

@@ -211,8 +211,11 @@ pub fn requests_chart(trend: &Trend, axis_end: Time) -> MetricChart {
     };
     // The trend's lines count requests (0), attempts (1), served attempts (2) and timely answers
     // (3).
-    let lines =
-        vec![line(1, Text::Attempts, 1), line(2, Text::Served, 2), line(0, Text::AnsweredInTime, 3)];
+    let lines = vec![
+        line(1, Text::Attempts, 1),
+        line(2, Text::Served, 2),
+        line(0, Text::AnsweredInTime, 3),
+    ];
     MetricChart {
         target_buckets: 20.0,
         ..MetricChart::new(Text::PerSecond, lines, trend.width, axis_end)

@@ -76,7 +76,10 @@ impl<X: Coordinate> Scale<X> {
         for (at, text) in ticks {
             let x = self.x(*at);
             let half = text_width(small_style(), text) / 2.0;
-            svg.line([x, area.bottom(), x, area.bottom() + 4.0], Style::line(Colour::StrongLine, 1.0));
+            svg.line(
+                [x, area.bottom(), x, area.bottom() + 4.0],
+                Style::line(Colour::StrongLine, 1.0),
+            );
             let x = x.min(area.right() - half).max(area.x + half);
             if x - half >= free_from {
                 svg.text(x, area.bottom() + 17.0, small_style().centred(), text);

@@ -1,4 +1,5 @@
-//! Exports a figure (an embeddable player of one simulation run) as a single HTML file that works anywhere without a network.
+//! Exports a figure (an embeddable player of one simulation run) as a single HTML file that works
+//! anywhere without a network.
 //!
 //! The build produces `embed/offline.tpl`: the figure's page with its styles, scripts and program
 //! inlined, and placeholders for the run. This module fills the placeholders, for both the web page
@@ -13,7 +14,8 @@ use crate::text::Lang;
 /// The path of the template, relative to the site's root.
 pub const TEMPLATE_PATH: &str = "embed/offline.tpl";
 
-/// The start of the template line that holds the interpreter of scripted policies. The line is omitted if the figure has no such policy.
+/// The start of the template line that holds the interpreter of scripted policies. The line is
+/// omitted if the figure has no such policy.
 const INTERPRETER_LINE_PREFIX: &str = "<script type=\"text/plain\" data-interpreter>";
 
 /// The values for the template's placeholders.

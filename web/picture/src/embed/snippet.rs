@@ -127,7 +127,8 @@ impl Snippet<'_> {
             ("loading", "lazy"),
             ("frameborder", "0"),
         ];
-        // Students need the clipboard to copy their script, or the code that proves an exercise solved.
+        // Students need the clipboard to copy their script, or the code that proves an exercise
+        // solved.
         let allowed = self.options.exercise.as_ref().map(|_| ("allow", "clipboard-write"));
         tag("iframe", &attributes.into_iter().chain(allowed).collect::<Vec<_>>()) + "</iframe>"
     }

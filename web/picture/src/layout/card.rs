@@ -149,7 +149,7 @@ impl WorkerModel {
             (capacity > 0.0).then(|| (used / capacity * 100.0) as u8)
         };
         let has_task_classes = !view.classes.is_empty();
-let blocked = worker.queue.blocked.iter().take(space.slots);
+        let blocked = worker.queue.blocked.iter().take(space.slots);
         let limit = worker.queue.limit.map_or(CardLimits::SMALL.slots, |limit| limit as usize);
         Self {
             id: worker.id,
@@ -219,7 +219,9 @@ let blocked = worker.queue.blocked.iter().take(space.slots);
     /// Returns a short description of the worker's current activity.
     pub fn state_label(&self, lang: Lang) -> String {
         match (self.health, self.running.first()) {
-            _ if let ("barred", role_label) = self.health_label() => lang.translate(role_label).to_owned(),
+            _ if let ("barred", role_label) = self.health_label() => {
+                lang.translate(role_label).to_owned()
+            }
             (Health::Up | Health::Slow, Some(first)) if self.running_count > 1 => lang
                 .translate_with(
                     Text::RunningPlusMore,

@@ -9,22 +9,17 @@ use switchyard::view::ControlView;
 pub enum LogCell {
     /// A log entry. `text` is its one-letter value, or else its term. The entry is uncommitted
     /// until the replica knows that it is decided.
-    Entry {
-        term: u64,
-        text: String,
-        is_uncommitted: bool,
-    },
+    Entry { term: u64, text: String, is_uncommitted: bool },
     /// An empty index before a later entry.
     Hole,
     /// An index that the replica's snapshot covers.
-    Snapshot {
-        term: u64,
-    },
+    Snapshot { term: u64 },
     /// An index with nothing to show.
     Empty,
 }
 
-/// Returns the cell at `index` of a control node's log. `vocabulary` formats terms as the node's consensus protocol does.
+/// Returns the cell at `index` of a control node's log. `vocabulary` formats terms as the node's
+/// consensus protocol does.
 pub fn log_cell_at(node: &ControlView, vocabulary: Vocabulary, index: u64) -> LogCell {
     let replica = &node.replica;
     let visible_count = replica.log_terms.len() as u64;

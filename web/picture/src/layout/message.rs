@@ -25,7 +25,8 @@ pub(crate) enum ColourSource {
 /// Returns the CSS classes that select the shape for a kind of message.
 pub(crate) fn shape_css_classes(kind: MessageKind) -> &'static str {
     match kind {
-        // `Order` gives a task to a worker, `Recall` takes it back, `Announce` names a new leader, and `Operate` is an operator's change request.
+        // `Order` gives a task to a worker, `Recall` takes it back, `Announce` names a new leader,
+        // and `Operate` is an operator's change request.
         MessageKind::Submit
         | MessageKind::Order
         | MessageKind::Recall
@@ -49,7 +50,8 @@ pub(crate) fn shape_css_classes(kind: MessageKind) -> &'static str {
             "reply append small"
         }
         MessageKind::Protocol(name) => match name.purpose() {
-            // `Ask` requests support, for example to become leader, and `State` is a state transfer.
+            // `Ask` requests support, for example to become leader, and `State` is a state
+            // transfer.
             MessagePurpose::Ask => "request vote",
             MessagePurpose::Vote => "reply vote",
             MessagePurpose::Beat => "heartbeat",

@@ -1,5 +1,6 @@
 //! The geometry of network partitions: dividing lines between groups of control nodes, arrows for
-//! one-way links, and the control nodes that each other site (a worker, a client or the gateway) cannot reach.
+//! one-way links, and the control nodes that each other site (a worker, a client or the gateway)
+//! cannot reach.
 //!
 //! The functions are pure. Control nodes are drawn as a ring, and coordinates are in percent of the
 //! ring's bounding box.

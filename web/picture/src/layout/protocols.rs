@@ -67,13 +67,14 @@ fn text_cell(text: impl Into<String>) -> Cell {
     Cell { text: text.into(), ..Cell::default() }
 }
 
-/// Returns the measurements of the lane's probe, a client that writes at regular intervals to detect outages.
+/// Returns the measurements of the lane's probe, a client that writes at regular intervals to
+/// detect outages.
 fn probe_metrics(lane: &Frame) -> ProbeMetrics {
     lane.view.metrics.probe.unwrap_or_default()
 }
 
 /// Returns the display name of each lane. Lanes with the same protocol also get a letter.
-/*>>protocol_names*/ pub fn lane_names(lanes: &[Frame], lang: Lang) -> Vec<String> {
+pub fn protocol_names(lanes: &[Frame], lang: Lang) -> Vec<String> {
     let key = |lane: &Frame| lane.view.protocol.map_or("", |protocol| protocol.key);
     let name = |(index, lane)| {
         let entry = Consensus::TABLE.iter().find(|entry| entry.key == key(lane));
@@ -97,7 +98,7 @@ fn unavailable_for(lane: &Frame) -> Option<Duration> {
 
 /// Returns a sentence that compares the lanes, or `None` before any failover or safety violation.
 pub fn headline(lanes: &[Frame], lang: Lang) -> Option<String> {
-    let names = lane_names(lanes, lang);
+    let names = protocol_names(lanes, lang);
     if let Some((name, violation)) =
         names.iter().zip(lanes).find_map(|(name, lane)| Some((name, lane.view.broken?)))
     {
@@ -172,8 +173,10 @@ pub fn failover_phases(lane: &Frame, lang: Lang) -> Vec<FailoverPhase> {
     let later = (1..).zip(phases).filter_map(|(phase, at)| {
         Some((phase, translate_protocol_phrase(lang, profile.failover[phase - 1]), at?))
     });
-    let begins: Vec<_> =
-        [(0, lang.translate(Text::FailoverUndetectedPhase), fault)].into_iter().chain(later).collect();
+    let begins: Vec<_> = [(0, lang.translate(Text::FailoverUndetectedPhase), fault)]
+        .into_iter()
+        .chain(later)
+        .collect();
     let ends = begins.iter().skip(1).map(|(.., at)| *at).chain([answered.unwrap_or(lane.view.now)]);
     begins
         .iter()
@@ -243,7 +246,8 @@ fn current_row(lane: &Frame) -> Option<usize> {
     }
 }
 
-/// Returns the lane's protocol's wording for `row`. `rosetta` is the protocol's column of the terminology table.
+/// Returns the lane's protocol's wording for `row`. `rosetta` is the protocol's column of the
+/// terminology table.
 fn row_phrase(lane: &Frame, lang: Lang, row: usize) -> &'static str {
     protocol_profile(&lane.view)
         .map_or("", |profile| translate_protocol_phrase(lang, profile.rosetta[row]))
@@ -372,7 +376,7 @@ pub fn conditions_text(run: &Frame, lang: Lang) -> String {
     }));
     let mut times: Vec<(String, Vec<String>)> = Vec::new();
     for (control, name) in
-        scenario.compared_protocols().iter().zip(lane_names(&run.protocol_frames, lang))
+        scenario.compared_protocols().iter().zip(protocol_names(&run.protocol_frames, lang))
     {
         for (param, value) in control.params() {
             let Value::Duration(time) = value else { continue };

@@ -55,7 +55,7 @@ pub struct ControlNodeModel {
     pub has_timer: bool,
     pub health: Health,
     /// The other nodes' votes, while this node campaigns.
-    /*>>vote_markers*/ pub ballots: Vec<VoteMarker>,
+    pub vote_markers: Vec<VoteMarker>,
 }
 
 impl ControlNodeModel {
@@ -88,7 +88,7 @@ impl ControlNodeModel {
             has_timer: node.election.is_some() && replica.role != Role::Leader
                 || node.lease.is_some(),
             health: node.health,
-            ballots: ballots(votes.granted, "granted")
+            vote_markers: ballots(votes.granted, "granted")
                 .chain(ballots(votes.refused, "refused"))
                 .chain(ballots(votes.pending, "pending"))
                 .collect(),
@@ -194,8 +194,15 @@ pub fn centre_label(frame: &Frame, lang: Lang) -> Option<[String; 3]> {
 pub fn control_plane_counter(view: &View) -> (String, Text) {
     let container_counts = &view.container_tally;
     let task_classes = &view.classes;
-if task_classes.is_empty() && !view.services.is_empty() {
-        (format!("{}/{}", container_counts.ready + container_counts.completed, container_counts.desired), Text::ContainersReady)
+    if task_classes.is_empty() && !view.services.is_empty() {
+        (
+            format!(
+                "{}/{}",
+                container_counts.ready + container_counts.completed,
+                container_counts.desired
+            ),
+            Text::ContainersReady,
+        )
     } else {
         ((view.tally.arrived - view.tally.submitting).to_string(), Text::RecordedShort)
     }

@@ -1,4 +1,5 @@
-//! The overall layout of the stage (the diagram of the cluster): the number of worker cards and columns, and the policy names on the gateway, where tasks enter the cluster.
+//! The overall layout of the stage (the diagram of the cluster): the number of worker cards and
+//! columns, and the policy names on the gateway, where tasks enter the cluster.
 
 use crate::text::{Lang, policy_name_by_key};
 use switchyard::balance::Balance;

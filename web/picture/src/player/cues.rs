@@ -44,7 +44,8 @@ impl Player {
         self.pause_at(before.unwrap_or(Time::ZERO));
     }
 
-    /// Records that the stop `condition` (a user's breakpoint) has just paused the run at event `seq`.
+    /// Records that the stop `condition` (a user's breakpoint) has just paused the run at event
+    /// `seq`.
     pub fn add_stop_cue(&mut self, condition: &str, seq: Seq) {
         let now = self.session.borrow().now();
         if let Some(cues) = &mut self.cues {
@@ -69,7 +70,11 @@ impl Player {
             if next_time.is_some() && stop_conditions.is_empty() {
                 break next_time;
             }
-            match session.advance_until(next_time.unwrap_or(Time::NEVER), BATCH_STEPS, &mut stop_conditions) {
+            match session.advance_until(
+                next_time.unwrap_or(Time::NEVER),
+                BATCH_STEPS,
+                &mut stop_conditions,
+            ) {
                 AdvanceOutcome::Stopped(hit) => {
                     // `hit.sentence` is the index of the condition that became true.
                     let condition = stop_conditions
@@ -80,7 +85,8 @@ impl Player {
                     cues.add_stop(&condition.unwrap_or_default(), session.now(), hit.event);
                     break cues.next_time(now);
                 }
-                // `Paused` means that the batch of steps is used up, and `Arrived` that the target time is reached.
+                // `Paused` means that the batch of steps is used up, and `Arrived` that the target
+                // time is reached.
                 AdvanceOutcome::Paused if !is_out_of_time() => {}
                 AdvanceOutcome::Paused => break None,
                 AdvanceOutcome::Arrived => {
@@ -112,7 +118,8 @@ mod tests {
         player
     }
 
-    /// Describes the current cue and the time in seconds. Cues that ask the audience a question have a question mark.
+    /// Describes the current cue and the time in seconds. Cues that ask the audience a question
+    /// have a question mark.
     fn describe_cue(player: &mut Player) -> String {
         let frame = player.frame();
         let word = match frame

@@ -30,7 +30,9 @@ pub(super) struct Highlights {
 }
 
 impl Highlights {
-    /// Finds the highlights from a run's last frame: its timeline marks (notable events) from the [`turning_point`] on, and the start and end of every span of execution if there are only a few tasks.
+    /// Finds the highlights from a run's last frame: its timeline marks (notable events) from the
+    /// [`turning_point`] on, and the start and end of every span of execution if there are only a
+    /// few tasks.
     pub fn from_final_frame(final_frame: &Frame) -> Self {
         let marks = final_frame.timeline.marks();
         let session = final_frame.session();
@@ -116,7 +118,7 @@ mod tests {
     fn player_and_final_frame(key: &str) -> (Player, Frame) {
         let mut player = Player::new(builtin::scenario(key).unwrap()).unwrap();
         let (adapts_speed, timeline_grows, is_presenting) = (true, false, false);
-player.set_playback_options(adapts_speed, timeline_grows, is_presenting);
+        player.set_playback_options(adapts_speed, timeline_grows, is_presenting);
         let final_frame = player
             .frame_after_lookahead()
             .final_frame

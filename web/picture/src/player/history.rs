@@ -1,4 +1,5 @@
-//! The history of the player, which plays back a run: undo and redo, branches (alternative histories), stop conditions, and jumps to events.
+//! The history of the player, which plays back a run: undo and redo, branches (alternative
+//! histories), stop conditions, and jumps to events.
 
 use super::{BATCH_STEPS, Player, STOP_CONDITIONS_MAX, initial_speed};
 use crate::speed::TimeRemainder;
@@ -16,7 +17,8 @@ impl Player {
         self.cannot_keep_up = false;
         self.stopped_at_violation = false;
         self.slow_motion.reset();
-        // Drop the side runs: those of compared policies, the one simulated ahead, and the one from before a setting was changed.
+        // Drop the side runs: those of compared policies, the one simulated ahead, and the one from
+        // before a setting was changed.
         self.race_lanes = None;
         self.lookahead = None;
         self.baseline = None;

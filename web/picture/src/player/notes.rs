@@ -1,4 +1,5 @@
-//! A cache for the notes (warnings to the user) about settings that currently have no effect. Computing them reads every task, so they are reused until the policies may have changed.
+//! A cache for the notes (warnings to the user) about settings that currently have no effect.
+//! Computing them reads every task, so they are reused until the policies may have changed.
 
 use std::rc::Rc;
 use switchyard::scenario::Note;
@@ -6,7 +7,8 @@ use switchyard::session::Session;
 
 #[derive(Default)]
 pub(super) struct NotesCache {
-    /// The cache key: the run ID, the revision of its history, and the numbers of the scenario's script steps that were due and skipped.
+    /// The cache key: the run ID, the revision of its history, and the numbers of the scenario's
+    /// script steps that were due and skipped.
     key: Option<(u32, u64, usize, usize)>,
     notes: Rc<[Note]>,
 }

@@ -1,4 +1,6 @@
-//! The side-by-side runs ("lanes") of a scenario that compares consensus protocols. They are derived from the scenario and the inputs (the user's actions, such as crashing a node), so no UI command opens them.
+//! The side-by-side runs ("lanes") of a scenario that compares consensus protocols. They are
+//! derived from the scenario and the inputs (the user's actions, such as crashing a node), so no UI
+//! command opens them.
 
 use super::Player;
 use crate::frame::{Frame, FrameData, StageSide};
@@ -54,7 +56,8 @@ impl Player {
 }
 
 impl ProtocolLanes {
-    /// Returns a frame (a snapshot for drawing) for each lane, so that code which draws a run can also draw a lane.
+    /// Returns a frame (a snapshot for drawing) for each lane, so that code which draws a run can
+    /// also draw a lane.
     pub fn frames(&self, run: &FrameData) -> Vec<Frame> {
         let frame = |(index, lane): (u8, &LaneSnapshot)| {
             let branch = lane.session().branch();

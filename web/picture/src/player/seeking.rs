@@ -1,4 +1,5 @@
-//! Seeking to a time in a run. A policy script can make every event slow, and a script from a share link is untrusted, so a scripted run seeks incrementally.
+//! Seeking to a time in a run. A policy script can make every event slow, and a script from a share
+//! link is untrusted, so a scripted run seeks incrementally.
 
 use super::{BATCH_STEPS, Player};
 use crate::speed::TimeRemainder;

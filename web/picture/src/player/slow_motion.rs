@@ -21,7 +21,7 @@ const VOTING_PLAYBACK_US: u64 = 12_000_000;
 
 /// The simulated time for which an election is slowed down when protocols are compared side by
 /// side.
-/*>>SLOWED_CAMPAIGN_TIME*/ const CAMPAIGN: Duration = Duration::from_millis(240);
+const SLOWED_CAMPAIGN_TIME: Duration = Duration::from_millis(240);
 
 /// The longest that slow motion lasts, in real time.
 const SLOW_MOTION_MAX: Duration = Duration::from_millis(8_000);
@@ -77,16 +77,21 @@ impl SlowMotion {
         self.overridden = self.slow.is_some();
     }
 
-    /// Updates slow motion for a comparison with one lane (run) per protocol. It lasts from the first campaign after a fault until all protocols answer again, but at most [`CAMPAIGN`] for each.
+    /// Updates slow motion for a comparison with one lane (run) per protocol. It lasts from the
+    /// first campaign after a fault until all protocols answer again, but at most
+    /// [`SLOWED_CAMPAIGN_TIME`] for each.
     pub fn observe_lanes(&mut self, lanes: &[LaneSnapshot]) {
         let since_campaign = |lane: &LaneSnapshot| {
-            // The probe is a client that measures the control plane. `phases` has the times of the first pre-candidate, candidate and new leader.
+            // The probe is a client that measures the control plane. `phases` has the times of the
+            // first pre-candidate, candidate and new leader.
             let failover =
                 lane.view.metrics.probe?.failover.filter(|failover| failover.answered.is_none())?;
             Some(lane.view.now.since(failover.phases.into_iter().flatten().next()?))
         };
-        let is_electing = lanes.iter().filter_map(since_campaign).any(|elapsed| elapsed < CAMPAIGN);
-        self.slow = is_electing.then(|| Speed::for_playback_time(CAMPAIGN, VOTING_PLAYBACK_US));
+        let is_electing =
+            lanes.iter().filter_map(since_campaign).any(|elapsed| elapsed < SLOWED_CAMPAIGN_TIME);
+        self.slow =
+            is_electing.then(|| Speed::for_playback_time(SLOWED_CAMPAIGN_TIME, VOTING_PLAYBACK_US));
         self.overridden &= is_electing;
     }
 
@@ -106,15 +111,15 @@ fn slow_speed(view: &View, timeline: &Timeline) -> Option<Speed> {
     let is_first_election =
         !timeline.marks().iter().any(|mark| mark.kind == MarkKind::Elected && mark.seq < view.next);
     let has_tasks = !view.classes.is_empty();
-    if view.control.len() < 2 || has_leader || (is_first_election && has_tasks)
-        || !can_elect(view)
+    if view.control.len() < 2 || has_leader || (is_first_election && has_tasks) || !can_elect(view)
     {
         return None;
     }
     let timeout = live_nodes()
         .filter_map(|node| node.election.map(|timer| timer.due.since(timer.set)))
         .min()?;
-    // Look for unsynced disk writes or messages. After a split vote the candidates only wait for their timers.
+    // Look for unsynced disk writes or messages. After a split vote the candidates only wait for
+    // their timers.
     let has_activity = live_nodes().any(|node| node.unsynced > 0)
         || view
             .messages

@@ -83,7 +83,8 @@ pub struct ComparisonMetric {
     pub label: Text,
     /// Whether the value is in seconds rather than a plain number.
     pub is_time: bool,
-    /// The metric's key in a scenario's expectations (`expect`). A `*` is replaced by the first autoscaled service.
+    /// The metric's key in a scenario's expectations (`expect`). A `*` is replaced by the first
+    /// autoscaled service.
     metric: &'static str,
 }
 
@@ -116,7 +117,7 @@ const REPLICAS: &[ComparisonMetric] = &[
 
 impl ComparisonMetric {
     /// Returns the metric's `expect` key for `scenario`.
-/*>>expectation_key*/     pub fn expect_key(&self, scenario: &Scenario) -> String {
+    pub fn expectation_key(&self, scenario: &Scenario) -> String {
         let scaled = scenario.autoscale.as_ref().and_then(|autoscale| autoscale.services.first());
         self.metric.replace('*', scaled.map_or("", |scaled| &scaled.service))
     }
@@ -253,7 +254,7 @@ fn outcome(session: &Session, role: Role) -> Outcome {
     }
     let view = session.view();
     let value = |measure: &ComparisonMetric| {
-        expect::measured_value(&view, session.world(), &measure.expect_key(session.scenario()))
+        expect::measured_value(&view, session.world(), &measure.expectation_key(session.scenario()))
     };
     let values = comparison_metrics(role).iter().map(value).collect();
     let is_small = role == Role::Queue && view.tally.arrived <= JOBS_MAX as u64;

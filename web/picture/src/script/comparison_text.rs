@@ -67,7 +67,8 @@ impl PolicyComparison {
         shortfalls(&totals)[0]
     }
 
-    /// Returns whether `row` has the best value of the metric at `index`, and some other row does not.
+    /// Returns whether `row` has the best value of the metric at `index`, and some other row does
+    /// not.
     pub fn is_best(&self, row: &Row, index: usize) -> bool {
         // The metrics depend on the script's role: the kind of policy that it replaces.
         let text = |value| format_value(&comparison_metrics(self.role)[index], value);
@@ -173,8 +174,11 @@ mod tests {
                 format_value(&comparison_metrics(Role::Queue)[index], row.value(index).unwrap())
             )
         };
-        let rows: Vec<_> =
-            comparison.rows.iter().map(|row| format!("{}, {}", cell(row, 0), cell(row, 1))).collect();
+        let rows: Vec<_> = comparison
+            .rows
+            .iter()
+            .map(|row| format!("{}, {}", cell(row, 0), cell(row, 1)))
+            .collect();
         assert_eq!(
             rows,
             ["5.6 s, 20 s", "10.3 s, *15 s", "5.6 s, 20 s", "*4.5 s, 20 s", "5.1 s, 21 s"]
@@ -264,7 +268,10 @@ mod tests {
         {
             let scenario = sample_scenario(Role::Queue).0.with(&[(path, value)]).unwrap();
             let comparison = finished_comparison(&scenario, Role::Queue, "fn key(task, now) { 1 }");
-            assert!(comparison.rows.iter().all(|row| row.policy != ComparedPolicy::Optimum), "{path}");
+            assert!(
+                comparison.rows.iter().all(|row| row.policy != ComparedPolicy::Optimum),
+                "{path}"
+            );
         }
     }
 }

@@ -84,7 +84,7 @@ pub fn draw_worker_card(
     }
     let gauges_height = model.used_percent.iter().flatten().count() as f64 * 8.0;
     if containers_only {
-        container_list(
+        draw_container_list(
             svg,
             lang,
             model,
@@ -102,7 +102,7 @@ pub fn draw_worker_card(
     let bar_height = (height - 32.0 - footer_height).clamp(8.0, 44.0);
     let top = y + 32.0 + ((height - 32.0 - footer_height - bar_height) / 2.0).max(0.0);
     draw_progress_bars(svg, model, worker, [left, top, inner_width, bar_height], opacity);
-    queue_slots(
+    draw_queue_slots(
         svg,
         lang,
         model,
@@ -112,7 +112,13 @@ pub fn draw_worker_card(
         legend,
     );
     if has_containers {
-        container_boxes(svg, lang, model, [left, y + height - gauges_height - 22.0], inner_width);
+        draw_container_boxes(
+            svg,
+            lang,
+            model,
+            [left, y + height - gauges_height - 22.0],
+            inner_width,
+        );
     }
     draw_gauges(svg, model, [left, y + height - gauges_height - 3.0, inner_width], opacity);
 }
@@ -226,7 +232,7 @@ fn draw_progress_bars(
 }
 
 /// Draws the waiting and blocked tasks, and the free queue slots.
-/*>>draw_queue_slots*/ fn queue_slots(
+fn draw_queue_slots(
     svg: &mut SvgBuilder,
     lang: Lang,
     model: &WorkerModel,
@@ -301,7 +307,7 @@ pub fn draw_waiting_task(
 }
 
 /// Draws a box for each container, styled by its service and status.
-/*>>draw_container_boxes*/ fn container_boxes(
+fn draw_container_boxes(
     svg: &mut SvgBuilder,
     lang: Lang,
     model: &WorkerModel,
@@ -316,13 +322,18 @@ pub fn draw_waiting_task(
         model.container_count.unwrap_or(0).saturating_sub(capacity.min(model.containers.len()));
     if hidden_count > 0 {
         let text = lang.translate_with(Text::MoreTasks, &[&hidden_count.to_string()]);
-        svg.text(x + capacity as f64 * 17.0, y + 10.0, TextStyle::new(11.0, Colour::MutedText), &text);
+        svg.text(
+            x + capacity as f64 * 17.0,
+            y + 10.0,
+            TextStyle::new(11.0, Colour::MutedText),
+            &text,
+        );
     }
 }
 
 /// Draws one line per container with its name, followed by the number of containers that do not
 /// fit.
-/*>>draw_container_list*/ fn container_list(
+fn draw_container_list(
     svg: &mut SvgBuilder,
     lang: Lang,
     model: &WorkerModel,

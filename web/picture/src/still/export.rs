@@ -127,8 +127,9 @@ impl ExportRequest {
             RunLink::decode(&self.run_fragment).map_err(|error| error.to_string())?;
         let link = &mut run_link.link;
         link.tree = BranchTree::single_branch(link.inputs().to_vec());
-        // The fingerprint is a hash of the run at the link's time, but the session opens at the start.
-link.fingerprint = None;
+        // The fingerprint is a hash of the run at the link's time, but the session opens at the
+        // start.
+        link.fingerprint = None;
         let at = std::mem::take(&mut link.at);
         Ok((run_link.open().map_err(|problem| problem.to_string())?.0, at))
     }
@@ -150,7 +151,8 @@ link.fingerprint = None;
     }
 }
 
-/// The number of simulation steps per batch. Task names are collected after each batch, before the simulation discards them.
+/// The number of simulation steps per batch. Task names are collected after each batch, before the
+/// simulation discards them.
 const BATCH_STEPS: u64 = 1_000;
 
 /// Simulates the run up to `at` and returns its data in the format `data`.

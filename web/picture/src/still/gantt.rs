@@ -1,4 +1,5 @@
-//! A static Gantt chart up to the figure's time, with node names and a legend. Each bar is a span: an interval in which a task ran or did I/O.
+//! A static Gantt chart up to the figure's time, with node names and a legend. Each bar is a span:
+//! an interval in which a task ran or did I/O.
 
 use super::legend::{self, Legend, Symbol, add_to_legend};
 use super::text_fit::{plain_text_width, truncate};
@@ -41,7 +42,7 @@ pub fn draw(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 
     let chart = Gantt { scale, rows: &rows, now, known_until: now, caption, wrap_bar: None };
     let mut legend = Legend::new();
     let has_downtime = chart.draw(svg, frame, &spans);
-if has_downtime {
+    if has_downtime {
         add_to_legend(&mut legend, lang, Symbol::Hatched, Text::Crashed);
     }
     for row in &rows {
@@ -50,7 +51,7 @@ if has_downtime {
         svg.text(area.x - 10.0, y, TextStyle::new(12.0, Colour::Text).right_aligned(), &name);
     }
     for span in spans {
-let phase = span.stretch;
+        let phase = span.stretch;
         if span.outcome == Outcome::Lost {
             add_to_legend(
                 &mut legend,

@@ -63,7 +63,8 @@ pub fn draw_message_symbol(
     let (radius, style) = match shape.split(' ').next() {
         Some("request") => (5.0 + extra_radius, Style::fill(colour).with_outline(background, 1.5)),
         Some("heartbeat") => {
-            let colour = if matches!(hue, ColourSource::Term(_)) { colour } else { Colour::StrongLine };
+            let colour =
+                if matches!(hue, ColourSource::Term(_)) { colour } else { Colour::StrongLine };
             (2.5, Style::fill(background).with_outline(colour, 1.2))
         }
         _ if shape.contains("small") => (3.5, Style::fill(background).with_outline(colour, 2.0)),

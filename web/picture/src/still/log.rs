@@ -31,7 +31,12 @@ pub fn draw(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 
     // The consensus protocol's own terminology and way of numbering terms.
     let vocabulary = Vocabulary::from_view(&frame.view, lang);
     let mut legend = Legend::new();
-    svg.text(MARGIN, TOP - 12.0, TextStyle::new(11.0, Colour::MutedText), lang.translate(Text::Node));
+    svg.text(
+        MARGIN,
+        TOP - 12.0,
+        TextStyle::new(11.0, Colour::MutedText),
+        lang.translate(Text::Node),
+    );
     for column in 0..columns {
         let x = MARGIN + NAMES_WIDTH + column as f64 * COLUMN_WIDTH + COLUMN_WIDTH / 2.0;
         svg.text(
@@ -123,7 +128,7 @@ fn draw_cell(
     let opacity = if node.health == Health::Crashed { 0.45 } else { 1.0 };
     match log_cell_at(node, vocabulary, index) {
         // An index without an entry in the middle of a log.
-LogCell::Hole => {
+        LogCell::Hole => {
             svg.circle(x + width / 2.0, y + height / 2.0, 4.0, Style::line(Colour::MutedText, 1.2))
         }
         LogCell::Empty => return false,

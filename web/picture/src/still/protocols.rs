@@ -22,7 +22,9 @@ pub fn draw(svg: &mut SvgBuilder, run: &Frame, lang: Lang, width: f64) -> f64 {
     let column_width = (width - 2.0 * MARGIN - label_width) / frames.len() as f64;
     let left = |index: usize| MARGIN + label_width + index as f64 * column_width;
     let scale = (column_width / RING_BOX_SIZE[0]).min(1.0);
-    for (index, (frame, name)) in frames.iter().zip(protocols::lane_names(frames, lang)).enumerate() {
+    for (index, (frame, name)) in
+        frames.iter().zip(protocols::protocol_names(frames, lang)).enumerate()
+    {
         let status = protocols::availability_cell(frame, lang);
         svg.text(
             left(index),
@@ -78,7 +80,7 @@ pub fn draw(svg: &mut SvgBuilder, run: &Frame, lang: Lang, width: f64) -> f64 {
 
 /// Returns one sentence for each row of the table.
 pub fn describe(frames: &[Frame], lang: Lang) -> Vec<String> {
-    let names = protocols::lane_names(frames, lang);
+    let names = protocols::protocol_names(frames, lang);
     let sentence = |row: Row| {
         let cells =
             names.iter().zip(&row.cells).map(|(name, cell)| format!("{name} {}", cell_text(cell)));
@@ -137,7 +139,8 @@ fn draw_control_plane(svg: &mut SvgBuilder, frame: &Frame, lang: Lang) {
         rects: ring::node_rects(&frame.view.control, area).into_iter().collect(),
         ..StageLayout::default()
     };
-    frame.view
+    frame
+        .view
         .messages
         .iter()
         .for_each(|message| stage::draw_message_in_flight(svg, &frame.view, &layout, message));

@@ -100,7 +100,11 @@ pub fn draw_links_and_centre(
     let lines = [(&status, 6.0), (&committed, 24.0)];
     for (line, dy) in &lines[..if area.width < 260.0 { 1 } else { 2 }] {
         let width = plain_text_width(line, 12.0);
-        svg.rect([x - width / 2.0, y + dy - 2.0, width, 17.0], 6.0, Style::fill(Colour::StageBackground));
+        svg.rect(
+            [x - width / 2.0, y + dy - 2.0, width, 17.0],
+            6.0,
+            Style::fill(Colour::StageBackground),
+        );
         svg.text(x, y + dy + 11.0, TextStyle::new(12.0, Colour::MutedText).centred(), line);
     }
     let width = plain_text_width(&term, 20.0);
@@ -222,7 +226,7 @@ fn draw_node_icon(
         _ => svg.circle(40.0, 40.0, 29.0, body),
     }
     let foreground = if pale { Colour::Text } else { Colour::TextOnTerm };
-    for vote in &model.ballots {
+    for vote in &model.vote_markers {
         let [x, y] = vote_marker_position(vote, index, count);
         match vote.kind {
             "granted" => svg.circle(x, y, 4.2, Style::fill(foreground)),
@@ -259,7 +263,12 @@ fn draw_node_icon(
         });
     }
     if crashed {
-        svg.circle(64.0, 16.0, 10.0, Style::fill(Colour::StageBackground).with_outline(Colour::Bad, 2.0));
+        svg.circle(
+            64.0,
+            16.0,
+            10.0,
+            Style::fill(Colour::StageBackground).with_outline(Colour::Bad, 2.0),
+        );
         legend::draw_cross(svg, [64.0, 16.0], 4.0, 2.4);
     }
 }
@@ -310,7 +319,8 @@ fn draw_node_name(
     svg.text(x, y + 13.5, status_style, status);
 }
 
-/// Draws an unreplicated control plane as a single disc. It is labelled as the ledger (the scheduler's state machine), and shows the number of recorded tasks or ready containers.
+/// Draws an unreplicated control plane as a single disc. It is labelled as the ledger (the
+/// scheduler's state machine), and shows the number of recorded tasks or ready containers.
 pub fn draw_unreplicated(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, rect: Rect) {
     let middle = rect.middle();
     let (count, label) = ring::control_plane_counter(&frame.view);

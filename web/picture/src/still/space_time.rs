@@ -58,7 +58,8 @@ pub fn draw(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 
     };
     // A static picture has no tooltips, so zoom in until the messages can be distinguished.
     let span_indexes = (0..=default_zoom_index(session.trace())).rev();
-    let readable = span_indexes.map(read_window).find(|(_, contents)| contents.lines.len() <= LINES_MAX);
+    let readable =
+        span_indexes.map(read_window).find(|(_, contents)| contents.lines.len() <= LINES_MAX);
     let (window, contents) = readable.unwrap_or_else(|| read_window(0));
     let mut classes = TaskClasses::default();
     classes.update(frame);

@@ -1,7 +1,8 @@
 //! Draws the stage (the diagram of the cluster) at one time: the gateway, the control plane, the
 //! workers, and the messages in flight.
 //!
-//! The live page leaves positions to its style sheet, whereas this module computes them. Tracks (the paths that messages follow), icons and card contents are shared with the page.
+//! The live page leaves positions to its style sheet, whereas this module computes them. Tracks
+//! (the paths that messages follow), icons and card contents are shared with the page.
 
 use super::legend::{self, Legend, Symbol, add_to_legend, draw_class_symbol};
 use super::text_fit::truncate;
@@ -58,7 +59,8 @@ pub fn draw_stage(
     let view = &frame.view;
     let workers: Vec<&WorkerView> =
         view.workers.iter().filter(|worker| worker.health != Health::Removed).collect();
-    // `view.control` lists the replicated control nodes, which are drawn as a ring, and `view.classes` the task classes.
+    // `view.control` lists the replicated control nodes, which are drawn as a ring, and
+    // `view.classes` the task classes.
     let control_only =
         !view.control.is_empty() && view.workers.is_empty() && view.classes.is_empty();
     let mut legend = Legend::new();
@@ -308,7 +310,11 @@ fn draw_clients_and_gateway(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, lay
     let view = &frame.view;
     for class in view.classes.iter().take(CLIENTS_MAX) {
         let Some(rect) = layout.rects.get(&Site::Client(class.id)) else { continue };
-        svg.rect([rect.x, rect.y, rect.width, rect.height], 0.0, Style::fill(Colour::StageBackground));
+        svg.rect(
+            [rect.x, rect.y, rect.width, rect.height],
+            0.0,
+            Style::fill(Colour::StageBackground),
+        );
         draw_class_symbol(svg, class.id.0, [rect.x + 10.0, rect.y + 10.0], 12.0, Style::fill);
         svg.text(
             rect.x + 24.0,

@@ -40,7 +40,7 @@ pub fn transcript(
             sentences.extend(describe_messages(frame, lang));
         }
         // The picture that is specific to the scenario's topic.
-        FigureKind::Subject => sentences.extend(
+        FigureKind::TopicPicture => sentences.extend(
             Picture::of_kind(frame.picture_kind)
                 .into_iter()
                 .flat_map(|picture| (picture.describe)(frame, lang)),

@@ -26,13 +26,13 @@ use switchyard_diagram::svg::{Area, SvgBuilder};
 
 pub const PICTURE: Picture = Picture {
     draw,
-    main: draw_main_part,
+    draw_main_part,
     main_height: super::DEFAULT_MAIN_HEIGHT,
     caption: captions::caption,
     describe: captions::describe,
     // The one scenario setting that the user can adjust from the picture.
-knob: knob::for_scenario,
-    outcome,
+    knob: knob::for_scenario,
+    outcome_metrics: outcome,
 };
 
 fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {

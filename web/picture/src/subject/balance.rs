@@ -23,13 +23,13 @@ use switchyard_diagram::svg::{Area, SvgBuilder};
 
 pub const PICTURE: Picture = Picture {
     draw,
-    main: draw_main_part,
+    draw_main_part,
     main_height: super::DEFAULT_MAIN_HEIGHT,
     caption: captions::caption,
     describe: captions::describe,
     // The control for the scenario's most important setting.
     knob: knob::knob,
-    outcome,
+    outcome_metrics: outcome,
 };
 
 fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {

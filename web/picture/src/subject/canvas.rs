@@ -29,7 +29,8 @@ impl<'a> Canvas<'a> {
         self.area.width < 600.0
     }
 
-    /// Returns whether the canvas is as short as a figure embedded in another page, so that only the picture's main part and its key metric fit.
+    /// Returns whether the canvas is as short as a figure embedded in another page, so that only
+    /// the picture's main part and its key metric fit.
     pub(super) fn is_short(&self) -> bool {
         self.area.height < 340.0
     }
@@ -57,7 +58,7 @@ impl<'a> Canvas<'a> {
     }
 
     /// Translates `text` and fills its placeholders with `values`.
-/*>>translate_with*/     pub(super) fn fill(&self, text: Text, values: &[&str]) -> String {
+    pub(super) fn translate_with(&self, text: Text, values: &[&str]) -> String {
         self.lang.translate_with(text, values)
     }
 }

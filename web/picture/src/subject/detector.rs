@@ -1,6 +1,7 @@
 //! The failure detection picture: which nodes monitor which, what each believes about one focused
 //! worker, and how quickly and how accurately it is declared dead. For a redundant service, whose
-//! spares react to such verdicts, the picture shows its units (machines) and the availability instead.
+//! spares react to such verdicts, the picture shows its units (machines) and the availability
+//! instead.
 
 mod model;
 mod lanes; // Timelines of opinions and verdicts, one row per node.
@@ -30,12 +31,12 @@ use switchyard_diagram::svg::{Area, Colour, SvgBuilder, TextStyle};
 
 pub const PICTURE: Picture = Picture {
     draw,
-    main: draw_main_part,
+    draw_main_part,
     main_height: super::DEFAULT_MAIN_HEIGHT,
     caption: captions::caption,
     describe: captions::describe,
     knob,
-    outcome,
+    outcome_metrics: outcome,
 };
 
 /// Each detector's key, its most important parameter, and preset values for that parameter.

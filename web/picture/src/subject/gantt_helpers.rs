@@ -42,7 +42,8 @@ impl RecentBars {
     pub fn collect(frame: &Frame, nodes: usize, max_count: usize) -> Self {
         let session = frame.session();
         let view = &frame.view;
-        // `span.started` and `view.next` are event sequence numbers: of the span's start, and of the first event after the playhead.
+        // `span.started` and `view.next` are event sequence numbers: of the span's start, and of
+        // the first event after the playhead.
         let started =
             &session.spans()[..session.spans().partition_point(|span| span.started < view.next)];
         let (older, recent) = started.split_at(started.len().saturating_sub(SPANS_LOOK_BACK));
@@ -82,7 +83,8 @@ impl RecentBars {
         (self.from, to.min(frame.view.until).max(Time(self.from.0 + 1)))
     }
 
-    /// Returns the rectangle of `bar` within `lane` (a row of the chart), or `None` if it ends before the axis begins.
+    /// Returns the rectangle of `bar` within `lane` (a row of the chart), or `None` if it ends
+    /// before the axis begins.
     pub fn area(&self, scale: Scale, bar: &Span, lane: Area) -> Option<Area> {
         let end = bar.end.unwrap_or(self.now);
         (end > scale.span.0).then(|| bar_area(scale, lane, (bar.start, end)))

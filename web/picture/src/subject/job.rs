@@ -21,13 +21,13 @@ use switchyard_diagram::svg::{Area, SvgBuilder};
 
 pub const PICTURE: Picture = Picture {
     draw,
-    main: draw_main_part,
+    draw_main_part,
     main_height: super::DEFAULT_MAIN_HEIGHT,
     caption: captions::caption,
     describe: captions::describe,
     // The one scenario setting that the user can adjust from the picture.
-knob: knob::knob,
-    outcome,
+    knob: knob::knob,
+    outcome_metrics: outcome,
 };
 
 fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
@@ -39,8 +39,12 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
         _ => 0.3,
     };
     let (structure_area, chart_area) = match (canvas.area.height < 380.0, canvas.is_narrow()) {
-        (true, false) => area.split_left(area.width * if structure_share > 0.5 { 0.46 } else { 0.34 }, GAP),
-        (_, narrow) => area.split_top(structure_share * area.height, if narrow { 6.0 } else { GAP }),
+        (true, false) => {
+            area.split_left(area.width * if structure_share > 0.5 { 0.46 } else { 0.34 }, GAP)
+        }
+        (_, narrow) => {
+            area.split_top(structure_share * area.height, if narrow { 6.0 } else { GAP })
+        }
     };
     draw_structure(svg, &model, structure_area);
     chart::draw(svg, canvas, &model, chart_area);

@@ -48,7 +48,8 @@ impl KnobChoice {
         }
     }
 
-    /// Returns `scenario` with this value applied. Its expected results (`expect`) and policies to compare (`lanes`) referred to the old value, so they are removed.
+    /// Returns `scenario` with this value applied. Its expected results (`expect`) and policies to
+    /// compare (`lanes`) referred to the old value, so they are removed.
     ///
     /// # Errors
     /// Returns an error if the value is invalid for `scenario`.

@@ -19,16 +19,17 @@ use switchyard::scenario::{ChecksumPolicy, Input, Scenario};
 
 pub const PICTURE: Picture = Picture {
     draw: table::draw,
-    main: table::draw,
+    draw_main_part: table::draw,
     main_height: super::DEFAULT_MAIN_HEIGHT,
     caption: captions::caption,
     describe: captions::describe,
     knob,
     // The metrics by which two finished runs are compared.
-    outcome: control_plane_outcome,
+    outcome_metrics: control_plane_outcome,
 };
 
-/// Returns the picture's knob (its one adjustable setting): that of a disk fault if there is one; otherwise a log repair rule if the scenario gives initial logs; otherwise the snapshot interval.
+/// Returns the picture's knob (its one adjustable setting): that of a disk fault if there is one;
+/// otherwise a log repair rule if the scenario gives initial logs; otherwise the snapshot interval.
 fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let control = scenario.control.as_ref()?;
     let disk_knob =
@@ -111,7 +112,8 @@ fn repair_knob(scenario: &Scenario, control: &ControlPolicy, lang: Lang) -> Opti
         return Some(super::paxos::deliberate_bug_knob(control.key(), bug, lang));
     }
     let control_config = (!scenario.logs.is_empty()).then(|| control.build())?;
-    let ControlPlaneConfig::Replicas { params: AnyParams::Raft(params), .. } = *control_config else {
+    let ControlPlaneConfig::Replicas { params: AnyParams::Raft(params), .. } = *control_config
+    else {
         return None;
     };
     Some(if scenario.script.iter().any(|step| matches!(step.input, Input::Crash(_))) {

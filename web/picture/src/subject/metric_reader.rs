@@ -1,4 +1,5 @@
-//! Reads and formats the metrics of a finished run. Each topic-specific picture selects some of them as the run's outcome.
+//! Reads and formats the metrics of a finished run. Each topic-specific picture selects some of
+//! them as the run's outcome.
 
 use crate::frame::Frame;
 use crate::numbers::{format_duration, format_seconds};
@@ -17,7 +18,8 @@ pub struct MetricReader<'a> {
 }
 
 impl MetricReader<'_> {
-    /// Returns the metric with this `key` in [`RACE_METRICS`], under its label in a race (a side-by-side comparison of policies).
+    /// Returns the metric with this `key` in [`RACE_METRICS`], under its label in a race (a
+    /// side-by-side comparison of policies).
     pub fn by_key(&self, key: &str) -> Option<Metric> {
         self.labelled(metric_label(key)?, key)
     }
@@ -63,7 +65,7 @@ impl MetricReader<'_> {
 /// Returns the outcome of a run that is about the control plane. Safety violations come first.
 pub fn control_plane_outcome(metrics: &MetricReader) -> Vec<Option<Metric>> {
     let view = &metrics.frame.view;
-let safety_violations = view.control_tally.broken;
+    let safety_violations = view.control_tally.broken;
     vec![
         Some((Text::DisksSafetyViolations, safety_violations.to_string())),
         metrics.by_key("disks_down"),

@@ -40,7 +40,7 @@ impl FinalMetrics {
         let reader = MetricReader { frame: final_frame };
         // Each kind of picture selects its own metrics.
         let selected_metrics = match Picture::of_kind(final_frame.picture_kind) {
-            Some(picture) => (picture.outcome)(&reader),
+            Some(picture) => (picture.outcome_metrics)(&reader),
             None => control_plane_outcome(&reader),
         };
         let metrics = selected_metrics.into_iter().flatten().chain([undone]).collect();
@@ -101,9 +101,11 @@ impl FinalMetrics {
         let differences = self.differences(earlier);
         let (label, value) =
             self.comparable_metrics(earlier).next().expect("undone work is always measured");
-        let unchanged_text =
-            || lang.translate_with(Text::MetricUnchanged, &[setting, &format_metric(*label, value)]);
-        let baseline_text = || lang.translate_with(Text::KnobComparedWithBaseline, &[earlier_setting]);
+        let unchanged_text = || {
+            lang.translate_with(Text::MetricUnchanged, &[setting, &format_metric(*label, value)])
+        };
+        let baseline_text =
+            || lang.translate_with(Text::KnobComparedWithBaseline, &[earlier_setting]);
         [
             differences.first().map_or_else(unchanged_text, |first| {
                 describe_change(Text::MetricChanged, setting, first)
@@ -120,7 +122,8 @@ mod tests {
     use super::*;
     use crate::subject::test_support::player;
 
-    /// Returns the comparison after choosing `label` on the knob (the adjustable setting) of the built-in scenario `key`.
+    /// Returns the comparison after choosing `label` on the knob (the adjustable setting) of the
+    /// built-in scenario `key`.
     fn sentences_after_choosing(key: &str, label: &str) -> [String; 2] {
         let mut player = player(key);
         let original = player.frame().session().scenario().clone();

@@ -1,6 +1,9 @@
 //! The picture `packing`: nodes as bins, tasks as blocks to scale, and the processors over time.
 //!
-//! The parts are the queue, the bins, the schedule and a bar for each task class, job, tenant or team. The scenario's [`Topic`] (the scheduling problem that it shows) selects the main part, which is still shown when space is short. Gangs that hold capacity while they wait get their own layout, with only the bins and a card for each gang.
+//! The parts are the queue, the bins, the schedule and a bar for each task class, job, tenant or
+//! team. The scenario's [`Topic`] (the scheduling problem that it shows) selects the main part,
+//! which is still shown when space is short. Gangs that hold capacity while they wait get their own
+//! layout, with only the bins and a card for each gang.
 
 mod model;
 mod bins;
@@ -20,13 +23,13 @@ use switchyard_diagram::svg::{Area, SvgBuilder};
 
 pub const PICTURE: Picture = Picture {
     draw,
-    main,
+    draw_main_part: main,
     main_height: super::DEFAULT_MAIN_HEIGHT,
     caption: captions::caption,
     describe: captions::describe,
     // The UI control that varies the scenario's most important setting.
-knob: knob::for_scenario,
-    outcome,
+    knob: knob::for_scenario,
+    outcome_metrics: outcome,
 };
 
 /// The minimum height at which both the bins and the schedule are legible.
@@ -56,7 +59,7 @@ fn draw_wide(svg: &mut SvgBuilder, model: &Model, area: Area) {
     let shows_bins_and_schedule = area.height >= TALL_HEIGHT_MIN && schedule::is_readable(model);
     let row = if !shows_bins_and_schedule {
         area
-    } else if model.prefers_schedule() {
+    } else if model.is_schedule_main_part() {
         let (above, row) = area.split_top(0.56 * area.height, GAP);
         schedule::draw(svg, model, above);
         row
@@ -67,7 +70,7 @@ fn draw_wide(svg: &mut SvgBuilder, model: &Model, area: Area) {
     };
     let share = if model.is_multi_tenant() { 0.34 } else { 0.25 };
     let (main, side) = row.split_left(row.width - (share * row.width).max(200.0), GAP);
-    draw_main(svg, model, main, !shows_bins_and_schedule && model.prefers_schedule());
+    draw_main(svg, model, main, !shows_bins_and_schedule && model.is_schedule_main_part());
     bars::draw(svg, &bars::build(model), side);
 }
 
@@ -75,12 +78,12 @@ fn draw_narrow(svg: &mut SvgBuilder, model: &Model, canvas: &Canvas) {
     let area = canvas.area;
     let bars = bars::build(model);
     if canvas.is_short() && !model.is_multi_tenant() {
-        return draw_main(svg, model, area, model.prefers_schedule());
+        return draw_main(svg, model, area, model.is_schedule_main_part());
     }
     let row_height = if canvas.is_short() { 18.0 } else { 26.0 };
     let height = (38.0 + row_height * bars.rows.len() as f64).min(0.48 * area.height);
     let (main, below) = area.split_top(area.height - height - 6.0, 6.0);
-    draw_main(svg, model, main, model.prefers_schedule());
+    draw_main(svg, model, main, model.is_schedule_main_part());
     bars::draw(svg, &bars, below);
 }
 

@@ -25,12 +25,12 @@ use switchyard_diagram::svg::SvgBuilder;
 
 pub const PICTURE: Picture = Picture {
     draw,
-    main,
+    draw_main_part: main,
     main_height: super::DEFAULT_MAIN_HEIGHT,
     caption: captions::caption,
     describe: captions::describe,
     knob,
-    outcome,
+    outcome_metrics: outcome,
 };
 
 /// Returns the time at which the latest decree's value was chosen, if it has been.
@@ -68,7 +68,10 @@ fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     canvas.area.height
 }
 
-/// Returns the knob: the setting that the user can vary. If the scenario deliberately breaks a protocol rule, the knob toggles that rule. If the scenario's script starts two proposers and the timeouts are random and too long for a duel, it sets the second proposer's start time. Otherwise it sets the random backoff.
+/// Returns the knob: the setting that the user can vary. If the scenario deliberately breaks a
+/// protocol rule, the knob toggles that rule. If the scenario's script starts two proposers and the
+/// timeouts are random and too long for a duel, it sets the second proposer's start time. Otherwise
+/// it sets the random backoff.
 fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let control = scenario.control.as_ref()?;
     if let Some(bug) = control.injected_bug() {
@@ -129,11 +132,15 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     ))
 }
 
-/// Returns a knob that switches between the correct `protocol` and its variant with the deliberate `bug`.
+/// Returns a knob that switches between the correct `protocol` and its variant with the deliberate
+/// `bug`.
 pub(super) fn deliberate_bug_knob(protocol: &str, bug: &str, lang: Lang) -> Knob {
     Knob::categorical(lang.translate(Text::PaxosKnobRule), bug, &["none", bug], |key| {
-        let label =
-            lang.translate(if key == "none" { Text::PaxosKnobRuleKept } else { Text::PaxosKnobRuleBroken });
+        let label = lang.translate(if key == "none" {
+            Text::PaxosKnobRuleKept
+        } else {
+            Text::PaxosKnobRuleBroken
+        });
         KnobChoice::new(label, &format!("control.{protocol}.mistake"), key)
     })
 }

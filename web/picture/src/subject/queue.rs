@@ -22,13 +22,13 @@ use switchyard_diagram::svg::SvgBuilder;
 
 pub const PICTURE: Picture = Picture {
     draw,
-    main,
+    draw_main_part: main,
     main_height: super::SINGLE_ROW_MAIN_HEIGHT,
     caption: captions::caption,
     describe: captions::describe,
     // The one scenario setting that the user can adjust from the picture.
-knob: knob::knob,
-    outcome,
+    knob: knob::knob,
+    outcome_metrics: outcome,
 };
 
 fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
@@ -54,7 +54,7 @@ fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 fn outcome(metrics: &MetricReader) -> Vec<Option<Metric>> {
     let view = &metrics.frame.view;
     let has_deadlines = view.metrics.all.due > 0;
-let has_priorities = view.queue_policy.key == "priority";
+    let has_priorities = view.queue_policy.key == "priority";
     vec![
         metrics.labelled(Text::MetricMissedDeadlines, "missed").filter(|_| has_deadlines),
         // Priorities can starve a task, which the longest wait shows best.

@@ -1,4 +1,5 @@
-//! Access to the simulation state (`World`) of a displayed frame, to a bounded window of its recent events, and to the faults so far.
+//! Access to the simulation state (`World`) of a displayed frame, to a bounded window of its recent
+//! events, and to the faults so far.
 
 use crate::frame::{Frame, StageSide};
 use crate::text::Text;
@@ -30,7 +31,8 @@ const INPUTS_MAX: usize = 32;
 /// The number of latest faults that are searched for the one that an event ends.
 const FAULT_SEARCH_MAX: usize = 256;
 
-/// Returns the world that `frame` shows. When two branches of a run are compared, each side has its own.
+/// Returns the world that `frame` shows. When two branches of a run are compared, each side has its
+/// own.
 pub fn world_of(frame: &Frame) -> Ref<'_, World> {
     Ref::map(frame.session(), |session| {
         session
@@ -54,7 +56,7 @@ pub fn events_since<'a>(
 /// Returns the time at which the window of readable events begins.
 pub fn window_start(frame: &Frame, trace: &Trace) -> Time {
     let next_seq = frame.view.next.0;
-let first = next_seq.saturating_sub(EVENT_WINDOW).max(trace.first_seq().0);
+    let first = next_seq.saturating_sub(EVENT_WINDOW).max(trace.first_seq().0);
     if first == 0 {
         Time::ZERO
     } else {

@@ -1,4 +1,5 @@
-//! Draws requests as a pipeline: clients, their guards (such as circuit breakers), admission control, the queue and the server, joined by flows whose thickness represents their rate.
+//! Draws requests as a pipeline: clients, their guards (such as circuit breakers), admission
+//! control, the queue and the server, joined by flows whose thickness represents their rate.
 //!
 //! Each tier of a call chain has its own pipeline. Individual requests are drawn only while they
 //! wait.
@@ -25,13 +26,13 @@ use switchyard_diagram::svg::{Area, SvgBuilder, TextStyle};
 
 pub const PICTURE: Picture = Picture {
     draw,
-    main,
+    draw_main_part: main,
     main_height: super::SINGLE_ROW_MAIN_HEIGHT,
     caption: captions::caption,
     describe: captions::describe,
     // The control for the scenario's most important setting.
     knob: knob::knob,
-    outcome,
+    outcome_metrics: outcome,
 };
 
 /// The maximum height of a pipeline that is drawn alone.
@@ -47,7 +48,8 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
         draw_goodput_line(svg, canvas, &model, line);
         area = rest;
     }
-    // A phone screen fits either the pipeline or the chart, and only the chart shows the comparison with the baseline, which is the run from before the user changed a setting.
+    // A phone screen fits either the pipeline or the chart, and only the chart shows the comparison
+    // with the baseline, which is the run from before the user changed a setting.
     if canvas.is_narrow() && canvas.is_short() && canvas.frame.baseline.is_some() {
         charts::draw(svg, canvas, &model, area);
         return canvas.area.height;
@@ -101,7 +103,7 @@ fn draw_goodput_line(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area:
         (x, y),
         small_style(),
         area.right() - x,
-        &canvas.fill(Text::RequestsOfRequested, &[&format_per_second(tier.requested)]),
+        &canvas.translate_with(Text::RequestsOfRequested, &[&format_per_second(tier.requested)]),
     );
 }
 

@@ -33,12 +33,12 @@ use switchyard_diagram::svg::{Area, SvgBuilder};
 
 pub const PICTURE: Picture = Picture {
     draw,
-    main,
+    draw_main_part: main,
     main_height: super::DEFAULT_MAIN_HEIGHT,
     caption: captions::caption,
     describe: captions::describe,
     knob,
-    outcome,
+    outcome_metrics: outcome,
 };
 
 /// Returns the owners of the shards or keys, or `None` if nothing has an owner.
@@ -98,7 +98,9 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 
 /// Draws only the ring or grid of owners, and returns the height used.
 fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
-    let Some(owners) = owners_of(canvas.frame) else { return (balance::PICTURE.main)(svg, canvas) };
+    let Some(owners) = owners_of(canvas.frame) else {
+        return (balance::PICTURE.draw_main_part)(svg, canvas);
+    };
     draw_owners(svg, canvas, &owners, &RecentPicks::from_frame(canvas.frame), canvas.area);
     canvas.area.height
 }

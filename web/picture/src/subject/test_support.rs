@@ -1,4 +1,5 @@
-//! Test support: the invariants of every picture (a topic-specific SVG drawing of a run), and a parsed drawing.
+//! Test support: the invariants of every picture (a topic-specific SVG drawing of a run), and a
+//! parsed drawing.
 
 use super::{Canvas, Picture};
 use crate::frame::Frame;
@@ -146,7 +147,9 @@ pub fn for_each_frame(player: &mut Player, count: u64, mut visit: impl FnMut(&Fr
     }
 }
 
-/// Asserts that the picture is legible at every size and has valid texts and a valid knob (the scenario parameter that the user can adjust), for all built-in scenarios with the picture `kind` and for `others`.
+/// Asserts that the picture is legible at every size and has valid texts and a valid knob (the
+/// scenario parameter that the user can adjust), for all built-in scenarios with the picture `kind`
+/// and for `others`.
 pub fn assert_picture_invariants(kind: PictureKind, others: &[&str]) {
     let keys = builtin::SCENARIOS.iter().map(|(key, _)| *key);
     let keys =

@@ -10,11 +10,12 @@ use crate::ticks;
 use switchyard::clock::Time;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder};
 
-/// Draws the number of waiting tasks over the whole run, on top of the line of the baseline (the run before the user changed a setting). Returns the chart's scale.
+/// Draws the number of waiting tasks over the whole run, on top of the line of the baseline (the
+/// run before the user changed a setting). Returns the chart's scale.
 pub fn draw_chart(svg: &mut SvgBuilder, canvas: &Canvas, title: Text, area: Area) -> Scale {
     let points = |frame: &Frame| -> Vec<_> {
         let series = &frame.view.metrics.series;
-let bucket_micros = series.width.0;
+        let bucket_micros = series.width.0;
         (0..)
             .zip(&series.waiting)
             .map(|(index, mean)| (Time(index * bucket_micros), f64::from(*mean)))

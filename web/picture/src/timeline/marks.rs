@@ -8,14 +8,16 @@ use switchyard::trace::{
     DiskEvent, EventKind, JobEvent, ResilienceEvent, RetirementReason, ScalingEvent,
 };
 
-/// Returns the kind and label of an event's mark, or `None` if it gets no mark. `{0}` in the label is the node's name. The kind `Crash` also covers safety violations, and `Down` stands for any other fault.
+/// Returns the kind and label of an event's mark, or `None` if it gets no mark. `{0}` in the label
+/// is the node's name. The kind `Crash` also covers safety violations, and `Down` stands for any
+/// other fault.
 pub fn for_event(kind: &EventKind) -> Option<(MarkKind, Text)> {
     Some(match kind {
         EventKind::NodeCrashed { .. } | EventKind::ReplicaCrashed { .. } => {
             (Crash, Text::MarkCrashes)
         }
         EventKind::Broken { .. } => (Crash, Text::MarkViolation),
-        EventKind::Resilience(incident) => return for_incident(incident),
+        EventKind::Resilience(incident) => return for_resilience_event(incident),
         EventKind::Disk(DiskEvent::EntryCorrupted { .. } | DiskEvent::ResultsCorrupted { .. }) => {
             (Down, Text::MarkCorrupted)
         }
@@ -52,7 +54,7 @@ pub fn for_event(kind: &EventKind) -> Option<(MarkKind, Text)> {
     })
 }
 
-/*>>for_resilience_event*/ fn for_incident(incident: &ResilienceEvent) -> Option<(MarkKind, Text)> {
+fn for_resilience_event(incident: &ResilienceEvent) -> Option<(MarkKind, Text)> {
     Some(match incident {
         ResilienceEvent::CircuitChanged { state: Circuit::Open, .. } => {
             (Down, Text::MarkBreakerOpens)
@@ -69,13 +71,13 @@ pub fn for_event(kind: &EventKind) -> Option<(MarkKind, Text)> {
         ResilienceEvent::Healed { remedy: Remedy::Withheld { .. }, .. } => return None,
         ResilienceEvent::Healed { .. } => (Change, Text::MarkHealing),
         ResilienceEvent::Reconfigured { .. } => (Change, Text::MarkSetting),
-        ResilienceEvent::Elastic(scaling_event) => return for_adjustment(scaling_event),
+        ResilienceEvent::Elastic(scaling_event) => return for_scaling_event(scaling_event),
         ResilienceEvent::Batch(job_event) => return for_job_event(job_event),
         _ => return None,
     })
 }
 
-/*>>for_scaling_event*/ fn for_adjustment(scaling_event: &ScalingEvent) -> Option<(MarkKind, Text)> {
+fn for_scaling_event(scaling_event: &ScalingEvent) -> Option<(MarkKind, Text)> {
     Some(match scaling_event {
         ScalingEvent::ShardsLost { .. } => (Down, Text::MarkShardsLost),
         ScalingEvent::NodeRetiring { reason: RetirementReason::SpotNotice, .. } => {

@@ -1,4 +1,5 @@
-//! The caption of the stage, the animated picture of the whole cluster. An election is narrated step by step: the timeout, the votes and the new leader.
+//! The caption of the stage, the animated picture of the whole cluster. An election is narrated
+//! step by step: the timeout, the votes and the new leader.
 //!
 //! An event is reported only while it is consistent with the current state. After that, the caption
 //! comes from [`status`].
@@ -178,7 +179,8 @@ pub fn election_caption(frame: &Frame, lang: Lang) -> Option<StageCaption> {
             _ => candidate_caption(frame, lang, node, event),
         },
         _ => {
-            // An event has a milestone if it is a consensus decision with a protocol-independent meaning.
+            // An event has a milestone if it is a consensus decision with a protocol-independent
+            // meaning.
             let last = since()
                 .take_while(|_| frame.leader().is_none())
                 .find(|later| later.kind.milestone().is_some());
@@ -342,7 +344,8 @@ fn leader_silence<'a>(past: impl Iterator<Item = &'a Event>, node: ReplicaId) ->
     let mut campaign_start = None;
     for event in past.filter(|event| event.site == Site::Control(node)) {
         match (&event.kind, event.kind.milestone()) {
-            // A heartbeat without new information produces no consensus event, only a delivery event.
+            // A heartbeat without new information produces no consensus event, only a delivery
+            // event.
             (EventKind::MessageDelivered { what: message, .. }, _)
                 if FROM_LEADERS.contains(message) =>
             {

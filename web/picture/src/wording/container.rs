@@ -32,9 +32,10 @@ pub fn describe_container_event(frame: &Frame, lang: Lang, kind: &EventKind) -> 
             Text::EventContainerPulling,
             &[&node_name(node), &container_name(container), &format_time(due)],
         ),
-        EventKind::ContainerStarted { container, node, restarts: 0 } => {
-            fill_template(Text::EventContainerStarted, &[&container_name(container), &node_name(node)])
-        }
+        EventKind::ContainerStarted { container, node, restarts: 0 } => fill_template(
+            Text::EventContainerStarted,
+            &[&container_name(container), &node_name(node)],
+        ),
         EventKind::ContainerStarted { container, node, restarts } => fill_template(
             Text::EventContainerRestarted,
             &[&container_name(container), &node_name(node), &restarts.to_string()],
@@ -49,12 +50,14 @@ pub fn describe_container_event(frame: &Frame, lang: Lang, kind: &EventKind) -> 
             Text::EventCheckFailed,
             &[&container_name(container), &failures.to_string(), &retries.to_string()],
         ),
-        EventKind::ContainerUnhealthy { container, node } => {
-            fill_template(Text::EventContainerUnhealthy, &[&container_name(container), &node_name(node)])
-        }
-        EventKind::ContainerUnready { container, node } => {
-            fill_template(Text::EventContainerUnready, &[&container_name(container), &node_name(node)])
-        }
+        EventKind::ContainerUnhealthy { container, node } => fill_template(
+            Text::EventContainerUnhealthy,
+            &[&container_name(container), &node_name(node)],
+        ),
+        EventKind::ContainerUnready { container, node } => fill_template(
+            Text::EventContainerUnready,
+            &[&container_name(container), &node_name(node)],
+        ),
         EventKind::ContainerExited { container, node, exit } => {
             let text = match exit {
                 ExitReason::Completed => Text::EventExitCompleted,
@@ -92,33 +95,36 @@ pub fn describe_container_event(frame: &Frame, lang: Lang, kind: &EventKind) -> 
             )
         }
         // The node refused an order from the leader of an outdated term.
-        EventKind::ContainerOrderRefused { container, node, term, current: current_term, .. } => {
-            super::order_refused(
-                frame,
-                lang,
-                node,
-                MessageKind::Order,
-                &container_name(container),
-                [term, current_term],
-            )
-        }
+        EventKind::ContainerOrderRefused {
+            container, node, term, current: current_term, ..
+        } => super::order_refused(
+            frame,
+            lang,
+            node,
+            MessageKind::Order,
+            &container_name(container),
+            [term, current_term],
+        ),
         EventKind::ServiceScaled { service, replicas } => fill_template(
             Text::EventServiceScaled,
             &[&service_name(service), &super::format_replicas(lang, replicas.into())],
         ),
-        EventKind::ServiceUpdated { service, version } => {
-            fill_template(Text::EventServiceUpdated, &[&service_name(service), &version.to_string()])
-        }
-        // A service has settled when all its containers are at `version` and ready or, for a job, completed.
+        EventKind::ServiceUpdated { service, version } => fill_template(
+            Text::EventServiceUpdated,
+            &[&service_name(service), &version.to_string()],
+        ),
+        // A service has settled when all its containers are at `version` and ready or, for a job,
+        // completed.
         EventKind::ServiceSettled { service, version } => {
             let is_job =
                 frame.service(service).is_some_and(|service| service.kind == ServiceKind::Job);
             let text = if is_job { Text::EventServiceCompleted } else { Text::EventServiceSettled };
             fill_template(text, &[&service_name(service), &version.to_string()])
         }
-        EventKind::ServiceFailed { service, failures } => {
-            fill_template(Text::EventServiceFailed, &[&service_name(service), &failures.to_string()])
-        }
+        EventKind::ServiceFailed { service, failures } => fill_template(
+            Text::EventServiceFailed,
+            &[&service_name(service), &failures.to_string()],
+        ),
         EventKind::NodeDraining { node } => fill_template(Text::EventDraining, &[&node_name(node)]),
         EventKind::DrainBlocked { container, node, ready, must_stay: min_ready } => fill_template(
             Text::EventDrainBlocked,
@@ -130,7 +136,9 @@ pub fn describe_container_event(frame: &Frame, lang: Lang, kind: &EventKind) -> 
             ],
         ),
         EventKind::NodeDrained { node } => fill_template(Text::EventDrained, &[&node_name(node)]),
-        EventKind::NodeUncordoned { node } => fill_template(Text::EventUncordoned, &[&node_name(node)]),
+        EventKind::NodeUncordoned { node } => {
+            fill_template(Text::EventUncordoned, &[&node_name(node)])
+        }
         EventKind::ServicesSwitched { up: true } => {
             lang.translate(Text::EventServicesUp).to_owned()
         }

@@ -46,7 +46,8 @@ pub fn brief_explanation(frame: &Frame, lang: Lang, seq: Seq) -> Option<(String,
     });
     let compared = compared.collect::<Vec<_>>().join(" · ");
     let candidate_count = reason.among;
-    let parts = [format!("{}{}", rule.name, candidate_count_suffix(lang, candidate_count)), compared];
+    let parts =
+        [format!("{}{}", rule.name, candidate_count_suffix(lang, candidate_count)), compared];
     let explanation =
         parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(": ");
     Some((decision_title(frame, lang, event), explanation))
@@ -101,7 +102,8 @@ impl ScoreKind {
 }
 
 impl RuleText {
-    /// Describes the policy at `index` in family `F` (queue, balancing or placement policies). `script_label` names the scores if the policy is a script.
+    /// Describes the policy at `index` in family `F` (queue, balancing or placement policies).
+    /// `script_label` names the scores if the policy is a script.
     fn from_policy<F: Family>(lang: Lang, index: u8, script_label: Text) -> Option<Self> {
         let entry = F::entry_at(index.into())?;
         let score_kind = if entry.key == script::KEY {

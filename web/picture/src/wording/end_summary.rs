@@ -21,7 +21,8 @@ const FINDINGS_MAX: usize = 2;
 
 /// Returns the caption that the stage (the animated picture of the run) shows at the end.
 pub fn end_caption(frame: &Frame, lang: Lang) -> StageCaption {
-    // The session's progress describes only the run being played. The frames of runs shown beside it share the session but have their own views.
+    // The session's progress describes only the run being played. The frames of runs shown beside
+    // it share the session but have their own views.
     let unfinished = (frame.side == StageSide::Current)
         .then(|| frame.session().world().progress().unfinished)
         .flatten();
@@ -122,7 +123,10 @@ fn describe_containers(view: &View, lang: Lang) -> Option<String> {
         view.services.iter().filter_map(|service| Some((service.time_to_ready?, &service.name)));
     match ready.max_by(|(left_secs, _), (right_secs, _)| left_secs.total_cmp(right_secs)) {
         Some((time_to_ready, name)) if tally.present == 0 => {
-            Some(lang.translate_with(Text::EndContainersStopped, &[name, &format_seconds(time_to_ready)]))
+            Some(lang.translate_with(
+                Text::EndContainersStopped,
+                &[name, &format_seconds(time_to_ready)],
+            ))
         }
         _ if view.services.is_empty() => None,
         _ => Some(fill_text(

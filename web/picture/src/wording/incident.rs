@@ -11,7 +11,8 @@ use switchyard::heal::{Heal, Remedy};
 use switchyard::policy::Family;
 use switchyard::trace::{ReconfiguredPart, ResilienceEvent, ResilienceMessage, Site};
 
-/// Describes an `incident` that occurred at `site` (a client, gateway or node). Names come from `frame`, a snapshot of the run.
+/// Describes an `incident` that occurred at `site` (a client, gateway or node). Names come from
+/// `frame`, a snapshot of the run.
 pub fn describe_incident(
     frame: &Frame,
     lang: Lang,
@@ -37,7 +38,8 @@ pub fn describe_incident(
         ResilienceEvent::RequestStarted { request, .. } => {
             fill(Text::EventRequest, &[&request, &location])
         }
-        // A guard, which is a client-side policy such as a concurrency limit, holds the request back.
+        // A guard, which is a client-side policy such as a concurrency limit, holds the request
+        // back.
         ResilienceEvent::RequestHeld { request, .. } => fill(Text::EventRequestHeld, &[&request]),
         ResilienceEvent::RequestRetried { request, attempt, hedged } => {
             fill(if hedged { Text::EventHedged } else { Text::EventRetried }, &[&request, &attempt])
@@ -146,7 +148,8 @@ pub fn policy_name_and_source(lang: Lang, incident: ResilienceEvent) -> Option<[
     fn name_and_source<F: Family>(lang: Lang, index: u8) -> Option<[&'static str; 2]> {
         F::entry_at(index.into()).map(|entry| [policy_name::<F>(lang, entry), entry.source])
     }
-    // `guard`, `admit` and `heal` index the tables (families) of guard, admission and healing policies.
+    // `guard`, `admit` and `heal` index the tables (families) of guard, admission and healing
+    // policies.
     match incident {
         ResilienceEvent::RequestHeld { guard, .. }
         | ResilienceEvent::RequestFailed { guard: Some(guard), .. } => {

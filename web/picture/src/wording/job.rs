@@ -6,7 +6,8 @@ use crate::numbers::format_duration;
 use crate::text::{Lang, Text, class_name};
 use switchyard::trace::JobEvent;
 
-/// Describes a batch job `event` that occurred at the site (such as a worker or a control node) named `site_name`.
+/// Describes a batch job `event` that occurred at the site (such as a worker or a control node)
+/// named `site_name`.
 pub(super) fn describe_job_event(
     frame: &Frame,
     lang: Lang,

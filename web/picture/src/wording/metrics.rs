@@ -4,7 +4,8 @@ use crate::numbers::{format_decimal, format_percent, format_seconds, format_trim
 use crate::text::Text;
 use switchyard::race::Unit;
 
-/// The metrics shown by default, as pairs of a key in the simulator's metric table and a label. A label that ends in `Short` is abbreviated.
+/// The metrics shown by default, as pairs of a key in the simulator's metric table and a label. A
+/// label that ends in `Short` is abbreviated.
 pub const DEFAULT_METRICS: [(&str, Text); 9] = [
     ("completed", Text::DoneShort),
     (WAITING_KEY, Text::Waiting),
@@ -67,7 +68,8 @@ pub const BATCH_METRICS: [(&str, Text); 7] = [
 ];
 /// The key of the mean turnaround time, on which a comparison's verdict is based.
 pub const TURNAROUND_MEAN_KEY: &str = "turnaround_mean";
-/// The key of the number of tasks now waiting. The simulator's table lacks it, because that table covers only whole runs.
+/// The key of the number of tasks now waiting. The simulator's table lacks it, because that table
+/// covers only whole runs.
 const WAITING_KEY: &str = "waiting";
 
 /// Returns the label of the metric with this `key`, or `None` if comparisons do not show it.

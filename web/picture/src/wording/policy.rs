@@ -18,12 +18,13 @@ pub fn policy_name_of_input(lang: Lang, input: &Input) -> String {
         Input::SetRetry(policy) => names(lang, &[policy]),
         Input::SetDetect(policy) => names(lang, &[policy]),
         Input::SetStandby(policy) => names(lang, &[policy]),
-        // Client guards (such as circuit breakers), admission control and self-healing each take a list of policies.
+        // Client guards (such as circuit breakers), admission control and self-healing each take a
+        // list of policies.
         Input::SetGuard(stack) => names(lang, &stack.0),
         Input::SetAdmit(stack) => names(lang, &stack.0),
         Input::SetHeal(stack) => names(lang, &stack.0),
         Input::SetClient(client) => {
-let propagates_deadlines = client.propagate;
+            let propagates_deadlines = client.propagate;
             vec![
                 lang.translate(if propagates_deadlines {
                     Text::DeadlinePropagation

@@ -9,7 +9,8 @@ use switchyard::consensus::raft::{
 use switchyard::consensus::{Membership, Refusal, ReplicaSet};
 use switchyard::ids::ReplicaId;
 
-/// Describes the `decision` of the control node `node` and its reason, without a full stop. `frame`, a snapshot of the run, supplies the nodes' names.
+/// Describes the `decision` of the control node `node` and its reason, without a full stop.
+/// `frame`, a snapshot of the run, supplies the nodes' names.
 pub fn describe_raft_decision(
     frame: &Frame,
     lang: Lang,

@@ -5,7 +5,8 @@ use crate::frame::Frame;
 use crate::text::{Lang, Text};
 use switchyard::trace::{RetirementReason, ScaleBasis, ScaleLimit, ScalingEvent};
 
-/// Describes an `adjustment` that occurred at the node or other part of the cluster named `site_name`. `frame` is the displayed state of the run.
+/// Describes an `adjustment` that occurred at the node or other part of the cluster named
+/// `site_name`. `frame` is the displayed state of the run.
 pub(super) fn sentence(
     frame: &Frame,
     lang: Lang,

@@ -1,6 +1,7 @@
 //! Status sentences that are derived only from the current view (a snapshot of the simulation).
 //!
-//! An event stays in the picture's caption for a while, during which the state may change. A status sentence cannot be out of date, so the caption uses it as a fallback.
+//! An event stays in the picture's caption for a while, during which the state may change. A status
+//! sentence cannot be out of date, so the caption uses it as a fallback.
 
 use super::vocabulary::Vocabulary;
 use super::{describe_violation, fill_text, invariant_text};
@@ -10,7 +11,8 @@ use crate::text::{Lang, Text};
 use switchyard::consensus::Role;
 use switchyard::view::{ControlView, Health, View};
 
-/// Returns the leader if it is running, is not stale (superseded by a later leader), and either reaches a majority or leads by lease.
+/// Returns the leader if it is running, is not stale (superseded by a later leader), and either
+/// reaches a majority or leads by lease.
 pub(super) fn effective_leader(frame: &Frame) -> Option<&ControlView> {
     let has_support =
         |leader| reaches_majority(&frame.view, leader) || uses_lease_election(&frame.view);

@@ -1,4 +1,5 @@
-//! The sentence that explains unfinished work. The English version comes from the simulator's library.
+//! The sentence that explains unfinished work. The English version comes from the simulator's
+//! library.
 
 use crate::numbers::format_time;
 use crate::text::{Lang, fill_template};
@@ -13,7 +14,10 @@ pub fn unfinished_sentence(lang: Lang, unfinished: &UnfinishedWork) -> String {
     }
     let english_template = unfinished.cause.words();
     let worker_or_service = &unfinished.subject;
-    let reason = fill_template(chinese(unfinished.cause).unwrap_or(english_template), &[worker_or_service]);
+    let reason = fill_template(
+        chinese_template(unfinished.cause).unwrap_or(english_template),
+        &[worker_or_service],
+    );
     match stuck {
         0 if tasks == 0 => "所有任务都已完成，下一批周期作业在运行结束时刚刚释放。".to_owned(),
         0 => format!("还有 {tasks} 个任务没有完成，最早的在 {since} 到达：{reason}。"),
@@ -26,8 +30,9 @@ pub fn unfinished_sentence(lang: Lang, unfinished: &UnfinishedWork) -> String {
     }
 }
 
-/// Returns the Chinese translation of [`Cause::words`], the clause that says why tasks are unfinished.
-/*>>chinese_template*/ fn chinese(cause: Cause) -> Option<&'static str> {
+/// Returns the Chinese translation of [`Cause::words`], the clause that says why tasks are
+/// unfinished.
+fn chinese_template(cause: Cause) -> Option<&'static str> {
     Some(match cause {
         Cause::NoCommit => "多数节点都在运行，控制平面却提交不了任何条目",
         Cause::Unnoticed => "{0} 已宕机，故障检测器却没有发现",
@@ -71,7 +76,7 @@ mod tests {
     fn every_cause_has_a_translation_with_the_same_placeholder() {
         for cause in Cause::ALL {
             assert_eq!(
-                chinese(*cause).map(|template| template.contains("{0}")),
+                chinese_template(*cause).map(|template| template.contains("{0}")),
                 Some(cause.words().contains("{0}")),
                 "{cause:?}"
             );

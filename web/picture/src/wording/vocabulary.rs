@@ -38,7 +38,8 @@ impl Vocabulary {
     /// Returns the vocabulary of the run's protocol in `lang`.
     pub fn from_view(view: &View, lang: Lang) -> Self {
         let has_own_terminology = view.control.first().is_some_and(|node| node.details.is_some());
-        // `rosetta` is the protocol's column in a comparison table. It begins with the words for a term, a leader and a follower.
+        // `rosetta` is the protocol's column in a comparison table. It begins with the words for a
+        // term, a leader and a follower.
         let terminology =
             protocol_profile(view).filter(|_| has_own_terminology).map(|profile| &profile.rosetta);
         let period = terminology.map(|&[term_word, ..]| term_word);
@@ -66,7 +67,8 @@ impl Vocabulary {
         self.fill(text, &[])
     }
 
-    /// Fills a template like [`Lang::translate_with`], using the protocol's word for "term". The `values` are not reworded.
+    /// Fills a template like [`Lang::translate_with`], using the protocol's word for "term". The
+    /// `values` are not reworded.
     pub fn fill(self, text: Text, values: &[&str]) -> String {
         fill_template(&self.substitute_term_word(self.lang.translate(text)), values)
     }
@@ -88,7 +90,8 @@ impl Vocabulary {
         }
     }
 
-    /// Returns the label for the current role or phase (`details.part`) of the control-plane replica `node`.
+    /// Returns the label for the current role or phase (`details.part`) of the control-plane
+    /// replica `node`.
     pub fn role_label(self, node: &ControlView) -> &'static str {
         match &node.details {
             _ if node.stale => self.lang.translate(Text::StaleLeader),
@@ -118,23 +121,27 @@ pub fn format_datum(frame: &Frame, lang: Lang, datum: &Datum) -> String {
     }
 }
 
-/// Describes a `decision` that the control node `node` recorded, and its reason, without a full stop.
+/// Describes a `decision` that the control node `node` recorded, and its reason, without a full
+/// stop.
 pub fn describe_protocol_decision(
     frame: &Frame,
     lang: Lang,
     node: ReplicaId,
     decision: &AnyNote,
 ) -> String {
-    let template =
-        frame.view.protocol.and_then(|protocol| reason_template(lang, protocol.key, decision.key()));
+    let template = frame
+        .view
+        .protocol
+        .and_then(|protocol| reason_template(lang, protocol.key, decision.key()));
     let fields = decision.fields().into_iter().chain([("node", node.into())]);
     fields.fold(template.unwrap_or_default().to_owned(), |sentence, (name, value)| {
         sentence.replace(&format!("{{{name}}}"), &format_datum(frame, lang, &value))
     })
 }
 
-/// Returns the "What if ...?" question that describes the run's mistake (a protocol rule that it deliberately breaks), if any.
-/*>>injected_bug_description*/ pub fn broken_rule_question(view: &View, lang: Lang) -> Option<&'static str> {
+/// Returns the "What if ...?" question that describes the run's mistake (a protocol rule that it
+/// deliberately breaks), if any.
+pub fn injected_bug_description(view: &View, lang: Lang) -> Option<&'static str> {
     question_for_rule(view, lang, view.protocol?.mistake?)
 }
 
@@ -179,7 +186,7 @@ mod tests {
             let frame = player.frame();
             let next_event_seq = frame.view.next;
             for lang in [Lang::En, Lang::Zh] {
-                assert!(broken_rule_question(&frame.view, lang).is_some());
+                assert!(injected_bug_description(&frame.view, lang).is_some());
                 for description in
                     frame.trace().until(next_event_seq).map(|event| sentence(&frame, lang, event))
                 {

@@ -1,6 +1,7 @@
 //! Questions about a Kubernetes cluster, and their answers.
 //!
-//! Unlike the web worker's other jobs, these leave state in it: the loaded cluster. The page asks one question at a time.
+//! Unlike the web worker's other jobs, these leave state in it: the loaded cluster. The page asks
+//! one question at a time.
 
 use serde::{Deserialize, Serialize};
 use switchyard::cluster::{
@@ -18,19 +19,19 @@ pub enum ClusterQuestion {
     /// Loads the cluster from the files sent with the request.
     ReadFiles,
     /// Asks why the named pod is pending.
-/*>>WhyPending*/     Why(String),
+    Why(String),
     /// Asks for the consequences of a change.
     WhatIf(Change),
     /// Asks how many more pods of the named workload fit.
-/*>>CapacityForWorkload*/     FitsLike(String),
+    FitsLike(String),
     /// Asks how many copies of the pod in the given manifest fit.
-/*>>CapacityForManifest*/     Fits(String),
+    Fits(String),
     /// Asks which nodes can be emptied.
     Repack,
     /// Asks for the URL fragment of a link to the cluster.
     Link(NameHandling),
     /// Asks for the cluster as the text of a file.
-/*>>ExportFile*/     List(NameHandling),
+    List(NameHandling),
 }
 
 /// The worker's answer to a [`ClusterQuestion`].
@@ -39,17 +40,17 @@ pub enum ClusterAnswer {
     /// An overview of the cluster that was loaded.
     Read(Overview),
     /// The explanation of why a pod is pending.
-/*>>WhyPending*/     Why(Box<Explanation>),
+    Why(Box<Explanation>),
     /// The consequences of a change.
     WhatIf(WhatIf),
     /// The number of additional pods that fit.
-/*>>Capacity*/     Fits(CapacityReport),
+    Fits(CapacityReport),
     /// The nodes that can be emptied.
     Repack(Repack),
     /// The URL fragment, or `None` if the cluster is too large for a link.
     Link(Option<String>),
     /// The cluster as the text of a file.
-/*>>ExportFile*/     List(String),
+    List(String),
     /// The reason why the question could not be answered.
     Refused(QueryFailure),
 }

@@ -5,7 +5,7 @@
 
 use crate::library::{ImportedConfig, OpenError, OpenResult};
 use serde::{Deserialize, Serialize};
-use switchyard::scenario::{Additions, RunConfig, Scenario, TaskSpec, from_text};
+use switchyard::scenario::{AddedScenarioKeys, RunConfig, Scenario, TaskSpec, from_text};
 
 #[derive(Serialize, Deserialize)]
 struct EncodedContents {
@@ -14,7 +14,7 @@ struct EncodedContents {
     /// The listed tasks of each workload source.
     tasks: Vec<Vec<TaskSpec>>,
     /// The scenario keys that `Scenario` has no field for.
-    additions: Additions,
+    additions: AddedScenarioKeys,
     /// Notes on the parts of the file that the import left out.
     ignored: Vec<String>,
 }

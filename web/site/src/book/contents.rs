@@ -3,7 +3,8 @@
 use crate::learn::element::escape_xml;
 use mdbook_driver::book::{BookItem, Chapter};
 
-/// The link to the single-page print version. `[[print]]` is a placeholder for its translated label.
+/// The link to the single-page print version. `[[print]]` is a placeholder for its translated
+/// label.
 pub const PRINT_LINK: &str = "<a class=\"print\" href=\"print.html\">[[print]]</a>";
 
 /// Returns the chapters as an HTML list of links. Only the branch that contains the current page,

@@ -2,7 +2,10 @@
 
 use crate::learn::figure;
 
-/// Returns `page` prepared for print. A figure has variants (steps, or values of a setting) that the reader switches between. It keeps only the wide image of the first, since they cannot be switched on paper. Links to the playground (the interactive simulator) are removed, as they are the largest part of a page.
+/// Returns `page` prepared for print. A figure has variants (steps, or values of a setting) that
+/// the reader switches between. It keeps only the wide image of the first, since they cannot be
+/// switched on paper. Links to the playground (the interactive simulator) are removed, as they are
+/// the largest part of a page.
 pub fn prepare_for_print(page: &str) -> String {
     let page = strip_elements(page, "div", "class=\"still narrow\"");
     let page = strip_elements(&page, "p", "class=\"open\"");

@@ -1,4 +1,5 @@
-//! Extracts the text of every section of a book (a set of lesson or documentation pages) for the site search.
+//! Extracts the text of every section of a book (a set of lesson or documentation pages) for the
+//! site search.
 //!
 //! `static/header/search.js` loads this data when the search opens and matches the query as it is
 //! typed. There is no inverted index: a language's text is about 100 kB compressed, and substring

@@ -1,4 +1,5 @@
-//! The cards of the site's gallery, topic by topic. Each opens a scenario in the playground (the simulator's page) or an experiment in the laboratory (the checkers' page).
+//! The cards of the site's gallery, topic by topic. Each opens a scenario in the playground (the
+//! simulator's page) or an experiment in the laboratory (the checkers' page).
 
 use super::related::{Link, RelatedPages};
 use super::thumbnail;

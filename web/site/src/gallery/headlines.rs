@@ -1,4 +1,5 @@
-//! The headlines that the playground (the simulator's page) shows for built-in scenarios while its wasm module loads. `static/loader/waiting.js` reads them.
+//! The headlines that the playground (the simulator's page) shows for built-in scenarios while its
+//! wasm module loads. `static/loader/waiting.js` reads them.
 
 use anyhow::{Context as _, Error, Result};
 use std::collections::BTreeMap;
@@ -16,7 +17,8 @@ pub fn by_scenario_key(lang: Lang) -> Result<BTreeMap<&'static str, Vec<&'static
         let headline =
             scenario_headline(lang, key).with_context(|| format!("{key} has no headline"))?;
         let view = World::from_config(&config).map_err(Error::msg)?.view();
-        // The cluster's control nodes are shown unless the scenario has a picture of its own topic, or compares consensus protocols.
+        // The cluster's control nodes are shown unless the scenario has a picture of its own topic,
+        // or compares consensus protocols.
         let shows_control_nodes = view.control.len() > 1
             && Picture::for_scenario(&config.scenario).is_none()
             && settings_from_protocols(&config.scenario).is_empty();

@@ -41,7 +41,9 @@ impl RelatedPages {
         Ok(Self { lang, lessons: Lessons::read(lang)?, policies: all_policies(lang), defaults })
     }
 
-    /// Returns links to a lesson and to the reference page of the scenario's main policy. Prefers the lesson that runs the scenario most often, then one that uses the policy, then one that draws its runs with the same kind of picture.
+    /// Returns links to a lesson and to the reference page of the scenario's main policy. Prefers
+    /// the lesson that runs the scenario most often, then one that uses the policy, then one that
+    /// draws its runs with the same kind of picture.
     pub fn for_scenario(&self, key: &str) -> Result<Vec<Link>> {
         let scenario = builtin::config(key).context("a built-in scenario")?.scenario;
         let policy = self.main_policy(key, &scenario)?;

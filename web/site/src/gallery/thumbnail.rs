@@ -18,7 +18,7 @@ use switchyard_places::SiteSection;
 /// Drawing width of a scenario's picture, in CSS pixels.
 const WIDTH: u32 = 760;
 /// Drawing width of the whole cluster, which needs two columns of workers, in CSS pixels.
-/*>>CLUSTER_WIDTH*/ const STAGE_WIDTH: u32 = 960;
+const CLUSTER_WIDTH: u32 = 960;
 /// Drawing width of the diagrams in the laboratory (the page for experiments), in CSS pixels.
 const DIAGRAM_WIDTH: u32 = 480;
 /// Number of threads that draw thumbnails.
@@ -97,11 +97,12 @@ fn crop(svg: &str, style: &str) -> Option<String> {
 
 fn draw_scenario(config: RunConfig) -> Result<[String; 2]> {
     let at = representative_time(&config)?;
-    let width = if Picture::for_scenario(&config.scenario).is_some() { WIDTH } else { STAGE_WIDTH };
+    let width =
+        if Picture::for_scenario(&config.scenario).is_some() { WIDTH } else { CLUSTER_WIDTH };
     let mut player = Player::new(config).map_err(Error::msg)?;
     let request = |lang| FigureOptions {
         // The picture for the scenario's topic, or else the whole cluster.
-        kind: FigureKind::Subject,
+        kind: FigureKind::TopicPicture,
         lang,
         width,
         caption: false,

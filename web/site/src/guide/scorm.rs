@@ -1,4 +1,5 @@
-//! The form that makes a SCORM package, which a learning management system can import. It lists the lessons; `static/scorm/form.js` does the rest.
+//! The form that makes a SCORM package, which a learning management system can import. It lists the
+//! lessons; `static/scorm/form.js` does the rest.
 
 use crate::book::read_chapters;
 use crate::learn::{self, element::escape_xml};

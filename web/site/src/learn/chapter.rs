@@ -1,4 +1,5 @@
-//! Expands the figures, questions, exercises and markers in a lesson chapter's Markdown. A marker, `{{...}}`, inserts a number measured in a simulation run.
+//! Expands the figures, questions, exercises and markers in a lesson chapter's Markdown. A marker,
+//! `{{...}}`, inserts a number measured in a simulation run.
 
 use super::element::{Element, replace_blocks, replace_elements};
 use super::exercise::ExerciseSpec;
@@ -17,7 +18,9 @@ pub const FIGURE_TAG: &str = "switchyard-figure";
 /// controls from those of other figures.
 type FigureRenderer = fn(&Element<'_>, &str, &RunCache, Lang) -> Result<String>;
 
-/// The figure tags and their renderers: an embedded simulation, a chart of results against formulas (`curve`), and a history of operations. [`FIGURE_TAG`] comes first, because the others may emit that tag.
+/// The figure tags and their renderers: an embedded simulation, a chart of results against formulas
+/// (`curve`), and a history of operations. [`FIGURE_TAG`] comes first, because the others may emit
+/// that tag.
 pub const FIGURE_RENDERERS: &[(&str, FigureRenderer)] = &[
     (FIGURE_TAG, figure::html),
     (curve::TAG_NAME, |element, _, runs, lang| curve::html(element, runs, lang)),

@@ -2,14 +2,14 @@
 //!
 //! `<curve-figure scenario="single-queue" knob="PATH" values="a | b" x="0.5 | 0.8"
 //! y="all.turnaround.mean" formula="1/(1-x)" names="measured | M/M/1" x-label="Load" x-format="%"
-//! y-label="Seconds">Caption.</curve-figure>` runs the scenario for each value of the setting at `PATH`, and for each
-//! setting in `lines`. With `knob="@"` the values are simulated times. Formulas alone are drawn
-//! over `range`.
+//! y-label="Seconds">Caption.</curve-figure>` runs the scenario for each value of the setting at
+//! `PATH`, and for each setting in `lines`. With `knob="@"` the values are simulated times.
+//! Formulas alone are drawn over `range`.
 
 mod chart;
 
 use super::element::Element;
-use super::figure::{PHONE_WIDTH, WIDE_WIDTH, responsive_stills, split_list, wrap_in_figure};
+use super::figure::{PHONE_WIDTH, WIDE_WIDTH, responsive_images, split_list, wrap_in_figure};
 use super::marker::parse_overrides;
 use super::run_cache::{RunCache, RunSpec, parse_time};
 use anyhow::{Context as _, Result, anyhow, ensure};
@@ -37,7 +37,7 @@ pub fn html(element: &Element<'_>, runs: &RunCache, lang: Lang) -> Result<String
     Ok(wrap_in_figure(
         element,
         "",
-        &responsive_stills([WIDE_WIDTH, PHONE_WIDTH].map(|width| chart.draw(width, lang))),
+        &responsive_images([WIDE_WIDTH, PHONE_WIDTH].map(|width| chart.draw(width, lang))),
         lang,
     ))
 }

@@ -26,7 +26,8 @@ fn load_assignment(key: &str) -> Result<Assignment> {
     Assignment::parse(&text).map_err(Error::msg)
 }
 
-/// Replays the exercise of a lesson with its scripted solution, and with no input. For a puzzle (an exercise that is solved by choosing options), evaluates every combination instead.
+/// Replays the exercise of a lesson with its scripted solution, and with no input. For a puzzle (an
+/// exercise that is solved by choosing options), evaluates every combination instead.
 ///
 /// # Errors
 /// Returns an error if the exercise is incomplete, its solution does not solve it, or doing nothing
@@ -86,7 +87,8 @@ impl ExerciseSpec {
     }
 }
 
-/// Returns an exercise's HTML section: a figure that shows `task` until started and then the pictures named in `views`, a link to `page`, and a slot for the completion code.
+/// Returns an exercise's HTML section: a figure that shows `task` until started and then the
+/// pictures named in `views`, a link to `page`, and a slot for the completion code.
 pub(super) fn exercise_box(key: &str, views: &str, task: &str, page: &str, lang: Lang) -> String {
     format!(
         "<section class=\"exercise\" id=\"exercise\" data-exercise=\"{key}\"><p class=\"kind\">{}</p>\

@@ -65,7 +65,7 @@ pub fn render_stills(
     let mut out = String::new();
     for view in views.split_whitespace() {
         // The funnel shows how filters and scores narrow down the nodes for a placement.
-if view == "funnel" {
+        if view == "funnel" {
             player.seek(at);
             out += &funnel::html(&player.frame(), lang);
             continue;
@@ -73,13 +73,13 @@ if view == "funnel" {
         let kind = match view {
             "resilience" => Some(FigureKind::Charts),
             // The picture of the scenario's topic.
-"main" => Some(FigureKind::Subject),
+            "main" => Some(FigureKind::TopicPicture),
             _ => FigureKind::ALL.into_iter().find(|kind| kind.key() == view),
         };
         let kind = kind.with_context(|| format!("there is no view {view:?}"))?;
         let main_only = view == "main";
-        let narrow = if kind == FigureKind::Subject { PHONE_WIDTH } else { NARROW_WIDTH };
-        out += &responsive_stills([wide_width, narrow].map(|width| {
+        let narrow = if kind == FigureKind::TopicPicture { PHONE_WIDTH } else { NARROW_WIDTH };
+        out += &responsive_images([wide_width, narrow].map(|width| {
             draw(
                 player,
                 at,
@@ -98,13 +98,14 @@ if view == "funnel" {
 }
 
 /// Wraps a wide and a narrow image, of which the style sheet shows one.
-/*>>responsive_images*/ pub(super) fn responsive_stills([wide, narrow]: [String; 2]) -> String {
+pub(super) fn responsive_images([wide, narrow]: [String; 2]) -> String {
     // A blank line would end the HTML in Markdown.
     format!("<div class=\"still broad\">{wide}</div><div class=\"still narrow\">{narrow}</div>")
         .replace('\n', " ")
 }
 
-/// Converts view names to those of the interactive figure, which shows the stage (the animated picture of the run) and one panel. The funnel is omitted, as it is displayed separately.
+/// Converts view names to those of the interactive figure, which shows the stage (the animated
+/// picture of the run) and one panel. The funnel is omitted, as it is displayed separately.
 pub(super) fn interactive_view_names(views: &str) -> String {
     let views = views.split_whitespace().filter(|view| *view != "funnel");
     views.map(|view| if view == "charts" { "metrics" } else { view }).collect::<Vec<_>>().join(" ")

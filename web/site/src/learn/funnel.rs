@@ -37,7 +37,8 @@ fn stages(funnel: &FunnelView, lang: Lang) -> String {
             "<li><span>{name}</span><span aria-hidden=\"true\"><svg viewBox=\"0 0 100 1\" preserveAspectRatio=\"none\"><rect x=\"{margin}\" width=\"{width}\" height=\"1\"/></svg></span><b>{remaining}</b><small>{rejected}</small></li>"
         )
     };
-    // Each stage is one filter: `out` counts the nodes that it rejected, and `left` those that remain.
+    // Each stage is one filter: `out` counts the nodes that it rejected, and `left` those that
+    // remain.
     let remaining = funnel.stages.last().map_or(examined_count, |stage| stage.left);
     let filters = funnel.stages.iter().filter(|stage| stage.out > 0);
     let filters: String =

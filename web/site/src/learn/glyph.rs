@@ -1,6 +1,7 @@
 //! Inline versions of the figures' symbols for use in prose, written as `{{glyph leader}}`.
 //!
-//! The shapes match the simulator's stage (its animated picture of the cluster) and its legend. The classes in `book.css` give them the same colour variables.
+//! The shapes match the simulator's stage (its animated picture of the cluster) and its legend. The
+//! classes in `book.css` give them the same colour variables.
 
 use anyhow::{Result, bail};
 

@@ -1,11 +1,12 @@
-//! Lesson figures on consistency: a history of operations as bars, or a run as a space-time diagram, with the consistency checker's verdict.
+//! Lesson figures on consistency: a history of operations as bars, or a run as a space-time
+//! diagram, with the consistency checker's verdict.
 //!
 //! `<history-figure history="stale" consistency="linearizable | sequential" holds="no | yes"
-//! label="Model" names="a | b"> Caption.</history-figure>` draws a case (a history or an experiment) once for each name, or once
-//! where there are none. `history`, `values`, `consistency` and `holds` have one value for all
-//! names, or one for each. `holds` lists the claims that the prose relies on: a case that violates
-//! one stops the build. `view="messages"` draws the messages of a store, and with `steps="yes"` the
-//! page's script steps through the picture.
+//! label="Model" names="a | b"> Caption.</history-figure>` draws a case (a history or an
+//! experiment) once for each name, or once where there are none. `history`, `values`, `consistency`
+//! and `holds` have one value for all names, or one for each. `holds` lists the claims that the
+//! prose relies on: a case that violates one stops the build. `view="messages"` draws the messages
+//! of a store, and with `steps="yes"` the page's script steps through the picture.
 
 mod case;
 mod clocks;

@@ -1,4 +1,5 @@
-//! The translated labels of the lessons' figures, questions and exercises, and the display names of parameter values.
+//! The translated labels of the lessons' figures, questions and exercises, and the display names of
+//! parameter values.
 
 use super::marker::format_value;
 use super::run_cache::parse_time;

@@ -16,7 +16,8 @@ use switchyard_picture::text::Lang;
 const FIGURE_PLACEHOLDER: &str = "\u{e002}";
 /// The figure attributes that hold prose and so differ between languages.
 const TRANSLATED_ATTRIBUTES: [&str; 6] = ["says", "names", "label", "labels", "x-label", "y-label"];
-/// The largest integer allowed in prose without a `{{...}}` marker, which inserts a computed number.
+/// The largest integer allowed in prose without a `{{...}}` marker, which inserts a computed
+/// number.
 const COUNT_MAX: u32 = 20;
 /// The number by which China's graduate entrance exam in computer science is known. It needs no
 /// marker.
@@ -109,7 +110,8 @@ impl LessonStructure {
         let numeric_markers = marker::find_all(&text)
             .into_iter()
             .filter(|marker| !marker.starts_with("ink ") && !marker.starts_with("glyph "));
-        let mut shared: Vec<_> = numeric_markers.map(|marker| format!("{{{{{marker}}}}}")).collect();
+        let mut shared: Vec<_> =
+            numeric_markers.map(|marker| format!("{{{{{marker}}}}}")).collect();
         let mut figures = 0;
         let mut controls = 0;
         let mut questions = Vec::new();
@@ -150,7 +152,9 @@ impl LessonStructure {
             } = Prediction::parse(block)?;
             let criteria: Vec<_> =
                 choices.iter().map(|choice| [&choice.claims, &choice.values]).collect();
-            shared.push(format!("the prediction {id} {history} {preview_values:?} {values} {criteria:?}"));
+            shared.push(format!(
+                "the prediction {id} {history} {preview_values:?} {values} {criteria:?}"
+            ));
             questions.push((id, choices.len()));
             figure_text += &format!("{prompt}\n{explanation}\n");
             Ok(FIGURE_PLACEHOLDER.to_owned())

@@ -174,8 +174,9 @@ impl Question {
         let mut session = Session::from_config(config)?;
         session.seek(parse_time(&self.at)?);
         // A choice that already holds would not be a prediction.
-        let holds =
-            conditions.iter().any(|condition| condition.holds(session.world(), EventCategories::default()));
+        let holds = conditions
+            .iter()
+            .any(|condition| condition.holds(session.world(), EventCategories::default()));
         ensure!(!holds, "a choice is true at {} already", session.now());
         match session.advance_until(session.until(), u64::MAX, &mut Watch::new(conditions)) {
             AdvanceOutcome::Stopped(hit) => Ok((session, hit)),
@@ -213,7 +214,8 @@ impl Question {
             format!("<li><time>{}</time> {sentence}{compared}</li>", format_time(event.at))
         };
         let mut reasons: String = listed_events.values().map(line).collect();
-        // The picture is the diagram of the scenario's topic. Its caption describes the current state.
+        // The picture is the diagram of the scenario's topic. Its caption describes the current
+        // state.
         if let Some(picture) = Picture::of_kind(frame.picture_kind) {
             let state = escape_xml(&(picture.caption)(&frame, lang).text);
             reasons +=
@@ -263,7 +265,8 @@ impl Question {
         })
     }
 
-    /// Returns a URL of the playground (the interactive simulator) that starts at the question's time and plays until the answer.
+    /// Returns a URL of the playground (the interactive simulator) that starts at the question's
+    /// time and plays until the answer.
     fn playback_address(&self, session: &Session, solution: &Solution) -> String {
         let mut run_link = RunLink::from_session(session);
         if let Some(at) = solution.at {

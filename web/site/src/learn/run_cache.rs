@@ -23,7 +23,8 @@ pub struct RunSpec {
     pub at: Option<Time>,
 }
 
-/// A loader for the scenarios of a book (a collection of lessons) that caches the worlds (simulation states) it has run.
+/// A loader for the scenarios of a book (a collection of lessons) that caches the worlds
+/// (simulation states) it has run.
 pub struct RunCache {
     folder: PathBuf,
     worlds: RefCell<BTreeMap<RunSpec, World>>,
@@ -46,7 +47,7 @@ impl RunCache {
     ///
     /// # Errors
     /// Returns an error if the folder cannot be read.
-/*>>local_scenario_names*/     pub fn local_names(&self) -> Result<Vec<String>> {
+    pub fn local_scenario_names(&self) -> Result<Vec<String>> {
         // A book that uses only built-in scenarios has no folder.
         if !self.folder.is_dir() {
             return Ok(Vec::new());
@@ -141,7 +142,8 @@ impl RunCache {
         })
     }
 
-    /// Runs the scenario `name` and evaluates its claims: the expected metric values under its `expect` key.
+    /// Runs the scenario `name` and evaluates its claims: the expected metric values under its
+    /// `expect` key.
     ///
     /// # Errors
     /// Returns an error if the scenario cannot be run.

@@ -38,7 +38,7 @@ pub fn best_examples_by_field(runs: &RunCache) -> Result<BTreeMap<String, Exampl
         .iter()
         .map(|&(key, text)| (key.to_owned(), key.to_owned(), text.to_owned()));
     let mut scenarios: Vec<_> = built_in.collect();
-    for name in runs.local_names()? {
+    for name in runs.local_scenario_names()? {
         let text = read_static(&format!("manual/scenarios/{name}.yaml"))?;
         let config = RunConfig::parse(&text).with_context(|| name.clone())?;
         scenarios.push((name, RunLink::from_config(config).encode(), text));

@@ -146,7 +146,8 @@ impl FieldPageWriter {
         Ok(if items.is_empty() { items } else { format!("<ul class=\"values\">{items}</ul>") })
     }
 
-    /// Renders the policies of a family (such as all balancers), each with its default parameters and a link to its reference page.
+    /// Renders the policies of a family (such as all balancers), each with its default parameters
+    /// and a link to its reference page.
     fn policies(&self, family: &str) -> String {
         let intro = self.lang.pick("A policy's key alone, or a map from the key to parameters. The examples show every parameter with its default; \
             the policy's page explains them.",

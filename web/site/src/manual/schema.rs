@@ -84,7 +84,8 @@ pub fn alternatives(schema: &Value) -> impl Iterator<Item = &Value> {
     ["oneOf", "anyOf"].into_iter().filter_map(|keyword| schema[keyword].as_array()).flatten()
 }
 
-/// Returns the policy family, such as `queue`, if the type `key` selects a policy. Policy parameters are documented in the policy reference.
+/// Returns the policy family, such as `queue`, if the type `key` selects a policy. Policy
+/// parameters are documented in the policy reference.
 pub fn policy_family(key: &str) -> Option<&str> {
     key.strip_suffix("_policy")
 }

@@ -1,4 +1,5 @@
-//! The type of a field in the scenario's JSON Schema in words, with links to the manual's sections on other types.
+//! The type of a field in the scenario's JSON Schema in words, with links to the manual's sections
+//! on other types.
 
 use super::schema::{
     alternatives, description, find_type_section, policy_family, referenced_type, type_schema,
@@ -29,7 +30,8 @@ fn collect_forms(schema: &Value, lang: Lang, forms: &mut Vec<String>) {
     alternatives(schema).for_each(|form| collect_forms(form, lang, forms));
 }
 
-/// Returns the display name of type `key`. A policy's type is named after its family, such as `queue`.
+/// Returns the display name of type `key`. A policy's type is named after its family, such as
+/// `queue`.
 pub fn type_display_name(key: &str, lang: Lang) -> String {
     policy_family(key).map_or_else(
         || key.to_owned(),

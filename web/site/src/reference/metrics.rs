@@ -1,4 +1,5 @@
-//! Display names and formatting for the metrics that scenarios make claims about (the expected ranges under `expect`).
+//! Display names and formatting for the metrics that scenarios make claims about (the expected
+//! ranges under `expect`).
 
 use crate::book::Translation;
 use switchyard::scenario::Bounds;

@@ -1,4 +1,6 @@
-//! Generates the Markdown of a policy's reference page and the table of a policy family (such as the load balancers). Figures, which are embedded runs, are expanded later when the book is rendered.
+//! Generates the Markdown of a policy's reference page and the table of a policy family (such as
+//! the load balancers). Figures, which are embedded runs, are expanded later when the book is
+//! rendered.
 
 use super::lessons::Lessons;
 use super::metrics::{bounds_text, metric_name, value_text};
@@ -128,7 +130,9 @@ impl Page<'_> {
         let at = representative_time(&self.scenario.clone().into())?;
         let mut session = Session::new(self.scenario.clone())?;
         session.seek(at);
-        // Placement that filters and scores nodes is best shown by the funnel view, which charts those steps. The stage is the diagram of the cluster, and the lanes are the space-time diagram.
+        // Placement that filters and scores nodes is best shown by the funnel view, which charts
+        // those steps. The stage is the diagram of the cluster, and the lanes are the space-time
+        // diagram.
         let views = match self.policy.views() {
             _ if session.funnels().next().is_some() => "stage funnel",
             "stage lanes"
@@ -150,7 +154,8 @@ impl Page<'_> {
         ))
     }
 
-    /// Renders the scenario's claims (its expected bounds on metrics) under this policy and under its neighbours, the adjacent policies in the family's table.
+    /// Renders the scenario's claims (its expected bounds on metrics) under this policy and under
+    /// its neighbours, the adjacent policies in the family's table.
     fn comparison(&self) -> Result<String> {
         let policy_claims =
             evaluate_expectations(&self.scenario, &[]).context("the scenario runs")?;
@@ -252,7 +257,8 @@ impl Page<'_> {
         )
     }
 
-    /// Renders how to select the policy in a scenario and on the command line, and a link to a race (a side-by-side run on the same tasks) against its neighbours.
+    /// Renders how to select the policy in a scenario and on the command line, and a link to a race
+    /// (a side-by-side run on the same tasks) against its neighbours.
     fn usage(&self) -> Result<String> {
         let mut out = format!(
             "## {}\n\n{}\n\n```yaml\n{}```\n\n{}\n\n```sh\nswitchyard run {}\n",
@@ -270,7 +276,8 @@ impl Page<'_> {
         let raced_keys = self.raceable_keys();
         if raced_keys.len() > 1 {
             let axis = path.trim_start_matches("policies.");
-            out += &format!("switchyard race {} --policy {axis}={}\n", self.key, raced_keys.join(","));
+            out +=
+                &format!("switchyard race {} --policy {axis}={}\n", self.key, raced_keys.join(","));
         }
         out += "```\n";
         if raced_keys.len() > 1 {

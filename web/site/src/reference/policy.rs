@@ -1,4 +1,5 @@
-//! A type-erased description of a policy of any family (queue disciplines, load balancers and so on), for the site's reference pages.
+//! A type-erased description of a policy of any family (queue disciplines, load balancers and so
+//! on), for the site's reference pages.
 
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -26,7 +27,9 @@ pub struct Family {
     pub name: &'static str,
     /// Returns the family's policies in a language, in table order.
     pub policies: fn(Lang) -> Vec<PolicyInfo>,
-    /// The views of an embedded run that best illustrate the family: `subject` is the picture for the scenario's topic, `stage` the diagram of the cluster, and `lanes` the space-time diagram.
+    /// The views of an embedded run that best illustrate the family: `subject` is the picture for
+    /// the scenario's topic, `stage` the diagram of the cluster, and `lanes` the space-time
+    /// diagram.
     pub views: &'static str,
     /// Returns the demo scenario of each policy, by policy key.
     demo_scenarios: fn() -> BTreeMap<&'static str, &'static str>,

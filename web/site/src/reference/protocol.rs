@@ -25,8 +25,9 @@ pub fn sections(key: &str, lang: Lang) -> Result<String> {
         )
     };
     let comparison_answers = profile.rosetta;
-let rows: String = COMPARISON_ROWS.into_iter().zip(comparison_answers).map(row).collect();
-    // Each faulty variant (a mistake) breaks one rule of the protocol, and has a "What if ...?" question as its title.
+    let rows: String = COMPARISON_ROWS.into_iter().zip(comparison_answers).map(row).collect();
+    // Each faulty variant (a mistake) breaks one rule of the protocol, and has a "What if ...?"
+    // question as its title.
     let item = |rule: &BrokenRule| {
         let link = link::encode(&Scenario::parse(rule.example)?, &[], Time::ZERO, None);
         Ok(format!(

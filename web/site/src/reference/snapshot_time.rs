@@ -9,7 +9,9 @@ use switchyard::world::World;
 
 /// Number of intervals into which the run is divided for sampling.
 const SAMPLE_COUNT: u64 = 60;
-/// The latest time sampled, so that a reader who starts there need not wait long for the earlier part to be simulated. Scenarios with `redundancy` (workers with spares, whose availability is measured) are sampled to their end.
+/// The latest time sampled, so that a reader who starts there need not wait long for the earlier
+/// part to be simulated. Scenarios with `redundancy` (workers with spares, whose availability is
+/// measured) are sampled to their end.
 const SAMPLING_HORIZON: Duration = Duration::from_secs(60);
 /// Maximum contribution of one kind of activity, beyond which a picture is no more informative.
 const ACTIVITY_CAP: u64 = 12;

@@ -1,4 +1,5 @@
-//! Checks the rules that route a dropped file to the playground (the scheduler simulator's page) or the laboratory (the page for experiments and operation histories) against the parsers of both.
+//! Checks the rules that route a dropped file to the playground (the scheduler simulator's page) or
+//! the laboratory (the page for experiments and operation histories) against the parsers of both.
 
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -38,7 +38,8 @@ fn figure_element_api() -> [BTreeSet<String>; 3] {
     let script = read_source("scripts/figure.js");
     let (_, observed) =
         script.split_once("static observedAttributes = [").expect("it says what it observes");
-    let (_, forwarded_attributes) = script.split_once("const passed = [").expect("it says what it passes on");
+    let (_, forwarded_attributes) =
+        script.split_once("const passed = [").expect("it says what it passes on");
     let listed = |text: &str| {
         let (list, _) = text.split_once(']').expect("a list has an end");
         strings_after(list, "\"")
@@ -192,7 +193,8 @@ fn chapter_sources(book: &str, folder: &str) -> Vec<(String, String)> {
 
 #[test]
 fn a_digit_in_prose_comes_from_a_run_or_is_code() {
-    // A number must come from a `{{...}}` marker, which inserts a value computed by a simulation run.
+    // A number must come from a `{{...}}` marker, which inserts a value computed by a simulation
+    // run.
     let mut unmarked = Vec::new();
     for book in [guide::BOOK.source_folder, reference::BOOK.source_folder] {
         for (_, folder) in LANGUAGES {
@@ -280,7 +282,7 @@ fn both_languages_have_the_same_figures_and_the_same_code() {
 #[test]
 fn guide_scenario_meets_its_expectations_and_every_chapter_expands() {
     let runs = guide::BOOK.new_run_cache();
-    let scenario_names = runs.local_names().unwrap();
+    let scenario_names = runs.local_scenario_names().unwrap();
     assert_eq!(scenario_names, ["two-cooks"]);
     for expectation in runs.evaluate_claims("two-cooks").unwrap() {
         assert!(expectation.is_met(), "{expectation}");

@@ -1,7 +1,8 @@
 //! Checks that every lesson passes the lint, has an exercise, and is linked from the table of
 //! contents and a learning path.
 //!
-//! Figures, questions and `{{...}}` markers (which insert computed numbers) are run when the book is built, which `pages.rs` does.
+//! Figures, questions and `{{...}}` markers (which insert computed numbers) are run when the book
+//! is built, which `pages.rs` does.
 
 use switchyard::exercise::{CODE_EXERCISES, EXERCISES};
 use switchyard_picture::text::Lang;
@@ -79,7 +80,7 @@ fn every_code_exercise_is_linked_from_its_lesson() {
 #[test]
 fn lesson_scenarios_meet_their_expectations() {
     let runs = runs();
-    for scenario in runs.local_names().unwrap() {
+    for scenario in runs.local_scenario_names().unwrap() {
         for expectation in runs.evaluate_claims(&scenario).unwrap() {
             assert!(expectation.is_met(), "{scenario}: {expectation}");
         }

@@ -1,4 +1,5 @@
-//! Tests of the site's books (lessons, teacher's guide, manual and policy reference) and their sources. They form one binary, which is linked only once and runs the slow tests in parallel.
+//! Tests of the site's books (lessons, teacher's guide, manual and policy reference) and their
+//! sources. They form one binary, which is linked only once and runs the slow tests in parallel.
 
 mod guide;
 mod lessons;

@@ -69,7 +69,7 @@ fn every_field_of_the_schema_has_its_entry_in_both_languages() {
 #[test]
 fn the_scenarios_of_the_examples_run_and_meet_their_expectations() {
     let runs = BOOK.new_run_cache();
-    let example_names = runs.local_names().unwrap();
+    let example_names = runs.local_scenario_names().unwrap();
     assert!(!example_names.is_empty());
     for name in example_names {
         assert!(switchyard::builtin::scenario(&name).is_none(), "{name} is also built in");

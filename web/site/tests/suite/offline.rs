@@ -1,4 +1,5 @@
-//! Tests exporting a figure (an embeddable simulation player) as a single HTML file from the command line.
+//! Tests exporting a figure (an embeddable simulation player) as a single HTML file from the
+//! command line.
 
 use std::fs;
 use std::path::Path;

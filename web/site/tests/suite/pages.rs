@@ -1,4 +1,5 @@
-//! Checks the links, scripts, tags, size and search data of every page of the site's books, such as the lessons and the manual.
+//! Checks the links, scripts, tags, size and search data of every page of the site's books, such as
+//! the lessons and the manual.
 
 use miniz_oxide::deflate::compress_to_vec;
 use std::collections::{BTreeMap, BTreeSet};

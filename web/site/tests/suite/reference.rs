@@ -1,4 +1,6 @@
-//! Checks every policy's page in the reference book, in both languages. The tests iterate over the table of each policy family (queues, balancers and so on), so a new policy is covered automatically.
+//! Checks every policy's page in the reference book, in both languages. The tests iterate over the
+//! table of each policy family (queues, balancers and so on), so a new policy is covered
+//! automatically.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -150,7 +152,8 @@ fn assert_figure_is_complete(page_name: &str, page: &str) {
         link.open().is_ok_and(|(_, divergence)| divergence.is_none()),
         "{page_name}: the figure is another run"
     );
-    let (static_fallback, _) = element.split_once("</switchyard-figure>").expect("an element has an end");
+    let (static_fallback, _) =
+        element.split_once("</switchyard-figure>").expect("an element has an end");
     let svgs: Vec<_> = static_fallback
         .split("<svg xmlns")
         .skip(1)
@@ -165,7 +168,8 @@ fn assert_figure_is_complete(page_name: &str, page: &str) {
         assert!(shapes > 3, "{page_name}: a still with {shapes} marks is empty");
         assert_tags_are_balanced(page_name, svg);
     }
-    let (_, transcript) = static_fallback.split_once("<details class=\"transcript\">").expect("a transcript");
+    let (_, transcript) =
+        static_fallback.split_once("<details class=\"transcript\">").expect("a transcript");
     assert!(transcript.matches("<li>").count() > 0, "{page_name}: nothing has happened");
     assert!(
         page.contains("<p class=\"open\"><a href=\"[[root]]play/#"),
@@ -199,7 +203,8 @@ fn demo_scenario_meets_its_expectations_and_distinguishes_its_policy() {
         // The neighbours are the adjacent policies in the family's table.
         let is_distinctive = policy.neighbours.iter().any(|other| {
             let expectations = evaluate_expectations(&scenario, &[(policy.path, other)]);
-            expectations.is_none_or(|expectations| !expectations.iter().all(ExpectationResult::is_met))
+            expectations
+                .is_none_or(|expectations| !expectations.iter().all(ExpectationResult::is_met))
         });
         assert!(
             is_distinctive,
@@ -243,7 +248,8 @@ fn commands_on_policy_pages_are_valid() {
             .split_once('=')
             .expect("a path");
         assert!(scenario.with(&[set]).is_ok(), "{}: {set:?}", policy.page_stem());
-        // A race runs the scenario once for each value of an axis (a varied setting), each in its own lane.
+        // A race runs the scenario once for each value of an axis (a varied setting), each in its
+        // own lane.
         let Some(race) = command(&format!("switchyard race {key} --policy ")) else { continue };
         let settings =
             race::combine_axes(&[race::parse_axis(race).expect("an axis")]).expect("a few lanes");

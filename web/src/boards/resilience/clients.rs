@@ -13,7 +13,8 @@ use switchyard_picture::text::Text;
 use switchyard_picture::wording::incident::{circuit_text, failure_label_and_explanation};
 use yew::{Html, html};
 
-/// Maximum number of clients per task class that get a dot on the stage (the animated picture of the run).
+/// Maximum number of clients per task class that get a dot on the stage (the animated picture of
+/// the run).
 const DOTS_MAX: usize = 24;
 /// Maximum number of rows in the table of clients.
 const CLIENT_ROWS_MAX: usize = 128;
@@ -30,7 +31,8 @@ pub(super) struct Rates {
     pub answered: f64,
 }
 
-/// Returns the mean rates over the last two seconds, or over the last bucket if that is longer. `trend` has one time series for each field of [`Rates`].
+/// Returns the mean rates over the last two seconds, or over the last bucket if that is longer.
+/// `trend` has one time series for each field of [`Rates`].
 pub(super) fn recent_rates(trend: &Trend) -> Rates {
     let buckets = (2 * MICROS_PER_SECOND / trend.width.0).max(1) as usize;
     let rate = |line: usize| {
@@ -55,7 +57,8 @@ pub(super) fn overview(scene: &Scene, metrics: &ClientMetrics) -> Html {
     html! { <div class="duo">{ metric_tiles(scene, key_metrics) }{ plot(scene, requests_chart(&metrics.trend, time_axis_end(scene)), None) }</div> }
 }
 
-/// Renders the retry amplification of each service tier (`metrics.layers`), or returns `None` unless there are several tiers.
+/// Renders the retry amplification of each service tier (`metrics.layers`), or returns `None`
+/// unless there are several tiers.
 pub(super) fn amplification_by_tier(scene: &Scene, metrics: &ClientMetrics) -> Option<Html> {
     let render_tier = |tier: &TierMetrics| html! { <span>{ format!("{} × {}", scene.frame.class_name(scene.ui.lang, tier.class), format_decimal(tier.amplification, 1)) }</span> };
     (metrics.layers.len() > 1).then(|| html! { <p class="row" data-testid="layers"><b>{ scene.translate(Text::Amplification) }</b>{ for metrics.layers.iter().map(render_tier) }</p> })
@@ -148,7 +151,7 @@ pub fn client_indicators(scene: &Scene, metrics: &ClientMetrics, class: ClassId)
         <span class="patience" data-testid="patience">
             { for counts.map(|(class, label, count)| html! { <span title={scene.translate(label)}><i {class}></i><b>{ count }</b><small>{ scene.translate(label) }</small></span> }) }
             if clients.len() > 1 { <span class="each" aria-hidden="true">{ for clients.iter().map(|client| html! { <i class={state_class_and_label(client).0}></i> }) }</span> }
-            if let Some(state) = circuit { <em>{ scene.fill(Text::BreakerIs, &[scene.translate(circuit_text(state))]) }</em> }
+            if let Some(state) = circuit { <em>{ scene.translate_with(Text::BreakerIs, &[scene.translate(circuit_text(state))]) }</em> }
         </span>
     }
 }

@@ -1,4 +1,5 @@
-//! Controls for causing and remedying an outage. The remedies are the alternative policies (lanes) that the scenario declares for a side-by-side comparison (a race), applied to the current run.
+//! Controls for causing and remedying an outage. The remedies are the alternative policies (lanes)
+//! that the scenario declares for a side-by-side comparison (a race), applied to the current run.
 
 use super::clients::{Rates, recent_rates};
 use crate::state::action::input_command;
@@ -57,7 +58,7 @@ fn stall_action(scene: &Scene, duration: Duration) -> Option<(String, Option<Com
         .rfind(|worker| worker.health != Health::Removed)?
         .name
         .clone();
-    let label = scene.fill(Text::StallFor, &[&node, &format_duration(duration)]);
+    let label = scene.translate_with(Text::StallFor, &[&node, &format_duration(duration)]);
     Some((
         label,
         input_command(
@@ -109,7 +110,8 @@ pub(super) fn Controls(scene: &Scene) -> Html {
     }
 }
 
-/// Renders the headline above the main picture of a resilience scenario, with one suggested next action.
+/// Renders the headline above the main picture of a resilience scenario, with one suggested next
+/// action.
 pub fn headline(scene: &Scene) -> Html {
     html! { <Headline ..scene.clone() /> }
 }
@@ -120,7 +122,7 @@ fn Headline(scene: &Scene) -> Html {
     let (message, offer) =
         outage_headline(scene, &remedies).unwrap_or_else(|| (scenario_headline_text(scene), None));
     let has_no_events = scene.frame.view.next == Seq(0);
-let play = if has_no_events { Text::HeadlineRun } else { Text::HeadlineResume };
+    let play = if has_no_events { Text::HeadlineRun } else { Text::HeadlineResume };
     let run = (!scene.frame.playing && !scene.frame.at_end())
         .then(|| (scene.translate(play).to_owned(), Some(Command::Play(true))));
     headline::headline_bar(
@@ -145,7 +147,10 @@ fn outage_headline(scene: &Scene, remedies: &[Remedy]) -> Option<HeadlineParts> 
     let offer = input_command(frame, scene.ui.lang, last.apply.clone()).ok();
     let remedy_action = offer.map(|command| {
         (
-            scene.fill(Text::MitigateWith, &[&policy_name_of_input(scene.ui.lang, &last.apply)]),
+            scene.translate_with(
+                Text::MitigateWith,
+                &[&policy_name_of_input(scene.ui.lang, &last.apply)],
+            ),
             Some(command),
         )
     });
@@ -153,7 +158,7 @@ fn outage_headline(scene: &Scene, remedies: &[Remedy]) -> Option<HeadlineParts> 
     if let Some(worker) = frame.view.workers.iter().find(|worker| worker.health != Health::Up) {
         return (worker.health == Health::Paused).then(|| {
             (
-                scene.fill(Text::HeadlineStalled, &[&worker.name]),
+                scene.translate_with(Text::HeadlineStalled, &[&worker.name]),
                 stall_action(scene, Duration::SECOND),
             )
         });
@@ -162,7 +167,7 @@ fn outage_headline(scene: &Scene, remedies: &[Remedy]) -> Option<HeadlineParts> 
     // criterion is a backlog of abandoned tasks above a quarter of a second's requests.
     let failing = if clients.outage > 0.0 {
         let seconds_since_outage = clients.calm;
-seconds_since_outage < 1.0
+        seconds_since_outage < 1.0
     } else {
         clients.abandoned.len() as f64 > requests / 4.0
     };
@@ -176,7 +181,7 @@ seconds_since_outage < 1.0
             (scene.translate(Text::HeadlineFailing).to_owned(), remedy_action)
         } else if clients.outage > 0.0 {
             (
-                scene.fill(
+                scene.translate_with(
                     Text::HeadlineRecovered,
                     &[&format_seconds(clients.outage).replace(' ', "\u{a0}")],
                 ),

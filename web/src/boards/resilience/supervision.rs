@@ -1,4 +1,5 @@
-//! Dashboard sections for failure detection, self-healing, alarms and availability. Each renders from a `Scene`, the page's shared render state.
+//! Dashboard sections for failure detection, self-healing, alarms and availability. Each renders
+//! from a `Scene`, the page's shared render state.
 
 use super::{metric_tiles, table, time_axis_end};
 use crate::state::Scene;
@@ -33,7 +34,9 @@ pub(super) fn detection_section(scene: &Scene, metrics: &DetectorMetrics) -> Htm
     html! { <div class="duo">{ metric_tiles(scene, key_metrics) }{ suspicion_chart(scene, &metrics.trend) }</div> }
 }
 
-/// Renders a strip chart of the failure detector's suspicion level for each worker, highlighted where the worker was considered failed. `trend` has one line per worker, in time buckets of length `width`.
+/// Renders a strip chart of the failure detector's suspicion level for each worker, highlighted
+/// where the worker was considered failed. `trend` has one line per worker, in time buckets of
+/// length `width`.
 pub(super) fn suspicion_chart(scene: &Scene, trend: &Trend) -> Html {
     let end_time = time_axis_end(scene);
     let scale = Scale::new(Area::new(0.0, 0.0, 1_000.0, 100.0), (Time::ZERO, end_time));
@@ -49,7 +52,7 @@ pub(super) fn suspicion_chart(scene: &Scene, trend: &Trend) -> Html {
                 .map(|level| format_trimmed(level.into(), 2));
         html! {
             <><span>{ &name }</span>
-                <svg viewBox="0 0 1000 100" preserveAspectRatio="none" role="img" aria-label={scene.fill(Text::ChartLabel, &[&name, &last, &max])}>
+                <svg viewBox="0 0 1000 100" preserveAspectRatio="none" role="img" aria-label={scene.translate_with(Text::ChartLabel, &[&name, &last, &max])}>
                     <path d={area(line, 0.0)} /><path class="given-up" d={area(line, 1.0)} />
                 </svg></>
         }
@@ -112,11 +115,15 @@ pub(super) fn availability_section(scene: &Scene, metrics: &AvailabilityMetrics)
         ("mttr", Text::Mttr, format_seconds(metrics.mttr)),
         ("rpo", Text::Rpo, format_seconds(metrics.rpo)),
     ];
-    html! { <div class="duo">{ metric_tiles(scene, key_metrics) }{ spare_options_table(scene, metrics) }</div> }
+    html! { <div class="duo">{ metric_tiles(scene, key_metrics) }{ availability_by_spare_count_table(scene, metrics) }</div> }
 }
 
-/// Renders a table of the availability (in nines), downtime and price for each number of spares (standby nodes).
-/*>>availability_by_spare_count_table*/ pub(super) fn spare_options_table(scene: &Scene, metrics: &AvailabilityMetrics) -> Html {
+/// Renders a table of the availability (in nines), downtime and price for each number of spares
+/// (standby nodes).
+pub(super) fn availability_by_spare_count_table(
+    scene: &Scene,
+    metrics: &AvailabilityMetrics,
+) -> Html {
     let row = |option: &SpareOption| {
         vec![
             option.spares.to_string(),

@@ -1,4 +1,5 @@
-//! Compares the settings of a parameter sweep on one metric, as a table in which each row shows its mean as a dot and its confidence interval as a line.
+//! Compares the settings of a parameter sweep on one metric, as a table in which each row shows its
+//! mean as a dot and its confidence interval as a line.
 //!
 //! The drawing repeats the numbers next to it, so screen readers get only the table. Positions on
 //! the axis are percentages, so that the drawing scales with the dialog's width while the text
@@ -16,14 +17,17 @@ use yew::{Html, classes, html};
 
 /// Renders the comparison in the language of `scene`, the page's state.
 pub fn chart(scene: &Scene, sweep: &Sweep, Comparison { metric, rows }: &Comparison) -> Html {
-    // `RACE_METRICS` defines the metrics by which settings are compared. The database may come from a version that has more.
+    // `RACE_METRICS` defines the metrics by which settings are compared. The database may come from
+    // a version that has more.
     let definition = RACE_METRICS.iter().find(|definition| definition.key == metric);
     let (unit, better) = definition.map_or((Unit::Ratio, BetterDirection::Neither), |definition| {
         (definition.unit, definition.better)
     });
     let axis = Axis::from_estimates(rows.iter().map(|row| row.estimate));
     let verdict = match rows.iter().find(|row| row.is_winner) {
-        Some(winner) => Some(scene.fill(Text::DatabaseWinner, &[&truncate(&winner.setting)])),
+        Some(winner) => {
+            Some(scene.translate_with(Text::DatabaseWinner, &[&truncate(&winner.setting)]))
+        }
         None if rows.iter().all(|row| row.estimate.is_none()) => {
             Some(scene.translate(Text::DatabaseNoMetric).to_owned())
         }
@@ -75,7 +79,7 @@ fn table(
                     <th scope="col">{ scene.translate(Text::DatabaseSettingHead) }</th>
                     <td class="db-plot" aria-hidden="true"></td>
                     <th scope="col">{ scene.translate(Text::DatabaseMean) }</th>
-                    <th scope="col">{ scene.fill(Text::DatabaseAgainstBaseline, &[&baseline]) }</th>
+                    <th scope="col">{ scene.translate_with(Text::DatabaseAgainstBaseline, &[&baseline]) }</th>
                     <th scope="col">{ scene.translate(Text::SweepSeeds) }</th>
                 </tr>
             </thead>
@@ -111,7 +115,7 @@ fn table_row(scene: &Scene, row: &EstimateRow, axis: &Axis, shortfall: Option<f6
             <td class="soft">
                 { format_estimate(row.difference) }
                 if let Some(share) = shortfall {
-                    <small class="bad">{ scene.fill(Text::DatabaseUnfinishedWorkShare, &[&format_trimmed(share * 100.0, 1)]) }</small>
+                    <small class="bad">{ scene.translate_with(Text::DatabaseUnfinishedWorkShare, &[&format_trimmed(share * 100.0, 1)]) }</small>
                 } else if row.difference.is_some_and(|difference| !difference.is_significant()) {
                     <small>{ scene.translate(Text::DatabaseNotSignificant) }</small>
                 }

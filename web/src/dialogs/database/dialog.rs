@@ -1,4 +1,5 @@
-//! The dialog for a database of saved results. It lists the parameter sweeps, at most one of them expanded, and the runs, newest first.
+//! The dialog for a database of saved results. It lists the parameter sweeps, at most one of them
+//! expanded, and the runs, newest first.
 
 use super::{chart, runs, truncate};
 use crate::state::Scene;
@@ -79,7 +80,7 @@ impl Component for DatabaseDialog {
                     <p class="soft saved-none">{ scene.translate(Text::DatabaseHasNoEntries) }</p>
                 }
                 if may_be_incomplete && !database.has_wal {
-                    <p class="db-hint" data-testid="database-log">{ scene.fill(Text::DatabaseWalHint, &[&database.name]) }</p>
+                    <p class="db-hint" data-testid="database-log">{ scene.translate_with(Text::DatabaseWalHint, &[&database.name]) }</p>
                 }
                 if !sweeps.is_empty() {
                     <section>
@@ -94,7 +95,7 @@ impl Component for DatabaseDialog {
                     </section>
                 }
                 if unlisted > 0 {
-                    <p class="soft">{ scene.fill(Text::DatabaseUnlisted, &[&unlisted.to_string()]) }</p>
+                    <p class="soft">{ scene.translate_with(Text::DatabaseUnlisted, &[&unlisted.to_string()]) }</p>
                 }
             </Modal>
         }
@@ -107,7 +108,7 @@ impl DatabaseDialog {
         // The design lists the settings, metrics and seeds. A trial runs one setting with one seed.
         let design = &sweep.design;
         let is_expanded = self.expanded == Some(number);
-        let trials = scene.fill(
+        let trials = scene.translate_with(
             Text::DatabaseTrials,
             &[&sweep.trials.to_string(), &design.max_trials().to_string()],
         );
@@ -120,8 +121,8 @@ impl DatabaseDialog {
                     <span class="db-facts">
                         <span>{ scene.ui.lang.translate_count(design.settings.len() as u64, Text::DatabaseSetting, Text::DatabaseSettings) }</span>
                         <span>{ trials }</span>
-                        if sweep.unmet_trials > 0 { <span class="bad">{ scene.fill(Text::DatabaseTrialsFailingExpectations, &[&sweep.unmet_trials.to_string()]) }</span> }
-                        <span>{ scene.fill(Text::DatabaseVersion, &[&truncate(&design.version)]) }</span>
+                        if sweep.trials_failing_expectations > 0 { <span class="bad">{ scene.translate_with(Text::DatabaseTrialsFailingExpectations, &[&sweep.trials_failing_expectations.to_string()]) }</span> }
+                        <span>{ scene.translate_with(Text::DatabaseVersion, &[&truncate(&design.version)]) }</span>
                     </span>
                     <span class="db-verb">{ icon(if is_expanded { "up" } else { "down" }) }</span>
                 </button>

@@ -1,4 +1,5 @@
-//! A stored run as a row of the database dialog: its origin, how far it got, and whether its expectations (the scenario's bounds on metrics) were met.
+//! A stored run as a row of the database dialog: its origin, how far it got, and whether its
+//! expectations (the scenario's bounds on metrics) were met.
 
 use super::truncate;
 use crate::state::database::Request;
@@ -33,9 +34,9 @@ pub fn row(scene: &Scene, number: i64, run: &StoredRun) -> Html {
                 <span class="db-number">{ number }</span>
                 <strong>{ title(lang, run) }</strong>
                 <span class="db-facts">
-                    <span>{ scene.fill(state_template, &[&format_time(simulated_until)]) }</span>
+                    <span>{ scene.translate_with(state_template, &[&format_time(simulated_until)]) }</span>
                     { expectations(lang, run) }
-                    <span>{ scene.fill(Text::DatabaseSeed, &[&truncate(&run.seed)]) }</span>
+                    <span>{ scene.translate_with(Text::DatabaseSeed, &[&truncate(&run.seed)]) }</span>
                     { for policies(lang, run).into_iter().flatten().map(|name| html! { <span>{ name }</span> }) }
                     { for overrides.map(|(path, value)| html! { <code>{ truncate(&format!("{path}={value}")) }</code> }) }
                 </span>

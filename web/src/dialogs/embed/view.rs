@@ -32,7 +32,10 @@ impl EmbedDialog {
         let mut panel_options = vec![option("none", Text::EmbedDialogNoPanel)];
         panel_options.extend(tabs.iter().map(|tab| option(tab.key(), tab.label())));
         let start_options = [
-            ("now".to_owned(), scene.fill(Text::EmbedDialogNow, &[&format_time(self.at)])),
+            (
+                "now".to_owned(),
+                scene.translate_with(Text::EmbedDialogNow, &[&format_time(self.at)]),
+            ),
             option("start", Text::EmbedDialogStart),
         ];
         let visitor_default = option("own", Text::EmbedDialogReaderSetting);
@@ -129,9 +132,10 @@ impl EmbedDialog {
                     location.key().to_owned(),
                     match location {
                         PictureLocation::Site => scene.translate(Text::EmbedDialogSite).to_owned(),
-                        PictureLocation::Inline => {
-                            scene.fill(Text::EmbedDialogInline, &[&format_bytes(inline_picture_bytes)])
-                        }
+                        PictureLocation::Inline => scene.translate_with(
+                            Text::EmbedDialogInline,
+                            &[&format_bytes(inline_picture_bytes)],
+                        ),
                         PictureLocation::File => scene.translate(Text::EmbedDialogFile).to_owned(),
                     },
                 )
@@ -148,14 +152,14 @@ impl EmbedDialog {
                     { labelled_select(scene, Text::EmbedDialogPictureSource, "embed-picture", &location_options, location.key(), on_location) }
                     if location == PictureLocation::File {
                         <button class="plain boxed" data-testid="save-picture" disabled={lacks_picture} onclick={link.callback(|_| Msg::SavePicture)}>
-                            { scene.fill(Text::SaveNamedFile, &[PICTURE_FILE]) }
+                            { scene.translate_with(Text::SaveNamedFile, &[PICTURE_FILE]) }
                         </button>
                     }
                 }
                 if self.needs_separate_run_file() {
-                    <p class="bad" role="status">{ scene.fill(Text::EmbedDialogLinkTooLong, &[&self.run_link().len().to_string(), &share::FRAGMENT_LENGTH_MAX.to_string()]) }</p>
+                    <p class="bad" role="status">{ scene.translate_with(Text::EmbedDialogLinkTooLong, &[&self.run_link().len().to_string(), &share::FRAGMENT_LENGTH_MAX.to_string()]) }</p>
                     <button class="plain boxed" data-testid="save-run" onclick={link.callback(|_| Msg::SaveRun)}>
-                        { scene.fill(Text::SaveNamedFile, &[RUN_FILE]) }
+                        { scene.translate_with(Text::SaveNamedFile, &[RUN_FILE]) }
                     </button>
                 }
             </>
@@ -229,7 +233,7 @@ impl EmbedDialog {
     fn picture(&self, scene: &Scene) -> Html {
         match (&self.error, &self.svg) {
             (Some(error), _) => {
-                html! { <p class="bad" role="alert">{ scene.fill(Text::ExportFailed, &[error]) }</p> }
+                html! { <p class="bad" role="alert">{ scene.translate_with(Text::ExportFailed, &[error]) }</p> }
             }
             (None, Some(_)) if self.location() == PictureLocation::Site => {
                 html! { <img src={self.picture_url()} alt={self.title.clone()} /> }
@@ -255,8 +259,9 @@ impl EmbedDialog {
             }
         };
         let characters =
-            |count: usize| scene.fill(Text::EmbedDialogCharacters, &[&count.to_string()]);
-        // `sizes.element` is the size of the embed script, and `sizes.figure` that of the player it loads.
+            |count: usize| scene.translate_with(Text::EmbedDialogCharacters, &[&count.to_string()]);
+        // `sizes.element` is the size of the embed script, and `sizes.figure` that of the player it
+        // loads.
         let download_sizes = self.sizes.filter(|_| self.form != SnippetForm::Picture).map(|sizes| {
             let picture_bytes =
                 self.svg.as_ref().filter(|_| self.location() != PictureLocation::Inline).map_or(0, |svg| svg.len());

@@ -1,4 +1,5 @@
-//! The form in which a teacher defines a code exercise, and its conversion to an exercise file. The student writes a script for a role, which is a kind of policy.
+//! The form in which a teacher defines a code exercise, and its conversion to an exercise file. The
+//! student writes a script for a role, which is a kind of policy.
 //!
 //! The current run's script is the teacher's solution. It is run against the tests, and left out of
 //! the exercise.
@@ -51,7 +52,11 @@ impl CodeExercise {
             role,
             starter_code,
             seeds: 3,
-            bounds: vec![MetricBound { metric_index: 0, reference_policy_index: reference_policy, max: 1.0 }],
+            bounds: vec![MetricBound {
+                metric_index: 0,
+                reference_policy_index: reference_policy,
+                max: 1.0,
+            }],
         }
     }
 
@@ -90,7 +95,7 @@ impl CodeExercise {
             }
         };
         let mut test = Test::default();
-        test.metric = metric.expect_key(scenario);
+        test.metric = metric.expectation_key(scenario);
         test.max = Some(bound.max);
         test.reference = reference_policy.map(Value::from);
         // The description that the student sees.

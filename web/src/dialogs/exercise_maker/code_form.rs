@@ -1,4 +1,5 @@
-//! The form fields of an exercise in which students write a policy script: the script's role (the kind of policy), the starter code, the seeds and the tests. Each test is a bound on a metric.
+//! The form fields of an exercise in which students write a policy script: the script's role (the
+//! kind of policy), the starter code, the seeds and the tests. Each test is a bound on a metric.
 
 use super::ExerciseMaker;
 use super::code::{CodeExercise, MetricBound, SEEDS_MAX, reference_policies};
@@ -98,9 +99,11 @@ fn test_row(
     let reference_names = reference_policies(role)
         .iter()
         .map(|key| ComparedPolicy::Builtin(key).name(role, scene.ui.lang));
-    let reference_options =
-        indexed_options([scene.translate(Text::MakeNoReference)].into_iter().chain(reference_names));
-    let on_metric_change = edit_callback(cx, edit_bound(index, |bound, chosen| bound.metric_index = chosen));
+    let reference_options = indexed_options(
+        [scene.translate(Text::MakeNoReference)].into_iter().chain(reference_names),
+    );
+    let on_metric_change =
+        edit_callback(cx, edit_bound(index, |bound, chosen| bound.metric_index = chosen));
     let on_reference_change = edit_callback(
         cx,
         edit_bound(index, |bound, chosen: usize| {
@@ -123,7 +126,7 @@ fn test_row(
             browser::focus("make-test");
         }),
     );
-    let name = scene.fill(
+    let name = scene.translate_with(
         Text::MakeRemove,
         &[metric_options.get(bound.metric_index).map_or("", |(_, label)| label)],
     );

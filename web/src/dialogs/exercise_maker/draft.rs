@@ -1,7 +1,8 @@
 //! The exercise maker's form data, and its conversion to an exercise.
 //!
 //! The exercise contains its whole scenario, never the key of a built-in one. A built-in scenario
-//! may change in a later version, and students' completion codes (proofs of a solution) must remain valid after that.
+//! may change in a later version, and students' completion codes (proofs of a solution) must remain
+//! valid after that.
 
 use super::bilingual::fill_bilingual;
 use super::code::CodeExercise;
@@ -84,7 +85,8 @@ pub struct ExerciseDraft {
     pub run: CapturedRun,
     /// Whether the student predicts what happens next, instead of acting on the run.
     pub is_prediction: bool,
-    /// The settings of an exercise in which the student writes a policy script. Never set together with `is_prediction`.
+    /// The settings of an exercise in which the student writes a policy script. Never set together
+    /// with `is_prediction`.
     pub code: Option<CodeExercise>,
     /// Whether the scenario's scripted inputs are left out of the exercise.
     pub drops_script: bool,
@@ -154,7 +156,7 @@ impl ExerciseDraft {
             return Err(lang.translate(Text::MakeNeedsChoices).to_owned());
         }
         let allows_no_input = file.may.is_empty();
-if !self.is_prediction && (file.goals().next().is_none() || allows_no_input) {
+        if !self.is_prediction && (file.goals().next().is_none() || allows_no_input) {
             return Err(lang.translate(Text::MakeNeedsGoal).to_owned());
         }
         let assignment = with_language(lang, || Assignment::new(file))?;

@@ -14,7 +14,8 @@ use switchyard_picture::wording::exercise::allowed_input_label;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::{Callback, Context, Event, Html, TargetCast, html};
 
-/// The choices of when a goal's condition must hold: at some point, never, or at the end of the run.
+/// The choices of when a goal's condition must hold: at some point, never, or at the end of the
+/// run.
 const GOAL_KINDS: [(GoalKind, &str, Text); 3] = [
     (GoalKind::Reach, "reach", Text::MakeReach),
     (GoalKind::Never, "never", Text::MakeNever),
@@ -59,11 +60,13 @@ fn edit_row<T>(index: usize, edit: fn(&mut GoalRow, T)) -> impl Fn(&mut Exercise
 }
 
 impl ExerciseMaker {
-    /// Renders the form. If `code` (the fields of a coding exercise) is given, it replaces the allowed inputs and the goals.
+    /// Renders the form. If `code` (the fields of a coding exercise) is given, it replaces the
+    /// allowed inputs and the goals.
     pub(super) fn form(&self, cx: &Context<Self>, code: Option<Html>) -> Html {
         let scene = cx.props();
         let draft = &self.draft;
-        // In a prediction, students guess the run's outcome. In a coding exercise, they write a script for `role`, a kind of policy.
+        // In a prediction, students guess the run's outcome. In a coding exercise, they write a
+        // script for `role`, a kind of policy.
         let mode = |is_prediction: bool, role: Option<Role>, text: Text, id: &'static str| {
             let onclick = edit_callback(cx, move |draft, _| {
                 draft.is_prediction = is_prediction;
@@ -99,14 +102,15 @@ impl ExerciseMaker {
         }
     }
 
-    /// Renders the fields of the exercise's run: its end, and whether to keep the scenario's scripted inputs and the teacher's manual ones.
+    /// Renders the fields of the exercise's run: its end, and whether to keep the scenario's
+    /// scripted inputs and the teacher's manual ones.
     fn run_fields(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let draft = &self.draft;
         let run = &draft.run;
         let prediction_title = draft
             .is_prediction
-            .then(|| scene.fill(Text::MakeAskedAt, &[&run.title, &format_time(run.now)]));
+            .then(|| scene.translate_with(Text::MakeAskedAt, &[&run.title, &format_time(run.now)]));
         let until = text_callback(cx, |draft, text| {
             if let Some(seconds) =
                 text.parse::<f64>().ok().filter(|seconds| (0.001..=1e6).contains(seconds))
@@ -210,7 +214,7 @@ impl ExerciseMaker {
             }
             browser::focus("make-offers");
         });
-        let name = scene.fill(Text::MakeRemove, &[&row.goal.when]);
+        let name = scene.translate_with(Text::MakeRemove, &[&row.goal.when]);
         // A `<select>` ignores `selected` once the user has changed it, so the key recreates the
         // rows when one is added or removed.
         html! {

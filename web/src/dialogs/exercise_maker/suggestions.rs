@@ -30,7 +30,8 @@ pub fn conditions(names: &ValidNames<'_>) -> Vec<GoalRow> {
     let mut rows = Vec::new();
     if !names.control.is_empty() {
         rows.extend([
-            // Every run begins without a leader, so require an earlier one: `offices` counts elected leaders.
+            // Every run begins without a leader, so require an earlier one: `offices` counts
+            // elected leaders.
             row(
                 GoalKind::Reach,
                 "no leader and control.offices >= 1",

@@ -150,7 +150,7 @@ impl Component for ClipExport {
                     </div>
                 }
                 if let Some(error) = &self.error {
-                    <p class="bad" role="alert" data-testid="clip-problem">{ scene.fill(Text::ExportFailed, &[error]) }</p>
+                    <p class="bad" role="alert" data-testid="clip-problem">{ scene.translate_with(Text::ExportFailed, &[error]) }</p>
                 }
             </>
         }
@@ -170,10 +170,7 @@ impl ClipExport {
             format_time(self.from).replace(':', "-")
         );
         let count = self.length_secs * FRAME_RATE;
-        let job = WorkerJob::Frames {
-            request,
-            times_us: frame_times(self.from, self.to, count),
-        };
+        let job = WorkerJob::Frames { request, times_us: frame_times(self.from, self.to, count) };
         let worker = Some(BackgroundWorker::start(&job, &cx.link().callback(Msg::FromWorker))?);
         self.job = Some(ClipJob {
             extension,

@@ -1,4 +1,6 @@
-//! Thumbnails of saved runs, each showing the stage (the diagram of the whole cluster) at the saved time. The background worker draws them one by one, newest first, while the dialog is open. They depend on the page's language and theme, so they are not stored.
+//! Thumbnails of saved runs, each showing the stage (the diagram of the whole cluster) at the saved
+//! time. The background worker draws them one by one, newest first, while the dialog is open. They
+//! depend on the page's language and theme, so they are not stored.
 
 use crate::background::{BackgroundWorker, WorkerJob, WorkerMessage};
 use crate::browser;
@@ -60,7 +62,8 @@ impl Thumbnails {
         }
     }
 
-    /// Handles the result of a drawing step. `scene`, the page's shared render state, supplies the language and theme. Returns whether the dialog must be rendered again.
+    /// Handles the result of a drawing step. `scene`, the page's shared render state, supplies the
+    /// language and theme. Returns whether the dialog must be rendered again.
     pub fn on_drawn(
         &mut self,
         message: ThumbnailMsg,

@@ -1,4 +1,5 @@
-//! The rows of the side panel of the builder, the editor for a multi-tier system. Each has a label and a control that edits the scenario.
+//! The rows of the side panel of the builder, the editor for a multi-tier system. Each has a label
+//! and a control that edits the scenario.
 
 use crate::browser;
 use crate::inspector::policies::{PolicyTable, param_control, with_param};
@@ -84,7 +85,7 @@ impl Form<'_> {
         let button = |delta: f64, name: Text, sign: &'static str, key: &str| {
             let is_allowed = value + delta >= min;
             html! {
-                <button data-testid={format!("{id}-{key}")} aria-label={self.scene.fill(name, &[label])} aria-disabled={(!is_allowed).to_string()}
+                <button data-testid={format!("{id}-{key}")} aria-label={self.scene.translate_with(name, &[label])} aria-disabled={(!is_allowed).to_string()}
                     onclick={is_allowed.then(|| self.apply_on_event(edit(value + delta)))}>{ sign }</button>
             }
         };
@@ -111,7 +112,8 @@ impl Form<'_> {
             let chosen = browser::selected_value(&event)?;
             edits.iter().find(|(value, _)| *value == chosen)?.1.clone()
         });
-        // The browser remembers the picked option, so new keys recreate the options after each rerun and each rejected edit, which shows an error banner.
+        // The browser remembers the picked option, so new keys recreate the options after each
+        // rerun and each rejected edit, which shows an error banner.
         let key_prefix = format!("{}{}", self.scene.frame.run_id, self.scene.ui.banner.is_some());
         html! {
             <select data-testid={id.to_owned()} {onchange}>
@@ -141,7 +143,9 @@ impl Form<'_> {
         id: &str,
         distribution: Option<DistributionForm>,
     ) -> Html {
-        let (Some(distribution), lang) = (distribution, self.scene.ui.lang) else { return html! {} };
+        let (Some(distribution), lang) = (distribution, self.scene.ui.lang) else {
+            return html! {};
+        };
         let param = |(label, path, text): (&str, String, String)| {
             row(label, self.path_input(&path, text, ("", "")))
         };
@@ -153,7 +157,8 @@ fn row(label: &str, control: Html) -> Html {
     html! { <label class="builder-row"><span>{ label }</span>{ control }</label> }
 }
 
-/// Renders the selector for a policy of the family `F` (such as queue disciplines), and its parameters. All but the first `visible_count` parameters are collapsed.
+/// Renders the selector for a policy of the family `F` (such as queue disciplines), and its
+/// parameters. All but the first `visible_count` parameters are collapsed.
 pub(super) fn policy_rows<F: Family>(
     form: Form,
     (label, id): (Text, &str),

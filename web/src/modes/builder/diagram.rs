@@ -1,4 +1,5 @@
-//! The diagram of the builder, the editor for a multi-tier system: the clients, a card for each tier with its current queues and workers, and wires for the calls between them.
+//! The diagram of the builder, the editor for a multi-tier system: the clients, a card for each
+//! tier with its current queues and workers, and wires for the calls between them.
 
 use super::controls::Form;
 use crate::browser;
@@ -66,7 +67,8 @@ impl Diagram<'_> {
 
     fn clients(self) -> Html {
         let Form { scene, system } = self.form;
-        // A source is an entry of the scenario's workload, given by index. Requests enter the system at the entry sources.
+        // A source is an entry of the scenario's workload, given by index. Requests enter the
+        // system at the entry sources.
         let rate: f64 =
             system.entry_sources().filter_map(|source| system.arrival_rate(source)).sum();
         let arrival_distribution =
@@ -77,7 +79,7 @@ impl Diagram<'_> {
             <div class="builder-card builder-clients">
                 { self.title(SystemPart::Clients, "build-clients".to_owned(), scene.translate(Text::BuildClients)) }
                 if let Some(arrival_distribution) = arrival_distribution { <b>{ format_load(rate) }</b><small>{ arrival_distribution.name(scene.ui.lang) }</small> }
-                if listed_tasks > 0 { <small>{ scene.fill(Text::BuildTaskCount, &[&listed_tasks.to_string()]) }</small> }
+                if listed_tasks > 0 { <small>{ scene.translate_with(Text::BuildTaskCount, &[&listed_tasks.to_string()]) }</small> }
             </div>
         }
     }
@@ -91,7 +93,7 @@ impl Diagram<'_> {
                 { self.title(SystemPart::Control, "build-control".to_owned(), scene.translate(Text::ControlPlane)) }
                 if let Some(policy) = policy {
                     <small>{ format!("{} × {}", policy_name::<Consensus>(scene.ui.lang, policy.entry()), scene.frame.view.control.len()) }</small>
-                    <small>{ scene.frame.leader().map_or("—".to_owned(), |leader| scene.fill(Text::BuildLeader, &[&scene.frame.replica_name(leader.id)])) }</small>
+                    <small>{ scene.frame.leader().map_or("—".to_owned(), |leader| scene.translate_with(Text::BuildLeader, &[&scene.frame.replica_name(leader.id)])) }</small>
                 }
             </div>
         }
@@ -144,7 +146,7 @@ impl Diagram<'_> {
     fn add_button(self, text: Text, source: usize, edit: Edit) -> Html {
         let Form { scene, system } = self.form;
         let class = &system.scenario().workload[source].class;
-        let name = scene.fill(text, &[class]);
+        let name = scene.translate_with(text, &[class]);
         let side = if text == Text::BuildAddDownstream { "behind" } else { "before" };
         html! {
             <button class="builder-add" data-testid={format!("add-{side}-{class}")} title={name.clone()} aria-label={name} onclick={self.form.apply_on_event(edit)}>{ "+" }</button>
@@ -167,34 +169,36 @@ impl Diagram<'_> {
             .filter(|_| tier.sources.len() == 1)
             .and_then(|source| system.scenario().workload[source].service.as_ref());
         let central_queue_length = if tier.uses_all_workers { view.central.length } else { 0 };
-        let waiting = central_queue_length + replicas.iter().map(|worker| worker.queue.length).sum::<usize>();
+        let waiting =
+            central_queue_length + replicas.iter().map(|worker| worker.queue.length).sum::<usize>();
         let is_off = |worker: &WorkerView| {
             tier.autoscaler.is_some()
                 && view.containers.iter().all(|container| container.node != Some(worker.id))
         };
-        let makes_calls = first_source.is_some_and(|source| !system.graph.stages[source].is_empty());
+        let makes_calls =
+            first_source.is_some_and(|source| !system.graph.stages[source].is_empty());
         html! {
             <div class={classes!("builder-slot", makes_calls.then_some("calling"))}>
                 <div class={classes!("builder-card", is_bottleneck.then_some("limiting"))} data-testid={format!("tier-{}", tier.name)}>
                     <div class="builder-head">
                         { self.title(SystemPart::Tier(index), format!("select-{}", tier.name), &tier.name) }
                         if is_bottleneck && is_expanded { <em>{ scene.translate(Text::BuildBottleneck) }</em> }
-                        <span>{ scene.fill(Text::BuildBusy, &[&format_percent(utilisation)]) }</span>
+                        <span>{ scene.translate_with(Text::BuildBusy, &[&format_percent(utilisation)]) }</span>
                     </div>
                     <div class="builder-meter"><i ~style={format!("width:{}%", format_percent(utilisation.min(1.0)))}></i></div>
                     if is_expanded {
                         <div class="builder-replicas">{ for replicas.iter().take(ROWS_MAX).map(|worker| self.replica(worker, holds_worker, is_off(worker))) }</div>
                     }
                     <div class="builder-foot">
-                        <small>{ scene.fill(Text::BuildWaiting, &[&waiting.to_string()]) }</small>
+                        <small>{ scene.translate_with(Text::BuildWaiting, &[&waiting.to_string()]) }</small>
                         if !is_expanded {
                             { dots(&replicas, holds_worker) }
                         } else if replicas.len() > ROWS_MAX {
-                            <small>{ scene.fill(Text::BuildMore, &[&(replicas.len() - ROWS_MAX).to_string()]) }</small>
+                            <small>{ scene.translate_with(Text::BuildMore, &[&(replicas.len() - ROWS_MAX).to_string()]) }</small>
                         } else if holds_worker {
                             <small class="builder-dots"><i class="held"></i>{ scene.translate(Text::BuildBlockedOnCall) }</small>
                         }
-                        if let Some(service_time) = service_time { <small class="builder-each">{ scene.fill(Text::BuildTimePerRequest, &[&format_duration(service_time.mean())]) }</small> }
+                        if let Some(service_time) = service_time { <small class="builder-each">{ scene.translate_with(Text::BuildTimePerRequest, &[&format_duration(service_time.mean())]) }</small> }
                     </div>
                     { for first_source.map(|source| self.add_button(Text::BuildAddDownstream, source, Edit::AddDownstream(source))) }
                 </div>

@@ -1,4 +1,5 @@
-//! Faults in the system builder: creating them, their controls, and their bars on the timeline, which can be dragged and resized.
+//! Faults in the system builder: creating them, their controls, and their bars on the timeline,
+//! which can be dragged and resized.
 
 use super::controls::{Form, SelectOption};
 use crate::browser;
@@ -143,7 +144,7 @@ pub(super) fn controls(form: Form, index: usize) -> Html {
 #[derive(Clone, Copy, PartialEq)]
 struct Drag {
     index: usize,
-    /*>>is_resizing*/ is_stretching: bool,
+    is_resizing: bool,
     /// Horizontal position at which the drag started, in CSS pixels.
     from_px: i32,
     /// Current horizontal position of the pointer, in CSS pixels.
@@ -179,7 +180,7 @@ pub fn FaultBars(scene: &Scene) -> Html {
             .round() as i64
             * step;
         fault.moved_or_resized(
-            if active_drag.is_stretching { [0, offset] } else { [offset, offset] },
+            if active_drag.is_resizing { [0, offset] } else { [offset, offset] },
             end,
         )
     };
@@ -229,7 +230,7 @@ pub fn FaultBars(scene: &Scene) -> Html {
                     let _ = target.set_pointer_capture(event.pointer_id());
                     drag_state.set(Some(Drag {
                         index,
-                        is_stretching: target.tag_name() == "I",
+                        is_resizing: target.tag_name() == "I",
                         from_px: x,
                         to_px: x,
                     }));

@@ -1,4 +1,5 @@
-//! The section below the system builder's diagram: the latency goal and whether the run meets it, and the search for the minimum capacity that meets it.
+//! The section below the system builder's diagram: the latency goal and whether the run meets it,
+//! and the search for the minimum capacity that meets it.
 
 use super::controls::{Form, SelectOption};
 use crate::browser;
@@ -25,7 +26,7 @@ pub(super) fn goal(scene: &Scene, state: &BuilderState) -> Html {
                 { curve(scene, search, goal, variable) }
                 <div class="builder-answer" role="status" data-testid="build-answer">{ answer(scene, search, goal, variable) }</div>
             } else {
-                <p class="builder-hint">{ scene.fill(Text::BuildFindHint, &[&SEARCH_SEED_COUNT.to_string()]) }{ " " }{ counts_failures.then(|| scene.translate(Text::BuildFailuresCountAsSlow)) }</p>
+                <p class="builder-hint">{ scene.translate_with(Text::BuildFindHint, &[&SEARCH_SEED_COUNT.to_string()]) }{ " " }{ counts_failures.then(|| scene.translate(Text::BuildFailuresCountAsSlow)) }</p>
             }
         </section>
     }
@@ -65,18 +66,20 @@ fn verdict(scene: &Scene, state: &BuilderState) -> Html {
         (Some(None), _) => ("soft", scene.translate(Text::BuildNotMeasured).to_owned()),
         (Some(Some(value)), None) => ("", format!("p99: {}", format_latency(lang, value))),
         (Some(Some(value)), Some(goal)) if value <= goal.max => {
-            ("met", scene.fill(Text::BuildMet, &[&format_seconds(value)]))
+            ("met", scene.translate_with(Text::BuildMet, &[&format_seconds(value)]))
         }
         (Some(Some(value)), Some(_)) => {
-            ("missed", scene.fill(Text::BuildNotMet, &[&format_latency(lang, value)]))
+            ("missed", scene.translate_with(Text::BuildNotMet, &[&format_latency(lang, value)]))
         }
     };
     let details = outcome.and_then(|outcome| {
         let median = format_latency(lang, outcome.median?);
         Some(match outcome.failed_fraction {
-            Some(failed) => scene
-                .fill(Text::BuildMedianAndFailedShare, &[&median, &format_trimmed(failed * 100.0, 2)]),
-            None => scene.fill(Text::BuildMedian, &[&median]),
+            Some(failed) => scene.translate_with(
+                Text::BuildMedianAndFailedShare,
+                &[&median, &format_trimmed(failed * 100.0, 2)],
+            ),
+            None => scene.translate_with(Text::BuildMedian, &[&median]),
         })
     });
     html! { <p class="builder-verdict" role="status"><b {class} data-testid="build-verdict">{ message }</b><small>{ details }</small></p> }
@@ -140,7 +143,8 @@ fn answer(
     let progress = search.progress.map(|share| {
         html! { <progress max="1" value={share.to_string()} data-testid="build-progress" aria-label={scene.translate(Text::BuildSearching)}></progress> }
     });
-    // `fewest` is the smallest capacity that meets the goal with every seed. Each seed is one trial.
+    // `fewest` is the smallest capacity that meets the goal with every seed. Each seed is one
+    // trial.
     let Some((fewest, trials)) =
         findings.trials.iter().find(|(value, _)| Some(*value) == findings.fewest)
     else {
@@ -151,7 +155,7 @@ fn answer(
                 html! { <><b>{ scene.translate(Text::BuildSearching) }</b>{ progress }</> }
             }
             None => {
-                html! { <><b>{ scene.translate(Text::BuildNoneMeets) }</b><span>{ scene.fill(Text::BuildNoneMeetsWhy, &[&largest_tried]) }</span></> }
+                html! { <><b>{ scene.translate(Text::BuildNoneMeets) }</b><span>{ scene.translate_with(Text::BuildNoneMeetsWhy, &[&largest_tried]) }</span></> }
             }
         };
     };
@@ -161,13 +165,13 @@ fn answer(
         let [low, high] = estimate.interval?;
         let [mean, low, high] = [estimate.mean, low.max(0.0), high]
             .map(|seconds| format_seconds(seconds).replace(' ', "\u{a0}"));
-        Some(scene.fill(
+        Some(scene.translate_with(
             Text::BuildConfidenceInterval,
             &[LatencyGoal::statistic_name(lang, goal.statistic()), &mean, &low, &high],
         ))
     });
     let borderline_note = findings.partly_passing_values().next().map(|(value, trials)| {
-        scene.fill(
+        scene.translate_with(
             Text::BuildWithinNoise,
             &[
                 &variable.format_amount(lang, *value),
@@ -178,11 +182,11 @@ fn answer(
     });
     html! {
         <>
-            <b>{ scene.fill(Text::BuildFewest, &[&amount]) }</b>
-            <span>{ scene.fill(Text::BuildMetOnSeeds, &[&trials.met.to_string(), &seeds]) }{ " " }{ interval }{ " " }{ borderline_note }</span>
+            <b>{ scene.translate_with(Text::BuildFewest, &[&amount]) }</b>
+            <span>{ scene.translate_with(Text::BuildMetOnSeeds, &[&trials.met.to_string(), &seeds]) }{ " " }{ interval }{ " " }{ borderline_note }</span>
             { for progress }
             if variable.value != *fewest {
-                <button class="plain main" data-testid="build-use" onclick={scene.command_callback(Command::Build(BuildRequest::ApplySearchResult))}>{ scene.fill(Text::BuildUse, &[&amount]) }</button>
+                <button class="plain main" data-testid="build-use" onclick={scene.command_callback(Command::Build(BuildRequest::ApplySearchResult))}>{ scene.translate_with(Text::BuildUse, &[&amount]) }</button>
             }
         </>
     }

@@ -1,4 +1,5 @@
-//! The side panel of the scenario builder, shown as a sheet on a phone. It holds the controls of the selected part of the system: the clients, the control plane, a service tier or a fault.
+//! The side panel of the scenario builder, shown as a sheet on a phone. It holds the controls of
+//! the selected part of the system: the clients, the control plane, a service tier or a fault.
 
 use super::controls::{Form, policy_rows};
 use super::{faults, tier};
@@ -25,7 +26,7 @@ pub(super) fn panel(scene: &Scene, state: &BuilderState) -> Html {
             (scene.translate(Text::ControlPlane).to_owned(), control_plane(form))
         }
         SystemPart::Tier(index) => (
-            scene.fill(Text::BuildTier, &[&state.system.tiers[index].name]),
+            scene.translate_with(Text::BuildTier, &[&state.system.tiers[index].name]),
             tier::controls(form, index),
         ),
         SystemPart::Fault(index) => {

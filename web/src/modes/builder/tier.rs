@@ -1,4 +1,5 @@
-//! The system builder's controls for one service tier: its groups of nodes, and the workload sources that define its requests.
+//! The system builder's controls for one service tier: its groups of nodes, and the workload
+//! sources that define its requests.
 
 use super::controls::{Form, SelectOption, policy_rows};
 use super::faults;
@@ -119,9 +120,9 @@ fn calls(form: Form, source: usize) -> Html {
         html! {
             <div class="builder-call">
                 <span>{ &call.class }</span>
-                <label><span class="unseen">{ scene.fill(Text::BuildCallShare, &[&call.class]) }</span>{ form.input(&format!("call-{index}"), value, "", Box::new(parse_probability)) }</label>
+                <label><span class="unseen">{ scene.translate_with(Text::BuildCallShare, &[&call.class]) }</span>{ form.input(&format!("call-{index}"), value, "", Box::new(parse_probability)) }</label>
                 if calls.len() > 1 { { form.switch(Text::BuildParallel, &format!("parallel-{index}"), call.parallel, edit_calls(&|current_calls| current_calls[index].parallel ^= true)) } }
-                <button class="plain square" data-testid={format!("drop-call-{index}")} aria-label={scene.fill(Text::BuildDropCall, &[&call.class])}
+                <button class="plain square" data-testid={format!("drop-call-{index}")} aria-label={scene.translate_with(Text::BuildDropCall, &[&call.class])}
                     onclick={form.apply_on_event(edit_calls(&|current_calls| _ = current_calls.remove(index)))}>{ icon("close") }</button>
             </div>
         }

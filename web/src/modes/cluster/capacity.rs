@@ -22,7 +22,7 @@ pub fn controls(cx: &ViewContext) -> Html {
         Some(Choice::FitWorkload(workload))
     })];
     if workload.is_empty() {
-        let oninput = filter_callback(cx.choose, |event: InputEvent| {
+        let oninput = filter_callback(cx.on_choice, |event: InputEvent| {
             Some(Choice::Manifest(event.target_dyn_into::<HtmlTextAreaElement>()?.value()))
         });
         controls.push(html! {

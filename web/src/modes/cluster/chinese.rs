@@ -1,4 +1,5 @@
-//! Chinese translations of the answers about a Kubernetes cluster. Each [`Phrase`] is the key of a sentence template, whose original is [`Phrase::english`].
+//! Chinese translations of the answers about a Kubernetes cluster. Each [`Phrase`] is the key of a
+//! sentence template, whose original is [`Phrase::english`].
 
 use switchyard::cluster::{Detail, Phrase, Sentence, fill_template};
 
@@ -230,14 +231,16 @@ fn detail_template(detail: Detail) -> &'static str {
         // The split of a lowered request among the containers and the pod's overhead.
         Detail::Shares => "{0}；各容器分别请求 {1}",
         Detail::BesidesOverhead => "{0}；另有 {1} 的开销",
-        // A disruption budget allows no eviction: it sets no limit, or its workload has no replica count.
+        // A disruption budget allows no eviction: it sets no limit, or its workload has no replica
+        // count.
         Detail::NoRule => {
             "干扰预算 {1} 既没有 minAvailable 也没有 maxUnavailable，因此不允许任何驱逐。"
         }
         Detail::NoScale => {
             "干扰预算 {1} 不允许任何驱逐：它按副本数计算，而 {2} 没有副本数。这里只能用整数的 minAvailable。"
         }
-        // The end of a simulated change: its time, the outages, and pods that return to a drained node.
+        // The end of a simulated change: its time, the outages, and pods that return to a drained
+        // node.
         Detail::Settled => "最后一步在 {1} 后结束。",
         Detail::Outages => "{0}有 {1} 个工作负载会中断服务。",
         Detail::Returns => "{0}排空的节点并没有空：{1} 又回来了。",

@@ -1,4 +1,5 @@
-//! The user's selections in the view that analyses a Kubernetes cluster, and the query built from them.
+//! The user's selections in the view that analyses a Kubernetes cluster, and the query built from
+//! them.
 
 use crate::background::cluster::ClusterQuestion;
 use switchyard::cluster::{Change, NameHandling, Overview};

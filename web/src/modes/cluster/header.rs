@@ -1,4 +1,5 @@
-//! The header and footer of the view that analyses a dump of a Kubernetes cluster: the tabs, the buttons for opening another cluster or returning to the simulation, and the notes on the files.
+//! The header and footer of the view that analyses a dump of a Kubernetes cluster: the tabs, the
+//! buttons for opening another cluster or returning to the simulation, and the notes on the files.
 
 use super::choices::{Choice, TABS};
 use super::parts::ViewContext;
@@ -18,7 +19,7 @@ pub fn tabs(cx: &ViewContext) -> Html {
     let tab = |index: usize| {
         let (tab, id, label) = TABS[index];
         let is_current = tab == cx.choices.tab;
-        let onkeydown = filter_callback(cx.choose, move |event: KeyboardEvent| {
+        let onkeydown = filter_callback(cx.on_choice, move |event: KeyboardEvent| {
             let to = match FocusMove::from_key(&event.key())? {
                 FocusMove::Left => index + TABS.len() - 1,
                 FocusMove::Right => index + 1,
@@ -34,7 +35,7 @@ pub fn tabs(cx: &ViewContext) -> Html {
         html! {
             <button class={classes!("kube-tab", is_current.then_some("current"))} role="tab" {id} data-testid={id} aria-controls="cluster-panel"
                 aria-selected={is_current.to_string()} tabindex={if is_current { "0" } else { "-1" }}
-                onclick={cx.choose.reform(move |_| Choice::Tab(tab))} {onkeydown}>{ cx.translate(label) }</button>
+                onclick={cx.on_choice.reform(move |_| Choice::Tab(tab))} {onkeydown}>{ cx.translate(label) }</button>
         }
     };
     html! { <div class="kube-tabs" role="tablist" aria-label={cx.translate(Text::ClusterTitle)}>{ for (0..TABS.len()).map(tab) }</div> }
@@ -47,7 +48,7 @@ pub fn size_summary(cx: &ViewContext) -> String {
     let pending: usize = overview.pending.iter().map(|group| 1 + group.alike.len()).sum();
     let nodes = cx.format_count(overview.nodes.len(), Text::NodeCountOne, Text::NodeCount);
     let pods = cx.format_count(overview.pods, Text::ClusterOnePod, Text::ClusterPods);
-    cx.scene.fill(Text::ClusterSize, &[&nodes, &pods, &pending.to_string()])
+    cx.scene.translate_with(Text::ClusterSize, &[&nodes, &pods, &pending.to_string()])
 }
 
 pub fn buttons(scene: &Scene, dump: &ClusterDump) -> Html {

@@ -1,4 +1,5 @@
-//! Shared components of the Kubernetes cluster view: sentences, choosers, long lists, the table of pod moves.
+//! Shared components of the Kubernetes cluster view: sentences, choosers, long lists, the table of
+//! pod moves.
 
 use super::chinese;
 use super::choices::{Choice, Choices, ROWS_MAX};
@@ -17,7 +18,7 @@ pub struct ViewContext<'a> {
     pub overview: &'a Overview,
     /// The user's current selections, including the number of rows to show.
     pub choices: &'a Choices,
-/*>>on_choice*/     pub choose: &'a Callback<Choice>,
+    pub on_choice: &'a Callback<Choice>,
 }
 
 pub fn translate_sentence(lang: Lang, sentence: &Sentence) -> String {
@@ -92,7 +93,7 @@ impl ViewContext<'_> {
         options: Html,
         choice: fn(String) -> Option<Choice>,
     ) -> Html {
-        let onchange = filter_callback(self.choose, move |event: Event| {
+        let onchange = filter_callback(self.on_choice, move |event: Event| {
             choice(browser::selected_value(&event)?)
         });
         html! { <label key={id}><span>{ self.translate(label) }</span><select data-testid={id} {onchange}>{ options }</select></label> }
@@ -116,12 +117,13 @@ impl ViewContext<'_> {
         if total <= shown {
             return html! {};
         }
-        let summary =
-            self.scene.fill(Text::ClusterShown, &[&shown.to_string(), &total.to_string()]);
+        let summary = self
+            .scene
+            .translate_with(Text::ClusterShown, &[&shown.to_string(), &total.to_string()]);
         html! {
             <p class="kube-more">{ summary }
                 if self.choices.rows < ROWS_MAX {
-                    <button class="plain boxed" onclick={self.choose.reform(|_| Choice::MoreRows)}>{ self.translate(Text::ClusterMore) }</button>
+                    <button class="plain boxed" onclick={self.on_choice.reform(|_| Choice::MoreRows)}>{ self.translate(Text::ClusterMore) }</button>
                 }
             </p>
         }
@@ -137,7 +139,8 @@ impl ViewContext<'_> {
                 .map(|seconds| css_percent(seconds as f64, end as f64));
             format!("left:{left};width:{width}")
         };
-        // A pod goes `down` on its old node, is `bound` to a new one, and becomes `ready`; all are times.
+        // A pod goes `down` on its old node, is `bound` to a new one, and becomes `ready`; all are
+        // times.
         let row = |pod_move: &&Move| {
             html! {
                 <tr>

@@ -23,7 +23,10 @@ pub fn controls(cx: &ViewContext) -> Html {
         0 => option(&pending.pod, &pending.pod, chosen),
         similar_count => option(
             &pending.pod,
-            &cx.scene.fill(Text::ClusterSimilarPods, &[&pending.pod, &similar_count.to_string()]),
+            &cx.scene.translate_with(
+                Text::ClusterSimilarPods,
+                &[&pending.pod, &similar_count.to_string()],
+            ),
             chosen,
         ),
     });
@@ -62,7 +65,7 @@ pub fn body(cx: &ViewContext, explanation: &Explanation) -> Html {
 }
 
 fn remedy(cx: &ViewContext, index: usize, remedy: &Remedy) -> Html {
-    let onpointerenter = cx.choose.reform(move |_| Choice::Remedy(index));
+    let onpointerenter = cx.on_choice.reform(move |_| Choice::Remedy(index));
     let node = remedy.node.as_deref().map_or(cx.translate(Text::ClusterNewNode), short_hostname);
     html! {
         <li class={classes!("kube-remedy", (index == cx.choices.remedy).then_some("kube-marked"))} {onpointerenter}>
@@ -90,14 +93,17 @@ fn funnel(cx: &ViewContext, explanation: &Explanation) -> Html {
 fn row(cx: &ViewContext, explanation: &Explanation, index: usize, row: &Row) -> Html {
     let bars =
         explanation.zones.iter().flat_map(|zone| zone.bars.iter().map(move |bar| (zone, bar)));
-    // `bar.passed` counts the filters that its nodes pass, and `bar.found` is what the rejecting filter found on them.
+    // `bar.passed` counts the filters that its nodes pass, and `bar.found` is what the rejecting
+    // filter found on them.
     let ruled_out = bars.filter(|(_, bar)| bar.passed == index).map(|(zone, bar)| {
         let nodes = match &bar.nodes[..] {
             [node] => short_hostname(node).to_owned(),
             nodes if zone.name.is_empty() => {
                 cx.format_count(nodes.len(), Text::NodeCountOne, Text::NodeCount)
             }
-            nodes => cx.scene.fill(Text::ClusterInZone, &[&nodes.len().to_string(), &zone.name]),
+            nodes => cx
+                .scene
+                .translate_with(Text::ClusterInZone, &[&nodes.len().to_string(), &zone.name]),
         };
         if bar.found.is_empty() { nodes } else { format!("{nodes}\u{a0}({})", bar.found) }
     });
@@ -111,7 +117,7 @@ fn row(cx: &ViewContext, explanation: &Explanation, index: usize, row: &Row) -> 
             <p><strong>{ cx.translate_sentence(&row.title) }</strong>if let Some(detail) = &row.detail { <small>{ cx.translate_sentence(detail) }</small> }</p>
             <b class={classes!((row.left == 0).then_some("bad"))}><span class="unseen">{ cx.translate(Text::ClusterNodesLeft) }</span>{ row.left }</b>
             <span class="kube-track" aria-hidden="true"><i class="kube-waits" ~style={width(before)} /><i ~style={width(row.left)} /></span>
-            if !ruled_out.is_empty() { <small class="kube-out">{ cx.scene.fill(Text::ClusterRuledOut, &[&ruled_out]) }</small> }
+            if !ruled_out.is_empty() { <small class="kube-out">{ cx.scene.translate_with(Text::ClusterRuledOut, &[&ruled_out]) }</small> }
         </li>
     }
 }
@@ -129,7 +135,7 @@ fn zone(cx: &ViewContext, explanation: &Explanation, zone: &Zone) -> Html {
     html! {
         <div class="kube-zone" ~style={format!("flex:{:.2}", zone.bars.iter().map(|bar| weight(explanation, bar)).sum::<f64>())}>
             <p>
-                <strong>if !zone.name.is_empty() { { cx.scene.fill(Text::ClusterZone, &[&zone.name]) } }</strong>
+                <strong>if !zone.name.is_empty() { { cx.scene.translate_with(Text::ClusterZone, &[&zone.name]) } }</strong>
                 if has_replicas { <span>{ cx.format_count(replicas, Text::ReplicaCountOne, Text::ReplicaCount) }</span> }
             </p>
             { for zone.bars.iter().map(|entry| bar(cx, explanation, entry)) }

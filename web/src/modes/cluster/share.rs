@@ -19,7 +19,8 @@ pub enum Request {
     Save,
 }
 
-/// Renders the dialog. `answer` is the web worker's reply to the query for a link, and `status` is the outcome of the last request.
+/// Renders the dialog. `answer` is the web worker's reply to the query for a link, and `status` is
+/// the outcome of the last request.
 pub fn dialog(
     cx: &ViewContext,
     answer: Option<&ClusterAnswer>,
@@ -41,7 +42,7 @@ pub fn dialog(
         <Modal scene={cx.scene.clone()} title={Text::ClusterShare} name="cluster-share">
             <p>{ cx.translate(Text::ClusterShareHint) }</p>
             <label class="kube-tick">
-                <input type="checkbox" checked={is_anonymous} data-testid="cluster-anonymous" onchange={cx.choose.reform(move |_| Choice::Names(toggled_names))} />
+                <input type="checkbox" checked={is_anonymous} data-testid="cluster-anonymous" onchange={cx.on_choice.reform(move |_| Choice::Names(toggled_names))} />
                 { cx.translate(Text::ClusterAnonymous) }
             </label>
             <p class={if is_anonymous { "soft" } else { "bad" }}>

@@ -1,4 +1,5 @@
-//! The component that analyses a dump of a Kubernetes cluster. It owns the background worker and the user's selections, and sends the queries whose answers are not cached.
+//! The component that analyses a dump of a Kubernetes cluster. It owns the background worker and
+//! the user's selections, and sends the queries whose answers are not cached.
 //!
 //! Only one query is in flight at a time. Selections made in the meantime are not queued: the next
 //! query uses the latest ones.
@@ -150,7 +151,7 @@ impl Component for View {
                 scene,
                 overview: &cluster.overview,
                 choices: &cluster.choices,
-                choose: &choose,
+                on_choice: &choose,
             }),
             _ => None,
         };
@@ -203,10 +204,13 @@ impl View {
         // `choices.names` says whether a shared cluster keeps its real names.
         let file_question =
             std::mem::take(&mut self.wants_file).then_some(ClusterQuestion::List(choices.names));
-        let mut needed =
-            [file_question, is_sharing.then_some(ClusterQuestion::Link(choices.names)), choices.question()]
-                .into_iter()
-                .flatten();
+        let mut needed = [
+            file_question,
+            is_sharing.then_some(ClusterQuestion::Link(choices.names)),
+            choices.question(),
+        ]
+        .into_iter()
+        .flatten();
         if let Some(question) = needed.find(|question| self.cached_answer(question).is_none()) {
             self.ask(cx, question, &[]);
         }
@@ -236,8 +240,8 @@ impl View {
             }
             ClusterAnswer::List(text) => {
                 self.status = match save::text(&text, FILE_NAME) {
-                    Ok(()) => scene.fill(Text::FileSaved, &[FILE_NAME]),
-                    Err(error) => scene.fill(Text::ExportFailed, &[&error]),
+                    Ok(()) => scene.translate_with(Text::FileSaved, &[FILE_NAME]),
+                    Err(error) => scene.translate_with(Text::ExportFailed, &[&error]),
                 }
             }
             answer => {

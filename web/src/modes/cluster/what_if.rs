@@ -1,4 +1,5 @@
-//! What-if analysis of a change to a Kubernetes cluster: ready pods over time, setbacks (blocked evictions, and pods that stay pending or are lost), and pod moves.
+//! What-if analysis of a change to a Kubernetes cluster: ready pods over time, setbacks (blocked
+//! evictions, and pods that stay pending or are lost), and pod moves.
 
 use super::choices::{CHANGE_KINDS, ChangeKind, Choice};
 use super::parts::{ViewContext, option, option_group};
@@ -13,7 +14,8 @@ use yew::{Event, Html, TargetCast, html};
 /// Approximate limit on the number of points in the curve. More would exceed its pixel resolution.
 const POINTS_MAX: usize = 2_000;
 
-/// Renders the controls that describe the change. `cx.choices` has what the user has selected so far, and `cx.overview` the cluster's nodes and workloads.
+/// Renders the controls that describe the change. `cx.choices` has what the user has selected so
+/// far, and `cx.overview` the cluster's nodes and workloads.
 pub fn controls(cx: &ViewContext) -> Html {
     let choices = cx.choices;
     let overview = cx.overview;
@@ -82,12 +84,12 @@ fn replicas(cx: &ViewContext) -> Html {
         .find(|workload| workload.name == cx.choices.workload)
         .map_or(0, |workload| workload.count);
     let value = cx.choices.replicas.map_or(current.saturating_mul(2), |replicas| replicas as usize);
-    let onchange = filter_callback(cx.choose, |event: Event| {
+    let onchange = filter_callback(cx.on_choice, |event: Event| {
         Some(Choice::Replicas(event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()))
     });
     html! {
         <label key="replicas">
-            <span>{ cx.scene.fill(Text::ClusterReplicasNow, &[&current.to_string()]) }</span>
+            <span>{ cx.scene.translate_with(Text::ClusterReplicasNow, &[&current.to_string()]) }</span>
             <input type="number" min="0" value={value.to_string()} data-testid="cluster-replicas" {onchange} />
         </label>
     }
@@ -158,7 +160,7 @@ fn curve(cx: &ViewContext, result: &WhatIf) -> Html {
         .map(|(at, ready)| format!("H{:.1}V{:.1}", 1_000.0 * *at as f64 / end as f64, y(*ready)))
         .collect();
     let line = format!("M-20 {:.1}{steps}H1020", y(first));
-    let summary = cx.scene.fill(
+    let summary = cx.scene.translate_with(
         Text::ClusterReadySummary,
         &[&first.to_string(), &min.to_string(), &last.to_string()],
     );

@@ -48,7 +48,7 @@ pub fn input_controls(scene: &Scene, active: &ActiveExercise) -> Html {
     let exercise = active.assignment.exercise();
     let used_count = active.inputs.len();
     let opening_time = active.assignment.file().at;
-let has_begun = used_count > 0 || scene.frame.view.now > opening_time;
+    let has_begun = used_count > 0 || scene.frame.view.now > opening_time;
     let starts_over = has_begun && active.starts_over_for_policy(scene.frame.at_end());
     let remaining = exercise.inputs_max.saturating_sub(used_count);
     let node = match selected(scene) {
@@ -73,9 +73,9 @@ let has_begun = used_count > 0 || scene.frame.view.now > opening_time;
     html! {
         <div class="deeds">
             { for allowed_input_kinds.filter_map(family).map(|family| html! { <PolicyForm key={format!("{} {family:?}", active.assignment.name())} scene={scene.clone()} {family} {starts_over} /> }) }
-            <div class="verbs">if wants_node { { nodes(scene) } }{ for buttons }</div>
+            <div class="verbs">if wants_node { { node_selector(scene) } }{ for buttons }</div>
             if wants_node || exercise.inputs_max > 1 {
-                <h3>{ scene.fill(Text::ExerciseActionsLeft, &[&remaining.to_string(), &exercise.inputs_max.to_string()]) }</h3>
+                <h3>{ scene.translate_with(Text::ExerciseActionsLeft, &[&remaining.to_string(), &exercise.inputs_max.to_string()]) }</h3>
             }
             if let Some(until) = exercise.scenario.until.filter(|_| used_count > 0 && !scene.frame.at_end()) {
                 <button class="plain boxed" data-testid="task-finish" onclick={scene.command_callback(Command::Seek(until))}>{ scene.translate(Text::ExerciseFinish) }</button>
@@ -93,7 +93,7 @@ fn selected(scene: &Scene) -> SelectedItem {
 }
 
 /// Renders the selector for the node to act on. Clicking a node in the drawing has the same effect.
-/*>>node_selector*/ fn nodes(scene: &Scene) -> Html {
+fn node_selector(scene: &Scene) -> Html {
     let view = &scene.frame.view;
     let selected = selected(scene);
     let replicas =

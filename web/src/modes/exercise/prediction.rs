@@ -81,7 +81,10 @@ impl Component for Prediction {
             })
         });
         let answer = file.choices.get(correct).map(|choice| {
-            scene.fill(Text::PredictionAnswer, &[&format_time(at), choice.description(language_tag)])
+            scene.translate_with(
+                Text::PredictionAnswer,
+                &[&format_time(at), choice.description(language_tag)],
+            )
         });
         html! {
             <section class="task" data-testid="prediction" aria-label={scene.translate(Text::PredictionTitle)}>

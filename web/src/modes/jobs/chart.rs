@@ -54,7 +54,8 @@ impl Axis {
     }
 }
 
-/// Renders the column headings shared by the Gantt table and the comparison table, in the language of `scene` (the page's state). If `axis` is given, its labels appear above the charts.
+/// Renders the column headings shared by the Gantt table and the comparison table, in the language
+/// of `scene` (the page's state). If `axis` is given, its labels appear above the charts.
 pub(super) fn table_head(scene: &Scene, job_set: &JobSet, axis: Option<&Axis>) -> Html {
     // The Gantt table shows each formula below its heading. The comparison table only has it in the
     // heading's tooltip.
@@ -92,7 +93,8 @@ pub(super) fn formulas(scene: &Scene, job_set: &JobSet) -> Html {
     html! { <p class="jobs-formulas">{ for formulas.map(|(name, formula)| html! { <span>{ format!("{} = {}", scene.translate(name), scene.translate(formula)) }</span> }) }</p> }
 }
 
-/// Renders the Gantt chart of one discipline, with each job's times and their averages. `row_indices` has each job's row in the job table, which determines its colour.
+/// Renders the Gantt chart of one discipline, with each job's times and their averages.
+/// `row_indices` has each job's row in the job table, which determines its colour.
 pub(super) fn chart(
     scene: &Scene,
     job_set: &JobSet,
@@ -215,7 +217,12 @@ fn bars(
 }
 
 /// Draws all jobs in one strip, labelled with the times at which bars begin and end.
-pub(super) fn strip(job_set: &JobSet, row_indices: &[usize], schedule: &Schedule, axis: &Axis) -> Html {
+pub(super) fn strip(
+    job_set: &JobSet,
+    row_indices: &[usize],
+    schedule: &Schedule,
+    axis: &Axis,
+) -> Html {
     let run = |bar: &GanttBar| {
         (
             (bar.start, bar.end),

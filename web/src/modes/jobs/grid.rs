@@ -36,7 +36,7 @@ pub(super) fn grid(scene: &Scene, jobs: &JobTable) -> Html {
             .find(|(row, other, _)| (*row, *other) == (row_index, column))
             .map(|(.., error)| *error);
         let error_message = error.map(|error| cell_error_message(scene.ui.lang, error));
-        let name = scene.fill(
+        let name = scene.translate_with(
             Text::JobsCell,
             &[scene.translate(column_label(column)), &(row_index + 1).to_string()],
         );
@@ -56,7 +56,7 @@ pub(super) fn grid(scene: &Scene, jobs: &JobTable) -> Html {
     };
     let row = |row_index: usize| {
         let row = jobs.rows.get(row_index).unwrap_or(&empty);
-        let remove = scene.fill(Text::JobsRemove, &[&(row_index + 1).to_string()]);
+        let remove = scene.translate_with(Text::JobsRemove, &[&(row_index + 1).to_string()]);
         html! {
             <tr key={row_index}>
                 { for Column::ALL.map(|column| cell(row_index, column, &row[column.index()])) }
@@ -70,7 +70,7 @@ pub(super) fn grid(scene: &Scene, jobs: &JobTable) -> Html {
         }
     };
     let first_error = cell_errors.first().map(|(row_index, column, error)| {
-        let cell_name = scene.fill(
+        let cell_name = scene.translate_with(
             Text::JobsCell,
             &[scene.translate(column_label(*column)), &(row_index + 1).to_string()],
         );

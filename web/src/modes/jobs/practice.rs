@@ -18,7 +18,8 @@ fn command(request: PracticeRequest) -> Command {
     Command::Jobs(JobsRequest::Practice(request))
 }
 
-/// Renders the problem and the answer form. `scene` holds the page's state and receives its commands; its `fill` translates a text and fills in the placeholders.
+/// Renders the problem and the answer form. `scene` holds the page's state and receives its
+/// commands; its `fill` translates a text and fills in the placeholders.
 pub(super) fn practice(scene: &Scene, jobs: &JobTable, practice: &Practice) -> Html {
     let (job_set, _) = jobs.job_set();
     let Practice { seed, has_io, .. } = *practice;
@@ -62,7 +63,7 @@ fn table(scene: &Scene, jobs: &JobTable, seed: u32) -> Html {
     let columns = || Column::ALL.into_iter().filter(is_used);
     html! {
         <table class="practice-table" data-testid="practice-table">
-            <caption>{ scene.fill(Text::PracticeTable, &[&seed.to_string()]) }</caption>
+            <caption>{ scene.translate_with(Text::PracticeTable, &[&seed.to_string()]) }</caption>
             <thead><tr>{ for columns().map(|column| html! { <th scope="col">{ scene.translate(grid::column_label(column)) }</th> }) }</tr></thead>
             <tbody>
                 { for jobs.rows.iter().map(|row| html! { <tr>{ for columns().map(|column| html! { <td>{ &row[column.index()] }</td> }) }</tr> }) }
@@ -166,23 +167,28 @@ fn explanation(
     correct: Option<usize>,
     answered: Option<usize>,
 ) -> Html {
-    let Some(QueueSnapshot { running, ready, in_io }) = QueueSnapshot::new(job_set, method, at) else {
+    let Some(QueueSnapshot { running, ready, in_io }) = QueueSnapshot::new(job_set, method, at)
+    else {
         return html! {};
     };
     let name = |job: usize| job_set.jobs[job].name.as_str();
     let time = format_micros(at.0);
     let [ranking_key, rule] = rule_texts(job_set, method);
     let ranked = |(job, value): &RankedJob| match value {
-        Some(value) => scene.fill(
+        Some(value) => scene.translate_with(
             Text::PracticeRanked,
             &[name(*job), scene.translate(ranking_key), &format_trimmed(*value, 2)],
         ),
         None => name(*job).to_owned(),
     };
     let correct_text = match (correct, &running) {
-        (Some(_), Some(running)) => scene.fill(Text::PracticeRuns, &[&time, &ranked(running)]),
-        (None, Some((job, _))) => scene.fill(Text::PracticeSwitches, &[&time, name(*job)]),
-        (_, None) => scene.fill(Text::PracticeNoneRuns, &[&time]),
+        (Some(_), Some(running)) => {
+            scene.translate_with(Text::PracticeRuns, &[&time, &ranked(running)])
+        }
+        (None, Some((job, _))) => {
+            scene.translate_with(Text::PracticeSwitches, &[&time, name(*job)])
+        }
+        (_, None) => scene.translate_with(Text::PracticeNoneRuns, &[&time]),
     };
     let not_ready_text = answered
         .filter(|job| !running.iter().chain(&ready).any(|(other, _)| other == job))
@@ -194,7 +200,7 @@ fn explanation(
             } else {
                 Text::PracticeDone
             };
-            scene.fill(reason, &[name(job)])
+            scene.translate_with(reason, &[name(job)])
         });
     let queue = if ready.is_empty() {
         scene.translate(Text::QueueEmpty).to_owned()
@@ -204,7 +210,7 @@ fn explanation(
     html! {
         <>
             <p><strong>{ correct_text }</strong>{ " " }{ not_ready_text }</p>
-            <p>{ scene.fill(Text::PracticeQueue, &[&queue]) }</p>
+            <p>{ scene.translate_with(Text::PracticeQueue, &[&queue]) }</p>
             <p>{ scene.translate(rule) }if !job_set.settings.context_switch.is_zero() { { " " }{ scene.translate(Text::PracticeRuleSwitch) } }</p>
         </>
     }

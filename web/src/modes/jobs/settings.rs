@@ -8,7 +8,8 @@ use switchyard_picture::text::Text;
 use web_sys::HtmlInputElement;
 use yew::{Event, Html, InputEvent, TargetCast, html};
 
-/// Renders the settings that affect the jobs in `set` under any of `methods`. `scene` holds the page's state and receives its commands.
+/// Renders the settings that affect the jobs in `set` under any of `methods`. `scene` holds the
+/// page's state and receives its commands.
 pub(super) fn settings(
     scene: &Scene,
     jobs: &JobTable,
@@ -29,7 +30,7 @@ pub(super) fn settings(
             }
             if has(Discipline::Priority) || has(Discipline::PreemptivePriority) {
                 { chooser(scene, "jobs-larger", [Text::JobsPriorityDirection, Text::JobsSmaller, Text::JobsLarger], settings.rules.larger_first,
-                    JobsRequest::LargerFirst) }
+                    JobsRequest::LargerPriorityFirst) }
             }
             if has_multilevel_feedback {
                 { field(scene, jobs, SettingField::Levels) }
@@ -50,7 +51,9 @@ fn field(scene: &Scene, jobs: &JobTable, field: SettingField) -> Html {
     let (id, label, error_text) = match field {
         SettingField::Quantum => ("jobs-quantum", Text::JobsQuantum, Text::JobsInvalidNumber),
         SettingField::Levels => ("jobs-levels", Text::JobsLevels, Text::JobsInvalidLevels),
-        SettingField::ContextSwitch => ("jobs-switch", Text::JobsContextSwitch, Text::JobsInvalidNumber),
+        SettingField::ContextSwitch => {
+            ("jobs-switch", Text::JobsContextSwitch, Text::JobsInvalidNumber)
+        }
     };
     let oninput = filter_callback(&scene.emit, move |event: InputEvent| {
         Some(Command::Jobs(JobsRequest::Set(

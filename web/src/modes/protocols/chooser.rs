@@ -24,7 +24,8 @@ pub struct ProtocolChooser {
 pub enum Toggle {
     /// Adds or removes the protocol with this key.
     Protocol(&'static str),
-    /// Selects a deliberate mistake (the rule to break) for the protocol with this key. Mistakes are numbered from 1, and 0 means none.
+    /// Selects a deliberate mistake (the rule to break) for the protocol with this key. Mistakes
+    /// are numbered from 1, and 0 means none.
     Mistake(&'static str, usize),
 }
 

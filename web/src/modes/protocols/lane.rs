@@ -1,5 +1,5 @@
-//! One protocol's lane (column) in the comparison of consensus protocols: its ring of replicas, its failover phases, and the tail
-//! of its log.
+//! One protocol's lane (column) in the comparison of consensus protocols: its ring of replicas, its
+//! failover phases, and the tail of its log.
 
 use crate::stage::ring::control_ring;
 use crate::state::{Command, Scene};
@@ -9,7 +9,7 @@ use switchyard_picture::layout::protocols::{self, FailoverPhase};
 use switchyard_picture::layout::ring::term_css_class;
 use switchyard_picture::numbers::format_decimal;
 use switchyard_picture::text::{Lang, Text};
-use switchyard_picture::wording::vocabulary::{Vocabulary, broken_rule_question};
+use switchyard_picture::wording::vocabulary::{Vocabulary, injected_bug_description};
 use yew::{Html, classes, html};
 
 pub(super) fn card(scene: &Scene, index: usize, lane: &Frame, name: String) -> Html {
@@ -25,7 +25,7 @@ pub(super) fn card(scene: &Scene, index: usize, lane: &Frame, name: String) -> H
             data-lane={index.to_string()}>
             <header>
                 <h2>if scene.ui.embed.is_some() { { &name } } else {
-                    <button class="link" title={scene.fill(Text::OpenLaneAlone, &[&name])} onclick={open}>{ &name }</button>
+                    <button class="link" title={scene.translate_with(Text::OpenLaneAlone, &[&name])} onclick={open}>{ &name }</button>
                 }</h2>
                 <p data-testid="status">{ status.text }</p>
             </header>
@@ -35,15 +35,15 @@ pub(super) fn card(scene: &Scene, index: usize, lane: &Frame, name: String) -> H
                 <svg class="layer above" aria-hidden="true"><g class="marks" id={lane.side.element_id("marks")}></g></svg>
             </div>
             { failover(scene, lane) }
-            if let Some(question) = broken_rule_question(&lane.view, lang) {
+            if let Some(question) = injected_bug_description(&lane.view, lang) {
                 <p class="breach" data-testid="mistake"><b>{ scene.translate(Text::RuleBroken) }</b>{ " " }{ question }</p>
             }
         </article>
     }
 }
 
-/// Returns the command that opens `lane` alone at its current time. The comparison's probe requests (periodic writes that measure a protocol)
-/// are kept, so the run is identical.
+/// Returns the command that opens `lane` alone at its current time. The comparison's probe requests
+/// (periodic writes that measure a protocol) are kept, so the run is identical.
 pub(super) fn open_lane(lane: &Frame, name: &str) -> Command {
     let mut config = lane.session().to_config();
     let scenario = &mut config.scenario;

@@ -1,4 +1,5 @@
-//! The chart of one lane of a race (one of several runs that are compared side by side): a Gantt chart of the running tasks, above a chart of the number waiting.
+//! The chart of one lane of a race (one of several runs that are compared side by side): a Gantt
+//! chart of the running tasks, above a chart of the number waiting.
 
 use super::SharedAxes;
 use crate::widgets::drawing::drawing;
@@ -25,8 +26,8 @@ pub(super) fn running_spans(lane: &LaneSnapshot, window: Window) -> Vec<Span> {
         .spans()
         .iter()
         .filter(|span| {
-        let phase = span.stretch;
-        phase == TaskPhase::Run && window.overlaps(span)
+            let phase = span.stretch;
+            phase == TaskPhase::Run && window.overlaps(span)
         })
         .copied()
         .collect()
@@ -34,8 +35,8 @@ pub(super) fn running_spans(lane: &LaneSnapshot, window: Window) -> Vec<Span> {
 
 pub(super) fn chart(lane: &LaneSnapshot, axes: &SharedAxes) -> Html {
     let bar_row_count = lane_count(&axes.rows);
-    let height = f64::from((bar_row_count * ROW_HEIGHT)
-            .min(TOTAL_HEIGHT_MAX[axes.lanes.saturating_sub(2).min(4)]),
+    let height = f64::from(
+        (bar_row_count * ROW_HEIGHT).min(TOTAL_HEIGHT_MAX[axes.lanes.saturating_sub(2).min(4)]),
     );
     let SharedAxes { window, now, queue_max, .. } = *axes;
     let spans = running_spans(lane, window);

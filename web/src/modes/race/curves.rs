@@ -1,4 +1,6 @@
-//! The charts of a load sweep: mean and 99th percentile turnaround against offered load (`rho`), with a line for each lane (one of the compared configurations) and a marker at each crossing, where the winner changes. A table below repeats the numbers.
+//! The charts of a load sweep: mean and 99th percentile turnaround against offered load (`rho`),
+//! with a line for each lane (one of the compared configurations) and a marker at each crossing,
+//! where the winner changes. A table below repeats the numbers.
 
 use super::lane::letter_class;
 use crate::state::Scene;
@@ -29,7 +31,7 @@ fn shortfall_note(scene: &Scene, curves: &Curves, lane: usize) -> Option<Html> {
     let loads = curves.shortfalls(lane);
     let (first, _) = loads.first()?;
     let max = loads.iter().map(|(_, work)| work.share_undone()).fold(0.0, f64::max);
-    let message = scene.fill(
+    let message = scene.translate_with(
         Text::SweepWorkUnfinished,
         &[&lane_letter(lane).to_string(), &format_percent(max), &format_trimmed(*first, 4)],
     );
@@ -166,13 +168,17 @@ fn describe_curves(
         return match (winner.map(name), curves.are_winners_significant(statistic)) {
             (None, true) => Vec::new(),
             (None, false) => vec![scene.translate(Text::SweepNoClearWinner).to_owned()],
-            (Some(winner), true) => vec![scene.fill(Text::SweepBestAtEveryLoad, &[&winner])],
-            (Some(winner), false) => vec![scene.fill(Text::SweepBestAtSomeLoads, &[&winner])],
+            (Some(winner), true) => {
+                vec![scene.translate_with(Text::SweepBestAtEveryLoad, &[&winner])]
+            }
+            (Some(winner), false) => {
+                vec![scene.translate_with(Text::SweepBestAtSomeLoads, &[&winner])]
+            }
         };
     }
     let sentence = |crossing: &Crossing| {
         let text = if crossing.clear { Text::SweepCrossing } else { Text::SweepCrossingUnsure };
-        scene.fill(
+        scene.translate_with(
             text,
             &[&format_trimmed(crossing.rho, 3), &name(crossing.to), &name(crossing.from)],
         )

@@ -1,4 +1,6 @@
-//! A chart for a race, which runs one scenario under several settings (lanes). It plots each lane's cost against its p99 latency, with the Pareto frontier: the lanes that no other lane beats in both.
+//! A chart for a race, which runs one scenario under several settings (lanes). It plots each lane's
+//! cost against its p99 latency, with the Pareto frontier: the lanes that no other lane beats in
+//! both.
 
 use super::lane::letter_class;
 use crate::state::Scene;
@@ -19,7 +21,8 @@ fn range(values: impl Iterator<Item = f64> + Clone) -> [f64; 2] {
     [(low - margin).max(0.0), high + margin]
 }
 
-/// Renders the verdict and the chart. `shortfalls` has the work counts of each lane that left work undone. Returns `None` for a race without node pools.
+/// Renders the verdict and the chart. `shortfalls` has the work counts of each lane that left work
+/// undone. Returns `None` for a race without node pools.
 pub(super) fn chart(
     scene: &Scene,
     lanes: &[LaneSnapshot],

@@ -1,4 +1,5 @@
-//! One lane of a race, which runs a scenario under several policies side by side: the lane's policy selectors, its chart, and the point at which it diverges from the first lane.
+//! One lane of a race, which runs a scenario under several policies side by side: the lane's policy
+//! selectors, its chart, and the point at which it diverges from the first lane.
 
 use super::{SharedAxes, bars};
 use crate::browser;
@@ -36,7 +37,7 @@ pub(super) fn header(
     // Early binding assigns a task to a worker on arrival; late binding waits until one has room.
     let on_binding_change = filter_callback(&scene.emit, move |event: Event| {
         let late = browser::selected_value(&event)? == "late";
-        Some(Command::Lanes(LaneRequest::Bind(
+        Some(Command::Lanes(LaneRequest::SetBinding(
             index,
             if late { Binding::Late } else { Binding::Early },
         )))
@@ -47,8 +48,8 @@ pub(super) fn header(
     let chooser = |family: PolicyFamily, policy: PolicyView| {
         html! { <PolicyChooser {family} {policy} {lang} prefix={prefix.clone()} emit={emit.clone()} /> }
     };
-    let name = scene.fill(Text::LaneName, &[&lane_letter(index).to_string()]);
-    let remove = scene.fill(Text::RemoveLane, &[&lane_letter(index).to_string()]);
+    let name = scene.translate_with(Text::LaneName, &[&lane_letter(index).to_string()]);
+    let remove = scene.translate_with(Text::RemoveLane, &[&lane_letter(index).to_string()]);
     // A selector only lists the user's script while it is selected, so offer a button that restores
     // it.
     let scripted_policy_role = scripted_role(scene.frame.session().scenario());
@@ -84,7 +85,7 @@ pub(super) fn header(
                 { scheduling }
             }
             if lacks_script {
-                <button class="link" data-testid={format!("{prefix}script")} onclick={scene.command_callback(Command::Lanes(LaneRequest::Script(index)))}>{ scene.translate(Text::ScriptUse) }</button>
+                <button class="link" data-testid={format!("{prefix}script")} onclick={scene.command_callback(Command::Lanes(LaneRequest::UseMainPolicies(index)))}>{ scene.translate(Text::ScriptUse) }</button>
             }
             if is_removable {
                 <button class="plain square racer-go" data-testid={format!("lane-{index}-remove")} title={remove.clone()} aria-label={remove}
@@ -102,9 +103,10 @@ pub(super) fn letter_class(index: usize) -> String {
 /// Renders the lane's schedule and queue length. Clicking seeks to the time under the pointer.
 pub(super) fn chart(scene: &Scene, index: usize, lane: &LaneSnapshot, axes: &SharedAxes) -> Html {
     let task_counts = &lane.view.tally;
-    let counts = [task_counts.completed, task_counts.running, task_counts.waiting + task_counts.submitting]
-        .map(|count| count.to_string());
-    let label = scene.fill(
+    let counts =
+        [task_counts.completed, task_counts.running, task_counts.waiting + task_counts.submitting]
+            .map(|count| count.to_string());
+    let label = scene.translate_with(
         Text::LaneChart,
         &[&lane_letter(index).to_string(), &counts[0], &counts[1], &counts[2]],
     );
@@ -148,7 +150,7 @@ pub(super) fn shortfall_note(
         Text::LaneUndoneTasks
     };
     let [unfinished, offered] = [work.undone, work.offered].map(|count| format_decimal(count, 0));
-    html! { <p class="racer-undone bad" data-testid={format!("undone-{index}")}>{ scene.fill(text, &[&unfinished, &offered]) }</p> }
+    html! { <p class="racer-undone bad" data-testid={format!("undone-{index}")}>{ scene.translate_with(text, &[&unfinished, &offered]) }</p> }
 }
 
 /// Renders the script error that halted the lane, if any.
@@ -173,7 +175,7 @@ pub(super) fn divergence(scene: &Scene, index: usize, lanes: &[LaneSnapshot]) ->
             WorkerAction::Starts => Text::MoveStarts,
             WorkerAction::Stops => Text::MoveStops,
         };
-        scene.fill(
+        scene.translate_with(
             text,
             &[&lane.session().task_name(step.task), &lane.session().node_name(step.node)],
         )
@@ -182,17 +184,20 @@ pub(super) fn divergence(scene: &Scene, index: usize, lanes: &[LaneSnapshot]) ->
     let in_first_lane = difference.here.map(|step| describe(first, step));
     let message = match (&in_this_lane, &in_first_lane) {
         (Some(in_this_lane), Some(in_first_lane)) => {
-            scene.fill(Text::DivergedBoth, &[in_this_lane, in_first_lane])
+            scene.translate_with(Text::DivergedBoth, &[in_this_lane, in_first_lane])
         }
-        (Some(in_this_lane), None) => scene.fill(Text::DivergedInThisLane, &[in_this_lane]),
-        (None, in_first_lane) => {
-            scene.fill(Text::DivergedInFirstLane, &[in_first_lane.as_deref().unwrap_or_default()])
+        (Some(in_this_lane), None) => {
+            scene.translate_with(Text::DivergedInThisLane, &[in_this_lane])
         }
+        (None, in_first_lane) => scene.translate_with(
+            Text::DivergedInFirstLane,
+            &[in_first_lane.as_deref().unwrap_or_default()],
+        ),
     };
     html! {
         <p class="parted" data-testid={format!("parted-{index}")}>
             <button class="link" onclick={scene.command_callback(Command::Seek(difference.at))} title={scene.translate(Text::DivergedHint)}>
-                { scene.fill(Text::DivergedAt, &[&format_time(difference.at)]) }</button>
+                { scene.translate_with(Text::DivergedAt, &[&format_time(difference.at)]) }</button>
             <span>{ message }</span>
         </p>
     }

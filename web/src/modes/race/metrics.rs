@@ -1,4 +1,5 @@
-//! The metrics of a race, which runs one scenario under several configurations (lanes): a small table for each lane, with the best values marked and each compared with the first lane.
+//! The metrics of a race, which runs one scenario under several configurations (lanes): a small
+//! table for each lane, with the best values marked and each compared with the first lane.
 
 use super::lane::letter_class;
 use crate::state::Scene;
@@ -46,7 +47,8 @@ pub(super) struct MetricRow {
     disqualified: Vec<bool>,
 }
 
-/// Computes the metrics that suit the scenario, for all lanes. A lane's entry in `shortfalls` is `Some` if it leaves too much work unfinished.
+/// Computes the metrics that suit the scenario, for all lanes. A lane's entry in `shortfalls` is
+/// `Some` if it leaves too much work unfinished.
 pub(super) fn metric_rows(
     scene: &Scene,
     lanes: &[LaneSnapshot],
@@ -77,7 +79,11 @@ pub(super) fn metric_rows(
                 definition.is_some_and(|definition| definition.disqualifies(*shortfall))
             })
             .collect();
-        let label = if containers_reserve_cpu && key == "utilisation" { Text::ReservedShort } else { label };
+        let label = if containers_reserve_cpu && key == "utilisation" {
+            Text::ReservedShort
+        } else {
+            label
+        };
         MetricRow { key, label, unit, better, values, best, disqualified }
     };
     // A scenario without deadlines has no misses, so show utilisation instead.
@@ -196,7 +202,7 @@ fn shortfall_verdict(scene: &Scene, shortfalls: &[Option<WorkCounts>]) -> Option
         _ => Text::VerdictUndoneTie,
     };
     Some(
-        html! { <>{ lane_badges(winners()) }{ scene.fill(text, &[&lane_letter(worst_lane).to_string(), &format_percent(share)]) }</> },
+        html! { <>{ lane_badges(winners()) }{ scene.translate_with(text, &[&lane_letter(worst_lane).to_string(), &format_percent(share)]) }</> },
     )
 }
 
@@ -216,7 +222,7 @@ fn first_verdict(
     let [min, max] = [f64::min, f64::max]
         .map(|pick| format_value(row.unit, row.ranked().reduce(pick).unwrap_or(0.0)));
     let winners = (0..row.best.len()).filter(|index| is_ahead(row, *index));
-    Some(html! { <>{ lane_badges(winners) }{ scene.fill(text, &[&min, &max]) }</> })
+    Some(html! { <>{ lane_badges(winners) }{ scene.translate_with(text, &[&min, &max]) }</> })
 }
 
 /// Formats the lane's value relative to the first lane's, as a percentage or, if large, as a
@@ -262,6 +268,6 @@ fn mean_verdict(scene: &Scene, mean: &MetricRow) -> Option<Html> {
     let text = if winners().count() == 1 { Text::Verdict } else { Text::VerdictTie };
     Some(html! {
         <>{ lane_badges(winners().map(|(index, _)| index)) }
-            { scene.fill(text, &[&format_seconds(best_mean), &reduction, &lane_letter(worst_lane).to_string(), &format_seconds(worst_mean)]) }</>
+            { scene.translate_with(text, &[&format_seconds(best_mean), &reduction, &lane_letter(worst_lane).to_string(), &format_seconds(worst_mean)]) }</>
     })
 }

@@ -1,4 +1,5 @@
-//! The load sweep tab of a race (a comparison of policies on one scenario): its settings, its progress and its charts. The sweep repeats the race at several loads, in the background worker.
+//! The load sweep tab of a race (a comparison of policies on one scenario): its settings, its
+//! progress and its charts. The sweep repeats the race at several loads, in the background worker.
 
 use super::curves;
 use crate::background::{SweepPlan, SweepStatus};
@@ -21,14 +22,14 @@ pub(super) fn sweep(scene: &Scene, race: &Race) -> Html {
     };
     html! {
         <div class="sweep">
-            { plan(scene, race, problem.is_some()) }
+            { plan_controls(scene, race, problem.is_some()) }
             <p class="soft">{ match (&problem, &scenario_load) {
                 (Some(problem), _) => html! { <span class="bad" data-testid="sweep-problem">{ problem.clone() }</span> },
-                (None, Ok(rho)) => html! { { scene.fill(Text::SweepHint, &[&format_trimmed(*rho, 3)]) } },
+                (None, Ok(rho)) => html! { { scene.translate_with(Text::SweepHint, &[&format_trimmed(*rho, 3)]) } },
                 _ => html! {},
             } }</p>
             if let SweepStatus::Failed(error) = &race.sweep {
-                <p class="bad" role="alert" data-testid="sweep-failed">{ scene.fill(Text::SweepFailed, &[error.get(scene.ui.lang)]) }</p>
+                <p class="bad" role="alert" data-testid="sweep-failed">{ scene.translate_with(Text::SweepFailed, &[error.get(scene.ui.lang)]) }</p>
             }
             if let Some(results) = race.sweep.curves() { { curves::curves(scene, results, race.sweep_plan.load_max) } }
         </div>
@@ -36,14 +37,14 @@ pub(super) fn sweep(scene: &Scene, race: &Race) -> Html {
 }
 
 /// Renders the sweep's settings and its start or cancel button.
-/*>>plan_controls*/ fn plan(scene: &Scene, race: &Race, is_start_disabled: bool) -> Html {
+fn plan_controls(scene: &Scene, race: &Race, is_start_disabled: bool) -> Html {
     let plan = &race.sweep_plan;
     let running = matches!(race.sweep, SweepStatus::Running(..));
     let number_input = |id: &'static str,
-                  label: Text,
-                  value: String,
-                  step: &'static str,
-                  set: fn(&mut SweepPlan, f64)| {
+                        label: Text,
+                        value: String,
+                        step: &'static str,
+                        set: fn(&mut SweepPlan, f64)| {
         let plan = plan.clone();
         let onchange = filter_callback(&scene.emit, move |event: Event| {
             let number =

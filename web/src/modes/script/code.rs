@@ -137,10 +137,10 @@ impl Component for CodeField {
                     <div class="code-lines" aria-hidden="true" translate="no">{ self.lines(cx.props()) }</div>
                     <textarea ref={self.area.clone()} id="script" data-testid="script" spellcheck="false" autocapitalize="off" autocomplete="off"
                         autocorrect="off" aria-label={lang.translate(Text::ScriptSource)} aria-describedby="script-fault script-keys"
-                        aria-invalid={fault.is_some().to_string()} oninput={link.callback(|_| Msg::Input)} onkeydown={self.keys(cx)}
+                        aria-invalid={fault.is_some().to_string()} oninput={link.callback(|_| Msg::Input)} onkeydown={self.keydown_callback(cx)}
                         onclick={move |_| tab_indents.set(true)} {onblur} />
                 </div>
-                <div id="script-fault" role="status">{ fault.as_ref().map(|fault| self.fault(cx, fault)) }</div>
+                <div id="script-fault" role="status">{ fault.as_ref().map(|fault| self.error_message(cx, fault)) }</div>
                 if self.replaced.is_some() {
                     <button class="plain boxed code-restore" data-testid="script-restore" onclick={link.callback(|_| Msg::Restore)}>
                         { icon("undo") }{ lang.translate(Text::ScriptRestore) }</button>
@@ -164,7 +164,7 @@ impl Component for CodeField {
 }
 
 impl CodeField {
-    /*>>keydown_callback*/ fn keys(&self, cx: &Context<Self>) -> Callback<KeyboardEvent> {
+    fn keydown_callback(&self, cx: &Context<Self>) -> Callback<KeyboardEvent> {
         let area = self.area.clone();
         let tab_indents = Rc::clone(&self.tab_indents);
         let can_restore = self.replaced.is_some();
@@ -219,7 +219,7 @@ impl CodeField {
         tokens::tokenise_lines(&self.text).into_iter().enumerate().map(line).collect()
     }
 
-    /*>>error_message*/ fn fault(&self, cx: &Context<Self>, fault: &ScriptError) -> Html {
+    fn error_message(&self, cx: &Context<Self>, fault: &ScriptError) -> Html {
         let Props { lang, stopped, .. } = cx.props();
         let message = describe_script_error(*lang, fault);
         let message = stopped.map_or_else(

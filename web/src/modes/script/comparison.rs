@@ -1,4 +1,5 @@
-//! The table that compares the user's policy script with built-in policies (its rivals). Their runs are computed in slices of a few milliseconds, so that the page stays responsive.
+//! The table that compares the user's policy script with built-in policies (its rivals). Their runs
+//! are computed in slices of a few milliseconds, so that the page stays responsive.
 
 use crate::browser;
 use crate::state::{Command, Scene};
@@ -106,9 +107,10 @@ fn table(scene: &Scene, rivals: &PolicyComparison) -> Html {
     let end = rivals.rows.iter().flat_map(bars).map(|bar| bar.end).max();
     let line = |(index, row): (usize, &Row)| {
         let note = match rivals.unfinished_work(row) {
-            Some(work) => {
-                Some(scene.fill(Text::BenchmarkUnfinishedShort, &[&format_trimmed(work.undone, 0)]))
-            }
+            Some(work) => Some(scene.translate_with(
+                Text::BenchmarkUnfinishedShort,
+                &[&format_trimmed(work.undone, 0)],
+            )),
             None => (row.policy == ComparedPolicy::Optimum)
                 .then(|| scene.translate(Text::BenchmarkOptimumNote).to_owned()),
         };

@@ -1,4 +1,5 @@
-//! The tests of a code exercise, in which the student writes a policy as a script. Shows each test's measured value against its bound, and the hints.
+//! The tests of a code exercise, in which the student writes a policy as a script. Shows each
+//! test's measured value against its bound, and the hints.
 //!
 //! Tests run on request, not at every pause in typing: each runs all seeds to their end.
 
@@ -67,9 +68,9 @@ impl Component for Tests {
         };
         self.timer = Some(Timeout::new(0, move || link.send_message(Msg::ContinueTests)));
         // With an empty list of seeds, the judge uses those of the exercise.
-        let (judge, grading) = self
-            .running
-            .get_or_insert_with(|| (Judge::new(code_rules, &[]), GradingState::new(script.clone())));
+        let (judge, grading) = self.running.get_or_insert_with(|| {
+            (Judge::new(code_rules, &[]), GradingState::new(script.clone()))
+        });
         let Some(verdicts) = judge.advance(grading, STEPS_PER_SLICE) else { return false };
         *self = Self { results: verdicts, ..Self::default() };
         if self.is_solved() {
@@ -90,10 +91,11 @@ impl Component for Tests {
     fn view(&self, cx: &Context<Self>) -> Html {
         let Props { scene, exercise, script } = cx.props();
         let file = exercise.assignment.file();
-        let title = match exercise.assignment.coding().map_or(0, |code_rules| code_rules.seeds().len()) {
-            1 => scene.translate(Text::CodeTestsSingleSeed).to_owned(),
-            seeds => scene.fill(Text::CodeTests, &[&seeds.to_string()]),
-        };
+        let title =
+            match exercise.assignment.coding().map_or(0, |code_rules| code_rules.seeds().len()) {
+                1 => scene.translate(Text::CodeTestsSingleSeed).to_owned(),
+                seeds => scene.translate_with(Text::CodeTests, &[&seeds.to_string()]),
+            };
         // Blurring the editor on mouse-down would clear the results and move the button away before
         // the click completes.
         let onmousedown = |event: yew::MouseEvent| event.prevent_default();
@@ -123,7 +125,7 @@ impl Tests {
             let [passed, total] =
                 [self.results.iter().filter(|result| result.passed).count(), self.results.len()]
                     .map(|count| count.to_string());
-            return html! { if !self.results.is_empty() { <p>{ scene.fill(Text::CodePassed, &[&passed, &total]) }</p> } };
+            return html! { if !self.results.is_empty() { <p>{ scene.translate_with(Text::CodePassed, &[&passed, &total]) }</p> } };
         }
         let emit = scene.emit.clone();
         let source = script.source().to_owned();
@@ -132,7 +134,7 @@ impl Tests {
             let is_copied = browser::copy_to_clipboard(&source);
             let emit = emit.clone();
             spawn_local(async move {
-                emit.emit(Command::ShowNote(lang.translate(if is_copied.await {
+                emit.emit(Command::ShowToast(lang.translate(if is_copied.await {
                     Text::EmbedDialogCopied
                 } else {
                     Text::EmbedDialogNotCopied
@@ -163,7 +165,7 @@ fn test_row(scene: &Scene, test: &Test, verdict: Option<&TestVerdict>) -> Html {
                 { " " }<span class="soft">{ describe_test_result(scene.ui.lang, verdict) }</span>
                 if !verdict.passed {
                     { " " }<button class="link" data-testid="show-seed" onclick={scene.command_callback(Command::Script(ScriptRequest::ShowSeed(verdict.seed)))}>
-                        { scene.fill(Text::CodeShowSeed, &[&verdict.seed.to_string()]) }</button>
+                        { scene.translate_with(Text::CodeShowSeed, &[&verdict.seed.to_string()]) }</button>
                 }
             }
         </li>
@@ -172,7 +174,8 @@ fn test_row(scene: &Scene, test: &Test, verdict: Option<&TestVerdict>) -> Html {
 
 /// Renders the button that restores the exercise's starter code.
 pub fn start_over_button(scene: &Scene) -> Html {
-    let Some(code_rules) = scene.ui.exercise.as_ref().and_then(|exercise| exercise.assignment.coding())
+    let Some(code_rules) =
+        scene.ui.exercise.as_ref().and_then(|exercise| exercise.assignment.coding())
     else {
         return html! {};
     };

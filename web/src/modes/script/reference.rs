@@ -1,4 +1,5 @@
-//! The reference panel of the script editor: sliders for the script's parameters, and the variables available to its role (the kind of policy that it implements) with their current values.
+//! The reference panel of the script editor: sliders for the script's parameters, and the variables
+//! available to its role (the kind of policy that it implements) with their current values.
 
 use crate::state::script::ScriptRequest;
 use crate::state::{Command, Scene, filter_callback};
@@ -18,7 +19,8 @@ const OPTIONAL_FUNCTIONS: [(&str, Text); 4] = [
     ("dequeued", Text::ScriptDequeued),
 ];
 
-/// Renders a slider for each parameter that the script declares. `scene` holds the page's state and its command callback.
+/// Renders a slider for each parameter that the script declares. `scene` holds the page's state and
+/// its command callback.
 pub fn sliders(scene: &Scene, sliders: &[Slider]) -> Html {
     let render_slider = |slider: &Slider| {
         let name = slider.name.clone();

@@ -8,7 +8,9 @@ use switchyard_picture::layout::layers::{GraphItem, LayerSizes, LayeredLayout, P
 use switchyard_picture::text;
 use yew::{Html, KeyboardEvent, classes, html};
 
-/// Sizes for a horizontal layout of boxes with task and node names. `cell` is the size of a box, `lane` the room for an edge that crosses a layer, and `rows` the boxes per layer in a graph without dependencies.
+/// Sizes for a horizontal layout of boxes with task and node names. `cell` is the size of a box,
+/// `lane` the room for an edge that crosses a layer, and `rows` the boxes per layer in a graph
+/// without dependencies.
 const NAMED: LayerSizes =
     LayerSizes { cell: (152, 28), layer_gap: 34, gap: 5, lane: 10, rows: 4, is_vertical: false };
 /// Sizes for a vertical layout, whose narrower boxes omit the node name.
@@ -64,7 +66,8 @@ impl Boxes {
         Self { layers, cell, named, critical }
     }
 
-    /// Renders the graph. `props.marks` holds the current status of each vertex, and `props.chosen` the selected one.
+    /// Renders the graph. `props.marks` holds the current status of each vertex, and `props.chosen`
+    /// the selected one.
     pub fn draw(&self, props: &Props) -> Html {
         let tab_stop = props.chosen.unwrap_or(0);
         html! {

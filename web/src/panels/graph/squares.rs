@@ -1,4 +1,6 @@
-//! Draws a task graph that is too large for edges as columns of squares, grouped by level (depth in the graph). Above `SQUARES_MAX` tasks, a square represents several tasks of a level and shows a running one, or else the least advanced.
+//! Draws a task graph that is too large for edges as columns of squares, grouped by level (depth in
+//! the graph). Above `SQUARES_MAX` tasks, a square represents several tasks of a level and shows a
+//! running one, or else the least advanced.
 
 use super::{Props, State, VertexStatus, available_size};
 use crate::state::{Command, SelectedItem};
@@ -125,7 +127,8 @@ impl Squares {
         }
     }
 
-    /// Returns the SVG path data of the squares, with one path per combination of state and task class colour. `props.marks` holds the status of each vertex.
+    /// Returns the SVG path data of the squares, with one path per combination of state and task
+    /// class colour. `props.marks` holds the status of each vertex.
     fn paths(&self, props: &Props) -> BTreeMap<(State, u16), String> {
         let mut paths: BTreeMap<(State, u16), String> = BTreeMap::new();
         for cell in &self.cells {
@@ -144,7 +147,9 @@ impl Squares {
     fn shown_task(&self, cell: &Cell, statuses: &[VertexStatus]) -> usize {
         let vertices = &self.order[cell.range.clone()];
         let running = vertices.iter().find(|index| statuses[**index].state == State::Running);
-        *running.or_else(|| vertices.iter().min_by_key(|index| statuses[**index].state)).unwrap_or(&0)
+        *running
+            .or_else(|| vertices.iter().min_by_key(|index| statuses[**index].state))
+            .unwrap_or(&0)
     }
 
     /// Returns the vertex displayed by the square at the given point.
@@ -201,7 +206,7 @@ mod tests {
         levels.iter().map(vertex).collect()
     }
 
-    /*>>vertex_statuses*/ fn marks(states: &[State]) -> Vec<VertexStatus> {
+    fn vertex_statuses(states: &[State]) -> Vec<VertexStatus> {
         states.iter().map(|state| VertexStatus { state: *state, task: None, node: None }).collect()
     }
 
@@ -213,7 +218,7 @@ mod tests {
         let at = |cell: usize| {
             (f64::from(squares.cells[cell].x) + 1.0, f64::from(squares.cells[cell].y) + 1.0)
         };
-        let statuses = marks(&[State::Blocked; 4]);
+        let statuses = vertex_statuses(&[State::Blocked; 4]);
         let found: Vec<_> = (0..4).map(|cell| squares.vertex_at(at(cell), &statuses)).collect();
         assert_eq!(found, [Some(1), Some(0), Some(2), Some(3)]);
         assert_eq!(squares.vertex_at((0.0, 0.0), &statuses), None);
@@ -227,11 +232,11 @@ mod tests {
         assert!(many.cells.len() <= SQUARES_MAX);
         assert_eq!(many.cells.iter().map(|cell| cell.range.len()).sum::<usize>(), 12_000);
         let mut states = [State::Done; 12_000];
-        assert_eq!(many.shown_task(&many.cells[0], &marks(&states)), 0);
+        assert_eq!(many.shown_task(&many.cells[0], &vertex_statuses(&states)), 0);
         states[1] = State::Blocked;
-        assert_eq!(many.shown_task(&many.cells[0], &marks(&states)), 1);
+        assert_eq!(many.shown_task(&many.cells[0], &vertex_statuses(&states)), 1);
         states[2] = State::Running;
-        assert_eq!(many.shown_task(&many.cells[0], &marks(&states)), 2);
+        assert_eq!(many.shown_task(&many.cells[0], &vertex_statuses(&states)), 2);
         let deep: Vec<u32> = (0..9_000).collect();
         assert!(Squares::new(&vertices(&deep), false).cells.len() <= 9_000);
         assert!(Squares::new(&[], false).cells.is_empty());

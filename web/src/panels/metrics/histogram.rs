@@ -21,7 +21,7 @@ pub fn histogram(scene: &Scene, bars: &[(f64, u32)], stat: &Stat) -> Html {
     let bar = |(upper, tasks): &(f64, u32)| {
         let height = f64::from(*tasks) / f64::from(max_count) * 98.0;
         let x = (bucket(*upper) - from) as f64 * width;
-        let tooltip = scene.fill(
+        let tooltip = scene.translate_with(
             Text::BarLabel,
             &[&tasks.to_string(), &format_seconds(lower_bound(*upper)), &format_seconds(*upper)],
         );
@@ -42,7 +42,7 @@ pub fn histogram(scene: &Scene, bars: &[(f64, u32)], stat: &Stat) -> Html {
     let mark = |class: &'static str, seconds: f64| {
         html! { <span class={format!("quantile {class}")} ~style={left_style(x_percent(seconds))} aria-hidden="true"></span> }
     };
-    let label = scene.fill(
+    let label = scene.translate_with(
         Text::BarsLabel,
         &[
             &format_seconds(lower_bound(first_upper)),

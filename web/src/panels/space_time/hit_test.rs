@@ -1,4 +1,6 @@
-//! Hit testing and keyboard navigation in the space-time diagram, which has a lane (row) for each participant, a dot for each event and a line for each message. An event is identified by its sequence number, `Seq`.
+//! Hit testing and keyboard navigation in the space-time diagram, which has a lane (row) for each
+//! participant, a dot for each event and a line for each message. An event is identified by its
+//! sequence number, `Seq`.
 
 use super::SpaceTime;
 use super::paint::Canvas;
@@ -46,13 +48,13 @@ impl SpaceTime {
         let canvas = Canvas::from_element(&self.canvas.cast::<HtmlCanvasElement>()?)?;
         let session = cx.props().frame.session();
         let window = self.window(session.now());
-        let dots = self.marks.dots.iter().map(|dot| {
+        let dots = self.contents.dots.iter().map(|dot| {
             let dx = canvas.x(&window, dot.at) - x;
             let dy = canvas.y(&self.rows, dot.row) - y;
             ((dx * dx + dy * dy).sqrt() / DOT_HIT_DISTANCE, dot.seq)
         });
         // A line's `times` and `rows` are those of its start and its end.
-        let lines = self.marks.lines.iter().map(|line| {
+        let lines = self.contents.lines.iter().map(|line| {
             let from = (canvas.x(&window, line.times.0), canvas.y(&self.rows, line.rows.0));
             let to = (canvas.x(&window, line.times.1), canvas.y(&self.rows, line.rows.1));
             let (distance, fraction) = distance((x, y), from, to);
@@ -67,7 +69,7 @@ impl SpaceTime {
     /// none, the latest past event. Returns `None` if that event is outside the visible range.
     pub(super) fn initial_target(&self, cx: &Context<Self>) -> Option<Seq> {
         let scene = cx.props();
-        let (first, end) = self.marks.range;
+        let (first, end) = self.contents.range;
         let session = scene.frame.session();
         // `view.next` is the first event that has not happened yet.
         let last = session
@@ -87,7 +89,7 @@ impl SpaceTime {
         let session = cx.props().frame.session();
         let trace = session.trace();
         let current = trace.get(self.target.as_ref()?.seq)?;
-        let (first, end) = self.marks.range;
+        let (first, end) = self.contents.range;
         // An event's site is the participant at which it happens.
         let row = self.rows.index_of(current.site)?;
         let shown = || trace.since(first).take((end.0 - first.0) as usize);

@@ -1,4 +1,6 @@
-//! Paints the space-time diagram on its canvas, with one horizontal lane for each participant, such as a node. The whole canvas is repainted, but only on a change such as a new time or highlighted event.
+//! Paints the space-time diagram on its canvas, with one horizontal lane for each participant, such
+//! as a node. The whole canvas is repainted, but only on a change such as a new time or highlighted
+//! event.
 //!
 //! Lines of the same style are batched into one path, so a thousand messages need only a few
 //! strokes.
@@ -143,7 +145,7 @@ impl Canvas {
             context.line_to(x, self.height);
         }
         self.stroke((&colours.line, 4, 100, false));
-        self.fill(&colours.soft, 1.0);
+        self.fill(&colours.muted_text, 1.0);
         context.set_font(&format!("11px {}", colours.font_family));
         context.set_text_align("center");
         context.set_text_baseline("middle");
@@ -205,7 +207,7 @@ impl Canvas {
             }
             NodeActivity::Run(class, task) => {
                 let is_selected = picture.selected_task == Some(task);
-                self.fill(colours.class(class.0), if is_selected { 0.85 } else { 0.3 });
+                self.fill(colours.task_class(class.0), if is_selected { 0.85 } else { 0.3 });
                 bar(if is_selected { 0.62 } else { 0.46 });
             }
         }
@@ -237,7 +239,7 @@ impl Canvas {
             let x = self.x(&picture.window, at).min(self.width).max(0.0);
             self.context.fill_rect(0.0, AXIS_HEIGHT + row as f64 * lane_height, x, lane_height);
         }
-        self.fill(colours.class(1), 0.17);
+        self.fill(colours.task_class(1), 0.17);
         for (row, at) in future {
             let x = self.x(&picture.window, at).min(self.width).max(0.0);
             self.context.fill_rect(
@@ -301,8 +303,8 @@ impl Canvas {
                 event(line.sent).is_some_and(|sent| cone.future_contains(sent, picture.trace));
             return match (in_past, in_future) {
                 (true, _) => (&colours.accent, 6, 90, false),
-                (_, true) => (colours.class(1), 6, 90, line.lost),
-                _ => (&colours.soft, 3, 14, line.lost),
+                (_, true) => (colours.task_class(1), 6, 90, line.lost),
+                _ => (&colours.muted_text, 3, 14, line.lost),
             };
         }
         let is_selected = picture.selected_task.is_some() && line.task == picture.selected_task;
@@ -311,12 +313,14 @@ impl Canvas {
             MessageKind::Heartbeat
             | MessageKind::LeaderBeat
             | MessageKind::Ack
-            | MessageKind::AppendReply => (colours.soft.as_str(), 3, 34),
+            | MessageKind::AppendReply => (colours.muted_text.as_str(), 3, 34),
             _ => match line.task.and_then(|task| picture.classes.get(task.index())) {
-                Some(class) => (colours.class(class.0), 5, 85),
+                Some(class) => (colours.task_class(class.0), 5, 85),
                 None => (
                     sender_term(picture.intervals, line)
-                        .map_or(colours.soft.as_str(), |term| colours.term(term.saturating_sub(1))),
+                        .map_or(colours.muted_text.as_str(), |term| {
+                            colours.term(term.saturating_sub(1))
+                        }),
                     5,
                     75,
                 ),
@@ -352,11 +356,14 @@ impl Canvas {
         let opacity = if faded { 0.22 } else { 1.0 };
         match dot.emphasis {
             EventEmphasis::Light => {
-                self.fill(&colours.soft, 0.5 * opacity);
+                self.fill(&colours.muted_text, 0.5 * opacity);
                 disc(1.3);
             }
             EventEmphasis::Plain => {
-                self.fill(class.map_or(&colours.text, |class| colours.class(class.0)), opacity);
+                self.fill(
+                    class.map_or(&colours.text, |class| colours.task_class(class.0)),
+                    opacity,
+                );
                 disc(2.5);
             }
             EventEmphasis::Elected => {

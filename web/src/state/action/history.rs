@@ -1,4 +1,5 @@
-//! Commands for actions on the run's history, which branches when the user acts in the past: undo, redo, compare and jump.
+//! Commands for actions on the run's history, which branches when the user acts in the past: undo,
+//! redo, compare and jump.
 
 use super::ActionContext;
 use crate::state::command::Command;

@@ -1,4 +1,6 @@
-//! UI commands for actions on sites (workers, control nodes and the clients' gateway) and network links. Each wraps an `Input`, an intervention in the running simulation. A control node is a replica of the consensus protocol.
+//! UI commands for actions on sites (workers, control nodes and the clients' gateway) and network
+//! links. Each wraps an `Input`, an intervention in the running simulation. A control node is a
+//! replica of the consensus protocol.
 
 use super::{ActionContext, unavailable};
 use crate::state::command::Command;
@@ -19,7 +21,7 @@ pub(super) fn apply_to_selected_worker(
     input: impl Fn(String) -> Input,
 ) -> Result<Command, String> {
     let worker = selected_worker(context)?;
-    allowed_command(context, input(worker.name.clone()))
+    command_if_allowed(context, input(worker.name.clone()))
 }
 
 /// Returns the command that applies `input` to the selected worker or control node, if the session
@@ -39,7 +41,7 @@ pub(super) fn apply_to_selected_replica(
     context: &ActionContext,
     input: impl Fn(String) -> Input,
 ) -> Result<Command, String> {
-    allowed_command(context, input(selected_replica(context)?.name.clone()))
+    command_if_allowed(context, input(selected_replica(context)?.name.clone()))
 }
 
 /// Number of writes that a lying disk may acknowledge without having persisted them.
@@ -53,7 +55,7 @@ pub(super) fn lying_disk(context: &ActionContext, writes: u32) -> Result<Command
 /// gateway still reach it. Any other site is cut off from all sites.
 pub(super) fn isolate(context: &ActionContext) -> Result<Command, String> {
     if !matches!(context.selected, SelectedItem::Replica(_)) {
-        return allowed_command(context, Input::Isolate(selected_site(context)?));
+        return command_if_allowed(context, Input::Isolate(selected_site(context)?));
     }
     let isolated = selected_replica(context)?;
     let others = context
@@ -64,14 +66,14 @@ pub(super) fn isolate(context: &ActionContext) -> Result<Command, String> {
         .filter(|node| node.id != isolated.id)
         .map(|node| node.name.clone())
         .collect();
-    allowed_command(context, Input::Partition(vec![vec![isolated.name.clone()], others]))
+    command_if_allowed(context, Input::Partition(vec![vec![isolated.name.clone()], others]))
 }
 
 /// Adds loss, duplication and delay to the messages that the selected site sends from now on.
 pub(super) fn impair(context: &ActionContext) -> Result<Command, String> {
     let from = selected_site(context)?;
     let to = ALL_PEERS.to_owned();
-    allowed_command(
+    command_if_allowed(
         context,
         Input::Impair(Impair {
             from,
@@ -100,16 +102,14 @@ pub(super) fn partition_halves(context: &ActionContext) -> Result<Command, Strin
         names.rotate_left(leader.id.index());
     }
     let others = names.split_off(names.len() / 2);
-    allowed_command(context, Input::Partition(vec![names, others]))
+    command_if_allowed(context, Input::Partition(vec![names, others]))
 }
 
 pub(super) fn crash_leader(context: &ActionContext) -> Result<Command, String> {
-    let leader = context
-        .frame
-        .leader()
-        .ok_or_else(|| context.lang.translate(Text::NoLeader).to_owned())?;
+    let leader =
+        context.frame.leader().ok_or_else(|| context.lang.translate(Text::NoLeader).to_owned())?;
     // Protocols that run side by side each have their own leader, so use the `LEADER` alias.
-    allowed_command(
+    command_if_allowed(
         context,
         Input::Crash(
             if context.frame.protocol_frames.is_empty() { &leader.name } else { LEADER }.to_owned(),
@@ -134,7 +134,7 @@ pub(super) fn slow_down_selected(context: &ActionContext) -> Result<Command, Str
         }
         _ => Slow::worker(selected_worker(context)?.name.clone(), 0.5),
     };
-    allowed_command(context, Input::Slow(slow))
+    command_if_allowed(context, Input::Slow(slow))
 }
 
 pub(super) fn restore_full_speed(context: &ActionContext) -> Result<Command, String> {
@@ -147,7 +147,7 @@ pub(super) fn restore_full_speed(context: &ActionContext) -> Result<Command, Str
     if worker.health != Health::Slow {
         return unavailable(context, Text::FastestAlready);
     }
-    allowed_command(context, Input::Slow(Slow::worker(worker.name.clone(), 1.0)))
+    command_if_allowed(context, Input::Slow(Slow::worker(worker.name.clone(), 1.0)))
 }
 
 pub(super) fn selected_worker<'a>(context: &ActionContext<'a>) -> Result<&'a WorkerView, String> {
@@ -158,7 +158,7 @@ pub(super) fn selected_worker<'a>(context: &ActionContext<'a>) -> Result<&'a Wor
     worker.ok_or_else(|| context.lang.translate(Text::SelectWorkerFirst).to_owned())
 }
 
-/*>>command_if_allowed*/ pub(super) fn allowed_command(context: &ActionContext, input: Input) -> Result<Command, String> {
+pub(super) fn command_if_allowed(context: &ActionContext, input: Input) -> Result<Command, String> {
     input_command(context.frame, context.lang, input)
 }
 
@@ -188,7 +188,7 @@ pub(super) fn add_worker(context: &ActionContext) -> Result<Command, String> {
         region: template.map(|worker| worker.region_name.clone()).filter(|name| !name.is_empty()),
         ..NodeSpec::default()
     };
-    allowed_command(context, Input::AddNode(spec))
+    command_if_allowed(context, Input::AddNode(spec))
 }
 
 /// Starts a joint-consensus membership change. `change` derives the new voters from the leader's
@@ -198,22 +198,20 @@ pub(super) fn joint_change(
     change: fn(ReplicaSet, &ControlView) -> ReplicaSet,
 ) -> Result<Command, String> {
     let node = selected_replica(context)?;
-    let leader = context
-        .frame
-        .leader()
-        .ok_or_else(|| context.lang.translate(Text::NoLeader).to_owned())?;
+    let leader =
+        context.frame.leader().ok_or_else(|| context.lang.translate(Text::NoLeader).to_owned())?;
     let before = leader.replica.membership.voters;
     let after = change(before, node);
     if before == after {
         return unavailable(context, Text::ChangesNothing);
     }
     let voters = after.iter().map(|id| context.frame.replica_name(id)).collect();
-    allowed_command(context, Input::SetReplicas { voters, way: MembershipMethod::Joint })
+    command_if_allowed(context, Input::SetReplicas { voters, way: MembershipMethod::Joint })
 }
 
 /// Adds a new control node as a learner.
 pub(super) fn add_control_node(context: &ActionContext) -> Result<Command, String> {
-    allowed_command(
+    command_if_allowed(
         context,
         Input::AddLearner(format!("n{}", context.frame.view.control.len() + 1)),
     )

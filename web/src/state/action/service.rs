@@ -1,6 +1,7 @@
-//! Commands for the user's actions on services (groups of replicated containers). An action that the simulation would not allow now returns the reason as an error.
+//! Commands for the user's actions on services (groups of replicated containers). An action that
+//! the simulation would not allow now returns the reason as an error.
 
-use super::node::allowed_command;
+use super::node::command_if_allowed;
 use super::{ActionContext, unavailable};
 use crate::state::command::Command;
 use crate::state::selection::SelectedItem;
@@ -21,7 +22,7 @@ pub(super) fn scale(context: &ActionContext, delta: i16) -> Result<Command, Stri
     let service = selected_service(context)?;
     match service.desired.checked_add_signed(delta) {
         Some(replicas) => {
-            allowed_command(context, Input::Scale { service: service.name.clone(), replicas })
+            command_if_allowed(context, Input::Scale { service: service.name.clone(), replicas })
         }
         None => unavailable(context, Text::NoContainers),
     }
@@ -32,7 +33,7 @@ pub(super) fn roll_out(context: &ActionContext) -> Result<Command, String> {
     let service = selected_service(context)?;
     let image = Image { name: service.image.clone(), size: 0.0 };
     // With `fails: None`, no failures are injected into the new containers.
-    allowed_command(
+    command_if_allowed(
         context,
         Input::Update(Rollout { service: service.name.clone(), image, fails: None }),
     )

@@ -1,4 +1,6 @@
-//! File formats for saved runs. A single run is the text of its share link (which encodes the scenario, inputs and current time), and the page and the command line open it like any link. Several runs are a JSON list that gives each one's name, time of saving and link.
+//! File formats for saved runs. A single run is the text of its share link (which encodes the
+//! scenario, inputs and current time), and the page and the command line open it like any link.
+//! Several runs are a JSON list that gives each one's name, time of saving and link.
 
 use super::{NAME_MAX, RUNS_MAX, SavedRun, truncate};
 use serde::{Deserialize, Serialize};
@@ -67,7 +69,7 @@ pub fn serialise_list(runs: &[(SavedRun, String)]) -> String {
 }
 
 /// Returns whether `bytes` look like a list of runs.
-/*>>is_saved_run_list*/ pub fn is_list(bytes: &[u8]) -> bool {
+pub fn is_saved_run_list(bytes: &[u8]) -> bool {
     let head = import::decode_file(&bytes[..bytes.len().min(200)]).unwrap_or_default();
     head.trim_start()
         .strip_prefix('{')
@@ -79,7 +81,7 @@ pub type ImportResult = (Vec<ImportedRun>, Vec<String>);
 
 /// Reads the runs of a list file or a link file. Returns `None` for any other file.
 pub fn read_links(name: &str, bytes: &[u8]) -> Option<ImportResult> {
-    if is_list(bytes) {
+    if is_saved_run_list(bytes) {
         return Some(prefix_problems(name, read_list(bytes)));
     }
     let run = decode_run(stem(name), None, &library::share_link_in(bytes)?);
@@ -177,7 +179,7 @@ mod tests {
     fn run_list_round_trips() {
         let runs = [run("One", 1_000_000), run("Two </script>", 2_000_000)];
         let file = serialise_list(&runs);
-        assert!(is_list(file.as_bytes()));
+        assert!(is_saved_run_list(file.as_bytes()));
         let (imported, problems) = read("all.switchyard", file.as_bytes());
         assert_eq!(problems, [""; 0]);
         for (run, (entry, text)) in imported.iter().zip(&runs) {
@@ -247,7 +249,7 @@ mod tests {
             ],
         ) {
             let (runs, problems) = read("x.switchyard", text.as_bytes());
-            prop_assert!(runs.is_empty() != problems.is_empty() || is_list(text.as_bytes()), "{runs:?} {problems:?}");
+            prop_assert!(runs.is_empty() != problems.is_empty() || is_saved_run_list(text.as_bytes()), "{runs:?} {problems:?}");
         }
     }
 }

@@ -1,4 +1,5 @@
-//! The `IndexedDB` database of saved runs. A run is stored as its share link, which encodes all of it. Metadata and links are in separate object stores, so listing runs reads no links.
+//! The `IndexedDB` database of saved runs. A run is stored as its share link, which encodes all of
+//! it. Metadata and links are in separate object stores, so listing runs reads no links.
 //!
 //! Each transaction issues all its requests before awaiting anything, so the browser cannot commit
 //! it early. Browser failures become a [`StorageError`], which can be shown to the user.
@@ -196,7 +197,8 @@ pub async fn import_runs(runs: Vec<ImportedRun>) -> Result<usize, StorageError> 
     existing.retain(|entry| entry.closed_tab.is_none());
     let mut new_runs: Vec<(SavedRun, String)> = Vec::new();
     for run in runs {
-        let saved_at_ms = run.saved_ms.filter(|saved_ms| *saved_ms <= now_ms()).unwrap_or_else(now_ms);
+        let saved_at_ms =
+            run.saved_ms.filter(|saved_ms| *saved_ms <= now_ms()).unwrap_or_else(now_ms);
         let entry = SavedRun::new(&run.link, new_id(), &run.name, saved_at_ms);
         let same_name = existing.iter().filter(|other| other.name == entry.name);
         let mut is_duplicate =

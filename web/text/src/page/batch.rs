@@ -1,4 +1,5 @@
-//! Strings for batch jobs: stages, gangs, team queues and speculative copies. Each has its key, English and Chinese.
+//! Strings for batch jobs: stages, gangs, team queues and speculative copies. Each has its key,
+//! English and Chinese.
 
 texts! {
     // The rule by which a batch task's node is chosen.

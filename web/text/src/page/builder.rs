@@ -1,4 +1,5 @@
-//! Strings for the scenario builder, in which the user assembles a system from tiers of servers. Each row is `Key: English, Chinese;`.
+//! Strings for the scenario builder, in which the user assembles a system from tiers of servers.
+//! Each row is `Key: English, Chinese;`.
 
 texts! {
     // Templates.

@@ -1,4 +1,6 @@
-//! Strings for the Kubernetes cluster view, as `Key: "English", "Chinese";`. The answers to questions about a cluster are worded by the simulator library and translated in `cluster/chinese.rs`.
+//! Strings for the Kubernetes cluster view, as `Key: "English", "Chinese";`. The answers to
+//! questions about a cluster are worded by the simulator library and translated in
+//! `cluster/chinese.rs`.
 
 texts! {
     // Navigation to the view.

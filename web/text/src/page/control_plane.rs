@@ -2,7 +2,8 @@
 
 // Each row is `Key: "English", "Chinese";`.
 texts! {
-    // The worker map, the charts, the panel controls and the space-time diagram, which has a lane for each node.
+    // The worker map, the charts, the panel controls and the space-time diagram, which has a lane
+    // for each node.
     Log: "Log", "日志";
     Terms: "Terms", "任期";
     WorkerMapLabel: "A map of {0} workers. Arrows go from one to the next, Enter looks at it.", "{0} 个工作节点的地图。方向键逐个移动，回车查看。";

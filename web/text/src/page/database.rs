@@ -1,4 +1,5 @@
-//! Strings for databases of runs and parameter sweeps, each with its key, English and Chinese. A sweep compares settings, and a trial is one run of a setting with one seed.
+//! Strings for databases of runs and parameter sweeps, each with its key, English and Chinese. A
+//! sweep compares settings, and a trial is one run of a setting with one seed.
 
 texts! {
     Database: "Database", "数据库";

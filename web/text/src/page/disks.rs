@@ -1,4 +1,6 @@
-//! Strings for disks that corrupt log entries and task results. Each row has a key, the English text and the Chinese text. A lane is one of several configurations that are compared side by side.
+//! Strings for disks that corrupt log entries and task results. Each row has a key, the English
+//! text and the Chinese text. A lane is one of several configurations that are compared side by
+//! side.
 
 texts! {
     CorruptDisk: "Corrupt the last entry", "损坏最后一个条目";

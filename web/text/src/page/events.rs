@@ -1,4 +1,5 @@
-//! Sentence templates for events and for the decisions of control nodes. Each row is `Key: English, Chinese;`.
+//! Sentence templates for events and for the decisions of control nodes. Each row is
+//! `Key: English, Chinese;`.
 
 texts! {
     // Events, as sentences. The ledger is the control plane's replicated record of tasks.

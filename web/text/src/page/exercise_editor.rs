@@ -1,4 +1,5 @@
-//! Strings for the exercises and prediction questions that teachers create, each with its key, English and Chinese.
+//! Strings for the exercises and prediction questions that teachers create, each with its key,
+//! English and Chinese.
 
 texts! {
     // The form "Make an exercise", whose keys begin with `Make`.

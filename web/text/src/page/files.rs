@@ -1,4 +1,5 @@
-//! Strings for opening, editing, saving and exporting files, each with its key, English and Chinese.
+//! Strings for opening, editing, saving and exporting files, each with its key, English and
+//! Chinese.
 
 texts! {
     // The editor and files.

@@ -1,4 +1,5 @@
-//! Strings for the inspector (the panel with details of the selected item) and for the explanations of decisions. Each row is `Key: English, Chinese;`.
+//! Strings for the inspector (the panel with details of the selected item) and for the explanations
+//! of decisions. Each row is `Key: English, Chinese;`.
 
 texts! {
     // The inspector.

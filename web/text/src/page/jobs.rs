@@ -1,4 +1,5 @@
-//! Strings for the table of jobs, in which a user enters a textbook CPU scheduling problem. Each row is `Key: "English", "Chinese";`.
+//! Strings for the table of jobs, in which a user enters a textbook CPU scheduling problem. Each
+//! row is `Key: "English", "Chinese";`.
 
 texts! {
     // The table of jobs.

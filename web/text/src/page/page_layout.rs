@@ -1,4 +1,5 @@
-//! Strings for the page's outer layout, its help and its crash messages. Each row has a key, the English text and the Chinese text.
+//! Strings for the page's outer layout, its help and its crash messages. Each row has a key, the
+//! English text and the Chinese text.
 
 texts! {
     // The outer layout of the page.

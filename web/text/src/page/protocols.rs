@@ -1,4 +1,5 @@
-//! Strings for comparing and choosing consensus protocols, and for deliberately broken protocol rules. A lane is one protocol's run in a side-by-side comparison.
+//! Strings for comparing and choosing consensus protocols, and for deliberately broken protocol
+//! rules. A lane is one protocol's run in a side-by-side comparison.
 
 // Each row is `Key: English, Chinese;`.
 texts! {

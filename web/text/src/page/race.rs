@@ -1,4 +1,5 @@
-//! Strings for the race, which compares policies on the same scenario, each in its own lane, and for the sweep, which repeats the race at several loads.
+//! Strings for the race, which compares policies on the same scenario, each in its own lane, and
+//! for the sweep, which repeats the race at several loads.
 
 texts! {
     // Each row is `Key: English, Chinese;`.

@@ -1,4 +1,5 @@
-//! Strings for policies that the user writes as scripts. Each entry has a key, the English text and the Chinese text.
+//! Strings for policies that the user writes as scripts. Each entry has a key, the English text and
+//! the Chinese text.
 
 texts! {
     // Links to the editor, and labels for a script outside the editor.

@@ -1,4 +1,5 @@
-//! Strings for the stage (the main picture), its headline and its caption. Each entry has a key, the English text and the Chinese text.
+//! Strings for the stage (the main picture), its headline and its caption. Each entry has a key,
+//! the English text and the Chinese text.
 
 texts! {
     // The stage.

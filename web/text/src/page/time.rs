@@ -1,4 +1,5 @@
-//! English and Chinese strings for navigating in time: playback controls, branches (alternative histories of a run), breakpoints and jumps.
+//! English and Chinese strings for navigating in time: playback controls, branches (alternative
+//! histories of a run), breakpoints and jumps.
 
 texts! {
     // The playback controls.

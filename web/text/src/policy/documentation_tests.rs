@@ -69,7 +69,11 @@ fn check_family<F: PolicySlot>(unmet: &mut UnmetRequirements) {
         unmet.require(is_one_sentence(summary), key, "its summary is not one sentence");
         let name = policy_name::<F>(Lang::Zh, entry);
         let chinese_summary = policy_summary::<F>(Lang::Zh, entry);
-        unmet.require(!name.is_empty() && chinese_summary.ends_with('。'), key, "it has no Chinese");
+        unmet.require(
+            !name.is_empty() && chinese_summary.ends_with('。'),
+            key,
+            "it has no Chinese",
+        );
         let has_chinese_title = |name: &&str| scenario_title(Lang::Zh, name).is_some();
         let names = SCENARIOS.iter().map(|(name, _)| *name).filter(has_chinese_title);
         let neighbour_keys: Vec<_> = neighbours::<F>(index).map(|entry| entry.key).collect();

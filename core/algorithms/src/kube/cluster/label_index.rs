@@ -1,4 +1,5 @@
-//! An inverted index of Kubernetes pod templates by the values of their labels, and by the values that their selectors require.
+//! An inverted index of Kubernetes pod templates by the values of their labels, and by the values
+//! that their selectors require.
 //!
 //! Most selectors match one workload, so testing each against every template would dominate the
 //! cost of a decision. The index returns candidates that the caller must still match, because it

@@ -1,4 +1,5 @@
-//! The per-node arrays of flags and free resources that a Kubernetes scheduling decision scans, and accessors for the rest of the cluster's state.
+//! The per-node arrays of flags and free resources that a Kubernetes scheduling decision scans, and
+//! accessors for the rest of the cluster's state.
 
 use super::{BoundPod, Cluster, NodeId, PodId, PreparedTemplate, TemplateId};
 use crate::kube::demand::{CPU, MEMORY, ResourceId};

@@ -18,7 +18,8 @@ pub fn martello_toth_bound(capacity: u64, items: &[u64]) -> usize {
     martello_toth_bound_for_counts(&kinds, &kinds.count).max(usize::from(!items.is_empty()))
 }
 
-/// Returns the L2 bound for `count[i]` items of each kind `i`. The kinds are the distinct item sizes, in decreasing order.
+/// Returns the L2 bound for `count[i]` items of each kind `i`. The kinds are the distinct item
+/// sizes, in decreasing order.
 pub(super) fn martello_toth_bound_for_counts(kinds: &ItemKinds, count: &[u32]) -> usize {
     let capacity = i128::from(kinds.capacity.max(1));
     let kind = |kind: usize| (i128::from(kinds.size[kind]), i128::from(count[kind]));

@@ -40,7 +40,8 @@ struct Relaxation {
     bound: usize,
 }
 
-/// Returns a packing with fewer than `best_bins` bins, if one was found, and a lower bound on the number of bins. `meter` counts the search's steps against its budget.
+/// Returns a packing with fewer than `best_bins` bins, if one was found, and a lower bound on the
+/// number of bins. `meter` counts the search's steps against its budget.
 pub(super) fn relax_and_round(
     kinds: &ItemKinds,
     best_bins: usize,

@@ -23,7 +23,9 @@ const STEPS_PER_EXTENSION: u64 = 6;
 /// Maximum number of memoised failures.
 const FAILURES_MAX: usize = 200_000;
 
-/// Decides whether the items fit in `bins` bins. Returns `Some(Some(patterns))` if they do, `Some(None)` if they provably do not, and `None` if the search gave up. A pattern is the number of items of each kind in one bin.
+/// Decides whether the items fit in `bins` bins. Returns `Some(Some(patterns))` if they do,
+/// `Some(None)` if they provably do not, and `None` if the search gave up. A pattern is the number
+/// of items of each kind in one bin.
 pub(super) fn pack_by_bin_completion(
     kinds: &ItemKinds,
     bins: usize,
@@ -215,7 +217,8 @@ mod tests {
         })
     }
 
-    /// Runs bin completion directly, because the full solver's linear programming bound would leave it nothing to refute in small cases.
+    /// Runs bin completion directly, because the full solver's linear programming bound would leave
+    /// it nothing to refute in small cases.
     #[test]
     fn completion_agrees_with_brute_force() {
         let mut rng = Rng::stream(1, "completion");

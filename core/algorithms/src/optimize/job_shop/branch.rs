@@ -1,4 +1,5 @@
-//! Job shop scheduling by branching on the order of two operations, until a schedule within the deadline (the horizon) is found or proved impossible.
+//! Job shop scheduling by branching on the order of two operations, until a schedule within the
+//! deadline (the horizon) is found or proved impossible.
 //!
 //! The search branches on the pair with the smallest product of the slacks of its two orders. That
 //! product is taken relative to the pair's total processing time and to the number of conflicts on
@@ -38,7 +39,8 @@ impl BranchingSearch {
         Self { weight: vec![1.0; shop.by_machine.len()], search_count: 0 }
     }
 
-    /// Searches for a schedule better than `best`, for about `steps` steps at most. `windows` bounds when each operation can run, and `meter` counts steps against the overall budget.
+    /// Searches for a schedule better than `best`, for about `steps` steps at most. `windows`
+    /// bounds when each operation can run, and `meter` counts steps against the overall budget.
     pub(super) fn search(
         &mut self,
         windows: &mut TimeWindows,

@@ -64,7 +64,8 @@ impl<'a> TabuSearch<'a> {
         }
     }
 
-    /// Tries to improve `best` for `steps` steps, or until its makespan reaches the lower `bound`. `meter` counts the steps against the overall budget.
+    /// Tries to improve `best` for `steps` steps, or until its makespan reaches the lower `bound`.
+    /// `meter` counts the steps against the overall budget.
     pub(super) fn improve(
         &mut self,
         best: &mut Schedule,
@@ -180,7 +181,8 @@ impl<'a> TabuSearch<'a> {
     /// Returns the blocks along one randomly chosen critical path.
     fn critical_blocks(&mut self, sequence: &Sequence) -> Vec<Block> {
         let shop = self.shop;
-        // An operation's head is the longest path to its start, and its tail the longest path after its end.
+        // An operation's head is the longest path to its start, and its tail the longest path after
+        // its end.
         let is_critical = |start: i64, operation: &usize| {
             sequence.head[*operation] == start
                 && start + sequence.time_with_tail(Some(*operation)) == sequence.makespan

@@ -56,7 +56,7 @@ impl<'a> TimeWindows<'a> {
                 // Operations of one job on the same machine keep their job order. `operations` is
                 // sorted by index.
                 for (later, &other) in operations.iter().enumerate().skip(index + 1) {
-                    if (operation..other).all(|step| !shop.is_last[step]) {
+                    if (operation..other).all(|step| !shop.is_last_in_job[step]) {
                         successors[operation] |= 1 << later;
                     }
                 }

@@ -43,7 +43,11 @@ pub(super) struct PackingProblem {
 }
 
 impl PackingProblem {
-    pub(super) fn new(nodes: &[Node], items: &[Vec<u64>], conflicting_pairs: &[(usize, usize)]) -> Self {
+    pub(super) fn new(
+        nodes: &[Node],
+        items: &[Vec<u64>],
+        conflicting_pairs: &[(usize, usize)],
+    ) -> Self {
         let capacity: Vec<Amounts> = nodes.iter().map(|node| amounts(&node.capacity)).collect();
         let total_capacity = capacity
             .iter()
@@ -74,7 +78,9 @@ impl PackingProblem {
         Self { capacity, items, input_index, conflicts, dominators, order }
     }
 
-    /// Decides whether all items fit on the nodes in the bit set `set`. Returns `Some(Some(_))` with the node of each input item if they do, `Some(None)` if they provably do not, and `None` if the budget of search steps in `meter` ran out.
+    /// Decides whether all items fit on the nodes in the bit set `set`. Returns `Some(Some(_))`
+    /// with the node of each input item if they do, `Some(None)` if they provably do not, and
+    /// `None` if the budget of search steps in `meter` ran out.
     pub(super) fn pack(&self, set: NodeSet, meter: &mut StepMeter) -> Option<Option<Vec<usize>>> {
         let mut nodes: Vec<usize> =
             self.order.iter().copied().filter(|node| set >> node & 1 == 1).collect();

@@ -1,4 +1,5 @@
-//! A naive reference implementation of the kube-scheduler's filters, which rescans all pods for every check.
+//! A naive reference implementation of the kube-scheduler's filters, which rescans all pods for
+//! every check.
 
 use switchyard_algorithms::kube::{
     BoundPod, Cluster, Container, Effect, Labels, Node, NodeId, NodePolicy, PodId, PodTemplate,

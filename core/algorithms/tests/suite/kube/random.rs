@@ -70,28 +70,32 @@ impl Action {
 /// A seeded generator of random actions.
 pub struct ActionGenerator {
     rng: Rng,
-    /*>>features*/ shape: PodFeatures,
-    /*>>nodes_added*/ nodes: u32,
+    features: PodFeatures,
+    nodes_added: u32,
     templates: Vec<PodTemplate>,
 }
 
 impl ActionGenerator {
     pub fn new(seed: u64, features: PodFeatures) -> Self {
-        let mut generator =
-            Self { rng: Rng::stream(seed, "kube"), shape: features, nodes: 0, templates: Vec::new() };
+        let mut generator = Self {
+            rng: Rng::stream(seed, "kube"),
+            features,
+            nodes_added: 0,
+            templates: Vec::new(),
+        };
         generator.templates = (0..6).map(|_| generator.pod()).collect();
         generator
     }
 
     pub fn next_action(&mut self) -> Action {
-        let id = NodeId(self.below(self.nodes.max(1)));
+        let id = NodeId(self.below(self.nodes_added.max(1)));
         // Start with 6 nodes. After that, each arm's share of the 40 values is its probability.
         match self.below(40) {
-            _ if self.nodes < 6 => self.add(),
+            _ if self.nodes_added < 6 => self.add(),
             0 => self.add(),
             1 => Action::Update(id, self.node(id.0)),
-            2 if self.nodes > 8 => Action::Remove(id),
-            3 if self.shape == PodFeatures::All => {
+            2 if self.nodes_added > 8 => Action::Remove(id),
+            3 if self.features == PodFeatures::All => {
                 let namespace = if self.below(2) == 0 { "default" } else { "other" };
                 Action::Namespace(
                     namespace.into(),
@@ -108,8 +112,8 @@ impl ActionGenerator {
     }
 
     fn add(&mut self) -> Action {
-        self.nodes += 1;
-        Action::Add(self.node(self.nodes - 1))
+        self.nodes_added += 1;
+        Action::Add(self.node(self.nodes_added - 1))
     }
 
     /// Returns a random number in `0..n`.
@@ -159,7 +163,7 @@ impl ActionGenerator {
             ..Node::default()
         };
         node.pods_max = self.maybe(|generator| generator.below(6));
-        if self.shape != PodFeatures::Resources {
+        if self.features != PodFeatures::Resources {
             node.labels = self.labels(&["zone", "disk", "kubernetes.io/hostname"]);
             node.taints = self.random_list(2, Self::taint);
             node.images = self
@@ -264,7 +268,7 @@ impl ActionGenerator {
             priority: self.below(4) as i32 - 1,
             ..PodTemplate::default()
         };
-        if self.shape == PodFeatures::Resources {
+        if self.features == PodFeatures::Resources {
             return pod;
         }
         pod.tolerations = self.random_list(2, Self::toleration);
@@ -275,7 +279,7 @@ impl ActionGenerator {
             required,
             preferred: self.random_list(3, |generator| generator.weighted(Self::node_term)),
         };
-        if self.shape == PodFeatures::Nodes {
+        if self.features == PodFeatures::Nodes {
             return pod;
         }
         pod.namespace = self.pick(&["default", "other"]).to_owned();

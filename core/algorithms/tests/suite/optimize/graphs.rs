@@ -1,6 +1,6 @@
 //! Tests of task graph scheduling, independent task mapping and start orders.
 
-use crate::optimize::config;
+use crate::optimize::fixed_seed_config;
 use proptest::collection::vec;
 use proptest::prelude::{Strategy, prop_assert, prop_assert_eq, proptest};
 use switchyard_algorithms::optimize::heft::{Dag, Schedule};
@@ -44,7 +44,7 @@ fn is_valid(schedule: &Schedule, time: &[Vec<u64>], edges: &Edges) -> bool {
 }
 
 proptest! {
-    #![proptest_config(config(500))]
+    #![proptest_config(fixed_seed_config(500))]
 
     #[test]
     fn dag_schedules_respect_dependencies_and_processors((time, edges) in dag()) {
@@ -87,7 +87,8 @@ proptest! {
     ) {
         match start_order(&needs) {
             Ok(found) => {
-                // A wave holds the items that can start together once the earlier waves have started.
+                // A wave holds the items that can start together once the earlier waves have
+                // started.
                 let wave_of = |item: usize| found.waves.iter().position(|wave| wave.contains(&item)).unwrap();
                 let position_of = |item: usize| found.order.iter().position(|&other| other == item).unwrap();
                 for (item, needs) in needs.iter().enumerate() {

@@ -1,6 +1,6 @@
 //! Tests of bin packing, minimum-cost packing and makespan minimisation.
 
-use crate::optimize::config;
+use crate::optimize::fixed_seed_config;
 use proptest::collection::vec;
 use proptest::prelude::{Strategy, prop_assert, prop_assert_eq, proptest};
 use switchyard_algorithms::optimize::fit::{Fit, Order, bin_count, pack};
@@ -96,7 +96,7 @@ fn scalar_sizes(items: &[Vec<u64>]) -> Vec<u64> {
 }
 
 proptest! {
-    #![proptest_config(config(400))]
+    #![proptest_config(fixed_seed_config(400))]
 
     #[test]
     fn bin_packing_agrees_with_brute_force((capacity, items) in capacity_and_items(1, 9)) {

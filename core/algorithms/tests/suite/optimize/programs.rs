@@ -2,7 +2,7 @@
 //!
 //! A `Budget` limits the steps of a search; `Budget::SECONDS` allows a few seconds' worth.
 
-use crate::optimize::config;
+use crate::optimize::fixed_seed_config;
 use proptest::collection::vec;
 use proptest::prelude::{Strategy, prop_assert, prop_assert_eq, proptest};
 use switchyard_algorithms::optimize::Budget;
@@ -93,7 +93,7 @@ fn primal() -> impl Strategy<Value = (Vec<f64>, Vec<Vec<f64>>, Vec<f64>)> {
 }
 
 proptest! {
-    #![proptest_config(config(600))]
+    #![proptest_config(fixed_seed_config(600))]
 
     #[test]
     fn knapsack_agrees_with_brute_force(

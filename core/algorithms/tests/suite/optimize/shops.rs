@@ -1,6 +1,6 @@
 //! Job shops.
 
-use crate::optimize::config;
+use crate::optimize::fixed_seed_config;
 use proptest::collection::vec;
 use proptest::prelude::{Strategy, prop_assert, prop_assert_eq, proptest};
 use switchyard_algorithms::optimize::Budget;
@@ -63,7 +63,7 @@ fn is_valid(machines: usize, jobs: &Jobs, starts: &[Vec<u64>]) -> bool {
 }
 
 proptest! {
-    #![proptest_config(config(400))]
+    #![proptest_config(fixed_seed_config(400))]
 
     #[test]
     fn job_shop_agrees_with_brute_force((machines, jobs) in shops()) {
@@ -77,7 +77,7 @@ proptest! {
 }
 
 proptest! {
-    #![proptest_config(config(40))]
+    #![proptest_config(fixed_seed_config(40))]
 
     #[test]
     fn job_shop_out_of_budget_returns_a_schedule_and_a_bound(
@@ -101,7 +101,8 @@ proptest! {
     }
 }
 
-/// The machines have more operations than the solver's exhaustive search supports, so only the lower bound from the busiest machine's load can prove optimality.
+/// The machines have more operations than the solver's exhaustive search supports, so only the
+/// lower bound from the busiest machine's load can prove optimality.
 #[test]
 fn job_shop_too_large_for_exact_search_is_still_scheduled() {
     let job = |number: usize| {

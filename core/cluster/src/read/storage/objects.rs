@@ -78,10 +78,10 @@ impl Claim {
             volume: text_at(node, &["spec", "volumeName"]).unwrap_or_default().to_owned(),
             is_bound: text_at(node, &["status", "phase"]).is_none_or(|phase| phase == "Bound"),
             is_deleted: value_at(node, &["metadata", "deletionTimestamp"]).is_some(),
-            class: class(node).map(str::to_owned),
+            class: storage_class_name(node).map(str::to_owned),
             selected_node: annotation(node, SELECTED_NODE_ANNOTATION).map(str::to_owned),
             size: size.and_then(|requests| requests.get("storage").copied()).unwrap_or(0),
-            modes: modes(node),
+            modes: access_modes(node),
             is_block: is_block(node),
             selector: read_optional(node, "spec", |spec| {
                 read_optional(spec, "selector", read_label_selector)
@@ -138,9 +138,9 @@ impl Volume {
             is_available: text_at(node, &["status", "phase"])
                 .is_none_or(|phase| phase == "Available")
                 && value_at(node, &["metadata", "deletionTimestamp"]).is_none(),
-            class: class(node).unwrap_or_default().to_owned(),
+            class: storage_class_name(node).unwrap_or_default().to_owned(),
             size: size.and_then(|capacity| capacity.get("storage").copied()).unwrap_or(0),
-            modes: modes(node),
+            modes: access_modes(node),
             is_block: is_block(node),
             labels,
         })
@@ -176,8 +176,9 @@ impl StorageClass {
                 read_list(entry, "values", read_string)?,
             )
         };
-        let topology =
-            |entry: &Node| Ok(term(read_list(entry, "matchLabelExpressions", expression)?));
+        let topology = |entry: &Node| {
+            Ok(node_selector_term(read_list(entry, "matchLabelExpressions", expression)?))
+        };
         Ok(Self {
             name: object.name()?,
             is_default: annotation(node, DEFAULT_STORAGE_CLASS_ANNOTATION) == Some("true"),
@@ -189,12 +190,12 @@ impl StorageClass {
     }
 }
 
-/*>>storage_class_name*/ fn class<'n>(node: &'n Node) -> Option<&'n str> {
+fn storage_class_name<'n>(node: &'n Node) -> Option<&'n str> {
     annotation(node, BETA_STORAGE_CLASS_ANNOTATION)
         .or_else(|| text_at(node, &["spec", "storageClassName"]))
 }
 
-/*>>access_modes*/ fn modes(node: &Node) -> Vec<String> {
+fn access_modes(node: &Node) -> Vec<String> {
     list_at(node, &["spec", "accessModes"])
         .iter()
         .filter_map(|mode| read_string(mode).ok())
@@ -205,7 +206,7 @@ fn is_block(node: &Node) -> bool {
     text_at(node, &["spec", "volumeMode"]) == Some("Block")
 }
 
-/*>>node_selector_term*/ fn term(requirements: Vec<Requirement>) -> NodeTerm {
+fn node_selector_term(requirements: Vec<Requirement>) -> NodeTerm {
     NodeTerm { labels: requirements.into_iter().collect(), ..NodeTerm::default() }
 }
 
@@ -228,7 +229,11 @@ fn zones(labels: &Labels) -> Option<Vec<NodeTerm>> {
         same_keys.extend(within(key));
         current_keys.extend(within(current_key));
     }
-    let mut terms = vec![term(same_keys), term(current_keys), term(unlabelled)];
+    let mut terms = vec![
+        node_selector_term(same_keys),
+        node_selector_term(current_keys),
+        node_selector_term(unlabelled),
+    ];
     terms.dedup();
     Some(terms).filter(|terms| !terms[0].labels.is_empty())
 }

@@ -1,4 +1,5 @@
-//! The changes that start a what-if simulation of a Kubernetes cluster: drains, upgrades, outages, changes of replicas.
+//! The changes that start a what-if simulation of a Kubernetes cluster: drains, upgrades, outages,
+//! changes of replicas.
 
 use super::{Event, Run};
 use crate::node::{self, UNREACHABLE_TAINT};
@@ -70,8 +71,9 @@ impl Run<'_> {
                         tainted_at + u64::from(seconds),
                         Event::TolerationExpired(index),
                     ))),
-                    // The pod tolerates the taint for ever and is never evicted, so report it as lost.
-None => self.setbacks.push((
+                    // The pod tolerates the taint for ever and is never evicted, so report it as
+                    // lost.
+                    None => self.setbacks.push((
                         SetbackKind::Lost,
                         index,
                         Phrase::ToleratesLoss.with(&[]),

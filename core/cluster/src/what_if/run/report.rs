@@ -1,4 +1,5 @@
-//! The report of a simulated change to a Kubernetes cluster: ready pods over time, outages of workloads, and why pods stay blocked or pending.
+//! The report of a simulated change to a Kubernetes cluster: ready pods over time, outages of
+//! workloads, and why pods stay blocked or pending.
 
 use super::Run;
 use crate::detail::Detail;

@@ -11,7 +11,8 @@ fn cpu_is_stranded_where_memory_runs_out() {
     let snapshot = cluster(&[node("n1", 8, 4), node("n2", 2, 16), pod("db-1", "n1", 1_000, 1_024)]);
     let capacity = snapshot.capacity_for_manifest(&file(pod("new-1", "", 1_000, 1_024))).unwrap();
     assert_eq!(capacity.summary.text, "5 more fit, on 2 nodes.");
-    let stranded: Vec<_> = capacity.stranded.iter().map(|entry| entry.summary.text.as_str()).collect();
+    let stranded: Vec<_> =
+        capacity.stranded.iter().map(|entry| entry.summary.text.as_str()).collect();
     assert_eq!(
         stranded,
         ["4 cpu on 1 node without enough memory", "14Gi memory on 1 node without enough cpu"]

@@ -1,4 +1,6 @@
-//! Tests of the explanation of a pending pod and of its remedies. Fixtures are built with `node(name, cores, GiB)` and `pod(name, node, millicores, MiB)`, where an empty node name makes the pod pending.
+//! Tests of the explanation of a pending pod and of its remedies. Fixtures are built with
+//! `node(name, cores, GiB)` and `pod(name, node, millicores, MiB)`, where an empty node name makes
+//! the pod pending.
 
 use super::{
     Edit, REQUIRED, ZONE, cluster, example_cluster, joined_text, node, object, pending_cause, pod,
@@ -34,9 +36,11 @@ fn explanation_names_the_zone_that_the_spread_requires() {
         joined_text(&explanation.about),
         "Pending for at least 14 min. checkout has 5 of 6 replicas on nodes."
     );
-    // Each row is a scheduler filter, with the number of nodes left after it. One node is cordoned, two have a taint, six lack CPU, and none of the other three lacks memory.
+    // Each row is a scheduler filter, with the number of nodes left after it. One node is cordoned,
+    // two have a taint, six lack CPU, and none of the other three lacks memory.
     assert_eq!(explanation.rows.iter().map(|row| row.left).collect::<Vec<_>>(), [11, 9, 3, 3, 0]);
-    // A bar of the chart stands for nodes that fail alike: `passed` counts the filters that they pass, and `found` is the taint or free amount for which they are rejected.
+    // A bar of the chart stands for nodes that fail alike: `passed` counts the filters that they
+    // pass, and `found` is the taint or free amount for which they are rejected.
     let zone_c_bars: Vec<_> = explanation.zones[2]
         .bars
         .iter()

@@ -1,4 +1,5 @@
-//! Formats of a Kubernetes cluster dump (the output of `kubectl get`), and the errors for a bad one.
+//! Formats of a Kubernetes cluster dump (the output of `kubectl get`), and the errors for a bad
+//! one.
 
 use super::{Edit, cluster, file, joined_text, list_file, node, object, pod};
 use serde_json::json;
@@ -147,7 +148,8 @@ fn truncated_dump_gives_a_result_or_an_error() {
         let truncated = File { name: "cut".to_owned(), bytes: EXAMPLE.as_bytes()[..end].to_vec() };
         match Snapshot::read(&[truncated]) {
             Ok(snapshot) => {
-                // Whatever can be read must also support an analysis, here repacking the pods onto fewer nodes.
+                // Whatever can be read must also support an analysis, here repacking the pods onto
+                // fewer nodes.
                 readable_count += usize::from(!snapshot.repack().summary.text.is_empty())
             }
             Err(refusal) => {

@@ -1,4 +1,5 @@
-//! Tests of remedies (suggested changes that let a pending pod run) that change a pod template, including the rollouts that they cause.
+//! Tests of remedies (suggested changes that let a pending pod run) that change a pod template,
+//! including the rollouts that they cause.
 
 use super::{Edit, cluster, node, pod, workload};
 use serde_json::{Value, json};

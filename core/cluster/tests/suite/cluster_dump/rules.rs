@@ -1,6 +1,6 @@
-//! Checks that placements on cluster dumps (`kubectl get` output) match Kubernetes, using the published test vectors in
-//! `oracles/kube.json` converted to objects, and the default scoring formulas on a cluster of
-//! realistic size.
+//! Checks that placements on cluster dumps (`kubectl get` output) match Kubernetes, using the
+//! published test vectors in `oracles/kube.json` converted to objects, and the default scoring
+//! formulas on a cluster of realistic size.
 
 use super::{Edit, array_items, cluster, node, object, pod};
 use serde_json::{Value, json};
@@ -10,7 +10,7 @@ use switchyard_cluster::{Change, Phrase};
 
 const PREFERRED: &str = "preferredDuringSchedulingIgnoredDuringExecution";
 
-/*>>test_vectors*/ fn vectors(plugin: &str) -> Vec<Value> {
+fn test_vectors(plugin: &str) -> Vec<Value> {
     let documents =
         serde_json::Deserializer::from_str(include_str!("../../../../../tests/oracles/kube.json"))
             .into_iter::<Value>();
@@ -67,7 +67,7 @@ fn assert_scores(case: &Value, plugin: Plugin, items: &[Value]) {
 fn taints_and_node_affinity_agree_with_the_vectors() {
     let tolerating =
         |case: &Value| pod("new", "", 0, 0).spec("tolerations", case["tolerations"].clone());
-    for case in vectors("TaintToleration score") {
+    for case in test_vectors("TaintToleration score") {
         let nodes = entries(&case["nodes"])
             .map(|(name, taints)| node(name, 4, 8).spec("taints", taints.clone()));
         assert_scores(
@@ -76,13 +76,13 @@ fn taints_and_node_affinity_agree_with_the_vectors() {
             &nodes.chain([tolerating(&case)]).collect::<Vec<_>>(),
         );
     }
-    for case in vectors("TaintToleration filter") {
+    for case in test_vectors("TaintToleration filter") {
         let explanation =
             cluster(&[node("n", 4, 8).spec("taints", case["taints"].clone()), tolerating(&case)])
                 .explain_pod("new");
         assert_eq!(explanation.unwrap().schedulable, case["expect"] == "fits", "{}", case["id"]);
     }
-    for case in vectors("NodeAffinity score") {
+    for case in test_vectors("NodeAffinity score") {
         let term = |entry: &Value| json!({"weight": entry["weight"], "preference": selector(&entry["match"])});
         let terms = array_items(&case["preferred"]).iter().map(term).collect();
         let new = pod("new", "", 0, 0)
@@ -107,7 +107,7 @@ fn affinity_between_pods_agrees_with_the_vectors() {
             pod.with_field(&["spec", "affinity", key, PREFERRED], terms)
         })
     };
-    for case in vectors("InterPodAffinity score") {
+    for case in test_vectors("InterPodAffinity score") {
         let old = |(n, entry): (usize, &Value)| {
             with_terms(
                 pod_without_requests(&format!("old-{n}"), &entry["node"], &entry["labels"]),
@@ -145,12 +145,13 @@ fn spreads_agree_with_the_vectors() {
             .chain([new])
             .collect()
     };
-    for case in vectors("PodTopologySpread score") {
+    for case in test_vectors("PodTopologySpread score") {
         assert_scores(&case, Plugin::PodTopologySpread, &items(&case, "ScheduleAnyway"));
     }
-    for case in vectors("PodTopologySpread filter") {
+    for case in test_vectors("PodTopologySpread filter") {
         let explanation = cluster(&items(&case, "DoNotSchedule")).explain_pod("new").unwrap();
-        // The explanation has a row for each filter. A bar is a group of nodes, with the number of filters that they pass.
+        // The explanation has a row for each filter. A bar is a group of nodes, with the number of
+        // filters that they pass.
         for bar in &explanation.zones[0].bars {
             assert_eq!(
                 bar.passed == explanation.rows.len(),
@@ -170,7 +171,7 @@ fn preemption_agrees_with_the_vectors() {
             .spec("priority", entry["priority"].clone());
         pod.with_field(&["status", "startTime"], json!(start))
     };
-    for case in vectors("DefaultPreemption select candidate") {
+    for case in test_vectors("DefaultPreemption select candidate") {
         let mut items = vec![pod_with_priority("new", "", &case["pod"])];
         for (name, pods) in entries(&case["nodes"]) {
             let cpu = format!("{}m", case["node_capacity_cpu"]);

@@ -59,7 +59,8 @@ pub fn anonymize(original: &File) -> File {
     file(export_for_sharing(std::slice::from_ref(original), NameHandling::Anonymous).unwrap())
 }
 
-/// Returns the query results for every pending pod, node and workload without any names: nodes appear as indices, and sentences as their phrases (message templates).
+/// Returns the query results for every pending pod, node and workload without any names: nodes
+/// appear as indices, and sentences as their phrases (message templates).
 pub fn query_results(dump: &File) -> Vec<String> {
     let snapshot = Snapshot::read(std::slice::from_ref(dump)).unwrap();
     let overview = snapshot.overview();
@@ -98,7 +99,8 @@ pub fn query_results(dump: &File) -> Vec<String> {
             .collect();
         results.push(format!("{moves:?} {setbacks:?} {:?}", result.ready));
     }
-    // `room` is the count without quotas. A summary is unchecked if it depends on something that the dump lacks or that is not simulated.
+    // `room` is the count without quotas. A summary is unchecked if it depends on something that
+    // the dump lacks or that is not simulated.
     for capacity in overview
         .workloads
         .iter()

@@ -12,7 +12,8 @@ fn import_items(items: &[Value]) -> Imported {
     open("k.json", &list_file(items).bytes).unwrap()
 }
 
-/// Simulates `items`. Returns the number of `web` pods that end up ready or completed, and the importer's notes (warnings about what it ignored or changed).
+/// Simulates `items`. Returns the number of `web` pods that end up ready or completed, and the
+/// importer's notes (warnings about what it ignored or changed).
 fn run(items: &[Value]) -> (u64, String) {
     let Imported { scenario, ignored } = import_items(items);
     let mut world = World::new(&scenario).unwrap();

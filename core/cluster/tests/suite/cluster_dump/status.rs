@@ -1,4 +1,5 @@
-//! Tests of statuses in a dump of a Kubernetes cluster: failures that the cluster reports, nominated nodes, and resizes.
+//! Tests of statuses in a dump of a Kubernetes cluster: failures that the cluster reports,
+//! nominated nodes, and resizes.
 
 use super::sharing::{anonymize, query_results};
 use super::{Edit, budget, cluster, list_file, node, pending_cause, pod, workload};
@@ -12,7 +13,8 @@ fn with_condition(object: Value, kind: &str, status: &str) -> Value {
     )
 }
 
-/// Simulates draining `n1` of two nodes. The result's `setbacks` are the pods that end up blocked, pending or lost.
+/// Simulates draining `n1` of two nodes. The result's `setbacks` are the pods that end up blocked,
+/// pending or lost.
 fn drain_first_node(extra: &[Value]) -> WhatIf {
     let items = [&[node("n1", 4, 8), node("n2", 4, 8)], extra].concat();
     cluster(&items).what_if(&Change::Drain("n1".into())).unwrap()

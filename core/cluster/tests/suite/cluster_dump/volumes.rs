@@ -1,11 +1,13 @@
-//! Tests of how persistent volume claims, volumes and storage classes restrict the scheduling of Kubernetes pods.
+//! Tests of how persistent volume claims, volumes and storage classes restrict the scheduling of
+//! Kubernetes pods.
 
 use super::sharing::{anonymize, query_results};
 use super::{Edit, HOSTNAME, ZONE, cluster, list_file, node, object, pending_cause, pod, workload};
 use serde_json::{Value, json};
 use switchyard_cluster::Change;
 
-/// Returns two nodes of 4 cores and 8 GiB: `a1` in zone `a` has free capacity, and `b1` in zone `b` is cordoned.
+/// Returns two nodes of 4 cores and 8 GiB: `a1` in zone `a` has free capacity, and `b1` in zone `b`
+/// is cordoned.
 fn nodes_in_two_zones() -> [Value; 2] {
     [
         node("a1", 4, 8).label(ZONE, "a"),
@@ -27,7 +29,7 @@ fn volume(name: &str, key: &str, value: &str) -> Value {
         .spec("nodeAffinity", json!({"required": {"nodeSelectorTerms": terms}}))
 }
 
-/*>>storage_class*/ fn class(provisioner: &str) -> Value {
+fn storage_class(provisioner: &str) -> Value {
     let class = object("StorageClass", "disk").with_field(&["provisioner"], json!(provisioner));
     class.with_field(&["volumeBindingMode"], json!("WaitForFirstConsumer"))
 }
@@ -37,7 +39,7 @@ fn with_disk_class(object: Value) -> Value {
 }
 
 fn class_in_zone_b() -> Value {
-    class("csi").with_field(
+    storage_class("csi").with_field(
         &["allowedTopologies"],
         json!([{"matchLabelExpressions": [{"key": ZONE, "values": ["b"]}]}]),
     )
@@ -46,7 +48,7 @@ fn class_in_zone_b() -> Value {
 #[test]
 fn a_claim_holds_its_pod_back_or_ties_it_to_nodes() {
     let waiting = || with_disk_class(claim("data", ""));
-    let local = || class("kubernetes.io/no-provisioner");
+    let local = || storage_class("kubernetes.io/no-provisioner");
     let large = waiting().spec("resources", json!({"requests": {"storage": "2Gi"}}));
     let small =
         with_disk_class(volume("pv", HOSTNAME, "a1")).spec("capacity", json!({"storage": "1Gi"}));
@@ -73,7 +75,11 @@ fn a_claim_holds_its_pod_back_or_ties_it_to_nodes() {
         (vec![large, local(), small.clone()], false, "gets no volume"),
         (vec![waiting(), local(), small], true, "It fits on 1 node."),
         (vec![waiting(), class_in_zone_b()], false, "Its claim data ties it to 1 node."),
-        (vec![selected, class("csi")], false, "is being provisioned for b1. b1 is cordoned."),
+        (
+            vec![selected, storage_class("csi")],
+            false,
+            "is being provisioned for b1. b1 is cordoned.",
+        ),
         (
             vec![claim("data", "pv"), object("PersistentVolume", "pv").label(ZONE, "b__c")],
             false,
@@ -88,7 +94,11 @@ fn a_claim_holds_its_pod_back_or_ties_it_to_nodes() {
             [&nodes_in_two_zones()[..], &extra, &[with_claim(pod("db-0", "", 100, 64), "data")]]
                 .concat();
         let explanation = cluster(&items).explain_pod("db-0").unwrap();
-        assert!(explanation.schedulable == is_schedulable, "{expected_text}: {}", explanation.cause);
+        assert!(
+            explanation.schedulable == is_schedulable,
+            "{expected_text}: {}",
+            explanation.cause
+        );
         assert!(
             explanation.cause.text.contains(expected_text),
             "{expected_text}: {}",
@@ -118,7 +128,8 @@ fn read_write_once_pod_claim_is_free_once_its_pod_is_gone() {
         pending_cause(&items, "db"),
         "Its claim data is ReadWriteOncePod, and db-1 uses it."
     );
-    let rebound_at_second = cluster(&items).what_if(&Change::Drain("n1".into())).unwrap().moves[0].bound;
+    let rebound_at_second =
+        cluster(&items).what_if(&Change::Drain("n1".into())).unwrap().moves[0].bound;
     assert_eq!(rebound_at_second, 30);
 }
 
@@ -129,7 +140,8 @@ fn stateful_set_uses_retained_claims_and_then_free_volumes() {
         workload("StatefulSet", &pod("db", "", 100, 64), 0).spec("volumeClaimTemplates", templates);
     let free = ["pv1", "pv2"].map(|name| with_disk_class(volume(name, HOSTNAME, "a1")));
     let mut items =
-        [&nodes_in_two_zones()[..], &free, &[set, class("kubernetes.io/no-provisioner")]].concat();
+        [&nodes_in_two_zones()[..], &free, &[set, storage_class("kubernetes.io/no-provisioner")]]
+            .concat();
     assert_eq!(cluster(&items).capacity_for_existing("db").unwrap().count, 2);
     items.extend([claim("data-db-0", "old0"), volume("old0", ZONE, "a")]);
     assert_eq!(cluster(&items).capacity_for_existing("db").unwrap().count, 3);

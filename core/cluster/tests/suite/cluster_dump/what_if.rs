@@ -1,4 +1,5 @@
-//! Tests of what-if simulations of a Kubernetes cluster: drains, outages, upgrades and changes of replicas, second by second.
+//! Tests of what-if simulations of a Kubernetes cluster: drains, outages, upgrades and changes of
+//! replicas, second by second.
 
 use super::{Edit, ZONE, budget, cluster, joined_text, node, pod};
 use serde_json::{Value, json};
@@ -7,7 +8,8 @@ use switchyard_cluster::{Change, SetbackKind, WhatIf};
 /// Simulates `change` on three nodes of 4 CPUs, with three 1-CPU pods on the first node and the
 /// `extra` objects.
 fn on_three_nodes(extra: &[Value], change: &Change) -> WhatIf {
-    // A node has cores and GiB of memory. A pod has its node (empty if pending), millicores and MiB.
+    // A node has cores and GiB of memory. A pod has its node (empty if pending), millicores and
+    // MiB.
     let nodes = ["n1", "n2", "n3"].map(|name| node(name, 4, 8));
     let pods = ["web-1", "web-2", "web-3"].map(|name| pod(name, "n1", 1_000, 2_048));
     cluster(&[&nodes, &pods, extra].concat()).what_if(change).unwrap()
@@ -80,7 +82,8 @@ fn a_budget_without_slack_blocks_the_drain() {
     assert_eq!(joined_text(&result.summary).as_str(), "3 evictions are blocked.");
     assert_eq!(result.moves.len(), 0);
     // A setback is a group of pods that end up blocked, pending or lost.
-    assert_eq!(result.setbacks[0].cause.text,
+    assert_eq!(
+        result.setbacks[0].cause.text,
         "The disruption budget web needs 3 ready pods, and has 3."
     );
 }

@@ -43,10 +43,10 @@ enum Fault {
     CrashLeader,
     SlowDisk,
     Isolate,
-    /*>>Partition*/ Split,
-    /*>>OneWayPartition*/ OneWay,
-    /*>>ChangeMembership*/ Change,
-    /*>>TransferLeadership*/ Transfer,
+    Partition,
+    OneWayPartition,
+    ChangeMembership,
+    TransferLeadership,
     Campaign,
     Snapshot,
     Read,
@@ -57,10 +57,10 @@ const FAULTS: [Fault; 11] = [
     Fault::CrashLeader,
     Fault::SlowDisk,
     Fault::Isolate,
-    Fault::Split,
-    Fault::OneWay,
-    Fault::Change,
-    Fault::Transfer,
+    Fault::Partition,
+    Fault::OneWayPartition,
+    Fault::ChangeMembership,
+    Fault::TransferLeadership,
     Fault::Campaign,
     Fault::Snapshot,
     Fault::Read,
@@ -132,9 +132,9 @@ impl Chaos {
         if churns_members {
             // Change the membership during partitions and crashes.
             faults = vec![
-                Fault::Change,
-                Fault::Change,
-                Fault::Split,
+                Fault::ChangeMembership,
+                Fault::ChangeMembership,
+                Fault::Partition,
                 Fault::CrashLeader,
                 Fault::Isolate,
             ];
@@ -154,9 +154,9 @@ impl Chaos {
             };
         }
         // Removed replicas would disrupt the cluster for ever without leader stickiness.
-        params.leader_stickiness |= faults.contains(&Fault::Change);
+        params.leader_stickiness |= faults.contains(&Fault::ChangeMembership);
         let mut cluster = Cluster::new(voters, params);
-        if faults.contains(&Fault::Change) {
+        if faults.contains(&Fault::ChangeMembership) {
             (0..SPARE_REPLICAS).for_each(|_| {
                 cluster.add_node();
             });
@@ -276,7 +276,8 @@ impl Chaos {
         self.rng.below(1000) < per_mille
     }
 
-    /// Collects the messages, timer changes and notes (reasons for decisions) that the replicas have produced.
+    /// Collects the messages, timer changes and notes (reasons for decisions) that the replicas
+    /// have produced.
     fn collect_effects(&mut self) {
         let mut sent = std::mem::take(&mut self.cluster.network);
         for envelope in sent.drain(..) {
@@ -303,7 +304,7 @@ impl Chaos {
         self.cluster.timer_changes = changes;
         let cluster = &mut self.cluster;
         let mut elected = None;
-        for (replica, reason) in cluster.notes.drain(..) {
+        for (replica, reason) in cluster.decision_reasons.drain(..) {
             self.coverage.record_decision(replica, &reason);
             if matches!(reason, Why::BecameLeader { .. }) {
                 elected = Some(replica);
@@ -391,19 +392,19 @@ impl Chaos {
                 self.cut_between(all_replicas, alone);
                 self.heal_later();
             }
-            Fault::Split => {
+            Fault::Partition => {
                 let half = self.random_subset();
                 self.cut_between(half, all_replicas.difference(half));
                 self.cut_between(all_replicas.difference(half), half);
                 self.heal_later();
             }
-            Fault::OneWay => {
+            Fault::OneWayPartition => {
                 let unreachable = self.random_subset();
                 self.cut_between(all_replicas.difference(unreachable), unreachable);
                 self.heal_later();
             }
-            Fault::Change => self.change_membership(replica),
-            Fault::Transfer => {
+            Fault::ChangeMembership => self.change_membership(replica),
+            Fault::TransferLeadership => {
                 if let Some(leader) = self.cluster.leader() {
                     self.cluster.transfer(leader, replica);
                 }
@@ -452,7 +453,9 @@ impl Chaos {
         let command = |done: u32| -> Command { client * COMMANDS_EACH + done };
         let done = self.clients[client as usize].done;
         let ids: Vec<_> = self.cluster.ids().collect();
-        if ids.iter().any(|id| self.cluster.machine(*id).executed_commands.contains(&command(done)))
+        if ids
+            .iter()
+            .any(|id| self.cluster.state_machine(*id).executed_commands.contains(&command(done)))
         {
             self.clients[client as usize].done += 1;
         }
@@ -518,12 +521,12 @@ impl Chaos {
         let Some(leader) = self.cluster.leader() else { return false };
         let view = self.cluster.view(leader);
         let members = view.membership.all_members();
-        let state = self.cluster.machine(leader);
+        let state = self.cluster.state_machine(leader);
         state.executed_commands.len() as u32 == CLIENTS * COMMANDS_EACH
             && !view.membership.is_joint()
             && view.commit_index == view.last_index
-            && members
-                .iter()
-                .all(|member| self.cluster.is_up(member) && self.cluster.machine(member) == state)
+            && members.iter().all(|member| {
+                self.cluster.is_up(member) && self.cluster.state_machine(member) == state
+            })
     }
 }

@@ -54,8 +54,9 @@ pub struct Cluster {
     pub timer_changes: Vec<TimerChange>,
     pub answers: Vec<(ReplicaId, Response)>,
     /// The decisions that the replicas reported, with their reasons.
-/*>>decision_reasons*/     pub notes: Vec<(ReplicaId, Why)>,
-    /// The replica and term of each `Effect::Lead`, which announces that a new leader is ready to serve.
+    pub decision_reasons: Vec<(ReplicaId, Why)>,
+    /// The replica and term of each `Effect::Lead`, which announces that a new leader is ready to
+    /// serve.
     pub ready_leaders: Vec<(ReplicaId, Term)>,
     pub checker: Checker,
     /// The number of requests so far.
@@ -106,7 +107,7 @@ impl Cluster {
             network: Vec::new(),
             timer_changes: Vec::new(),
             answers: Vec::new(),
-            notes: Vec::new(),
+            decision_reasons: Vec::new(),
             ready_leaders: Vec::new(),
             checker: Checker::default(),
             requests: 0,
@@ -153,7 +154,7 @@ impl Cluster {
         self.replica(id).view()
     }
 
-/*>>state_machine*/     pub fn machine(&self, id: ReplicaId) -> &StateMachine {
+    pub fn state_machine(&self, id: ReplicaId) -> &StateMachine {
         &self.nodes[id.index()].machine
     }
 
@@ -274,7 +275,7 @@ impl Cluster {
                     }
                     self.answers.push((id, response));
                 }
-                Effect::Note(reason) => self.notes.push((id, reason)),
+                Effect::Note(reason) => self.decision_reasons.push((id, reason)),
             }
         }
         if snapshot_wanted {
@@ -302,7 +303,7 @@ impl Cluster {
 
     /// Passes a snapshot of its state machine to the replica `id`.
     pub fn snapshot(&mut self, id: ReplicaId) {
-        let state = Arc::new(self.machine(id).clone());
+        let state = Arc::new(self.state_machine(id).clone());
         self.request(id, Request::Snapshot { index: state.applied, state, bytes: SNAPSHOT_BYTES });
     }
 
@@ -405,7 +406,8 @@ impl Cluster {
         self.answer_to(request)
     }
 
-    /// Fires the election timer, after the shorter stickiness timer if that is pending. Until the latter fires, a follower refuses to vote against its leader.
+    /// Fires the election timer, after the shorter stickiness timer if that is pending. Until the
+    /// latter fires, a follower refuses to vote against its leader.
     pub fn time_out(&mut self, id: ReplicaId) {
         if self.timer(id, Timer::Stickiness).is_some() {
             self.fire_timer(id, Timer::Stickiness);

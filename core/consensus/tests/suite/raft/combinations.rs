@@ -189,7 +189,8 @@ fn append(entries: Entries<u32>, commit: u64) -> Message {
 #[test]
 fn an_early_append_claims_only_the_commits_that_are_applied() {
     let mut message = append(entries(&[2]), 3);
-    // `release_early` says whether a message may be sent while disk writes are pending, given the durable storage and the last applied index.
+    // `release_early` says whether a message may be sent while disk writes are pending, given the
+    // durable storage and the last applied index.
     assert!(Replica::release_early(&mut message, &storage_with_log(2, &[2]), Index(1)));
     assert_eq!(message, append(entries(&[2]), 1));
 }

@@ -1,4 +1,5 @@
-//! Tests of Raft's parameters, the reasons that it reports for its decisions (which the test cluster collects in `notes`), and the messages that it avoids.
+//! Tests of Raft's parameters, the reasons that it reports for its decisions (which the test
+//! cluster collects in `notes`), and the messages that it avoids.
 
 use crate::raft::cluster::{Cluster, Message, entries, id, replica_set};
 use crate::raft::combinations::{
@@ -48,7 +49,7 @@ fn a_voter_that_has_voted_gives_that_as_its_reason() {
     cluster.deliver_only(|envelope| !matches!(envelope.message, Message::RequestVoteReply { .. }));
     deliver(&mut cluster, 0, 1, request_vote(2, 1));
     assert!(matches!(
-        cluster.notes.last(),
+        cluster.decision_reasons.last(),
         Some((_, Why::Voted { rule: VoteRule::AlreadyVoted, .. }))
     ));
 }
@@ -56,7 +57,7 @@ fn a_voter_that_has_voted_gives_that_as_its_reason() {
 #[test]
 fn vote_counted_note_records_whether_it_was_a_pre_vote() {
     let cluster = cluster_with_leader(Params::default());
-    let counted = cluster.notes.iter().filter_map(|(_, reason)| match reason {
+    let counted = cluster.decision_reasons.iter().filter_map(|(_, reason)| match reason {
         Why::VoteCounted { pre_vote, .. } => Some(*pre_vote),
         _ => None,
     });
@@ -66,10 +67,15 @@ fn vote_counted_note_records_whether_it_was_a_pre_vote() {
 #[test]
 fn a_heartbeat_of_the_known_leader_is_no_change_of_role() {
     let mut cluster = cluster_with_leader(Params::default());
-    cluster.notes.clear();
+    cluster.decision_reasons.clear();
     cluster.fire_timer(id(0), Timer::Heartbeat);
     cluster.deliver_all();
-    assert!(!cluster.notes.iter().any(|(_, reason)| matches!(reason, Why::BecameFollower { .. })));
+    assert!(
+        !cluster
+            .decision_reasons
+            .iter()
+            .any(|(_, reason)| matches!(reason, Why::BecameFollower { .. }))
+    );
 }
 
 #[test]
@@ -85,7 +91,8 @@ fn a_new_entry_does_not_skip_those_that_a_follower_was_never_sent() {
 
 #[test]
 fn a_heartbeat_repeats_a_lost_probe_unless_an_injected_bug_needs_it_empty() {
-    // Without the rule `only_matched_commit`, a follower may commit beyond the last entry of an append.
+    // Without the rule `only_matched_commit`, a follower may commit beyond the last entry of an
+    // append.
     for (rules, count) in [(Rules::ALL, 1), (Rules { only_matched_commit: false, ..Rules::ALL }, 0)]
     {
         let mut cluster = Cluster::new(3, Params { rules, ..Params::without_extensions() });
@@ -145,7 +152,7 @@ fn a_joint_configuration_is_reported_as_committed_once() {
             },
         );
     }
-    let reports = cluster.notes.iter().filter(|(replica, reason)| {
+    let reports = cluster.decision_reasons.iter().filter(|(replica, reason)| {
         *replica == id(2) && matches!(reason, Why::MembershipCommitted { .. })
     });
     assert_eq!(reports.count(), 1);
@@ -154,8 +161,10 @@ fn a_joint_configuration_is_reported_as_committed_once() {
 #[test]
 fn an_election_passes_its_milestones() {
     let cluster = cluster_with_leader(Params::default());
-    // A milestone is the protocol-independent meaning of a decision. A vote binds the voter, and a pre-vote does not.
-    let milestones: Vec<_> = cluster.notes.iter().map(|(_, reason)| reason.milestone()).collect();
+    // A milestone is the protocol-independent meaning of a decision. A vote binds the voter, and a
+    // pre-vote does not.
+    let milestones: Vec<_> =
+        cluster.decision_reasons.iter().map(|(_, reason)| reason.milestone()).collect();
     for expected in [
         DecisionKind::Became(Role::PreCandidate, Term(0)),
         DecisionKind::Voted { binds: false },
@@ -199,7 +208,8 @@ fn params_report_the_abilities_of_raft() {
         membership: true,
         transfer: true,
         // Replicas can start from given logs, and corrupted entries can be repaired.
-        logs: true, corruption: true,
+        logs: true,
+        corruption: true,
         ..Capabilities::default()
     };
     assert_eq!(Params::default().abilities(), expected);

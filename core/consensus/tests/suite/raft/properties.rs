@@ -124,7 +124,8 @@ impl Coverage {
     }
 }
 
-/// Runs a cluster under random faults for each of `seeds`, with the safety `rules` of Raft that are enabled. Returns the combined coverage, or the first failing seed with its violation.
+/// Runs a cluster under random faults for each of `seeds`, with the safety `rules` of Raft that are
+/// enabled. Returns the combined coverage, or the first failing seed with its violation.
 fn run(seeds: impl Iterator<Item = u64>, rules: Rules) -> Result<Coverage, (u64, String)> {
     let mut coverage = Coverage::default();
     for seed in seeds {

@@ -1,4 +1,5 @@
-//! `counted CHECKER CASE THREADS` prints a model checker's peak heap usage in bytes. `CASE` is a model and its size, such as `paxos-2`.
+//! `counted CHECKER CASE THREADS` prints a model checker's peak heap usage in bytes. `CASE` is a
+//! model and its size, such as `paxos-2`.
 //!
 //! Heap usage is measured in a separate program because counting slows down the checker that
 //! allocates more.

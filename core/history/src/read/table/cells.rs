@@ -1,8 +1,9 @@
 //! Rows and cells as spreadsheets save them, each cell with its line and column.
 //!
-//! The first row with enough cells for a history of client operations determines the separator: comma, semicolon or tab.
-//! Empty rows, rows that begin with `#` and Excel's `sep=` line are skipped. A quoted cell must end
-//! on its line, because no value in a history has a line break, so an unclosed quote is a mistake.
+//! The first row with enough cells for a history of client operations determines the separator:
+//! comma, semicolon or tab. Empty rows, rows that begin with `#` and Excel's `sep=` line are
+//! skipped. A quoted cell must end on its line, because no value in a history has a line break, so
+//! an unclosed quote is a mistake.
 
 use crate::{Error, SourcePosition};
 

@@ -1,4 +1,5 @@
-//! The check of committed offsets in Maelstrom's Kafka workload. A poll commits the highest offset that it returned of each key, and an `assign` operation lists the committed offsets.
+//! The check of committed offsets in Maelstrom's Kafka workload. A poll commits the highest offset
+//! that it returned of each key, and an `assign` operation lists the committed offsets.
 //!
 //! The protocol does not specify whether a lower commit replaces a higher one, so both behaviours
 //! are accepted. A listed offset is wrong if nobody committed it, or if a higher commit began after

@@ -27,7 +27,8 @@ struct Log<'c> {
 }
 
 impl<'c> Logs<'c> {
-    /// Builds the logs from `steps`, the clients' calls with their parsed operations, and adds any anomalies to `errors`.
+    /// Builds the logs from `steps`, the clients' calls with their parsed operations, and adds any
+    /// anomalies to `errors`.
     pub(super) fn new(steps: &Steps<'c>, errors: &mut Errors) -> Self {
         let mut logs: BTreeMap<_, Log> = BTreeMap::new();
         for &(call, ref step) in steps {

@@ -9,15 +9,12 @@ pub(super) type Record<'c> = (i64, &'c Json);
 
 pub(super) enum Step<'c> {
     /// A send. `offset` is set if the send was acknowledged.
-    Send {
-        key: &'c str,
-        message: &'c Json,
-        offset: Option<i64>,
-    },
+    Send { key: &'c str, message: &'c Json, offset: Option<i64> },
     /// A poll, with the records returned for each key. Invariant: every key has at least one
     /// record.
     Poll(Vec<(&'c str, Vec<Record<'c>>)>),
-    /// An assignment of keys to a consumer, with the committed offsets that the node listed, if it was asked.
+    /// An assignment of keys to a consumer, with the committed offsets that the node listed, if it
+    /// was asked.
     Assign(Vec<(&'c str, Option<i64>)>),
     /// A crash of the client.
     Crash,
@@ -46,7 +43,7 @@ pub(super) fn parse<'c>(
 
 fn step<'c>(call: &Call<'c>, value: &'c Json) -> Option<Step<'c>> {
     let function_name = call.invoke.f;
-Some(match (function_name, value) {
+    Some(match (function_name, value) {
         ("send", _) => {
             let [_, key, message] = array_items(&call.invoke.value[0]) else { return None };
             let is_acknowledged =

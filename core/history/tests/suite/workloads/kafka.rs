@@ -1,4 +1,6 @@
-//! Tests of the anomalies (findings) that the checker of Maelstrom's `kafka` workload reports. Each case pairs a history of `process operation value => outcome` entries with the expected findings. Those in brackets count only under rules stricter than Maelstrom's.
+//! Tests of the anomalies (findings) that the checker of Maelstrom's `kafka` workload reports. Each
+//! case pairs a history of `process operation value => outcome` entries with the expected findings.
+//! Those in brackets count only under rules stricter than Maelstrom's.
 
 use super::assert_findings;
 use switchyard_history::workload::Workload::Kafka;

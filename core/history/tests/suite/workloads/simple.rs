@@ -1,6 +1,9 @@
-//! Tests of Maelstrom's echo, ID, set, counter and register workloads, and of the checks common to all workloads.
+//! Tests of Maelstrom's echo, ID, set, counter and register workloads, and of the checks common to
+//! all workloads.
 //!
-//! A case is a script of operations (`process operation argument => outcome`) and the names of the problems (findings) that the checker must report. Those in brackets count only under the strict rules, which go beyond Maelstrom's, and those with `?` are undecided.
+//! A case is a script of operations (`process operation argument => outcome`) and the names of the
+//! problems (findings) that the checker must report. Those in brackets count only under the strict
+//! rules, which go beyond Maelstrom's, and those with `?` are undecided.
 
 use super::{
     assert_findings, check_script, finding_names, first_finding_sentence, history_from_script,

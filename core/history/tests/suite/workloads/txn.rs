@@ -5,7 +5,10 @@ use super::{finding_names, first_finding_sentence, history_from_script};
 use switchyard_history::workload::Workload::{self, TxnListAppend, TxnRwRegister};
 use switchyard_history::workload::{Options, check};
 
-/// Returns the names of the anomalies found at each level, from read uncommitted to strict serializability. A name is in brackets if only the strict rules, which go beyond Maelstrom's, find it. `script` lists operations as `process txn steps => outcome`, and process `p` talks to node `p % 10`.
+/// Returns the names of the anomalies found at each level, from read uncommitted to strict
+/// serializability. A name is in brackets if only the strict rules, which go beyond Maelstrom's,
+/// find it. `script` lists operations as `process txn steps => outcome`, and process `p` talks to
+/// node `p % 10`.
 fn findings_by_isolation_level(workload: Workload, script: &'static str) -> [String; 5] {
     Options::CONSISTENCY_MODELS.map(|name| {
         let mut options = Options::default();

@@ -1,4 +1,5 @@
-//! The CPU and I/O bursts of one row in an imported table of jobs, and the unit of those that are bare numbers.
+//! The CPU and I/O bursts of one row in an imported table of jobs, and the unit of those that are
+//! bare numbers.
 
 use super::{EXPECTED_TIME, Row, is_placeholder};
 use crate::table::devices::parse_burst_list;
@@ -60,7 +61,7 @@ impl Row<'_> {
         let units = self.burst_units(&texts.collect::<Vec<_>>());
         let unit = heading_unit.or(units.inherited_unit).unwrap_or(column_unit);
         let bursts = parse_burst_list(&list, |text| {
-            self.survey.number_format.parse_time(text, unit, MINUTE).ok()
+            self.conventions.number_format.parse_time(text, unit, MINUTE).ok()
         })
         .ok_or_else(|| self.number_error("length", cell, NumberError::NotANumber, EXPECTED))?;
         Ok(Some(RowBursts { bursts, units }))
@@ -82,7 +83,7 @@ impl Row<'_> {
         let mut bursts = Bursts::default();
         for (column, cell) in cells {
             let in_column = |error| ScenarioError { column: column.index as u32 + 1, ..error };
-            let length = self.survey.number_format.parse_time(
+            let length = self.conventions.number_format.parse_time(
                 cell,
                 column.unit.or(units.inherited_unit).unwrap_or(1.0),
                 MINUTE,
@@ -110,8 +111,9 @@ impl Row<'_> {
     fn burst_units(&self, bursts: &[BurstText]) -> BurstUnits {
         let unit =
             |burst: &BurstText| split_unit(burst.text).map(|(_, unit)| unit).or(burst.heading_unit);
-        let is_positive =
-            |text| self.survey.number_format.parse_number(text).is_ok_and(|number| number > 0.0);
+        let is_positive = |text| {
+            self.conventions.number_format.parse_number(text).is_ok_and(|number| number > 0.0)
+        };
         let written: Vec<_> = bursts.iter().filter_map(unit).collect();
         // Only the first CPU burst passes its unit on, because `3 (500ms) 2` means 3 s and 2 s.
         let first = bursts.iter().find(|burst| burst.is_cpu).and_then(unit);

@@ -194,8 +194,9 @@ volumes:
     );
     assert_eq!(imported.dependencies("wordpress"), vec!["db"]);
     assert_eq!(imported.dependencies("backup"), vec!["db"]);
-    imported
-        .expect_note("variables that are not set, and so empty: DB_MEMORY, WORDPRESS_DB_PASSWORD");
+    imported.expect_import_notice(
+        "variables that are not set, and so empty: DB_MEMORY, WORDPRESS_DB_PASSWORD",
+    );
     imported.expect_final_containers(&[("wordpress", 1), ("db", 1), ("backup", 1)]);
 }
 
@@ -379,7 +380,7 @@ fn machine_learning_with_gpus() {
     restart: unless-stopped
 ",
     );
-    imported.expect_note("made up with what the file asks for: gpu");
+    imported.expect_import_notice("made up with what the file asks for: gpu");
     let rest = [("data", 1), ("store", 1), ("mlflow", 1), ("serve", 1)];
     imported.expect_final_containers(&[&[("jupyter", 1), ("train", 1)], &rest[..]].concat());
 }

@@ -1,4 +1,5 @@
-//! Tests of importing the `deploy` section of a Docker Compose file: replicas, resources, placement and updates.
+//! Tests of importing the `deploy` section of a Docker Compose file: replicas, resources, placement
+//! and updates.
 
 use super::{ImportedProject, import_compose};
 use switchyard_scenario::{Amounts, Portion, ServiceKind};
@@ -56,7 +57,7 @@ fn generated_machines_satisfy_constraints() {
   e: {image: x, deploy: {placement: {constraints: {disktype: ssd}}}}
 ",
     );
-    project.expect_note("machines are made up with what the file asks for");
+    project.expect_import_notice("machines are made up with what the file asks for");
     project.expect_final_containers(&[("a", 1), ("b", 1), ("c", 1), ("d", 1), ("e", 1)]);
     let nodes = container_nodes(&project, &[]);
     assert_eq!(nodes[2], ["storage-1"]);

@@ -82,8 +82,8 @@ services:
 ";
     let opened = import_compose(text);
     assert_eq!(opened.dependencies("web"), ["cache"]);
-    opened.expect_note("database.yaml is included but missing: its services are left out");
-    opened.expect_note("web depends on db, which is not defined");
+    opened.expect_import_notice("database.yaml is included but missing: its services are left out");
+    opened.expect_import_notice("web depends on db, which is not defined");
     opened.expect_final_containers(&[("web", 1), ("cache", 1)]);
     import_compose("include: [base.yaml]\nservices: {web: {restart: always}}")
         .expect_final_containers(&[("web", 1)]);
@@ -164,7 +164,7 @@ fn a_service_may_extend_one_of_another_file() {
     assert_eq!(web.labels.len(), 2);
     assert_eq!(web.depends_on, [("db".to_owned(), Condition::Healthy)].into());
     assert_eq!(opened.service("worker").image.name, "base:1");
-    opened.expect_note("web depends on queue, which is not defined");
+    opened.expect_import_notice("web depends on queue, which is not defined");
     assert_rejected(
         &[
             ("compose.yaml", "services: {web: {extends: {file: a.yml, service: wbe}}}"),
@@ -223,7 +223,7 @@ fn an_override_file_applies_to_default_file_names() {
         ("docker-compose.override.yml", "services: {web: {scale: 2}, tool: {image: tool}}");
     let text = "services: {web: {image: web}}";
     let opened = import_files(&[("docker-compose.yml", text), override_file]);
-    opened.expect_note("docker-compose.override.yml was found too");
+    opened.expect_import_notice("docker-compose.override.yml was found too");
     opened.expect_final_containers(&[("web", 2), ("tool", 1)]);
     import_files(&[("production.yml", text), override_file]).expect_final_containers(&[("web", 1)]);
 }

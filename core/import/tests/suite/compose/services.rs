@@ -1,4 +1,5 @@
-//! Importing the settings of a Compose service: image, health check, restart policy and dependencies. Notes tell the user what the import assumed or left out.
+//! Importing the settings of a Compose service: image, health check, restart policy and
+//! dependencies. Notes tell the user what the import assumed or left out.
 
 use super::{assert_rejected, import_compose, import_files};
 use switchyard_base::clock::Duration;
@@ -91,7 +92,8 @@ fn restart_policies_match_docker() {
         (OnFailure, None),
         (Never, None),
     ];
-    let found: Vec<_> = imported.0.scenario.services.iter().map(|service| &service.restart).collect();
+    let found: Vec<_> =
+        imported.0.scenario.services.iter().map(|service| &service.restart).collect();
     assert_eq!(
         found.iter().map(|restart| (restart.policy.unwrap(), restart.retries)).collect::<Vec<_>>(),
         expected
@@ -133,7 +135,7 @@ fn a_service_with_a_provider_has_no_image() {
   app: {image: myapp, depends_on: {db: {condition: service_healthy}, model: {condition: service_started}}}
 ",
     );
-    imported.expect_note("db comes from a provider (awesomecloud)");
+    imported.expect_import_notice("db comes from a provider (awesomecloud)");
     imported.expect_final_containers(&[("db", 1), ("model", 1), ("app", 1)]);
     assert!(imported.run_to_end(&[]).services[2].time_to_ready < Some(5.0));
 }
@@ -164,8 +166,10 @@ fn services_of_profiles_start_when_their_profile_is_active_or_another_needs_them
   admin: {image: admin, profiles: [debug, tools], depends_on: [db]}
 ",
     );
-    imported.expect_note("db belongs to a profile that is not active, and starts as web needs it");
-    imported.expect_note(
+    imported.expect_import_notice(
+        "db belongs to a profile that is not active, and starts as web needs it",
+    );
+    imported.expect_import_notice(
         "admin belongs to a profile that is not active (debug, tools), so it is not started",
     );
     imported.expect_final_containers(&[
@@ -182,7 +186,8 @@ fn where_every_service_has_a_profile_the_first_one_starts() {
     let imported = import_compose(
         "services: {cpu: {image: x, profiles: [cpu]}, gpu: {image: x, profiles: [gpu]}}",
     );
-    imported.expect_note("every service belongs to a profile: those of \"cpu\" are started");
+    imported
+        .expect_import_notice("every service belongs to a profile: those of \"cpu\" are started");
     imported.expect_final_containers(&[("cpu", 1), ("gpu", 0)]);
 }
 
@@ -263,7 +268,7 @@ volumes: {data: }
         "secrets of a service",
         "networks of the file",
     ] {
-        imported.expect_note(part);
+        imported.expect_import_notice(part);
     }
     imported.expect_final_containers(&[("web", 1)]);
 }

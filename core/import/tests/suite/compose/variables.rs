@@ -1,4 +1,5 @@
-//! Compose variables: interpolation, `.env` files, and the importer's notes (warnings) on unset variables.
+//! Compose variables: interpolation, `.env` files, and the importer's notes (warnings) on unset
+//! variables.
 
 use super::{assert_rejected, import_compose, import_files, try_import_files};
 use switchyard_scenario::RestartPolicy;
@@ -23,7 +24,7 @@ fn an_unset_variable_is_empty_and_reported() {
     assert_eq!(web.replicas, 1);
     assert_eq!(web.limits.cpu, None);
     assert_eq!(web.limits.memory, None);
-    project.expect_note(
+    project.expect_import_notice(
         "variables that are not set, and so empty: COUNT, INTERVAL, MEMORY, OFF, PROCESSORS, RETRIES, WHEN",
     );
     project.expect_final_containers(&[("web", 1)]);
@@ -83,7 +84,7 @@ fn an_unset_required_variable_is_reported_with_its_message() {
     let text =
         "services: {db: {image: postgres, environment: {PASSWORD: '${PASSWORD:?choose one}'}}}";
     let project = import_compose(text);
-    project.expect_note(
+    project.expect_import_notice(
         "PASSWORD must have a value (\"choose one\"), and none is known here: it is empty",
     );
     project.expect_final_containers(&[("db", 1)]);
@@ -98,7 +99,7 @@ fn an_image_that_is_a_variable_without_a_value_runs_under_the_name_of_its_servic
         [project.service("app"), project.service("api")].map(|service| service.image.name.as_str()),
         ["app", "api (built)"]
     );
-    project.expect_note("not set, and so empty: IMAGE");
+    project.expect_import_notice("not set, and so empty: IMAGE");
 }
 
 #[test]
@@ -122,7 +123,7 @@ fn an_invalid_env_line_is_reported() {
         ("compose.yaml", "services: {web: {image: x}}"),
         (".env", "A=1\nwhat is this?\n"),
     ]);
-    project.expect_note("line 2 of .env is not NAME=value");
+    project.expect_import_notice("line 2 of .env is not NAME=value");
 }
 
 #[test]

@@ -8,7 +8,8 @@ use switchyard_consensus::{Index, ReplicaSet, Role, Term};
 /// same number of digits.
 const FIRST_TIME: usize = 1_000_000_000;
 
-/// The state of a replica in etcd's TLA+ specification of Raft, which has no pre-candidates and a durable commit index.
+/// The state of a replica in etcd's TLA+ specification of Raft, which has no pre-candidates and a
+/// durable commit index.
 #[derive(Clone, Copy, Default)]
 pub(super) struct ReplicaState {
     pub role: Role,

@@ -10,8 +10,8 @@ use switchyard_consensus::{AnyMessage, Index, Term};
 /// not have.
 ///
 /// A snapshot becomes an append of the entries that it covers. The specification's own `MsgSnap` is
-/// such an append too, but it has no effect on a follower that has committed anything, and no trace line
-/// can receive its response.
+/// such an append too, but it has no effect on a follower that has committed anything, and no trace
+/// line can receive its response.
 pub(super) fn to_etcd_message(
     from: ReplicaId,
     to: ReplicaId,

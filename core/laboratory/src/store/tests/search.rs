@@ -1,4 +1,5 @@
-//! Tests of the random search for counterexamples (`hunt`), of shrinking, and of probability estimates.
+//! Tests of the random search for counterexamples (`hunt`), of shrinking, and of probability
+//! estimates.
 //!
 //! A recipe is a coordination pattern, such as a lock, that each client runs for several rounds.
 
@@ -19,14 +20,11 @@ fn hunt_shrinks_dynamo_to_a_write_and_two_reads() {
     assert_eq!(names, vec!["read", "read", "write"]);
     assert_eq!(verdict(&run), Holds::No);
     let steps_before_shrinking = counterexample.steps_before;
-assert!(steps_before_shrinking >= 18);
-let first_failing_seed = counterexample.found_at;
-// The storyboard narrates the run, in English (`en`) and Chinese.
+    assert!(steps_before_shrinking >= 18);
+    let first_failing_seed = counterexample.found_at;
+    // The storyboard narrates the run, in English (`en`) and Chinese.
     assert!(counterexample.storyboard.last().unwrap().en == "Result: not linearizable.");
-    assert_eq!(
-        hunt(&dynamo, "不满足线性一致性", first_failing_seed..500).unwrap(),
-        counterexample
-    );
+    assert_eq!(hunt(&dynamo, "不满足线性一致性", first_failing_seed..500).unwrap(), counterexample);
 }
 
 #[test]
@@ -65,7 +63,7 @@ fn releasing_anothers_lock_is_found_from_the_defaults_in_both_styles() {
         assert!(found.storyboard.last().unwrap().en.ends_with("release_any."), "{found:?}");
         let mut shrunk: Store = from_text(&serde_json::to_string(&found.store).unwrap()).unwrap();
         let violated_property = shrunk.run(found.seed).broken.unwrap().promise;
-assert_eq!(violated_property, "mutual_exclusion");
+        assert_eq!(violated_property, "mutual_exclusion");
         shrunk.recipe = store_with("none").recipe;
         assert_eq!(shrunk.run(found.seed).broken, None);
     }

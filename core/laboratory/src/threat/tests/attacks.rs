@@ -1,20 +1,21 @@
-//! Tests each simulated attack on a cluster against its defence. A captured node is one that the attacker controls.
+//! Tests each simulated attack on a cluster against its defence. A captured node is one that the
+//! attacker controls.
 
 use super::super::attacker::AttackOutcome;
 use super::super::envelope::Refusal;
 use super::super::guarantee::Guarantee;
-use super::super::sim::Sim;
+use super::super::sim::AttackSimulation;
 use super::super::{Attacker, BUILTINS, Capability, Defence, Role, ThreatScenario};
 use super::{builtin, parse_threat};
 use switchyard_base::clock::Duration;
 
 fn violates(threat: &ThreatScenario, seed: u64, guarantee: Guarantee) -> bool {
-    Sim::run(threat, seed).checker.violations.contains_key(&guarantee)
+    AttackSimulation::run(threat, seed).checker.violations.contains_key(&guarantee)
 }
 
 fn attack_outcomes(threat: &ThreatScenario) -> Vec<AttackOutcome> {
     threat.check().expect("it is valid");
-    Sim::run(threat, 1)
+    AttackSimulation::run(threat, 1)
         .attacker_state
         .attack_steps
         .iter()
@@ -186,7 +187,7 @@ fn an_edit_of_the_audit_log_shows_in_a_hash_chain() {
         Some(AttackOutcome::Succeeded),
     );
     assert_eq!(
-        Sim::run(&builtin("edited-audit-log").with_toggled(Defence::AuditChain), 1)
+        AttackSimulation::run(&builtin("edited-audit-log").with_toggled(Defence::AuditChain), 1)
             .checker
             .failed_audits,
         [1]
@@ -265,7 +266,7 @@ fn only_certificate_expiry_causes_a_violation_without_an_attacker() {
 fn a_handshake_delays_a_message_by_one_round_trip() {
     let plain = builtin("altered-command");
     let sent = |threat: &ThreatScenario, label| {
-        Sim::run(threat, 1)
+        AttackSimulation::run(threat, 1)
             .recording
             .messages
             .into_iter()

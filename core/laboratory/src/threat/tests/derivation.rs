@@ -4,7 +4,7 @@
 
 use super::super::guarantee::Guarantee;
 use super::super::knowledge::Knowledge;
-use super::super::sim::Sim;
+use super::super::sim::AttackSimulation;
 use super::super::term::{Key, Nonce, Term};
 use super::super::{Defence, ThreatScenario};
 use super::{parse_threat, pick};
@@ -165,7 +165,7 @@ fn attacker_learns_and_sends_only_derivable_terms() {
     for seed in 0..30 {
         let threat = random_threat(seed);
         threat.check().expect("it is valid");
-        let sim = Sim::run(&threat, seed);
+        let sim = AttackSimulation::run(&threat, seed);
         let intruder = &sim.attacker_state;
         let fixpoint = Fixpoint::new(&sim.attacker_state.seen_terms, &[]);
         assert!(intruder.knowledge.terms().iter().all(|term| fixpoint.has(term)), "seed {seed}");
@@ -179,7 +179,8 @@ fn attacker_learns_and_sends_only_derivable_terms() {
         );
         if let Some((seen_count, term)) = intruder.sent_terms.first() {
             assert!(
-                Fixpoint::new(&intruder.seen_terms[..*seen_count], std::slice::from_ref(term)).has(term),
+                Fixpoint::new(&intruder.seen_terms[..*seen_count], std::slice::from_ref(term))
+                    .has(term),
                 "seed {seed}"
             );
             sent += 1;
@@ -196,7 +197,7 @@ fn with_every_defence_an_attacker_without_keys_can_only_delay() {
         let mut threat = ThreatScenario { defences: Defence::ALL.into(), ..random_threat(seed) };
         threat.attacker.captured.clear();
         threat.attacker.stolen_keys.clear();
-        let violations = Sim::run(&threat, seed).checker.violations;
+        let violations = AttackSimulation::run(&threat, seed).checker.violations;
         assert!(
             violations.keys().all(|guarantee| *guarantee == Guarantee::Availability),
             "seed {seed}: {violations:?}"

@@ -1,6 +1,6 @@
 //! Tests of an attack scenario's serialisation, validation errors and run limits.
 
-use super::super::sim::Sim;
+use super::super::sim::AttackSimulation;
 use super::super::{BUILTINS, Defence, ThreatScenario};
 use super::{builtin, parse_threat};
 use switchyard_scenario::from_text;
@@ -87,7 +87,7 @@ fn the_largest_scenario_runs_to_its_end_within_the_bound_on_events() {
     );
     let threat = ThreatScenario { defences: Defence::ALL.into(), ..parse_threat(&text) };
     assert_eq!(threat.check(), Ok(()));
-    let sim = Sim::run(&threat, 1);
+    let sim = AttackSimulation::run(&threat, 1);
     assert!(!sim.is_cut_short);
     assert!(sim.recording.spans.len() > 32);
 }

@@ -1,4 +1,5 @@
-//! Replays a trace under the rules of etcd's Raft. This substitutes for the TLC model checker, and shares no code with the exporter that writes the trace.
+//! Replays a trace under the rules of etcd's Raft. This substitutes for the TLC model checker, and
+//! shares no code with the exporter that writes the trace.
 
 use serde::Deserialize;
 use serde_json::{Value, json};

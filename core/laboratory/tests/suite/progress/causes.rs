@@ -113,7 +113,8 @@ script: [{at: 5s, crash: follower}, {at: 6s, crash: follower}]");
     assert_eq!(world.now(), Time(20_000_000));
 }
 
-/// A hunt injects random faults for each seed in a range, in search of a run that meets a condition.
+/// A hunt injects random faults for each seed in a range, in search of a run that meets a
+/// condition.
 #[test]
 fn a_hunt_finds_no_stall_in_a_healthy_system() {
     let text = format!("version: 1\n{ONE_TASK_SCENARIO}control: raft");

@@ -228,7 +228,9 @@ impl Sink for DownNodeCounter {
     }
 }
 
-/// The expected fingerprints (hashes of all events) come from a release that scanned all nodes for each task. That release kept one balancer state for all candidate sets, so multi-CPU tasks are tested only with balancers whose state does not depend on the candidate set.
+/// The expected fingerprints (hashes of all events) come from a release that scanned all nodes for
+/// each task. That release kept one balancer state for all candidate sets, so multi-CPU tasks are
+/// tested only with balancers whose state does not depend on the candidate set.
 #[test]
 fn large_cluster_placement_matches_a_full_scan() {
     let mut down_node_counter = DownNodeCounter::default();

@@ -16,7 +16,8 @@ const SEPARATORS: [char; 4] = ['\t', '|', ';', ','];
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum TimeUnit {
-    /// `9 ms` becomes 0.009. Generated homework sheets need this, because they must be the same in every version.
+    /// `9 ms` becomes 0.009. Generated homework sheets need this, because they must be the same in
+    /// every version.
     Seconds,
     /// `9 ms` becomes 9 if all times have that unit. Otherwise they become seconds.
     AsWritten,

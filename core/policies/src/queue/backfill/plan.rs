@@ -103,7 +103,8 @@ impl Plan {
         self.max_freed = Some(UNLIMITED_AMOUNTS);
     }
 
-    /// Updates the plan from the previous pass's running tasks to `running_tasks`. The tasks are mostly in the same order.
+    /// Updates the plan from the previous pass's running tasks to `running_tasks`. The tasks are
+    /// mostly in the same order.
     fn sync_running(&mut self, running_tasks: Vec<RunningTask>) {
         let previous = std::mem::replace(&mut self.running, running_tasks);
         let mut previous = previous.into_iter().peekable();

@@ -35,7 +35,8 @@ pub(super) struct AvailabilityProfile {
     blocks: Vec<Block>,
     /// Start time of each block's first step.
     block_starts: Vec<Time>,
-    /// Cached upper bounds, per block, on the length of the time windows in which a given need fits.
+    /// Cached upper bounds, per block, on the length of the time windows in which a given need
+    /// fits.
     bounds: WindowBounds,
 }
 

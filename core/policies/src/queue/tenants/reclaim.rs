@@ -12,7 +12,8 @@ use super::{Amounts, Share, TenantQueues, add_amounts};
 use crate::queue::{Cluster, Item, Machine, PlacedTask};
 
 impl TenantQueues {
-    /// Returns the indices in `cluster.held` (the tasks that hold resources) of the tasks to preempt for `head`, or `None` if it cannot reclaim enough.
+    /// Returns the indices in `cluster.held` (the tasks that hold resources) of the tasks to
+    /// preempt for `head`, or `None` if it cannot reclaim enough.
     pub(super) fn victims(&self, head: &Item, cluster: &Cluster) -> Option<Vec<usize>> {
         let tenant = head.tenant.index();
         // The tenant's share with the resources that it holds, plus those of `head`.

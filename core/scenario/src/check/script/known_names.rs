@@ -1,4 +1,5 @@
-//! The nodes and task classes that exist at each time of a scenario's script (its timed inputs), and the checks of references to them.
+//! The nodes and task classes that exist at each time of a scenario's script (its timed inputs),
+//! and the checks of references to them.
 
 use crate::check::common::check_range;
 use crate::check::{CheckResult, LISTED_NAMES_MAX, Problem, SCENARIO_NODES_MAX};
@@ -39,8 +40,9 @@ pub(super) struct KnownNames<'a> {
 }
 
 impl<'a> KnownNames<'a> {
-    /// Parses `text` as a node selector (a label, group or region), unless it is a worker's name. A bare word that selects neither
-    /// a worker nor a pool is treated as a mistyped name and gives `None`.
+    /// Parses `text` as a node selector (a label, group or region), unless it is a worker's name. A
+    /// bare word that selects neither a worker nor a pool is treated as a mistyped name and gives
+    /// `None`.
     pub fn selector<'b>(&self, text: &'b str) -> Option<Selector<'b>> {
         let mut workers = self.names.iter().zip(&self.specs);
         Selector::parse(text).filter(|_| !self.lifetimes.contains_key(text)).filter(|selector| {
@@ -379,8 +381,8 @@ impl<'a> KnownNames<'a> {
 }
 
 /// Returns the prefixes of node names that are only determined at run time. Each pool has one. `w`
-/// (for unnamed workers) is included if a self-healing rule replaces nodes, or if the script adds unnamed nodes whose numbers depend
-/// on how far the pools have grown.
+/// (for unnamed workers) is included if a self-healing rule replaces nodes, or if the script adds
+/// unnamed nodes whose numbers depend on how far the pools have grown.
 pub(super) fn dynamic_prefixes(scenario: &Scenario) -> Vec<String> {
     let mut prefixes: Vec<_> =
         scenario.pools().iter().map(|pool| format!("{}-", pool.name)).collect();
@@ -391,7 +393,8 @@ pub(super) fn dynamic_prefixes(scenario: &Scenario) -> Vec<String> {
     };
     let is_replacing =
         |step: &Step| matches!(&step.input, Input::SetHeal(rules) if may_replace_nodes(rules));
-    let heals = may_replace_nodes(&scenario.policies.heal) || scenario.script.iter().any(is_replacing);
+    let heals =
+        may_replace_nodes(&scenario.policies.heal) || scenario.script.iter().any(is_replacing);
     if heals || !prefixes.is_empty() && scenario.script.iter().any(is_unnamed) {
         prefixes.push("w".to_owned());
     }

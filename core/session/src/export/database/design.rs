@@ -1,4 +1,6 @@
-//! The design of a parameter sweep: the part of its plan (the user's description of the sweep) that a database stores. A sweep runs each setting (a set of scenario overrides) with many seeds, and each such run is a trial.
+//! The design of a parameter sweep: the part of its plan (the user's description of the sweep) that
+//! a database stores. A sweep runs each setting (a set of scenario overrides) with many seeds, and
+//! each such run is a trial.
 
 use crate::race::Setting;
 use serde::{Deserialize, Serialize};

@@ -1,4 +1,5 @@
-//! Presents a parameter sweep's means and confidence intervals as numbers, as text and on an axis. The terminal, SVG and web outputs share this code.
+//! Presents a parameter sweep's means and confidence intervals as numbers, as text and on an axis.
+//! The terminal, SVG and web outputs share this code.
 
 use crate::race::Estimate;
 

@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{ClassId, NodeId, ReplicaId, Seq};
 use switchyard_consensus::{DecisionKind, Role};
-use switchyard_scenario::{Additions, Scenario, to_yaml};
+use switchyard_scenario::{AddedScenarioKeys, Scenario, to_yaml};
 use switchyard_trace::trace::{
     DecisionCandidate, Event, EventKind, Fingerprint, ResilienceEvent, Sink, Site,
 };
@@ -39,7 +39,8 @@ pub struct RunStatus {
     events: u64,
     /// The hash of the events so far.
     fingerprint: String,
-    /// Whether the scenario's expectations (claims) were met, or `None` if the run has not finished.
+    /// Whether the scenario's expectations (claims) were met, or `None` if the run has not
+    /// finished.
     claims_met: Option<bool>,
 }
 
@@ -72,7 +73,8 @@ pub struct Recorder {
     classes: BTreeSet<ClassId>,
     /// The nodes whose names have been written.
     nodes: BTreeSet<NodeId>,
-    /// Role changes (event number, time, replica, new role and term) that are not yet written, because the names of control nodes must be looked up in the `World`.
+    /// Role changes (event number, time, replica, new role and term) that are not yet written,
+    /// because the names of control nodes must be looked up in the `World`.
     pending_role_changes: Vec<(Seq, Time, ReplicaId, &'static str, u64)>,
     replica_names: Vec<String>,
 }
@@ -80,11 +82,11 @@ pub struct Recorder {
 impl RunInputs<'_> {
     /// Returns a batch with the run's row in `runs` and its scenario document.
     pub fn batch(&self, progress: &RunStatus) -> Batch {
-        self.batch_with(&Additions::default(), progress)
+        self.batch_with(&AddedScenarioKeys::default(), progress)
     }
 
     /// Returns a batch like [`Self::batch`], including the scenario keys added after 0.1.0.
-    pub fn batch_with(&self, additions: &Additions, progress: &RunStatus) -> Batch {
+    pub fn batch_with(&self, additions: &AddedScenarioKeys, progress: &RunStatus) -> Batch {
         let Self { source, overrides, scenario, all_events } = *self;
         let [overrides, policies] =
             [serde_json::to_string(overrides), serde_json::to_string(&scenario.policies)]

@@ -27,8 +27,14 @@ script: [{{at: 1s, add_node: {{}}}}]"
         .unwrap();
         world.run(world.end_time(), &mut ());
         let shard_metrics = world.metrics().elastic.unwrap().data.unwrap();
-        println!("{partitioner}: {:.4} moved, imbalance {:.3}", shard_metrics.moved_share, shard_metrics.imbalance);
-        assert!((shard_metrics.moved_share / expected - 1.0).abs() <= tolerance, "{partitioner}: {shard_metrics:?}");
+        println!(
+            "{partitioner}: {:.4} moved, imbalance {:.3}",
+            shard_metrics.moved_share, shard_metrics.imbalance
+        );
+        assert!(
+            (shard_metrics.moved_share / expected - 1.0).abs() <= tolerance,
+            "{partitioner}: {shard_metrics:?}"
+        );
         assert!(shard_metrics.pending == 0, "{partitioner}: {shard_metrics:?}");
     }
 }
@@ -39,7 +45,7 @@ fn consistent_partitioners_move_only_the_shards_of_the_changed_node() {
         [Partitioner::Ring, Partitioner::Rendezvous, Partitioner::Jump, Partitioner::Ranges]
     {
         let (shards, ring_points, seed) = (200, 16, 1);
-let (mut layout, mut rng) = (
+        let (mut layout, mut rng) = (
             ShardLayout::new(partitioner, [shards, ring_points], seed, vec![NodeId(0)]),
             Rng::stream(1, "layout"),
         );
@@ -177,12 +183,12 @@ fn the_shard_map_outlives_its_leader() {
         );
         assert_data_intact(&run, seed);
         let recorded = run
-            .adjustments()
+            .scaling_events()
             .filter(|(_, event)| matches!(event, ScalingEvent::ShardMoved { .. }))
             .count();
         assert!(recorded >= 16, "{control}: {recorded}");
         let leader_count = run.metric("control.offices");
-assert!(leader_count >= 2.0, "{control}: {recorded}");
+        assert!(leader_count >= 2.0, "{control}: {recorded}");
     }
 }
 

@@ -5,13 +5,15 @@ use serde_json::Value;
 use switchyard_scenario::Scenario;
 use switchyard_trace::trace::{EventKind, ScaleBasis, ScaleLimit, ScalingEvent};
 
-/// Returns each scaling decision of a run: its time in seconds, the new replica count, its basis (such as the metric or a schedule), and any limit that restricted it (a scaling policy, the stabilisation window or the replica bounds).
+/// Returns each scaling decision of a run: its time in seconds, the new replica count, its basis
+/// (such as the metric or a schedule), and any limit that restricted it (a scaling policy, the
+/// stabilisation window or the replica bounds).
 fn decisions(run: &Run) -> Vec<(u64, u16, ScaleBasis, Option<ScaleLimit>)> {
     let decision = |(second, adjustment)| match adjustment {
         ScalingEvent::ReplicasDecided { to, basis, limit, .. } => Some((second, to, basis, limit)),
         _ => None,
     };
-    run.adjustments().filter_map(decision).collect()
+    run.scaling_events().filter_map(decision).collect()
 }
 
 /// Builds a scenario that reproduces a `kube/hpa` reference case at the autoscaler's first

@@ -28,7 +28,7 @@ fn node_orders(run: &Run) -> Vec<(u8, u16)> {
         ScalingEvent::NodesOrdered { pool, nodes, .. } => Some((pool, nodes)),
         _ => None,
     };
-    run.adjustments().filter_map(order).collect()
+    run.scaling_events().filter_map(order).collect()
 }
 
 fn retirements(run: &Run) -> Vec<(u64, RetirementReason)> {
@@ -36,7 +36,7 @@ fn retirements(run: &Run) -> Vec<(u64, RetirementReason)> {
         ScalingEvent::NodeRetiring { reason, .. } => Some((second, reason)),
         _ => None,
     };
-    run.adjustments().filter_map(retirement).collect()
+    run.scaling_events().filter_map(retirement).collect()
 }
 
 #[test]
@@ -219,7 +219,8 @@ fn race_reports_the_pareto_frontier_of_cost_and_p99() {
         "autoscale.nodes.unneeded=10m",
     ];
     let mut race =
-        Race::new(&scenario, &settings.map(|setting| race::parse_setting(setting).unwrap()), 1).unwrap();
+        Race::new(&scenario, &settings.map(|setting| race::parse_setting(setting).unwrap()), 1)
+            .unwrap();
     while !race.advance(10_000).unwrap() {}
     let json = switchyard_session::export::race::json(&scenario, &race.table());
     assert_eq!(json["frontier"], serde_json::json!(["as-is", "target=85", "target=55"]));

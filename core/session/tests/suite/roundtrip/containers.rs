@@ -32,12 +32,8 @@ pub fn taint() -> impl Strategy<Value = Taint> {
 
 fn toleration() -> impl Strategy<Value = Toleration> {
     let operator = select(vec![TolerationOperator::Equal, TolerationOperator::Exists]);
-    (text(), operator, text(), option::of(effect())).prop_map(|(key, operator, value, effect)| Toleration {
-        key,
-        operator,
-        value,
-        effect,
-    })
+    (text(), operator, text(), option::of(effect()))
+        .prop_map(|(key, operator, value, effect)| Toleration { key, operator, value, effect })
 }
 
 fn label_selector() -> impl Strategy<Value = Match> {
@@ -89,7 +85,14 @@ fn spread() -> BoxedStrategy<Spread> {
     let affinity = select(vec![NodeAffinityPolicy::Honor, NodeAffinityPolicy::Ignore]);
     let taints = select(vec![NodeTaintsPolicy::Honor, NodeTaintsPolicy::Ignore]);
     let nodes = (vec(text(), 0..2), affinity, taints, any::<bool>());
-    (any::<u16>(), text(), option::of(label_selector()), unsatisfied, option::of(any::<u16>()), nodes)
+    (
+        any::<u16>(),
+        text(),
+        option::of(label_selector()),
+        unsatisfied,
+        option::of(any::<u16>()),
+        nodes,
+    )
         .prop_map(|(max_skew, topology, labels, unsatisfied, min_domains, nodes)| {
             let (match_label_keys, node_affinity_policy, node_taints_policy, optional) = nodes;
             Spread {
@@ -128,7 +131,14 @@ fn amounts() -> impl Strategy<Value = Amounts> {
 fn restart() -> BoxedStrategy<Restart> {
     let policy =
         select(vec![RestartPolicy::Always, RestartPolicy::OnFailure, RestartPolicy::Never]);
-    (option::of(policy), option::of(duration()), duration(), duration(), duration(), option::of(any::<u32>()))
+    (
+        option::of(policy),
+        option::of(duration()),
+        duration(),
+        duration(),
+        duration(),
+        option::of(any::<u32>()),
+    )
         .prop_map(|(policy, first, backoff, max, reset, retries)| Restart {
             policy,
             first,
@@ -141,7 +151,8 @@ fn restart() -> BoxedStrategy<Restart> {
 }
 
 fn health() -> BoxedStrategy<Health> {
-    let times = (duration(), duration(), duration(), option::of(duration()), option::of(duration()));
+    let times =
+        (duration(), duration(), duration(), option::of(duration()), option::of(duration()));
     let unhealthy = select(vec![Unhealthy::Restart, Unhealthy::Mark]);
     (times, any::<u32>(), any::<u32>(), unhealthy)
         .prop_map(|(times, retries, successes, unhealthy)| {
@@ -165,17 +176,32 @@ pub fn service() -> impl Strategy<Value = ServiceSpec> {
     let conditions = select(vec![Condition::Started, Condition::Healthy, Condition::Completed]);
     let kind = select(vec![ServiceKind::Service, ServiceKind::Job, ServiceKind::Daemon]);
     let names = (text(), kind, image(), btree_map(text(), conditions, 0..3), labels());
-    let counts =
-        (any::<u16>(), option::of(any::<u16>()), option::of(duration()), any::<bool>(), duration(), duration());
+    let counts = (
+        any::<u16>(),
+        option::of(any::<u16>()),
+        option::of(duration()),
+        any::<bool>(),
+        duration(),
+        duration(),
+    );
     let update = (portion(), portion())
         .prop_map(|(surge, unavailable)| UpdateStrategy { surge, unavailable });
     let budget = (option::of(portion()), option::of(portion()));
     let budget = budget
         .prop_map(|(min_available, max_unavailable)| Budget { min_available, max_unavailable });
-    let checks = [option::of(health()), option::of(health()), option::of(health()), option::of(health())];
+    let checks =
+        [option::of(health()), option::of(health()), option::of(health()), option::of(health())];
     let delay = prop_oneof![Just(EvictionDelay::Never), duration().prop_map(EvictionDelay::After)];
     let scheduling = (delay, any::<bool>(), vec(text(), 0..2), option::of(any::<u32>()));
-    let lifecycle = (checks, option::of(failure_spec()), restart(), update, option::of(budget), any::<i32>(), scheduling);
+    let lifecycle = (
+        checks,
+        option::of(failure_spec()),
+        restart(),
+        update,
+        option::of(budget),
+        any::<i32>(),
+        scheduling,
+    );
     let placement =
         (amounts(), amounts(), labels(), affinity(), vec(toleration(), 0..2), vec(spread(), 0..2))
             .boxed();

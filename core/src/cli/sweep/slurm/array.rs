@@ -13,7 +13,8 @@ const FILE: &str = "submitted.json";
 const OVERRIDES: [&str; 5] =
     ["SBATCH_JOB_NAME", "SBATCH_ARRAY_INX", "SBATCH_OUTPUT", "SBATCH_ERROR", "SBATCH_OPEN_MODE"];
 
-/// A record of a parameter sweep's latest job array. Each array task runs one part of the sweep, and the record is stored in the folder of the parts until the array has ended.
+/// A record of a parameter sweep's latest job array. Each array task runs one part of the sweep,
+/// and the record is stored in the folder of the parts until the array has ended.
 #[derive(Serialize, Deserialize)]
 pub struct SubmittedJob {
     /// The job ID as `sbatch --parsable` prints it: `ID` or `ID;CLUSTER`.

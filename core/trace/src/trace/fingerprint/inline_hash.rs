@@ -1,4 +1,6 @@
-//! Adds an event to a run's `Fingerprint` (the hash of its trace) from its parts: header, kind and the candidates that a decision compared. The code is inlined at the point where the event is emitted.
+//! Adds an event to a run's `Fingerprint` (the hash of its trace) from its parts: header, kind and
+//! the candidates that a decision compared. The code is inlined at the point where the event is
+//! emitted.
 //!
 //! The kind is a compile-time constant there, so only the hashing remains: no event is built,
 //! matched or dropped. These functions duplicate `derive(Hash)`, which cannot be forced inline.
@@ -25,7 +27,8 @@ macro_rules! fold {
 
 #[doc(hidden)]
 impl Fingerprint {
-    /// Hashes the fields of an event that precede its kind. `site` is the participant at which it occurred.
+    /// Hashes the fields of an event that precede its kind. `site` is the participant at which it
+    /// occurred.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn hash_header(&mut self, seq: Seq, at: Time, site: Site, cause: Option<Seq>) {
         fold!(self: seq, at);
@@ -73,7 +76,8 @@ impl Fingerprint {
         std::mem::forget(kind);
     }
 
-    /// Hashes the event kind for `note`, the reason for a consensus protocol's decision, without boxing the note.
+    /// Hashes the event kind for `note`, the reason for a consensus protocol's decision, without
+    /// boxing the note.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn hash_note(&mut self, note: &AnyNote) {
         match note {

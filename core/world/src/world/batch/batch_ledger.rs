@@ -33,7 +33,8 @@ pub(super) struct BatchLedger {
 
 #[derive(Clone, Default)]
 pub(super) struct JobLedger {
-    /// The waiting tasks, each with its index in its stage. A job runs its stages one after another.
+    /// The waiting tasks, each with its index in its stage. A job runs its stages one after
+    /// another.
     pub waiting: VecDeque<(TaskId, usize)>,
     pub assignments: Vec<Assignment>,
     /// The total resources of `assignments`.
@@ -195,7 +196,8 @@ impl Batch {
 }
 
 impl World {
-    /// Queues a batch task whose submission has just been recorded or that has come back from a worker. Rejects it if it is cancelled.
+    /// Queues a batch task whose submission has just been recorded or that has come back from a
+    /// worker. Rejects it if it is cancelled.
     #[inline(never)]
     pub(in crate::world) fn queue_batch_task(
         &mut self,

@@ -1,8 +1,8 @@
 //! A job's task on its worker: it fetches its input first, and when it is stopped it falls back to
 //! its last checkpoint.
 //!
-//! Input blocks, outputs and checkpoints outlive their nodes, and fetches do not compete for the network.
-//! The members of a gang neither wait for each other nor write their checkpoints together.
+//! Input blocks, outputs and checkpoints outlive their nodes, and fetches do not compete for the
+//! network. The members of a gang neither wait for each other nor write their checkpoints together.
 
 use super::{Batch, BatchTask};
 use crate::world::World;
@@ -53,7 +53,8 @@ impl Batch {
             .stage
             .checked_sub(1)
             .map_or(0.0, |previous_stage| specs[previous_stage].output);
-        let shuffled = output * progress.remote_output(node) * relative_size / stage.tasks.len() as f64;
+        let shuffled =
+            output * progress.remote_output(node) * relative_size / stage.tasks.len() as f64;
         let time = setup
             .transfer_time(((block_size + shuffled) * 1_000.0).min(MAX_FETCH_SIZE) as u64)
             .min(Duration::LONGEST);
@@ -68,7 +69,8 @@ impl Batch {
         time
     }
 
-    /// Records the last checkpoint that `item` (a task as a queue sees it) has reached, and returns the work that it saves.
+    /// Records the last checkpoint that `item` (a task as a queue sees it) has reached, and returns
+    /// the work that it saves.
     fn save_checkpoint(&mut self, item: &Item) -> Duration {
         let Some(batch_task) = self.index_of(item.task).map(|index| &mut self.tasks[index]) else {
             return item.done;
@@ -89,7 +91,8 @@ impl Batch {
         now: Time,
     ) -> Item {
         if tasks.get(item.task).is_some_and(|task| task.running_count > 0) {
-            // `host_server` is the worker's own queue and processors, as opposed to those of its containers.
+            // `host_server` is the worker's own queue and processors, as opposed to those of its
+            // containers.
             let orphan = workers.iter().find_map(|worker| {
                 let running = worker
                     .host_server

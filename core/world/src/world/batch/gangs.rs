@@ -16,8 +16,10 @@ impl World {
             return Vec::new();
         };
         // Each control node has its own ledger, the batch scheduler's bookkeeping.
-        let Some(batch_ledger) =
-            batch.ledgers.get(control_node.index()).filter(|batch_ledger| !batch_ledger.jobs.is_empty())
+        let Some(batch_ledger) = batch
+            .ledgers
+            .get(control_node.index())
+            .filter(|batch_ledger| !batch_ledger.jobs.is_empty())
         else {
             return Vec::new();
         };
@@ -36,7 +38,7 @@ impl World {
                 job: request.job,
                 members: request.count,
                 demand: to_scenario_units(&request.need),
-                holds: held_nodes,
+                held_nodes,
                 reservation,
             }
         };

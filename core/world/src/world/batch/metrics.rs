@@ -123,7 +123,7 @@ impl Batch {
                 Some(_) if progress.failed => BatchStatus::Failed,
                 Some(_) => BatchStatus::Done,
                 // The job has not arrived: its first stage has no task slots yet.
-None if progress.stage == 0 && progress.slots.is_empty() => BatchStatus::Expected,
+                None if progress.stage == 0 && progress.slots.is_empty() => BatchStatus::Expected,
                 None => BatchStatus::Waiting,
             },
             wait: progress
@@ -135,7 +135,7 @@ None if progress.stage == 0 && progress.slots.is_empty() => BatchStatus::Expecte
                 .as_secs_f64(),
             turnaround: progress.ended.map(|ended| ended.since(spec.arrival).as_secs_f64()),
             // The nodes that the job holds, according to the state of the serving control node.
-held: self
+            held: self
                 .serving_ledger(control_plane)
                 .and_then(|batch_ledger| batch_ledger.jobs.get(job))
                 .map_or(0, |job_ledger| job_ledger.held_nodes.len() as u32),

@@ -77,7 +77,8 @@ impl BatchScheduler<'_> {
         for &job in &self.batch.plan.jobs_by_queue[queue] {
             let stage = self.stage(job);
             let progress = &self.batch.jobs[job];
-            // The ledger is the scheduler's record of assignments. A recalled task is already being stopped.
+            // The ledger is the scheduler's record of assignments. A recalled task is already being
+            // stopped.
             let mut running: Vec<_> = self.ledger.jobs[job]
                 .assignments
                 .iter()
@@ -118,7 +119,8 @@ impl BatchScheduler<'_> {
 }
 
 impl Batch {
-    /// Marks the victims of `claim` to be recalled from their workers, and stores the claim, which reserves the freed nodes for its job.
+    /// Marks the victims of `claim` to be recalled from their workers, and stores the claim, which
+    /// reserves the freed nodes for its job.
     pub(super) fn mark_victims(
         &mut self,
         control_node: ReplicaId,

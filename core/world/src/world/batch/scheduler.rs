@@ -1,4 +1,5 @@
-//! The batch scheduler: picks the next tasks of jobs, and their nodes. A job runs as a sequence of stages, each with its own tasks.
+//! The batch scheduler: picks the next tasks of jobs, and their nodes. A job runs as a sequence of
+//! stages, each with its own tasks.
 //!
 //! Queues are served in the order of their hierarchy, and a queue's jobs by priority and arrival. A
 //! job requests one task, or its gang's minimum number of tasks at once. A task goes to a node that

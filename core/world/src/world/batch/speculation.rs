@@ -1,10 +1,10 @@
 //! Speculative execution of stragglers with the LATE (Longest Approximate Time to End) algorithm
 //! ([`switchyard_policies::batch::speculate`]).
 //!
-//! A job's stage is checked once all its tasks are assigned. Its progress rates come from its running and
-//! completed tasks. As in Hadoop's own speculator, a task is copied only if a new task of median
-//! rate would end before it. A node's progress is its number of finished tasks per processor.
-//! Members of gangs are not copied, and no task is copied twice.
+//! A job's stage is checked once all its tasks are assigned. Its progress rates come from its
+//! running and completed tasks. As in Hadoop's own speculator, a task is copied only if a new task
+//! of median rate would end before it. A node's progress is its number of finished tasks per
+//! processor. Members of gangs are not copied, and no task is copied twice.
 
 use super::BatchTask;
 use super::scheduler::BatchScheduler;

@@ -1,4 +1,6 @@
-//! The lifecycle of a batch job. A stage submits all its tasks, and the next stage begins when the ledger (the control plane's replicated state) has recorded each of them, or its speculative copy, as completed.
+//! The lifecycle of a batch job. A stage submits all its tasks, and the next stage begins when the
+//! ledger (the control plane's replicated state) has recorded each of them, or its speculative
+//! copy, as completed.
 
 use super::{Batch, BatchTask};
 use crate::ledger::Command;
@@ -103,7 +105,8 @@ impl JobProgress {
 }
 
 impl Batch {
-    /// Updates job progress for a command that the control node `control` was the first to apply. `cause` is the event that reported the command.
+    /// Updates job progress for a command that the control node `control` was the first to apply.
+    /// `cause` is the event that reported the command.
     #[inline(never)]
     pub fn update_job_progress(
         &mut self,

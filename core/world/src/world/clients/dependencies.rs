@@ -1,4 +1,7 @@
-//! Task dependencies: a task is recorded when it arrives, and goes to the dispatcher once all tasks that it names in `after` are completed. The leader determines this from its own ledger (the replicated record of tasks), so a new leader holds back the same tasks as its predecessor. When a task is rejected, its dependents can never run, so they are rejected too.
+//! Task dependencies: a task is recorded when it arrives, and goes to the dispatcher once all tasks
+//! that it names in `after` are completed. The leader determines this from its own ledger (the
+//! replicated record of tasks), so a new leader holds back the same tasks as its predecessor. When
+//! a task is rejected, its dependents can never run, so they are rejected too.
 //!
 //! A task first fetches the output of each dependency that ran on another node. The fetches run in
 //! parallel, each at the network's full bandwidth.
@@ -41,7 +44,9 @@ impl Dependencies {
         self.vertices.is_empty()
     }
 
-    /// Stores the ID of a newly arrived task in its vertex. For a task that the scenario lists explicitly, `listed` is the index of its workload source and its index in that source's list.
+    /// Stores the ID of a newly arrived task in its vertex. For a task that the scenario lists
+    /// explicitly, `listed` is the index of its workload source and its index in that source's
+    /// list.
     #[inline]
     pub fn register_vertex(&mut self, task: TaskId, listed: Option<(u16, u32)>, setup: &Setup) {
         if let Some(listed) = listed.filter(|_| !self.is_empty()) {
@@ -220,8 +225,10 @@ impl World {
     pub fn dependency_graph(&self) -> Vec<VertexView> {
         let Some(graph) = &self.setup.graph else { return Vec::new() };
         let levels = graph.depths();
-        let work: Vec<u64> =
-            (0..graph.len()).map(|index| self.setup.listed_task(index)).map(|(_class, task)| task.work.0).collect();
+        let work: Vec<u64> = (0..graph.len())
+            .map(|index| self.setup.listed_task(index))
+            .map(|(_class, task)| task.work.0)
+            .collect();
         let mut critical = vec![false; graph.len()];
         graph.critical_path(&work).iter().for_each(|index| critical[*index as usize] = true);
         let view = |index: usize| {
@@ -267,7 +274,7 @@ impl World {
                     .and_then(|task| self.tasks.get(task))
                     .is_some_and(|task| task.running_count > 0),
                 // Whether the task no longer waits for any dependency.
-free: graph
+                free: graph
                     .predecessors(index)
                     .iter()
                     .all(|other| self.dependencies.vertices[*other as usize].done_on.is_some()),
@@ -287,6 +294,6 @@ impl Vertex {
 impl Tasks {
     fn vertex(&self, task: TaskId, setup: &Setup) -> Option<usize> {
         let (source_index, index_in_source) = self.get(task)?.listed_position?;
-Some(setup.vertex((source_index, index_in_source)))
+        Some(setup.vertex((source_index, index_in_source)))
     }
 }

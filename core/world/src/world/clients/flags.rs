@@ -1,6 +1,9 @@
-//! The flags that extensions (optional parts of the simulation, such as sharded data or resilience) set on tasks.
+//! The flags that extensions (optional parts of the simulation, such as sharded data or resilience)
+//! set on tasks.
 //!
-//! The flags belong to no single extension. The read of a lost shard drops its task in a run without resilience, and a self-healing rule that is added during a run sees how often a task lost its worker before.
+//! The flags belong to no single extension. The read of a lost shard drops its task in a run
+//! without resilience, and a self-healing rule that is added during a run sees how often a task
+//! lost its worker before.
 
 use crate::world::clients::source::Tasks;
 use switchyard_base::failure::Failure;

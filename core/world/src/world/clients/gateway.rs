@@ -6,7 +6,12 @@
 //! further requests would be lost at a node that is down. It retries until the request is
 //! acknowledged as recorded.
 //!
-//! The gateway has one session with the ledger (the replicated state machine) per task class, open from the start. Each request has a serial number in its session that stays the same across retries, so a duplicate is recorded only once (Ongaro's Raft dissertation, section 6.3). A ledger with too many sessions closes one, and the gateway then opens another and resends. Renewals take turns, because otherwise each new session could evict the previous one before its first command.
+//! The gateway has one session with the ledger (the replicated state machine) per task class, open
+//! from the start. Each request has a serial number in its session that stays the same across
+//! retries, so a duplicate is recorded only once (Ongaro's Raft dissertation, section 6.3). A
+//! ledger with too many sessions closes one, and the gateway then opens another and resends.
+//! Renewals take turns, because otherwise each new session could evict the previous one before its
+//! first command.
 //!
 //! Tasks pass through a sliding window, as segments do in TCP: beyond [`REQUEST_WINDOW`] they wait
 //! unsent in an ordered backlog. So a session never needs more replies than the ledger keeps, and
@@ -85,7 +90,8 @@ pub(in crate::world) type RequestKey = (u8, u32);
 // The kinds of command in a `RequestKey`.
 const SUBMIT: u8 = 0;
 const REMOVE_NODE: u8 = 1;
-/// The first of a range of kinds, one for each policy family (queue discipline, load balancer and so on).
+/// The first of a range of kinds, one for each policy family (queue discipline, load balancer and
+/// so on).
 const SET_POLICY: u8 = 2;
 const CONTAINER: u8 = 100;
 const REGISTER: u8 = u8::MAX;
@@ -399,7 +405,8 @@ impl World {
         let gateway = &mut plane.gateway;
         gateway.on_message_from(from, self.timeline.now);
         match *body {
-            // A write without a value (`letter`) comes from the probe, a client that measures availability.
+            // A write without a value (`letter`) comes from the probe, a client that measures
+            // availability.
             MessageBody::Recorded { command: Command::Write { sent, letter: None } } => {
                 let one_way_latency = self.network.mean_latency
                     + self.region_latency(Site::Control(from), Site::Gateway, || None);

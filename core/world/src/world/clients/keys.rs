@@ -49,7 +49,8 @@ impl KeyNames {
 #[derive(Clone, Debug)]
 pub(in crate::world) struct KeyTable {
     names: Arc<KeyNames>,
-    /// The node to which the last task of each key was assigned, indexed by tier (a group of tasks that are balanced over the same nodes).
+    /// The node to which the last task of each key was assigned, indexed by tier (a group of tasks
+    /// that are balanced over the same nodes).
     last: Vec<LastNodes>,
 }
 
@@ -97,10 +98,12 @@ impl KeyTable {
 }
 
 impl World {
-    /// Counts a moved key if task `id` is assigned to a different node than the previous task with its key. A task class with its own service or nodes is tracked as a separate tier.
-/*>>count_key_remapping*/     pub(in crate::world) fn count_remapping(&mut self, id: TaskId, node: NodeId) {
+    /// Counts a moved key if task `id` is assigned to a different node than the previous task with
+    /// its key. A task class with its own service or nodes is tracked as a separate tier.
+    pub(in crate::world) fn count_key_remapping(&mut self, id: TaskId, node: NodeId) {
         let Some(task) = self.tasks.get(id) else { return };
-        // A request is a task that a service's container serves. `source_workers` is empty unless the task's source is restricted to some workers.
+        // A request is a task that a service's container serves. `source_workers` is empty unless
+        // the task's source is restricted to some workers.
         let tier = if self.extensions.is_request(id, &self.tasks)
             || !self.extensions.source_workers(id).is_empty()
         {

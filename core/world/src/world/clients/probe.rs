@@ -76,7 +76,8 @@ impl Outages {
 }
 
 impl Probe {
-    /// Creates a probe with the write interval and timeout of the scenario's protocol comparison settings.
+    /// Creates a probe with the write interval and timeout of the scenario's protocol comparison
+    /// settings.
     pub fn new(compare: &Compare, warm_up_end: Time) -> Self {
         Self { interval: compare.probe, timeout: compare.timeout, warm_up_end, ..Self::default() }
     }
@@ -162,7 +163,8 @@ impl World {
         self.send_probe_write(None, sink);
     }
 
-    /// Sends a write to the leader that the gateway (the clients' entry point) knows. `label` names a scripted write, and is `None` for the probe's own.
+    /// Sends a write to the leader that the gateway (the clients' entry point) knows. `label` names
+    /// a scripted write, and is `None` for the probe's own.
     pub(in crate::world) fn send_probe_write(
         &mut self,
         label: Option<char>,
@@ -175,7 +177,7 @@ impl World {
         let body = MessageBody::CommandRequest {
             command: Command::Write { sent: self.timeline.now, letter: label },
             // No client serial number, so the write is not deduplicated.
-stamp: Stamp::default(),
+            stamp: Stamp::default(),
         };
         self.send(Site::Gateway, Site::Control(leader), body, None, sink);
     }

@@ -1,6 +1,8 @@
 //! Task sources: the arrivals of a workload.
 //!
-//! Each source of the workload is a separate client with its own random streams. A client sends each task to the gateway (the system's entry point) on arrival, without waiting for an answer (open loop). Clients that wait for answers are in the `resilience` module.
+//! Each source of the workload is a separate client with its own random streams. A client sends
+//! each task to the gateway (the system's entry point) on arrival, without waiting for an answer
+//! (open loop). Clients that wait for answers are in the `resilience` module.
 
 use crate::ledger::RETAINED_TASK_RECORDS;
 use crate::world::clients::flags::TaskFlags;
@@ -26,11 +28,13 @@ pub(in crate::world) struct Task {
     pub arrival: Time,
     pub work: Duration,
     pub attributes: TaskAttributes,
-    /// The index of the task's source and its index among the tasks that the scenario lists explicitly for that source, used to look up its name. `None` for a generated task.
+    /// The index of the task's source and its index among the tasks that the scenario lists
+    /// explicitly for that source, used to look up its name. `None` for a generated task.
     pub listed_position: Option<(u16, u32)>,
     /// The number of the attempt that the control plane recorded last.
     pub attempt: u32,
-    /// The consensus term and attempt number with which the task's submission (attempt 0) or a worker's report about it was last proposed for the replicated log.
+    /// The consensus term and attempt number with which the task's submission (attempt 0) or a
+    /// worker's report about it was last proposed for the replicated log.
     pub last_proposal: Option<(u32, u32)>,
     /// The time at which the task first started running.
     pub first_run: Option<Time>,
@@ -64,7 +68,8 @@ pub(in crate::world) struct Task {
     /// The unused part of the task's time slice when it was last stopped, for the central queue's
     /// discipline.
     pub unspent_slice: Duration,
-    /// The end time of the task's last I/O, used with late binding (when tasks wait in the central queue).
+    /// The end time of the task's last I/O, used with late binding (when tasks wait in the central
+    /// queue).
     pub io_until: Time,
     /// The resources that the dispatcher has reserved for the task on its assigned node.
     pub reserved: Resources,
@@ -110,7 +115,8 @@ pub(in crate::world) struct Tasks {
     /// The number of tasks at the front of `retained` that are known to have ended. Each is checked
     /// soon after it ends, because it has left the CPU cache by the time that it is dropped.
     ended_prefix_len: usize,
-    /// Extra state of the tasks that have not ended, such as why one was dropped. Empty in a run without extensions (optional subsystems such as clients that wait for answers).
+    /// Extra state of the tasks that have not ended, such as why one was dropped. Empty in a run
+    /// without extensions (optional subsystems such as clients that wait for answers).
     pub flags: BTreeMap<TaskId, TaskFlags>,
 }
 

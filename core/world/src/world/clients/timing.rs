@@ -1,6 +1,7 @@
 //! The parts of a task's turnaround time. At any time, a task is running, doing I/O or waiting.
 //!
-//! The task's own totals and [`TaskFlow`], the numbers of waiting and running tasks over time, are updated together here, so that Little's law holds between them.
+//! The task's own totals and [`TaskFlow`], the numbers of waiting and running tasks over time, are
+//! updated together here, so that Little's law holds between them.
 
 use crate::stats::TaskFlow;
 use crate::world::clients::source::{Task, Tasks};
@@ -12,7 +13,8 @@ impl Task {
     pub fn begin_run(&mut self, flow: &mut TaskFlow, now: Time) {
         self.first_run.get_or_insert(now);
         self.end_io(flow, now);
-        // `running_count` can exceed 1, because a node that was declared dead may still run the task.
+        // `running_count` can exceed 1, because a node that was declared dead may still run the
+        // task.
         if self.running_count == 0 && self.ended_at.is_none() {
             self.busy_since = now;
             flow.run(now);

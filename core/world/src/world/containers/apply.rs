@@ -1,6 +1,6 @@
-//! Effects of container commands that are committed to the ledger (the control plane's state). The world updates its metrics and emits an event once
-//! per command, and the serving leader acts on it by sending orders to workers and running its
-//! orchestrator.
+//! Effects of container commands that are committed to the ledger (the control plane's state). The
+//! world updates its metrics and emits an event once per command, and the serving leader acts on it
+//! by sending orders to workers and running its orchestrator.
 
 use crate::ledger::{
     Command, ContainerCommand, ContainerRecord, ContainerReport, Ledger, Outcome, ReportOrder,
@@ -215,7 +215,7 @@ impl World {
             serial,
         });
         let is_newer_than_ledger = freshness == ReportOrder::News;
-if is_newer_than_ledger {
+        if is_newer_than_ledger {
             return self.propose(control, command, ProposalContext::caused_by(cause), sink);
         }
         if freshness == ReportOrder::Stale

@@ -23,7 +23,8 @@ pub(in crate::world) fn eviction_delay(spec: &ServiceSpec) -> EvictionDelay {
 }
 
 impl World {
-    /// Evicts the containers whose eviction delay on the lost `node` has expired, if the control node `control` is the leader. Its `ledger` is its copy of the replicated cluster state.
+    /// Evicts the containers whose eviction delay on the lost `node` has expired, if the control
+    /// node `control` is the leader. Its `ledger` is its copy of the replicated cluster state.
     #[inline(never)]
     pub(in crate::world) fn on_evict(
         &mut self,
@@ -69,7 +70,7 @@ impl World {
             &mut self.timeline,
         );
         // Have the leader's scheduler reconcile the services, which may need replacements.
-self.control_plane.dispatcher_mut(control).request_orchestration(None, &self.services);
+        self.control_plane.dispatcher_mut(control).request_orchestration(None, &self.services);
     }
 }
 

@@ -1,10 +1,10 @@
 //! The orchestrator: reconciles the actual containers with the desired ones.
 //!
-//! The orchestrator runs on the leader with the dispatcher (which assigns tasks), and decides from the ledger (the replicated state machine) alone.
-//! Whenever a change to containers or nodes is recorded, it compares the actual state with the
-//! desired state and proposes the changes of the first kind that is needed (`plan`). It decides
-//! nothing more until all of them are recorded. So a new leader continues where its predecessor
-//! stopped, and nothing is decided twice.
+//! The orchestrator runs on the leader with the dispatcher (which assigns tasks), and decides from
+//! the ledger (the replicated state machine) alone. Whenever a change to containers or nodes is
+//! recorded, it compares the actual state with the desired state and proposes the changes of the
+//! first kind that is needed (`plan`). It decides nothing more until all of them are recorded. So a
+//! new leader continues where its predecessor stopped, and nothing is decided twice.
 //!
 //! The orchestrator's own state can be rebuilt: the resources that placed containers reserve, and
 //! the reasons why placements and drains are blocked.
@@ -93,7 +93,8 @@ impl World {
                 self.control_plane.dispatcher_mut(control).orchestrator.in_flight =
                     steps.len() as u32;
             }
-            // The placement round keeps the nodes that each placement attempt compared, to explain the decision.
+            // The placement round keeps the nodes that each placement attempt compared, to explain
+            // the decision.
             let round = plan.round;
             for Step { change, attempt } in steps {
                 let mut context = ProposalContext::caused_by(cause);

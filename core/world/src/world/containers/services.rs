@@ -1,6 +1,7 @@
 //! The services of a scenario, converted to the simulation's units, and their metrics.
 //!
-//! An update of a service appends a version to a list in this module, and the ledger (the control plane's replicated state) refers to it by index.
+//! An update of a service appends a version to a list in this module, and the ledger (the control
+//! plane's replicated state) refers to it by index.
 
 use super::apply::is_service_ready;
 use crate::ledger::{Command, ContainerCommand, Ledger, ServiceRecord};
@@ -357,9 +358,9 @@ impl World {
                 None => setup.spec.replicas,
             },
             // Whether containers stay bound to a dead node until they are evicted.
-stays: eviction::eviction_delay(&setup.spec) != EvictionDelay::default(),
+            stays: eviction::eviction_delay(&setup.spec) != EvictionDelay::default(),
             // Daemons may also be placed on draining nodes.
-everywhere: setup.is_daemon(),
+            everywhere: setup.is_daemon(),
             ..ServiceRecord::default()
         };
         let records = (0..).zip(&self.setup.services).map(record).collect();
@@ -435,7 +436,11 @@ everywhere: setup.is_daemon(),
                 };
                 let versions = &mut self.services.versions[service.index()];
                 versions.push(version);
-                ContainerCommand::Update { service, version: (versions.len() - 1) as u16, order: request_number }
+                ContainerCommand::Update {
+                    service,
+                    version: (versions.len() - 1) as u16,
+                    order: request_number,
+                }
             }
             Input::Scale { service, replicas } => {
                 let Ok(service) = self.setup.service_by_name(service) else { return true };
@@ -443,11 +448,15 @@ everywhere: setup.is_daemon(),
             }
             Input::Drain(name) | Input::Uncordon(name) => {
                 let Ok(node) = self.workers.node_by_name(name) else { return true };
-                ContainerCommand::Cordon { node, drain: matches!(input, Input::Drain(_)), order: request_number }
+                ContainerCommand::Cordon {
+                    node,
+                    drain: matches!(input, Input::Drain(_)),
+                    order: request_number,
+                }
             }
             Input::Down(_) | Input::Up(_) => {
                 // Stop all containers, or start the services again.
-ContainerCommand::Power { up: matches!(input, Input::Up(_)), order: request_number }
+                ContainerCommand::Power { up: matches!(input, Input::Up(_)), order: request_number }
             }
             _ => return false,
         };

@@ -298,7 +298,7 @@ impl ControlPlane {
 
     /// Schedules another attempt to propose the refused drafts.
     #[inline(never)]
-/*>>retry_refused_proposals*/     pub fn on_retry_drafts(&mut self, control: ReplicaId) {
+    pub fn retry_refused_proposals(&mut self, control: ReplicaId) {
         let node = &mut self.nodes[control.index()];
         let is_healthy = node.replica.as_ref().is_some_and(|replica| replica.is_healthy());
         node.dispatcher.needs_decision |= node.serving && is_healthy;

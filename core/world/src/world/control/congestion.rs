@@ -24,7 +24,9 @@ const OVERLOAD_WRITES: u64 = 16;
 const SLOW_DISK_BACKLOG: Duration = Duration(10_000_000);
 
 impl ControlPlane {
-    /// Returns the time at which a write issued now becomes durable. It queues behind `held_batches` batches of protocol output that wait for the disk, the last of which is due at `last_due`. A disk that has fallen behind syncs the write together with that batch.
+    /// Returns the time at which a write issued now becomes durable. It queues behind
+    /// `held_batches` batches of protocol output that wait for the disk, the last of which is due
+    /// at `last_due`. A disk that has fallen behind syncs the write together with that batch.
     pub(super) fn durable_at(
         &self,
         last_due: Time,
@@ -39,8 +41,8 @@ impl ControlPlane {
             backlog.0 > time_for_writes(OVERLOAD_WRITES - 1).max(min_election_timeout.0 / 3)
                 && backlog.0 <= time_for_writes(held_batches as u64)
         });
-        let is_slowed =
-            backlog > SLOW_DISK_BACKLOG && backlog.0 > sync_time.0.saturating_mul(OVERLOAD_WRITES - 1);
+        let is_slowed = backlog > SLOW_DISK_BACKLOG
+            && backlog.0 > sync_time.0.saturating_mul(OVERLOAD_WRITES - 1);
         if is_overloaded || is_slowed { last_due } else { last_due.max(now) + sync_time }
     }
 

@@ -1,6 +1,8 @@
 //! Effects: calls a replica's handlers, and performs what they request.
 //!
-//! Effects are performed in order. Committed entries change the node's ledger (its copy of the scheduler's replicated state). The first time that any node applies an entry, the world updates its metrics and trace, and the serving leader performs the command's side effects.
+//! Effects are performed in order. Committed entries change the node's ledger (its copy of the
+//! scheduler's replicated state). The first time that any node applies an entry, the world updates
+//! its metrics and trace, and the serving leader performs the command's side effects.
 //!
 //! Nothing here calls the protocol while effects are being performed. Commands that result from
 //! applied entries are queued as drafts until all events of this instant have happened, and then
@@ -29,7 +31,9 @@ use switchyard_consensus::{
 };
 use switchyard_trace::trace::{AnySink, Site};
 
-/// A consensus protocol whose state machine is the ledger. `Process` is the enum over the replicas of all protocols, `IntoAny` converts a protocol's effects to that enum's, and a `Member` is one of its variants.
+/// A consensus protocol whose state machine is the ledger. `Process` is the enum over the replicas
+/// of all protocols, `IntoAny` converts a protocol's effects to that enum's, and a `Member` is one
+/// of its variants.
 pub(in crate::world) trait LedgerProtocol:
     IntoAny<Any = Process, Command = Command, Snapshot = Arc<Ledger>>
 {
@@ -261,7 +265,7 @@ impl World {
 
     /// Performs the held effects whose writes have become durable.
     #[inline(never)]
-/*>>on_disk_synced*/     pub(in crate::world) fn on_synced(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn on_disk_synced(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let is_ready = |world: &Self| {
             world.control_plane.nodes[control.index()]
                 .replica

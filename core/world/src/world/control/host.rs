@@ -27,7 +27,8 @@ use switchyard_scenario::{Disks, Input, MembershipMethod, Scenario, Step};
 use switchyard_trace::check::LogChecker;
 use switchyard_trace::trace::AnySink;
 
-/// A running replica of the protocol. The state machine that it replicates is the [`Ledger`], the scheduler's record of tasks and workers.
+/// A running replica of the protocol. The state machine that it replicates is the [`Ledger`], the
+/// scheduler's record of tasks and workers.
 pub(in crate::world) type Process = AnyReplica<Command, Arc<Ledger>>;
 pub(in crate::world) type Effect = switchyard_consensus::Effect<Process>;
 pub(in crate::world) type Message = AnyMessage<Command, Arc<Ledger>>;
@@ -39,16 +40,19 @@ pub(in crate::world) type Write = AnyWrite<Command, Arc<Ledger>>;
 pub(in crate::world) struct ReplicatedPlane {
     pub params: AnyParams,
     pub protocol: ProtocolView,
-    /// The client that measures the control plane, in a scenario that compares protocols (`compare`).
+    /// The client that measures the control plane, in a scenario that compares protocols
+    /// (`compare`).
     pub probe: Option<Box<Probe>>,
     /// The configured time for a disk to make a write durable.
     pub sync_time: Duration,
     /// The scenario's disk settings, such as checksums.
     pub disks: Option<Disks>,
-    /// The disk corruption counters, except `down` (nodes stopped by corruption) and `broken` (safety violations), which are computed on demand.
+    /// The disk corruption counters, except `down` (nodes stopped by corruption) and `broken`
+    /// (safety violations), which are computed on demand.
     pub disk_counts: DiskMetrics,
     pub seed: u64,
-    /// Whether the scenario's script starts the first campaign, so that the random timeouts do not choose the first leader.
+    /// Whether the scenario's script starts the first campaign, so that the random timeouts do not
+    /// choose the first leader.
     pub is_first_leader_nominated: bool,
     /// The members at the start.
     pub initial_membership: Membership,
@@ -92,9 +96,8 @@ impl World {
         let regions = &scenario.network.control;
         let voters = ReplicaSet::first_n(nodes as usize);
         let task_class_count = self.setup.classes.len();
-        let gateway = crate::world::clients::gateway::Gateway::new(task_class_count,
-            sessions as usize,
-        );
+        let gateway =
+            crate::world::clients::gateway::Gateway::new(task_class_count, sessions as usize);
         let mut initial_ledger = self.control_plane.nodes[0].ledger.clone();
         initial_ledger.reset_sessions(sessions as usize, gateway.session_ids());
         let initial_ledger = Arc::new(initial_ledger);
@@ -153,7 +156,8 @@ impl World {
         }
         self.control_plane.write_logs(&scenario.logs);
         for control in voters.iter() {
-            // A first start only sets timers, and may record on disk that it happened. No notes (explanations of decisions, for the trace) are needed.
+            // A first start only sets timers, and may record on disk that it happened. No notes
+            // (explanations of decisions, for the trace) are needed.
             let mut out = Outbox::without_notes();
             self.control_plane.load_replica(control, &mut out);
             for effect in out.drain() {

@@ -25,7 +25,8 @@ use switchyard_trace::trace::{AnySink, EventKind, Site};
 /// The maximum number of messages in one node's inbox.
 pub(in crate::world) const INBOX_MAX: usize = 1_024;
 
-/// The number of batches of protocol effects (such as messages to send) waiting for the disk at which a node stops handling inputs.
+/// The number of batches of protocol effects (such as messages to send) waiting for the disk at
+/// which a node stops handling inputs.
 const HELD_MAX: usize = 1_024;
 
 /// A message or timer that a node will handle later.
@@ -34,23 +35,12 @@ pub(in crate::world) enum DeferredInput {
     /// A message from a worker or from the clients' gateway.
     Envelope(Envelope),
     /// A consensus message from another control node.
-    Packet {
-        from: ReplicaId,
-        message: Message,
-        cause: Option<Seq>,
-    },
+    Packet { from: ReplicaId, message: Message, cause: Option<Seq> },
     /// A message between control nodes that repairs corrupted log entries.
-    Repair {
-        from: ReplicaId,
-        repair: Box<RepairPacket>,
-        cause: Option<Seq>,
-    },
+    Repair { from: ReplicaId, repair: Box<RepairPacket>, cause: Option<Seq> },
     /// The expiry of the timer in slot `index`. It is ignored unless the slot still holds timer
     /// `id`.
-    Timer {
-        index: u16,
-        id: TimerId,
-    },
+    Timer { index: u16, id: TimerId },
 }
 
 impl Replica {
@@ -211,7 +201,8 @@ impl World {
         self.drain_inbox(control, sink);
     }
 
-    /// Fires a replica's timer that is due, or defers it if the node is slow or not ready. The expiry of a lease is never deferred.
+    /// Fires a replica's timer that is due, or defers it if the node is slow or not ready. The
+    /// expiry of a lease is never deferred.
     #[inline(never)]
     pub(in crate::world) fn on_replica_timer(
         &mut self,
@@ -223,7 +214,7 @@ impl World {
         let ready = replica.is_ready();
         let Some(Some(armed)) = replica.timers.get_mut(index as usize) else { return };
         let purpose = armed.timer.alarm();
-if purpose == TimerPurpose::Expiry {
+        if purpose == TimerPurpose::Expiry {
             return self.fire_timer(control, index, sink);
         }
         if !replica.delay.is_zero() {
@@ -255,16 +246,16 @@ if purpose == TimerPurpose::Expiry {
         sink: &mut AnySink<'_>,
     ) {
         self.drain_inbox(control, sink);
-        self.on_synced(control, sink);
+        self.on_disk_synced(control, sink);
         self.fire_overdue(control, sink);
-        self.control_plane.on_retry_drafts(control);
+        self.control_plane.retry_refused_proposals(control);
     }
 
     /// Resumes handling inputs and timers after the node's disk has caught up.
     pub(in crate::world) fn on_disk_ready(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         self.drain_inbox(control, sink);
         self.fire_overdue(control, sink);
-        self.control_plane.on_retry_drafts(control);
+        self.control_plane.retry_refused_proposals(control);
     }
 
     fn fire_overdue(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {

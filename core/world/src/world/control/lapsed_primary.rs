@@ -34,7 +34,8 @@ pub(in crate::world) struct LapsedPrimary {
 }
 
 impl LapsedPrimary {
-    /// Returns the load balancer and the predictor that `ledger`, the replicated state machine, has selected.
+    /// Returns the load balancer and the predictor that `ledger`, the replicated state machine, has
+    /// selected.
     pub fn policy_choices(ledger: &Ledger) -> [Option<u16>; 2] {
         [PolicyFamily::Balance, PolicyFamily::Predict].map(|family| ledger.policy(family))
     }

@@ -1,4 +1,5 @@
-//! Keeps the control plane's clients (the gateway that submits tasks, and the workers) from following outdated redirects to the leader in a circle.
+//! Keeps the control plane's clients (the gateway that submits tasks, and the workers) from
+//! following outdated redirects to the leader in a circle.
 //!
 //! A client that gets no answer asks the next control node. If that node is cut off with a former
 //! leader, it sends the client back there each time, and the client never reaches the nodes after

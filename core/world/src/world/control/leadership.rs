@@ -1,9 +1,15 @@
 //! Leadership: a leader starts to serve once it has applied everything that leaders before it may
 //! have recorded, and stops when it steps down.
 //!
-//! A new leader has only the ledger (the replicated state), from which it rebuilds its dispatcher: waiting tasks go back into the queue, and assigned tasks stay on their nodes. It then announces itself to the clients' gateway and all workers, and resends every unfinished order to run a task or container under the same attempt number. A worker ignores an order that it already has. So every decision that the previous leader recorded but did not send is sent now, and nothing is assigned twice.
+//! A new leader has only the ledger (the replicated state), from which it rebuilds its dispatcher:
+//! waiting tasks go back into the queue, and assigned tasks stay on their nodes. It then announces
+//! itself to the clients' gateway and all workers, and resends every unfinished order to run a task
+//! or container under the same attempt number. A worker ignores an order that it already has. So
+//! every decision that the previous leader recorded but did not send is sent now, and nothing is
+//! assigned twice.
 //!
-//! A primary whose lease merely lapsed for a while is not a new leader: its state is saved in the replica's `not_serving`.
+//! A primary whose lease merely lapsed for a while is not a new leader: its state is saved in the
+//! replica's `not_serving`.
 
 use crate::ledger::{Command, ContainerCommand};
 use crate::view::TaskStatus;
@@ -43,7 +49,8 @@ impl World {
         }
     }
 
-    /// Stops the node's dispatcher and drops its drafts, the commands that the log has not accepted yet.
+    /// Stops the node's dispatcher and drops its drafts, the commands that the log has not accepted
+    /// yet.
     #[cold]
     pub(in crate::world) fn step_down(
         &mut self,
@@ -139,7 +146,7 @@ impl World {
         self.resend_orders(control, cause, sink);
         for node in self.workers.ids() {
             if self.control_plane.nodes[control.index()].ledger.node(node).is_in_service() {
-                self.recall_orphans(control, node, cause, sink);
+                self.recall_orphaned_attempts(control, node, cause, sink);
             }
         }
     }
@@ -159,7 +166,7 @@ impl World {
         for node in self.workers.ids() {
             let record = self.control_plane.nodes[control.index()].ledger.node(node);
             // `boot` counts the worker's starts, and is 0 until it has joined.
-if record.boot > 0 {
+            if record.boot > 0 {
                 let worker = &self.workers[node];
                 self.control_plane.dispatcher_mut(control).join(
                     node,
@@ -363,7 +370,8 @@ if record.boot > 0 {
         }
     }
 
-    /// Handles the gateway's request to record `command`. A duplicate gets the same answer as the original. It is recognised by `stamp`, the client's session and serial number.
+    /// Handles the gateway's request to record `command`. A duplicate gets the same answer as the
+    /// original. It is recognised by `stamp`, the client's session and serial number.
     fn on_gateway_request(
         &mut self,
         control: ReplicaId,

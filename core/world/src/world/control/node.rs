@@ -1,4 +1,6 @@
-//! A control node: a copy of the ledger (the scheduler's replicated state machine), a dispatcher that assigns tasks while the node leads, and, with a replicated control plane, the replica of the protocol with its disk, its timers and its health.
+//! A control node: a copy of the ledger (the scheduler's replicated state machine), a dispatcher
+//! that assigns tasks while the node leads, and, with a replicated control plane, the replica of
+//! the protocol with its disk, its timers and its health.
 //!
 //! A disk makes writes durable after a while. Until then the effects that follow a write are held
 //! back, in order, and a crash forgets them together with the write. Only the messages that the

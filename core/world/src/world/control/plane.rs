@@ -1,4 +1,5 @@
-//! The state of the control plane, and the lookup of its leader, its ledger (the replicated state machine) and its dispatchers (each node's scheduler).
+//! The state of the control plane, and the lookup of its leader, its ledger (the replicated state
+//! machine) and its dispatchers (each node's scheduler).
 
 use crate::ledger::Ledger;
 use crate::world::control::host::ReplicatedPlane;
@@ -14,7 +15,8 @@ use switchyard_consensus::{
 /// The control nodes, and the state that they share.
 #[derive(Clone)]
 pub(in crate::world) struct ControlPlane {
-    /// The nodes of the control plane, indexed by ID; exactly one without replication (the scenario setting `control: none`).
+    /// The nodes of the control plane, indexed by ID; exactly one without replication (the scenario
+    /// setting `control: none`).
     pub nodes: Vec<ControlNode>,
     /// The additional state of a replicated control plane; `None` with the control plane `none`.
     pub replicated: Option<Box<ReplicatedPlane>>,
@@ -41,7 +43,8 @@ impl ControlPlane {
         &mut self.nodes[control.index()].dispatcher
     }
 
-    /// Returns the dispatcher that views (snapshots for display) show: that of the serving leader with the highest term, or else that of the first node.
+    /// Returns the dispatcher that views (snapshots for display) show: that of the serving leader
+    /// with the highest term, or else that of the first node.
     pub fn shown_dispatcher(&self) -> &Dispatcher {
         let term = |node: &ControlNode| node.replica.as_ref().map(|replica| replica.serving_term);
         let serving = self.nodes.iter().filter(|node| node.serving).max_by_key(|node| term(node));
@@ -128,8 +131,8 @@ impl ControlPlane {
             let mut timers = replica.timers.iter().flatten();
             timers
                 .find(|armed| {
-                let purpose = armed.timer.alarm();
-                purpose == TimerPurpose::Election
+                    let purpose = armed.timer.alarm();
+                    purpose == TimerPurpose::Election
                 })
                 .map(|armed| armed.due)
         };
@@ -139,7 +142,8 @@ impl ControlPlane {
             .collect()
     }
 
-    /// Makes a worker that was ejected from load balancing, or was a standby spare, available to the dispatchers again.
+    /// Makes a worker that was ejected from load balancing, or was a standby spare, available to
+    /// the dispatchers again.
     pub fn readmit_worker(&mut self, node: NodeId, counts: &mut Counts, now: Time) {
         counts.last_change_at = now;
         for control in &mut self.nodes {

@@ -1,11 +1,11 @@
 //! Proposals: the control plane turns messages into commands, and acts on them once they are
 //! recorded.
 //!
-//! When the control plane is `none`, there is one copy of the ledger (its state machine) and a proposed command is
-//! applied at once. The consequences of a command are split in two, so that a replicated log can
-//! come between proposing and applying it. `report_command` updates the metrics and emits the
-//! event, once however many replicas there are. `act_on_command` performs the serving leader's side
-//! effects: updating its dispatcher, and sending orders and replies.
+//! When the control plane is `none`, there is one copy of the ledger (its state machine) and a
+//! proposed command is applied at once. The consequences of a command are split in two, so that a
+//! replicated log can come between proposing and applying it. `report_command` updates the metrics
+//! and emits the event, once however many replicas there are. `act_on_command` performs the serving
+//! leader's side effects: updating its dispatcher, and sending orders and replies.
 
 use crate::ledger::{Command, Outcome};
 use crate::world::World;
@@ -105,7 +105,7 @@ impl World {
                 );
             }
             // `Busy` and `Expired` describe the client's session.
-Outcome::Ignored | Outcome::Busy | Outcome::Expired => {
+            Outcome::Ignored | Outcome::Busy | Outcome::Expired => {
                 self.timeline.decisions.candidates.clear();
                 return cause;
             }
@@ -125,7 +125,7 @@ Outcome::Ignored | Outcome::Busy | Outcome::Expired => {
                 if let Some(task_state) = self.tasks.get_mut(task) {
                     task_state.attempt = attempt;
                     if task_state.attributes.key != TaskKey::Unique {
-                        self.count_remapping(task, node);
+                        self.count_key_remapping(task, node);
                     }
                 }
                 match context.decision_reason {
@@ -231,7 +231,7 @@ Outcome::Ignored | Outcome::Busy | Outcome::Expired => {
             Command::Finish { task, node, .. } => {
                 let response = self.tasks.response_time(task, self.timeline.now);
                 self.release_assignment(control, node, task, response);
-// The central queue needs no periodic priority boost once the last task has ended.
+                // The central queue needs no periodic priority boost once the last task has ended.
                 self.control_plane.nodes[control.index()]
                     .cancel_central_boost_if_idle(&mut self.timeline);
                 self.control_plane.dispatcher_mut(control).train_predictor(task, &self.tasks);
@@ -356,7 +356,7 @@ Outcome::Ignored | Outcome::Busy | Outcome::Expired => {
         let turnaround = now.since(task.arrival);
         let late = self.stats.record_completion(task, &self.setup, now);
         // A task with dependencies is a vertex of the task graph.
-self.dependencies.record_vertex_end(id, Some(node), &self.tasks, &self.setup);
+        self.dependencies.record_vertex_end(id, Some(node), &self.tasks, &self.setup);
         let kind = EventKind::TaskCompleted { task: id, node, attempt, turnaround, late };
         self.timeline.emit_frequent(sink, Site::Control(control), cause, kind)
     }

@@ -83,7 +83,8 @@ impl Replica {
         }
         let status = self.process.as_ref()?.status();
         let last_compacted = status.base;
-        (status.role == Role::Leader && index > last_compacted).then_some(Answer::Absent(status.term))
+        (status.role == Role::Leader && index > last_compacted)
+            .then_some(Answer::Absent(status.term))
     }
 }
 

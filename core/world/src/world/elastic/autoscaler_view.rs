@@ -1,4 +1,5 @@
-//! The current state of the autoscalers. An autoscaler is identified by its index in the scenario. Autoscalers and node pools belong to `elastic`, one of the world's optional extensions.
+//! The current state of the autoscalers. An autoscaler is identified by its index in the scenario.
+//! Autoscalers and node pools belong to `elastic`, one of the world's optional extensions.
 
 use super::horizontal::Scaler;
 use crate::view::AutoscalerIteration;
@@ -44,7 +45,8 @@ impl World {
     /// Returns the pool's index in the scenario and the joining time of each node that is being
     /// provisioned.
     pub fn provisioning_nodes(&self) -> Vec<(usize, Time)> {
-        let node_orders = self.extensions.elastic().map(|elastic| &elastic.pools.orders);
+        let node_orders =
+            self.extensions.elastic().map(|elastic| &elastic.pools.pending_node_orders);
         node_orders.into_iter().flatten().map(|order| (order.pool, order.due)).collect()
     }
 

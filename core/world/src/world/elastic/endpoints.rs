@@ -1,4 +1,5 @@
-//! Endpoints: the containers of a service, as the load balancer's candidates for the requests of the task class that it serves.
+//! Endpoints: the containers of a service, as the load balancer's candidates for the requests of
+//! the task class that it serves.
 //!
 //! Balancers remember candidates by index and hash them by name. So a container keeps its entry for
 //! as long as it stays on its node, and the first entry of a node has that node's name: `w1`, then
@@ -33,7 +34,8 @@ pub(in crate::world) struct Endpoints {
     entries: Vec<Endpoint>,
     /// The number of nodes for which a first entry has been created.
     node_count: usize,
-    /// The number of requests that are recorded in the ledger (the control plane's replicated state) and have not ended.
+    /// The number of requests that are recorded in the ledger (the control plane's replicated
+    /// state) and have not ended.
     pub backlog: Gauge,
 }
 
@@ -167,7 +169,8 @@ impl Endpoints {
         ))
     }
 
-    /// Returns the endpoints as candidates for a load balancer, and the host (node and container) of each. As in Kubernetes, a container on a cordoned node keeps serving.
+    /// Returns the endpoints as candidates for a load balancer, and the host (node and container)
+    /// of each. As in Kubernetes, a container on a cordoned node keeps serving.
     pub fn candidates(
         &self,
         dispatcher: &Dispatcher,
@@ -208,7 +211,8 @@ impl Endpoints {
     }
 }
 
-// `Elastic` holds the autoscalers with their endpoints, and the `fixed_endpoints` of services without one.
+// `Elastic` holds the autoscalers with their endpoints, and the `fixed_endpoints` of services
+// without one.
 impl Elastic {
     fn endpoints_mut(&mut self, class: ClassId) -> Option<&mut Endpoints> {
         let scaled = self.scalers.iter_mut().map(|scaler| &mut scaler.endpoints);

@@ -103,7 +103,11 @@ impl World {
         };
         scaler.last_iteration = Some(iteration);
         // `scale_order` is the number of the last scale request that the ledger has applied.
-        if !may_act || scaler.last_change.is_some_and(|(request_number, _)| request_number > record.scale_order) {
+        if !may_act
+            || scaler
+                .last_change
+                .is_some_and(|(request_number, _)| request_number > record.scale_order)
+        {
             return; // a second request would be based on a replica count that is about to change
         }
         let step = scaler.rule.step(now, from.into(), recommended);
@@ -123,15 +127,21 @@ impl World {
         let load = (demand / replica_count as f64 * 100.0).round() as u32;
         let decision =
             ScalingEvent::ReplicasDecided { service, from, to, recommended, load, basis, limit };
-        let cause =
-            self.timeline.emit_control_adjustment(sink, None, decision, &self.control_plane);
+        let cause = self.timeline.emit_scaling_event(sink, None, decision, &self.control_plane);
         if to != from {
             let request_number = self.services.next_request_number();
-            self.extensions.expect_elastic_mut().scalers[usize::from(index)]
-                .count_change(request_number, from, to);
+            self.extensions.expect_elastic_mut().scalers[usize::from(index)].count_change(
+                request_number,
+                from,
+                to,
+            );
             // Propose the change to the log, in the same way as a user's input.
             self.propose_for_input(
-                Command::Container(ContainerCommand::Scale { service, replicas: to, order: request_number }),
+                Command::Container(ContainerCommand::Scale {
+                    service,
+                    replicas: to,
+                    order: request_number,
+                }),
                 cause,
                 sink,
             );

@@ -1,4 +1,5 @@
-//! The cost of nodes (the bill), the time series (the trend) and the view of autoscalers, node pools and shards, whose state is in `Elastic`.
+//! The cost of nodes (the bill), the time series (the trend) and the view of autoscalers, node
+//! pools and shards, whose state is in `Elastic`.
 
 use super::Elastic;
 use super::horizontal::Scaler;
@@ -57,7 +58,7 @@ impl Elastic {
             self.scalers.iter().map(|scaler| f64::from(scaler.desired_replicas(ledger))).sum();
         let ready: usize = self.scalers.iter().map(|scaler| scaler.endpoints.ready().count()).sum();
         let nodes = workers.iter().filter(|worker| !worker.removed).count();
-        let shard_metrics = self.store.as_ref().map(ShardStore::view).unwrap_or_default();
+        let shard_metrics = self.shard_store.as_ref().map(ShardStore::view).unwrap_or_default();
         let values = [
             target_replicas,
             ready as f64,
@@ -117,7 +118,7 @@ impl Elastic {
             autoscalers: self.scalers.iter().map(autoscaler).collect(),
             pools: (!self.spec.pools.is_empty()).then(pools),
             bill: self.bill(workers, now),
-            data: self.store.as_ref().map(ShardStore::view),
+            data: self.shard_store.as_ref().map(ShardStore::view),
             trend: self.trend.clone(),
         })
     }

@@ -1,6 +1,12 @@
 //! Rebalancing: shard replicas are copied to the nodes that the partitioner assigns them to.
 //!
-//! A move has three steps. First the shard is copied while its old holders keep serving. Then the ledger (the control plane's replicated state) replaces an old holder with the new one. Finally the old copy is dropped once no read of it is in progress. So a move never lowers the number of copies, no matter when it is aborted. The members of the layout (the partitioner's target assignment) are the nodes that accept work according to the ledger: a drained node hands its shards over, and those of a node believed to be down are copied from their other holders. Writes during a copy are not modelled.
+//! A move has three steps. First the shard is copied while its old holders keep serving. Then the
+//! ledger (the control plane's replicated state) replaces an old holder with the new one. Finally
+//! the old copy is dropped once no read of it is in progress. So a move never lowers the number of
+//! copies, no matter when it is aborted. The members of the layout (the partitioner's target
+//! assignment) are the nodes that accept work according to the ledger: a drained node hands its
+//! shards over, and those of a node believed to be down are copied from their other holders. Writes
+//! during a copy are not modelled.
 
 use super::shard_store::ShardStore;
 use crate::ledger::{Command, ContainerCommand, Ledger, ShardMap};
@@ -75,7 +81,7 @@ impl World {
             self.control_plane.dispatcher_mut(control_node).mark_capacity_may_have_grown();
         }
         if store.update_members(self.control_plane.ledger(), &self.workers)
-            | std::mem::take(&mut store.must_plan)
+            | std::mem::take(&mut store.must_replan_moves)
         {
             store.plan_moves(&self.control_plane, &mut self.timeline, sink);
         }
@@ -92,9 +98,10 @@ impl World {
         if unmapped.is_empty() {
             return;
         }
-        let unfinished_reads = self.control_plane.ledger().open_tasks().filter_map(|(task, record)| {
-            Some((store.shard_read_by(task, &self.tasks, &self.keys)?, record.node?))
-        });
+        let unfinished_reads =
+            self.control_plane.ledger().open_tasks().filter_map(|(task, record)| {
+                Some((store.shard_read_by(task, &self.tasks, &self.keys)?, record.node?))
+            });
         let reads: Vec<_> = unfinished_reads.collect();
         for (shard, node) in unmapped {
             let store = self.extensions.expect_shards();
@@ -163,7 +170,7 @@ impl World {
     ) -> Option<Seq> {
         let from = Some(from).filter(|from| *from != ShardMap::VACANT);
         self.extensions.expect_shards_mut().unmapped.extend(from.map(|from| (shard, from)));
-        self.timeline.emit_control_adjustment(
+        self.timeline.emit_scaling_event(
             sink,
             cause,
             ScalingEvent::ShardMoved { shard, from, to },
@@ -210,7 +217,7 @@ impl World {
             return false;
         };
         let duration = Duration(((store.spec.size / store.spec.rate * 1e6).round() as u64).max(1));
-        let cause = self.timeline.emit_adjustment(
+        let cause = self.timeline.emit_worker_scaling_event(
             sink,
             to,
             store.plan_event,
@@ -331,7 +338,7 @@ impl ShardStore {
             }
         }
         let nodes = self.layout.members().len() as u16;
-        self.plan_event = timeline.emit_control_adjustment(
+        self.plan_event = timeline.emit_scaling_event(
             sink,
             None,
             ScalingEvent::RebalancePlanned { nodes, copies },
@@ -360,7 +367,7 @@ impl ShardStore {
             self.transfers[from.index()].is_sending = false;
             self.transfers[to.index()].todo.push_back(shard);
             self.metrics.aborted += 1;
-            timeline.emit_adjustment(
+            timeline.emit_worker_scaling_event(
                 sink,
                 to,
                 cause.or(start_event),

@@ -31,8 +31,8 @@ use switchyard_trace::trace::{AnySink, RetirementReason, ScalingEvent};
 pub(super) struct Pools {
     /// Every node that a pool has had.
     pub members: Vec<PoolNode>,
-/*>>pending_node_orders*/     pub orders: Vec<NodeOrder>,
-/*>>last_scale_up*/     pub last_add: Option<Time>,
+    pub pending_node_orders: Vec<NodeOrder>,
+    pub last_scale_up: Option<Time>,
     pub metrics: PoolMetrics,
     rng: Rng,
 }
@@ -80,7 +80,13 @@ impl Pools {
     pub fn new(seed: u64) -> Self {
         let metrics = PoolMetrics::default();
         let rng = Rng::stream(seed, "pools");
-        Self { members: Vec::new(), orders: Vec::new(), last_add: None, metrics, rng }
+        Self {
+            members: Vec::new(),
+            pending_node_orders: Vec::new(),
+            last_scale_up: None,
+            metrics,
+            rng,
+        }
     }
 }
 
@@ -90,7 +96,8 @@ impl World {
         // The `Elastic` extension is the state of autoscalers, node pools and shards.
         let spec = self.extensions.expect_elastic().spec.clone();
         self.timeline.set_timer_after(spec.nodes.every, Timer::ScaleNodes);
-        // Scaling needs an active control node, and sequence numbers for the requests that it makes.
+        // Scaling needs an active control node, and sequence numbers for the requests that it
+        // makes.
         let Some(control) = self
             .control_plane
             .serving_control()
@@ -185,11 +192,11 @@ impl World {
     /// once a run has had [`SCENARIO_NODES_MAX`] nodes.
     fn order_nodes(&mut self, pool: usize, nodes: usize, pending: u32, sink: &mut AnySink<'_>) {
         let elastic = self.extensions.expect_elastic_mut();
-        let ids_left =
-            SCENARIO_NODES_MAX.saturating_sub(self.workers.len() + elastic.pools.orders.len());
+        let ids_left = SCENARIO_NODES_MAX
+            .saturating_sub(self.workers.len() + elastic.pools.pending_node_orders.len());
         let nodes = nodes.min(elastic.pool_headroom(pool, &self.workers)).min(ids_left) as u16;
         if nodes > 0 {
-            let cause = self.timeline.emit_control_adjustment(
+            let cause = self.timeline.emit_scaling_event(
                 sink,
                 None,
                 ScalingEvent::NodesOrdered { pool: pool as u8, nodes, pending },
@@ -205,11 +212,12 @@ impl World {
         let spec = elastic.spec.clone();
         let node = NodeId(self.workers.len() as u16);
         let pools = &mut elastic.pools;
-        let Some(index) = pools.orders.iter().position(|order| order.due <= self.timeline.now)
+        let Some(index) =
+            pools.pending_node_orders.iter().position(|order| order.due <= self.timeline.now)
         else {
             return;
         };
-        let NodeOrder { pool, replaces, cause, .. } = pools.orders.remove(index);
+        let NodeOrder { pool, replaces, cause, .. } = pools.pending_node_orders.remove(index);
         let earlier_count = pools.members.iter().filter(|member| member.pool == pool).count();
         let mut names = (earlier_count + 1..=earlier_count + 1 + SCENARIO_NODES_MAX)
             .map(|number| format!("{}-{number}", spec.pools[pool].name));
@@ -231,7 +239,7 @@ impl World {
             unneeded: UnneededSince::default(),
             retiring: None,
         });
-        pools.last_add = Some(self.timeline.now);
+        pools.last_scale_up = Some(self.timeline.now);
         pools.metrics.added += 1;
         pools.metrics.peak = pools.metrics.peak.max(in_service);
         if let Some(spot) = spec.pools[pool].spot {
@@ -271,7 +279,7 @@ impl Elastic {
     }
 
     fn starting_count(&self, pool: usize) -> usize {
-        self.pools.orders.iter().filter(|order| order.pool == pool).count()
+        self.pools.pending_node_orders.iter().filter(|order| order.pool == pool).count()
     }
 
     /// Returns the number of nodes that `pool` may still add. Retiring nodes count until they are
@@ -290,7 +298,7 @@ impl Elastic {
         timeline: &mut Timeline,
     ) {
         let due = timeline.now + self.spec.pools[pool].startup;
-        self.pools.orders.push(NodeOrder { pool, due, replaces, cause });
+        self.pools.pending_node_orders.push(NodeOrder { pool, due, replaces, cause });
         timeline.set_timer_at(due, Timer::Provisioned);
     }
 }

@@ -26,7 +26,8 @@ const DRAIN_TIMEOUT: Duration = Duration::from_secs(600);
 const MAX_TRIAL_RUNS: usize = 30;
 
 impl World {
-    /// Retires the unneeded pool nodes, or else orders a cheaper replacement. `control` is the control node that decides.
+    /// Retires the unneeded pool nodes, or else orders a cheaper replacement. `control` is the
+    /// control node that decides.
     pub(super) fn shrink_pools(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let NodeScaling {
             threshold,
@@ -39,7 +40,7 @@ impl World {
         let rule = ScaleDownRule { threshold, unneeded: unneeded_time, delay_after_add };
         // The state of autoscalers, node pools and shards.
         let elastic = self.extensions.expect_elastic();
-        let last_add = elastic.pools.last_add;
+        let last_add = elastic.pools.last_scale_up;
         let mut leaving: Vec<_> = elastic
             .pool_members(&self.workers)
             .filter(|member| member.retiring.is_some())
@@ -47,7 +48,7 @@ impl World {
             .collect();
         let max_leaving = (elastic.pool_members(&self.workers).count() as f64 * max_leaving_share)
             .ceil() as usize;
-        let is_settled = elastic.pools.orders.is_empty();
+        let is_settled = elastic.pools.pending_node_orders.is_empty();
         let mut trials = 0;
         let mut replaceable = Vec::new();
         for index in 0..self.extensions.expect_elastic().pools.members.len() {
@@ -112,7 +113,7 @@ impl World {
                     replaces: replaces.len() as u16,
                 };
                 let cause =
-                    self.timeline.emit_control_adjustment(sink, None, order, &self.control_plane);
+                    self.timeline.emit_scaling_event(sink, None, order, &self.control_plane);
                 self.extensions.expect_elastic_mut().provision(
                     pool,
                     replaces,
@@ -176,7 +177,7 @@ impl World {
                 && (member.retiring.is_none() || reason == RetirementReason::SpotNotice)
         };
         if self.extensions.expect_elastic().pool_members(&self.workers).any(is_new) {
-            let cause = self.timeline.emit_control_adjustment(
+            let cause = self.timeline.emit_scaling_event(
                 sink,
                 cause,
                 ScalingEvent::NodeRetiring { node, reason },
@@ -223,7 +224,7 @@ impl World {
                 let member = self.extensions.expect_elastic_mut().pool_member(node);
                 member.retiring = None;
                 member.unneeded = Default::default();
-                let cause = self.timeline.emit_control_adjustment(
+                let cause = self.timeline.emit_scaling_event(
                     sink,
                     cause,
                     ScalingEvent::NodeKept { node },
@@ -281,7 +282,7 @@ impl Elastic {
                 && !movable_on(member.node, ledger, setup).any(is_protected)
         };
         set.iter().all(is_removable)
-            && self.store.as_ref().is_none_or(|store| store.can_spare(set.len() + leaving))
+            && self.shard_store.as_ref().is_none_or(|store| store.can_spare(set.len() + leaving))
     }
 
     fn pool_member(&mut self, node: NodeId) -> &mut PoolNode {

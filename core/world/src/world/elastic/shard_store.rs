@@ -1,6 +1,9 @@
 //! The shard replicas that nodes actually hold, and the reads that are routed to them.
 //!
-//! The dispatcher routes a read by the shard map in its ledger (the control plane's replicated state). A worker that lacks the shard sends the read back, which happens only if it has restarted without its data and the ledger has not recorded that yet. A shard whose last copy is gone is recreated without its content, and every read of it fails.
+//! The dispatcher routes a read by the shard map in its ledger (the control plane's replicated
+//! state). A worker that lacks the shard sends the read back, which happens only if it has
+//! restarted without its data and the ledger has not recorded that yet. A shard whose last copy is
+//! gone is recreated without its content, and every read of it fails.
 
 use super::Elastic;
 use super::migration::Transfers;
@@ -69,7 +72,7 @@ pub(in crate::world) struct ShardStore {
     pub misdirected_reads: Vec<(u32, NodeId)>,
     /// Whether moves must be replanned because copies may be missing, although the members are
     /// unchanged.
-/*>>must_replan_moves*/     pub must_plan: bool,
+    pub must_replan_moves: bool,
     /// The event that reported the last plan of shard moves.
     pub plan_event: Option<Seq>,
     pub metrics: ShardMetrics,
@@ -150,7 +153,7 @@ impl ShardStore {
             layout: ShardLayout::new(
                 spec.partitioner,
                 // `points` is the number of positions that a node has on a hash ring.
-[spec.shards, spec.points],
+                [spec.shards, spec.points],
                 scenario.seed,
                 members,
             ),
@@ -165,7 +168,7 @@ impl ShardStore {
             lost: Shards::default(),
             unmapped: Vec::new(),
             misdirected_reads: Vec::new(),
-            must_plan: false,
+            must_replan_moves: false,
             plan_event: None,
             metrics: ShardMetrics::default(),
             readers: spec.read_by.iter().filter_map(|class| setup.class_by_name(class)).collect(),
@@ -214,7 +217,7 @@ impl ShardStore {
         }
         self.metrics.misdirected += 1;
         self.misdirected_reads.push((shard, node));
-        ShardRead::Misdirected(timeline.emit_adjustment(
+        ShardRead::Misdirected(timeline.emit_worker_scaling_event(
             sink,
             node,
             None,
@@ -246,7 +249,7 @@ impl ShardStore {
         }
         self.abort_transfers(cause, workers, network, timeline, sink);
         if lost_count > 0 {
-            timeline.emit_adjustment(
+            timeline.emit_worker_scaling_event(
                 sink,
                 node,
                 cause,
@@ -294,7 +297,7 @@ impl Extensions {
 impl Elastic {
     /// Returns whether `node` holds a copy of any shard.
     pub(super) fn has_shards(&self, node: NodeId) -> bool {
-        self.store
+        self.shard_store
             .as_ref()
             .and_then(|store| store.shards_by_node.get(node.index()))
             .is_some_and(|shards| shards.count() > 0)

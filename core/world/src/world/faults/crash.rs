@@ -194,13 +194,14 @@ impl World {
         let timers = std::mem::take(&mut replica.timers);
         replica.process = None;
         // Forget the state that a primary saves while it temporarily does not serve.
-replica.not_serving = None;
+        replica.not_serving = None;
         let lost_acknowledged = replica.disk.crash();
         if let Some(plane) = &mut self.control_plane.replicated {
             plane.checker.record_crash(control);
             if lost > 0 {
-                // Tell the safety checker that unacknowledged commits may have been lost with the writes.
-plane.checker.retract_commits(plane.last_applied);
+                // Tell the safety checker that unacknowledged commits may have been lost with the
+                // writes.
+                plane.checker.retract_commits(plane.last_applied);
             }
         }
         // Drop the effects that were waiting for disk writes.

@@ -129,7 +129,8 @@ impl World {
                 let kind = EventKind::DiskSlowed { sync: *sync };
                 world.timeline.emit(sink, Site::Control(node), None, kind);
             }),
-            // A lying disk loses its latest `writes` in a crash, although it reported them as durable.
+            // A lying disk loses its latest `writes` in a crash, although it reported them as
+            // durable.
             Input::LyingDisk { node, writes } => self.with_control(node, |world, node| {
                 world
                     .control_plane
@@ -156,7 +157,7 @@ impl World {
                 world.control_plane.update_replica(node, |replica| replica.disk.full = false);
                 let kind = EventKind::DiskChanged { full: false };
                 world.timeline.emit(sink, Site::Control(node), None, kind);
-                world.on_synced(node, sink);
+                world.on_disk_synced(node, sink);
             }),
             Input::Snapshot(name) => self.with_control(name, |world, node| {
                 let control = &world.control_plane.nodes[node.index()];

@@ -32,7 +32,8 @@ impl World {
         let _ = self.try_input(input, cause, sink);
     }
 
-    /// Applies `input`, or returns the reason for refusing it. An input with a label selector is refused only if it is refused for every selected node.
+    /// Applies `input`, or returns the reason for refusing it. An input with a label selector is
+    /// refused only if it is refused for every selected node.
     pub(super) fn try_input(
         &mut self,
         input: &Input,
@@ -64,7 +65,8 @@ impl World {
             Input::Crash(_) | Input::Pause(_) | Input::Partition(_) | Input::Isolate(_)
         );
         let leader = self.control_plane.leader().filter(|_| may_affect_leader);
-        // Outages strike the control plane or the network, and injections strike messages, timers, clocks or disks. Each handler returns whether the input was its kind.
+        // Outages strike the control plane or the network, and injections strike messages, timers,
+        // clocks or disks. Each handler returns whether the input was its kind.
         if self.on_outage_input(input, sink) || self.on_injection(input, sink) {
             if let Some(leader) = leader {
                 self.record_leader_fault(leader);
@@ -292,8 +294,10 @@ impl World {
             queue_stream,
             &self.setup,
         );
-        let mut worker =
-            Worker { queue_stream, ..Worker::new(name, spec, region, queue, self.timeline.now) };
+        let mut worker = Worker {
+            queue_rng_stream: queue_stream,
+            ..Worker::new(name, spec, region, queue, self.timeline.now)
+        };
         let uses_processor_sharing = self.active_policies.discipline.shares();
         worker.host_server.set_sharing(uses_processor_sharing, self.timeline.now);
         self.workers.push(worker);
@@ -305,7 +309,8 @@ impl World {
         if let Some(plane) = &mut self.control_plane.replicated {
             plane.outboxes.push(ReportOutbox::default());
         } else {
-            // Joining emits no event, so apply the command directly to the ledger (the control plane's state) instead of going through `propose` and all its side effects.
+            // Joining emits no event, so apply the command directly to the ledger (the control
+            // plane's state) instead of going through `propose` and all its side effects.
             self.control_plane.nodes[0].ledger.apply(&Command::Join { node, boot: 1 });
             self.add_node(ReplicaId(0), node);
         }

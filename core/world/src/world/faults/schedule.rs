@@ -1,4 +1,5 @@
-//! The scheduled inputs (outside actions on a run, such as faults), and the steps of the scenario's script that could not be taken at their time, such as the restart of a node that is up.
+//! The scheduled inputs (outside actions on a run, such as faults), and the steps of the scenario's
+//! script that could not be taken at their time, such as the restart of a node that is up.
 
 use crate::world::World;
 use switchyard_scenario::{Note, Step};
@@ -37,7 +38,8 @@ impl World {
         &self.inputs.notes
     }
 
-    /// Returns all notes of the run: the given `notes` about the scenario, followed by those about skipped steps.
+    /// Returns all notes of the run: the given `notes` about the scenario, followed by those about
+    /// skipped steps.
     #[doc(hidden)]
     pub fn append_skipped_step_notes(&self, mut notes: Vec<Note>) -> Vec<Note> {
         notes.extend_from_slice(&self.inputs.notes);

@@ -1,4 +1,6 @@
-//! Selectors in inputs. An input is an action on a run, such as a crash, and a selector names several nodes at once, for example by a label. The input applies to each selected worker in the order in which they joined, and then to control nodes.
+//! Selectors in inputs. An input is an action on a run, such as a crash, and a selector names
+//! several nodes at once, for example by a label. The input applies to each selected worker in the
+//! order in which they joined, and then to control nodes.
 
 use crate::world::World;
 use crate::world::control::node::Replica;
@@ -66,7 +68,7 @@ impl World {
             || self.workers.iter().any(|worker| {
                 selector.matches(&worker.attributes.group, &worker.attributes.labels)
             })
-            || self.control_plane.selected_controls(selector, &self.setup).next().is_some();
+            || self.control_plane.selected_control_nodes(selector, &self.setup).next().is_some();
         is_known.then_some(selector)
     }
 
@@ -88,10 +90,11 @@ impl World {
     /// selector is returned as it is.
     fn selected_names(&self, text: &str, input: &Input) -> Result<Vec<String>, String> {
         let Some(selector) = self.selector(text) else { return Ok(vec![text.to_owned()]) };
-        // Control nodes are selected only for faults that apply to them in the same way as to workers.
+        // Control nodes are selected only for faults that apply to them in the same way as to
+        // workers.
         let controls = self
             .control_plane
-            .selected_controls(selector, &self.setup)
+            .selected_control_nodes(selector, &self.setup)
             .filter(|_| input.applies_to_any_node());
         let names: Vec<_> = self.selected_workers(text).chain(controls).collect();
         match (names.is_empty(), selector) {
@@ -107,7 +110,11 @@ impl World {
 }
 
 impl ControlPlane {
-    /*>>selected_control_nodes*/ fn selected_controls(&self, selector: Selector, setup: &Setup) -> impl Iterator<Item = String> {
+    fn selected_control_nodes(
+        &self,
+        selector: Selector,
+        setup: &Setup,
+    ) -> impl Iterator<Item = String> {
         let replicas = self.nodes.iter().filter_map(|node| node.replica.as_deref());
         let region = |replica: &Replica| {
             Some(setup.regions[replica.region.index()].as_str()).filter(|name| !name.is_empty())

@@ -337,7 +337,7 @@ impl ControlPlane {
         };
         if let Input::Drop(_) = input {
             // The user took the packet off the network.
-packet.drop_reason = Some(DropReason::Taken);
+            packet.drop_reason = Some(DropReason::Taken);
             return;
         }
         packet.due = Time::NEVER;

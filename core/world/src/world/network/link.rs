@@ -16,7 +16,10 @@ use switchyard_trace::trace::{DropReason, Site};
 /// Default message latency between all sites when the control plane is replicated.
 pub const DEFAULT_REPLICATED_LATENCY: Duration = switchyard_scenario::Network::REPLICATED_LATENCY;
 
-/// Maximum number of messages in flight on one directed link. Beyond it, messages that their sender repeats anyway (heartbeats, messages that await an answer, datagrams of control nodes) are dropped at once. All other messages are bounded by the number of tasks. The links of the gateway, through which tasks enter the system, hold more as long as they deliver.
+/// Maximum number of messages in flight on one directed link. Beyond it, messages that their sender
+/// repeats anyway (heartbeats, messages that await an answer, datagrams of control nodes) are
+/// dropped at once. All other messages are bounded by the number of tasks. The links of the
+/// gateway, through which tasks enter the system, hold more as long as they deliver.
 pub(in crate::world) const LINK_MESSAGES_MAX: u32 = 1_024;
 
 /// A message with its addresses and the event that led to it.

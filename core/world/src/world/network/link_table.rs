@@ -1,6 +1,8 @@
 //! A table from a sender and a receiver to the index of their link.
 //!
-//! One end of a link is a hub: the clients' gateway or a control node, or else the receiver. A hub has a row for each direction and kind of site (network endpoint), with 4 bytes for each site: 40 kB for 10,000 workers, and no key is hashed or stored.
+//! One end of a link is a hub: the clients' gateway or a control node, or else the receiver. A hub
+//! has a row for each direction and kind of site (network endpoint), with 4 bytes for each site: 40
+//! kB for 10,000 workers, and no key is hashed or stored.
 
 use switchyard_base::ids::{ClassId, NodeId, ReplicaId};
 use switchyard_trace::trace::Site;

@@ -1,4 +1,5 @@
-//! Reliable streams: the delivery of messages from one site (a client, the gateway, a control node or a worker) to another.
+//! Reliable streams: the delivery of messages from one site (a client, the gateway, a control node
+//! or a worker) to another.
 //!
 //! A lost message is retransmitted after [`RETRANSMIT_DELAY`], and later messages wait for it, as
 //! on a connection. Lost heartbeats are not retransmitted. Without latency and loss, a message is
@@ -27,7 +28,8 @@ pub const RETRANSMIT_DELAY: Duration = Duration::from_millis(200);
 /// Maximum number of consecutive random losses of one message.
 const LOSSES_MAX: u8 = 16;
 
-/// Maximum number of messages in flight on a working link to or from the gateway. The request window is its maximum number of pending commands.
+/// Maximum number of messages in flight on a working link to or from the gateway. The request
+/// window is its maximum number of pending commands.
 const GATEWAY_LINK_MESSAGES_MAX: usize = 4 * REQUEST_WINDOW;
 
 /// The delay, losses and duplication drawn for one message.
@@ -92,7 +94,8 @@ impl World {
         // message would overtake a retransmitted one. The extra microsecond prevents that.
         self.network.link(link_index).due = arrives + Duration(u64::from(!retry_delay.is_zero()));
         let due = arrival_of(soonest, arrives, drops_before_delivery);
-        // Housekeeping messages count among the `periodic_timers`, which do not keep a run going. A dead link drops every message.
+        // Housekeeping messages count among the `periodic_timers`, which do not keep a run going. A
+        // dead link drops every message.
         let is_housekeeping = body.is_heartbeat() || is_dead;
         let cause = self.timeline.emit_sent(envelope, due, sink);
         let slot = self.network.vacant_slot(link_index).fill(InFlight {
@@ -181,7 +184,9 @@ impl World {
         }
     }
 
-    /// Leaves out retransmissions over links that deliver nothing and that no later step of the scenario's script changes. The run has fewer steps and events, and the same outcome, as long as no alarm (an alerting rule with actions) and no caller heals the network.
+    /// Leaves out retransmissions over links that deliver nothing and that no later step of the
+    /// scenario's script changes. The run has fewer steps and events, and the same outcome, as long
+    /// as no alarm (an alerting rule with actions) and no caller heals the network.
     #[doc(hidden)]
     pub fn skip_futile_retransmissions(&mut self) {
         let link_changes = self

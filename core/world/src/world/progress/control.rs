@@ -48,7 +48,8 @@ impl World {
                 || replica.clock_rate != NOMINAL_CLOCK_RATE
         };
         // Primary-backup replication waits for all peers' acknowledgements instead of a majority's.
-if plane.params.waits_for_all() && !can_commit
+        if plane.params.waits_for_all()
+            && !can_commit
             && any_replica(&|replica| !replica.is_healthy())
         {
             Some(Cause::NoPrimary)
@@ -63,7 +64,7 @@ if plane.params.waits_for_all() && !can_commit
             Some(Cause::Partition)
         } else if self.stats.violation.is_some() || plane.protocol.mistake.is_some() {
             // Safety has been violated, or the protocol runs with an injected bug (`mistake`).
-Some(Cause::Unsafe)
+            Some(Cause::Unsafe)
         } else {
             (any_replica(&is_slow) || self.setup.loss >= DISRUPTIVE_LOSS_RATE)
                 .then_some(Cause::TooSlow)

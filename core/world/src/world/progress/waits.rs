@@ -101,10 +101,10 @@ impl<'a> LivenessSurvey<'a> {
             for server in worker.servers() {
                 let location = if server.is_suspended {
                     TaskLocation::Hung
-                } else if !server.has_pending_stop() && server.awaits_calls() {
+                } else if !server.has_scheduled_task_event() && server.awaits_calls() {
                     TaskLocation::BehindCalls
                 } else {
-                    TaskLocation::Server { advances: server.has_pending_stop() }
+                    TaskLocation::Server { advances: server.has_scheduled_task_event() }
                 };
                 server.find(|item| {
                     if is_assigned(&item.task) {
@@ -118,7 +118,7 @@ impl<'a> LivenessSurvey<'a> {
             .workers
             .iter()
             .flat_map(|worker| worker.servers())
-            .any(|server| server.has_pending_stop());
+            .any(|server| server.has_scheduled_task_event());
         let last_active = world
             .workers
             .iter()
@@ -244,7 +244,8 @@ impl<'a> LivenessSurvey<'a> {
         match self.locations[(id.0 - self.first_task_id) as usize] {
             _ if worker.removed => self.wait_for_commit(task, Wait::Due(Cause::NoCommit, since)),
             // Neither kind of failure detector is configured, so the failure stays undetected.
-            _ if !worker.is_healthy() && policies.detect.is_none()
+            _ if !worker.is_healthy()
+                && policies.detect.is_none()
                 && policies.detector.is_none() =>
             {
                 Wait::Blocked(Cause::Undetected, worker.last_active().max(task.arrival))

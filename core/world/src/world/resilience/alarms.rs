@@ -1,4 +1,5 @@
-//! Alerts: each rule is evaluated [`EVALUATIONS_PER_WINDOW`] times per window (`rule.over`), fires when it has held for `rule.lasting`, and then runs its scripted steps (`rule.then`).
+//! Alerts: each rule is evaluated [`EVALUATIONS_PER_WINDOW`] times per window (`rule.over`), fires
+//! when it has held for `rule.lasting`, and then runs its scripted steps (`rule.then`).
 
 use super::Resilience;
 use super::client_metrics::Counters;
@@ -98,7 +99,7 @@ impl World {
         if firing && !was_firing {
             alarm.view.fired += 1;
             let value = (value.unwrap_or(0.0) * 1e3).round() as u32;
-            let cause = self.timeline.emit_incident(
+            let cause = self.timeline.emit_resilience_event(
                 sink,
                 Site::Gateway,
                 None,
@@ -113,7 +114,7 @@ impl World {
                 )
             });
         } else if was_firing && !firing {
-            self.timeline.emit_incident(
+            self.timeline.emit_resilience_event(
                 sink,
                 Site::Gateway,
                 None,

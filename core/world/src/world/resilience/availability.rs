@@ -8,7 +8,10 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_policies::standby::markov::{AvailabilityChain, YEAR_MINUTES};
 
 impl RedundantUnits {
-    /// Returns the expected fraction of time that the service is down with `spares` spare units (machines). The Markov chain is exact. Takeovers and outages of whole failure domains are added as if they never overlapped. Spares beyond the existing ones are assumed to be in the domains of the first units.
+    /// Returns the expected fraction of time that the service is down with `spares` spare units
+    /// (machines). The Markov chain is exact. Takeovers and outages of whole failure domains are
+    /// added as if they never overlapped. Spares beyond the existing ones are assumed to be in the
+    /// domains of the first units.
     fn unavailability(&self, spares: u32) -> f64 {
         let spec = &self.spec;
         let takeover_time = self.spare.takeover.0 as f64;
@@ -42,7 +45,8 @@ impl RedundantUnits {
                 (f64::from(units_in_domain) * needed / f64::from(units)).min(1.0);
             if units_in_domain > 0 {
                 availability *= (1.0
-                    - (outage_probability * repair_time + serving_unit_hit_probability * takeover_time)
+                    - (outage_probability * repair_time
+                        + serving_unit_hit_probability * takeover_time)
                         / (domain.mttf + repair_time))
                     .max(0.0);
             }

@@ -1,5 +1,5 @@
-//! Counts the open requests that lower the success rate: the stalled ones, which cannot make progress, and the backlog of an
-//! overloaded system.
+//! Counts the open requests that lower the success rate: the stalled ones, which cannot make
+//! progress, and the backlog of an overloaded system.
 //!
 //! A healthy system always has some requests in flight, and they have not failed. An overloaded
 //! system whose clients have no timeout fails nothing either, but its queues grow without bound.
@@ -13,9 +13,11 @@ use switchyard_base::clock::Duration;
 use switchyard_base::ids::{RequestId, TaskId};
 
 impl World {
-    /// Returns the number of open outermost requests (as opposed to their downstream calls), begun after the warm-up, that count as not answered.
+    /// Returns the number of open outermost requests (as opposed to their downstream calls), begun
+    /// after the warm-up, that count as not answered.
     ///
-    /// `ended` is the number of such requests that have ended. `newly_stalled` holds, in ascending order, the stalled requests whose `is_stalled` is not yet set.
+    /// `ended` is the number of such requests that have ended. `newly_stalled` holds, in ascending
+    /// order, the stalled requests whose `is_stalled` is not yet set.
     pub(super) fn count_unserved(
         &self,
         clients: &ClientPool,
@@ -54,7 +56,8 @@ impl World {
 
     fn lacks_processor(&self, task: TaskId) -> bool {
         let Some(server) = self.assigned_server(task) else {
-            // An unassigned task waits once the ledger (the control plane's record of tasks) has it.
+            // An unassigned task waits once the ledger (the control plane's record of tasks) has
+            // it.
             return self.control_plane.ledger().get(task).is_some();
         };
         let server = &self.workers[server];

@@ -1,6 +1,11 @@
-//! Calls: the requests that an attempt (one try of a client's request, run as a task) makes to other service tiers once its own work is done.
+//! Calls: the requests that an attempt (one try of a client's request, run as a task) makes to
+//! other service tiers once its own work is done.
 //!
-//! Calls are made in stages. The calls of a stage begin together, and the next stage begins when all of them have ended, unless one failed. Normally the task has left its worker by then, and the gateway (the clients' entry point) withholds the reply. With the workload option `holds_worker`, the task stays on its processors with no work left and no timer. Each stage then begins from the worker, so a worker that is down makes no more calls.
+//! Calls are made in stages. The calls of a stage begin together, and the next stage begins when
+//! all of them have ended, unless one failed. Normally the task has left its worker by then, and
+//! the gateway (the clients' entry point) withholds the reply. With the workload option
+//! `holds_worker`, the task stays on its processors with no work left and no timer. Each stage then
+//! begins from the worker, so a worker that is down makes no more calls.
 
 use super::ClientPool;
 use super::client_groups::DrawPurpose;
@@ -78,7 +83,8 @@ impl ClientPool {
                 .iter()
                 .position(|running| running.item.task == task && running.awaits_calls())
         };
-        // A server (a queue and its processors on a worker) that is frozen sets all of its timers when it resumes.
+        // A server (a queue and its processors on a worker) that is frozen sets all of its timers
+        // when it resumes.
         if let Some((id, index)) =
             workers.find_in_servers(node, find).filter(|(id, _)| !workers[*id].is_suspended)
         {
@@ -157,7 +163,8 @@ impl World {
             (probability >= 1.0 || rng.next_f64() < probability).then_some((callee as u16, rng_key))
         };
         let calls: Vec<_> = (0..).zip(&spec.calls[usize::from(stage)]).filter_map(draw).collect();
-        // A client's guard, such as a circuit breaker, may refuse a call at once, so all are counted before the first begins.
+        // A client's guard, such as a circuit breaker, may refuse a call at once, so all are
+        // counted before the first begins.
         let count = calls.len() as u16;
         let first = clients.next_request;
         let progress =
@@ -223,8 +230,9 @@ impl World {
             );
         }
         match attempt.stage {
-            // The task has not ended, or only the control plane has recorded its end and the gateway does not know yet.
-AttemptStage::Open | AttemptStage::Recorded => {}
+            // The task has not ended, or only the control plane has recorded its end and the
+            // gateway does not know yet.
+            AttemptStage::Open | AttemptStage::Recorded => {}
             AttemptStage::Replied if has_next_stage => {
                 self.extensions
                     .expect_clients_mut()

@@ -23,7 +23,7 @@ use switchyard_base::rng::Rng;
 use switchyard_policies::guard::{Call, Gate, Permit};
 use switchyard_policies::retry::{RetryPolicy, Schedule};
 use switchyard_policies::script::retry::ScriptedRetry;
-use switchyard_scenario::{Additions, CallGraph, CallStage, Scenario};
+use switchyard_scenario::{AddedScenarioKeys, CallGraph, CallStage, Scenario};
 use switchyard_trace::trace::{AnySink, ResilienceEvent, Site};
 
 /// Minimum think time of a closed-loop client after a failure. A refusal takes no time, so without
@@ -54,7 +54,8 @@ pub(super) struct ClientSpec {
     pub calls: Vec<CallStage>,
     /// Whether a task keeps its CPU on the worker until its calls are answered.
     pub holds_worker: bool,
-    /// The sampler of a client's patience: the time after which it withdraws an attempt that has not started.
+    /// The sampler of a client's patience: the time after which it withdraws an attempt that has
+    /// not started.
     pub abandon_after: Option<Sampler>,
     /// Number of tiers upstream of this source in the call graph.
     pub depth: usize,
@@ -214,7 +215,7 @@ impl ClientPool {
             circuit.filter(|_| std::mem::replace(&mut view.circuit, circuit) != circuit)
         {
             let site = Site::Client(view.class);
-            timeline.emit_incident(
+            timeline.emit_resilience_event(
                 sink,
                 site,
                 cause,
@@ -280,7 +281,7 @@ impl World {
     pub(super) fn init_clients(
         &mut self,
         scenario: &Scenario,
-        additions: &Additions,
+        additions: &AddedScenarioKeys,
         seed: u64,
     ) -> Result<(), String> {
         let mut graph = CallGraph::new(scenario, additions).map_err(|problem| problem.message)?;
@@ -339,15 +340,16 @@ impl World {
     }
 
     fn install_clients(&mut self) {
-        self.stats.next_meter_reading =
-            self.stats.next_meter_reading.min(self.update_outages(self.timeline.now));
+        self.stats.next_usage_sample_at =
+            self.stats.next_usage_sample_at.min(self.update_outages(self.timeline.now));
         let clients = self.extensions.expect_clients_mut();
         clients.install_retry(&self.active_policies);
         clients.install_guards(&self.active_policies, &mut self.timeline);
         self.extensions.expect_resilience_mut().install_admission(&self.active_policies);
     }
 
-    /// Starts an open-loop request. If the scenario lists the task explicitly, `listed_position` holds the index of its source and its index in that source's list.
+    /// Starts an open-loop request. If the scenario lists the task explicitly, `listed_position`
+    /// holds the index of its source and its index in that source's list.
     #[inline(never)]
     pub(in crate::world) fn start_open_loop_request(
         &mut self,

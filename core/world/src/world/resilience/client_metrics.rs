@@ -148,12 +148,12 @@ impl World {
             latency: tally.latencies.summary().turnaround,
             outage: outages.seconds as f64,
             // The time since the last outage ended.
-calm: self.timeline.now.since(outages.healthy_since).as_secs_f64(),
+            calm: self.timeline.now.since(outages.healthy_since).as_secs_f64(),
             failures: tally.failures.into_iter().filter(|count| count.requests > 0).collect(),
             // Each group of clients calls one service tier.
-layers: clients.groups.iter().map(tier_metrics).collect(),
+            layers: clients.groups.iter().map(tier_metrics).collect(),
             // The view of each individual client.
-each: clients
+            each: clients
                 .groups
                 .iter()
                 .flat_map(|group| group.clients.iter().take(MAX_ITEMS_SHOWN))

@@ -103,7 +103,7 @@ impl World {
         if signal == Signal::Due {
             self.extensions.expect_resilience_mut().healing.timer = None;
             // Read the loads from the leader's dispatcher, which is also the one shown in views.
-loads.extend(
+            loads.extend(
                 self.control_plane
                     .shown_dispatcher()
                     .nodes
@@ -123,7 +123,7 @@ loads.extend(
             for remedy in cx.remedies {
                 let site =
                     self.control_plane.serving_control().map_or(Site::Gateway, Site::Control);
-                let event_seq = self.timeline.emit_incident(
+                let event_seq = self.timeline.emit_resilience_event(
                     sink,
                     site,
                     cause,
@@ -136,7 +136,7 @@ loads.extend(
     }
 
     /// Signals the outcome of `task` to the healing rules, if the task has a worker.
-/*>>signal_outcome_to_healing_rules*/     pub(super) fn signal_answer(
+    pub(super) fn signal_outcome_to_healing_rules(
         &mut self,
         task: TaskId,
         ok: bool,
@@ -144,7 +144,7 @@ loads.extend(
         sink: &mut AnySink<'_>,
     ) {
         // The ledger, the control plane's replicated state, records the task's worker.
-let Some((node, response_time)) = self
+        let Some((node, response_time)) = self
             .control_plane
             .ledger()
             .get(task)
@@ -153,13 +153,19 @@ let Some((node, response_time)) = self
         else {
             return;
         };
-        // The balancer keeps separate state for each set of candidate hosts, and knows a host by its ID in that set.
+        // The balancer keeps separate state for each set of candidate hosts, and knows a host by
+        // its ID in that set.
         let (set, candidate) =
             self.control_plane.shown_dispatcher().routed.set_and_candidate(task, node);
         let state = self.extensions.expect_resilience_mut();
         let canary = self.tasks.flags.get(&task).is_some_and(|flags| flags.canary);
         if let Some(trial) = state.healing.canary.as_mut().filter(|_| canary) {
-            trial.balancer.for_set(set).finished(self.timeline.now, candidate, task, Some(response_time));
+            trial.balancer.for_set(set).finished(
+                self.timeline.now,
+                candidate,
+                task,
+                Some(response_time),
+            );
         }
         self.signal_healers(Signal::Answer { node, ok, took: response_time, canary }, cause, sink);
     }
@@ -210,7 +216,7 @@ let Some((node, response_time)) = self
             Remedy::Drain { .. } => metrics.drains += 1,
             Remedy::Promote { .. } => metrics.promotions += 1,
             // The rule did not act, because its budget is spent.
-Remedy::Withheld { .. } => metrics.withheld += 1,
+            Remedy::Withheld { .. } => metrics.withheld += 1,
             Remedy::RollBack { .. } => {
                 metrics.rollbacks += 1;
                 *canary = None;
@@ -304,7 +310,8 @@ Remedy::Withheld { .. } => metrics.withheld += 1,
         }
     }
 
-    /// Replaces `node` with a new worker that serves the same workload sources. The old worker stays if the worker limit is reached or no name is free.
+    /// Replaces `node` with a new worker that serves the same workload sources. The old worker
+    /// stays if the worker limit is reached or no name is free.
     fn replace(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let new_node = NodeId(self.workers.len() as u16);
         let add = Input::AddNode(self.workers.replacement_spec(node, &self.setup));

@@ -110,7 +110,7 @@ impl World {
             // The worker shows signs of failure for `length`, and then crashes.
             Input::Warn(TimedCondition { node, length }) => {
                 let Ok(node) = self.workers.node_by_name(node) else { return true };
-                let cause = self.timeline.emit_incident(
+                let cause = self.timeline.emit_resilience_event(
                     sink,
                     Site::Worker(node),
                     cause,
@@ -170,7 +170,7 @@ impl World {
             self.ensure_clients();
         }
         install(self);
-        let cause = self.timeline.emit_incident(
+        let cause = self.timeline.emit_resilience_event(
             sink,
             Site::Gateway,
             cause,
@@ -185,7 +185,7 @@ impl World {
                     .units
                     .iter_mut()
                     .for_each(|units| units.spare = *policy.build());
-                self.assign_unit_roles(cause, sink);
+                self.fail_over_to_spares(cause, sink);
             }
             Input::SetHeal(_) => {
                 for node in self.workers.ids() {

@@ -1,5 +1,5 @@
-//! The internal state of guards (client-side protections such as circuit breakers), admission rules and failure detectors. Visualisations query it on
-//! demand; it is not part of a view.
+//! The internal state of guards (client-side protections such as circuit breakers), admission rules
+//! and failure detectors. Visualisations query it on demand; it is not part of a view.
 
 use super::Resilience;
 use super::client_groups::ClientGroup;
@@ -92,7 +92,7 @@ impl<'a> ClientGroupView<'a> {
             queue: world.backlog_of(self.class(), self.nodes()),
             priority,
             // A fixed value in place of the random number with which a rule sheds load.
-draw: 1.0,
+            draw: 1.0,
         };
         let (_, rule) = self.state.admission_rules.get(self.tier_depth())?.get(index)?;
         rule.gauge_reading(&arrival)

@@ -1,4 +1,5 @@
-//! Runs a membership protocol: drives its periods, carries its datagrams, and records the verdicts of the observer (the control plane's member) in the control plane's replicated state.
+//! Runs a membership protocol: drives its periods, carries its datagrams, and records the verdicts
+//! of the observer (the control plane's member) in the control plane's replicated state.
 //!
 //! Datagrams are subject to the network's latency, losses, cuts and impairments. A frozen worker
 //! loses those that reach it. The observer runs on the leader, and its membership table survives a
@@ -115,14 +116,20 @@ impl World {
         };
         step(&mut **protocol, &mut cx);
         let Context { sends, suspects: suspected_member, refutes: refuting_incarnation, .. } = cx;
-        if let Some(node) =
-            suspected_member.and_then(|member| member.checked_sub(1)).map(|index| NodeId(index as u16))
+        if let Some(node) = suspected_member
+            .and_then(|member| member.checked_sub(1))
+            .map(|index| NodeId(index as u16))
         {
             detection.count_suspicion(node, self.timeline.now);
-            self.timeline.emit_incident(sink, site, cause, ResilienceEvent::NodeSuspected { node });
+            self.timeline.emit_resilience_event(
+                sink,
+                site,
+                cause,
+                ResilienceEvent::NodeSuspected { node },
+            );
         }
         if let Some(incarnation) = refuting_incarnation {
-            self.timeline.emit_incident(
+            self.timeline.emit_resilience_event(
                 sink,
                 site,
                 cause,
@@ -217,7 +224,9 @@ impl World {
         );
     }
 
-    /// Proposes `NodeDown` or `NodeUp` for each worker on which the observer and the dispatcher (the scheduler on `control`) disagree. `NodeUp` is proposed only for a worker that is really healthy.
+    /// Proposes `NodeDown` or `NodeUp` for each worker on which the observer and the dispatcher
+    /// (the scheduler on `control`) disagree. `NodeUp` is proposed only for a worker that is really
+    /// healthy.
     fn propose_observer_verdicts(
         &mut self,
         control: ReplicaId,

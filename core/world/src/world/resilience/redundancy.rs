@@ -3,8 +3,8 @@
 //!
 //! Each unit has a Poisson clock that ticks at the failure rate of a working unit. A tick becomes a
 //! failure with a probability that depends on the unit's current role (thinning), so all kinds of
-//! standby see the same ticks. A worker that an input (a scripted or manual action) crashed or froze counts as down, and gets no
-//! repair crew.
+//! standby see the same ticks. A worker that an input (a scripted or manual action) crashed or
+//! froze counts as down, and gets no repair crew.
 
 use crate::view::AvailabilityMetrics;
 use crate::world::timeline::Timeline;
@@ -45,7 +45,8 @@ pub enum UnitState {
 #[derive(Clone)]
 pub(super) struct RedundantUnits {
     pub spec: Redundancy,
-    /// The kind of standby: whether spares also serve, their takeover time, and their `wear` (an idle spare's failure rate relative to a working unit's).
+    /// The kind of standby: whether spares also serve, their takeover time, and their `wear` (an
+    /// idle spare's failure rate relative to a working unit's).
     pub spare: Spare,
     /// The units, indexed by node.
     pub all: Vec<Unit>,
@@ -128,7 +129,7 @@ impl RedundantUnits {
             }
             _ => return,
         };
-        timeline.emit_incident(sink, Site::Gateway, cause, incident);
+        timeline.emit_resilience_event(sink, Site::Gateway, cause, incident);
     }
 }
 
@@ -257,7 +258,7 @@ impl World {
         let down = domain.down;
         let incident = ResilienceEvent::CommonFailure { units: nodes.len() as u32 };
         let cause = if down {
-            self.timeline.emit_incident(sink, Site::Gateway, None, incident)
+            self.timeline.emit_resilience_event(sink, Site::Gateway, None, incident)
         } else {
             None
         };
@@ -280,7 +281,7 @@ impl World {
 
     /// Takes failed units out of service and lets spares take over. Then notes whether the service
     /// is up.
-/*>>fail_over_to_spares*/     pub(in crate::world) fn assign_unit_roles(
+    pub(in crate::world) fn fail_over_to_spares(
         &mut self,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
@@ -357,7 +358,7 @@ impl World {
         units.metrics.failovers += 1;
         // The recovery point (RPO) is the longest span of writes that a spare lacked.
         units.metrics.rpo = units.metrics.rpo.max(lost.as_secs_f64());
-        self.timeline.emit_incident(
+        self.timeline.emit_resilience_event(
             sink,
             Site::Worker(node),
             cause,

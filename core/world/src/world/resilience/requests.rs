@@ -1,7 +1,9 @@
 //! The lifecycle of a request at its client: attempts, timeouts, retries, and the answer or the
 //! reason why there is none.
 //!
-//! Each attempt is a task of its own, and the ledger (the control plane's record of tasks) completes each task once. So a request that is retried after a timeout may be worked on twice, as it is by a server that does not remember the ids of requests.
+//! Each attempt is a task of its own, and the ledger (the control plane's record of tasks)
+//! completes each task once. So a request that is retried after a timeout may be worked on twice,
+//! as it is by a server that does not remember the ids of requests.
 
 use super::ClientPool;
 use super::calls::CallProgress;
@@ -32,9 +34,11 @@ pub(super) struct RequestSpec {
     /// service-time distribution.
     pub work: Duration,
     pub attributes: TaskAttributes,
-    /// The index of the workload source and the task's index in that source's list, if the scenario lists the task explicitly.
+    /// The index of the workload source and the task's index in that source's list, if the scenario
+    /// lists the task explicitly.
     pub listed_position: Option<(u16, u32)>,
-    /// The upstream attempt that waits for this request, if the request is a call from one service tier to another.
+    /// The upstream attempt that waits for this request, if the request is a call from one service
+    /// tier to another.
     pub parent: Option<TaskId>,
     /// Whether the client sends another request after this one and a think time.
     pub is_closed_loop: bool,
@@ -44,7 +48,8 @@ pub(super) struct RequestSpec {
 pub(super) struct Request {
     pub spec: RequestSpec,
     pub began: Time,
-    /// Whether the request has been open for a second or more and is stuck, so that it counts towards an outage.
+    /// Whether the request has been open for a second or more and is stuck, so that it counts
+    /// towards an outage.
     pub is_stalled: bool,
     deadline: Time,
     pub attempts: u32,
@@ -53,7 +58,8 @@ pub(super) struct Request {
     retrying: bool,
     /// The previous retry delay, in microseconds.
     last_delay: Option<f64>,
-    /// Timer for the next attempt, or for the end of a wait at a guard (a client-side limiter, such as a bulkhead).
+    /// Timer for the next attempt, or for the end of a wait at a guard (a client-side limiter, such
+    /// as a bulkhead).
     timer: TimerId,
     deadline_timer: TimerId,
     /// The trace event that causes the request's next step.
@@ -95,7 +101,8 @@ pub(super) enum AttemptStage {
     Open,
     /// The ledger has recorded the attempt's end.
     Recorded,
-    /// The gateway, through which clients reach the control plane, has learned of the attempt's end.
+    /// The gateway, through which clients reach the control plane, has learned of the attempt's
+    /// end.
     Replied,
 }
 
@@ -266,7 +273,7 @@ impl World {
             deadline_timer: self
                 .timeline
                 .set_timer_at(deadline, Timer::GiveUp(id, Failure::Deadline)),
-            cause: self.timeline.emit_incident(
+            cause: self.timeline.emit_resilience_event(
                 sink,
                 Site::Client(spec.class),
                 cause,
@@ -305,7 +312,7 @@ impl World {
                 let clients = self.extensions.expect_clients_mut();
                 clients.client_mut(spec.client).held_requests.insert(id);
                 if !waited {
-                    self.timeline.emit_incident(
+                    self.timeline.emit_resilience_event(
                         sink,
                         Site::Client(spec.class),
                         cause,
@@ -339,7 +346,7 @@ impl World {
         let retry = clients.client_group_mut(spec.client).retry;
         if call.retry {
             clients.count_retry(id);
-            cause = self.timeline.emit_incident(
+            cause = self.timeline.emit_resilience_event(
                 sink,
                 site,
                 cause,
@@ -383,7 +390,7 @@ impl World {
         )?;
         if late && attempt.stage == AttemptStage::Open {
             // Report the failure to the self-healing policies.
-            self.signal_answer(task, false, attempt.cause, sink);
+            self.signal_outcome_to_healing_rules(task, false, attempt.cause, sink);
         }
         if !late || self.active_policies.policies.client.is_some_and(|client| client.cancel) {
             self.send(
@@ -433,7 +440,7 @@ impl World {
         clients.client_mut(client).load.unanswered -= 1;
         if (!awaited || failure.is_some()) && !work_done.is_zero() {
             clients.stats.wasted += work_done;
-            self.timeline.emit_incident(
+            self.timeline.emit_resilience_event(
                 sink,
                 Site::Client(class),
                 cause,
@@ -460,7 +467,7 @@ impl World {
         else {
             return;
         };
-        let cause = self.timeline.emit_incident(
+        let cause = self.timeline.emit_resilience_event(
             sink,
             Site::Client(spec.class),
             cause,
@@ -540,7 +547,8 @@ impl World {
                 ResilienceEvent::RequestFailed { request: id, reason, attempts, guard }
             }
         };
-        let cause = self.timeline.emit_incident(sink, Site::Client(spec.class), cause, incident);
+        let cause =
+            self.timeline.emit_resilience_event(sink, Site::Client(spec.class), cause, incident);
         let outcome = outcome.map(|(_, work)| work).map_err(|(reason, _)| reason);
         for task in request.live_attempts {
             self.abandon(task, outcome == Err(Failure::Deadline), sink);

@@ -1,6 +1,10 @@
-//! The server's side of an attempt (one try of a client's request, which runs as a task): admission at the gateway, the choice of workers, deadlines and errors at a worker, the reply.
+//! The server's side of an attempt (one try of a client's request, which runs as a task): admission
+//! at the gateway, the choice of workers, deadlines and errors at a worker, the reply.
 //!
-//! A dropped task is marked in its `TaskFlags`, and the dispatcher rejects it the next time it handles it. So every task ends in the ledger (the control plane's replicated state), and its reply follows from that record. Flags are visible everywhere at once, whereas the messages that return a task and the reply cross the network.
+//! A dropped task is marked in its `TaskFlags`, and the dispatcher rejects it the next time it
+//! handles it. So every task ends in the ledger (the control plane's replicated state), and its
+//! reply follows from that record. Flags are visible everywhere at once, whereas the messages that
+//! return a task and the reply cross the network.
 
 use super::client_groups::DrawPurpose;
 use super::client_metrics::TrendLine;
@@ -46,7 +50,7 @@ impl World {
             return drop_seq;
         }
         let queue = self.backlog(task);
-        let drop_seq = self.timeline.emit_incident(
+        let drop_seq = self.timeline.emit_resilience_event(
             sink,
             site,
             cause,
@@ -79,7 +83,8 @@ impl World {
                 self.tally().waiting as u32
             }
             [] => {
-                // Blocked tasks wait for I/O. The shown dispatcher is that of the latest serving leader, if there is one.
+                // Blocked tasks wait for I/O. The shown dispatcher is that of the latest serving
+                // leader, if there is one.
                 let in_io = self.workers.iter().flat_map(|worker| worker.blocked()).count()
                     + self.control_plane.shown_dispatcher().blocked.len();
                 (self.tally().waiting as u32).saturating_sub(
@@ -335,7 +340,8 @@ impl World {
         self.stop_task(id, index, None, Rule::Order, ReturnReason::Dropped, cause, sink);
     }
 
-    /// Reports to the client and the self-healing rules that `worker` has completed `task`, or that the task was rejected if `worker` is `None`.
+    /// Reports to the client and the self-healing rules that `worker` has completed `task`, or that
+    /// the task was rejected if `worker` is `None`.
     pub(in crate::world) fn record_task_outcome(
         &mut self,
         task: TaskId,
@@ -370,7 +376,7 @@ impl World {
             }
         }
         if is_client_waiting && matches!(failure, None | Some(Failure::Error)) {
-            self.signal_answer(task, failure.is_none(), cause, sink);
+            self.signal_outcome_to_healing_rules(task, failure.is_none(), cause, sink);
         }
     }
 

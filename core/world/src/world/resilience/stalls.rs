@@ -43,11 +43,12 @@ impl<'a> StallAnalysis<'a> {
             let servers = (0..world.workers.len() as u16)
                 .flat_map(|node| world.workers.server_ids(NodeId(node)));
             let only_waits = |id: &ServerId| {
-                world.workers[*id].awaits_calls() && !world.workers[*id].has_pending_stop()
+                world.workers[*id].awaits_calls() && !world.workers[*id].has_scheduled_task_event()
             };
             analysis.blocked_servers = servers.filter(only_waits).collect();
         }
-        // Each round but the last releases at least one server. The shown dispatcher is the scheduler of the current leader, or of the first control node if none leads.
+        // Each round but the last releases at least one server. The shown dispatcher is the
+        // scheduler of the current leader, or of the first control node if none leads.
         loop {
             analysis.has_working_node = world
                 .control_plane
@@ -180,7 +181,8 @@ impl<'a> StallAnalysis<'a> {
 }
 
 impl World {
-    /// Returns the server to which the ledger (the control plane's task records) has assigned `task`: its container's, or else its worker's.
+    /// Returns the server to which the ledger (the control plane's task records) has assigned
+    /// `task`: its container's, or else its worker's.
     pub(super) fn assigned_server(&self, task: TaskId) -> Option<ServerId> {
         let node = self
             .control_plane

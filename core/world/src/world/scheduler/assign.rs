@@ -1,4 +1,6 @@
-//! The assignment of a task to a node by the dispatcher (the scheduler on a control node): the balancer's choice, the reservation of capacity, the order to the worker, and the release of the reservation.
+//! The assignment of a task to a node by the dispatcher (the scheduler on a control node): the
+//! balancer's choice, the reservation of capacity, the order to the worker, and the release of the
+//! reservation.
 
 use crate::ledger::{Command, Outcome};
 use crate::world::World;
@@ -30,7 +32,8 @@ impl World {
         ) else {
             return;
         };
-        // Extensions are the optional features of a run. A task that has nowhere to go is parked until it has.
+        // Extensions are the optional features of a run. A task that has nowhere to go is parked
+        // until it has.
         if self.extensions.is_active() {
             if let Some(resilience) = self.extensions.resilience() {
                 resilience.exclude_ejected_workers(self.control_plane.dispatcher_mut(control));
@@ -39,8 +42,9 @@ impl World {
                 return self.control_plane.dispatcher_mut(control).parked.push_back(task);
             }
         }
-        // A route lists the candidates (nodes or service replicas) of a task that not every node may run.
-let mut route = self.route_for(control, &item);
+        // A route lists the candidates (nodes or service replicas) of a task that not every node
+        // may run.
+        let mut route = self.route_for(control, &item);
         let dispatcher = self.control_plane.dispatcher_mut(control);
         let has_eligible = match &route {
             Some(route) => route.eligible_nodes().next().is_some(),
@@ -63,7 +67,8 @@ let mut route = self.route_for(control, &item);
         self.routes.recycle(route);
     }
 
-    /// Lets the balancer choose among the eligible nodes, reserves capacity there, and proposes the assignment to the ledger (the control plane's state machine).
+    /// Lets the balancer choose among the eligible nodes, reserves capacity there, and proposes the
+    /// assignment to the ledger (the control plane's state machine).
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn assign(
         &mut self,
@@ -83,7 +88,7 @@ let mut route = self.route_for(control, &item);
             );
         }
         // The balancer keeps separate state for each set of candidates. Set 0 is all nodes.
-let candidate_set = route.as_ref().map_or(0, |route| route.candidate_set);
+        let candidate_set = route.as_ref().map_or(0, |route| route.candidate_set);
         let request = policy_request(&self.keys, &self.tasks, &self.setup, item);
         let setup = &self.setup;
         let dispatcher = self.control_plane.dispatcher_mut(control);
@@ -202,7 +207,7 @@ let candidate_set = route.as_ref().map_or(0, |route| route.candidate_set);
         debug_assert_eq!(item.attempt, attempt, "the ledger counts attempts");
         let dispatcher = self.control_plane.dispatcher_mut(control);
         // A recall, which takes a task back from its worker, may have been waiting for this commit.
-dispatcher.needs_decision |= std::mem::take(&mut dispatcher.recall_awaits_assignment);
+        dispatcher.needs_decision |= std::mem::take(&mut dispatcher.recall_awaits_assignment);
         let item = if let Some(batch) = self.batch.get_mut() {
             batch.resume_from_checkpoint(item, &self.workers, &self.tasks, self.timeline.now)
         } else {

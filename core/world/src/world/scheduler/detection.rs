@@ -1,4 +1,5 @@
-//! Failure detection and node membership in a dispatcher (a leader's in-memory scheduling state), from heartbeats and from the ledger (the control plane's committed state).
+//! Failure detection and node membership in a dispatcher (a leader's in-memory scheduling state),
+//! from heartbeats and from the ledger (the control plane's committed state).
 //!
 //! A node that is silent for too long is declared dead: that is recorded, and its work is requeued.
 //! When it is heard from again, that is recorded too, and its stale attempts are recalled.
@@ -125,7 +126,7 @@ impl World {
         dispatcher.nodes[node.index()].up = accepts;
         dispatcher.mark_capacity_may_have_grown();
         self.services.cancel_evictions(node);
-        self.recall_orphans(control, node, cause, sink);
+        self.recall_orphaned_attempts(control, node, cause, sink);
         self.recall_containers(control, node, cause, sink);
         self.arm_liveness_timer(control, node);
     }

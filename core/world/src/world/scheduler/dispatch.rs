@@ -1,4 +1,5 @@
-//! Dispatching: the steps from the record of a task in the ledger (the control plane's replicated state) to its assignment.
+//! Dispatching: the steps from the record of a task in the ledger (the control plane's replicated
+//! state) to its assignment.
 //!
 //! Under early binding, the dispatcher assigns a task to a node as soon as the task is recorded.
 //! Under late binding, it keeps recorded tasks in one central queue and dispatches the next one
@@ -14,7 +15,8 @@ use switchyard_policies::queue::{EnqueueReason, Item};
 use switchyard_trace::trace::{AnySink, EventKind, RejectReason, RequeueReason, Site};
 
 impl World {
-    /// Handles a task whose submission was just recorded. `control` is the control node that dispatches, and `cause` the trace event that led here.
+    /// Handles a task whose submission was just recorded. `control` is the control node that
+    /// dispatches, and `cause` the trace event that led here.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn dispatch_submitted(
         &mut self,
@@ -146,7 +148,9 @@ impl World {
         }
     }
 
-    /// Runs the container orchestrator if it is due. Then dispatches as many tasks as possible under late binding, or retries the parked tasks (those for which no node was eligible) under early binding.
+    /// Runs the container orchestrator if it is due. Then dispatches as many tasks as possible
+    /// under late binding, or retries the parked tasks (those for which no node was eligible) under
+    /// early binding.
     pub(in crate::world) fn dispatch(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         if let Some(resilience) = self.extensions.resilience() {
             resilience.exclude_ejected_workers(self.control_plane.dispatcher_mut(control));

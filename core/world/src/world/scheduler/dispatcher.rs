@@ -1,6 +1,7 @@
 //! The state of a dispatcher: its policies, its central queue and its view of the nodes.
 //!
-//! A dispatcher assigns tasks to nodes. Its knowledge of a node comes only from the ledger (the control plane's replicated state) and from heartbeats.
+//! A dispatcher assigns tasks to nodes. Its knowledge of a node comes only from the ledger (the
+//! control plane's replicated state) and from heartbeats.
 
 use crate::world::clients::source::Tasks;
 use crate::world::containers::orchestrate::Orchestrator;
@@ -24,7 +25,8 @@ use switchyard_scenario::{Binding, Policies};
 
 #[derive(Clone)]
 pub(in crate::world) struct Dispatcher {
-    /// Whether tasks wait in the central queue until a node has room. Under early binding, they go to a node's own queue at once.
+    /// Whether tasks wait in the central queue until a node has room. Under early binding, they go
+    /// to a node's own queue at once.
     pub is_late_binding: bool,
     /// Maximum number of tasks in a queue.
     pub queue_limit: Option<u32>,
@@ -38,7 +40,8 @@ pub(in crate::world) struct Dispatcher {
     pub nodes: NodeTable,
     /// A lower bound on the capacity of every node.
     pub min_capacity: Resources,
-    /// The tasks that were balanced over their own set of candidates, such as a service's containers.
+    /// The tasks that were balanced over their own set of candidates, such as a service's
+    /// containers.
     pub routed: RoutedTasks,
     /// The liveness of each node, indexed by node ID.
     pub liveness: Vec<NodeLiveness>,

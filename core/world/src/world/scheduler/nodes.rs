@@ -68,7 +68,7 @@ struct EligibilityCache {
 
 impl EligibilityCache {
     #[inline]
-    /*>>update_eligibility*/ fn mark(&mut self, node: &mut NodeState) {
+    fn update_eligibility(&mut self, node: &mut NodeState) {
         node.eligible = self.rule.admits(node);
         if node.eligible {
             self.min_free = combine_resources(&self.min_free, &node.free, u32::min);
@@ -151,7 +151,7 @@ impl NodeTable {
             for node in &self.changed {
                 let node = &mut self.states[node.index()];
                 cache.eligible_count -= usize::from(node.eligible);
-                cache.mark(node);
+                cache.update_eligibility(node);
             }
             if cache.is_valid_for(&rule) {
                 return cache.eligible_count > 0;
@@ -165,7 +165,7 @@ impl NodeTable {
             present_count: 0,
         });
         for node in &mut self.states {
-            cache.mark(node);
+            cache.update_eligibility(node);
             cache.present_count += usize::from(!node.removed);
         }
         cache.eligible_count > 0

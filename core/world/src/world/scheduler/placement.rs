@@ -26,7 +26,8 @@ pub(in crate::world) fn policy_request<'a>(
     let task = tasks.get(item.task);
     Request {
         task: item.task,
-        // The task's vertex in the dependency graph, found by its position among the tasks that the scenario lists.
+        // The task's vertex in the dependency graph, found by its position among the tasks that the
+        // scenario lists.
         vertex: setup
             .graph
             .as_ref()
@@ -71,7 +72,8 @@ impl World {
                 rng: &mut dispatcher.rng.common,
                 distance: &|a, b| setup.region_latency(a, b),
                 kilometres: &|a, b| setup.kilometres(a, b),
-                // The policy records its candidates here, so that the trace can explain the decision.
+                // The policy records its candidates here, so that the trace can explain the
+                // decision.
                 why: if sink.is_enabled {
                     Some(&mut self.timeline.decisions.candidates)
                 } else {
@@ -83,7 +85,8 @@ impl World {
             {
                 dispatcher.placer.set_next_item(&waiting[0]);
             }
-            // A policy that follows kube-scheduler has a scoring profile, from which its decision can be explained.
+            // A policy that follows kube-scheduler has a scoring profile, from which its decision
+            // can be explained.
             let profile = if sink.is_enabled { dispatcher.placer.profile() } else { None };
             let Some(placement) = dispatcher.placer.place(&mut cx, &requests, &dispatcher.nodes)
             else {

@@ -23,7 +23,8 @@ use switchyard_trace::trace::{AnySink, EventKind, PolicyFamily, Rule, Site};
 #[derive(Clone)]
 pub(in crate::world) struct ActivePolicies {
     pub policies: Policies,
-    /// The policies chosen during the run, indexed by the `choice` number that the ledger (the control plane's replicated state) records.
+    /// The policies chosen during the run, indexed by the `choice` number that the ledger (the
+    /// control plane's replicated state) records.
     pub choices: Vec<PolicyChoice>,
     /// The interval between a worker's heartbeats, if workers send any.
     pub heartbeat: Option<Duration>,
@@ -72,7 +73,9 @@ impl ActivePolicies {
         self.uses_cpu_bursts = self.discipline.tracks_bursts();
     }
 
-    /// Builds the queue of a server (a worker or one of its service replicas): the active discipline, or FCFS under late binding, where tasks wait at the control plane. `stream` selects its random stream.
+    /// Builds the queue of a server (a worker or one of its service replicas): the active
+    /// discipline, or FCFS under late binding, where tasks wait at the control plane. `stream`
+    /// selects its random stream.
     pub fn build_local_queue(
         &self,
         ServerId { node, slot }: ServerId,
@@ -180,7 +183,7 @@ impl World {
         let is_sharing = self.active_policies.discipline.shares();
         self.tasks.clear_queue_state();
         let stream = self.active_policies.choices.len();
-        self.workers.iter_mut().for_each(|worker| worker.queue_stream = stream);
+        self.workers.iter_mut().for_each(|worker| worker.queue_rng_stream = stream);
         let servers: Vec<_> = (0..self.workers.len() as u16)
             .flat_map(|node| self.workers.server_ids(NodeId(node)))
             .collect();
@@ -198,7 +201,7 @@ impl World {
                 );
                 move_queue(&mut self.workers[id].queue, queue, self.timeline.now);
                 self.workers[id].clear_discipline_state();
-// Restart the timer of a feedback queue's periodic priority boost.
+                // Restart the timer of a feedback queue's periodic priority boost.
                 self.timeline
                     .event_queue
                     .cancel(std::mem::replace(&mut self.workers[id].boost_timer, TimerId::NONE));

@@ -1,4 +1,5 @@
-//! Preemption from the central queue: running tasks are recalled from their workers to free capacity for one that ranks before them.
+//! Preemption from the central queue: running tasks are recalled from their workers to free
+//! capacity for one that ranks before them.
 
 use crate::view::TaskStatus;
 use crate::world::World;
@@ -53,10 +54,18 @@ impl World {
         self.recall_all(replica_id, &victims.copied().collect::<Vec<_>>(), sink);
     }
 
-    /// Recalls all `victims` together, or none of them until all their assignments are recorded in the ledger (the control plane's record of tasks).
-    fn recall_all(&mut self, replica_id: ReplicaId, victims: &[PlacedTask], sink: &mut AnySink<'_>) {
+    /// Recalls all `victims` together, or none of them until all their assignments are recorded in
+    /// the ledger (the control plane's record of tasks).
+    fn recall_all(
+        &mut self,
+        replica_id: ReplicaId,
+        victims: &[PlacedTask],
+        sink: &mut AnySink<'_>,
+    ) {
         let node = &mut self.control_plane.nodes[replica_id.index()];
-        if !victims.iter().all(|victim| node.recallable_attempt(victim.item.task, victim.node).is_some())
+        if !victims
+            .iter()
+            .all(|victim| node.recallable_attempt(victim.item.task, victim.node).is_some())
         {
             return;
         }
@@ -68,7 +77,7 @@ impl World {
 
     /// Recalls the attempts that a node was running when it was declared dead, since those tasks
     /// have been requeued.
-/*>>recall_orphaned_attempts*/     pub(in crate::world) fn recall_orphans(
+    pub(in crate::world) fn recall_orphaned_attempts(
         &mut self,
         replica_id: ReplicaId,
         node: NodeId,
@@ -91,8 +100,11 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let body =
-            MessageBody::Recall { task, attempt, term: self.control_plane.serving_term(replica_id) };
+        let body = MessageBody::Recall {
+            task,
+            attempt,
+            term: self.control_plane.serving_term(replica_id),
+        };
         self.send(Site::Control(replica_id), Site::Worker(node), body, cause, sink);
     }
 }
@@ -172,7 +184,8 @@ impl World {
             return;
         }
         for node in self.workers.ids() {
-            let assigned_tasks = self.control_plane.nodes[replica_id.index()].ledger.assigned_to(node);
+            let assigned_tasks =
+                self.control_plane.nodes[replica_id.index()].ledger.assigned_to(node);
             let assigned_tasks = assigned_tasks.filter_map(|(task, _)| {
                 self.control_plane.nodes[replica_id.index()].queue_item(
                     task,
@@ -180,8 +193,9 @@ impl World {
                     self.timeline.now,
                 )
             });
-            let dispatched: Vec<_> =
-                assigned_tasks.map(|item| PlacedTask { item, node, since: self.timeline.now }).collect();
+            let dispatched: Vec<_> = assigned_tasks
+                .map(|item| PlacedTask { item, node, since: self.timeline.now })
+                .collect();
             self.control_plane.dispatcher_mut(replica_id).dispatched.extend(dispatched);
         }
     }

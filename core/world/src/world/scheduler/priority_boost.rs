@@ -15,7 +15,8 @@ use switchyard_base::ids::{ReplicaId, TaskId};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 impl World {
-    /// Boosts the central queue of the control node `control`. Waiting tasks are reordered at once; dispatched tasks are affected when they return to the queue.
+    /// Boosts the central queue of the control node `control`. Waiting tasks are reordered at once;
+    /// dispatched tasks are affected when they return to the queue.
     #[inline(never)]
     pub(in crate::world) fn on_boost_central(
         &mut self,
@@ -25,7 +26,8 @@ impl World {
         let node = &mut self.control_plane.nodes[control.index()];
         node.dispatcher.boost_timer = TimerId::NONE;
         // The ledger is the node's copy of the replicated state.
-        let unfinished_tasks: Vec<TaskId> = node.ledger.open_tasks().map(|(task, _)| task).collect();
+        let unfinished_tasks: Vec<TaskId> =
+            node.ledger.open_tasks().map(|(task, _)| task).collect();
         if unfinished_tasks.is_empty() {
             return;
         }

@@ -1,6 +1,10 @@
-//! Routes: the candidates for a task that not every node may run, with early binding (a task is assigned to a node on arrival).
+//! Routes: the candidates for a task that not every node may run, with early binding (a task is
+//! assigned to a node on arrival).
 //!
-//! The candidates are the replicas of the task's service, or else nodes. They are limited to those in the task's tier (the `nodes` of its workload source) that hold its shard and are large enough. The balancer receives either kind as a table of nodes. It keeps separate state for each set of candidates, since a single round-robin position would starve some.
+//! The candidates are the replicas of the task's service, or else nodes. They are limited to those
+//! in the task's tier (the `nodes` of its workload source) that hold its shard and are large
+//! enough. The balancer receives either kind as a table of nodes. It keeps separate state for each
+//! set of candidates, since a single round-robin position would starve some.
 
 use crate::world::World;
 use crate::world::clients::source::Tasks;
@@ -114,7 +118,8 @@ impl Balancers {
     }
 }
 
-/// The balancer's random streams. A task class with candidates of its own has its own, so that tiers do not disturb each other.
+/// The balancer's random streams. A task class with candidates of its own has its own, so that
+/// tiers do not disturb each other.
 #[derive(Clone)]
 pub(in crate::world) struct BalancerRngs {
     /// The shared stream, which the first class also uses.
@@ -203,7 +208,8 @@ impl World {
         item: &Item,
     ) -> Option<Box<Route>> {
         let fits_all = self.control_plane.dispatcher(control).min_capacity.fits(&item.demand);
-        // The extensions (the optional resilience and autoscaling state) hold the tiers, endpoints and shards.
+        // The extensions (the optional resilience and autoscaling state) hold the tiers, endpoints
+        // and shards.
         if fits_all && !self.extensions.is_active() {
             None
         } else {
@@ -222,7 +228,8 @@ impl World {
         let dispatcher = self.control_plane.dispatcher(control);
         let endpoints = self.extensions.task_endpoints(item.task, &self.tasks);
         let tier = self.extensions.source_workers(item.task);
-        // The nodes that hold the task's shard, according to this control node's ledger (its replicated state).
+        // The nodes that hold the task's shard, according to this control node's ledger (its
+        // replicated state).
         let holders = self.extensions.readable_replicas(
             item.task,
             &self.control_plane.nodes[control.index()].ledger,

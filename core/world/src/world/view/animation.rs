@@ -1,4 +1,5 @@
-//! Animation state: the moving parts of the simulation, read for every frame, where building a whole view (a snapshot for display) would cost more than the drawing.
+//! Animation state: the moving parts of the simulation, read for every frame, where building a
+//! whole view (a snapshot for display) would cost more than the drawing.
 
 use crate::view::{MAX_ITEMS_SHOWN, MessageView, TimerView};
 use crate::world::World;
@@ -43,7 +44,8 @@ impl World {
     pub fn current_term(&self, id: ReplicaId) -> u64 {
         let replica =
             self.control_plane.nodes.get(id.index()).and_then(|node| node.replica.as_deref());
-        let term_on_disk = replica.map_or(0, |replica| Process::stored(&replica.disk.storage).term.0);
+        let term_on_disk =
+            replica.map_or(0, |replica| Process::stored(&replica.disk.storage).term.0);
         term_on_disk.max(
             self.control_plane
                 .nodes

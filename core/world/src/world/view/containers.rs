@@ -1,4 +1,5 @@
-//! Builds the view (the snapshot for display) of services and containers, mostly from the ledger, the control plane's replicated state.
+//! Builds the view (the snapshot for display) of services and containers, mostly from the ledger,
+//! the control plane's replicated state.
 
 use crate::ledger::{ContainerRecord, Ledger};
 use crate::view::{
@@ -52,8 +53,9 @@ impl World {
                 .filter(|due| *due != Time::NEVER),
             failed_checks: hosted.map_or(0, |hosted| hosted.run.failed_checks()),
             stop: record.stop,
-            // The reasons why the container is pending, each with the number of nodes that it ruled out.
-ruled_out: match record.status {
+            // The reasons why the container is pending, each with the number of nodes that it ruled
+            // out.
+            ruled_out: match record.status {
                 ContainerStatus::Pending => {
                     orchestrator.unplaced.get(&id).cloned().unwrap_or_default()
                 }
@@ -89,7 +91,7 @@ impl Services {
                 name: service_setup.spec.name.clone(),
                 kind: service_setup.spec.kind,
                 // The service's depth in the start-up order.
-wave: service_setup.wave,
+                wave: service_setup.wave,
                 image: self.image_name(id, record.version),
                 version: record.version,
                 desired: record.replicas,
@@ -102,7 +104,7 @@ wave: service_setup.wave,
                 restarts: metrics.restarts,
                 time_to_ready: metrics.ready_at.map(Time::as_secs_f64),
                 // Whether the dependencies have been met, so that the service could start.
-opened: record.opened,
+                opened: record.opened,
                 gave_up: record.failed,
                 depends_on: service_setup.depends_on.iter().map(dependency).collect(),
             }

@@ -91,7 +91,7 @@ impl ControlPlane {
             unsynced: replica.pending_write_count(),
             disk_full: replica.disk.full,
             // The writes that the disk may falsely report as durable, then those that it now does.
-disk_lies: replica.disk.unsynced_max(),
+            disk_lies: replica.disk.unsynced_max(),
             disk_owes: replica.disk.unsynced_count(),
             disk_forgot: replica.disk.lost_writes,
             disk_corrupted: replica
@@ -104,7 +104,7 @@ disk_lies: replica.disk.unsynced_max(),
             disk_truncated: replica.disk.truncated,
             repairing: replica.repairing.is_some(),
             // The ledger is this node's copy of the scheduler's replicated state.
-sessions: node.ledger.session_count() as u32,
+            sessions: node.ledger.session_count() as u32,
             open: node.ledger.open_tasks().count() as u32,
         })
     }
@@ -215,7 +215,7 @@ fn entry_view(index: Index, entry: &switchyard_consensus::Entry<Command>) -> Ent
                     ContainerCommand::Displace { .. } => EntryKind::DisplaceContainer,
                     ContainerCommand::Stop { .. } => EntryKind::StopContainer,
                     // `Fit` matches a daemon's replica count to the eligible nodes.
-ContainerCommand::Scale { .. } | ContainerCommand::Fit { .. } => {
+                    ContainerCommand::Scale { .. } | ContainerCommand::Fit { .. } => {
                         EntryKind::ScaleService
                     }
                     ContainerCommand::Update { .. } => EntryKind::UpdateService,

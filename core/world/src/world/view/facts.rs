@@ -1,4 +1,5 @@
-//! The simulation state that predicates, such as breakpoint conditions, can query. They are evaluated after every event, so a view (a full snapshot) is built only when needed.
+//! The simulation state that predicates, such as breakpoint conditions, can query. They are
+//! evaluated after every event, so a view (a full snapshot) is built only when needed.
 
 use crate::expect::sampled_metric;
 use crate::ledger::Ledger;
@@ -19,7 +20,8 @@ impl Facts for World {
         self.timeline.next_seq.0
     }
 
-    /// Returns the number of tasks that wait at the leader's dispatcher: in the central queue, or parked because no node is eligible.
+    /// Returns the number of tasks that wait at the leader's dispatcher: in the central queue, or
+    /// parked because no node is eligible.
     fn queue(&self) -> u64 {
         (self.control_plane.shown_dispatcher().central_queue.len()
             + self.control_plane.shown_dispatcher().parked().count()) as u64
@@ -138,7 +140,7 @@ impl World {
                 self.extensions.request_latency(statistic, &self.setup, self.timeline.now)
             }
             // The probe is a client that writes to the control plane at a fixed interval.
-("probe", "latency") => self
+            ("probe", "latency") => self
                 .control_plane
                 .replicated
                 .as_ref()

@@ -1,4 +1,5 @@
-//! The log of one control node in memory and on its disk, at any index. The world's view (its snapshot for display) holds only the last entries in memory.
+//! The log of one control node in memory and on its disk, at any index. The world's view (its
+//! snapshot for display) holds only the last entries in memory.
 
 use crate::world::World;
 use crate::world::control::host::Process;
@@ -10,7 +11,8 @@ use switchyard_consensus::{Index, Outbox, Protocol as _, StartupConfig, Term};
 #[non_exhaustive]
 pub struct ReplicaLog<'a> {
     replica: &'a Replica,
-    /// The consensus process as a restart would recover it. It is present only if the node is down or has unsynced writes.
+    /// The consensus process as a restart would recover it. It is present only if the node is down
+    /// or has unsynced writes.
     restarted: Option<Process>,
 }
 
@@ -28,7 +30,7 @@ impl World {
                 storage,
             };
             let mut untraced_outbox = Outbox::without_notes();
-Process::start(boot, &mut untraced_outbox)
+            Process::start(boot, &mut untraced_outbox)
         });
         Some(ReplicaLog { replica, restarted })
     }

@@ -26,7 +26,8 @@ impl World {
         if !["easy", "conservative"].contains(&self.active_policies.policies.queue.key()) {
             return Vec::new();
         }
-        // The sort key of these disciplines is the planned start. Each control node has a dispatcher; the one shown is the leader's, if there is a leader.
+        // The sort key of these disciplines is the planned start. Each control node has a
+        // dispatcher; the one shown is the leader's, if there is a leader.
         let queue = &self.control_plane.shown_dispatcher().central_queue;
         let starts = queue
             .first(self.timeline.now, MAX_ITEMS_SHOWN)

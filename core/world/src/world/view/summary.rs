@@ -1,4 +1,5 @@
-//! Builds the view of the simulated world: a snapshot for display, as the plain data of [`crate::view`].
+//! Builds the view of the simulated world: a snapshot for display, as the plain data of
+//! [`crate::view`].
 
 use crate::stats::{CpuMeters, jain_index};
 use crate::view::{
@@ -81,7 +82,7 @@ impl World {
         /// The meters count thousandths of a processor times microseconds.
         const UNITS_PER_CPU_SECOND: f64 = 1e9;
         self.workers[worker]
-            .cpu_meters(self.timeline.now)
+            .used_and_available_cpu_time(self.timeline.now)
             .map(|units| units as f64 / UNITS_PER_CPU_SECOND)
     }
 
@@ -141,10 +142,10 @@ impl World {
     /// Records processor usage and client outages up to `now`. It must be called before any state
     /// changes at `now`.
     #[cold]
-/*>>sample_usage_and_outages*/     pub(in crate::world) fn read_meters(&mut self, now: Time) {
+    pub(in crate::world) fn sample_usage_and_outages(&mut self, now: Time) {
         let second_end = self.update_outages(now);
         self.stats.record_usage(now, &self.workers, &self.setup);
-        self.stats.next_meter_reading = self.stats.next_meter_reading.min(second_end);
+        self.stats.next_usage_sample_at = self.stats.next_usage_sample_at.min(second_end);
     }
 
     /// Returns the class and the lateness so far of each open task that has already missed its
@@ -224,7 +225,8 @@ impl World {
             .collect()
     }
 
-    /// Returns the tasks that wait at the control plane, including the parked ones, for which no node is eligible.
+    /// Returns the tasks that wait at the control plane, including the parked ones, for which no
+    /// node is eligible.
     fn central_view(&self) -> QueueView {
         let mut view = self.queue_view(&*self.control_plane.shown_dispatcher().central_queue);
         let parked = self

@@ -39,7 +39,8 @@ pub(in crate::world) struct Agent {
 #[derive(Clone, Debug)]
 pub(in crate::world) struct HostedContainer {
     pub id: ContainerId,
-    /// The number of the container's placement, which distinguishes a new order to run it from a repeated one.
+    /// The number of the container's placement, which distinguishes a new order to run it from a
+    /// repeated one.
     pub attempt: u32,
     pub service: ServiceId,
     pub replica: u16,
@@ -135,7 +136,8 @@ impl World {
             let demand = self.setup.service_demand(hosted.service);
             let now = self.timeline.now;
             let worker = &mut self.workers[node];
-            // Containers reserve their requests from the host server, which holds the worker's whole capacity and runs its plain tasks.
+            // Containers reserve their requests from the host server, which holds the worker's
+            // whole capacity and runs its plain tasks.
             if !worker.host_server.free.fits(&demand) {
                 return true;
             }

@@ -14,7 +14,8 @@ use switchyard_policies::queue::{EnqueueReason, Item};
 use switchyard_trace::trace::{AnySink, ExitReason};
 
 impl World {
-    /// Puts a task into the queue of a server: the worker's own (`host_server`, slot 0) or a container's.
+    /// Puts a task into the queue of a server: the worker's own (`host_server`, slot 0) or a
+    /// container's.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn enqueue_local(
         &mut self,
@@ -23,7 +24,7 @@ impl World {
         reason: EnqueueReason,
     ) {
         // Some queue disciplines need to know where the task's current CPU burst ends.
-self.active_policies.pass_burst_to_discipline(&mut item, &self.tasks, &self.setup);
+        self.active_policies.pass_burst_to_discipline(&mut item, &self.tasks, &self.setup);
         let lacks_capacity =
             id.slot == 0 && self.workers[id.node].lacks_capacity(&item, &self.setup);
         self.workers[id.node].must_recheck_fit |= lacks_capacity;
@@ -34,7 +35,7 @@ self.active_policies.pass_burst_to_discipline(&mut item, &self.tasks, &self.setu
     #[inline(never)]
     pub(in crate::world) fn recheck_fit(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
         self.workers[node].must_recheck_fit = false;
-        self.return_refused(node, sink);
+        self.return_refused_requests(node, sink);
         let worker = &self.workers[node];
         let fits = |item: &Item| worker.fits_beside_containers(&item.demand, &self.setup);
         // Under processor sharing, a container may take the last free CPU from running tasks.
@@ -57,13 +58,16 @@ self.active_policies.pass_burst_to_discipline(&mut item, &self.tasks, &self.setu
 }
 
 impl Worker {
-    /// Returns whether the containers that the worker's agent hosts leave too little capacity for `item`. That happens if a container was placed while the order to run the task was in flight.
+    /// Returns whether the containers that the worker's agent hosts leave too little capacity for
+    /// `item`. That happens if a container was placed while the order to run the task was in
+    /// flight.
     #[inline]
     pub fn lacks_capacity(&self, item: &Item, setup: &Setup) -> bool {
         !self.agent.hosted.is_empty() && !self.fits_beside_containers(&item.demand, setup)
     }
 
-    /// Returns whether `demand` fits on the worker once its other tasks, and the containers that were told to stop (`ExitReason::Told`), have ended.
+    /// Returns whether `demand` fits on the worker once its other tasks, and the containers that
+    /// were told to stop (`ExitReason::Told`), have ended.
     #[inline(never)]
     pub fn fits_beside_containers(&self, demand: &Resources, setup: &Setup) -> bool {
         let mut available = self.host_server.capacity;

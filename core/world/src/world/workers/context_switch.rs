@@ -26,12 +26,12 @@ pub(in crate::world) struct ContextSwitch {
 impl Server {
     /// Returns the index of the context switch to the task `item`, if one is in progress.
     #[inline]
-/*>>context_switch_index*/     pub fn switch_index(&self, item: &Item) -> Option<usize> {
+    pub fn context_switch_index(&self, item: &Item) -> Option<usize> {
         self.switches.iter().position(|switch| switch.to == (item.task, item.attempt))
     }
 
-/*>>take_context_switch*/     pub(super) fn take_switch(&mut self, item: &Item) -> Option<ContextSwitch> {
-        let index = self.switch_index(item)?;
+    pub(super) fn take_context_switch(&mut self, item: &Item) -> Option<ContextSwitch> {
+        let index = self.context_switch_index(item)?;
         self.switching_cpu -= item.demand.cpu;
         Some(self.switches.swap_remove(index))
     }
@@ -48,7 +48,8 @@ impl World {
         let server = &mut self.workers[id];
         server.accrue_busy_time(self.timeline.now);
         let RunningTask { item, slice, .. } = server.remove_running(index, self.timeline.now);
-        let Some(ContextSwitch { reason, candidates, cause, .. }) = server.take_switch(&item)
+        let Some(ContextSwitch { reason, candidates, cause, .. }) =
+            server.take_context_switch(&item)
         else {
             return;
         };

@@ -1,4 +1,6 @@
-//! Interruptions of a worker's servers: a crash, a pause, or a change of speed or queue discipline. A server is a queue with its processors. A worker has a host server for plain tasks, and one for each replica (a container that serves requests).
+//! Interruptions of a worker's servers: a crash, a pause, or a change of speed or queue discipline.
+//! A server is a queue with its processors. A worker has a host server for plain tasks, and one for
+//! each replica (a container that serves requests).
 
 use crate::world::World;
 use crate::world::scheduler::policies::ActivePolicies;
@@ -22,7 +24,7 @@ impl World {
         if self.batch.is_some() {
             self.roll_back_batch_tasks(node, sink);
         }
-        self.workers[node].queue_stream = self.active_policies.choices.len();
+        self.workers[node].queue_rng_stream = self.active_policies.choices.len();
         let tasks: usize =
             self.workers.server_ids(node).map(|id| self.discard_server_tasks(id)).sum();
         let worker = &mut self.workers[node];

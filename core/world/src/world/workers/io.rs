@@ -1,8 +1,14 @@
 //! I/O: a running task leaves its processor for a while, and then waits for one again.
 //!
-//! Under early binding (a queue on each worker), the task returns to its worker's queue. Under late binding (one central queue), the worker sends it back at once, as at the end of a time slice, so that another task can use the processor; the dispatcher puts it into the central queue when the I/O is done. Meanwhile the task holds no resources on the worker. The duration of an I/O does not depend on what happens to the worker.
+//! Under early binding (a queue on each worker), the task returns to its worker's queue. Under late
+//! binding (one central queue), the worker sends it back at once, as at the end of a time slice, so
+//! that another task can use the processor; the dispatcher puts it into the central queue when the
+//! I/O is done. Meanwhile the task holds no resources on the worker. The duration of an I/O does
+//! not depend on what happens to the worker.
 //!
-//! An I/O burst may name a device, which the whole cluster shares. A device serves requests in FIFO order, so a burst's end is known when it is requested, and time in the device's queue counts as I/O. A request is never cancelled.
+//! An I/O burst may name a device, which the whole cluster shares. A device serves requests in FIFO
+//! order, so a burst's end is known when it is requested, and time in the device's queue counts as
+//! I/O. A request is never cancelled.
 
 use crate::world::clients::source::{Task, Tasks};
 use crate::world::network::message::ReturnReason;
@@ -82,7 +88,8 @@ fn split(bursts: &[IoBurst], done: Duration) -> (&[IoBurst], &[IoBurst]) {
 }
 
 impl World {
-    /// Takes the running task at `index` of the server `id` (a queue with its processors) off its processor and begins its next I/O.
+    /// Takes the running task at `index` of the server `id` (a queue with its processors) off its
+    /// processor and begins its next I/O.
     pub(in crate::world) fn block_on_io(
         &mut self,
         id: ServerId,

@@ -43,13 +43,13 @@ pub(in crate::world) struct SharingState {
 /// task at once.
 type RunKey = (TaskId, u32);
 
-/*>>run_key*/ fn key(running: &RunningTask) -> RunKey {
+fn run_key(running: &RunningTask) -> RunKey {
     (running.item.task, running.item.attempt)
 }
 
 /// Returns the value of [`SharingState::served`] at which a task ends or blocks for I/O.
 fn stop_point(running: &RunningTask) -> u128 {
-    running.service_goal.saturating_sub(to_fixed_point(running.left_at_io))
+    running.service_goal.saturating_sub(to_fixed_point(running.work_left_at_next_io))
 }
 
 /// Converts `work` to the unit of [`SharingState::served`].
@@ -73,7 +73,7 @@ impl Server {
 
     /// Returns whether the server is not suspended and has a task whose end, stop or I/O completion
     /// is scheduled.
-/*>>has_scheduled_task_event*/     pub fn has_pending_stop(&self) -> bool {
+    pub fn has_scheduled_task_event(&self) -> bool {
         let shared = self.processor_share.iter().map(|share| share.timer);
         let mut timers = self.running.iter().map(|running| running.timer).chain(shared);
         !self.is_suspended
@@ -142,13 +142,13 @@ impl Server {
         // Clamp, because the goal of a task that is still fetching its input exceeds its remaining
         // work.
         Duration(left.div_ceil(1 << FRACTION_BITS) as u64)
-            .clamp(running.left_at_io, running.item.left.get())
+            .clamp(running.work_left_at_next_io, running.item.left.get())
     }
 
     /// Brings [`SharingState::served`] up to `now`. Call it before anything changes the rate of
     /// service.
     #[inline]
-/*>>accrue_shared_service*/     pub fn update_served(&mut self, now: Time) {
+    pub fn accrue_shared_service(&mut self, now: Time) {
         if let Some(share) = &self.processor_share {
             let served = self.served(share, now);
             if let Some(share) = &mut self.processor_share {
@@ -174,8 +174,8 @@ impl Server {
             .zip(self.running.last().filter(|running| running.is_sharing()))
         {
             share.load += u64::from(running.item.demand.cpu);
-            share.stops.insert((stop_point(running), key(running)));
-            share.positions.insert(key(running), self.running.len() - 1);
+            share.stops.insert((stop_point(running), run_key(running)));
+            share.positions.insert(run_key(running), self.running.len() - 1);
         }
     }
 
@@ -190,7 +190,7 @@ impl Server {
         self.processor_share
             .as_ref()
             .and_then(shared)
-            .or_else(|| self.running.iter().position(|running| is_due(key(running))))
+            .or_else(|| self.running.iter().position(|running| is_due(run_key(running))))
     }
 
     /// Removes and returns the running task at `index`.
@@ -206,18 +206,18 @@ impl Server {
     /// Removes a task under processor sharing, and credits any service beyond its goal to the
     /// remaining tasks.
     fn remove_shared(&mut self, index: usize, now: Time) -> RunningTask {
-        self.update_served(now);
+        self.accrue_shared_service(now);
         let (numerator, denominator) = self.speed_ratio();
         let running = self.running.swap_remove(index);
         if let Some(share) = &mut self.processor_share {
             share.load -= u64::from(running.item.demand.cpu);
-            share.stops.remove(&(stop_point(&running), key(&running)));
-            share.positions.remove(&key(&running));
+            share.stops.remove(&(stop_point(&running), run_key(&running)));
+            share.positions.remove(&run_key(&running));
             share.positions.extend(
                 self.running
                     .get(index)
                     .filter(|running| running.is_sharing())
-                    .map(|moved| (key(moved), index)),
+                    .map(|moved| (run_key(moved), index)),
             );
         }
         let (new_numerator, new_denominator) = self.speed_ratio();

@@ -1,4 +1,5 @@
-//! Replicas: the servers (queues with processors) of containers, and their shares of a worker's processors. Slot 0 of a worker is its own server, `host_server`, and the replicas follow.
+//! Replicas: the servers (queues with processors) of containers, and their shares of a worker's
+//! processors. Slot 0 of a worker is its own server, `host_server`, and the replicas follow.
 //!
 //! A replica gets the CPU that its running requests demand, up to its limit. If the worker has less
 //! than its replicas demand, they share it in proportion to their CPU requests (weighted max-min
@@ -20,7 +21,9 @@ use switchyard_base::ids::{ContainerId, NodeId, ServiceId, TaskId};
 use switchyard_base::order::sort_by_key;
 use switchyard_trace::trace::AnySink;
 
-/// Minimum time between a worker's refusals of requests that found no container. A dispatcher that has not learned of a container's end sends the requests again, and on a network without latency time would never pass.
+/// Minimum time between a worker's refusals of requests that found no container. A dispatcher that
+/// has not learned of a container's end sends the requests again, and on a network without latency
+/// time would never pass.
 const REFUSAL_GAP: Duration = Duration::from_millis(1);
 
 #[derive(Clone)]
@@ -90,13 +93,13 @@ impl World {
             self.active_policies.build_local_queue(
                 id,
                 worker.boot_count,
-                worker.queue_stream,
+                worker.queue_rng_stream,
                 &self.setup,
             ),
             self.timeline.now,
         );
         let is_processor_sharing = self.active_policies.discipline.shares();
-server.set_sharing(is_processor_sharing, self.timeline.now);
+        server.set_sharing(is_processor_sharing, self.timeline.now);
         server.is_suspended = hosted.run.hung;
         let state = if hosted.run.hung { ServingState::Hung } else { ServingState::Serving };
         let [busy, cpu] = [Gauge::default(); 2];
@@ -123,7 +126,7 @@ server.set_sharing(is_processor_sharing, self.timeline.now);
     }
 
     /// Returns the requests that found no container to the dispatcher.
-    /*>>return_refused_requests*/ pub(super) fn return_refused(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
+    pub(super) fn return_refused_requests(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
         let worker = &mut self.workers[node];
         if worker.refused_requests.is_empty() {
             return;

@@ -1,4 +1,5 @@
-//! A worker's reports (of task outcomes and container states) to a replicated control plane, and their retransmission. Orders are the control plane's commands to the worker.
+//! A worker's reports (of task outcomes and container states) to a replicated control plane, and
+//! their retransmission. Orders are the control plane's commands to the worker.
 //!
 //! A worker remembers the highest term that it has seen, and refuses orders of earlier terms, which
 //! come from a deposed leader. It keeps each report until a leader acknowledges it, and repeats it
@@ -140,7 +141,8 @@ impl ReportOutbox {
     }
 }
 
-/// Returns the task and the attempt number of a `Report` (the task finished) or `Returned` (the task was handed back unfinished) message.
+/// Returns the task and the attempt number of a `Report` (the task finished) or `Returned` (the
+/// task was handed back unfinished) message.
 fn attempt_of(body: &MessageBody) -> Option<(TaskId, u32)> {
     match *body {
         MessageBody::Report { task, attempt, .. } | MessageBody::Returned { task, attempt, .. } => {
@@ -200,7 +202,8 @@ impl World {
                 }
             }
             if !std::mem::replace(&mut outbox.has_timer, true) {
-                // A lane of the event queue is a fast path for timers that are added nearly in order.
+                // A lane of the event queue is a fast path for timers that are added nearly in
+                // order.
                 self.timeline.event_queue.push_to_lane(
                     Lane::Retransmission,
                     self.timeline.now + TIMEOUT,
@@ -363,7 +366,8 @@ impl World {
                 outbox.results.retain(|result| (result.task, result.attempt) != (task, attempt));
                 false
             }
-            // `Welcome` acknowledges the `Hello` that a worker sends when it starts. `boot` counts its starts.
+            // `Welcome` acknowledges the `Hello` that a worker sends when it starts. `boot` counts
+            // its starts.
             MessageBody::Welcome { boot } => {
                 outbox.on_acknowledged(from);
                 outbox.remove_settled(

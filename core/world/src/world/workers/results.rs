@@ -39,7 +39,8 @@ impl World {
         }
     }
 
-    /// Reports the results on the disk of a worker that is starting. `cause` is the trace event that led here.
+    /// Reports the results on the disk of a worker that is starting. `cause` is the trace event
+    /// that led here.
     #[inline(never)]
     pub(in crate::world) fn report_stored_results(
         &mut self,
@@ -74,7 +75,8 @@ impl World {
 }
 
 impl ControlPlane {
-    /// Returns the results on the disk of worker `node`. The simulation keeps them in the worker's outbox of unacknowledged reports.
+    /// Returns the results on the disk of worker `node`. The simulation keeps them in the worker's
+    /// outbox of unacknowledged reports.
     pub fn stored_results(&self, node: NodeId) -> &[StoredResult] {
         self.replicated.as_ref().map_or(&[], |plane| &plane.outboxes[node.index()].results)
     }

@@ -1,4 +1,6 @@
-//! Running tasks on a server: which start, for how long, and what happens when they stop. A server is a queue with processors. A worker has its own (`host_server`), and one for each container that serves requests (`replicas`).
+//! Running tasks on a server: which start, for how long, and what happens when they stop. A server
+//! is a queue with processors. A worker has its own (`host_server`), and one for each container
+//! that serves requests (`replicas`).
 //!
 //! A running task has one timer, set to its end, its next I/O or the end of its time slice,
 //! whichever comes first. Any change to its rate of progress (its worker freezes or slows down, or
@@ -52,12 +54,13 @@ impl World {
                 return;
             }
             let needs_cluster_state = server.queue.watches();
-if needs_cluster_state {
+            if needs_cluster_state {
                 server.pass_state_to_queue(id.node, now);
             }
             let Some(&head) = server.queue.peek(now) else { return };
             if server.has_capacity(&head.demand) {
-                // `Rule::Order` means that the worker follows an order of the control plane rather than its own queue policy. `among` is the number of candidates.
+                // `Rule::Order` means that the worker follows an order of the control plane rather
+                // than its own queue policy. `among` is the number of candidates.
                 let mut decision = DecisionReason { rule: Rule::Order, among: 1 };
                 if sink.is_enabled && !self.active_policies.is_late_binding() {
                     server.queue.record_candidates(
@@ -181,7 +184,8 @@ if needs_cluster_state {
             self.dependencies.time_to_fetch(item.task, node, &self.tasks, &self.setup)
         };
         let mut work_left_at_io = Duration::ZERO;
-        // `stats.flow` tracks the numbers of waiting and running tasks, and `item.left` is the task's remaining work.
+        // `stats.flow` tracks the numbers of waiting and running tasks, and `item.left` is the
+        // task's remaining work.
         if let Some(task) = self.tasks.get_mut(item.task) {
             task.begin_run(&mut self.stats.flow, now);
             work_left_at_io =
@@ -206,11 +210,12 @@ if needs_cluster_state {
             );
         }
         let server = &mut self.workers[id];
-        // Under processor sharing, the task is done when the server's cumulative service reaches this.
+        // Under processor sharing, the task is done when the server's cumulative service reaches
+        // this.
         let service_goal = server.served_target(item.left.get() + input_fetch_time, now);
         let index = server.running.len();
         server.add_running(RunningTask {
-            left_at_io: work_left_at_io,
+            work_left_at_next_io: work_left_at_io,
             service_goal,
             start_event,
             ..RunningTask::new(item, slice, now, now + input_fetch_time)
@@ -240,7 +245,7 @@ if needs_cluster_state {
         };
         let server = &self.workers[id];
         let running = &server.running[index];
-        if server.switch_index(&running.item).is_some() {
+        if server.context_switch_index(&running.item).is_some() {
             return self.end_context_switch(id, index, sink);
         }
         match server.remaining_work(running, now) {
@@ -255,11 +260,11 @@ if needs_cluster_state {
             }
             Duration::ZERO => {
                 // A task may have to keep its processors until its calls to other services return.
-if !(self.extensions.has_resilience() && self.hold_for_calls(id, index, sink)) {
+                if !(self.extensions.has_resilience() && self.hold_for_calls(id, index, sink)) {
                     self.finish_running_task(id, index, sink);
                 }
             }
-            left if left == running.left_at_io => self.block_on_io(id, index, sink),
+            left if left == running.work_left_at_next_io => self.block_on_io(id, index, sink),
             _ => self.on_slice_end(id, index, sink),
         }
     }
@@ -276,7 +281,7 @@ if !(self.extensions.has_resilience() && self.hold_for_calls(id, index, sink)) {
             !server.queue.is_empty()
         };
         // Some disciplines requeue the task even if it is alone.
-if has_waiting_tasks
+        if has_waiting_tasks
             || self.workers.discipline_of(id, &self.active_policies).requeues_alone()
             || is_late_binding && self.network.has_latency()
         {
@@ -435,7 +440,7 @@ if has_waiting_tasks
         let queue = self.active_policies.build_local_queue(
             id,
             worker.boot_count + 1,
-            worker.queue_stream,
+            worker.queue_rng_stream,
             &self.setup,
         );
         let server = &mut self.workers[id];
@@ -474,8 +479,8 @@ impl Workers {
         if server.processor_share.is_some() && running.is_sharing() {
             return self.arm_sharing_timer(id, timeline);
         }
-        let time_to_stop =
-            server.time_for_work(running.item.left.get().saturating_sub(running.left_at_io));
+        let time_to_stop = server
+            .time_for_work(running.item.left.get().saturating_sub(running.work_left_at_next_io));
         // An I/O at the end of a slice also ends the slice, so it is ordered against simultaneous
         // arrivals in the same way.
         let slice_rank = |default_rank| {
@@ -486,11 +491,11 @@ impl Workers {
             }
         };
         let (time, rank) = match running.slice {
-            _ if server.switch_index(&running.item).is_some() => {
+            _ if server.context_switch_index(&running.item).is_some() => {
                 (Duration::ZERO, EventRank::Completion)
             }
             Some(slice) if slice < time_to_stop => (slice, slice_rank(EventRank::Slice)),
-            Some(_) if !running.left_at_io.is_zero() => {
+            Some(_) if !running.work_left_at_next_io.is_zero() => {
                 (time_to_stop, slice_rank(EventRank::Completion))
             }
             _ => (time_to_stop, EventRank::Completion),
@@ -525,7 +530,7 @@ impl Workers {
         let running = server.remove_running(index, now);
         server.free.release(&server.effective_demand(&item.demand));
         timeline.event_queue.cancel(running.timer);
-        if server.take_switch(&item).is_none() {
+        if server.take_context_switch(&item).is_none() {
             tasks.end_run(item.task, flow, timeline.now);
         }
         self.arm_sharing_timer(id, timeline);

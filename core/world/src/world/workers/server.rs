@@ -19,7 +19,8 @@ pub(in crate::world) const FULL_SPEED: u64 = 1_000_000;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(in crate::world) struct ServerId {
     pub node: NodeId,
-    /// Index of the server on its worker: 0 for the worker's own server, then those of its containers (service replicas).
+    /// Index of the server on its worker: 0 for the worker's own server, then those of its
+    /// containers (service replicas).
     pub slot: u16,
 }
 
@@ -64,7 +65,8 @@ pub(in crate::world) struct Server {
 /// A task that runs.
 #[derive(Clone, Debug)]
 pub(in crate::world) struct RunningTask {
-    /// The task's queue item. Its `left` (true remaining work) and `remaining` (predicted remaining work) are as of `since`, and its `queued` is the time at which it was scheduled.
+    /// The task's queue item. Its `left` (true remaining work) and `remaining` (predicted remaining
+    /// work) are as of `since`, and its `queued` is the time at which it was scheduled.
     pub item: Item,
     /// The time from which the task's work is not yet accounted for. It is in the future during a
     /// context switch or an input fetch.
@@ -72,7 +74,7 @@ pub(in crate::world) struct RunningTask {
     /// The remaining time slice as of `since`.
     pub slice: Option<Duration>,
     /// The work that will remain at the task's next I/O, or zero if it runs to its end.
-/*>>work_left_at_next_io*/     pub left_at_io: Duration,
+    pub work_left_at_next_io: Duration,
     /// The cumulative service per task at which this task is done, under processor sharing.
     pub service_goal: u128,
     pub timer: TimerId,
@@ -89,7 +91,7 @@ impl RunningTask {
             item,
             since,
             slice,
-            left_at_io: Duration::ZERO,
+            work_left_at_next_io: Duration::ZERO,
             service_goal: 0,
             timer: TimerId::NONE,
             start_event: None,
@@ -143,7 +145,7 @@ impl Server {
     /// Accumulates the busy time up to `now`. Call it before the CPU usage changes.
     #[inline]
     pub fn accrue_busy_time(&mut self, now: Time) {
-        self.update_served(now);
+        self.accrue_shared_service(now);
         if self.cpu_in_use() + self.cpu_beyond_requests > 0 {
             self.busy = self.busy_time_until(now);
         }
@@ -172,7 +174,7 @@ impl Server {
                 .left
                 .get()
                 .saturating_sub(self.work_done(running, now))
-                .max(running.left_at_io),
+                .max(running.work_left_at_next_io),
         }
     }
 
@@ -228,7 +230,7 @@ impl Server {
 
     /// Accounts for what every running task has done, before the speed changes or the server stops.
     pub fn account_progress(&mut self, now: Time) {
-        self.update_served(now);
+        self.accrue_shared_service(now);
         for index in 0..self.running.len() {
             let item = self.current_item(&self.running[index], now);
             let running = &mut self.running[index];
@@ -279,7 +281,8 @@ impl Server {
     pub fn clear_discipline_state(&mut self) {
         let running = self.running.iter_mut().map(|running| &mut running.item);
         for item in running.chain(self.blocked.iter_mut().map(|blocked| &mut blocked.item)) {
-            // `mark` is the discipline's private value for the task, and `unspent` the rest of its time slice.
+            // `mark` is the discipline's private value for the task, and `unspent` the rest of its
+            // time slice.
             item.mark = 0;
             item.unspent = Duration::ZERO;
         }

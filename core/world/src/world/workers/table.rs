@@ -1,4 +1,5 @@
-//! The table of all workers: their lookup by ID and by name, and those that must decide what to run.
+//! The table of all workers: their lookup by ID and by name, and those that must decide what to
+//! run.
 
 use crate::stats::CpuMeters;
 use crate::world::network::link::Network;
@@ -11,7 +12,8 @@ use switchyard_base::ids::{NodeId, TaskId};
 use switchyard_text::localise;
 use switchyard_trace::trace::Site;
 
-/// All workers that a run has had, including the removed ones. A [`NodeId`] indexes a worker, and a [`ServerId`] one of its servers (a queue with the processors that serve it).
+/// All workers that a run has had, including the removed ones. A [`NodeId`] indexes a worker, and a
+/// [`ServerId`] one of its servers (a queue with the processors that serve it).
 #[derive(Clone, Default)]
 pub(in crate::world) struct Workers {
     by_id: Vec<Worker>,
@@ -87,7 +89,8 @@ impl Workers {
         }
     }
 
-    /// Returns the servers of `node`. Slot 0 is the host server, for tasks outside containers. The others are its `replicas`, the containers that serve requests.
+    /// Returns the servers of `node`. Slot 0 is the host server, for tasks outside containers. The
+    /// others are its `replicas`, the containers that serve requests.
     pub fn server_ids(&self, node: NodeId) -> impl Iterator<Item = ServerId> + use<> {
         (0..=self[node].replicas.len() as u16).map(move |slot| ServerId { node, slot })
     }
@@ -106,7 +109,7 @@ impl Workers {
     /// change before then.
     pub fn meters(&self, at: Time) -> CpuMeters {
         let add = |sum: CpuMeters, worker: &Worker| {
-            let [used, available] = worker.cpu_meters(at);
+            let [used, available] = worker.used_and_available_cpu_time(at);
             CpuMeters { used: sum.used + used, owned: sum.owned + available }
         };
         self.iter().fold(CpuMeters::default(), add)

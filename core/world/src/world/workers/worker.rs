@@ -1,11 +1,14 @@
-//! Workers: the machines on which containers and servers (task queues with their processors) run, and their handling of messages from the control plane.
+//! Workers: the machines on which containers and servers (task queues with their processors) run,
+//! and their handling of messages from the control plane.
 //!
 //! Under early binding, tasks wait at the worker in the scenario's queue discipline. Under late
 //! binding, a worker is only assigned tasks that fit, and any that cannot start at once (because
 //! one message overtook another) wait in FCFS order. The time slice then comes from the central
 //! discipline, and an expired or recalled task goes back to the dispatcher.
 //!
-//! A worker knows nothing of the ledger, the control plane's record of all tasks. Each task carries an attempt number, which the worker repeats in its report. The ledger decides whether that attempt is still current.
+//! A worker knows nothing of the ledger, the control plane's record of all tasks. Each task carries
+//! an attempt number, which the worker repeats in its report. The ledger decides whether that
+//! attempt is still current.
 
 use crate::world::network::link::Envelope;
 use crate::world::network::message::{MessageBody, ReturnReason};
@@ -58,7 +61,7 @@ pub(in crate::world) struct Worker {
     /// Identifier of the queues' random streams: the number of policy choices when the worker's own
     /// queue was created. A replica's queue is created later, with its first request, and must not
     /// depend on the choices since.
-/*>>queue_rng_stream*/     pub queue_stream: usize,
+    pub queue_rng_stream: usize,
     pub paused: bool,
     pub removed: bool,
     /// Messages that arrived while the worker was frozen.
@@ -134,7 +137,7 @@ impl Worker {
             nominal_speed: speed,
             speed,
             up: true,
-            queue_stream: 0,
+            queue_rng_stream: 0,
             boot_count: 1,
             paused: false,
             removed: false,
@@ -176,13 +179,13 @@ impl Worker {
 
     /// Returns the mean fraction of processors in use over the worker's lifetime until `now`.
     pub fn utilisation(&self, now: Time) -> f64 {
-        let [busy, available] = self.cpu_meters(now);
+        let [busy, available] = self.used_and_available_cpu_time(now);
         if available > 0 { busy as f64 / available as f64 } else { 0.0 }
     }
 
     /// Returns the used and the available processor time until `at`, in thousandths of a processor
     /// times microseconds.
-    /*>>used_and_available_cpu_time*/ pub fn cpu_meters(&self, at: Time) -> [u128; 2] {
+    pub fn used_and_available_cpu_time(&self, at: Time) -> [u128; 2] {
         let lifetime = self.left_at.map_or(at, |left| left.min(at)).since(self.joined_at).0;
         [
             self.host_server.busy_time_until(at),
@@ -283,7 +286,8 @@ impl World {
             self.start_task(id, item, DecisionReason { rule: Rule::Order, among: 1 }, cause, sink);
             return;
         }
-        // A request to a service runs in one of its containers. Runs with such services count as elastic.
+        // A request to a service runs in one of its containers. Runs with such services count as
+        // elastic.
         if self.extensions.is_elastic() && self.extensions.is_request(item.task, &self.tasks) {
             let Some(replica) = self.replica_for(node, item.task) else {
                 self.workers[node].refused_requests.push(*item);

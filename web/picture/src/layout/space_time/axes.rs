@@ -1,4 +1,5 @@
-//! The axes of the space-time diagram: the order of lanes (one row per participant), and the visible time range.
+//! The axes of the space-time diagram: the order of lanes (one row per participant), and the
+//! visible time range.
 
 use crate::frame::Frame;
 use std::collections::BTreeMap;
@@ -115,7 +116,8 @@ impl ParticipantRows {
         let view = &frame.view;
         let mut rows = Self::default();
         // Each task class has its own client.
-        if !view.classes.is_empty() { let clients = view.classes.iter().map(|class| Site::Client(class.id));
+        if !view.classes.is_empty() {
+            let clients = view.classes.iter().map(|class| Site::Client(class.id));
             rows.add(Participant::Clients, clients);
         }
         if !view.workers.is_empty() || !view.classes.is_empty() {

@@ -41,7 +41,8 @@ impl TaskClasses {
     }
 }
 
-/// Returns the intervals of all rows. They cover one extra window length on each side of `window`, because time advances before they are recomputed.
+/// Returns the intervals of all rows. They cover one extra window length on each side of `window`,
+/// because time advances before they are recomputed.
 pub fn intervals(frame: &Frame, rows: &ParticipantRows, window: Window) -> Vec<Interval> {
     let session = frame.session();
     let from = Time(window.from.0.saturating_sub(window.span.0));

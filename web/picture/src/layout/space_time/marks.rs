@@ -1,4 +1,5 @@
-//! The contents of the space-time diagram in a time range: messages between lanes, and events on each lane. A lane, or row, is the horizontal time line of one participant, such as a node.
+//! The contents of the space-time diagram in a time range: messages between lanes, and events on
+//! each lane. A lane, or row, is the horizontal time line of one participant, such as a node.
 
 use super::axes::{ParticipantRows, Window};
 use switchyard::clock::Time;
@@ -183,7 +184,7 @@ mod tests {
     use switchyard::builtin;
     use switchyard::clock::Duration;
 
-    /*>>diagram_contents*/ fn read_marks(
+    fn diagram_contents(
         key: &str,
         from: u64,
         span: u64,
@@ -203,7 +204,7 @@ mod tests {
 
     #[test]
     fn every_message_is_one_line_and_every_other_event_one_dot() {
-        let (contents, player) = read_marks("playground", 8_000_000, 1_000_000, 12_000_000);
+        let (contents, player) = diagram_contents("playground", 8_000_000, 1_000_000, 12_000_000);
         let session = player.session().borrow();
         let sent: Vec<_> = contents.lines.iter().map(|line| line.sent).collect();
         assert_eq!(sent.iter().collect::<BTreeSet<_>>().len(), sent.len());
@@ -237,20 +238,20 @@ mod tests {
 
     #[test]
     fn in_flight_messages_end_when_due_and_lost_ones_are_marked() {
-        let (contents, _) = read_marks("playground", 5_000_000, 1_000_000, 5_500_000);
+        let (contents, _) = diagram_contents("playground", 5_000_000, 1_000_000, 5_500_000);
         assert!(
             contents.lines.iter().any(|line| line.end.is_none() && line.times.1 > Time(5_500_000))
         );
         assert!(
             contents.lines.iter().all(|line| line.end.is_some() || line.times.1 > Time(5_500_000))
         );
-        let (contents, _) = read_marks("partition", 6_000_000, 2_000_000, 9_000_000);
+        let (contents, _) = diagram_contents("partition", 6_000_000, 2_000_000, 9_000_000);
         assert!(contents.lines.iter().any(|line| line.lost));
     }
 
     #[test]
     fn overfull_window_shows_the_latest_events() {
-        let (contents, _) = read_marks("playground", 0, 60_000_000, 40_000_000);
+        let (contents, _) = diagram_contents("playground", 0, 60_000_000, 40_000_000);
         assert!(contents.is_truncated);
         assert!(contents.dots.len() as u64 <= EVENTS_MAX);
         assert!(!contents.dots.is_empty());

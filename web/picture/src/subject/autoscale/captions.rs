@@ -23,7 +23,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let session = frame.session();
     let model = AutoscaleModel::new(frame, &session, lang);
     let has_run_ended = frame.view.over;
-if has_run_ended {
+    if has_run_ended {
         return final_caption(&model);
     }
     let candidates = [
@@ -170,7 +170,7 @@ fn no_capacity_caption(model: &AutoscaleModel) -> Option<StageCaption> {
 fn node_event_caption(model: &AutoscaleModel) -> Option<StageCaption> {
     let frame = model.frame;
     let trace = model.frame.trace();
-let next_event = frame.view.next;
+    let next_event = frame.view.next;
     let recent = || {
         trace
             .until(next_event)
@@ -254,8 +254,11 @@ fn failure_caption(model: &AutoscaleModel) -> Option<StageCaption> {
     if let Some(hung) =
         containers().find(|it| it.status == ContainerStatus::Ready && it.failed_checks > 0)
     {
-        let summary =
-            fill_text(model, Text::AutoscaleHealthChecksFailed, &[&shorten(&hung.name), &hung.failed_checks]);
+        let summary = fill_text(
+            model,
+            Text::AutoscaleHealthChecksFailed,
+            &[&shorten(&hung.name), &hung.failed_checks],
+        );
         return Some(StageCaption { text: summary, detail: steady_text(model) });
     }
     let (failed, due) = containers()

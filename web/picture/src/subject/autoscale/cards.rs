@@ -119,7 +119,11 @@ fn pool_cards(model: &AutoscaleModel, elastic: &ElasticView) -> Vec<Card> {
         },
         Card {
             note: next.unwrap_or_default(),
-            ..Card::new(lang.translate(Text::AutoscaleOrderedTitle), provisioning.len(), Colour::Text)
+            ..Card::new(
+                lang.translate(Text::AutoscaleOrderedTitle),
+                provisioning.len(),
+                Colour::Text,
+            )
         },
     ]
 }
@@ -253,7 +257,9 @@ pub fn deviation_reason(
     let (recommended, basis) = decision.recommended();
     let spec = scaler.spec;
     Some(match (decision.limit(), basis) {
-        (Some(ScaleLimit::Window), _) => lang.translate(Text::AutoscaleHeldByStabilisation).to_owned(),
+        (Some(ScaleLimit::Window), _) => {
+            lang.translate(Text::AutoscaleHeldByStabilisation).to_owned()
+        }
         (Some(ScaleLimit::Policy), _) => lang.translate(Text::AutoscaleHeldByStepLimit).to_owned(),
         (Some(ScaleLimit::Bounds), _) => lang.translate_with(
             Text::AutoscaleByBounds,
@@ -472,8 +478,9 @@ fn draw_formula(
                 TextStyle::new(15.0, Colour::MutedText),
                 &[sign],
             );
-            let style = TextStyle::new(if inner.width < 380.0 { 11.0 } else { 12.0 }, Colour::MutedText)
-                .centred();
+            let style =
+                TextStyle::new(if inner.width < 380.0 { 11.0 } else { 12.0 }, Colour::MutedText)
+                    .centred();
             draw_label(
                 svg,
                 (cell.middle().0, inner.y + 0.86 * inner.height),

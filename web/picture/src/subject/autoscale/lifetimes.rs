@@ -15,7 +15,7 @@ use switchyard::view::ContainerStatus;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 /// The maximum number of recent events that are read.
-/*>>RECENT_EVENTS_MAX*/ const LOOK_BACK: u64 = 50_000;
+const RECENT_EVENTS_MAX: u64 = 50_000;
 /// The maximum number of rows in the chart.
 const LANES_MAX: usize = 32;
 const INTERVALS_MAX: usize = 300;
@@ -58,7 +58,7 @@ impl Lifetimes {
         let view = &model.frame.view;
         let trace = model.frame.trace();
         let mut lifetimes = Self::default();
-        let first = Seq(view.next.0.saturating_sub(LOOK_BACK).max(trace.first_seq().0));
+        let first = Seq(view.next.0.saturating_sub(RECENT_EVENTS_MAX).max(trace.first_seq().0));
         lifetimes.from = trace
             .get(first)
             .filter(|_| first.0 > 0)

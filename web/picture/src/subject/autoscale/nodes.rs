@@ -149,8 +149,10 @@ fn groups<'a>(model: &AutoscaleModel<'a>) -> Vec<Group<'a>> {
         let pool = &model.scenario.pools()[pool];
         let progress =
             1.0 - due.since(model.frame.view.now).0 as f64 / pool.startup.0.max(1) as f64;
-        let countdown =
-            Some((progress, lang.translate_with(Text::AutoscaleTimeRemaining, &[&model.countdown(due)])));
+        let countdown = Some((
+            progress,
+            lang.translate_with(Text::AutoscaleTimeRemaining, &[&model.countdown(due)]),
+        ));
         groups.push(Group {
             countdown,
             ..empty_group(
@@ -176,7 +178,8 @@ fn node_note_and_style(
         (_, Some(RetirementReason::SpotNotice)) => Text::AutoscaleSpotNotice,
         _ if node.cordoned || retiring.is_some() => Text::AutoscaleDraining,
         _ => {
-            // Prices are shown only in runs that have `elastic`, the state of autoscaling and billing.
+            // Prices are shown only in runs that have `elastic`, the state of autoscaling and
+            // billing.
             let price = model.elastic.map(|_| model.format_hourly(node.price));
             return (
                 price.unwrap_or_default(),

@@ -54,7 +54,7 @@ pub fn draw_latency_summary(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
 fn latency_labels(canvas: &Canvas) -> [String; 2] {
     let stat = canvas.frame.view.metrics.all.turnaround;
     [(Text::BalanceMean, stat.mean), (Text::BalanceTail, stat.p99)]
-        .map(|(text, it)| canvas.fill(text, &[&format_seconds(it)]))
+        .map(|(text, it)| canvas.translate_with(text, &[&format_seconds(it)]))
 }
 
 /// Draws a title, and a note at the right if it fits. Returns the area below.
@@ -72,7 +72,8 @@ pub fn draw_title_row(
     area.split_top(20.0, 0.0).1
 }
 
-/// Draws the histogram of the latencies so far, and the outline of the baseline (the run before the user changed a parameter), if any. The first bar includes all shorter latencies.
+/// Draws the histogram of the latencies so far, and the outline of the baseline (the run before the
+/// user changed a parameter), if any. The first bar includes all shorter latencies.
 pub fn draw_latency_histogram(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let metrics = &canvas.frame.view.metrics;
     let text = if canvas.frame.baseline.is_some() {
@@ -80,12 +81,13 @@ pub fn draw_latency_histogram(svg: &mut SvgBuilder, canvas: &Canvas, area: Area)
     } else {
         Text::BalanceLatencyNote
     };
-    let note = canvas.fill(text, &[&metrics.all.tasks.to_string()]);
+    let note = canvas.translate_with(text, &[&metrics.all.tasks.to_string()]);
     let area =
         draw_title_row(svg, area, name_style(), canvas.translate(Text::BalanceLatency), &note);
     let bars = &metrics.series.latency.bars;
     let bucket = |seconds: f64| 2.0 * libm::log2((seconds * 1e6).max(1.0));
-    let (Some(&(first_upper_bound, _)), Some(&(last_upper_bound, _))) = (bars.first(), bars.last()) else {
+    let (Some(&(first_upper_bound, _)), Some(&(last_upper_bound, _))) = (bars.first(), bars.last())
+    else {
         return draw_label(
             svg,
             (area.x, area.y + 16.0),
@@ -96,10 +98,15 @@ pub fn draw_latency_histogram(svg: &mut SvgBuilder, canvas: &Canvas, area: Area)
     };
     let baseline =
         canvas.frame.baseline.as_ref().map_or(&[][..], |it| &it.view.metrics.series.latency.bars);
-    let end_bucket =
-        bucket(baseline.last().map_or(last_upper_bound, |&(upper_bound, _)| upper_bound.max(last_upper_bound))).round() + 1.0;
-    let first_bucket =
-        (bucket(first_upper_bound).round() - 1.0).clamp(end_bucket - BARS_MAX, end_bucket - BARS_MIN);
+    let end_bucket = bucket(
+        baseline
+            .last()
+            .map_or(last_upper_bound, |&(upper_bound, _)| upper_bound.max(last_upper_bound)),
+    )
+    .round()
+        + 1.0;
+    let first_bucket = (bucket(first_upper_bound).round() - 1.0)
+        .clamp(end_bucket - BARS_MAX, end_bucket - BARS_MIN);
     // Use fractions rather than counts, because the baseline run is complete and the current one
     // may not be.
     let [shares, baseline] = [bars, baseline].map(|bars: &[_]| {
@@ -177,7 +184,8 @@ pub fn draw_latency_histogram(svg: &mut SvgBuilder, canvas: &Canvas, area: Area)
     }
 }
 
-/// Draws the balancer's recent picks of a worker or, under late binding, the history of the central queue.
+/// Draws the balancer's recent picks of a worker or, under late binding, the history of the central
+/// queue.
 pub fn draw_decision_history(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
@@ -219,7 +227,11 @@ pub fn draw_decision_history(
     } else if recent.count(is_highlighted) == 0 {
         ""
     } else {
-        canvas.translate(if is_canary_run { Text::BalanceCanaryLegend } else { Text::BalanceMovedTaskLegend })
+        canvas.translate(if is_canary_run {
+            Text::BalanceCanaryLegend
+        } else {
+            Text::BalanceMovedTaskLegend
+        })
     };
     let area = draw_title_row(svg, area, heading_style(), canvas.translate(title), note);
     let rows: Vec<_> = recent.picks.iter().map(row_of).collect();
@@ -275,7 +287,7 @@ fn draw_history_rows(
                 area.right(),
                 y + 4.0,
                 style.right_aligned(),
-                &canvas.fill(Text::BalancePercent, &[&format_percent(share)]),
+                &canvas.translate_with(Text::BalancePercent, &[&format_percent(share)]),
             );
         }
     }

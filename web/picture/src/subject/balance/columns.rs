@@ -101,7 +101,8 @@ pub fn draw(
     source: Option<(f64, f64)>,
 ) {
     let frame = canvas.frame;
-    // A pick is one decision of the balancer. `labels` has the score of each worker that it considered, the winner first.
+    // A pick is one decision of the balancer. `labels` has the score of each worker that it
+    // considered, the winner first.
     let pick = recent.shown_pick(canvas.frame);
     let labels =
         pick.map_or(Vec::new(), |pick| PickExplanation::new(frame, canvas.lang, pick).labels);
@@ -184,7 +185,7 @@ fn draw_omitted_count(svg: &mut SvgBuilder, canvas: &Canvas, area: Area, drawn: 
     if present <= drawn {
         return area;
     }
-    let text = canvas.fill(Text::PictureOmittedCount, &[&(present - drawn).to_string()]);
+    let text = canvas.translate_with(Text::PictureOmittedCount, &[&(present - drawn).to_string()]);
     svg.text(area.right(), area.bottom() - 3.0, small_style().right_aligned(), &text);
     Area { height: area.height - LINE_HEIGHT, ..area }
 }
@@ -326,7 +327,8 @@ fn notes(canvas: &Canvas, worker: &WorkerView) -> Vec<(Colour, [String; 2])> {
     if let Some(share) = errors.filter(|share| *share > 0.0).map(format_percent) {
         notes.push((
             Colour::Bad,
-            [Text::BalanceErrors, Text::BalancePercent].map(|text| canvas.fill(text, &[&share])),
+            [Text::BalanceErrors, Text::BalancePercent]
+                .map(|text| canvas.translate_with(text, &[&share])),
         ));
     }
     if worker.health == Health::Slow
@@ -334,12 +336,15 @@ fn notes(canvas: &Canvas, worker: &WorkerView) -> Vec<(Colour, [String; 2])> {
     {
         let speed = format_trimmed(worker.speed, 2) + "×";
         let colour = if worker.health == Health::Slow { Colour::Bad } else { Colour::MutedText };
-        notes.push((colour, [canvas.fill(Text::BalanceSpeed, &[&speed]), speed]));
+        notes.push((colour, [canvas.translate_with(Text::BalanceSpeed, &[&speed]), speed]));
     }
     if view.workers.iter().any(|other| other.weight != worker.weight) {
         notes.push((
             Colour::MutedText,
-            [canvas.fill(Text::BalanceWeight, &[&worker.weight.to_string()]), String::new()],
+            [
+                canvas.translate_with(Text::BalanceWeight, &[&worker.weight.to_string()]),
+                String::new(),
+            ],
         ));
     }
     notes

@@ -42,7 +42,12 @@ pub fn draw(
     let y = balancer_box.middle().1;
     if is_late_binding {
         draw_central_queue(svg, canvas, recent, left_area);
-        draw_straight_arrow(svg, (left_area.right(), y), (balancer_box.x - 2.0, y), Colour::StrongLine);
+        draw_straight_arrow(
+            svg,
+            (left_area.right(), y),
+            (balancer_box.x - 2.0, y),
+            Colour::StrongLine,
+        );
     } else {
         let max_width = left_area.width + 18.0;
         let style = TextStyle::new(box_height / 3.4 + 1.0, Colour::Text).bold();
@@ -68,7 +73,10 @@ pub fn draw(
         let texts = if comparison.is_empty() {
             [format!("{} → {chosen}", frame.task_name(pick.task)), format!("→ {chosen}")]
         } else {
-            [canvas.fill(Text::BalanceReasonAndChoice, &[&comparison, &chosen]), comparison]
+            [
+                canvas.translate_with(Text::BalanceReasonAndChoice, &[&comparison, &chosen]),
+                comparison,
+            ]
         };
         let styles = [22.0, 17.0, 13.0].map(|size| TextStyle::new(size, Colour::Accent).bold());
         let mut candidates = texts.iter().flat_map(|text| styles.map(|style| (style, text)));
@@ -81,7 +89,8 @@ pub fn draw(
     ((balancer_box.middle().0, balancer_box.bottom()), rest)
 }
 
-/// Draws the balancer's box with the name of the current policy, or of the canary policy (one being tried on a share of the tasks) if that made the decision shown.
+/// Draws the balancer's box with the name of the current policy, or of the canary policy (one being
+/// tried on a share of the tasks) if that made the decision shown.
 fn draw_balancer(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: Area) {
     let current_key = canvas.frame.view.balance_policy.key;
     let decided =
@@ -89,9 +98,8 @@ fn draw_balancer(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, ar
     let canary =
         decided.filter(|entry| entry.key != current_key && super::charts::has_canary(canvas.frame));
     let rule = match canary {
-        Some(entry) => {
-            canvas.fill(Text::BalanceCanary, &[policy_name::<Balance>(canvas.lang, entry)])
-        }
+        Some(entry) => canvas
+            .translate_with(Text::BalanceCanary, &[policy_name::<Balance>(canvas.lang, entry)]),
         None => balancer_name(canvas.lang, current_key).to_owned(),
     };
     svg.rect(area, 10.0, Style::fill(Colour::Panel).with_outline(Colour::StrongLine, 1.0));
@@ -119,7 +127,7 @@ fn draw_balancer(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, ar
 /// Draws the central queue, with its front next to the balancer.
 fn draw_central_queue(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: Area) {
     let queue = &canvas.frame.view.central;
-    let title = canvas.fill(Text::BalanceCentral, &[&queue.length.to_string()]);
+    let title = canvas.translate_with(Text::BalanceCentral, &[&queue.length.to_string()]);
     let arrivals =
         format!("{} {}", canvas.translate(Text::Arrivals), format_rate(recent.arrival_rate));
     keyed_group(svg, "central", (area.x, area.y), |svg| {

@@ -1,4 +1,6 @@
-//! The knob (adjustable setting) of the load balancing picture: a parameter of a self-healing rule, the number of choices or workers, early or late binding (a queue per worker, or a central one), or else the balancer.
+//! The knob (adjustable setting) of the load balancing picture: a parameter of a self-healing rule,
+//! the number of choices or workers, early or late binding (a queue per worker, or a central one),
+//! or else the balancer.
 
 use super::reason::balancer_name;
 use crate::numbers::format_trimmed;
@@ -19,7 +21,7 @@ pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
             } else if scenario.nodes.iter().any(|node| node.region.is_some()) {
                 &["geo", "priority_failover", "locality_weighted", "least_connections"]
             } else if scenario.nodes.iter().any(|node| node.weight != 1) {
-                &WEIGHTED
+                &WEIGHTED_BALANCER_PRESETS
             } else {
                 &["random", "round_robin", "least_connections", "peak_ewma", "greedy"]
             };
@@ -27,7 +29,7 @@ pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         })
 }
 
-/*>>WEIGHTED_BALANCER_PRESETS*/ const WEIGHTED: [&str; 5] = [
+const WEIGHTED_BALANCER_PRESETS: [&str; 5] = [
     "random",
     "weighted_random",
     "lvs_weighted_round_robin",
@@ -56,7 +58,8 @@ pub fn balancer_param_knob(
     Some(Knob::numeric(label, value_of(policy, param)?, presets, choice))
 }
 
-/// Returns the numeric parameter `param` of a policy of any family `F`, such as balancers or healing rules.
+/// Returns the numeric parameter `param` of a policy of any family `F`, such as balancers or
+/// healing rules.
 fn value_of<F: Family>(policy: &Policy<F>, param: &str) -> Option<f64> {
     match policy.values().0.get(policy.entry().params.iter().position(|it| it.key == param)?)? {
         Value::Integer(value) => Some(*value as f64),

@@ -128,7 +128,8 @@ impl<'a> RegionMap<'a> {
                             2.0,
                         )
                     }));
-                    let share = canvas.fill(Text::BalancePercent, &[&format_percent(share)]);
+                    let share =
+                        canvas.translate_with(Text::BalancePercent, &[&format_percent(share)]);
                     let lines = [share]
                         .into_iter()
                         .chain(latency)
@@ -198,17 +199,24 @@ impl<'a> RegionMap<'a> {
                 if local_share > 0.0 { Text::BalanceLocalShare } else { Text::BalanceClients };
             lines.push((
                 TextStyle::new(11.0, region.colour()).bold(),
-                canvas.fill(text, &[&format_percent(local_share)]),
+                canvas.translate_with(text, &[&format_percent(local_share)]),
             ));
         }
         if !region.workers.is_empty() {
             let style = TextStyle::new(
                 11.0,
-                if available_workers < region.workers.len() { Colour::Bad } else { Colour::MutedText },
+                if available_workers < region.workers.len() {
+                    Colour::Bad
+                } else {
+                    Colour::MutedText
+                },
             );
             lines.push((
                 style,
-                canvas.fill(Text::BalanceWorkersUp, &[&available_workers.to_string(), &region.workers.len().to_string()]),
+                canvas.translate_with(
+                    Text::BalanceWorkersUp,
+                    &[&available_workers.to_string(), &region.workers.len().to_string()],
+                ),
             ));
         }
         lines
@@ -254,7 +262,10 @@ impl<'a> RegionMap<'a> {
         let angles = (0..self.regions.len()).map(|index| TAU * (first + index as f64 / count));
         angles
             .map(|angle| {
-                (x + area.width * 0.34 * libm::cos(angle), y + area.height * 0.32 * libm::sin(angle))
+                (
+                    x + area.width * 0.34 * libm::cos(angle),
+                    y + area.height * 0.32 * libm::sin(angle),
+                )
             })
             .collect()
     }

@@ -47,9 +47,11 @@ impl PickExplanation {
             return compared;
         }
         match key {
-            _ if frame.view.binding == Binding::Late => {
-                simple_reason(Text::BalanceRoutedFreeCapacity, lang.translate(Text::BalanceFree), "")
-            }
+            _ if frame.view.binding == Binding::Late => simple_reason(
+                Text::BalanceRoutedFreeCapacity,
+                lang.translate(Text::BalanceFree),
+                "",
+            ),
             "round_robin" => {
                 simple_reason(Text::BalanceRoutedTurn, lang.translate(Text::BalanceTurn), "")
             }
@@ -88,15 +90,18 @@ pub fn balancer_name(lang: Lang, key: &str) -> &'static str {
 /// other balancer.
 pub fn bandit_arm_names(frame: &Frame, lang: Lang) -> Vec<&'static str> {
     let active_balancer = &frame.view.balance_policy;
-    let params =
-        Balance::TABLE.iter().filter(|entry| entry.key == active_balancer.key).flat_map(|entry| entry.params);
-    let chosen =
-        params.zip(&active_balancer.params).filter_map(|(param, (_, value))| match (&param.kind, value) {
+    let params = Balance::TABLE
+        .iter()
+        .filter(|entry| entry.key == active_balancer.key)
+        .flat_map(|entry| entry.params);
+    let chosen = params.zip(&active_balancer.params).filter_map(|(param, (_, value))| {
+        match (&param.kind, value) {
             (ParamKind::Choice { options, .. }, Value::Choice(index)) => {
                 BalancePolicy::new(options.get(*index)?)
             }
             _ => None,
-        });
+        }
+    });
     chosen.map(|policy| policy_name::<Balance>(lang, policy.entry())).collect()
 }
 

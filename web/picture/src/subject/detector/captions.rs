@@ -72,7 +72,8 @@ fn final_caption(
     StageCaption { text: summary, detail }
 }
 
-/// Returns the opinions of the monitor and the other live workers about the worker on which the picture focuses.
+/// Returns the opinions of the monitor and the other live workers about the worker on which the
+/// picture focuses.
 fn opinions(frame: &Frame, model: &DetectorModel) -> Vec<MemberView> {
     let world = recent_events::world_of(frame);
     let others = frame
@@ -93,7 +94,8 @@ fn opinions(frame: &Frame, model: &DetectorModel) -> Vec<MemberView> {
 fn opinion_summary(frame: &Frame, lang: Lang, model: &DetectorModel) -> String {
     let name = truncate_name(&model.focused_worker.name);
     let opinions = opinions(frame, model);
-    let count = |status| opinions.iter().filter(|opinion| opinion.status() == status).count().to_string();
+    let count =
+        |status| opinions.iter().filter(|opinion| opinion.status() == status).count().to_string();
     let total = opinions.len().to_string();
     // `Confirm` is SWIM's status for a member that is confirmed dead.
     let dead = count(Status::Confirm);
@@ -147,8 +149,10 @@ fn detector_caption(
     let recent_from = model.periods_before(now, 2);
     let is_recent = |at: Time| at >= recent_from && fault.is_none_or(|fault| at > fault.from);
     // A verdict is an interval in which the detector considers a worker dead.
-    if let Some(false_alarm) =
-        model.verdicts.last().filter(|verdict| verdict.failed_at.is_none() && is_recent(verdict.from))
+    if let Some(false_alarm) = model
+        .death_verdicts
+        .last()
+        .filter(|verdict| verdict.failed_at.is_none() && is_recent(verdict.from))
     {
         let values = [
             truncate_name(&frame.node_name(false_alarm.node)),
@@ -224,7 +228,10 @@ fn service_caption(frame: &Frame, lang: Lang, metrics: &AvailabilityMetrics) -> 
     };
     let is_notable = |event: &&Event| match &event.kind {
         EventKind::Resilience(resilience_event) => {
-            matches!(**resilience_event, ResilienceEvent::TookOver { .. } | ResilienceEvent::OutageEnded { .. })
+            matches!(
+                **resilience_event,
+                ResilienceEvent::TookOver { .. } | ResilienceEvent::OutageEnded { .. }
+            )
         }
         kind => matches!(kind, EventKind::NodeCrashed { .. } | EventKind::NodeRestarted { .. }),
     };
@@ -265,7 +272,10 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
             opinion_summary(frame, lang, &model),
         ]);
         sentences.extend(model.drawn_workers.iter().map(|worker| {
-            describe_state(&worker.name, StateStyle::of_verdict(is_down(worker), worker.suspected).label)
+            describe_state(
+                &worker.name,
+                StateStyle::of_verdict(is_down(worker), worker.suspected).label,
+            )
         }));
     }
     sentences

@@ -18,7 +18,8 @@ use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle, 
 type Point = (f64, f64);
 
 struct Circle<'a> {
-    /// The inputs for drawing, including `frame`, the snapshot of the run. `Canvas::fill` fills in a translated text's placeholders.
+    /// The inputs for drawing, including `frame`, the snapshot of the run. `Canvas::translate_with`
+    /// fills in a translated text's placeholders.
     canvas: &'a Canvas<'a>,
     model: &'a DetectorModel<'a>,
     /// The radius of a member's disc.
@@ -75,7 +76,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: 
             (area.x, area.y + 11.0),
             small_style(),
             70.0,
-            &canvas.fill(Text::PictureOmittedCount, &[&omitted.to_string()]),
+            &canvas.translate_with(Text::PictureOmittedCount, &[&omitted.to_string()]),
         );
     }
 }
@@ -127,13 +128,20 @@ impl Circle<'_> {
                 [from.0, from.1, to.0, to.1],
                 if is_down(worker) { style.dash("2 5") } else { style },
             );
-            svg.arrowhead(from, to, if is_down(worker) { Colour::Line } else { Colour::StrongLine });
+            svg.arrowhead(
+                from,
+                to,
+                if is_down(worker) { Colour::Line } else { Colour::StrongLine },
+            );
         }
         for message in messages.iter().rev().take(200) {
             let [from, to] = self.segment([message.from, message.to]);
             if message.is_periodic() && now < message.sent + self.model.period {
-                let colour =
-                    if method == DetectionMethod::Gossip { Colour::Accent } else { Colour::StrongLine };
+                let colour = if method == DetectionMethod::Gossip {
+                    Colour::Accent
+                } else {
+                    Colour::StrongLine
+                };
                 svg.line(
                     [from.0, from.1, to.0, to.1],
                     Style::line(colour, 1.5).opacity(if method == DetectionMethod::Gossip {
@@ -188,9 +196,10 @@ impl Circle<'_> {
         };
         let second = if is_small { Text::DetectorStepAskShort } else { Text::DetectorStepAsk };
         for (step, text) in [first, second, Text::DetectorStepIndirect].into_iter().enumerate() {
-            let text = self
-                .canvas
-                .fill(text, &[&Font::bold(12.0).truncate(&self.model.focused_worker.name, 50.0)]);
+            let text = self.canvas.translate_with(
+                text,
+                &[&Font::bold(12.0).truncate(&self.model.focused_worker.name, 50.0)],
+            );
             let colour = if step == 0 && is_unanswered { Colour::Bad } else { Colour::Accent };
             let text_style = TextStyle::new(12.0, colour).bold();
             let segments =
@@ -257,18 +266,19 @@ impl Circle<'_> {
             );
         }
         let id = member.map(|worker| worker.id);
-        // The label shows what this member believes about the worker that the picture focuses on. SWIM's `Confirm` means confirmed dead.
+        // The label shows what this member believes about the worker that the picture focuses on.
+        // SWIM's `Confirm` means confirmed dead.
         let opinion = world.membership_opinion(id, focus.id).filter(|_| id != Some(focus.id))?;
         let (short_label, state_style) =
             match (opinion.counter(), StateStyle::from_status(opinion.status(), self.model.method))
             {
                 (Some(count), state_style) if opinion.status() != Status::Confirm => (
-                    canvas.fill(Text::DetectorHeartbeatCounter, &[&count.to_string()]),
+                    canvas.translate_with(Text::DetectorHeartbeatCounter, &[&count.to_string()]),
                     if opinion.timeout_fraction() < 0.4 { ALIVE } else { state_style },
                 ),
                 (_, state_style) => (canvas.translate(state_style.label).to_owned(), state_style),
             };
-        let long_label = canvas.fill(
+        let long_label = canvas.translate_with(
             Text::LabelAndValue,
             &[&Font::bold(12.0).truncate(&focus.name, 30.0), &short_label],
         );

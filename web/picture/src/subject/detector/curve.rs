@@ -41,7 +41,8 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: 
     let body = draw_title(
         svg,
         area,
-        &canvas.fill(title, &[&Font::bold(13.0).truncate(&model.focused_worker.name, 60.0)]),
+        &canvas
+            .translate_with(title, &[&Font::bold(13.0).truncate(&model.focused_worker.name, 60.0)]),
     );
     // Each silence is a curve of (time, suspicion) that starts at a heartbeat.
     let silences = world.heartbeat_gaps(model.focused_worker.id);
@@ -64,7 +65,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: 
     svg.text(inner.x - 6.0, y + 4.0, small_style().right_aligned(), &threshold);
     svg.line([inner.x, y, inner.right(), y], Style::line(Colour::Text, 1.3).dash("5 4"));
     // The same marks as on the workers' timelines (lanes).
-lanes::draw_failure_marks(svg, canvas, model, scale);
+    lanes::draw_failure_marks(svg, canvas, model, scale);
     let points = silences.iter().flatten().map(|(at, value)| (*at, f64::from(*value)));
     svg.polyline(&clip_curve(scale, &points.collect::<Vec<_>>()), Style::line(Colour::Accent, 2.2));
     svg.haloed_text(
@@ -73,9 +74,10 @@ lanes::draw_failure_marks(svg, canvas, model, scale);
         Colour::Panel,
         canvas.translate(text),
     );
-    // A dot for each time (`from`) that the worker was declared dead. Without `failed_at`, that was a false alarm.
+    // A dot for each time (`from`) that the worker was declared dead. Without `failed_at`, that was
+    // a false alarm.
     for verdict in model
-        .verdicts
+        .death_verdicts
         .iter()
         .rev()
         .filter(|it| it.node == model.focused_worker.id && it.from >= from)

@@ -15,7 +15,8 @@ use switchyard::policy_internals::Status;
 use switchyard::view::WorkerView;
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
-/// The maximum number of intervals drawn in a lane (one row of a timeline). Earlier ones are left blank.
+/// The maximum number of intervals drawn in a lane (one row of a timeline). Earlier ones are left
+/// blank.
 const INTERVALS_MAX: usize = 40;
 
 /// The appearance of a state.
@@ -158,7 +159,8 @@ pub fn draw_legend(
     draw_title(svg, area, title)
 }
 
-/// Marks the times at which the focused worker (normally the latest to fail) failed and was declared dead, with labels in the 16 pixels above the plot.
+/// Marks the times at which the focused worker (normally the latest to fail) failed and was
+/// declared dead, with labels in the 16 pixels above the plot.
 pub fn draw_failure_marks(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
@@ -172,7 +174,10 @@ pub fn draw_failure_marks(
         Some(at) => (
             verdict.from,
             Colour::Text,
-            canvas.fill(Text::DetectorDeadAfter, &[&format_duration(verdict.from.since(at))]),
+            canvas.translate_with(
+                Text::DetectorDeadAfter,
+                &[&format_duration(verdict.from.since(at))],
+            ),
         ),
         None => (verdict.from, Colour::Bad, canvas.translate(Text::DetectorFalseAlarm).to_owned()),
     });
@@ -241,7 +246,7 @@ pub fn draw_opinions(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorMode
     let from =
         fault.map_or(model.periods_before(end, 14), |fault| model.periods_before(fault.from, 4));
     let name = Font::bold(13.0).truncate(&model.focused_worker.name, 80.0);
-    let body = draw_title(svg, area, &canvas.fill(Text::DetectorOpinions, &[&name]));
+    let body = draw_title(svg, area, &canvas.translate_with(Text::DetectorOpinions, &[&name]));
     let span = (from, end.max(from + model.periods(14)));
     let scale = draw(svg, canvas, ("opinions", &lanes), span, body.split_top(16.0, 0.0).1);
     scale.draw_default_axis(svg);
@@ -262,7 +267,7 @@ pub fn draw_verdicts(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorMode
             .filter(|it| it.node == Some(worker.id))
             .map(|it| (IS_DOWN, it.from, it.to));
         let verdicts = model
-            .verdicts
+            .death_verdicts
             .iter()
             .filter(|it| it.node == worker.id)
             .map(|it| (IS_DECLARED_DEAD, it.from, it.to));

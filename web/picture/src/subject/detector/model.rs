@@ -34,7 +34,7 @@ pub struct DetectorModel<'a> {
     pub drawn_workers: Vec<&'a WorkerView>,
     /// Crashes and pauses.
     pub faults: Vec<Fault>,
-/*>>death_verdicts*/     pub verdicts: Vec<Verdict>,
+    pub death_verdicts: Vec<Verdict>,
 }
 
 /// An interval during which the detector considered a worker dead.
@@ -88,7 +88,7 @@ impl<'a> DetectorModel<'a> {
             focused_worker: focus,
             drawn_workers,
             faults,
-            verdicts,
+            death_verdicts: verdicts,
         })
     }
 
@@ -99,7 +99,7 @@ impl<'a> DetectorModel<'a> {
 
     /// Returns the latest verdict on the focused worker.
     pub fn focused_verdict(&self) -> Option<&Verdict> {
-        self.verdicts.iter().rfind(|verdict| verdict.node == self.focused_worker.id)
+        self.death_verdicts.iter().rfind(|verdict| verdict.node == self.focused_worker.id)
     }
 
     pub fn periods(&self, count: u64) -> Duration {

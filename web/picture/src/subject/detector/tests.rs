@@ -49,9 +49,10 @@ fn declared_deaths_match_the_detector_metrics() {
             let model = DetectorModel::from_frame(frame).unwrap();
             let metrics = frame.view.metrics.detector().unwrap();
             let false_alarms =
-                model.verdicts.iter().filter(|verdict| verdict.failed_at.is_none()).count() as u64;
+                model.death_verdicts.iter().filter(|verdict| verdict.failed_at.is_none()).count()
+                    as u64;
             assert_eq!(
-                [false_alarms, model.verdicts.len() as u64 - false_alarms],
+                [false_alarms, model.death_verdicts.len() as u64 - false_alarms],
                 [metrics.false_alarms, metrics.detected],
                 "{key}"
             );
@@ -102,7 +103,8 @@ fn an_unanswered_ping_is_drawn_with_its_three_steps() {
 fn suspicion_meets_the_threshold_when_a_worker_is_declared_dead() {
     for key in ["detect-timeout", "detect-phi", "detect-chen"] {
         let frame = frame_at(&mut player(key), 30_000);
-        let declared_dead_at = DetectorModel::from_frame(&frame).unwrap().focused_verdict().unwrap().from;
+        let declared_dead_at =
+            DetectorModel::from_frame(&frame).unwrap().focused_verdict().unwrap().from;
         let silences = recent_events::world_of(&frame).heartbeat_gaps(NodeId(2));
         let (_, suspicion) =
             silences.last().unwrap().iter().find(|point| point.0 == declared_dead_at).unwrap();

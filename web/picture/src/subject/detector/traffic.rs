@@ -1,4 +1,5 @@
-//! The failure detector's latest messages, and among them the steps of one SWIM probe. The trace files them under `Resilience`, except for heartbeats.
+//! The failure detector's latest messages, and among them the steps of one SWIM probe. The trace
+//! files them under `Resilience`, except for heartbeats.
 
 use super::model::DetectorModel;
 use crate::frame::Frame;
@@ -8,7 +9,7 @@ use switchyard::ids::{NodeId, Seq};
 use switchyard::trace::{EventKind, MessageKind, ResilienceMessage, Site};
 
 const PING: MessageKind = MessageKind::Resilience(ResilienceMessage::Probe);
-/*>>PING_REQUEST*/ const REQUEST: MessageKind = MessageKind::Resilience(ResilienceMessage::ProbeRequest);
+const PING_REQUEST: MessageKind = MessageKind::Resilience(ResilienceMessage::ProbeRequest);
 const GOSSIP: MessageKind = MessageKind::Resilience(ResilienceMessage::Gossip);
 /// The number of detector periods for which a probe is shown.
 const SHOWN_PERIODS: u64 = 3;
@@ -96,7 +97,7 @@ pub fn latest_probe_steps<'a>(
     let requests = |ping: &Message| {
         let period = ping.sent..ping.sent + model.period;
         let is_follow_up = |candidate: &&Message| {
-            candidate.kind == REQUEST
+            candidate.kind == PING_REQUEST
                 && candidate.from == ping.from
                 && period.contains(&candidate.sent)
         };

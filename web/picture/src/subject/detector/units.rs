@@ -1,4 +1,5 @@
-//! Draws a redundant service: its units (workers that serve or stand by) in their zones, their recent history, and the availability with other numbers of spares.
+//! Draws a redundant service: its units (workers that serve or stand by) in their zones, their
+//! recent history, and the availability with other numbers of spares.
 
 use super::draw_title;
 use super::lanes::{self, Lane, StateStyle};
@@ -66,7 +67,7 @@ pub fn state_label(state: UnitState) -> Text {
         UnitState::InRepair => Text::DetectorInRepair,
         UnitState::AwaitsRepair => Text::DetectorAwaitsRepair,
         // The unit is down from a failure that hit several units at once.
-UnitState::CommonCause => Text::DetectorCommonCause,
+        UnitState::CommonCause => Text::DetectorCommonCause,
         _ => Text::Crashed,
     }
 }
@@ -129,7 +130,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
             svg,
             lower,
             small_style(),
-            &[&canvas.fill(note, &[&count, &needed, &units.len().to_string()])],
+            &[&canvas.translate_with(note, &[&count, &needed, &units.len().to_string()])],
         );
     });
 }
@@ -181,7 +182,7 @@ fn zone_box(svg: &mut SvgBuilder, canvas: &Canvas, zone: &str, area: Area) -> Ar
         Style::fill(Colour::Line).fill_opacity(0.4).with_outline(Colour::StrongLine, 1.0),
     );
     let inner = area.inset(if area.width < 140.0 { 4.0 } else { 8.0 }, 6.0);
-    let title = canvas.fill(Text::DetectorZone, &[zone]);
+    let title = canvas.translate_with(Text::DetectorZone, &[zone]);
     draw_label(
         svg,
         (area.middle().0, inner.bottom() - 1.0),
@@ -200,9 +201,10 @@ fn draw_unit(svg: &mut SvgBuilder, canvas: &Canvas, unit: &Unit, area: Area) {
         UnitState::TakingOver => {
             (Colour::Amber, Style::fill(Colour::Panel).with_outline(Colour::Amber, 2.0).dash("5 4"))
         }
-        UnitState::Spare => {
-            (Colour::MutedText, Style::fill(Colour::StageBackground).with_outline(Colour::StrongLine, 1.0).dash("4 3"))
-        }
+        UnitState::Spare => (
+            Colour::MutedText,
+            Style::fill(Colour::StageBackground).with_outline(Colour::StrongLine, 1.0).dash("4 3"),
+        ),
         _ => (Colour::Bad, Style::fill(Colour::BadTint).with_outline(Colour::Bad, 1.5)),
     };
     svg.rect(area.inset(1.0, 1.0), 8.0, style);
@@ -235,7 +237,8 @@ fn draw_unit(svg: &mut SvgBuilder, canvas: &Canvas, unit: &Unit, area: Area) {
     );
 }
 
-/// Draws the state timelines (lanes) of the service and its first units, over a period in which a few dozen failures are expected.
+/// Draws the state timelines (lanes) of the service and its first units, over a period in which a
+/// few dozen failures are expected.
 pub fn draw_history(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let frame = canvas.frame;
     let units = all_units(canvas.frame);
@@ -305,7 +308,7 @@ fn draw_day_axis(svg: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
         crate::ticks::axis_max((to.since(from).0 / DAY) as f64 * 90.0 / area.width).max(1.0) as u64;
     for day in (from.0.div_ceil(step * DAY)..=to.0 / (step * DAY)).map(|count| count * step) {
         let x = scale.x(Time(day * DAY));
-        let text = canvas.fill(Text::DetectorDay, &[&day.to_string()]);
+        let text = canvas.translate_with(Text::DetectorDay, &[&day.to_string()]);
         svg.line([x, area.bottom(), x, area.bottom() + 4.0], Style::line(Colour::StrongLine, 1.0));
         if x + text_width(small_style(), &text) / 2.0 <= area.right() + 10.0 {
             svg.text(x, area.bottom() + 17.0, small_style().centred(), &text);
@@ -313,7 +316,8 @@ fn draw_day_axis(svg: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
     }
 }
 
-/// Draws a bar of the availability, in nines, for each number of spares in `metrics.options`. The current number's bar is solid.
+/// Draws a bar of the availability, in nines, for each number of spares in `metrics.options`. The
+/// current number's bar is solid.
 pub fn draw_spare_options(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
@@ -347,7 +351,7 @@ pub fn draw_spare_options(
             format_trimmed(option.nines, 1),
             format_trimmed(option.downtime, u32::from(option.downtime < 100.0)),
         ];
-        let text = canvas.fill(Text::DetectorNinesAndDowntime, &[&values[0], &values[1]]);
+        let text = canvas.translate_with(Text::DetectorNinesAndDowntime, &[&values[0], &values[1]]);
         draw_label(svg, (bar.right() + 8.0, y), text_style, row.right() - bar.right() - 8.0, &text);
     }
 }

@@ -17,7 +17,8 @@ use switchyard::trace::{Event, EventKind, JobEvent, ResilienceEvent};
 /// The maximum number of stages, tasks or workers that get a sentence each.
 const SENTENCES_MAX: usize = 16;
 
-/// Returns the caption for the page's stage (the animated picture of the run, not a stage of the job).
+/// Returns the caption for the page's stage (the animated picture of the run, not a stage of the
+/// job).
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let model = JobModel::new(frame, lang);
     let [done, total] = [model.done, model.total].map(|count| count.to_string());

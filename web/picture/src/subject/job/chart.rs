@@ -64,7 +64,8 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &JobModel, area: Area)
         let [top, bottom] =
             [offsets[node], offsets[node + 1]].map(|lane| body.y + pitch * lane as f64);
         svg.line([body.x, bottom, body.right(), bottom], Style::line(Colour::Line, 1.0));
-        let colour = if matches!(worker.health, Health::Up) { Colour::MutedText } else { Colour::Bad };
+        let colour =
+            if matches!(worker.health, Health::Up) { Colour::MutedText } else { Colour::Bad };
         let text_style = TextStyle::new((bottom - top).clamp(11.0, 13.0), colour).bold();
         draw_label(
             svg,

@@ -1,4 +1,5 @@
-//! Draws a task graph from left to right, with its critical path. A graph that is too large for its area is summarised as a column for each level (depth in the dependency order).
+//! Draws a task graph from left to right, with its critical path. A graph that is too large for its
+//! area is summarised as a column for each level (depth in the dependency order).
 
 use super::model::{JobModel, Vertex};
 use super::tile::{TileState, draw_title};
@@ -169,7 +170,9 @@ fn draw_task_box(svg: &mut SvgBuilder, model: &JobModel, vertex: &Vertex, area: 
     );
 }
 
-/// Draws a column for each level or group of levels, with a height proportional to its number of tasks. Finished tasks are stacked below running ones, and all others are drawn as held (waiting for dependencies).
+/// Draws a column for each level or group of levels, with a height proportional to its number of
+/// tasks. Finished tasks are stacked below running ones, and all others are drawn as held (waiting
+/// for dependencies).
 fn draw_level_summary(svg: &mut SvgBuilder, vertices: &[Vertex], area: Area) {
     let count = vertices.iter().map(|(vertex, _)| vertex.level as usize + 1).max().unwrap_or(1);
     let columns = count.min((area.width / 12.0) as usize).max(1);
@@ -188,7 +191,7 @@ fn draw_level_summary(svg: &mut SvgBuilder, vertices: &[Vertex], area: Area) {
         let mut y = area.bottom();
         for (tasks, state) in parts
             .iter()
-            .zip([TileState::Done, TileState::Running, TileState::Held])
+            .zip([TileState::Done, TileState::Running, TileState::NotReady])
             .filter(|(tasks, _)| **tasks > 0)
         {
             let height = area.height * *tasks as f64 / max_tasks as f64;

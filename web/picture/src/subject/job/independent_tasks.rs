@@ -31,7 +31,8 @@ pub fn draw(svg: &mut SvgBuilder, model: &JobModel, area: Area) {
     let columns = columns(model);
     let title =
         lang.translate_with(Text::JobBag, &[&model.done.to_string(), &model.total.to_string()]);
-    let area = draw_title(svg, area, &title, (lang.translate(Text::JobBagLegend), Colour::MutedText));
+    let area =
+        draw_title(svg, area, &title, (lang.translate(Text::JobBagLegend), Colour::MutedText));
     let bags: Vec<_> = columns.chunk_by(|a, b| a.arrival == b.arrival).collect();
     let gap = if bags.len() <= 8 { 0.02 * area.width } else { 0.0 };
     let pitch =
@@ -107,7 +108,7 @@ fn columns(model: &JobModel) -> Vec<Column> {
             detail.node.and_then(|node| session.world().task_progress(node, id)).is_some();
         let task = detail.task;
         let is_unblocked = true;
-let state = TileState::from_status(Some(detail.status), is_running, is_unblocked);
+        let state = TileState::from_status(Some(detail.status), is_running, is_unblocked);
         Some(Column {
             task: Some(id),
             name: task.name,
@@ -122,8 +123,14 @@ let state = TileState::from_status(Some(detail.status), is_running, is_unblocked
     sort_by_key(&mut listed, |task| (task.arrival.0, 0));
     columns.extend(listed.iter().skip(arrived as usize).map(|task| {
         let name = task.name.clone().unwrap_or_default();
-        // A task that has not arrived counts as `Held`.
-        Column { task: None, name, arrival: task.arrival, work: task.work, state: TileState::Held }
+        // A task that has not arrived counts as `NotReady`.
+        Column {
+            task: None,
+            name,
+            arrival: task.arrival,
+            work: task.work,
+            state: TileState::NotReady,
+        }
     }));
     columns
 }

@@ -73,7 +73,7 @@ fn draw_pipeline(svg: &mut SvgBuilder, model: &JobModel, job: &BatchJobView, are
                 draw_link(stage_area.x - 2.0, stage_area.x - link_width);
             }
         }
-        let colour = if is_done { TileState::Done } else { TileState::Held }.draw(
+        let colour = if is_done { TileState::Done } else { TileState::NotReady }.draw(
             svg,
             barrier,
             if is_done { Colour::Good } else { Colour::Text },
@@ -116,7 +116,8 @@ fn draw_tiles(
 ) -> Area {
     let session = model.frame.session();
     let count = stage.tasks as usize;
-    // A straggler is a slow task. `original` is the task itself, as opposed to its speculative copy.
+    // A straggler is a slow task. `original` is the task itself, as opposed to its speculative
+    // copy.
     let stragglers = || {
         model
             .stragglers
@@ -138,7 +139,7 @@ fn draw_tiles(
         &title(model, &model.frame.class_name(model.lang, stage.class), stage),
         (&note, Colour::Bad),
     );
-    let mut states = vec![TileState::Held; count];
+    let mut states = vec![TileState::NotReady; count];
     for job_task in
         session.world().job_tasks().filter(|member| member.indices()[STAGE_INDEX] == stage_index)
     {

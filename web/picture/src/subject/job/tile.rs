@@ -1,4 +1,5 @@
-//! Draws a task as a tile, which looks the same in task graphs, stages of batch jobs and bags of independent tasks.
+//! Draws a task as a tile, which looks the same in task graphs, stages of batch jobs and bags of
+//! independent tasks.
 
 use crate::drawing::{draw_label, heading_style, small_style, text_width};
 use crate::text::Text;
@@ -10,7 +11,7 @@ use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TileState {
     /// The task has not arrived, or is waiting for its dependencies.
-/*>>NotReady*/     Held,
+    NotReady,
     Ready,
     Running,
     Done,
@@ -24,13 +25,13 @@ impl TileState {
             Some(TaskStatus::Rejected) => Self::Rejected,
             _ if is_running => Self::Running,
             Some(_) if is_unblocked => Self::Ready,
-            _ => Self::Held,
+            _ => Self::NotReady,
         }
     }
 
     pub fn text(self) -> Text {
         match self {
-            Self::Held => Text::GraphAwaitingDependencies,
+            Self::NotReady => Text::GraphAwaitingDependencies,
             Self::Ready => Text::GraphReady,
             Self::Running => Text::GraphRunning,
             Self::Done => Text::GraphDone,
@@ -42,7 +43,7 @@ impl TileState {
     pub fn draw(self, svg: &mut SvgBuilder, area: Area, colour: Colour) -> Colour {
         let radius = (area.width.min(area.height) / 5.0).min(6.0);
         let style = match self {
-            Self::Held | Self::Rejected => {
+            Self::NotReady | Self::Rejected => {
                 Style::fill(Colour::Panel).with_outline(colour, 1.0).dash("4 3")
             }
             Self::Ready => Style::fill(Colour::Panel).with_outline(colour, 1.5),
@@ -57,7 +58,8 @@ impl TileState {
     }
 }
 
-/// Returns the colour of a job's stage, whose tasks have the task class `class`. Reds and greens are reserved for stragglers and their speculative copies.
+/// Returns the colour of a job's stage, whose tasks have the task class `class`. Reds and greens
+/// are reserved for stragglers and their speculative copies.
 pub fn stage_colour(class: ClassId) -> Colour {
     [Colour::Accent, Colour::Violet, Colour::Slate][class.index() % 3]
 }

@@ -52,7 +52,8 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
         .or_else(|| first_note_in(Colour::Good))
         .or_else(|| first_note_in(Colour::Text));
     if view.over {
-        // Unfinished tasks are reported only for the current run, not for one that is compared with it.
+        // Unfinished tasks are reported only for the current run, not for one that is compared with
+        // it.
         let unfinished = (frame.side == StageSide::Current)
             .then(|| session.world().progress().unfinished)
             .flatten();
@@ -73,7 +74,11 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     StageCaption {
         text: summary,
         detail: detail.unwrap_or_else(|| {
-            with_counts(if commit == 0 { Text::LogsLeaderOverwritesRule } else { Text::LogsReplicatedCount })
+            with_counts(if commit == 0 {
+                Text::LogsLeaderOverwritesRule
+            } else {
+                Text::LogsReplicatedCount
+            })
         }),
     }
 }
@@ -144,7 +149,8 @@ fn event_caption(frame: &Frame, lang: Lang) -> Option<String> {
     let event = recent
         .min_by_key(|event| u8::MAX - caption_priority(event))
         .or_else(|| past().next().filter(|_| is_quiet))?;
-    if let (EventKind::Consensus { note: raft_decision }, Site::Control(id)) = (&event.kind, event.site)
+    if let (EventKind::Consensus { note: raft_decision }, Site::Control(id)) =
+        (&event.kind, event.site)
         && let Why::CommitHeldBack { quorum_index, entry_term, term } = **raft_decision
     {
         let [index, old, current] =
@@ -257,7 +263,9 @@ pub fn log_status_note(frame: &Frame, lang: Lang, logs: &Logs, row: &Row) -> (Co
                 &[&index.to_string(), &frame.replica_name(from)],
             ),
         ),
-        (.., Some(_), _) if !row.is_down() => (Colour::MutedText, with_number(Text::LogsMatchesLeader, 0)),
+        (.., Some(_), _) if !row.is_down() => {
+            (Colour::MutedText, with_number(Text::LogsMatchesLeader, 0))
+        }
         _ => (
             Colour::MutedText,
             with_number(

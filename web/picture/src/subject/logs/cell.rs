@@ -101,7 +101,8 @@ pub fn draw_strip(svg: &mut SvgBuilder, table: &Table, row: &Row, store: Storage
         else {
             continue;
         };
-        // A write from the scenario's script has a one-letter name, which is shown instead of its term.
+        // A write from the scenario's script has a one-letter name, which is shown instead of its
+        // term.
         let symbol =
             node.log.iter().find(|entry| entry.index.0 == index).and_then(|entry| entry.letter);
         if first < last {
@@ -150,7 +151,7 @@ fn draw_snapshot(svg: &mut SvgBuilder, table: &Table, row: &Row, store: StorageK
     let (opacity, foreground) =
         if store == StorageKind::Memory { (0.16, Colour::Text) } else { (1.0, Colour::TextOnFill) };
     svg.rect(block, 5.0, Style::fill(Colour::Slate).fill_opacity(opacity));
-    let long_label = table.canvas.fill(Text::LogsSnapshotTo, &[&last.to_string()]);
+    let long_label = table.canvas.translate_with(Text::LogsSnapshotTo, &[&last.to_string()]);
     draw_centred_label(
         svg,
         block,

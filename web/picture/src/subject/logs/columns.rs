@@ -16,7 +16,8 @@ pub fn choose(logs: &Logs, max_columns: usize) -> Vec<Column> {
             .map(|index| (index, index))
             .collect();
     }
-    // Anchors are the indexes that deserve their own column, most important first. The range of a safety violation leads.
+    // Anchors are the indexes that deserve their own column, most important first. The range of a
+    // safety violation leads.
     let mut anchors = Vec::new();
     anchors.extend(
         logs.violation_range.into_iter().flat_map(|(first, last)| [first, first - 1, last]),

@@ -56,7 +56,8 @@ impl<'a> Logs<'a> {
     pub fn new(frame: &'a Frame, session: &'a Session) -> Self {
         let view = &frame.view;
         let world = session.world();
-        // The session has the full logs only if the frame shows its own branch, not a compared one, at the same event.
+        // The session has the full logs only if the frame shows its own branch, not a compared one,
+        // at the same event.
         let is_shown = frame.side == StageSide::Current && world.next_seq() == view.next;
         let row = |node: &'a ControlView| {
             Row::new(node, is_shown.then(|| world.replica_log(node.id)).flatten())
@@ -130,7 +131,8 @@ impl<'a> Logs<'a> {
 
     fn reported_before_loss(&self, row_index: usize) -> u64 {
         let node = self.rows[row_index].node;
-        // A disk loses entries by forgetting acknowledged writes, or by truncating after a bad checksum.
+        // A disk loses entries by forgetting acknowledged writes, or by truncating after a bad
+        // checksum.
         if node.disk_forgot == 0 && node.disk_truncated == 0 {
             return 0;
         }

@@ -1,4 +1,5 @@
-//! Draws one node's row in the table of replicated logs: its label, its strips of cells (one cell per log entry), its commit mark and a note on the log's status.
+//! Draws one node's row in the table of replicated logs: its label, its strips of cells (one cell
+//! per log entry), its commit mark and a note on the log's status.
 
 use super::captions;
 use super::cell::{self, StorageKind};
@@ -150,7 +151,7 @@ fn draw_index_marks(
     if !row.is_down() {
         let x = table.x_after(row.commit_index);
         let text_style = TextStyle::new(12.0, Colour::Text).bold();
-        let text = canvas.fill(Text::LogsCommit, &[&row.commit_index.to_string()]);
+        let text = canvas.translate_with(Text::LogsCommit, &[&row.commit_index.to_string()]);
         let label_width = text_width(text_style, &text);
         let left = if x - label_width - 5.0 >= strips.x { -label_width - 5.0 } else { 5.0 };
         commit_label = Area::new(x + left, y, label_width, 1.0);
@@ -174,7 +175,7 @@ fn draw_index_marks(
     };
     let x = table.x_after(peer.next_index.0.saturating_sub(1));
     let text_style = TextStyle::new(12.0, Colour::Accent).bold();
-    let text = canvas.fill(Text::LogsNext, &[&peer.next_index.to_string()]);
+    let text = canvas.translate_with(Text::LogsNext, &[&peer.next_index.to_string()]);
     let label_width = text_width(text_style, &text);
     let left = if x + label_width + 9.0 <= strips.right() { 9.0 } else { -label_width - 9.0 };
     let arrow_bottom = if commit_label.overlaps(Area::new(x - 6.0, y, 12.0, 1.0)) {

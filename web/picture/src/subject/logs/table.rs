@@ -83,8 +83,10 @@ impl Table<'_> {
                 8.0,
                 Style::fill(Colour::Bad).fill_opacity(0.11),
             );
-            let text = if self.logs.has_lost_commits { Text::LogsCommitsLost } else { Text::LogsViolated };
-            let text = canvas.fill(text, &[&captions::range_label(canvas.lang, first, last)]);
+            let text =
+                if self.logs.has_lost_commits { Text::LogsCommitsLost } else { Text::LogsViolated };
+            let text =
+                canvas.translate_with(text, &[&captions::range_label(canvas.lang, first, last)]);
             let style = TextStyle::new(13.0, Colour::Bad).bold();
             let label_width = text_width(style, &text);
             hint_end =

@@ -86,7 +86,8 @@ fn cells_and_commit_marks_match_the_view() {
                     .find(|(text, area, _)| area.y < 30.0 && *text == commit.to_string());
                 let (_, (x, _)) = drawn.items_with_prefix(&key)[0];
                 assert!(
-                    column_heading.is_none_or(|(_, area, _)| (0.0..100.0).contains(&(x - area.right()))),
+                    column_heading
+                        .is_none_or(|(_, area, _)| (0.0..100.0).contains(&(x - area.right()))),
                     "{key} at {x}"
                 );
             }

@@ -1,4 +1,5 @@
-//! A bar chart with a row for each task class, job, tenant or team. A row shows a waiting time, or a share of the cluster compared with the equal or guaranteed share.
+//! A bar chart with a row for each task class, job, tenant or team. A row shows a waiting time, or
+//! a share of the cluster compared with the equal or guaranteed share.
 
 use super::model::{CPU, EPSILON, MEMORY, Model, Topic, job_colour, tenant_colour};
 use crate::drawing::{
@@ -89,7 +90,7 @@ fn class_rows(model: &Model) -> Vec<Row> {
 fn wait_so_far(model: &Model, class: &ClassView) -> Option<f64> {
     let view = &model.frame.view;
     let central_queue = &view.central;
-let waiting = central_queue.tasks.iter().map(|task| (task, view.now));
+    let waiting = central_queue.tasks.iter().map(|task| (task, view.now));
     let present = waiting.chain(model.running_tasks().map(|(_, task)| (task, task.since)));
     let waits = present
         .filter(|(task, _)| task.class == class.id)

@@ -409,7 +409,8 @@ pub fn draw_name_and_note(
 pub fn draw_queue(svg: &mut SvgBuilder, model: &Model, area: Area) {
     let central_queue = &model.frame.view.central;
     let queue_area = blocks_area(area);
-    let title = model.lang.translate_with(Text::PackingWaiting, &[&central_queue.length.to_string()]);
+    let title =
+        model.lang.translate_with(Text::PackingWaiting, &[&central_queue.length.to_string()]);
     let style = if text_width(heading_style(), &title) <= area.width {
         heading_style()
     } else {
@@ -479,8 +480,10 @@ pub fn draw_queue(svg: &mut SvgBuilder, model: &Model, area: Area) {
         );
     }
     if drawn < central_queue.length {
-        let overflow_note =
-            model.lang.translate_with(Text::PictureOmittedCount, &[&(central_queue.length - drawn).to_string()]);
+        let overflow_note = model.lang.translate_with(
+            Text::PictureOmittedCount,
+            &[&(central_queue.length - drawn).to_string()],
+        );
         draw_label(
             svg,
             (area.x, queue_area.bottom() + 15.0),

@@ -1,4 +1,5 @@
-//! The caption and the text description of the packing picture, which shows how tasks fill the nodes. The first applicable caption of several candidates is used.
+//! The caption and the text description of the packing picture, which shows how tasks fill the
+//! nodes. The first applicable caption of several candidates is used.
 
 use super::bars;
 use super::model::{CPU, EPSILON, MEMORY, Model, Topic, format_processors};
@@ -159,7 +160,8 @@ fn result_caption(model: &Model) -> StageCaption {
             &[&batch.preempted.to_string(), &format_seconds(batch.wasted)],
         );
         return StageCaption {
-            text: lang.translate_with(Text::PackingResultTeams, &[&done, &jobs, &longest_starvation]),
+            text: lang
+                .translate_with(Text::PackingResultTeams, &[&done, &jobs, &longest_starvation]),
             detail,
         };
     }
@@ -205,7 +207,11 @@ fn task_result_caption(model: &Model) -> StageCaption {
     details.extend((view.central.length > 0).then(|| state_summary(model)));
     let sentence = lang.translate_with(
         Text::PackingResult,
-        &[&all_tasks_summary.tasks.to_string(), &format_seconds(all_tasks_summary.wait.mean), &busy],
+        &[
+            &all_tasks_summary.tasks.to_string(),
+            &format_seconds(all_tasks_summary.wait.mean),
+            &busy,
+        ],
     );
     StageCaption { text: sentence, detail: details.join(" ") }
 }

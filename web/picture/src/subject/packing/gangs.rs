@@ -1,4 +1,6 @@
-//! Draws gangs (groups of tasks that must start together) that acquire capacity one member at a time: the nodes as bins, a card for each of two gangs, and arrows that show which waits for which.
+//! Draws gangs (groups of tasks that must start together) that acquire capacity one member at a
+//! time: the nodes as bins, a card for each of two gangs, and arrows that show which waits for
+//! which.
 
 use super::model::{CPU, Model, job_colour};
 use super::{bars, bins};

@@ -1,4 +1,5 @@
-//! The knob of the bin-packing visualisation (picture): a control that lets the user choose the policy that allocates capacity.
+//! The knob of the bin-packing visualisation (picture): a control that lets the user choose the
+//! policy that allocates capacity.
 
 use crate::subject::{Knob, KnobChoice};
 use crate::text::{Lang, Text, policy_name_by_key};
@@ -60,7 +61,8 @@ pub fn for_scenario(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     })
 }
 
-/// Returns the knob for batch jobs: whether a queue reclaims its guaranteed share by preemption or, without queues, how gangs are admitted.
+/// Returns the knob for batch jobs: whether a queue reclaims its guaranteed share by preemption or,
+/// without queues, how gangs are admitted.
 fn batch_knob(batch: &Batch, lang: Lang) -> Knob {
     if !batch.queues.is_empty() {
         let current = if batch.reclaim { "true" } else { "false" };

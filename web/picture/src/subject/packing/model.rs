@@ -1,4 +1,5 @@
-//! The model behind the picture of bin packing: allocations, reservations, and tasks that fit on no node.
+//! The model behind the picture of bin packing: allocations, reservations, and tasks that fit on no
+//! node.
 
 use crate::frame::{Frame, StageSide};
 use crate::numbers::format_trimmed;
@@ -83,8 +84,9 @@ impl<'a> Model<'a> {
         Self { frame, session, world, lang, topic, nodes, gangs, has_memory, free }
     }
 
-    /// Returns whether the schedule (a chart over time) is more informative than the bins (one per node) for this topic.
-/*>>is_schedule_main_part*/     pub fn prefers_schedule(&self) -> bool {
+    /// Returns whether the schedule (a chart over time) is more informative than the bins (one per
+    /// node) for this topic.
+    pub fn is_schedule_main_part(&self) -> bool {
         matches!(self.topic, Topic::Backfilling | Topic::Gangs)
     }
 
@@ -141,7 +143,7 @@ impl<'a> Model<'a> {
     }
 
     /// Returns the reservations of single tasks, earliest first, followed by those of gangs. Gangs'
-    /// reservations are included only if [`Self::prefers_schedule`] is true.
+    /// reservations are included only if [`Self::is_schedule_main_part`] is true.
     pub fn reservations(&self) -> Vec<Reservation<'a>> {
         let waiting = || self.frame.view.central.tasks.iter();
         let task_reservation = |(id, start)| {
@@ -149,7 +151,7 @@ impl<'a> Model<'a> {
             Some(Reservation { name: task.name.clone(), task, processors: task.demand[CPU], start })
         };
         let gang_reservation = |gang: &GangView| {
-            let start = gang.reservation().filter(|_| self.prefers_schedule())?;
+            let start = gang.reservation().filter(|_| self.is_schedule_main_part())?;
             let task = waiting().find(|task| {
                 self.world
                     .job_task(task.id)

@@ -20,7 +20,9 @@ use switchyard::order::Sort as _;
 use switchyard::view::{Outcome, Span, TaskPhase, TaskView};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
-/// The step by which the window of laid-out spans (intervals that a task spent on a node) advances. The window holds one to two times this many of the latest spans, and bars move only when it advances.
+/// The step by which the window of laid-out spans (intervals that a task spent on a node) advances.
+/// The window holds one to two times this many of the latest spans, and bars move only when it
+/// advances.
 const SPAN_WINDOW_STEP: usize = 300;
 const PIECES_MAX: usize = 260;
 
@@ -61,7 +63,7 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
         } else {
             widest
         };
-    let top_margin = if model.prefers_schedule() { 36.0 } else { 22.0 };
+    let top_margin = if model.is_schedule_main_part() { 36.0 } else { 22.0 };
     let plot = Area::new(
         inner.x + left_margin,
         inner.y + top_margin,
@@ -86,7 +88,7 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
     let x = scale.x(now);
     let now_label = model.lang.translate(Text::PackingNow);
     svg.line([x, plot.y - 4.0, x, plot.bottom()], Style::line(Colour::Text, 1.5));
-    if model.prefers_schedule() {
+    if model.is_schedule_main_part() {
         svg.text(
             x.min(inner.right() - text_width(small_style(), now_label) / 2.0),
             plot.y - 8.0,
@@ -96,7 +98,7 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
     }
     let title = model.lang.translate(Text::PackingOverTime);
     draw_label(svg, (inner.x, inner.y + 12.0), heading_style(), inner.width, title);
-    let legend = if model.prefers_schedule() {
+    let legend = if model.is_schedule_main_part() {
         model.lang.translate(Text::PackingPlanLegend)
     } else if visible.iter().any(|bar| bar.was_preempted) {
         model.lang.translate(Text::PackingPreemptedLegend)
@@ -155,7 +157,7 @@ pub fn bars(model: &Model) -> Vec<Bar> {
         bars.extend(past.map(|past| Bar { was_preempted, ..past }));
     }
     for (node, task) in model.running_tasks() {
-        let end = if model.prefers_schedule() {
+        let end = if model.is_schedule_main_part() {
             predicted_end(task, view.now, node.speed)
         } else {
             view.now
@@ -185,12 +187,14 @@ pub fn bars(model: &Model) -> Vec<Bar> {
     bars
 }
 
-/// Returns the spans that have started by this frame (the snapshot being drawn). The result is empty for an alternative history shown beside the current one, because the session does not record its spans.
+/// Returns the spans that have started by this frame (the snapshot being drawn). The result is
+/// empty for an alternative history shown beside the current one, because the session does not
+/// record its spans.
 fn spans<'a>(model: &Model<'a>) -> &'a [Span] {
     let all_spans =
         if model.frame.side == StageSide::Current { model.session.spans() } else { &[] };
     let next_event_seq = model.frame.view.next;
-&all_spans[..all_spans.partition_point(|span| span.started < next_event_seq)]
+    &all_spans[..all_spans.partition_point(|span| span.started < next_event_seq)]
 }
 
 fn predicted_end(task: &TaskView, from: Time, speed: f64) -> Time {
@@ -234,10 +238,11 @@ fn lay_out(bars: &mut [Bar]) {
 fn time_window(model: &Model, bars: &[Bar], width: f64) -> (Time, Time) {
     let view = &model.frame.view;
     let count = spans(model).len() as u64;
-    let max_spans = ((width / if model.prefers_schedule() { 30.0 } else { 14.0 }) as u64).max(40);
+    let max_spans =
+        ((width / if model.is_schedule_main_part() { 30.0 } else { 14.0 }) as u64).max(40);
     if count <= max_spans {
         let is_run_over = view.over;
-let last = bars
+        let last = bars
             .iter()
             .map(|bar| bar.end)
             .fold(if is_run_over { Time::ZERO } else { view.now }, Time::max);
@@ -253,7 +258,7 @@ let last = bars
         .max(1);
     (
         Time(view.now.0.saturating_sub(history_micros)),
-        view.now + Duration(if model.prefers_schedule() { history_micros / 2 } else { 0 }),
+        view.now + Duration(if model.is_schedule_main_part() { history_micros / 2 } else { 0 }),
     )
 }
 
@@ -269,7 +274,10 @@ fn draw_axes(svg: &mut SvgBuilder, model: &Model, scale: Scale, left_margin: f64
         let bottom = scale.y(below);
         let top = scale.y(below + node.capacity[CPU]);
         below += node.capacity[CPU];
-        svg.line([plot.x, top, plot.right(), top], Style::line(Colour::StrongLine, 1.0).opacity(0.5));
+        svg.line(
+            [plot.x, top, plot.right(), top],
+            Style::line(Colour::StrongLine, 1.0).opacity(0.5),
+        );
         if workers.len() == 1 {
             svg.text(
                 plot.x - 6.0,
@@ -328,8 +336,11 @@ fn draw_piece(svg: &mut SvgBuilder, model: &Model, scale: Scale, bar: &Bar, piec
             Style::fill(Colour::Bad).with_outline(Colour::Panel, 1.0),
         );
     }
-    let (area, colour) =
-        if past.width >= future.width { (past, Colour::TextOnFill) } else { (future, Colour::Text) };
+    let (area, colour) = if past.width >= future.width {
+        (past, Colour::TextOnFill)
+    } else {
+        (future, Colour::Text)
+    };
     if area.width >= 24.0 && area.height >= 11.0 {
         let style = TextStyle::new(
             if area.height < 30.0 || area.width < 70.0 { 11.0 } else { 14.0 },

@@ -43,15 +43,17 @@ fn blocks_are_the_running_tasks_in_the_bins_of_their_nodes() {
         let drawn = RenderedPicture::render(frame, Lang::En, DESKTOP_SIZE);
         let session = frame.session();
         let now = frame.view.now;
-        // A span is one stretch of a task's execution. `started` and `view.next` are event sequence numbers.
+        // A span is one stretch of a task's execution. `started` and `view.next` are event sequence
+        // numbers.
         let is_running =
             |span: &&Span| span.started < frame.view.next && span.end.is_none_or(|end| end > now);
         let running: Vec<_> = session.spans().iter().filter(is_running).collect();
         let blocks = drawn.items_with_prefix("task-");
         assert_eq!(blocks.len(), running.len());
         let x = |span: &Span| {
-            let (_, (x, _)) = blocks.iter().find(|(key, _)| *key == span.task.0.to_string()).unwrap();
-*x
+            let (_, (x, _)) =
+                blocks.iter().find(|(key, _)| *key == span.task.0.to_string()).unwrap();
+            *x
         };
         for (left, right) in
             running.iter().flat_map(|left| running.iter().map(move |right| (left, right)))
@@ -91,7 +93,7 @@ fn reservations_match_the_later_start_and_end_times() {
             assert_eq!(bar.start, span.start, "{key}");
             assert_eq!(Some(bar.end), span.end, "{key}");
             let processor_ranges = &bar.pieces;
-assert!(!processor_ranges.is_empty());
+            assert!(!processor_ranges.is_empty());
         }
     }
 }
@@ -149,7 +151,8 @@ fn the_knob_changes_the_result() {
         "nine-in-ten",
     ] {
         let scenario = builtin::scenario(key).unwrap();
-        // The knob is the picture's control for rerunning the scenario with another value of one parameter.
+        // The knob is the picture's control for rerunning the scenario with another value of one
+        // parameter.
         let knob = (PICTURE.knob)(&scenario, Lang::En).unwrap();
         let result = |choice: &crate::subject::KnobChoice| {
             let mut player = Player::new(choice.apply_to(&scenario).unwrap()).unwrap();

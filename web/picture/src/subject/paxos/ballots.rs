@@ -82,8 +82,11 @@ fn draw_ballot_rows(svg: &mut SvgBuilder, canvas: &Canvas, decree: &DecreeHistor
             canvas.translate(text),
         );
         for (index, node) in acceptors.iter().enumerate() {
-            let cell =
-                Area { y: area.y + 16.0, height: 14.0, ..group.cell(index, [acceptors.len(), 1], 0.0) };
+            let cell = Area {
+                y: area.y + 16.0,
+                height: 14.0,
+                ..group.cell(index, [acceptors.len(), 1], 0.0)
+            };
             draw_centred_label(
                 svg,
                 cell,
@@ -167,5 +170,11 @@ fn draw_ballot_row(
     }
     let style = if is_chosen { TextStyle::new(12.0, Colour::Good).bold() } else { small_style() };
     let outcome = captions::outcome_text(canvas.frame, canvas.lang, decree, attempt);
-    draw_label(svg, (BADGE_WIDTH + 4.0, votes_area.bottom() + 13.0), style, votes_area.width - 4.0, &outcome);
+    draw_label(
+        svg,
+        (BADGE_WIDTH + 4.0, votes_area.bottom() + 13.0),
+        style,
+        votes_area.width - 4.0,
+        &outcome,
+    );
 }

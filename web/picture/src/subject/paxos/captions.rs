@@ -20,7 +20,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     if let Some(text) = violation(frame, lang, &decree) {
         return StageCaption {
             text,
-            detail: vocabulary::broken_rule_question(&frame.view, lang)
+            detail: vocabulary::injected_bug_description(&frame.view, lang)
                 .unwrap_or_default()
                 .to_owned(),
         };
@@ -60,18 +60,21 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
         .flatten();
     let detail = match (unfinished, decree.chosen()) {
         (Some(unfinished), _) => unfinished_sentence(lang, &unfinished),
-        (_, Some(chosen)) if vocabulary::broken_rule_question(&frame.view, lang).is_none() => lang
-            .translate_with(
+        (_, Some(chosen)) if vocabulary::injected_bug_description(&frame.view, lang).is_none() => {
+            lang.translate_with(
                 Text::PaxosSettled,
                 &[
                     &learned_count(frame, &decree),
                     &node_count,
                     &value_label(frame, lang, chosen.value),
                 ],
-            ),
+            )
+        }
         (_, None) if outbid > 2 => lang.translate_with(Text::PaxosLivelock, &[&outbid.to_string()]),
-        _ => lang
-            .translate_with(Text::PaxosBallotsSoFar, &[&count, &decree.majority.to_string(), &node_count]),
+        _ => lang.translate_with(
+            Text::PaxosBallotsSoFar,
+            &[&count, &decree.majority.to_string(), &node_count],
+        ),
     };
     StageCaption { text, detail }
 }
@@ -111,7 +114,7 @@ fn violation(frame: &Frame, lang: Lang, decree: &DecreeHistory) -> Option<String
         ));
     }
     let safety_violation = frame.view.broken?;
-let name = frame.replica_name(safety_violation.replica);
+    let name = frame.replica_name(safety_violation.replica);
     Some(lang.translate_with(Text::PaxosCaptionViolation, &[&name]))
 }
 
@@ -170,7 +173,8 @@ fn event_caption(frame: &Frame, lang: Lang, decree: &DecreeHistory) -> Option<St
     })
 }
 
-/// Returns the latest lock (a node's claim to leadership) that any node knows of, and the formatted number of chosen entries.
+/// Returns the latest lock (a node's claim to leadership) that any node knows of, and the formatted
+/// number of chosen entries.
 fn lock_holder(frame: &Frame) -> Option<(ProposedValue, String)> {
     let lock = Ballot(frame.view.control.iter().map(|node| node.replica.current_term).max()?);
     (lock != Ballot::NONE)
@@ -185,7 +189,8 @@ fn learned_count(frame: &Frame, decree: &DecreeHistory) -> String {
 pub fn verdict(frame: &Frame, lang: Lang, decree: &DecreeHistory) -> (Colour, [String; 2]) {
     let node_count = frame.view.control.len().to_string();
     let value_of = |attempt: &BallotAttempt| value_label(frame, lang, attempt.value);
-    let rule = lang.translate_with(Text::PaxosMajorityRule, &[&decree.majority.to_string(), &node_count]);
+    let rule =
+        lang.translate_with(Text::PaxosMajorityRule, &[&decree.majority.to_string(), &node_count]);
     match (decree.chosen(), decree.conflicting_choice(), lock_holder(frame)) {
         (Some(first), Some(second), _) => (
             Colour::Bad,

@@ -1,7 +1,9 @@
 //! The latest Paxos decree, reconstructed from the trace: its ballots, and the nodes that promised,
 //! accepted or refused each.
 //!
-//! A node forgets a decree once it has learned the value, and events do not record a message's payload. Both are therefore inferred from the protocol notes in the trace, which record each decision of a node (a `Why`): a message belongs to the ballot of the event that caused it.
+//! A node forgets a decree once it has learned the value, and events do not record a message's
+//! payload. Both are therefore inferred from the protocol notes in the trace, which record each
+//! decision of a node (a `Why`): a message belongs to the ballot of the event that caused it.
 
 use crate::frame::Frame;
 use switchyard::clock::Time;
@@ -103,13 +105,12 @@ impl DecreeHistory {
     pub fn from_frame(frame: &Frame) -> Self {
         let trace = frame.trace();
         let next_seq = frame.view.next;
-let mut chosen_count = 0;
+        let mut chosen_count = 0;
         let is_in_window = |event: &&Event| {
             chosen_count += usize::from(matches!(paxos_reason(event), Some(Why::Chosen { .. })));
             chosen_count < CHOSEN_VALUES_MAX
         };
-        let count =
-            trace.until(next_seq).rev().take(EVENT_WINDOW).take_while(is_in_window).count();
+        let count = trace.until(next_seq).rev().take(EVENT_WINDOW).take_while(is_in_window).count();
         let mut decree = Self { majority: frame.view.control.len() / 2 + 1, ..Self::default() };
         let mut lock_index = None;
         for event in trace.since(Seq(next_seq.0 - count as u64)).take(count) {

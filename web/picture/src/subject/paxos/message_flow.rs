@@ -1,4 +1,5 @@
-//! The layout of the proposers and acceptors of one Paxos decree, and the messages between them. Each control-plane node (`view.control`) is an acceptor, drawn as a card.
+//! The layout of the proposers and acceptors of one Paxos decree, and the messages between them.
+//! Each control-plane node (`view.control`) is an acceptor, drawn as a card.
 
 use super::captions;
 use super::decree::{BallotAttempt, DecreeHistory};
@@ -24,7 +25,7 @@ struct ProposerLayout {
     /// The point at each acceptor where the proposer's messages start and end.
     acceptor_ports: Vec<Point>,
     /// The area available for message labels.
-    /*>>label_area*/ lane: Area,
+    label_area: Area,
 }
 
 pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, decree: &DecreeHistory, area: Area) {
@@ -136,7 +137,7 @@ fn lay_out_in_columns(
             area: proposer_area,
             port,
             acceptor_ports: cards.iter().map(|card| (edge, card.middle().1)).collect(),
-            lane: label_area,
+            label_area,
         }
     };
     let layouts = (0..proposers).map(layout).collect();
@@ -181,12 +182,13 @@ fn lay_out_in_rows(
     let layout = |index| {
         let proposer_area = above.cell(index, [proposers, 1], 4.0);
         let shift = 8.0 * index as f64 - 4.0;
-        let ends = cards.iter().map(|card| (card.middle().0 + shift, label_area.bottom())).collect();
+        let ends =
+            cards.iter().map(|card| (card.middle().0 + shift, label_area.bottom())).collect();
         ProposerLayout {
             area: proposer_area,
             port: (proposer_area.middle().0, label_area.y),
             acceptor_ports: ends,
-            lane: label_area,
+            label_area,
         }
     };
     let layouts = (0..proposers).map(layout).collect();
@@ -217,7 +219,7 @@ struct Label {
     /// The fraction of its way that the message has travelled.
     progress: f64,
     /// The area within which the label must stay.
-    /*>>label_area*/ lane: Area,
+    label_area: Area,
     colour: Colour,
     is_request: bool,
     /// The text with the message's value, the text without it, and an explanation to draw below it.
@@ -261,7 +263,7 @@ fn draw_arrow(
     Some(Label {
         segment,
         progress: progress.min(1.0),
-        lane: layout.lane,
+        label_area: layout.label_area,
         colour,
         is_request,
         texts,
@@ -272,16 +274,19 @@ impl Label {
     /// Draws the label as near to the message's position as the `occupied` areas allow, or a dot if
     /// there is no space.
     fn draw(&self, svg: &mut SvgBuilder, occupied: &mut Vec<Area>) {
-        let is_large = self.lane.height > 300.0 && self.lane.width > 200.0;
+        let is_large = self.label_area.height > 300.0 && self.label_area.width > 200.0;
         let [from, to] = self.segment;
-        let label_area = self.lane;
+        let label_area = self.label_area;
         let style = TextStyle::new(
             if is_large { 14.0 } else { 11.0 },
             if self.is_request { Colour::TextOnTerm } else { self.colour },
         )
         .bold();
-        let max_width =
-            if label_area.width > label_area.height && !is_large { label_area.width / 3.0 } else { label_area.width };
+        let max_width = if label_area.width > label_area.height && !is_large {
+            label_area.width / 3.0
+        } else {
+            label_area.width
+        };
         let [long_text, short_text, note] = &self.texts;
         let text = [long_text, short_text]
             .into_iter()

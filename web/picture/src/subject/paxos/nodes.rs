@@ -45,7 +45,8 @@ pub fn field_areas(card: Area) -> [Area; 2] {
     [0, 1].map(|index| right.cell(index, [1, 2], 3.0 + 0.3 * margin))
 }
 
-/// Draws the acceptor on the control node `node`. `decree` holds the ballots cast to choose a value.
+/// Draws the acceptor on the control node `node`. `decree` holds the ballots cast to choose a
+/// value.
 pub fn draw_acceptor(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
@@ -118,7 +119,7 @@ pub fn draw_acceptor(
     clickable_group(
         svg,
         ClickAction::Replica(node.id),
-        &canvas.fill(Text::PaxosAcceptor, &[&node.name]),
+        &canvas.translate_with(Text::PaxosAcceptor, &[&node.name]),
         |svg| {
             keyed_group(svg, &format!("acceptor-{}", node.id.0), (card.x, card.y), draw);
         },
@@ -152,7 +153,7 @@ fn draw_title(
         {
             (
                 Colour::Good,
-                canvas.fill(
+                canvas.translate_with(
                     Text::PaxosKnows,
                     &[&captions::value_label(canvas.frame, canvas.lang, chosen.value)],
                 ),
@@ -226,8 +227,10 @@ pub fn draw_proposer(
         );
     }
     let proposal = if attempt.adopted.is_some() { Text::PaxosAdopts } else { Text::PaxosWants };
-    let proposal =
-        canvas.fill(proposal, &[&captions::value_label(canvas.frame, canvas.lang, attempt.value)]);
+    let proposal = canvas.translate_with(
+        proposal,
+        &[&captions::value_label(canvas.frame, canvas.lang, attempt.value)],
+    );
     let title = format!("{} {}", canvas.translate(Text::PaxosProposer), node.name);
     let [phase, quorum_status, retry] = progress_labels(canvas, decree, attempt, node);
     let is_large = area.width > 135.0 && radius > 30.0;
@@ -278,8 +281,8 @@ fn progress_labels(
     let [received, needed] =
         [agreed.len().min(decree.majority), decree.majority].map(|count| count.to_string());
     let quorum_status = match attempt.outbid_by {
-        Some(higher) => canvas.fill(Text::PaxosOutbid, &[&higher.to_string()]),
-        None => canvas.fill(
+        Some(higher) => canvas.translate_with(Text::PaxosOutbid, &[&higher.to_string()]),
+        None => canvas.translate_with(
             [Text::PaxosPromises, Text::PaxosAcceptances][attempt.phase],
             &[&received, &needed],
         ),
@@ -289,7 +292,7 @@ fn progress_labels(
         // Round up to whole milliseconds.
         let mut remaining = timer.due.since(canvas.frame.view.now);
         remaining.0 = remaining.0.div_ceil(1_000) * 1_000;
-        canvas.fill(Text::PaxosRetries, &[&format_duration(remaining)])
+        canvas.translate_with(Text::PaxosRetries, &[&format_duration(remaining)])
     });
     [
         canvas.translate([Text::PaxosPhase1, Text::PaxosPhase2][attempt.phase]).to_owned(),

@@ -42,7 +42,7 @@ fn outcome(scenario: Scenario) -> (usize, bool) {
 
 #[test]
 fn picture_is_legible_for_every_scenario() {
-let scenario_with_injected_bug = paxos::PROFILE.mistakes[1].example;
+    let scenario_with_injected_bug = paxos::PROFILE.mistakes[1].example;
     test_support::assert_picture_invariants(
         PictureKind::Paxos,
         &[MANY_DECREES, NINE_NODES, SINGLE_NODE, scenario_with_injected_bug],
@@ -82,8 +82,9 @@ fn ballots_match_the_durable_state_of_the_acceptors() {
             frame.view.messages.len()
         );
         assert_eq!(drawn.texts_of("verdict")[0], "Nothing chosen yet");
-        let row_ys: Vec<_> = drawn.items_with_prefix("ballot-").iter().map(|(_, (_, y))| *y).collect();
-assert!(row_ys.windows(2).all(|pair| pair[0] < pair[1]));
+        let row_ys: Vec<_> =
+            drawn.items_with_prefix("ballot-").iter().map(|(_, (_, y))| *y).collect();
+        assert!(row_ys.windows(2).all(|pair| pair[0] < pair[1]));
     });
 }
 
@@ -107,7 +108,8 @@ fn a_value_is_chosen_before_anybody_knows_and_binds_the_next_proposer() {
         );
     }
     let lock = builtin::scenario("paxos-lock").unwrap();
-    // The knob is the picture's control for rerunning the scenario with another value of one parameter.
+    // The knob is the picture's control for rerunning the scenario with another value of one
+    // parameter.
     let early = knob(&lock, Lang::En).unwrap().choices[0].apply_to(&lock).unwrap();
     assert!(
         caption_at(&mut Player::new(early).unwrap(), Time::NEVER)

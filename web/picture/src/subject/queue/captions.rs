@@ -29,7 +29,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
                 &done,
                 &arrived,
                 // The end of the Gantt chart.
-&duration_label(model.recent_bars.now.since(Time::ZERO)),
+                &duration_label(model.recent_bars.now.since(Time::ZERO)),
                 &describe_run_metric(&model),
             ],
         );
@@ -121,7 +121,7 @@ fn describe_event(model: &Model, event: &Event) -> String {
                 .waiting_entry(task)
                 .or_else(|| model.running.iter().find(|entry| entry.task.id == task));
             // In a multilevel queue, the sort key is the task's level.
-match entry.filter(|_| model.order.measure == ScoreUnit::Level) {
+            match entry.filter(|_| model.order.measure == ScoreUnit::Level) {
                 Some(entry) => lang.translate_with(
                     Text::QueueDemoted,
                     &[&name(task), &(model.order.level(entry.key) + 1).to_string()],

@@ -1,4 +1,5 @@
-//! The Gantt chart of the processor (the "strip"), a row for each task or task class below it, and the metrics next to them.
+//! The Gantt chart of the processor (the "strip"), a row for each task or task class below it, and
+//! the metrics next to them.
 
 use super::metrics::{self, Row};
 use super::model::{DRAWN_NODE, Model};
@@ -37,8 +38,9 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     );
     let (title, rows) = metrics::metric_rows(model);
     // The workload is either a few explicitly listed tasks, or a stream of generated ones.
-    let slots = model.listed.map_or(rows.len(), |listed| listed.count).max(1);
-    // If there are several processors, the Gantt chart has a row per processor instead of a row per level of a multilevel queue.
+    let slots = model.listed_tasks.map_or(rows.len(), |listed| listed.count).max(1);
+    // If there are several processors, the Gantt chart has a row per processor instead of a row per
+    // level of a multilevel queue.
     let has_one_processor =
         model.frame.worker(DRAWN_NODE).is_some_and(|worker| worker.capacity[0] <= 1.0);
     let levels = if has_one_processor { model.level_rows(canvas.area.height) } else { 1 };
@@ -46,8 +48,11 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let has_rows = spare_height >= (ROW_HEIGHT_MIN * levels as f64).max(20.0);
     // A feedback queue has a row for each level, so that demotions and boosts are visible.
     let preferred_height = (0.16 * inner.height).clamp(20.0, 46.0).max(18.0 * levels as f64);
-    let strip_height =
-        if has_rows { spare_height.min(preferred_height) } else { inner.height - AXIS_HEIGHT + 4.0 };
+    let strip_height = if has_rows {
+        spare_height.min(preferred_height)
+    } else {
+        inner.height - AXIS_HEIGHT + 4.0
+    };
     let names_width = rows
         .iter()
         .map(|row| text_width(heading_style(), &row.name) + 10.0)
@@ -170,7 +175,7 @@ fn draw_footer(
 ) -> Area {
     let has_deadlines = model.has_deadlines();
     let rows_height = 24.0 * rows as f64;
-    if model.listed.is_none() && !has_deadlines && area.height >= rows_height + 100.0 {
+    if model.listed_tasks.is_none() && !has_deadlines && area.height >= rows_height + 100.0 {
         let (above, below) = area.split_top(rows_height.max(0.25 * area.height), 6.0);
         waiting_chart::draw_chart(svg, canvas, Text::QueueLengthOverRun, below);
         return above;
@@ -180,7 +185,7 @@ fn draw_footer(
             canvas.translate(Text::QueueLegendDeadlines)
         } else if model.has_io {
             canvas.translate(Text::QueueLegendIo)
-        } else if model.listed.is_some() && canvas.frame.view.predict_policy.key != "exact" {
+        } else if model.listed_tasks.is_some() && canvas.frame.view.predict_policy.key != "exact" {
             canvas.translate(Text::QueueLegendEstimates)
         } else {
             ""
@@ -203,7 +208,7 @@ fn draw_footer(
 fn time_window(model: &Model, width: f64) -> (Time, Time) {
     let recent = &model.recent_bars;
     let until = model.frame.view.until;
-    if let Some(listed) = model.listed {
+    if let Some(listed) = model.listed_tasks {
         return recent.window(model.frame, listed.end);
     }
     let bars = (width
@@ -266,7 +271,7 @@ fn draw_gantt_chart(svg: &mut SvgBuilder, model: &Model, scale: Scale, levels: u
     }
     bars.finish(svg);
     times.dedup();
-    let labels_fit = model.listed.is_some()
+    let labels_fit = model.listed_tasks.is_some()
         && (times.len() as f64) < strip.width / 16.0
         && scale.span.1.0 >= MICROS_PER_SECOND;
     let bounds =
@@ -390,7 +395,8 @@ fn draw_deadline(svg: &mut SvgBuilder, detail: &TaskDetail, end: Time, scale: Sc
 
 /// Draws the heading of the metric column at the bottom of `area`.
 fn draw_metric_heading(svg: &mut SvgBuilder, title: &str, area: Area) {
-    let style = TextStyle::new(if area.width < 150.0 { 11.0 } else { 12.0 }, Colour::MutedText).bold();
+    let style =
+        TextStyle::new(if area.width < 150.0 { 11.0 } else { 12.0 }, Colour::MutedText).bold();
     let lines = Font::bold(style.size).wrap(title, area.width, 3);
     for (index, line) in lines.iter().rev().enumerate() {
         svg.text(area.x, area.bottom() - 6.0 - 13.0 * index as f64, style, line);

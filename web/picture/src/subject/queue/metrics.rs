@@ -1,4 +1,5 @@
-//! The metric by which a queue discipline is judged: one value for the run, and one for each task or task class.
+//! The metric by which a queue discipline is judged: one value for the run, and one for each task
+//! or task class.
 
 use super::model::Model;
 use crate::numbers::format_percent;
@@ -53,8 +54,8 @@ fn focus(model: &Model) -> Focus {
         Focus::Estimates
     } else if model.has_deadlines() {
         Focus::Deadlines
-    } else if is_shared && model.listed.is_some() {
-// Shares are computed only for a workload of a few explicitly listed tasks.
+    } else if is_shared && model.listed_tasks.is_some() {
+        // Shares are computed only for a workload of a few explicitly listed tasks.
         Focus::Shares
     } else {
         Focus::Wait
@@ -90,7 +91,7 @@ pub fn run_metric(model: &Model) -> Metric {
         _ if model.order.measure == ScoreUnit::PerWeight => {
             (Text::QueueWeightedTurnaround, format_mean(overall.weighted_turnaround))
         }
-        _ if model.listed.is_some() => {
+        _ if model.listed_tasks.is_some() => {
             let sum: Duration = model.tasks.iter().map(|detail| wait_time(model, detail)).sum();
             let count = model.tasks.len();
             note = lang
@@ -132,11 +133,11 @@ pub fn metric_rows<'a>(model: &'a Model) -> (Text, Vec<Row<'a>>) {
     let name = match focus {
         Focus::Estimates => Text::QueueEstimateAndLength,
         Focus::Shares => Text::QueueShareAndFairShare,
-        _ if model.listed.is_some() => Text::QueueWaited,
+        _ if model.listed_tasks.is_some() => Text::QueueWaited,
         Focus::Deadlines => Text::QueueDoneLate,
         Focus::Wait => Text::QueueMeanWait,
     };
-    if model.listed.is_some() {
+    if model.listed_tasks.is_some() {
         return (name, model.tasks.iter().map(|detail| task_row(model, focus, detail)).collect());
     }
     (
@@ -170,14 +171,7 @@ fn task_row<'a>(model: &Model, focus: Focus, detail: &'a TaskDetail) -> Row<'a> 
             (duration_label(wait_time(model, detail)), wait_time(model, detail).as_secs_f64(), None)
         }
     };
-    Row {
-        name: task.name.clone(),
-        class: task.class,
-        task: Some(detail),
-        text,
-        value,
-        reference,
-    }
+    Row { name: task.name.clone(), class: task.class, task: Some(detail), text, value, reference }
 }
 
 fn class_row<'a>(model: &'a Model, focus: Focus, class: ClassId) -> Row<'a> {
@@ -190,7 +184,7 @@ fn class_row<'a>(model: &'a Model, focus: Focus, class: ClassId) -> Row<'a> {
             return Row { name, task: None, ..task_row(model, focus, last) };
         }
         // `due` counts the completed tasks that had a deadline.
-(Focus::Deadlines, _) => (format!("{} / {}", done.late, done.due), done.late as f64),
+        (Focus::Deadlines, _) => (format!("{} / {}", done.late, done.due), done.late as f64),
         _ if done.tasks == 0 || focus == Focus::Estimates => ("–".to_owned(), 0.0),
         _ => (seconds_label(done.wait.mean), done.wait.mean),
     };

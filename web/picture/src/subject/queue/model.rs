@@ -14,7 +14,8 @@ use switchyard::view::{QueueView, Span, TaskDetail, TaskView};
 use switchyard_diagram::svg::Colour;
 
 pub const DRAWN_NODE: NodeId = NodeId(0);
-/// The maximum number of tasks that each get a row and a colour. Larger workloads get them per task class.
+/// The maximum number of tasks that each get a row and a colour. Larger workloads get them per task
+/// class.
 const FEW_TASKS_MAX: usize = 12;
 /// The number of most recent tasks whose details are loaded.
 const RECENT_TASKS_MAX: u64 = 150;
@@ -36,7 +37,7 @@ pub struct Model<'a> {
     /// The tasks that are blocked on I/O. Each key is the time at which the I/O ends.
     pub blocked: Vec<KeyedTask<'a>>,
     /// The workload's summary, if the scenario lists a few tasks one by one.
-/*>>listed_tasks*/     pub listed: Option<ListedTasks>,
+    pub listed_tasks: Option<ListedTasks>,
     /// The most recent tasks, plus older ones that are still waiting or running, in order of
     /// arrival.
     pub tasks: Vec<TaskDetail>,
@@ -111,7 +112,7 @@ impl<'a> Model<'a> {
             waiting_count,
             running,
             blocked,
-            listed,
+            listed_tasks: listed,
             tasks,
             recent_bars,
             has_io,
@@ -120,7 +121,7 @@ impl<'a> Model<'a> {
     }
 
     pub fn colour(&self, task: TaskId, class: ClassId) -> Colour {
-        Colour::for_class(if self.listed.is_some() { task.0 as u16 } else { class.0 })
+        Colour::for_class(if self.listed_tasks.is_some() { task.0 as u16 } else { class.0 })
     }
 
     /// Returns the number of levels that get a row on a canvas of this `height`. The last row also
@@ -154,7 +155,7 @@ impl<'a> Model<'a> {
         let task = entry.task;
         let config = session.config();
         let mut sources =
-            config.scenario.workload.iter().enumerate().filter(|_| self.listed.is_some());
+            config.scenario.workload.iter().enumerate().filter(|_| self.listed_tasks.is_some());
         let (source, index) = sources.find_map(|(source, source_spec)| {
             Some((
                 source,

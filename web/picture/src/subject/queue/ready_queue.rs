@@ -30,7 +30,7 @@ const COMPACT_WIDTH: f64 = 18.0;
 /// A row of task blocks: one level of the queue, or the tasks that are blocked on I/O.
 struct Lane<'a> {
     title: String,
-    /*>>subtitle*/ note: String,
+    subtitle: String,
     /// The tasks, each with the key by which the queue sorts it.
     entries: Vec<&'a KeyedTask<'a>>,
     /// The number of tasks in the lane beyond those in `entries`.
@@ -125,14 +125,15 @@ fn lanes<'a>(canvas: &Canvas, model: &'a Model) -> Vec<Lane<'a>> {
     let policy = &canvas.frame.view.queue_policy;
     let lane = |level: usize| {
         let is_last = level + 1 == count;
-        // `order.measure` is the unit of the queue's sort key. Only a multilevel queue has titled levels.
+        // `order.measure` is the unit of the queue's sort key. Only a multilevel queue has titled
+        // levels.
         let title = match model.level_label(level, count) {
             _ if model.order.measure != ScoreUnit::Level => String::new(),
             number if canvas.is_narrow() => number,
-            number => canvas.fill(Text::QueueLevel, &[&number]),
+            number => canvas.translate_with(Text::QueueLevel, &[&number]),
         };
         let slice = slice_of_level(policy, level)
-            .map(|slice| canvas.fill(Text::QueueSlice, &[&duration_label(slice)]));
+            .map(|slice| canvas.translate_with(Text::QueueSlice, &[&duration_label(slice)]));
         let entries = model
             .waiting
             .iter()
@@ -145,19 +146,25 @@ fn lanes<'a>(canvas: &Canvas, model: &'a Model) -> Vec<Lane<'a>> {
                 LevelDiscipline::Fcfs => "FCFS".to_owned(),
                 LevelDiscipline::Sjf => "SJF".to_owned(),
             };
-        Lane { title, note, entries, hidden, is_io: false }
+        Lane { title, subtitle: note, entries, hidden, is_io: false }
     };
     let io = || {
         let title = "I/O".to_owned();
         let note = canvas.translate(Text::QueueNotReady).to_owned();
-        Lane { title, note, entries: model.blocked.iter().collect(), hidden: 0, is_io: true }
+        Lane {
+            title,
+            subtitle: note,
+            entries: model.blocked.iter().collect(),
+            hidden: 0,
+            is_io: true,
+        }
     };
     (0..count).map(lane).chain(model.has_io.then(io)).collect()
 }
 
 fn draw_heading(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let rule = canvas.translate(model.order.rule);
-    let heading = canvas.fill(Text::QueueReady, &[rule]);
+    let heading = canvas.translate_with(Text::QueueReady, &[rule]);
     let front = canvas.translate(Text::QueueFront);
     let spare = area.width - text_width(heading_style(), &heading);
     draw_label(
@@ -188,7 +195,7 @@ fn draw_title(svg: &mut SvgBuilder, canvas: &Canvas, lane: &Lane, area: Area) ->
         (inner.x, y + 14.0),
         small_style(),
         width,
-        if has_note { &lane.note } else { "" },
+        if has_note { &lane.subtitle } else { "" },
     );
     inner.split_left(width, 2.0).1
 }
@@ -222,13 +229,13 @@ fn draw_blocks(
         // The flag beside an I/O device is set while the task is still queued for it.
         let [long_label, value] = match lane.is_io.then(|| model.device(entry)) {
             None => [model.order.key_label(canvas.lang, &value), value],
-            Some(None) => [canvas.fill(Text::QueueUntil, &[&value]), value],
+            Some(None) => [canvas.translate_with(Text::QueueUntil, &[&value]), value],
             Some(Some((device, true))) => [
-                canvas.fill(Text::QueueWaitsForDevice, &[&device]),
+                canvas.translate_with(Text::QueueWaitsForDevice, &[&device]),
                 canvas.translate(Text::QueueWaits).to_owned(),
             ],
             Some(Some((device, false))) => {
-                [format!("{device} {}", canvas.fill(Text::QueueUntil, &[&value])), device]
+                [format!("{device} {}", canvas.translate_with(Text::QueueUntil, &[&value])), device]
             }
         };
         keyed_group(svg, &format!("task-{}", entry.task.id.0), (x + 3.0, blocks_area.y), |svg| {
@@ -274,7 +281,7 @@ fn block_widths(
         text_width(small_style(), &model.order.key_label(canvas.lang, sample)) + 8.0
     };
     let done = &canvas.frame.view.metrics.all;
-    let pixels_per_second = match model.listed {
+    let pixels_per_second = match model.listed_tasks {
         Some(listed) => 1.4 * max_width / listed.work.as_secs_f64().max(1e-6),
         None => {
             min_width
@@ -285,7 +292,7 @@ fn block_widths(
                 })
         }
     };
-    let widest = if model.listed.is_some() { max_width } else { 3.0 * min_width };
+    let widest = if model.listed_tasks.is_some() { max_width } else { 3.0 * min_width };
     let full = |entry: &&KeyedTask| {
         (pixels_per_second * entry.task.work.as_secs_f64()).min(widest).max(min_width)
     };
@@ -413,18 +420,18 @@ fn cpu_note(canvas: &Canvas, model: &Model) -> String {
     // `part` is the fraction of the worker's speed that each running task gets.
     let cpu_share = canvas.frame.worker(DRAWN_NODE).map_or(1.0, |worker| worker.part);
     match &model.running[..] {
-        running @ [_, _, ..] if cpu_share < 1.0 => canvas.fill(
+        running @ [_, _, ..] if cpu_share < 1.0 => canvas.translate_with(
             Text::QueueSharedSpeed,
             &[&running.len().to_string(), &crate::numbers::format_percent(cpu_share)],
         ),
         [only] if order.measure == ScoreUnit::Level => {
-            canvas.fill(Text::QueueFromLevel, &[&(order.level(only.key) + 1).to_string()])
+            canvas.translate_with(Text::QueueFromLevel, &[&(order.level(only.key) + 1).to_string()])
         }
         [only] if !order.is_positional() => {
             order.key_label(canvas.lang, &order.format_key(only.task, only.key))
         }
         [] | [_] => String::new(),
-        running => canvas.fill(Text::RunningTaskCount, &[&running.len().to_string()]),
+        running => canvas.translate_with(Text::RunningTaskCount, &[&running.len().to_string()]),
     }
 }
 
@@ -446,8 +453,8 @@ fn draw_time_slice(svg: &mut SvgBuilder, canvas: &Canvas, task: &TaskView, area:
     );
     let [used, quantum] = [used, quantum].map(duration_label);
     let texts = [
-        canvas.fill(Text::QueueSliceUsed, &[&used, &quantum]),
-        canvas.fill(Text::QueueSlice, &[&quantum]),
+        canvas.translate_with(Text::QueueSliceUsed, &[&used, &quantum]),
+        canvas.translate_with(Text::QueueSlice, &[&quantum]),
     ];
     let below = Area::new(area.x, meter.bottom() + 4.0, area.width, used_height - 11.0);
     draw_centred_label(svg, below, TextStyle::new(12.0, Colour::Text), &[&texts[0], &texts[1]]);

@@ -1,4 +1,6 @@
-//! The caption and the text description of the request diagram on the stage (the page's main picture). The diagram has a tier for each depth of the call chain, in which attempts pass client-side guards (such as circuit breakers) and admission control on their way to a server.
+//! The caption and the text description of the request diagram on the stage (the page's main
+//! picture). The diagram has a tier for each depth of the call chain, in which attempts pass
+//! client-side guards (such as circuit breakers) and admission control on their way to a server.
 
 use super::charts::alarm_state;
 use super::model::{
@@ -43,7 +45,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     };
     let context = CaptionContext { frame, lang, model: &model, tier, metrics };
     let has_run_ended = frame.view.over;
-if has_run_ended {
+    if has_run_ended {
         return context.result_caption();
     }
     let candidates = [

@@ -1,4 +1,5 @@
-//! The cards above a service tier's request pipeline: the attempts of the retry policy, a circuit breaker's states, and levels of budgets and limits.
+//! The cards above a service tier's request pipeline: the attempts of the retry policy, a circuit
+//! breaker's states, and levels of budgets and limits.
 
 use super::gauge::{Gauge, Reading};
 use super::model::{RETRY_GAUGE, Tier};
@@ -15,7 +16,8 @@ use switchyard::guard::Circuit;
 use switchyard::script::Role;
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
-/// Draws the card for `tier.gauges[index]`. A gauge shows the state of one family of policies (retry, client guards or admission), with a reading for each policy and request source.
+/// Draws the card for `tier.gauges[index]`. A gauge shows the state of one family of policies
+/// (retry, client guards or admission), with a reading for each policy and request source.
 pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, tier: &Tier, index: usize, area: Area) {
     let gauge = &tier.gauges[index];
     let inner = area.inset(10.0, if area.height < 80.0 { 4.0 } else { 9.0 });
@@ -72,10 +74,14 @@ fn draw_attempts(svg: &mut SvgBuilder, canvas: &Canvas, tier: &Tier, area: Area)
         _ if canvas.frame.session().scenario().policies.script(Role::Retry).is_some() => {
             canvas.translate(Text::ScriptGivesUp).to_owned()
         }
-        (Some(delay), _) => canvas.fill(Text::RequestsHedgeDelay, &[&format_duration(delay)]),
-        (None, Some(timeout)) => canvas
-            .fill(Text::RequestsMaxAttemptsAndTimeout, &[&max_attempts, &format_duration(timeout)]),
-        (None, None) => canvas.fill(Text::RequestsMaxAttempts, &[&max_attempts]),
+        (Some(delay), _) => {
+            canvas.translate_with(Text::RequestsHedgeDelay, &[&format_duration(delay)])
+        }
+        (None, Some(timeout)) => canvas.translate_with(
+            Text::RequestsMaxAttemptsAndTimeout,
+            &[&max_attempts, &format_duration(timeout)],
+        ),
+        (None, None) => canvas.translate_with(Text::RequestsMaxAttempts, &[&max_attempts]),
     };
     let draw_note = |svg: &mut SvgBuilder, area: Area| {
         draw_wrapped(
@@ -85,7 +91,7 @@ fn draw_attempts(svg: &mut SvgBuilder, canvas: &Canvas, tier: &Tier, area: Area)
             &if fits(area, &note) {
                 note.clone()
             } else {
-                canvas.fill(Text::RequestsMaxAttempts, &[&max_attempts])
+                canvas.translate_with(Text::RequestsMaxAttempts, &[&max_attempts])
             },
         );
     };
@@ -105,9 +111,10 @@ fn draw_attempts(svg: &mut SvgBuilder, canvas: &Canvas, tier: &Tier, area: Area)
         }
         let is_used = number <= tier.highest_attempt;
         svg.circle(x, y, radius, if is_used { Style::fill(colour) } else { pending_style() });
-        let style = TextStyle::new(12.0, if is_used { Colour::TextOnFill } else { Colour::MutedText })
-            .bold()
-            .centred();
+        let style =
+            TextStyle::new(12.0, if is_used { Colour::TextOnFill } else { Colour::MutedText })
+                .bold()
+                .centred();
         svg.text(x, y + 4.0, style, &number.to_string());
     }
     draw_note(svg, below);
@@ -167,7 +174,11 @@ pub fn draw_meter(svg: &mut SvgBuilder, reading: &Reading, area: Area) {
             Area::new(area.x + step * index as f64, area.middle().1 - height / 2.0, width, height);
         let share =
             if is_discrete { value - index as f64 } else { value / max.max(1e-9) }.clamp(0.0, 1.0);
-        svg.rect(cell, if is_round { height / 2.0 } else { 2.0 }, Style::line(Colour::StrongLine, 1.0));
+        svg.rect(
+            cell,
+            if is_round { height / 2.0 } else { 2.0 },
+            Style::line(Colour::StrongLine, 1.0),
+        );
         if share <= 0.0 {
             continue;
         }
@@ -190,7 +201,8 @@ fn draw_breaker(svg: &mut SvgBuilder, canvas: &Canvas, circuit: Circuit, area: A
         let name = canvas.translate(circuit_text(pill_state));
         let is_current = pill_state == circuit;
         let style =
-            TextStyle::new(12.0, if is_current { Colour::TextOnFill } else { Colour::MutedText }).bold();
+            TextStyle::new(12.0, if is_current { Colour::TextOnFill } else { Colour::MutedText })
+                .bold();
         let width = text_width(style, name) + 14.0;
         let pill = Area::new(area.x + x_fraction * (area.width - width), y, width, 20.0);
         let colour = [Colour::Good, Colour::Amber, Colour::Bad][pill_state as usize];

@@ -1,4 +1,5 @@
-//! The charts below the diagram of requests flowing from clients to servers: goodput over time with the faults, and next to it the alarms, the latencies or the queue length.
+//! The charts below the diagram of requests flowing from clients to servers: goodput over time with
+//! the faults, and next to it the alarms, the latencies or the queue length.
 
 use super::model::Model;
 use crate::chart::Scale;
@@ -207,7 +208,7 @@ fn draw_latencies(
             [scale.area.x, y, scale.area.right(), y],
             Style::line(Colour::Text, 1.0).dash("4 3"),
         );
-        let text = canvas.fill(Text::RequestsHedgeDelay, &[&format_duration(delay)]);
+        let text = canvas.translate_with(Text::RequestsHedgeDelay, &[&format_duration(delay)]);
         svg.haloed_text(
             (scale.area.right(), y.max(scale.area.y + 16.0) - 4.0),
             small_style().right_aligned(),
@@ -220,7 +221,7 @@ fn draw_latencies(
 
 pub fn alarm_state(alarm: &AlarmView) -> (Text, Colour) {
     let is_condition_true = alarm.holds;
-match (alarm.firing, is_condition_true) {
+    match (alarm.firing, is_condition_true) {
         (true, _) => (Text::AlarmFiring, Colour::Bad),
         (false, true) => (Text::AlarmPending, Colour::Amber),
         (false, false) => (Text::AlarmQuiet, Colour::MutedText),
@@ -291,7 +292,7 @@ fn draw_alarm_rows(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
             (row.x, row.y + 50.0),
             small_style(),
             row.width,
-            &canvas.fill(text, &[&value, &format_trimmed(threshold, 2)]),
+            &canvas.translate_with(text, &[&value, &format_trimmed(threshold, 2)]),
         );
     }
 }

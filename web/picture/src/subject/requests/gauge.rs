@@ -1,4 +1,5 @@
-//! Gauges: the name and state of a service tier's retry policy, guards (client-side protections such as circuit breakers and retry budgets) and admission rules.
+//! Gauges: the name and state of a service tier's retry policy, guards (client-side protections
+//! such as circuit breakers and retry budgets) and admission rules.
 
 use crate::frame::Frame;
 use crate::numbers::{format_seconds, format_trimmed};

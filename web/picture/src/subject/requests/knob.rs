@@ -1,4 +1,5 @@
-//! The knob (the one setting that the user can vary) of the picture of client requests: the main parameter of the scenario's overload protection, or else a choice of protections.
+//! The knob (the one setting that the user can vary) of the picture of client requests: the main
+//! parameter of the scenario's overload protection, or else a choice of protections.
 
 use crate::numbers::{format_duration, format_seconds, format_trimmed};
 use crate::subject::{Knob, KnobChoice};
@@ -49,7 +50,13 @@ pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         && retry.is_some_and(|policy| policy.key() == "fixed");
     (retry.and_then(|policy| jitter_knob(lang, policy)))
         .or_else(|| main_param_knob(lang, &first_path("guard", guards.len()), guards.first()?))
-        .or_else(|| main_param_knob(lang, &first_path("admit", admission_rules.len()), admission_rules.first()?))
+        .or_else(|| {
+            main_param_knob(
+                lang,
+                &first_path("admit", admission_rules.len()),
+                admission_rules.first()?,
+            )
+        })
         .or_else(|| reaction_time_knob(scenario, lang))
         .or_else(|| risks_retry_storm.then(|| protection_knob(scenario, lang)))
         .or_else(|| main_param_knob(lang, "retry", retry?))
@@ -121,7 +128,8 @@ fn jitter_knob(lang: Lang, policy: &RetryPolicy) -> Option<Knob> {
     })
 }
 
-/// Returns a knob for the delay between an alarm and the first of the steps taken in response (its `then`).
+/// Returns a knob for the delay between an alarm and the first of the steps taken in response (its
+/// `then`).
 fn reaction_time_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let (index, step) = scenario
         .alarms
@@ -169,8 +177,11 @@ fn deadline_propagation_knob(scenario: &Scenario, lang: Lang) -> Knob {
         &[&client.deadline.or(client.timeout).map(format_duration).unwrap_or_default()],
     );
     Knob::categorical(label.trim(), &client.propagate.to_string(), &["false", "true"], |value| {
-        let name =
-            lang.translate(if value == "true" { Text::DeadlinePropagation } else { Text::NotPropagated });
+        let name = lang.translate(if value == "true" {
+            Text::DeadlinePropagation
+        } else {
+            Text::NotPropagated
+        });
         KnobChoice::new(name, "policies.client.propagate", value)
     })
 }

@@ -56,7 +56,8 @@ pub struct Tier {
     /// The flows to draw: first attempts and retries if there is one class, or else one flow per
     /// class.
     pub streams: Vec<Stream>,
-    /// The gauges of the retry policy, the guards (client-side protections such as circuit breakers) and admission control, in that order.
+    /// The gauges of the retry policy, the guards (client-side protections such as circuit
+    /// breakers) and admission control, in that order.
     pub gauges: Vec<Gauge>,
     /// The rate of new requests.
     pub requested: f64,
@@ -65,7 +66,8 @@ pub struct Tier {
     pub served: f64,
     /// The rate of requests whose clients get an answer.
     pub answered: f64,
-    /// The rate of attempts whose work went into an error, or into a response that no client waits for.
+    /// The rate of attempts whose work went into an error, or into a response that no client waits
+    /// for.
     pub wasted: f64,
     /// Attempts refused by guards, refused by admission, and dropped at the server.
     pub lost: [FailureRates; 3],
@@ -171,7 +173,9 @@ impl Model {
     }
 }
 
-/// Returns the period over which rates are measured: two seconds or, below one request per second, long enough for about 8 to 16 requests. The period is shorter at the start of the run, or if its earliest events are older than the recent events that can be read.
+/// Returns the period over which rates are measured: two seconds or, below one request per second,
+/// long enough for about 8 to 16 requests. The period is shorter at the start of the run, or if its
+/// earliest events are older than the recent events that can be read.
 fn window(frame: &Frame, trace: &Trace, mean_rate: f64) -> (Time, Time) {
     let now = frame.view.now;
     let horizon = recent_events::window_start(frame, trace);
@@ -312,7 +316,9 @@ impl RateCounter<'_> {
                 self.count_client_incident(model.tier(class)?, class, incident)
             }
             (EventKind::Resilience(incident), site) => {
-                let ResilienceEvent::TaskDropped { task, reason, admit: admission_rule, .. } = **incident else {
+                let ResilienceEvent::TaskDropped { task, reason, admit: admission_rule, .. } =
+                    **incident
+                else {
                     return None;
                 };
                 let class =

@@ -1,4 +1,6 @@
-//! Draws the request pipeline of one service tier from left to right. Policy cards are above the flows, and refusals and retries are below them. Client-side guards (such as circuit breakers) and admission control appear as "gates", vertical bars across the flows.
+//! Draws the request pipeline of one service tier from left to right. Policy cards are above the
+//! flows, and refusals and retries are below them. Client-side guards (such as circuit breakers)
+//! and admission control appear as "gates", vertical bars across the flows.
 
 use super::model::{
     ADMISSION_GAUGE, FailureRates, GUARD_GAUGE, Model, RETRY_GAUGE, Tier, format_per_second,
@@ -161,7 +163,8 @@ impl<'a> Pipeline<'a> {
         ]
     }
 
-    /// Draws a line that replaces the cards: the tier's name, and its first gauge reading or else its attempt limit. Returns the x coordinates of the gates.
+    /// Draws a line that replaces the cards: the tier's name, and its first gauge reading or else
+    /// its attempt limit. Returns the x coordinates of the gates.
     fn draw_summary_line(&self, svg: &mut SvgBuilder) -> [f64; 2] {
         let tier = self.tier;
         let canvas = self.canvas;
@@ -181,21 +184,21 @@ impl<'a> Pipeline<'a> {
             (area, bar) = area.split_left(area.width - 130.0, 0.0);
             cards::draw_meter(svg, reading, bar.inset(6.0, 0.0));
         }
-        let text = match reading.map(|reading| (reading.circuit, &reading.text)) {
-            Some((Some(circuit), _)) => {
-                canvas.fill(Text::BreakerIs, &[canvas.translate(circuit_text(circuit))])
-            }
-            Some((None, text)) => text.clone(),
-            None if tier.attempts_max > 1 => {
-                canvas.fill(Text::RequestsMaxAttempts, &[&tier.attempts_max.to_string()])
-            }
-            None => String::new(),
-        };
+        let text =
+            match reading.map(|reading| (reading.circuit, &reading.text)) {
+                Some((Some(circuit), _)) => canvas
+                    .translate_with(Text::BreakerIs, &[canvas.translate(circuit_text(circuit))]),
+                Some((None, text)) => text.clone(),
+                None if tier.attempts_max > 1 => canvas
+                    .translate_with(Text::RequestsMaxAttempts, &[&tier.attempts_max.to_string()]),
+                None => String::new(),
+            };
         draw_label(svg, (area.x, y), small_style(), area.width, &text);
         self.gate_positions()
     }
 
-    /// Draws each stream (first attempts, retries, or one task class), narrowing it at the gates that refuse part of it.
+    /// Draws each stream (first attempts, retries, or one task class), narrowing it at the gates
+    /// that refuse part of it.
     fn draw_flows(&self, svg: &mut SvgBuilder, gates: [f64; 2]) {
         let streams = &self.tier.streams;
         let [guard_x, admission_x] = gates;
@@ -285,7 +288,7 @@ impl<'a> Pipeline<'a> {
             );
             let end = x - half - 9.0;
             keyed_group(svg, &format!("lost-{}-{index}", self.tier.depth), (0.0, 0.0), |svg| {
-                let short_label = self.canvas.fill(
+                let short_label = self.canvas.translate_with(
                     Text::RequestsRefused,
                     &[&format_per_second(self.tier.lost[index].sum())],
                 );
@@ -323,8 +326,9 @@ impl<'a> Pipeline<'a> {
             [self.clients.middle().0.max(self.footer.x + 10.0), self.queue.x + 22.0];
         let y = self.footer.bottom() - height / 2.0;
         let failure_label = self.loss_label(&tier.failed);
-        let failure_label =
-            failure_label.map(|text| canvas.fill(Text::RequestsFail, &[&text])).unwrap_or_default();
+        let failure_label = failure_label
+            .map(|text| canvas.translate_with(Text::RequestsFail, &[&text]))
+            .unwrap_or_default();
         let failure_style = TextStyle::new(12.0, Colour::Bad).bold();
         if tier.attempts_max == 1 {
             let is_already_shown =
@@ -386,7 +390,11 @@ impl<'a> Pipeline<'a> {
         svg.rect(
             background,
             4.0,
-            Style::fill(Colour::StageBackground).fill_opacity(if thickness < 8.0 { 1.0 } else { 0.0 }),
+            Style::fill(Colour::StageBackground).fill_opacity(if thickness < 8.0 {
+                1.0
+            } else {
+                0.0
+            }),
         );
         draw_label(svg, (middle, baseline), style, max_width, text);
         draw_label(
@@ -417,21 +425,23 @@ impl<'a> Pipeline<'a> {
             (0, false) => {
                 return [0; 2].map(|_| canvas.translate(Text::RequestsNoRetries).to_owned());
             }
-            (0, true) => canvas.fill(Text::RequestsRetryRate, &[&rate]),
-            (count, _) => canvas.fill(Text::RequestsBackingOff, &[&count.to_string()]),
+            (0, true) => canvas.translate_with(Text::RequestsRetryRate, &[&rate]),
+            (count, _) => canvas.translate_with(Text::RequestsBackingOff, &[&count.to_string()]),
         };
         let reason = tier.failed_attempts.most_frequent();
         let cause = match (
             tier.hedge.or(tier.timeout.filter(|_| reason == Some(Failure::Timeout))),
             reason,
         ) {
-            (Some(wait), _) => canvas.fill(Text::RequestsNoAnswer, &[&format_duration(wait)]),
+            (Some(wait), _) => {
+                canvas.translate_with(Text::RequestsNoAnswer, &[&format_duration(wait)])
+            }
             (None, Some(reason)) => {
                 canvas.translate(failure_label_and_explanation(reason)[0]).to_owned()
             }
             (None, None) => return [short.clone(), short],
         };
-        [canvas.fill(Text::LabelAndValue, &[&cause, &short]), short]
+        [canvas.translate_with(Text::LabelAndValue, &[&cause, &short]), short]
     }
 
     /// Draws the largest failure rate as text, for layouts with no space for arrows below the
@@ -508,8 +518,8 @@ impl<'a> Pipeline<'a> {
         let name = canvas.translate(Text::RequestsGoodput);
         let value = format_per_second(tier.answered);
         if tier.depth == 0 && !canvas.is_narrow() {
-            let note =
-                canvas.fill(Text::RequestsOfRequested, &[&format_per_second(tier.requested)]);
+            let note = canvas
+                .translate_with(Text::RequestsOfRequested, &[&format_per_second(tier.requested)]);
             keyed_group(svg, "goodput", (0.0, 0.0), |svg| match area.height {
                 80.0.. => draw_headline_metric(
                     svg,

@@ -51,8 +51,11 @@ pub fn draw_clients(
     area: Area,
 ) {
     draw_box(svg, area);
-    let count =
-        canvas.lang.translate_count(tier.clients as u64, Text::ClientSingular, Text::RequestsClients);
+    let count = canvas.lang.translate_count(
+        tier.clients as u64,
+        Text::ClientSingular,
+        Text::RequestsClients,
+    );
     let title = caller.map_or(&count, |caller| &caller.name);
     let value_style =
         TextStyle::new(if area.height < 80.0 { 13.0 } else { 24.0 }, Colour::Text).bold();
@@ -103,7 +106,8 @@ pub fn draw_queue(svg: &mut SvgBuilder, tier: &Tier, area: Area) {
     let [columns, rows] = grid(side);
     let width = side - (side / 6.0).max(1.5);
     let top = inner.y + (inner.height - rows as f64 * side + side - width) / 2.0;
-    // A stream is a flow with its own colour: first attempts, retries, or one task class. An abandoned attempt has none.
+    // A stream is a flow with its own colour: first attempts, retries, or one task class. An
+    // abandoned attempt has none.
     let mut paths = vec![String::new(); tier.streams.len() + 1];
     let mut slashes = String::new();
     let length = svg_number(width);
@@ -143,16 +147,16 @@ pub fn draw_queue_labels(svg: &mut SvgBuilder, canvas: &Canvas, tier: &Tier, are
             Style::line(Colour::StrongLine, 1.0),
         );
         let [long, short] = [Text::RequestsAbandonedLong, Text::RequestsAbandoned]
-            .map(|template| canvas.fill(template, &[&count]));
+            .map(|template| canvas.translate_with(template, &[&count]));
         let text = if text_width(small_style(), &long) <= area.width - 16.0 { long } else { short };
         keyed_group(svg, &format!("abandoned-{}", tier.depth), (0.0, 0.0), |svg| {
             draw_label(svg, (area.x + 16.0, y), small_style(), area.width - 16.0, &text);
         });
         y -= if area.height >= 80.0 { 24.0 } else { 18.0 };
     }
-    let text = canvas.fill(Text::RequestsWaiting, &[&tier.queue.len().to_string()]);
+    let text = canvas.translate_with(Text::RequestsWaiting, &[&tier.queue.len().to_string()]);
     let x = area.x + Font::bold(15.0).width(&text);
-    let note = canvas.fill(Text::RequestsAbandoned, &[&abandoned.to_string()]);
+    let note = canvas.translate_with(Text::RequestsAbandoned, &[&abandoned.to_string()]);
     if area.height < 36.0 && abandoned > 0 && x + text_width(small_style(), &note) <= area.right() {
         svg.text(x, y, small_style(), &note);
     }

@@ -1,4 +1,5 @@
-//! Tests of the visualisation (picture) of client requests. A tier, or layer, is one depth of a call chain.
+//! Tests of the visualisation (picture) of client requests. A tier, or layer, is one depth of a
+//! call chain.
 
 use super::PICTURE;
 use super::model::{GUARD_GAUGE, Model, format_per_second};

@@ -1,4 +1,6 @@
-//! The caption, text description and headline metric of the hash ring visualisation (picture). They report the effect of the last membership change, or else which nodes own the items (keys, shards or their copies).
+//! The caption, text description and headline metric of the hash ring visualisation (picture). They
+//! report the effect of the last membership change, or else which nodes own the items (keys, shards
+//! or their copies).
 
 use super::owners::{MOVED_COLOUR, Owners, RingItem};
 use crate::frame::Frame;
@@ -20,7 +22,7 @@ pub fn main_metric(
     owners: &Owners,
     recent: &RecentPicks,
 ) -> (Colour, [String; 3]) {
-    let items_noun = lang.translate(owners.noun);
+    let items_noun = lang.translate(owners.item_noun);
     let share = |share| lang.translate_with(Text::BalancePercent, &[&format_percent(share)]);
     let method = if owners.has_ring() {
         fill_text(lang, Text::RingPoints, &[&owners.current_points().len()])
@@ -80,7 +82,7 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
         fill_text(
             lang,
             Text::RingOwns,
-            &[&frame.node_name(*node), &after, &lang.translate(owners.noun), &before],
+            &[&frame.node_name(*node), &after, &lang.translate(owners.item_noun), &before],
         )
     };
     let method = owners.method.name(lang).to_owned() + lang.translate(Text::FullStop);
@@ -90,12 +92,13 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
         .collect()
 }
 
-/// Returns the number of the balancer's recent picks that overflowed. A bounded-load balancer considers a second node only when the first is full.
+/// Returns the number of the balancer's recent picks that overflowed. A bounded-load balancer
+/// considers a second node only when the first is full.
 fn overflow_count(frame: &Frame, recent: &RecentPicks) -> usize {
     recent.count(|pick| pick.candidates(frame).len() > 1)
 }
 
-/*>>shard_metrics*/ fn data_metrics(frame: &Frame) -> Option<ShardMetrics> {
+fn shard_metrics(frame: &Frame) -> Option<ShardMetrics> {
     frame.view.metrics.elastic.as_ref()?.data
 }
 
@@ -106,10 +109,10 @@ fn event_caption(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
         .iter()
         .filter_map(|node| frame.worker(*node))
         .find(|worker| worker.health == Health::Crashed);
-    let copying = data_metrics(frame)
+    let copying = shard_metrics(frame)
         .filter(|shards| shards.pending > 0)
         .map(|shards| fill(Text::RingCopying, &[&shards.pending]));
-    if let Some((down, shards)) = down.zip(data_metrics(frame)) {
+    if let Some((down, shards)) = down.zip(shard_metrics(frame)) {
         let sentence =
             fill(Text::RingHolderDown, &[&down.name, &shards.under_replicated, &shards.lost]);
         return StageCaption {
@@ -136,7 +139,9 @@ fn event_caption(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
     let sentence = match last
         .map(|(pick, item)| (pick, item, owners.name_of(lang, item), frame.node_name(item.to)))
     {
-        Some((pick, item, key, owner)) if pick.node == item.to && owners.noun == Text::RingKeys => {
+        Some((pick, item, key, owner))
+            if pick.node == item.to && owners.item_noun == Text::RingKeys =>
+        {
             fill(Text::RingHashed, &[&key, &owner])
         }
         Some((pick, _, key, owner)) if owners.has_bounded_loads() => {
@@ -144,7 +149,7 @@ fn event_caption(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
         }
         _ => fill(
             Text::RingOwners,
-            &[&owners.total, &lang.translate(owners.noun), &owners.current_members().len()],
+            &[&owners.total, &lang.translate(owners.item_noun), &owners.current_members().len()],
         ),
     };
     let detail = if owners.has_bounded_loads() && !recent.picks.is_empty() {
@@ -167,7 +172,8 @@ fn describe_change(frame: &Frame, lang: Lang, owners: &Owners) -> String {
         let text = if text == Text::RingLeft && is_down { Text::RingDeclaredDown } else { text };
         let mut names: Vec<_> = nodes.iter().take(2).map(|node| frame.node_name(*node)).collect();
         names.extend(
-            (nodes.len() > 2).then(|| fill_text(lang, Text::PictureOmittedCount, &[&(nodes.len() - 2)])),
+            (nodes.len() > 2)
+                .then(|| fill_text(lang, Text::PictureOmittedCount, &[&(nodes.len() - 2)])),
         );
         lang.translate_with(text, &[&lang.join_with_and(&names)])
     });
@@ -181,7 +187,7 @@ fn describe_change(frame: &Frame, lang: Lang, owners: &Owners) -> String {
         &[
             &changes_text,
             &moved,
-            lang.translate(owners.noun),
+            lang.translate(owners.item_noun),
             owners.alternative.0.name(lang),
             &alternative,
         ],
@@ -198,7 +204,7 @@ fn describe_spread(frame: &Frame, lang: Lang, owners: &Owners) -> String {
         || owners.current_members().iter().map(|node| (owners.owned_counts(*node)[1], *node));
     let ((max_count, largest_owner), (min_count, smallest_owner)) =
         counts().max().zip(counts().min()).unwrap_or_default();
-    let items_noun = lang.translate(owners.noun);
+    let items_noun = lang.translate(owners.item_noun);
     fill_text(
         lang,
         Text::RingSpread,
@@ -214,7 +220,7 @@ fn describe_spread(frame: &Frame, lang: Lang, owners: &Owners) -> String {
 
 fn result_caption(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
     let tally = &frame.view.tally;
-    let shards = data_metrics(frame);
+    let shards = shard_metrics(frame);
     let sentence = match shards {
         Some(shards) => fill_text(
             lang,

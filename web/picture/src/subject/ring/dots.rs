@@ -35,7 +35,9 @@ impl Dots {
         self.add(at, Colour::Panel, size - 24);
     }
 
-    /// Adds a dot for `item`, a key or shard replica, in the colour of the node that now owns it (`item.to`). An item that changed owner is larger and has a highlighted rim, one that its owner lacks is hollow, and a lost one is red.
+    /// Adds a dot for `item`, a key or shard replica, in the colour of the node that now owns it
+    /// (`item.to`). An item that changed owner is larger and has a highlighted rim, one that its
+    /// owner lacks is hollow, and a lost one is red.
     pub fn add_item(&mut self, at: (f64, f64), item: &RingItem) {
         match (item.state, item.has_moved()) {
             (ItemState::Present, false) => self.add(at, node_colour(item.to), 56),

@@ -16,7 +16,8 @@ use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 /// The maximum number of items that are drawn as labelled tiles rather than dots.
 const TILES_MAX: usize = 24;
 
-/// Draws the items by owner as a grid, for methods that have no hash ring. `recent` holds the load balancer's latest routing decisions.
+/// Draws the items by owner as a grid, for methods that have no hash ring. `recent` holds the load
+/// balancer's latest routing decisions.
 pub fn draw_owner_grid(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
@@ -165,8 +166,8 @@ fn draw_tiles(
 
 /// Draws the items that moved next to those that the alternative method would have moved.
 pub fn draw_comparison(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) {
-    let ideal_note =
-        canvas.fill(Text::RingMinimumMovedShare, &[&format_percent(owners.moved_share_min())]);
+    let ideal_note = canvas
+        .translate_with(Text::RingMinimumMovedShare, &[&format_percent(owners.moved_share_min())]);
     let area = draw_title_row(
         svg,
         area,
@@ -206,7 +207,7 @@ pub fn draw_comparison(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, a
                 text,
             );
         }
-        let share = canvas.fill(Text::BalancePercent, &[&format_percent(share)]);
+        let share = canvas.translate_with(Text::BalancePercent, &[&format_percent(share)]);
         keyed_group(svg, &format!("method-{side}"), (x, y), |svg| {
             svg.text(0.0, 21.0, TextStyle::new(28.0, MOVED_COLOUR).bold(), &share)
         });

@@ -26,7 +26,8 @@ struct RingGeometry {
     radius: f64,
 }
 
-/// Draws the ring. `owners` has each item's node before and after a membership change, and `recent` has the load balancer's latest decisions.
+/// Draws the ring. `owners` has each item's node before and after a membership change, and `recent`
+/// has the load balancer's latest decisions.
 pub fn draw(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
@@ -46,13 +47,15 @@ pub fn draw(
     let dot_rows = if owners.items.len() > 120 {
         3
     } else {
-        1 + usize::from(owners.noun == Text::RingReplicas)
+        1 + usize::from(owners.item_noun == Text::RingReplicas)
     };
     for (index, item) in owners.items.iter().enumerate() {
         dots.add_item(
             ring.point_at(
                 item.position,
-                ring.radius - ring_thickness * 0.6 - dot_spacing * (0.7 + (index % dot_rows) as f64),
+                ring.radius
+                    - ring_thickness * 0.6
+                    - dot_spacing * (0.7 + (index % dot_rows) as f64),
             ),
             item,
         );
@@ -98,7 +101,8 @@ pub fn draw(
         );
     }
     if let Some(hot) = hot.filter(|_| outer >= 110.0) {
-        let text = canvas.fill(Text::RingHotKey, &[&Key::Numbered(hot.number).to_string()]);
+        let text =
+            canvas.translate_with(Text::RingHotKey, &[&Key::Numbered(hot.number).to_string()]);
         svg.circle(area.x + 6.0, area.y + 8.0, 6.0, Style::fill(Colour::Bad));
         svg.text(area.x + 16.0, area.y + 12.0, TextStyle::new(12.0, Colour::Bad).bold(), &text);
     }
@@ -114,7 +118,7 @@ fn hot_key<'a>(canvas: &Canvas, owners: &'a Owners) -> Option<&'a RingItem> {
         .iter()
         .flat_map(|source| &source.keys)
         .any(|keys| keys.skew > 0.0);
-    owners.items.first().filter(|_| is_skewed && owners.noun == Text::RingKeys)
+    owners.items.first().filter(|_| is_skewed && owners.item_noun == Text::RingKeys)
 }
 
 /// Returns the owner of each step of the ring, which is the node of the next point clockwise.

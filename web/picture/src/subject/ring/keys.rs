@@ -134,7 +134,7 @@ impl OwnersQuery {
             ),
             items: (0..).zip(from.into_iter().zip(to)).map(to_item).collect(),
             total: *keys as usize,
-            noun: Text::RingKeys,
+            item_noun: Text::RingKeys,
             members: nodes.each_ref().map(|states| {
                 states.iter().filter(|node| node.eligible).map(|node| node.id).collect()
             }),
@@ -154,12 +154,12 @@ fn picks(policy: &BalancePolicy, nodes: &[NodeState], count: u32) -> Vec<NodeId>
         distance: &|_, _| Duration::ZERO,
         kilometres: &|_, _| None,
         // The candidates' scores are not recorded.
-why: None,
+        why: None,
     };
     let request = |number| Request {
         task: TaskId(0),
         // The task is not part of a task graph.
-vertex: None,
+        vertex: None,
         work: Duration::ZERO,
         key: Key::Numbered(number),
         region: RegionId(0),

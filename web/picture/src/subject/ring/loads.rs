@@ -1,4 +1,5 @@
-//! Draws a column of tasks for each node of a hash ring, labelled with their keys, and the load limit if the balancer uses consistent hashing with bounded loads.
+//! Draws a column of tasks for each node of a hash ring, labelled with their keys, and the load
+//! limit if the balancer uses consistent hashing with bounded loads.
 
 use super::owners::{AssignmentMethod, MOVED_COLOUR, Owners, node_colour};
 use crate::drawing::{draw_centred_label, heading_style, name_style};
@@ -64,7 +65,12 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) 
         let style = TextStyle::new(11.0, Colour::Bad).bold().right_aligned();
         let y = floor - 7.0 - task_height * above as f64;
         if y > area.y + 6.0 {
-            svg.text(area.right(), y, style, &canvas.fill(Text::RingBound, &[&bound.to_string()]));
+            svg.text(
+                area.right(),
+                y,
+                style,
+                &canvas.translate_with(Text::RingBound, &[&bound.to_string()]),
+            );
         }
     }
 }

@@ -61,7 +61,7 @@ pub struct Owners {
     /// The total number of items, of which `items` may be a sample.
     pub total: usize,
     /// The plural noun for the items: keys, shards or copies.
-/*>>item_noun*/     pub noun: Text,
+    pub item_noun: Text,
     /// The member nodes before and after the change.
     pub members: [Vec<NodeId>; 2],
     /// The ring's points before and after the change, in clockwise order. Empty if there is no
@@ -173,7 +173,8 @@ pub fn collect_ring_points(ring_points: impl Iterator<Item = (f64, NodeId)>) -> 
         .unwrap_or_default()
 }
 
-/// Calls `query` with the `World` (the simulation state) that `frame` shows: that of the current branch of the run, or of the branch that is compared with it side by side.
+/// Calls `query` with the `World` (the simulation state) that `frame` shows: that of the current
+/// branch of the run, or of the branch that is compared with it side by side.
 pub fn with_world<T>(frame: &Frame, query: impl FnOnce(&World) -> T) -> T {
     let session = frame.session();
     query(

@@ -1,4 +1,5 @@
-//! Draws a row for each node with the items (keys, shards or copies) that it owns or has handed over in a membership change, and arrows from old to new owners.
+//! Draws a row for each node with the items (keys, shards or copies) that it owns or has handed
+//! over in a membership change, and arrows from old to new owners.
 
 use super::dots::{Dots, Grid};
 use super::owners::{MOVED_COLOUR, Owners, node_colour};
@@ -87,9 +88,9 @@ fn draw_heading(
 ) -> Area {
     let hidden = owners.current_members().len().saturating_sub(rows);
     let note = if hidden > 0 {
-        canvas.fill(Text::PictureOmittedCount, &[&hidden.to_string()])
+        canvas.translate_with(Text::PictureOmittedCount, &[&hidden.to_string()])
     } else if owners.items.len() < owners.total {
-        canvas.fill(Text::RingSample, &[&owners.items.len().to_string()])
+        canvas.translate_with(Text::RingSample, &[&owners.items.len().to_string()])
     } else if owners.has_membership_changed() {
         canvas.translate(Text::RingBeforeAfter).to_owned()
     } else {
@@ -101,7 +102,7 @@ fn draw_heading(
         svg,
         area,
         style,
-        &canvas.fill(Text::RingOwnersHeading, &[canvas.translate(owners.noun)]),
+        &canvas.translate_with(Text::RingOwnersHeading, &[canvas.translate(owners.item_noun)]),
         &note,
     )
 }

@@ -9,10 +9,12 @@ use crate::text::Text;
 use switchyard::ids::NodeId;
 use switchyard::partition::{Partitioner, ShardLayout};
 
-/// The maximum number of hashes per shard layout and animation frame. Rendezvous hashing needs one for each replica and node.
+/// The maximum number of hashes per shard layout and animation frame. Rendezvous hashing needs one
+/// for each replica and node.
 const HASHES_MAX: usize = 12_000;
 
-/// Returns the owners of a sample of the shards before and after the last change of nodes, for the picture of the hash ring.
+/// Returns the owners of a sample of the shards before and after the last change of nodes, for the
+/// picture of the hash ring.
 pub fn owners(frame: &Frame) -> Option<Owners> {
     let shard_config = frame.session().scenario().data.clone()?;
     let seed = frame.session().scenario().seed;
@@ -23,7 +25,8 @@ pub fn owners(frame: &Frame) -> Option<Owners> {
         let members = layouts.map(|layout| layout.members().to_vec());
         let count = u64::from(shard_config.shards)
             .min((ITEMS_MAX.min(HASHES_MAX.checked_div(members[1].len())?) / replicas) as u64);
-        let sample = || (0..count).map(|index| (index * u64::from(shard_config.shards) / count) as u32);
+        let sample =
+            || (0..count).map(|index| (index * u64::from(shard_config.shards) / count) as u32);
         let to_item = |(number, [from, to]): (u32, [NodeId; 2])| {
             let state =
                 if sharding.has_copy(to, number) { ItemState::Present } else { ItemState::Missing };
@@ -47,7 +50,11 @@ pub fn owners(frame: &Frame) -> Option<Owners> {
             let elapsed = start_seq
                 .and_then(|seq| Some(frame.view.now.since(frame.trace().get(seq)?.at)))
                 .unwrap_or_default();
-            Some((from, *to, (elapsed.as_secs_f64() * shard_config.rate / shard_config.size).min(1.0)))
+            Some((
+                from,
+                *to,
+                (elapsed.as_secs_f64() * shard_config.rate / shard_config.size).min(1.0),
+            ))
         };
         Some(Owners {
             method: AssignmentMethod::Partitioner(shard_config.partitioner),
@@ -60,7 +67,7 @@ pub fn owners(frame: &Frame) -> Option<Owners> {
                 .map(to_item)
                 .collect(),
             total: shard_config.shards as usize * replicas.min(members[1].len()),
-            noun: if replicas > 1 { Text::RingReplicas } else { Text::RingShards },
+            item_noun: if replicas > 1 { Text::RingReplicas } else { Text::RingShards },
             points: layouts.map(|layout| collect_ring_points(layout.points())),
             transfers: members[1].iter().filter_map(transfer).collect(),
             members,

@@ -47,7 +47,8 @@ fn tasks_go_to_the_owner_that_is_drawn() {
         let mut seen = 0;
         for_each_frame(&mut player(key), 4, |frame| {
             let owners = super::owners_of(frame).unwrap();
-            // A pick is a decision of the balancer; an item is a key, and `item.to` its current owner.
+            // A pick is a decision of the balancer; an item is a key, and `item.to` its current
+            // owner.
             for pick in RecentPicks::from_frame(frame).picks.iter().take(20) {
                 let Some(item) = owners.item_of(frame, pick.task) else { continue };
                 let has_overflowed = owners.has_bounded_loads() && pick.candidates(frame).len() > 1;

@@ -1,4 +1,5 @@
-//! Tests that the captions of the stage (the animated picture of the run) are consistent with the simulation state.
+//! Tests that the captions of the stage (the animated picture of the run) are consistent with the
+//! simulation state.
 
 use super::*;
 use crate::player::Player;

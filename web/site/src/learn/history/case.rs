@@ -1,14 +1,16 @@
-//! A case in a lesson: one history or run, with the facts that the consistency checkers find in it, and its pictures.
+//! A case in a lesson: one history or run, with the facts that the consistency checkers find in it,
+//! and its pictures.
 //!
 //! A case is read from `learn/histories/NAME.csv` or `NAME.yaml`, in which `$1`, `$2`, … are
 //! placeholders for values. If there is no such file, the name refers to a built-in experiment of
-//! the laboratory (the page that checks histories). The claims that a lesson can make about a case are `yes` and `no` for the verdict, the key of a
-//! consistency model, `answered`, `last returns VALUE`, `says WORDS` for text in the checker's
-//! English explanation, and those of [`clocks`] and [`commit`].
+//! the laboratory (the page that checks histories). The claims that a lesson can make about a case
+//! are `yes` and `no` for the verdict, the key of a consistency model, `answered`,
+//! `last returns VALUE`, `says WORDS` for text in the checker's English explanation, and those of
+//! [`clocks`] and [`commit`].
 
 use super::{clocks, commit};
 use crate::learn::element::escape_xml;
-use crate::learn::figure::{PHONE_WIDTH, WIDE_WIDTH, responsive_stills};
+use crate::learn::figure::{PHONE_WIDTH, WIDE_WIDTH, responsive_images};
 use crate::learn::lessons_folder;
 use anyhow::{Context as _, Error, Result, ensure};
 use std::collections::BTreeMap;
@@ -76,15 +78,15 @@ impl CheckedCase {
 
     fn from_lab_input(text: &str, source: CaseSpec<'_>) -> Result<Self> {
         let input = LabInput::open(text).map_err(Error::msg)?;
-        let recording = input
-            .recording()
-            .map_err(Error::msg)?
-            .context("it is a scenario of the scheduler")?;
+        let recording =
+            input.recording().map_err(Error::msg)?.context("it is a scenario of the scheduler")?;
         let judged = check_recording(recording, source.consistency)?;
-        let Recording { history, broken: violation, question: requested_check, .. } = &judged.recording;
+        let Recording { history, broken: violation, question: requested_check, .. } =
+            &judged.recording;
         // For such a run (a security threat, for example), the checker's explanation has no verdict
         // and its headline only counts messages.
-        let has_no_violation = history.is_none() && violation.is_none() && requested_check.is_some();
+        let has_no_violation =
+            history.is_none() && violation.is_none() && requested_check.is_some();
         let headline = has_no_violation.then(|| Text {
             en: judged.caption(Lang::En).summary,
             zh: judged.caption(Lang::Zh).summary,
@@ -185,7 +187,7 @@ impl CheckedCase {
 
     /// Returns the static pictures for wide screens and for phones.
     pub fn stills_html(&self, lang: Lang) -> String {
-        responsive_stills([WIDE_WIDTH, PHONE_WIDTH].map(|width| self.draw(width, lang).svg))
+        responsive_images([WIDE_WIDTH, PHONE_WIDTH].map(|width| self.draw(width, lang).svg))
     }
 
     /// Returns the reasons for the verdict as HTML. They refer to operation bars, so they are

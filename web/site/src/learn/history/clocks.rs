@@ -83,7 +83,8 @@ impl Event<'_> {
     }
 }
 
-/// Parses a [`ClocksSpec`] from `text`. Returns the contents of its space-time diagram, the truth of each claim that a lesson can make about it, and the diagram's headline.
+/// Parses a [`ClocksSpec`] from `text`. Returns the contents of its space-time diagram, the truth
+/// of each claim that a lesson can make about it, and the diagram's headline.
 pub(super) fn run(text: &str) -> Result<(Recording, ClaimResults, Text)> {
     let spec: ClocksSpec = from_text(text).map_err(|error| anyhow!("{error}"))?;
     let event_index = |name: &String| {

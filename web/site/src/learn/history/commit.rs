@@ -4,7 +4,8 @@
 //! [`protocol`] produces the run, which is checked against Gray and Lamport's model. The survivors
 //! share their states, and any reachable model state consistent with those may be the true one. If
 //! the coordinator has committed in some of them and aborted in others, the survivors are blocked.
-//! The coordinator is called TM and the participants RM1, RM2 and so on. The claims that a lesson can make about the run are `blocked`, `can commit`, `can abort`, `atomic`, `locks held`, a count
+//! The coordinator is called TM and the participants RM1, RM2 and so on. The claims that a lesson
+//! can make about the run are `blocked`, `can commit`, `can abort`, `atomic`, `locks held`, a count
 //! such as `8 messages`, a participant's state such as `RM1 committed`, and `safe`, which covers
 //! all runs of the model.
 
@@ -75,11 +76,16 @@ fn is_atomic(disks: &Disks) -> bool {
         .all(|outcome| disks[COORDINATOR + 1..].contains(&Some(*outcome)))
 }
 
-/// Runs the [`CommitSpec`] in `text`. Returns the recording, whether each claim holds, and the figure's headline.
+/// Runs the [`CommitSpec`] in `text`. Returns the recording, whether each claim holds, and the
+/// figure's headline.
 pub(super) fn run(text: &str) -> Result<(Recording, ClaimResults, Text)> {
     let CommitSpec { participants, steps, commits_early, explore } =
         from_text(text).map_err(|error| anyhow!("{error}"))?;
-    let model = TwoPhaseCommit { managers: participants, hasty: commits_early, ..TwoPhaseCommit::default() };
+    let model = TwoPhaseCommit {
+        managers: participants,
+        hasty: commits_early,
+        ..TwoPhaseCommit::default()
+    };
     let CommitRun { nodes, recording, .. } = CommitRun::run(model.lanes(), commits_early, &steps)?;
     let reachable_states = reachable(&model);
     let disks: Disks = nodes.iter().map(|node| node.disk).collect();
@@ -240,7 +246,8 @@ mod tests {
     fn a_commit_on_the_first_yes_breaks_atomicity() {
         for commits_early in [false, true] {
             let (_, facts, _) =
-                run_script(2, commits_early, "fail RM2, deliver, deliver RM1, decide, deliver").unwrap();
+                run_script(2, commits_early, "fail RM2, deliver, deliver RM1, decide, deliver")
+                    .unwrap();
             assert_eq!([facts["atomic"], facts["safe"]], [!commits_early; 2]);
         }
     }

@@ -1,4 +1,6 @@
-//! Multiple-choice questions about a history of concurrent operations, answered by a consistency checker: the correct choice is the only one whose claims (such as `linearizable` or `not causal`) hold.
+//! Multiple-choice questions about a history of concurrent operations, answered by a consistency
+//! checker: the correct choice is the only one whose claims (such as `linearizable` or
+//! `not causal`) hold.
 
 use super::case::{CaseSpec, CheckedCase};
 use crate::learn::element::escape_xml;
@@ -59,7 +61,8 @@ impl Prediction {
         from_text(block).map_err(|error| anyhow!("{error}"))
     }
 
-    /// Loads and checks the history, with its placeholders filled from `values` or, if that is empty, from `self.values`.
+    /// Loads and checks the history, with its placeholders filled from `values` or, if that is
+    /// empty, from `self.values`.
     fn case(&self, values: &str) -> Result<CheckedCase> {
         let values = if values.is_empty() { &self.values } else { values };
         CheckedCase::open(CaseSpec { history: &self.history, values, ..CaseSpec::default() })

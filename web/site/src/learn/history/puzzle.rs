@@ -1,4 +1,5 @@
-//! Puzzles in lessons: the reader's choices fill the placeholders of an operation history or a run, and the consistency checkers evaluate every combination.
+//! Puzzles in lessons: the reader's choices fill the placeholders of an operation history or a run,
+//! and the consistency checkers evaluate every combination.
 //!
 //! A puzzle is defined in `learn/puzzles/KEY.yaml`. The page contains the picture and verdict of
 //! every combination, and its script shows the chosen one. [`switchyard::exercise::puzzle`]

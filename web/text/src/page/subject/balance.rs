@@ -1,4 +1,5 @@
-//! Strings for the picture of load balancing. Each entry has a key, the English text and the Chinese text.
+//! Strings for the picture of load balancing. Each entry has a key, the English text and the
+//! Chinese text.
 
 texts! {
     // The drawing.

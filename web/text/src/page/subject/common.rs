@@ -1,4 +1,5 @@
-//! Strings shared by the topic-specific pictures, which the stage (the page's main view) can show instead of the whole cluster. Each picture also has a file of its own.
+//! Strings shared by the topic-specific pictures, which the stage (the page's main view) can show
+//! instead of the whole cluster. Each picture also has a file of its own.
 
 // Each row is `Key: "English", "Chinese";`.
 texts! {

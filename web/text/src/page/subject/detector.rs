@@ -1,4 +1,5 @@
-//! The English and Chinese strings of the picture `detector`, which shows failure detection, or the availability of a service with spare units (machines).
+//! The English and Chinese strings of the picture `detector`, which shows failure detection, or the
+//! availability of a service with spare units (machines).
 
 texts! {
     DetectorMonitor: "monitor", "监控方";

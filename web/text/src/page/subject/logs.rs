@@ -1,4 +1,5 @@
-//! The English and Chinese texts of the picture of the replicas' logs. The `LogsKnob` texts label the scenario parameters that the user can adjust, and their values.
+//! The English and Chinese texts of the picture of the replicas' logs. The `LogsKnob` texts label
+//! the scenario parameters that the user can adjust, and their values.
 
 texts! {
     LogsHint: "Each cell is a log entry; a number is its term.", "每格是一个日志条目，数字是它的任期。";

@@ -1,4 +1,5 @@
-//! Strings for the picture of requests that flow from clients through a queue to servers. Each row has a key, the English text and the Chinese text.
+//! Strings for the picture of requests that flow from clients through a queue to servers. Each row
+//! has a key, the English text and the Chinese text.
 
 texts! {
     RequestsGoodput: "Goodput", "有效吞吐量";

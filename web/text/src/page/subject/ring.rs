@@ -1,4 +1,5 @@
-//! English and Chinese strings for the hash ring diagram, which shows the nodes that own keys or shards.
+//! English and Chinese strings for the hash ring diagram, which shows the nodes that own keys or
+//! shards.
 
 texts! {
     // The drawing.

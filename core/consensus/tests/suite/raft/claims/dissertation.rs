@@ -86,7 +86,7 @@ fn stickiness_no_vote_while_a_leader_is_heard() {
     assert_eq!(cluster.role(id(0)), Role::Leader);
     assert!(
         cluster
-            .notes
+            .decision_reasons
             .iter()
             .any(|(_, reason)| matches!(reason, Why::Voted { rule: VoteRule::LeaderAlive, .. }))
     );
@@ -284,7 +284,7 @@ fn batching_commands_that_come_together_travel_together() {
     assert!(matches!(proposed, Some(Response::Proposed { index: Index(2), .. })), "{proposed:?}");
     cluster.deliver_all();
     assert_eq!(cluster.commit_index(id(0)), 10);
-    assert_eq!(cluster.machine(id(0)).executed_commands.len(), 9);
+    assert_eq!(cluster.state_machine(id(0)).executed_commands.len(), 9);
     // `ProposeAll` also sends one batch, but responds to each proposal.
     let proposal = |serial| Proposal {
         id: RequestId(80 + u64::from(serial)),

@@ -71,7 +71,7 @@ fn the_first_candidate_gets_the_vote() {
     cluster.time_out(id(1));
     cluster.deliver_only(|envelope| envelope.to != id(0) && envelope.to != id(1));
     // Each replica notes the reason (`Why`) for each of its decisions.
-    let rules = cluster.notes.iter().filter_map(|(voter, reason)| match reason {
+    let rules = cluster.decision_reasons.iter().filter_map(|(voter, reason)| match reason {
         Why::Voted { candidate, granted, rule, .. } if *voter == id(2) => {
             Some((*candidate, *granted, *rule))
         }
@@ -88,7 +88,7 @@ fn a_vote_survives_a_crash() {
     cluster.time_out(id(0));
     cluster.deliver_only(|envelope| envelope.to == id(2));
     let surviving_unsynced_writes = 0;
-cluster.crash(id(2), surviving_unsynced_writes);
+    cluster.crash(id(2), surviving_unsynced_writes);
     cluster.restart(id(2));
     cluster.time_out(id(1));
     cluster.deliver_among(&[1, 2]);

@@ -16,10 +16,10 @@ fn a_command_is_appended_sent_on_and_applied_once_a_majority_has_it() {
     assert_eq!(cluster.log_terms(id(0)).len(), 2);
     assert_eq!(cluster.commit_index(id(0)), 1);
     cluster.deliver_among(&[0, 1]);
-    assert!(cluster.machine(id(0)).executed_commands.is_empty());
+    assert!(cluster.state_machine(id(0)).executed_commands.is_empty());
     cluster.fire_timer(id(0), Timer::Heartbeat);
     cluster.deliver_among(&[0, 1, 2]);
-    assert!(cluster.machine(id(0)).executed_commands.contains(&7));
+    assert!(cluster.state_machine(id(0)).executed_commands.contains(&7));
 }
 
 /// "Once a follower learns that a log entry is committed, it applies the entry to its local state
@@ -35,7 +35,7 @@ fn followers_learn_of_commits_with_the_next_append() {
     cluster.fire_timer(id(0), Timer::Heartbeat);
     cluster.deliver_all();
     assert_eq!(cluster.commit_index(id(1)), 2);
-    assert_eq!(cluster.machine(id(1)), cluster.machine(id(0)));
+    assert_eq!(cluster.state_machine(id(1)), cluster.state_machine(id(0)));
 }
 
 /// "If followers crash or run slowly, or if network packets are lost, the leader retries
@@ -45,7 +45,7 @@ fn the_leader_retries_until_a_follower_has_everything() {
     let mut cluster = Cluster::new(3, Params::without_extensions());
     cluster.elect(id(0));
     let surviving_writes = 0;
-cluster.crash(id(2), surviving_writes);
+    cluster.crash(id(2), surviving_writes);
     for command in 0..20 {
         cluster.propose(id(0), command);
         cluster.fire_timer(id(0), Timer::Heartbeat);
@@ -87,7 +87,7 @@ fn consistency_check_rejects_an_append_without_a_matching_previous_entry() {
         cluster.time_out(id(0));
         cluster.deliver_all();
         // `notes` holds every decision that a replica reported, with its reason (`Why`).
-        let refused = cluster.notes.iter().find_map(|(replica, reason)| match reason {
+        let refused = cluster.decision_reasons.iter().find_map(|(replica, reason)| match reason {
             Why::AppendRejected { rule, prev_log_index, .. } if *replica == id(1) => {
                 Some((*rule, prev_log_index.0))
             }
@@ -122,7 +122,7 @@ fn figure_7_every_follower_comes_to_the_leaders_log() {
         cluster.deliver_all();
         // (a), (b), (e) and (f) are enough for a majority; (c) and (d) have better logs and refuse.
         let refused = cluster
-            .notes
+            .decision_reasons
             .iter()
             .filter(|(_, reason)| matches!(reason, Why::Voted { granted: false, .. }))
             .count();
@@ -162,7 +162,7 @@ fn fast_backtracking_needs_one_message_per_term_instead_of_per_entry() {
         let is_rejection_by_follower = |(replica, reason): &&_| {
             *replica == id(1) && matches!(reason, Why::AppendRejected { .. })
         };
-        cluster.notes.iter().filter(is_rejection_by_follower).count()
+        cluster.decision_reasons.iter().filter(is_rejection_by_follower).count()
     };
     assert_eq!(rejections(false), 30);
     assert!(rejections(true) <= 3, "{}", rejections(true));

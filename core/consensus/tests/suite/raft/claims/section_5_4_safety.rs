@@ -25,7 +25,7 @@ fn voter_with_a_more_up_to_date_log_denies_its_vote() {
         cluster.time_out(id(0));
         cluster.deliver_all();
         assert_eq!(cluster.role(id(0)) == Role::Leader, granted, "{candidate:?} {voter:?}");
-        let rule = cluster.notes.iter().find_map(|(_, reason)| match reason {
+        let rule = cluster.decision_reasons.iter().find_map(|(_, reason)| match reason {
             Why::Voted { rule, .. } => Some(*rule),
             _ => None,
         });
@@ -93,7 +93,7 @@ fn figure_8() -> Cluster {
 fn figure_8_c_an_old_entry_on_a_majority_is_not_committed() {
     let cluster = figure_8();
     assert_eq!(cluster.commit_index(id(0)), 0);
-    assert!(cluster.notes.iter().any(|(_, reason)| {
+    assert!(cluster.decision_reasons.iter().any(|(_, reason)| {
         matches!(reason, Why::CommitHeldBack { quorum_index, entry_term, .. } if quorum_index.0 == 2 && entry_term.0 == 2)
     }));
 }

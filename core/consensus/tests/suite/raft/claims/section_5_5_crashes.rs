@@ -36,8 +36,8 @@ fn a_follower_that_stored_and_did_not_answer_is_asked_again() {
     assert_eq!(cluster.commit_index(id(0)), 1);
     // The write reached the disk, and the answer was lost.
     let surviving_writes = 1;
-let lost_writes = cluster.crash(id(1), surviving_writes);
-assert_eq!(lost_writes, 0);
+    let lost_writes = cluster.crash(id(1), surviving_writes);
+    assert_eq!(lost_writes, 0);
     cluster.restart(id(1));
     cluster.fire_timer(id(0), Timer::Heartbeat);
     cluster.deliver_all();

@@ -100,7 +100,7 @@ fn the_leader_goes_on_to_the_new_configuration() {
         let view = cluster.view(replica);
         assert_eq!(view.membership.voters, replica_set(&[0, 1, 2, 3, 4]));
         assert!(!view.membership.is_joint());
-        assert_eq!(cluster.machine(replica), cluster.machine(id(0)));
+        assert_eq!(cluster.state_machine(replica), cluster.state_machine(id(0)));
     }
 }
 
@@ -263,7 +263,10 @@ fn a_configuration_that_is_overwritten_is_reverted() {
     assert_eq!(view.membership.voters, replica_set(&[0, 1, 2]));
     assert!(!view.membership.is_joint());
     assert!(
-        cluster.notes.iter().any(|(_, reason)| matches!(reason, Why::MembershipReverted { .. }))
+        cluster
+            .decision_reasons
+            .iter()
+            .any(|(_, reason)| matches!(reason, Why::MembershipReverted { .. }))
     );
 }
 

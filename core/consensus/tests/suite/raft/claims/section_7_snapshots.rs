@@ -60,14 +60,14 @@ fn a_lagging_follower_gets_the_snapshot_in_chunks() {
         cluster.fire_timer(id(0), Timer::Heartbeat);
         cluster.deliver_all();
     }
-    let offsets = cluster.notes.iter().filter_map(|(_, reason)| match reason {
+    let offsets = cluster.decision_reasons.iter().filter_map(|(_, reason)| match reason {
         Why::SnapshotSent { peer, offset, length, .. } if *peer == id(2) => {
             Some((*offset, *length))
         }
         _ => None,
     });
     assert_eq!(offsets.collect::<Vec<_>>(), [(0, 30), (30, 30), (60, 30), (90, 10)]);
-    assert_eq!(cluster.machine(id(2)), cluster.machine(id(0)));
+    assert_eq!(cluster.state_machine(id(2)), cluster.state_machine(id(0)));
     assert_eq!(cluster.log_terms(id(2)), cluster.log_terms(id(0)));
 }
 
@@ -94,7 +94,7 @@ fn chunks_may_be_lost_doubled_and_late() {
         }
     }
     assert_eq!(cluster.checker.violation, None);
-    assert_eq!(cluster.machine(id(2)), cluster.machine(id(0)));
+    assert_eq!(cluster.state_machine(id(2)), cluster.state_machine(id(0)));
 }
 
 /// "If [...] the snapshot describes a prefix of its log, then log entries covered by the snapshot
@@ -109,7 +109,7 @@ fn entries_after_the_snapshot_are_retained() {
         membership: (Index(0), cluster.view(id(0)).membership),
         offset: 0,
         length: SNAPSHOT_BYTES,
-        state: Some((std::sync::Arc::new(cluster.machine(id(0)).clone()), SNAPSHOT_BYTES)),
+        state: Some((std::sync::Arc::new(cluster.state_machine(id(0)).clone()), SNAPSHOT_BYTES)),
         round: 0,
     };
     for (log, retained) in
@@ -152,7 +152,12 @@ fn an_old_snapshot_is_ignored() {
     let before = cluster.view(id(2));
     chunks.into_iter().for_each(|chunk| cluster.deliver(chunk));
     assert_eq!(cluster.view(id(2)), before);
-    assert!(cluster.notes.iter().any(|(_, reason)| matches!(reason, Why::SnapshotIgnored { .. })));
+    assert!(
+        cluster
+            .decision_reasons
+            .iter()
+            .any(|(_, reason)| matches!(reason, Why::SnapshotIgnored { .. }))
+    );
 }
 
 /// A restarted replica resumes from its snapshot, whose entries are known to be committed.
@@ -164,10 +169,10 @@ fn a_restart_goes_on_from_the_snapshot() {
     let view = cluster.view(id(1));
     assert_eq!(view.commit_index, Index(20));
     assert_eq!(view.last_applied, Index(20));
-    assert_eq!(cluster.machine(id(1)).applied, Index(20));
+    assert_eq!(cluster.state_machine(id(1)).applied, Index(20));
     cluster.fire_timer(id(0), Timer::Heartbeat);
     cluster.deliver_all();
-    assert_eq!(cluster.machine(id(1)), cluster.machine(id(0)));
+    assert_eq!(cluster.state_machine(id(1)), cluster.state_machine(id(0)));
 }
 
 /// "Snapshotting must include the latest configuration in the log as of the last included index."
@@ -187,7 +192,7 @@ fn a_snapshot_has_the_members() {
         cluster.deliver_all();
     }
     assert_eq!(cluster.view(new).membership, cluster.view(id(0)).membership);
-    assert_eq!(cluster.machine(new), cluster.machine(id(0)));
+    assert_eq!(cluster.state_machine(new), cluster.state_machine(id(0)));
     cluster.crash(new, 0);
     cluster.restart(new);
     assert_eq!(cluster.view(new).membership, cluster.view(id(0)).membership);

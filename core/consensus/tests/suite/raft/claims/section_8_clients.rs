@@ -53,9 +53,9 @@ fn a_retried_command_is_executed_once() {
     cluster.propose_as(id(1), Cluster::stamp(1, 2), 12);
     cluster.deliver_all();
     // The test cluster's invariant checker would have reported a command that took effect twice.
-    assert_eq!(cluster.machine(id(1)).applied, Index(5));
+    assert_eq!(cluster.state_machine(id(1)).applied, Index(5));
     assert_eq!(
-        cluster.machine(id(1)).executed_commands.iter().copied().collect::<Vec<_>>(),
+        cluster.state_machine(id(1)).executed_commands.iter().copied().collect::<Vec<_>>(),
         [11, 12]
     );
 }

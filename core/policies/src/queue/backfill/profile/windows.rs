@@ -1,4 +1,6 @@
-//! The search for a window: a time interval throughout which a resource demand (a need) fits into an availability profile. The profile is a machine's free resources as a step function of time, stored in blocks of consecutive steps.
+//! The search for a window: a time interval throughout which a resource demand (a need) fits into
+//! an availability profile. The profile is a machine's free resources as a step function of time,
+//! stored in blocks of consecutive steps.
 //!
 //! After a task ends early, every waiting task searches, and most find nothing. So a profile keeps
 //! a bound for each need and block: the length of the longest window that touched the block. A

@@ -1,6 +1,12 @@
 //! Container placement, by the kube-scheduler's rules.
 //!
-//! Each round of placements builds a model of the cluster from the ledger (the control plane's replicated state) and the dispatcher (a control node's scheduling state): nodes with their labels, taints and images, the placed containers, and the resources that tasks hold. A cordoned node is unschedulable, and a node that is believed to be down has the taint that Kubernetes gives unreachable nodes. No container tolerates either, except that daemons may go to cordoned nodes. The first of several nodes with the highest score is chosen. No state carries over between rounds, so a new leader places containers as its predecessor would have.
+//! Each round of placements builds a model of the cluster from the ledger (the control plane's
+//! replicated state) and the dispatcher (a control node's scheduling state): nodes with their
+//! labels, taints and images, the placed containers, and the resources that tasks hold. A cordoned
+//! node is unschedulable, and a node that is believed to be down has the taint that Kubernetes
+//! gives unreachable nodes. No container tolerates either, except that daemons may go to cordoned
+//! nodes. The first of several nodes with the highest score is chosen. No state carries over
+//! between rounds, so a new leader places containers as its predecessor would have.
 
 use super::census::ContainerCensus;
 use super::pod;
@@ -51,7 +57,8 @@ pub(super) struct RoundBuilder<'a> {
 }
 
 impl<'a> RoundBuilder<'a> {
-    /// Builds a model of the cluster as the control node `control` sees it, without the `excluded` nodes and their containers. `census` lists the ledger's containers by service.
+    /// Builds a model of the cluster as the control node `control` sees it, without the `excluded`
+    /// nodes and their containers. `census` lists the ledger's containers by service.
     pub fn new(
         world: &'a World,
         control: ReplicaId,

@@ -1,4 +1,6 @@
-//! The reconciliation plan, computed only from the ledger (the control plane's replicated state). It contains the first kind of change that is needed: replica counts, drains, placements, or completed rollouts and drains.
+//! The reconciliation plan, computed only from the ledger (the control plane's replicated state).
+//! It contains the first kind of change that is needed: replica counts, drains, placements, or
+//! completed rollouts and drains.
 
 use super::census::ContainerCensus;
 use super::placement::{ComparedNodes, MAX_PLACEMENTS_PER_ROUND, PlacementRound, RoundBuilder};
@@ -17,7 +19,8 @@ use switchyard_trace::trace::StopReason;
 /// `(service, replica)` for one container of a daemon.
 pub(super) type PlacementGroup = (ServiceId, u16);
 
-/// One change to propose. For a placement, `attempt` is its index within the placement round, which is one pass of the scheduler over the pending containers.
+/// One change to propose. For a placement, `attempt` is its index within the placement round, which
+/// is one pass of the scheduler over the pending containers.
 pub(super) struct Step {
     pub change: ContainerCommand,
     pub attempt: Option<u32>,
@@ -60,11 +63,8 @@ impl World {
             })
             .collect_ordered();
         let is_shutting_down = census.containers.is_down();
-        let changes = if is_shutting_down {
-            shutdown_commands(&census)
-        } else {
-            replica_changes(&census)
-        };
+        let changes =
+            if is_shutting_down { shutdown_commands(&census) } else { replica_changes(&census) };
         if !changes.is_empty() {
             return ReconcilePlan::from_changes(changes);
         }

@@ -16,7 +16,8 @@ use switchyard_trace::trace::StopReason;
 
 type ContainerEntry<'a> = (ContainerId, &'a ContainerRecord);
 
-/// Returns the commands that move one service towards its desired state. `census` has each service's configuration and current containers. `next_id` is the next unused container ID.
+/// Returns the commands that move one service towards its desired state. `census` has each
+/// service's configuration and current containers. `next_id` is the next unused container ID.
 pub(super) fn changes(
     census: &ContainerCensus,
     service: usize,
@@ -171,7 +172,7 @@ impl<'a> RolloutPlanner<'_, 'a> {
         let service = ServiceId(self.service as u16);
         if self.census.desired(self.service) != desired {
             // Fit the recorded replica count to the number of eligible nodes.
-self.changes.push(ContainerCommand::Fit { service, replicas: desired });
+            self.changes.push(ContainerCommand::Fit { service, replicas: desired });
         }
         let version = self.census.containers.services()[self.service].version;
         let wanted: BTreeSet<u16> = nodes.iter().map(|node| node.0 + 1).collect();

@@ -1,4 +1,5 @@
-//! Worker faults and the containers that a worker's agent (its kubelet) hosts: a crash kills them, and a pause suspends them.
+//! Worker faults and the containers that a worker's agent (its kubelet) hosts: a crash kills them,
+//! and a pause suspends them.
 
 use super::Phase;
 use crate::world::setup::Setup;

@@ -1,4 +1,7 @@
-//! Health checks of containers: a service's single `health` check, or Kubernetes' three probes. A check passes at once if the container is serving, fails at once if it is not serving yet, and fails after its timeout if it hangs. Once a serving container has passed a check, further checks would change nothing, so they are skipped until it hangs.
+//! Health checks of containers: a service's single `health` check, or Kubernetes' three probes. A
+//! check passes at once if the container is serving, fails at once if it is not serving yet, and
+//! fails after its timeout if it hangs. Once a serving container has passed a check, further checks
+//! would change nothing, so they are skipped until it hangs.
 //!
 //! `startup` runs before the others and ends when it has passed. Failing `liveness` terminates a
 //! container, failing `readiness` makes it unready, and failing `health` does both. Without a check

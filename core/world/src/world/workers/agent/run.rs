@@ -132,7 +132,7 @@ impl World {
             || policy.retries.is_some_and(|retries| restarts >= retries);
         match exit {
             // The container was ordered to stop.
-ExitReason::Told => {
+            ExitReason::Told => {
                 return self.finish_container(
                     node,
                     container,

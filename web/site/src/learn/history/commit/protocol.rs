@@ -1,7 +1,10 @@
 //! Two-phase commit, following the lesson's pseudocode. A script drives the run, which is recorded
 //! for a diagram.
 //!
-//! The model checker's version in `switchyard_explore` has no Prepare, Ack, lock or restart. That suits a search, but not a reader who compares a figure with the rules. The script chooses only what the rules leave open. In it, TM is the coordinator and RM1, RM2 and so on are the participants:
+//! The model checker's version in `switchyard_explore` has no Prepare, Ack, lock or restart. That
+//! suits a search, but not a reader who compares a figure with the rules. The script chooses only
+//! what the rules leave open. In it, TM is the coordinator and RM1, RM2 and so on are the
+//! participants:
 //!
 //! | Step | What happens |
 //! | --- | --- |
