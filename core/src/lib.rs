@@ -143,8 +143,8 @@ pub use event_queue as pending;
 pub mod script {
     pub use switchyard_playground::script::{
         Example, Fault, Halt, INDEX, KEY, Name, PrintedLine, Role, Script, ScriptError,
-        ScriptFailure, ScriptIdentifier, Slider, compile_and_list_params, compile_sliders, number,
-        score_to_number, sliders,
+        ScriptFailure, ScriptIdentifier, Slider, compile_and_list_params, number, score_to_number,
+        sliders,
     };
     #[cfg(feature = "script")]
     pub use switchyard_script::install;

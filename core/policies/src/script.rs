@@ -77,9 +77,6 @@ pub fn compile_and_list_params(role: Role, script: &Script) -> Result<Vec<Slider
 }
 
 /// The older name of [`compile_and_list_params`].
-pub use self::compile_and_list_params as compile_sliders;
-
-/// The older name of [`compile_and_list_params`].
 pub use self::compile_and_list_params as sliders;
 
 /// A script error that stopped a run.

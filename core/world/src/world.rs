@@ -132,7 +132,7 @@ pub struct World {
     workers: Workers,
     services: Services,
     extensions: Extensions,
-    batch: OptionalBatch,
+    batch_jobs: OptionalBatch,
     /// The state for metering scripted policies (counting their operations); `None` in a run
     /// without them.
     scripts: Option<Box<scripts::Scripts>>,
@@ -236,7 +236,7 @@ impl World {
             workers: Workers::default(),
             services: Services::new(scenario)?,
             extensions: Extensions::default(),
-            batch: OptionalBatch::default(),
+            batch_jobs: OptionalBatch::default(),
             scripts: scenario.has_script().then(Box::default),
             stats: Statistics::new(&setup),
             setup: Arc::new(setup),
@@ -259,7 +259,7 @@ impl World {
             world.init_resilience(scenario, additions, task_seed)?;
         }
         if let Some(batch) = &scenario.batch {
-            world.batch =
+            world.batch_jobs =
                 Batch::new(batch, task_seed, &world.workers, &world.setup, &mut world.timeline)?
                     .into();
         }
@@ -395,7 +395,7 @@ impl World {
             + self.tasks.len() * size_of::<clients::source::Task>()
             + ledgers
             + self.extensions.size_bytes(self.workers.len())
-            + self.batch.get().map_or(0, Batch::size_bytes)
+            + self.batch_jobs.get().map_or(0, Batch::size_bytes)
             + logs.sum::<usize>() * LOG_ENTRY_BYTES
             + self.timeline.event_queue.len() * TIMER_BYTES
     }
@@ -505,7 +505,7 @@ impl World {
             self.control_plane.dispatcher_mut(control).needs_decision = false;
             self.dispatch(control, sink);
             // Batch jobs are scheduled once the central queue has nothing more to decide.
-            if self.batch.is_some() && !self.control_plane.dispatcher(control).needs_decision {
+            if self.batch_jobs.is_some() && !self.control_plane.dispatcher(control).needs_decision {
                 self.schedule_jobs(control, sink);
             }
             if self.control_plane.is_replicated() {

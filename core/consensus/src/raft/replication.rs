@@ -25,8 +25,9 @@ pub(super) struct Peer {
     pub(super) active: bool,
     /// Whether the peer was heard between the last two checks of the quorum.
     pub(super) was_active: bool,
-    /// The number of entries that the peer may lack without losing them to compaction. It is 0
-    /// until a slow snapshot transfer ends.
+    /// The number of entries by which the peer may lag while the leader still keeps them from
+    /// compaction. It starts at 0, and is raised after a slow snapshot transfer, so that the peer
+    /// does not need another snapshot.
     pub(super) retained_entries: u64,
     /// The latest heartbeat round that the peer has answered.
     pub(super) answered_round: u64,

@@ -29,7 +29,7 @@ struct Users {
 /// Computes `tasks`, `dominant_shares`, `used`, `schedule_ties_lowest_index` and `first_20_picks`
 /// from `capacity`, `demands` and `weights`. An unweighted case also gets
 /// `fluid_asset_fairness_tasks` and, with exactly two users, `fluid_ceei_tasks` and
-/// `schedule_in_paper_B_first`.
+/// `schedule_in_paper_B_first`, in which ties go to the second user, the DRF paper's user B.
 ///
 /// The user with the smallest dominant share per weight starts its next task. A user whose next
 /// task does not fit drops out, and the others continue.

@@ -187,7 +187,7 @@ impl World {
     /// Lets the batch scheduler run again, although no event has called for it.
     #[inline(never)]
     pub(super) fn on_reschedule(&mut self) {
-        self.batch.expect_jobs_mut().wake_timer = TimerId::NONE;
+        self.batch_jobs.expect_jobs_mut().wake_timer = TimerId::NONE;
         if let Some(leader) = self.control_plane.serving_control() {
             self.control_plane.dispatcher_mut(leader).needs_decision = true;
         }

@@ -106,7 +106,7 @@ impl SweepDesign {
         self.key(&scenario.split_inclusive('\n').filter(|line| !is_prose(line)).collect::<String>())
     }
 
-    /// Returns the key under which a sweep is first stored: a hash of the scenario and of the
+    /// Returns the database key for a new sweep: a hash of the scenario and of the
     /// design without its number of seeds.
     pub fn key(&self, scenario: &str) -> String {
         let hashed_fields = serde_json::json!([

@@ -94,6 +94,7 @@ fn spread() -> BoxedStrategy<Spread> {
         nodes,
     )
         .prop_map(|(max_skew, topology, labels, unsatisfied, min_domains, nodes)| {
+            // `optional` lets nodes without the topology label be scored too.
             let (match_label_keys, node_affinity_policy, node_taints_policy, optional) = nodes;
             Spread {
                 max_skew,
@@ -218,6 +219,7 @@ pub fn service() -> impl Strategy<Value = ServiceSpec> {
             priority,
             scheduling,
         ) = lifecycle;
+        // `placed_on` names the nodes on which the containers run at the start.
         let (eviction_delay, preempts, placed_on, backoff_limit) = scheduling;
         let (requests, limits, node_selector, affinity, tolerations, spread) = placement;
         ServiceSpec {

@@ -206,7 +206,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let batch = self.batch.expect_jobs_mut();
+        let batch = self.batch_jobs.expect_jobs_mut();
         let Some(batch_task) = batch.batch_task(task) else { return };
         if let Some(cause) = batch.cancellation(task) {
             return self.reject(control, task, RejectReason::Dropped, cause, sink);
@@ -233,8 +233,8 @@ impl World {
 
     /// Rejects the cancelled tasks that are waiting, and marks the assigned ones for recall.
     pub(super) fn withdraw_cancelled(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        for (task, cause) in self.batch.expect_jobs().cancelled.clone() {
-            let batch = self.batch.expect_jobs_mut();
+        for (task, cause) in self.batch_jobs.expect_jobs().cancelled.clone() {
+            let batch = self.batch_jobs.expect_jobs_mut();
             let Some(batch_task) = batch.batch_task(task) else { continue };
             let BatchLedger { jobs, copies, .. } = batch.batch_ledger_mut(control);
             let job_ledger = &mut jobs[batch_task.job];
@@ -258,7 +258,7 @@ impl World {
         let now = self.timeline.now;
         let mut next = Time::NEVER;
         let mut due = Vec::new();
-        let Some(batch) = self.batch.get_mut() else { return next };
+        let Some(batch) = self.batch_jobs.get_mut() else { return next };
         let node = &mut self.control_plane.nodes[control.index()];
         for assignment in
             batch.batch_ledger_mut(control).jobs.iter_mut().flat_map(|job| &mut job.assignments)
@@ -288,7 +288,7 @@ impl World {
     /// Appends the batch tasks that wait at the leader to the `view` of the central queue.
     #[inline(never)]
     pub(in crate::world) fn add_batch_tasks_to_view(&self, view: &mut QueueView) {
-        let Some(batch_ledger) = self.batch.expect_jobs().serving_ledger(&self.control_plane)
+        let Some(batch_ledger) = self.batch_jobs.expect_jobs().serving_ledger(&self.control_plane)
         else {
             return;
         };

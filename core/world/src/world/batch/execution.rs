@@ -129,7 +129,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) -> Item {
-        let batch = self.batch.expect_jobs_mut();
+        let batch = self.batch_jobs.expect_jobs_mut();
         let Some(batch_task) = batch.batch_task(item.task) else { return item };
         let saved = batch.save_checkpoint(&item);
         let lost = item.done.saturating_sub(saved);

@@ -11,7 +11,7 @@ impl World {
     /// order.
     pub fn waiting_gangs(&self) -> Vec<GangView> {
         let (Some(batch), Some((control_node, dispatcher))) =
-            (self.batch.get(), self.control_plane.acting_dispatcher())
+            (self.batch_jobs.get(), self.control_plane.acting_dispatcher())
         else {
             return Vec::new();
         };

@@ -8,7 +8,7 @@ use switchyard_base::ids::TaskId;
 impl World {
     /// Returns every task that a batch job has submitted, sorted by task ID.
     pub fn job_tasks(&self) -> impl DoubleEndedIterator<Item = JobTask> {
-        self.batch
+        self.batch_jobs
             .get()
             .into_iter()
             .flat_map(|batch| batch.tasks.iter().map(|member| batch.job_task(*member)))
@@ -16,7 +16,7 @@ impl World {
 
     /// Returns the role of `task` in its batch job, or `None` if it belongs to no job.
     pub fn job_task(&self, task: TaskId) -> Option<JobTask> {
-        let batch = self.batch.get()?;
+        let batch = self.batch_jobs.get()?;
         Some(batch.job_task(batch.batch_task(task)?))
     }
 }

@@ -28,7 +28,7 @@ fn quantile(mut values: Vec<f64>, share: f64) -> f64 {
 impl World {
     #[inline(never)]
     pub(in crate::world) fn speculate(&mut self, sink: &mut AnySink<'_>) {
-        let batch = self.batch.expect_jobs_mut();
+        let batch = self.batch_jobs.expect_jobs_mut();
         let config = batch.plan.spec.late;
         if batch.jobs.iter().any(|job| job.ended.is_none()) {
             self.timeline.set_timer_at(self.timeline.now + config.every, Timer::Speculate);
@@ -73,7 +73,7 @@ impl World {
             chosen.extend(found);
         }
         for (BatchTask { task, job, index, .. }, progress) in chosen {
-            self.batch.expect_jobs_mut().counts.copies += 1;
+            self.batch_jobs.expect_jobs_mut().counts.copies += 1;
             let launched = JobEvent::CopyLaunched { task, progress: (progress * 100.0) as u8 };
             let cause = self.timeline.emit_job_event(sink, Site::Control(leader), None, launched);
             self.submit_batch_task(job, index, true, cause, sink);
@@ -92,7 +92,7 @@ impl BatchScheduler<'_> {
         tasks: &Tasks,
         now: Time,
     ) -> Vec<(BatchTask, f64)> {
-        let batch = self.batch;
+        let batch = self.batch_jobs;
         let need = self.task_demand(job);
         let job_ledger = &self.ledger.jobs[job];
         let progress = &batch.jobs[job];

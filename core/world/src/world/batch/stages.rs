@@ -48,7 +48,7 @@ pub(super) struct Slot {
 impl World {
     #[inline(never)]
     pub(in crate::world) fn begin_stage(&mut self, job: usize, sink: &mut AnySink<'_>) {
-        let batch = self.batch.expect_jobs_mut();
+        let batch = self.batch_jobs.expect_jobs_mut();
         let plan = Arc::clone(&batch.plan);
         let progress = &mut batch.jobs[job];
         let stage = progress.stage;
@@ -74,7 +74,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let task = self.tasks.next_id();
-        let batch = self.batch.expect_jobs_mut();
+        let batch = self.batch_jobs.expect_jobs_mut();
         let progress = &mut batch.jobs[job];
         let Some(slot) = progress.slots.get_mut(index) else { return };
         slot.live[usize::from(is_copy)] = Some(task);

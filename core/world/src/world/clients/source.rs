@@ -251,7 +251,7 @@ impl Sources {
 }
 
 impl World {
-    #[inline]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn on_arrival(&mut self, source: u16, sink: &mut AnySink<'_>) {
         let index = source as usize;
         let setup = &self.setup.sources[index];
@@ -354,7 +354,7 @@ impl World {
         let name = listed.and_then(|(source, index)| {
             self.setup.sources[source as usize].listed_tasks[index as usize].name.clone()
         });
-        name.or_else(|| self.batch.get()?.task_name(id)).unwrap_or_else(|| id.to_string())
+        name.or_else(|| self.batch_jobs.get()?.task_name(id)).unwrap_or_else(|| id.to_string())
     }
 }
 

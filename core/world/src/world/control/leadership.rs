@@ -67,7 +67,9 @@ impl World {
             self.timeline.now,
         );
         self.control_plane.dispatcher_mut(control).cancel_liveness_timers(&mut self.timeline);
-        self.timeline.event_queue.cancel(self.control_plane.dispatcher(control).boost_timer);
+        self.timeline
+            .event_queue
+            .cancel(self.control_plane.dispatcher(control).priority_boost_timer);
         let idle = Dispatcher::placeholder(&self.setup);
         let has_leases = self.control_plane.protocol_has_leases();
         let node = &mut self.control_plane.nodes[control.index()];
@@ -108,8 +110,8 @@ impl World {
     ) {
         let node = &mut self.control_plane.nodes[control.index()];
         let Some(replica) = node.replica.as_mut().filter(|_| !node.serving) else { return };
-        // While this effect waited for the disk, the node may have been deposed, or have served and
-        // lost its lease again.
+        // The protocol's signal to start serving may have waited for earlier disk writes. Meanwhile
+        // the node may have been deposed, or have served and lost its lease again.
         let is_outdated =
             replica.not_serving.as_ref().is_some_and(|lapse| replica.applied < lapse.last_index);
         if !replica.leads_in(term) || is_outdated {
@@ -160,7 +162,7 @@ impl World {
     ) {
         *self.control_plane.dispatcher_mut(control) =
             self.control_plane.new_dispatcher(control, &self.active_policies, &self.setup);
-        if let Some(batch) = self.batch.get_mut() {
+        if let Some(batch) = self.batch_jobs.get_mut() {
             batch.reset_ledger(control);
         }
         for node in self.workers.ids() {
@@ -259,7 +261,8 @@ impl World {
                 (Site::Gateway, MessageBody::Recorded { command: *command })
             }
             Command::Finish { task, node, attempt } => {
-                // A report that was refused leaves its task to the worker that has it now.
+                // The ledger ignores a `Finish` from an outdated attempt, so the task may still be
+                // running on another worker.
                 if self.control_plane.nodes[control.index()].ledger.is_done(task) {
                     self.send(
                         Site::Control(control),

@@ -187,7 +187,7 @@ impl World {
         if self.extensions.is_active() {
             self.update_extensions(*command, event, sink);
         }
-        if let Some(batch) = self.batch.get_mut() {
+        if let Some(batch) = self.batch_jobs.get_mut() {
             batch.update_job_progress(
                 control,
                 *command,
@@ -327,7 +327,7 @@ impl World {
         }
     }
 
-    #[inline]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn report_task_completed(
         &mut self,
         control: ReplicaId,
@@ -445,7 +445,7 @@ impl World {
         self.stats.record_rejection(task, self.timeline.now);
         self.dependencies.record_vertex_end(id, None, &self.tasks, &self.setup);
         self.stats.counts.cancelled +=
-            u64::from(self.tasks.is_cancelled(id) || self.batch.is_cancelled(id));
+            u64::from(self.tasks.is_cancelled(id) || self.batch_jobs.is_cancelled(id));
         let reason = context.reject_reason.unwrap_or(RejectReason::QueueFull);
         self.timeline.emit(
             sink,

@@ -201,7 +201,7 @@ impl World {
     }
 
     /// Removes the retiring nodes that are drained, and returns those whose drain has timed out to
-    /// service.
+    /// service, unless they retire because of a spot notice.
     pub(super) fn finish_retirements(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         for index in 0..self.extensions.expect_elastic().pools.members.len() {
             let PoolNode { node, retiring: Some(Retiring { since, reason, cause }), .. } =

@@ -125,7 +125,7 @@ impl<'a> LivenessSurvey<'a> {
             .map(|worker| worker.last_active())
             .fold(world.stats.last_report(), Time::max);
         let gang_obstacle = world
-            .batch
+            .batch_jobs
             .get()
             .filter(|_| !is_busy)
             .and_then(|batch| batch.gang_obstacle(&world.control_plane, world.timeline.now));
@@ -224,7 +224,7 @@ impl<'a> LivenessSurvey<'a> {
             Wait::Dependency
         } else if let Some(cause) = self.obstacle(id, task) {
             Wait::Blocked(cause, since.min(world.timeline.now))
-        } else if let Some(cause) = self.gang_obstacle.filter(|_| world.batch.contains(id)) {
+        } else if let Some(cause) = self.gang_obstacle.filter(|_| world.batch_jobs.contains(id)) {
             Wait::Blocked(cause, since.max(self.last_active).min(world.timeline.now))
         } else if self.is_busy {
             Wait::Progressing

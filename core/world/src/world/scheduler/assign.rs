@@ -208,7 +208,7 @@ impl World {
         let dispatcher = self.control_plane.dispatcher_mut(control);
         // A recall, which takes a task back from its worker, may have been waiting for this commit.
         dispatcher.needs_decision |= std::mem::take(&mut dispatcher.recall_awaits_assignment);
-        let item = if let Some(batch) = self.batch.get_mut() {
+        let item = if let Some(batch) = self.batch_jobs.get_mut() {
             batch.resume_from_checkpoint(item, &self.workers, &self.tasks, self.timeline.now)
         } else {
             item
@@ -277,7 +277,7 @@ impl World {
             dispatcher.recalled.retain(|recalled| *recalled != task);
         }
         dispatcher.mark_capacity_may_have_grown();
-        if let Some(batch) = self.batch.get_mut() {
+        if let Some(batch) = self.batch_jobs.get_mut() {
             batch.remove_assignment(control, task);
         }
     }
@@ -321,7 +321,7 @@ impl World {
             task.dispatched_at = self.timeline.now;
             task.reserved = reserved;
         }
-        if let Some(batch) = self.batch.get_mut() {
+        if let Some(batch) = self.batch_jobs.get_mut() {
             batch.record_assignment(
                 control,
                 task,

@@ -49,7 +49,7 @@ impl World {
             return self.bind_early(control, task, cause, sink);
         }
         // Tasks of batch jobs have their own queues.
-        if self.batch.contains(task) {
+        if self.batch_jobs.contains(task) {
             return self.queue_batch_task(control, task, cause, sink);
         }
         if dispatcher
@@ -84,7 +84,7 @@ impl World {
         if !self.active_policies.is_late_binding() {
             return self.bind_early(control, task, cause, sink);
         }
-        if self.batch.contains(task) {
+        if self.batch_jobs.contains(task) {
             return self.queue_batch_task(control, task, cause, sink);
         }
         let in_io = self.tasks.get(task).is_some_and(|task| task.io_until > self.timeline.now);

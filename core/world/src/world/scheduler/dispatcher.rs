@@ -63,7 +63,7 @@ pub(in crate::world) struct Dispatcher {
     /// of its I/O.
     pub blocked: Vec<(TaskId, Time)>,
     /// Timer for the central queue's next priority boost.
-    pub boost_timer: TimerId,
+    pub priority_boost_timer: TimerId,
     /// A demand that fitted on no node in the last search. It is cleared when any node may have
     /// gained capacity.
     pub no_capacity_for: Option<Resources>,
@@ -113,7 +113,7 @@ impl Dispatcher {
             recall_awaits_assignment: false,
             needs_decision: false,
             blocked: Vec::new(),
-            boost_timer: TimerId::NONE,
+            priority_boost_timer: TimerId::NONE,
             no_capacity_for: None,
             orchestrator: Orchestrator::default(),
         }

@@ -202,9 +202,10 @@ impl World {
                 move_queue(&mut self.workers[id].queue, queue, self.timeline.now);
                 self.workers[id].clear_discipline_state();
                 // Restart the timer of a feedback queue's periodic priority boost.
-                self.timeline
-                    .event_queue
-                    .cancel(std::mem::replace(&mut self.workers[id].boost_timer, TimerId::NONE));
+                self.timeline.event_queue.cancel(std::mem::replace(
+                    &mut self.workers[id].priority_boost_timer,
+                    TimerId::NONE,
+                ));
                 self.workers.schedule_boost(id, &mut self.timeline);
             }
             self.restart_slices(id);
@@ -230,7 +231,7 @@ impl World {
                 let rng = Rng::stream(self.setup.seed, &name);
                 self.timeline
                     .event_queue
-                    .cancel(std::mem::replace(&mut dispatcher.boost_timer, TimerId::NONE));
+                    .cancel(std::mem::replace(&mut dispatcher.priority_boost_timer, TimerId::NONE));
                 dispatcher.set_queue(policy, rng, self.timeline.now);
                 self.control_plane
                     .dispatcher_mut(control)

@@ -24,7 +24,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let node = &mut self.control_plane.nodes[control.index()];
-        node.dispatcher.boost_timer = TimerId::NONE;
+        node.dispatcher.priority_boost_timer = TimerId::NONE;
         // The ledger is the node's copy of the replicated state.
         let unfinished_tasks: Vec<TaskId> =
             node.ledger.open_tasks().map(|(task, _)| task).collect();
@@ -70,11 +70,11 @@ impl Workers {
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn schedule_boost(&mut self, id: ServerId, timeline: &mut Timeline) {
         let server = &mut self[id];
-        if server.boost_timer == TimerId::NONE
+        if server.priority_boost_timer == TimerId::NONE
             && server.has_tasks()
             && let Some(at) = server.queue.next_boost(timeline.now)
         {
-            server.boost_timer =
+            server.priority_boost_timer =
                 timeline.event_queue.set_timer(at, EventRank::Boost, Timer::Boost(id));
         }
     }
@@ -83,8 +83,10 @@ impl Workers {
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn cancel_boost_if_idle(&mut self, id: ServerId, timeline: &mut Timeline) {
         let server = &mut self[id];
-        if server.boost_timer != TimerId::NONE && !server.has_tasks() {
-            timeline.event_queue.cancel(std::mem::replace(&mut server.boost_timer, TimerId::NONE));
+        if server.priority_boost_timer != TimerId::NONE && !server.has_tasks() {
+            timeline
+                .event_queue
+                .cancel(std::mem::replace(&mut server.priority_boost_timer, TimerId::NONE));
         }
     }
 
@@ -96,7 +98,7 @@ impl Workers {
         timeline: &mut Timeline,
         sink: &mut AnySink<'_>,
     ) {
-        self[id].boost_timer = TimerId::NONE;
+        self[id].priority_boost_timer = TimerId::NONE;
         if !self[id].has_tasks() {
             return;
         }
@@ -121,11 +123,13 @@ impl ControlNode {
     /// Cancels the central queue's boost timer if the last task has ended.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn cancel_central_boost_if_idle(&mut self, timeline: &mut Timeline) {
-        if self.dispatcher.boost_timer != TimerId::NONE && self.ledger.open_tasks().next().is_none()
+        if self.dispatcher.priority_boost_timer != TimerId::NONE
+            && self.ledger.open_tasks().next().is_none()
         {
-            timeline
-                .event_queue
-                .cancel(std::mem::replace(&mut self.dispatcher.boost_timer, TimerId::NONE));
+            timeline.event_queue.cancel(std::mem::replace(
+                &mut self.dispatcher.priority_boost_timer,
+                TimerId::NONE,
+            ));
         }
     }
 }
@@ -134,10 +138,10 @@ impl Dispatcher {
     /// Sets the timer for the next boost of the central queue, after a task has arrived there.
     #[inline]
     pub fn schedule_central_boost(&mut self, control: ReplicaId, timeline: &mut Timeline) {
-        if self.boost_timer == TimerId::NONE
+        if self.priority_boost_timer == TimerId::NONE
             && let Some(at) = self.central_queue.next_boost(timeline.now)
         {
-            self.boost_timer =
+            self.priority_boost_timer =
                 timeline.event_queue.set_timer(at, EventRank::Boost, Timer::BoostCentral(control));
         }
     }

@@ -130,7 +130,7 @@ impl World {
             elastic: self.extensions.elastic().map(|elastic| {
                 elastic.view(self.control_plane.ledger(), &self.workers, self.timeline.now)
             }),
-            batch: self.batch.get().map(|batch| {
+            batch: self.batch_jobs.get().map(|batch| {
                 batch.view(&self.control_plane, &self.workers, &self.tasks, self.timeline.now)
             }),
             disks: self.control_plane.disk_metrics(&self.stats.counts),
@@ -238,7 +238,7 @@ impl World {
         let parked: Vec<_> = parked.take(MAX_ITEMS_SHOWN).collect();
         view.length += self.control_plane.shown_dispatcher().parked.len();
         view.tasks.extend(parked);
-        if self.batch.is_some() {
+        if self.batch_jobs.is_some() {
             self.add_batch_tasks_to_view(&mut view);
         }
         let blocked = self.control_plane.shown_dispatcher().blocked.iter();

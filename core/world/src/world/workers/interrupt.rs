@@ -21,7 +21,7 @@ impl World {
         node: NodeId,
         sink: &mut AnySink<'_>,
     ) -> u32 {
-        if self.batch.is_some() {
+        if self.batch_jobs.is_some() {
             self.roll_back_batch_tasks(node, sink);
         }
         self.workers[node].queue_rng_stream = self.active_policies.choices.len();
@@ -51,7 +51,7 @@ impl World {
                 .workers
                 .discipline_of(id, &self.active_policies)
                 .slice(&item)
-                .filter(|_| !self.batch.contains(item.task));
+                .filter(|_| !self.batch_jobs.contains(item.task));
         }
         self.workers.resume_server(id, &self.active_policies, &mut self.timeline);
     }

@@ -116,9 +116,9 @@ impl World {
         match vacant {
             // Cancel the replaced server's timer for priority boosts.
             Some(index) => {
-                self.timeline
-                    .event_queue
-                    .cancel(std::mem::replace(&mut replicas[index], replica).server.boost_timer);
+                self.timeline.event_queue.cancel(
+                    std::mem::replace(&mut replicas[index], replica).server.priority_boost_timer,
+                );
             }
             None => replicas.push(replica),
         }

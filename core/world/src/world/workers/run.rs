@@ -138,7 +138,7 @@ impl World {
             return;
         }
         let now = self.timeline.now;
-        let is_batch_task = self.batch.contains(item.task);
+        let is_batch_task = self.batch_jobs.contains(item.task);
         let server = &mut self.workers[id];
         server.accrue_busy_time(now);
         server.free.reserve(&server.effective_demand(&item.demand));
@@ -199,8 +199,8 @@ impl World {
             why: decision,
         };
         let start_event = self.timeline.emit_frequent(sink, Site::Worker(node), cause, kind);
-        if self.batch.contains(item.task) {
-            input_fetch_time = self.batch.expect_jobs_mut().fetch_input(
+        if self.batch_jobs.contains(item.task) {
+            input_fetch_time = self.batch_jobs.expect_jobs_mut().fetch_input(
                 item.task,
                 node,
                 start_event,
@@ -225,7 +225,7 @@ impl World {
 
     /// Handles the timer of a running task, which finishes, blocks for I/O, or reaches the end of
     /// its slice or context switch.
-    #[inline]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn on_task_timer(
         &mut self,
         node: NodeId,
@@ -365,7 +365,7 @@ impl World {
             &mut self.stats.flow,
             &mut self.timeline,
         );
-        if self.batch.is_some() {
+        if self.batch_jobs.is_some() {
             item = self.roll_back_task(id.node, item, cause.or(start_event), sink);
         }
         self.stats.counts.preempted += u64::from(return_reason == ReturnReason::Recalled);

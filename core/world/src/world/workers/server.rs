@@ -48,7 +48,7 @@ pub(in crate::world) struct Server {
     /// The tasks' progress under processor sharing, or `None` without it.
     pub processor_share: Option<SharingState>,
     /// Timer for the queue's next priority boost.
-    pub boost_timer: TimerId,
+    pub priority_boost_timer: TimerId,
     /// The task that was scheduled most recently.
     pub last_task: Option<TaskId>,
     /// Thousandths of processors that count as busy although they are free: replicas use them
@@ -122,7 +122,7 @@ impl Server {
             switches: Vec::new(),
             blocked: Vec::new(),
             processor_share: None,
-            boost_timer: TimerId::NONE,
+            priority_boost_timer: TimerId::NONE,
             last_task: None,
             cpu_beyond_requests: 0,
             switching_cpu: 0,

@@ -166,7 +166,7 @@ impl IndexMut<NodeId> for Workers {
 impl Index<ServerId> for Workers {
     type Output = Server;
 
-    #[inline]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn index(&self, id: ServerId) -> &Server {
         let worker = &self[id.node];
         if id.slot == 0 {

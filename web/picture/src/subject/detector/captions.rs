@@ -66,6 +66,7 @@ fn final_caption(
         .filter(|worker| is_down(worker) && !worker.suspected && model.focused_fault().is_some())
         .count();
     let detail = match missed {
+        // `messages` is a rate, per node and second.
         0 => lang.translate_with(Text::DetectorCost, &[&format_trimmed(metrics.messages, 1)]),
         count => lang.translate_with(Text::DetectorMissed, &[&count.to_string()]),
     };
