@@ -135,10 +135,12 @@ pub fn read_assignment(source: &str) -> Result<Assignment> {
 /// Grades the run of a link. The report has the completion code if the run solves the exercise with
 /// the exercise's default seed.
 fn grade_link(text: &str, custom_exercise: Option<Assignment>) -> Result<Report> {
+    // `additions` holds the scenario keys that were added after the first release.
     let link::RunLink { link, additions, .. } = link::RunLink::decode(text)?;
     let config = RunConfig::new(link.scenario.clone(), additions);
     let candidate = custom_exercise.or_else(|| Assignment::from_config(&config));
     let candidate = candidate.filter(|candidate| *candidate.additions() == config.additions);
+    // `exercise_in` gives the exercise's rules if the link has the exercise's scenario.
     let Some((exercise, assignment)) =
         candidate.and_then(|candidate| Some((candidate.exercise_in(&link.scenario)?, candidate)))
     else {

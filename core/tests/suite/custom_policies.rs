@@ -34,7 +34,7 @@ fn config(overrides: &[(&str, &str)]) -> RunConfig {
 }
 
 /// Creates a custom policy of the family `F` (queueing, balancing and so on). Its descriptor
-/// (`Entry`) has a new memory address.
+/// (`Entry`) has a new memory address each time, on which no result may depend.
 fn custom<F: Extensible>(key: &'static str, build: Build<F::Object>, target: i64) -> Policy<F> {
     Policy::custom(Box::leak(Box::new(Entry::new(key, PARAMS, build))))
         .with("target", Value::Integer(target))

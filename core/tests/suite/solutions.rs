@@ -122,7 +122,7 @@ fn correct_scripts_always_pass_incorrect_ones_never_and_starter_code_earns_nothi
             for (index, source) in incorrect.iter().enumerate() {
                 let mut passes = vec![true; tests.len()];
                 // The starter code must fail every test except the guards, which only catch
-                // solutions that overshoot.
+                // solutions that reach the goal at the cost of something else.
                 let is_settled = |passes: &[bool]| match index {
                     0 => passes.iter().zip(tests).all(|(passes, test)| !passes || test.guard),
                     _ => passes.contains(&false),

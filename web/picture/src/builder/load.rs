@@ -44,7 +44,7 @@ impl Tier {
     /// Returns the workers in `view` that belong to this tier.
     pub fn replicas<'a>(&'a self, view: &'a View) -> impl Iterator<Item = &'a WorkerView> + Clone {
         view.workers.iter().filter(|worker| {
-            self.uses_all_workers || self.workers.binary_search(&worker.id.index()).is_ok()
+            self.runs_on_every_node || self.workers.binary_search(&worker.id.index()).is_ok()
         })
     }
 }

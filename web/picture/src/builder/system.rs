@@ -38,7 +38,7 @@ pub struct Tier {
     /// Indexes of the workers that exist from the start.
     pub workers: Vec<usize>,
     /// Whether the tier also runs on workers that are added later.
-    pub uses_all_workers: bool,
+    pub runs_on_every_node: bool,
     /// The name of the first replica, in the form that stays valid when the number of replicas
     /// changes.
     pub first_replica: Option<String>,
@@ -335,7 +335,7 @@ fn tiers(config: &RunConfig, graph: &CallGraph) -> Vec<Tier> {
             groups,
             workers,
             first_replica,
-            uses_all_workers: selectors.is_empty(),
+            runs_on_every_node: selectors.is_empty(),
             ..Tier::default()
         }
     };

@@ -72,7 +72,7 @@ fn tidy_labels(scenario: &mut Scenario) {
 /// workload source.
 pub(super) fn add(config: &mut RunConfig, system: &TieredSystem, source: usize, is_in_front: bool) {
     let scenario = &mut config.scenario;
-    for tier in system.tiers.iter().filter(|tier| tier.uses_all_workers) {
+    for tier in system.tiers.iter().filter(|tier| tier.runs_on_every_node) {
         let selector = format!("{}={TIER_LABEL_VALUE}", add_tier_label(scenario, tier));
         tier.sources
             .iter()

@@ -21,7 +21,7 @@ const NORMAL_SECONDS_BEFORE: u64 = 1;
 const FAST_FORWARD_US: u64 = 1_000_000;
 
 /// The times in a run that are worth watching.
-pub(super) struct Highlights {
+pub(super) struct NotableTimes {
     /// The time before which there is nothing to see: the first arrival or the [`turning_point`],
     /// whichever is earlier. It is zero in a run with control nodes or services.
     first_activity: Time,
@@ -29,7 +29,7 @@ pub(super) struct Highlights {
     times: Vec<Time>,
 }
 
-impl Highlights {
+impl NotableTimes {
     /// Finds the highlights from a run's last frame: its timeline marks (notable events) from the
     /// [`turning_point`] on, and the start and end of every span of execution if there are only a
     /// few tasks.

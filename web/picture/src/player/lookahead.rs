@@ -4,7 +4,7 @@
 //! The lookahead runs on the page's thread, because the web worker is a separate download that a
 //! first visit would have to wait for.
 
-use super::{BATCH_STEPS, Player, fast_forward::Highlights};
+use super::{BATCH_STEPS, Player, fast_forward::NotableTimes};
 use crate::frame::Frame;
 use switchyard::clock::Time;
 use switchyard::scenario::{RunConfig, Step};
@@ -23,8 +23,8 @@ pub(super) struct Lookahead {
     inputs: Vec<Step>,
     player: Option<Box<Player>>,
     steps: u64,
-    /// The run's last frame and its highlights, once the end has been reached.
-    pub final_frame: Option<(Frame, Highlights)>,
+    /// The run's last frame and the times worth watching, once the end has been reached.
+    pub final_frame: Option<(Frame, NotableTimes)>,
 }
 
 impl Lookahead {
@@ -50,7 +50,7 @@ impl Lookahead {
             self.steps += BATCH_STEPS;
             if is_over {
                 let frame = player.frame();
-                self.final_frame = Some((frame.clone(), Highlights::from_final_frame(&frame)));
+                self.final_frame = Some((frame.clone(), NotableTimes::from_final_frame(&frame)));
             }
             if is_over || self.steps >= STEPS_MAX {
                 self.player = None;

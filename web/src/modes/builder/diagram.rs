@@ -168,13 +168,14 @@ impl Diagram<'_> {
         let service_time = first_source
             .filter(|_| tier.sources.len() == 1)
             .and_then(|source| system.scenario().workload[source].service.as_ref());
-        let central_queue_length = if tier.uses_all_workers { view.central.length } else { 0 };
+        let central_queue_length = if tier.runs_on_every_node { view.central.length } else { 0 };
         let waiting =
             central_queue_length + replicas.iter().map(|worker| worker.queue.length).sum::<usize>();
         let is_off = |worker: &WorkerView| {
             tier.autoscaler.is_some()
                 && view.containers.iter().all(|container| container.node != Some(worker.id))
         };
+        // A stage is a group of downstream calls that start together.
         let makes_calls =
             first_source.is_some_and(|source| !system.graph.stages[source].is_empty());
         html! {

@@ -22,13 +22,13 @@ impl BatchScheduler<'_> {
     /// Returns the tasks of other queues to preempt for `request` and the nodes that this frees, or
     /// `None` if preemption cannot free enough.
     pub fn plan_preemption(&mut self, request: TaskRequest) -> Option<PreemptionClaim> {
-        let requesting_queue = self.batch_jobs.plan.queue_of[request.job];
+        let requesting_queue = self.batch.plan.queue_of[request.job];
         let count = request.count as u64;
         let mut capacity = self.free_capacity.clone();
         let mut usage = self.usage.clone();
         let mut taken = Vec::new();
         let mut candidates: Vec<Option<Vec<Victims>>> =
-            vec![None; self.batch_jobs.plan.jobs_by_queue.len()];
+            vec![None; self.batch.plan.jobs_by_queue.len()];
         // `need` is the resource demand of one task.
         let mut fitting_tasks = capacity.total_fit_count(&request.need);
         while fitting_tasks < count {
@@ -74,9 +74,9 @@ impl BatchScheduler<'_> {
     /// Returns the groups of tasks that can be preempted in `queue`, with the cheapest last.
     fn candidates(&mut self, queue: usize) -> Vec<Victims> {
         let mut groups = Vec::new();
-        for &job in &self.batch_jobs.plan.jobs_by_queue[queue] {
+        for &job in &self.batch.plan.jobs_by_queue[queue] {
             let stage = self.stage(job);
-            let progress = &self.batch_jobs.jobs[job];
+            let progress = &self.batch.jobs[job];
             // The ledger is the scheduler's record of assignments. A recalled task is already being
             // stopped.
             let mut running: Vec<_> = self.ledger.jobs[job]

@@ -182,7 +182,7 @@ impl<'a> BatchScheduler<'a> {
     }
 
     pub fn stage(&self, job: usize) -> &'a StagePlan {
-        &self.batch_jobs.plan.stages[job][self.batch_jobs.jobs[job].stage]
+        &self.batch.plan.stages[job][self.batch.jobs[job].stage]
     }
 
     pub fn task_demand(&self, job: usize) -> Resources {
@@ -192,7 +192,7 @@ impl<'a> BatchScheduler<'a> {
     /// Returns the next request of `job`, or `None` if it has nothing to start.
     pub fn request(&self, job: usize) -> Option<TaskRequest> {
         let job_ledger = &self.ledger.jobs[job];
-        let progress = &self.batch_jobs.jobs[job];
+        let progress = &self.batch.jobs[job];
         job_ledger.waiting.front()?;
         let missing = self.stage(job).gang_size.saturating_sub(progress.completed_tasks);
         let count = match if missing > 1 {
@@ -215,7 +215,7 @@ impl<'a> BatchScheduler<'a> {
     /// waits for its queue to fall below its `max` blocks the later jobs of that queue, except with
     /// `GangAdmission::Skip`.
     pub fn requests(&self) -> Vec<TaskRequest> {
-        let plan = &self.batch_jobs.plan;
+        let plan = &self.batch.plan;
         let mut requests = Vec::new();
         for queue in self.usage.service_order() {
             for request in plan.jobs_by_queue[queue].iter().filter_map(|job| self.request(*job)) {
@@ -228,14 +228,14 @@ impl<'a> BatchScheduler<'a> {
                 }
             }
         }
-        if self.batch_jobs.plan.spec.gangs == GangAdmission::OneByOne {
+        if self.batch.plan.spec.gangs == GangAdmission::OneByOne {
             requests.order_by_key(|request| self.ledger.jobs[request.job].held_nodes.len());
         }
         requests
     }
 
     fn next_step(&mut self) -> Option<Step> {
-        let spec = &self.batch_jobs.plan.spec;
+        let spec = &self.batch.plan.spec;
         let requests = self.requests();
         if let Some(claim) = &self.ledger.claim {
             let claimant = requests.iter().find(|request| request.job == claim.job);
@@ -275,7 +275,7 @@ impl<'a> BatchScheduler<'a> {
                     None => continue,
                 }
             }
-            let queue = self.batch_jobs.plan.queue_of[request.job];
+            let queue = self.batch.plan.queue_of[request.job];
             // Computing a claim visits all running tasks, so try it only once per queue and request
             // size.
             if may_claim && !claimed.contains(&(queue, request.total_demand())) {
@@ -316,9 +316,9 @@ impl<'a> BatchScheduler<'a> {
 
     fn expected_end_on(&self, task: TaskId, node: NodeId) -> Time {
         let speed = self.dispatcher.nodes[node.index()].speed;
-        self.batch_jobs.batch_task(task).map_or(Time::NEVER, |batch_task| {
-            self.batch_jobs.expected_end(batch_task, speed, self.now)
-        })
+        self.batch
+            .batch_task(task)
+            .map_or(Time::NEVER, |batch_task| self.batch.expected_end(batch_task, speed, self.now))
     }
 
     /// Returns the best of the `candidates` for a task, respecting `reservation`.
@@ -367,8 +367,8 @@ impl<'a> BatchScheduler<'a> {
             {
                 return Some(vec![placement]);
             }
-            let until = job_ledger.skipping_since.unwrap_or(self.now)
-                + self.batch_jobs.plan.spec.locality_wait;
+            let until =
+                job_ledger.skipping_since.unwrap_or(self.now) + self.batch.plan.spec.locality_wait;
             if may_wait_for_locality && self.now < until {
                 self.skipping.push(request.job);
                 self.wake_at = self.wake_at.min(until);
@@ -416,39 +416,36 @@ impl<'a> BatchScheduler<'a> {
 
     /// Places a speculative copy on a node that is not slow and is not running the original.
     fn place_copy(&self, reservation: Option<&Reservation>) -> Option<Step> {
-        self.ledger.copies.iter().filter_map(|copy| self.batch_jobs.batch_task(*copy)).find_map(
-            |copy| {
-                let need = self.task_demand(copy.job);
-                let is_original = |task| {
-                    self.batch_jobs
-                        .batch_task(task)
-                        .is_some_and(|other| (other.stage, other.index) == (copy.stage, copy.index))
-                };
-                let original_node = self.ledger.jobs[copy.job]
-                    .assignments
-                    .iter()
-                    .find(|assignment| is_original(assignment.task))
-                    .map(|assignment| assignment.node);
-                let is_eligible = |node: &NodeId| {
-                    Some(*node) != original_node
-                        && self.batch_jobs.slow_nodes.get(node.index()) != Some(&true)
-                };
-                let holders = self.stage(copy.job).block_holders(copy.index);
-                let best_node = |candidates: &mut dyn Iterator<Item = NodeId>| {
-                    self.node_for(
-                        (copy.task, &need),
-                        &mut candidates.filter(is_eligible),
-                        &self.free_capacity,
-                        reservation,
-                    )
-                };
-                let node = best_node(&mut holders.iter().copied())
-                    .or_else(|| best_node(&mut self.free_capacity.nodes()))?;
-                let is_admitted =
-                    self.usage.admits(self.batch_jobs.plan.queue_of[copy.job], need.amounts());
-                is_admitted.then(|| Step::Place(copy.job, vec![(copy.task, node)]))
-            },
-        )
+        self.ledger.copies.iter().filter_map(|copy| self.batch.batch_task(*copy)).find_map(|copy| {
+            let need = self.task_demand(copy.job);
+            let is_original = |task| {
+                self.batch
+                    .batch_task(task)
+                    .is_some_and(|other| (other.stage, other.index) == (copy.stage, copy.index))
+            };
+            let original_node = self.ledger.jobs[copy.job]
+                .assignments
+                .iter()
+                .find(|assignment| is_original(assignment.task))
+                .map(|assignment| assignment.node);
+            let is_eligible = |node: &NodeId| {
+                Some(*node) != original_node
+                    && self.batch.slow_nodes.get(node.index()) != Some(&true)
+            };
+            let holders = self.stage(copy.job).block_holders(copy.index);
+            let best_node = |candidates: &mut dyn Iterator<Item = NodeId>| {
+                self.node_for(
+                    (copy.task, &need),
+                    &mut candidates.filter(is_eligible),
+                    &self.free_capacity,
+                    reservation,
+                )
+            };
+            let node = best_node(&mut holders.iter().copied())
+                .or_else(|| best_node(&mut self.free_capacity.nodes()))?;
+            let is_admitted = self.usage.admits(self.batch.plan.queue_of[copy.job], need.amounts());
+            is_admitted.then(|| Step::Place(copy.job, vec![(copy.task, node)]))
+        })
     }
 }
 

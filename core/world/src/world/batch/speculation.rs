@@ -92,7 +92,7 @@ impl BatchScheduler<'_> {
         tasks: &Tasks,
         now: Time,
     ) -> Vec<(BatchTask, f64)> {
-        let batch = self.batch_jobs;
+        let batch = self.batch;
         let need = self.task_demand(job);
         let job_ledger = &self.ledger.jobs[job];
         let progress = &batch.jobs[job];
