@@ -38,7 +38,7 @@ fn figure(key: &str, millis: u64, request: &FigureOptions) -> String {
 
 fn every_figure() -> impl Iterator<Item = (String, String)> {
     RUNS.iter().flat_map(|(key, millis, colour_scheme, lang)| {
-        // `FigureKind::Subject` is the picture specific to a scenario's topic, which not every
+        // `FigureKind::TopicPicture` is the picture specific to a scenario's topic, which not every
         // scenario has.
         let has_picture =
             Picture::for_scenario(&builtin::scenario(key).expect("it is built in")).is_some();

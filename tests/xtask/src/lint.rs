@@ -32,7 +32,8 @@ const TYPESCRIPT_PROJECTS: [(&str, &str); 3] = [
 ];
 
 /// Lints the crate `name`, or everything. Returns whether all checks passed. `all` adds the whole
-/// core in wasm, and the `peers` packages that compare it with other implementations.
+/// core in wasm, rustdoc, and the `peers` packages that compare the core with other
+/// implementations.
 pub fn lint(root: &Path, name: Option<&str>, all: bool) -> bool {
     Checks::run(root, all, |checks| {
         let folders = ["core", "tests", "web"].map(|folder| root.join(folder));
@@ -52,6 +53,11 @@ pub fn lint(root: &Path, name: Option<&str>, all: bool) -> bool {
         let lints = checks.cargo(&[&["clippy", "--test", "e2e"], &WORKSPACE, &DENY_WARNINGS]);
         checks.check("clippy, end-to-end tests", lints);
         lint_wasm(checks)?;
+        if all {
+            let mut docs = checks.cargo(&[&["doc", "--workspace", "--no-deps", "--lib"]]);
+            docs.env("RUSTDOCFLAGS", "-D warnings");
+            checks.check("the links in the API documentation", docs);
+        }
         for manifest in checks.peer_manifests()?.iter().filter(|_| all) {
             lint_rust(
                 checks,

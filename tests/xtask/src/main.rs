@@ -97,7 +97,7 @@ enum Task {
         /// Only this crate: `policies`, or `switchyard-policies`
         #[arg(value_name = "CRATE")]
         name: Option<String>,
-        /// Add the whole core in wasm and the peers, and fail where a checker is missing
+        /// Add the whole core in wasm, rustdoc and the peers, and fail where a checker is missing
         #[arg(long)]
         all: bool,
     },

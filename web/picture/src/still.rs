@@ -111,7 +111,7 @@ pub const STORYBOARD_FRAMES_MAX: usize = 24;
 pub struct FigureOptions {
     /// The kind of figure.
     pub kind: FigureKind,
-    /// Whether a [`FigureKind::Subject`] figure is limited to its main part.
+    /// Whether a [`FigureKind::TopicPicture`] figure is limited to its main part.
     pub main_only: bool,
     /// The language of the texts.
     pub lang: Lang,

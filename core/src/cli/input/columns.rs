@@ -40,8 +40,8 @@ impl Columns {
         Ok(map)
     }
 
-    /// Loads a scenario like [`super::scenario`]. If any `--column` was passed, `source` is read as
-    /// a table.
+    /// Loads a scenario like [`super::load_scenario`]. If any `--column` was passed, `source` is
+    /// read as a table.
     pub fn load_scenario(
         &self,
         source: &str,

@@ -34,7 +34,7 @@ pub struct PastedTable {
 }
 
 impl PastedTable {
-    /// Reads a text with or without a header, as [`super::pasted`] describes.
+    /// Reads a text with or without a header, as [`super::split_pasted_rows`] describes.
     pub fn read(text: &str, unit: TimeUnit) -> Self {
         Self::with_header(text, &ColumnMap::default(), unit)
             .unwrap_or_else(|_| Self::without_header(text))
