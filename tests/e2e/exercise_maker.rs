@@ -20,6 +20,7 @@ async fn an_exercise_made_by_clicks_is_solved_from_its_link_and_counts_in_the_cl
 -> Result<()> {
     with_page("maker_exercise", async |page| {
         page.open_at("leader-crash", Time(1_000_000)).await?;
+        // `control.offices` counts the leaders elected.
         page.click_all(&["menu", "make", "may-crash", "offer-no-leader-and-control.offices->=-1"])
             .await?;
         page.click("offer-exactly-1-leader").await?;

@@ -60,6 +60,7 @@ impl SweepPlan {
     /// # Errors
     /// Returns an error if the range or the number of points is invalid.
     pub fn job(&self, config: RunConfig, choices: &[LaneChoice]) -> Result<WorkerJob, String> {
+        // The `additions` are the scenario keys added after the first release.
         Ok(WorkerJob::Sweep {
             scenario: Box::new(config.scenario),
             additions: config.additions,

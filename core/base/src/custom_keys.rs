@@ -41,7 +41,7 @@ impl Drop for RoundTrip {
 /// Returns whether the serialized `key` stands for a custom policy of `family`, a kind of policy
 /// such as queue disciplines.
 pub fn is_custom(family: &str, key: &str) -> bool {
-    !matches!(read(family, key), Ok(None))
+    !matches!(resolve_key(family, key), Ok(None))
 }
 
 /// The entry of a custom policy of any family.
@@ -64,7 +64,7 @@ pub(crate) fn write(custom: CustomEntry) -> String {
 }
 
 /// Returns the entry that was serialized as `key`, or `None` if `key` names no custom policy.
-pub(crate) fn read(family: &str, key: &str) -> Result<Option<&'static dyn Any>, String> {
+pub(crate) fn resolve_key(family: &str, key: &str) -> Result<Option<&'static dyn Any>, String> {
     if let Some(key) = key.strip_prefix(PREFIX) {
         let key = truncate_for_message(key);
         return Err(localise!(

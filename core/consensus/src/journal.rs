@@ -193,6 +193,7 @@ impl<C: Value, S: Value> LogExecutor<C, S> {
         // An outbox that keeps only messages would discard the entries to apply.
         while out.keeps_all_effects() && self.commit < index {
             let first = self.commit.next();
+            // `shared_entries` may stop early, at the end of the chunk that holds `first`.
             let entries = self.log().shared_entries(first, index);
             self.commit = self.commit.plus(entries.len());
             out.apply(first, entries);

@@ -38,6 +38,7 @@ pub(crate) fn from_recording(
     language: Language,
 ) -> Caption {
     // A recording has one lane per node, and no lanes if it is only a history of operations.
+    // `broken` is a violation that the history does not show.
     let mut caption = match (&recording.broken, history_caption) {
         (Some(violation), history_caption) => {
             let time = TimeFormat::for_recording(recording, language).timestamp(violation.at);

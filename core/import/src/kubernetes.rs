@@ -315,6 +315,7 @@ fn build_scenario(
 ) -> Imported {
     let mut assumptions = defaults::ASSUMPTIONS_NOTE.to_owned();
     if nodes.is_empty() {
+        // `placed_on` names the nodes on which a service's containers start out running.
         let has_bound_pods = services.iter().any(|service| !service.placed_on.is_empty());
         if !has_bound_pods {
             drop_absent_affinity(&mut services, &mut ignored);

@@ -58,6 +58,7 @@ const TASK_METRICS: &[&str] =
 /// Task metrics that are distributions. Each must be followed by one of `STATISTICS`.
 const DISTRIBUTIONS: &[&str] = &["response", "wait", "turnaround", "slowdown"];
 const STATISTICS: &[&str] = &["mean", "p50", "p90", "p95", "p99", "p999", "max"];
+// The `messages` metric counts messages between control nodes per committed command.
 /// Metrics of the probe client, whose periodic writes measure a consensus protocol, with the prefix
 /// `probe.`.
 const PROBE_METRICS: &[&str] = &[
@@ -69,6 +70,7 @@ const PROBE_METRICS: &[&str] = &[
     "round_trips",
     "lost",
 ];
+// `detector.messages` counts messages per second for each node that takes part.
 /// Metrics of runs with clients, a detector, healing rules or redundancy, grouped by prefix. A full
 /// name is `prefix.metric`.
 pub const RESILIENCE_METRICS: [(&str, &[&str]); 4] = [

@@ -174,6 +174,7 @@ fn simulate_into_chart(
     context_switch: Duration,
     chart: &mut Chart,
 ) -> Result<(), Problem> {
+    // The `additions` are the scenario keys added after the first release.
     config.additions.context_switch = context_switch;
     // The case tracks which of its fields were read. Parameters that the queue ignores do not
     // count.

@@ -336,6 +336,7 @@ impl Options {
             scenario: &config.scenario,
             all_events: self.all_events,
         };
+        // The `additions` are the scenario keys added after the first release.
         StoreWriter::begin(file, &origin, &config.additions).map(Some)
     }
 }

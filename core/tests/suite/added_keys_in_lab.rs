@@ -39,6 +39,7 @@ fn a_shrunk_counterexample_keeps_added_keys() {
         counterexample.text
     );
     let shrunk = RunConfig::parse(&counterexample.text).unwrap();
+    // The `additions` are the scenario keys added after the first release.
     assert_eq!(shrunk.additions, tiers().additions);
     assert_eq!(RunLink::decode(&counterexample.link).unwrap().to_config(), shrunk);
 }

@@ -210,6 +210,7 @@ fn a_warm_up_leaves_out_what_began_in_it() {
 
 #[test]
 fn workers_that_wait_for_themselves_are_reported_as_a_deadlock() {
+    // With `holds_worker`, a task keeps its CPU until its calls are answered.
     let text = "{version: 1, nodes: [{}], workload: [{tasks: [{work: 1s}], calls: a, holds_worker: true}, {class: a, service: {fixed: 1s}}]}";
     let sentence = run(&RunConfig::parse(text).unwrap()).progress().unfinished.unwrap().sentence;
     assert!(sentence.contains("deadlock"), "{sentence}");

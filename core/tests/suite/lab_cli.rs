@@ -74,6 +74,7 @@ script: [{at: 0s, drift: {node: n1, rate: 0.5}}, {at: 1s, partition: [[n1], [n2,
     let (code, out, _) = run_with_stdin("run -", violating_scenario);
     assert!(code == 3, "{out}");
     assert!(out.contains("leaves the protocol's assumptions"), "{out}");
+    // `control.broken` counts safety violations.
     assert_eq!(
         run_with_stdin(
             "run -",

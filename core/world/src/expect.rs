@@ -120,6 +120,7 @@ fn has_no_samples(view: &View, key: &str) -> bool {
         .iter()
         .any(|suffix| key.ends_with(&format!(".{suffix}")));
     let has_value = |value: f64| metric_value(view, key) == Some(value);
+    // `clients.calm` is the time since the last outage.
     let population = match key {
         "makespan" | "fairness" | "prediction_error" => Some("all.tasks".to_owned()),
         "detector.time_to_detect" => sibling_key("detected"),

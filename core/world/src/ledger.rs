@@ -180,6 +180,7 @@ impl Ledger {
             Command::Finish { task, node, attempt } => {
                 self.update_if_current(task, Some(node), attempt, |record| {
                     record.status = Some(TaskStatus::Completed);
+                    // The record's `remaining` is the work left to do, as last reported.
                     record.remaining = Duration::ZERO;
                 })
             }

@@ -161,6 +161,7 @@ impl World {
     /// Returns an error if the configuration is invalid, as [`World::new`] does.
     pub fn from_config(config: &RunConfig) -> Result<Self, Problem> {
         config.check()?;
+        // The `additions` are the scenario keys added after the first release.
         Self::build(&config.scenario, &config.additions, config.scenario.seed)
             .map_err(problem_without_path)
     }

@@ -74,6 +74,7 @@ pub fn save_run(source: &str, config: &RunConfig, at: Time) -> Result<Vec<u8>, S
         .to_json();
     let end = RunResults { report: &report, text, json, is_early: is_stopped_early };
     let run_status = recorder.finish(&world, fingerprint, &end);
+    // The `additions` are the scenario keys added after the first release.
     build_database(&[&run_inputs.batch_with(&config.additions, &run_status), &recorder.batch])
         .ok_or(SaveFailure::TooLong)
 }

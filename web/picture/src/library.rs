@@ -61,6 +61,7 @@ pub fn builtin_config(index: usize) -> Option<RunConfig> {
 /// Returns the index of `config` among the built-in scenarios, if it is an unmodified one.
 pub fn builtin_index_of(config: &RunConfig) -> Option<usize> {
     let has_same_additions = |key: &&str| {
+        // The `additions` are the scenario keys added after the first release.
         builtin::config(key).is_some_and(|builtin| builtin.additions == config.additions)
     };
     // `origin_of` finds the built-in scenario that has the same title and runs identically.

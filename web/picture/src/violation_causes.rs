@@ -116,6 +116,7 @@ mod tests {
             let is_named = |at: Time| steps.iter().any(|seq| trace.get(*seq).unwrap().at == at);
             let is_needed = |index: usize| {
                 let mut reduced = scenario.clone();
+                // `broken` is the run's first safety violation, if any.
                 is_named(reduced.script.remove(index).at)
                     && final_frame(reduced).view.broken.is_none()
             };

@@ -72,6 +72,7 @@ impl SearchPool {
             self.workers.iter_mut().filter(|(_, running)| running.is_none()).zip(pending)
         {
             let config = self.config.clone();
+            // The `additions` are the scenario keys added after the first release.
             worker.send_job(&WorkerJob::Trial(
                 Box::new(config.scenario),
                 config.additions,

@@ -88,6 +88,7 @@ impl ActiveExercise {
                 && exercise.scenario().eq_ignoring_description(scenario)
         };
         let matches_config = |exercise: &Self| {
+            // The `additions` are the scenario keys added after the first release.
             *exercise.assignment.additions() == config.additions && has_same_scenario(exercise)
                 || exercise.is_attempted_in(config)
         };

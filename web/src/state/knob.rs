@@ -61,6 +61,7 @@ impl KnobState {
     pub fn from_link_token(token: &str, config: &RunConfig) -> Option<Self> {
         let (key, choice) = token.split_once('/')?;
         let index = library::builtins().position(|(candidate, _)| candidate == key)?;
+        // The `additions` are the scenario keys added after the first release.
         let base =
             library::builtin_config(index).filter(|base| base.additions == config.additions)?;
         let state = Self::new(base.scenario, Some(index), choice.parse().ok()?);

@@ -44,7 +44,7 @@ impl<'de, F: Family> Visitor<'de> for PolicyVisitor<F> {
         }
         // A custom policy is one that a user of the library defines, outside the built-in
         // `F::TABLE`.
-        let custom = custom_keys::read(F::NAME, key).map_err(E::custom)?;
+        let custom = custom_keys::resolve_key(F::NAME, key).map_err(E::custom)?;
         if let Some(entry) = custom.and_then(|entry| entry.downcast_ref()) {
             return Ok(Policy::with_defaults(CUSTOM_INDEX, entry));
         }

@@ -102,6 +102,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
         while self.last_applied < last {
             let first = self.last_applied.next();
+            // `shared_entries` may stop early, at the end of the chunk that holds `first`.
             let entries = if first == last {
                 self.storage
                     .log

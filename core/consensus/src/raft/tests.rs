@@ -93,6 +93,7 @@ fn log_of_single_entries_supports_lookup_truncation_and_compaction() {
         let last = (first as usize - 1 + count).min(400);
         assert_eq!(found, expected[first as usize - 1..last], "{count} from {first}");
     }
+    // `shared_entries` returns an inclusive range of entries, from one chunk of the log.
     assert_eq!(log.shared_entries(Index(100), Index(110)).len(), 11);
     log.truncate(Index(300));
     log.append(Index(300), entries(&[9, 9, 9]));

@@ -143,6 +143,7 @@ fn event_label(scene: &Scene, event: Event, time_format: TimeFormat) -> (usize, 
     match event {
         Event::Mark(index) => {
             let mark = scene.marks[index];
+            // A mark's `tone` is its severity.
             (mark.lane, mark.text.get(time_format.language).to_owned(), mark.tone)
         }
         Event::SpanStart(index) => {

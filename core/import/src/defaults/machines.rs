@@ -102,6 +102,7 @@ pub fn generate_machines(services: &[ServiceSpec]) -> Vec<Machine> {
         if terms.is_empty() || earlier_requirements.contains(&terms) {
             continue;
         }
+        // `placed_on` names the nodes on which a service's containers start out running.
         let mut is_eligible =
             |machine: &Machine| service.placed_on.is_empty() || is_bound_to(service, machine);
         if !machines
@@ -263,6 +264,7 @@ fn domains(services: &[ServiceSpec]) -> BTreeMap<String, u16> {
             .flat_map(|rules| rules.preferred.iter().map(|preference| &preference.topology));
         let required =
             affinity.iter().flat_map(|rules| rules.required.iter().map(|term| &term.topology));
+        // An `optional` constraint tolerates nodes that lack its topology label.
         let spread =
             service.spread.iter().filter(|spread| !spread.optional).map(|spread| &spread.topology);
         for key in preferred.chain(required).chain(spread).filter(|key| *key != HOSTNAME) {

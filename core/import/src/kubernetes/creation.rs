@@ -42,6 +42,7 @@ pub fn admit_replicas(services: &mut [NamespacedService], quotas: &mut [Quota], 
 pub fn split_unplaced(converted: &mut ConvertedService, cx: &mut Context) -> Option<ServiceSpec> {
     let ConvertedService { service, next_pod, existing_pods, is_scheduling_blocked, .. } =
         converted;
+    // `placed_on` names the nodes on which a service's containers start out running.
     let placed = service.placed_on.len() as u16;
     if service.kind == ServiceKind::Daemon
         || service.replicas <= placed

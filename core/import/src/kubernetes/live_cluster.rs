@@ -339,6 +339,7 @@ fn assign_nodes(converted: &mut ConvertedService, pods: &[Pod], cx: &mut Context
         ));
         placed.truncate(service.replicas.into());
     }
+    // `placed_on` names the nodes on which a service's containers start out running.
     service.placed_on = placed;
 }
 

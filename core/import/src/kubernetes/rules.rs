@@ -126,6 +126,7 @@ fn clamp_replicas(services: &mut [NamespacedService], rules: &WorkloadRules, cx:
             if service.replicas > 0 {
                 service.replicas =
                     service.replicas.clamp(scaler.min_replicas.max(1), scaler.max_replicas.max(1));
+                // `placed_on` names the nodes on which a service's containers start out running.
                 service.placed_on.truncate(service.replicas.into());
             }
             let note = message!(

@@ -6,6 +6,7 @@ use switchyard_scenario::Bursts;
 /// Returns the bursts of the first job in the table `text`, with I/O in parentheses.
 fn first_job_bursts(text: &str) -> String {
     let mapped = read_with_columns(text, &ColumnMap::default()).unwrap();
+    // The `additions` hold the tasks' I/O bursts, under workload source 0.
     Bursts { work: mapped.table.tasks[0].work, io: mapped.additions.io_bursts(0, 0).to_vec() }
         .to_text(|time| time.to_string())
 }

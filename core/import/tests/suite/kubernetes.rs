@@ -574,6 +574,7 @@ fn owners_and_what_they_own_are_one_service() {
         pod_item("tool", "", "", "a", "Running"),
     ];
     let Imported { scenario, ignored: notes } = import_manifest(&list(&items));
+    // `placed_on` names the nodes on which a service's containers start out running.
     let placed: Vec<_> = scenario
         .services
         .iter()

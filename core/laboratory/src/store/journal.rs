@@ -227,6 +227,7 @@ impl Sim<'_> {
         let marks = self.journal.marks.iter().map(|mark| {
             let name = &self.lane_names[mark.lane];
             let Text { en, zh } = &mark.text;
+            // A mark's `tone` is its severity.
             (mark.at, mark.tone, text!("{name} {en}", "{name} {zh}"))
         });
         let mut events: Vec<_> = marks.chain(answers).chain(calls).collect();

@@ -106,6 +106,7 @@ impl JobSet {
             return None;
         };
         settings.adopt_policy(queue);
+        // The `additions` are the scenario keys added after the first release.
         settings.context_switch = config.additions.context_switch;
         let method =
             SchedulingMethod::ALL.into_iter().find(|method| method.policy(&settings) == *queue)?;

@@ -153,6 +153,7 @@ impl Backfill {
             gaps.first_fitting_node(&min_request.need(), min_request.work).is_some()
         })?;
         let item = &self.waiting.get(index)?.item;
+        // An item's `remaining` is its predicted remaining work.
         Some((index, gaps.first_fitting_node(&item.demand.amounts(), item.remaining)?))
     }
 

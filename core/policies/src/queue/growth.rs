@@ -87,6 +87,7 @@ impl BusyMachine {
     /// Advances to the next end of a task or slice. A finished task is replaced by a new arrival.
     fn step(&mut self) {
         let end = |held: &PlacedTask| {
+            // An item's `remaining` is its predicted remaining work.
             held.since
                 + self
                     .queue

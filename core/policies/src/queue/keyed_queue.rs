@@ -34,6 +34,7 @@ impl KeyedQueue {
     /// already waiting when it is activated count as a single burst.
     pub(super) fn by_next_burst(preemptive: bool) -> Box<dyn QueueDiscipline> {
         let key = |item: &Item| {
+            // An item's `remaining` is its predicted remaining work.
             if item.mark > 0 {
                 (item.mark - item.done.0 as i64).max(0)
             } else {

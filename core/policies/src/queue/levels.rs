@@ -165,6 +165,7 @@ impl Levels {
 /// Returns `item` moved to the highest level, with a fresh slice and its turn moved by `shift`.
 pub(super) fn boosted_item(item: &Item, shift: i64) -> Item {
     let turn = LevelPosition::from_item(item).turn + shift;
+    // `unspent` is the unused part of the task's time slice.
     Item {
         mark: LevelPosition { level: 0, slices_spent: 0, turn }.to_mark(),
         unspent: Duration::ZERO,

@@ -118,6 +118,7 @@ fn read_job(id: u32, job: &str) -> Item {
             "w" => item.weight = number,
             _ => {
                 item.work = Duration(number.into());
+                // An item's `remaining` is its predicted remaining work.
                 item.remaining = Duration(number.into());
             }
         }

@@ -28,6 +28,7 @@ pub fn task_record(script: &Script, item: &Item, turn: i64) -> ScriptValue {
 }
 
 fn keyed_task(script: &Script, item: &Item, turn: i64, key: ScriptValue) -> ScriptValue {
+    // An item's `remaining` is its predicted remaining work; `left` is the true amount.
     let fields = vec![
         seconds(item.work.0),
         seconds(item.remaining.0),

@@ -39,6 +39,7 @@ mod tests {
     fn failover_loses_the_writes_since_the_hourly_backup() {
         let spare = build_policy::<Standby>("cold");
         assert_eq!(spare.data_loss(Time(4_000_000_000)).as_secs_f64(), 400.0);
+        // `wear` is the failure rate of an idle spare, relative to a working unit.
         assert_eq!(spare.wear, 0.0);
         assert!(!spare.serves);
     }

@@ -45,6 +45,7 @@ mod tests {
     fn failover_loses_the_replication_lag() {
         let spare = build_policy::<Standby>("warm");
         assert_eq!(spare.data_loss(Time(4_000_000_000)).as_secs_f64(), 5.0);
+        // `wear` is the failure rate of an idle spare, relative to a working unit.
         assert_eq!(spare.wear, 0.2);
         assert!(!spare.serves);
     }

@@ -80,6 +80,7 @@ pub(super) fn check_service(service: &ServiceSpec) -> CheckResult {
     }
     check_list_at("spread", &service.spread, |spread| {
         check_name("topology", Some(&spread.topology))?;
+        // An `optional` constraint tolerates nodes that lack its topology label.
         match (spread.max_skew, spread.min_domains) {
             (0, _) => Err(Problem::new("max_skew", phrase!("expected at least 1", "至少为 1"))),
             (_, Some(0)) => Err(Problem::new(

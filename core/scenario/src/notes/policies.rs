@@ -142,6 +142,7 @@ fn unused_context_switch_reason(cx: &Context) -> Option<Phrase> {
 }
 
 pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
+    // The `additions` are the scenario keys added after the first release.
     if !cx.additions.context_switch.is_zero() {
         notes.extend(
             unused_context_switch_reason(cx)

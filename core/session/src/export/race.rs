@@ -394,6 +394,7 @@ pub fn csv_with_percentiles(
             .chain([lane.paired.map(|paired| paired.difference)]);
         let mut row = vec![text_cell(&lane.setting.name).into_owned(), table.seeds.to_string()];
         row.extend(estimates.flat_map(interval_cells));
+        // `alike` counts the tasks completed at the same time as in the first lane.
         let counts = lane.paired.map(|paired| [paired.faster, paired.alike, paired.slower]);
         row.extend(counts.map_or_else(
             || [(); 3].map(|()| String::new()),

@@ -123,6 +123,7 @@ impl std::error::Error for RaceError {}
 /// if it would change the tasks, the seed or the end time, or if it sets a key added after 0.1.0.
 pub fn lanes(base: &Scenario, settings: &[Setting]) -> Result<Vec<Lane>, RaceError> {
     let lane = |LaneConfig { setting, config }| {
+        // The `additions` are the scenario keys added after the first release.
         if config.additions.is_empty() {
             Ok(Lane { setting, scenario: config.scenario })
         } else {

@@ -90,6 +90,7 @@ fn containers_that_avoid_each_other_are_one_to_a_node_and_the_rest_wait() {
     );
     assert_eq!(pending.chosen, None);
     assert_eq!(pending.looked_at, 4);
+    // A funnel has one stage for each filter, in the order in which they run.
     let left: Vec<_> = pending.stages.iter().map(|stage| (stage.filter, stage.left)).collect();
     assert_eq!(left[2], (Filter::TaintToleration, 3));
     assert_eq!(left[6], (Filter::InterPodAffinity, 0));
@@ -162,6 +163,7 @@ fn the_winner_has_the_largest_total_and_the_total_is_the_sum_of_its_parts() {
         let EventKind::ContainerPlaced { node, why: reason, .. } = event.kind else { continue };
         let funnel = world.placement_explanation(event.seq).unwrap();
         assert_eq!(funnel.chosen, Some(node));
+        // `among` is the total number of candidates.
         assert_eq!(funnel.looked_at, reason.among);
         let totals = funnel.nodes.iter().filter_map(|candidate| match &candidate.outcome {
             Outcome::Scored { plugins, total } => {

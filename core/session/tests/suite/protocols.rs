@@ -76,6 +76,7 @@ fn each_mistake_example_fails_only_with_its_mistake() {
                 Some((key, Some(mistake.key)))
             );
             let corrected = scenario.with(&[(&format!("control.{key}.mistake"), "none")]).unwrap();
+            // `broken` is the run's first safety violation, if any.
             match view.broken {
                 Some(violation) => assert!(
                     mistake.breaks.contains(&violation.invariant),

@@ -551,6 +551,7 @@ fn invalid_branch_trees_are_refused() {
     );
     let index_error = "branch, beside: two of 3 branches were expected, counted from 0";
     assert_eq!(decode_error(&|link| link.tree.present = 3), index_error);
+    // `beside` is the index of the branch that the current one is compared with.
     assert_eq!(decode_error(&|link| link.tree.beside = Some(0)), index_error);
     let many = |link: &mut Link| link.tree.branches.extend(vec![link.tree.branches[1].clone(); 20]);
     assert_eq!(decode_error(&many), "branches: there are 23, and at most 16");

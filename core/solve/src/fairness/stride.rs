@@ -98,6 +98,7 @@ fn read_strides(case: &JsonInput) -> Result<Vec<i64>, Problem> {
 
 /// Returns an always-runnable client whose tickets give it `stride`.
 fn client(index: usize, stride: i64) -> Item {
+    // `unspent` is the unused part of the task's time slice.
     Item {
         task: TaskId(index as u32),
         arrival: Time::ZERO,

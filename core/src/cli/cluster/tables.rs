@@ -86,6 +86,7 @@ pub fn explanation(explanation: &Explanation) -> String {
 }
 
 pub fn what_if(result: &WhatIf) -> String {
+    // A setback is a group of pods that end up blocked, pending or lost for one cause.
     let setbacks = result.setbacks.iter().map(|setback| {
         let kind = match setback.kind {
             SetbackKind::Blocked => "blocked",

@@ -38,6 +38,8 @@ impl<'a> CodeGrader<'a> {
         let config = RunConfig::new(link.scenario.clone(), additions.clone());
         // A run of an earlier version of the exercise is accepted too.
         let earlier_version = || {
+            // The `additions` are the scenario keys added after the first release.
+            // `exercise_in` returns the rules if the scenario is the exercise's own.
             Assignment::from_config(&config)?
                 .exercise_in(&link.scenario)
                 .filter(|earlier| earlier.key == self.assignment.exercise().key)

@@ -49,6 +49,7 @@ fn one_retry_sustains_the_outage_and_every_mitigation_except_jitter_ends_it() {
             .unwrap();
         let runs: Vec<_> = (1..=10)
             .map(|seed| {
+                // `clients.calm` is the time since the last outage.
                 final_metrics(
                     &Scenario { seed, ..scenario.clone() },
                     ["clients.calm", "clients.outage", "clients.goodput"],

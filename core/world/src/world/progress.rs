@@ -178,6 +178,7 @@ impl World {
         let has_backlog = task_counts.waiting > BACKLOG_RATIO * task_counts.running.max(1);
         // The ledger (the replicated state) records how much of a task's work remains.
         let keeps_restarting = |(id, task): (TaskId, &Task)| {
+            // The record's `remaining` is the work left to do, as last reported.
             task.attempt >= LIVELOCK_ATTEMPTS
                 && self
                     .control_plane

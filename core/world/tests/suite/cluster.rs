@@ -232,6 +232,7 @@ services:
 #[test]
 fn initially_placed_containers_keep_running() {
     for control in ["", "control: raft\n"] {
+        // `placed_on` names the nodes on which a service's containers start out running.
         let (world, trace) = run(&format!(
             "nodes: [{{name: a, cpu: 3}}, {{name: b, cpu: 3}}]\nuntil: 100s\n{control}services:\n\
              - {{name: web, replicas: 4, requests: {{cpu: 1}}, start: 30s, health: {{}}, placed_on: [b, b, '']}}\n\

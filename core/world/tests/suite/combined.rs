@@ -81,6 +81,7 @@ fn queue_limit_applies_to_each_replica_separately() {
 /// 12 requests are 4 for each replica and 6 for each database node.
 #[test]
 fn round_robin_takes_turns_among_replicas_and_among_the_nodes_that_they_call() {
+    // `placed_on` names the nodes on which a service's containers start out running.
     let text = "until: 20s, nodes: [{count: 2, cpu: 2}, {name: db, count: 2}],
         services: [{name: web, replicas: 3, placed_on: [w1, w1, w2], requests: {cpu: 1}}],
         workload: [{class: a, limit: 12, arrivals: {deterministic: {every: 1s}}, service: {fixed: 100ms}, calls: db},

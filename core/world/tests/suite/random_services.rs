@@ -64,6 +64,7 @@ fn scenario(seed: u64) -> String {
                 "health: ?, ",
             ],
         );
+        // `placed_on` names the nodes on which a service's containers start out running.
         let parts = [
             choose(rng, &["", "start: 2s, ", "stop: 3s, "]),
             choose(

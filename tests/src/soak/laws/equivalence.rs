@@ -69,6 +69,7 @@ fn on_plain_nodes(setup: &Setup) -> Setup {
 
 /// Returns the setup of [`on_plain_nodes`] with a service that fills each node with one replica.
 fn with_service(setup: &Setup) -> Setup {
+    // `placed_on` names the nodes on which a service's containers start out running.
     let keys = format!("placed_on: [{}]", setup.node_names());
     let service = Service {
         replicas: setup.nodes,

@@ -36,6 +36,7 @@ pub const LAWS: [Law<Tiers>; 11] = [
         )
     }),
     ("endless patience", |tiers| {
+        // `patience` is how long a client waits for an attempt to start before withdrawing it.
         check_equivalent(
             tiers,
             ["{workload.0.patience: null}", "{workload.0.patience: {fixed: 1h}}"],
@@ -85,6 +86,7 @@ pub struct Tiers {
 impl Tiers {
     pub fn new(seed: u64) -> Self {
         let rng = &mut Rng::stream(seed, "tiers");
+        // With `holds_worker`, a task keeps its CPU until its calls are answered.
         let [calls, time, queue, holds_worker, calls_of_a, cpu, network] = [
             CALLS,
             SERVICE_TIMES,
@@ -207,6 +209,7 @@ fn warm_up(tiers: &Tiers) -> Verdict {
 /// decisions. Ties then break differently and the balancer sees other loads, so only the counts are
 /// compared if ties can occur.
 fn service_equals_plain_nodes(tiers: &Tiers) -> Verdict {
+    // `placed_on` names the nodes on which a service's containers start out running.
     let service = "{services: [{name: b, replicas: 2, requests: {cpu: 1}, placed_on: [b1, b2]}], workload.2.served_by: b}";
     check_metrics_agree(
         ["", service].map(|variant| tiers.run(&[variant]).1),

@@ -106,6 +106,7 @@ impl Edit {
         config.scenario.summary.clear();
         let overrides: Vec<_> =
             assignment.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
+        // The `additions` are the scenario keys added after the first release.
         let mut config =
             RunConfig::new(config.scenario, config.additions).into_overridden(&overrides)?;
         // The goal's metric depends on whether there are clients, so move the goal when that

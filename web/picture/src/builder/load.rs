@@ -52,6 +52,7 @@ impl Tier {
 impl TieredSystem {
     /// Returns the first workload source of `tier` if its tasks run in containers.
     fn containerised_source(&self, tier: &Tier) -> Option<usize> {
+        // The `additions` are the scenario keys added after the first release.
         let has_service = |source: usize| self.config.additions.source(source).served_by.is_some();
         tier.sources
             .first()
@@ -199,6 +200,7 @@ pub fn explain_load(
         stage.iter().copied().max_by(|a, b| expected_time(a).total_cmp(&expected_time(b)))
     };
     for &caller in system.graph.order.iter().rev() {
+        // `graph.stages` holds each source's downstream calls, as successive steps.
         let calls = system.graph.stages[caller].iter().filter_map(|stage| longest(stage, &times));
         times[caller] = service_seconds(caller).unwrap_or_default()
             + calls.map(|(callee, p)| p * times[callee]).sum::<f64>();

@@ -96,6 +96,7 @@ impl TieredSystem {
             .iter_mut()
             .map(|source| std::mem::take(&mut source.tasks).len())
             .collect();
+        // The `additions` are the scenario keys added after the first release.
         config.additions.workload.iter_mut().for_each(|source| source.tasks.clear());
         let scenario = &config.scenario;
         let graph = CallGraph::new(scenario, &config.additions).unwrap_or_default();

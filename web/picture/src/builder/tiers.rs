@@ -32,6 +32,7 @@ pub(super) fn set_calls(config: &mut RunConfig, source: usize, calls: Vec<Call>)
 /// Replaces each call to `class` with the calls that `replacement` returns for it.
 fn replace_calls(config: &mut RunConfig, class: &str, replacement: &dyn Fn(Call) -> Vec<Call>) {
     for source in 0..config.scenario.workload.len() {
+        // The `additions` are the scenario keys added after the first release.
         let calls = config.additions.calls(&config.scenario, source);
         if calls.iter().any(|call| call.class == class) {
             let replace =

@@ -219,6 +219,7 @@ pub fn last_entries(node: &ControlView) -> &[EntryView] {
 
 /// Returns the letter that the scenario's script wrote in `entry`, or a dash for a no-op.
 pub fn entry_letter(entry: &EntryView) -> Option<char> {
+    // `letter` is the one-character name of a scripted write.
     entry.letter.or((entry.what == EntryKind::Noop).then_some('–'))
 }
 

@@ -150,6 +150,7 @@ impl LessonStructure {
                 explanation,
                 ..
             } = Prediction::parse(block)?;
+            // A choice's `claims` must hold for it to be the correct answer.
             let criteria: Vec<_> =
                 choices.iter().map(|choice| [&choice.claims, &choice.values]).collect();
             shared.push(format!(

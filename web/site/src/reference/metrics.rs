@@ -6,6 +6,7 @@ use switchyard::scenario::Bounds;
 use switchyard_picture::numbers::{format_seconds, format_trimmed};
 use switchyard_picture::text::Lang;
 
+// `control.refused` counts the orders of deposed leaders that workers refused.
 /// The display names of all metrics, as (key, English, Chinese, whether the unit is seconds).
 const NAMES: &[(&str, &str, &str, bool)] = &[
     ("makespan", "all done after", "最大完工时间", true),

@@ -102,6 +102,7 @@ fn autoscaling(form: Form, index: usize, tier: &Tier) -> Html {
 
 fn calls(form: Form, source: usize) -> Html {
     let Form { scene, system } = form;
+    // The `additions` are the scenario keys added after the first release.
     let calls = system.config.additions.calls(system.scenario(), source);
     let edit_calls = |change: &dyn Fn(&mut Vec<Call>)| {
         let mut changed = calls.clone();

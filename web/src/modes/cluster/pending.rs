@@ -19,6 +19,7 @@ const SHORT_NAME_MAX: usize = 6;
 
 pub fn controls(cx: &ViewContext) -> Html {
     let chosen = &cx.choices.pod;
+    // `alike` names the other pods in the same group.
     let pending = cx.overview.pending.iter().map(|pending| match pending.alike.len() {
         0 => option(&pending.pod, &pending.pod, chosen),
         similar_count => option(

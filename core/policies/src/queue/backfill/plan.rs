@@ -72,6 +72,7 @@ impl Plan {
             let Some(index) = self.index_of(running.node) else { continue };
             let need = running.item.demand.amounts();
             (0..3).for_each(|resource| capacities[index][resource] += need[resource]);
+            // An item's `remaining` is its predicted remaining work.
             let end = running.since + self.profiles[index].time_for(running.item.remaining);
             running_tasks.push(RunningTask {
                 task: running.item.task,

@@ -32,6 +32,7 @@ const EMPTY_MIN: MinRequest = MinRequest {
 
 impl MinRequest {
     fn from_item(item: &Item) -> Self {
+        // An item's `remaining` is its predicted remaining work.
         Self { need: item.demand, work: item.remaining }
     }
 

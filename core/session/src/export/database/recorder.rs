@@ -170,6 +170,7 @@ impl Recorder {
         if results.is_early {
             return RunStatus { state: "stopped", ..RunStatus::from_world(world, fingerprint) };
         }
+        // The report's `claims` are the scenario's expectations and their results.
         for claim in &results.report.claims {
             let cells =
                 row![&claim.name, claim.bounds.min, claim.bounds.max, claim.value, claim.is_met()];

@@ -44,6 +44,7 @@ fn scenario_for_case(case: &Value) -> String {
         ("cpu", case["target_percent"].as_f64().unwrap(), used.sum::<u64>() / 100)
     };
     let late_nodes = "{at: 14s, add_node: {cpu: 10, containers: 1}},".repeat(missing as usize);
+    // `placed_on` names the nodes on which a service's containers start out running.
     format!(
         "until: 16s
 nodes: [{{count: {ready}, cpu: 10, containers: 1}}]

@@ -81,6 +81,8 @@ impl Task {
     pub fn to_queue_item(&self, task: TaskId, left: Duration, attempt: u32) -> Item {
         let work = self.predicted_work.unwrap_or(self.work);
         let done = self.work.saturating_sub(left);
+        // `remaining` is the predicted remaining work; `left` is the true amount.
+        // `unspent` is the unused part of the task's time slice.
         Item {
             task,
             arrival: self.arrival,

@@ -365,6 +365,7 @@ impl World {
         };
         let records = (0..).zip(&self.setup.services).map(record).collect();
         self.control_plane.nodes[0].ledger.init_services(records);
+        // `placed_on` names the nodes on which a service's containers start out running.
         if self.setup.services.iter().any(|setup| !setup.spec.placed_on.is_empty()) {
             self.place_initial_containers();
         }

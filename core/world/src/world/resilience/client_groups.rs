@@ -289,6 +289,7 @@ impl World {
         for (source_index, source) in scenario.workload.iter().enumerate() {
             let nodes = scenario.select_workers(&names, &source.nodes).unwrap_or_default();
             let source_additions = additions.source(source_index);
+            // `graph.stages` holds each source's downstream calls, as successive steps.
             let spec = ClientSpec {
                 seed,
                 service: self.setup.sources[source_index].service.clone(),

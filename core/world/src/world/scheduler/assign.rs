@@ -153,6 +153,7 @@ impl World {
         let reserved =
             self.control_plane.dispatcher_mut(control).reserve(item, node, self.timeline.now);
         let Some(task) = self.tasks.get_mut(item.task) else { return };
+        // An item's `remaining` is its predicted remaining work.
         task.backlog_work = item.remaining;
         task.dispatched_at = self.timeline.now;
         task.reserved = reserved;

@@ -226,6 +226,7 @@ impl ControlNode {
         let record = self.ledger.get(id)?;
         let mark = task.queue_mark;
         let unspent = task.unspent_slice;
+        // The record's `remaining` is the work left to do, as last reported.
         Some(Item {
             queued: now,
             mark,

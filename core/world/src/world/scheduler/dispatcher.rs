@@ -228,6 +228,7 @@ impl Dispatcher {
         let need = self.resources_to_reserve(&item.demand);
         let state = self.nodes.load_mut(node);
         state.active += 1;
+        // An item's `remaining` is its predicted remaining work.
         state.backlog += item.remaining;
         if self.is_late_binding {
             state.free.reserve(&need);

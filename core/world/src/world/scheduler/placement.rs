@@ -24,6 +24,7 @@ pub(in crate::world) fn policy_request<'a>(
     item: &Item,
 ) -> Request<'a> {
     let task = tasks.get(item.task);
+    // An item's `remaining` is its predicted remaining work.
     Request {
         task: item.task,
         // The task's vertex in the dependency graph, found by its position among the tasks that the

@@ -136,6 +136,7 @@ impl Dispatcher {
             let speed = u64::from(nodes[dispatched.node.index()].speed);
             // `speed` is in thousandths.
             let done = Duration(now.since(dispatched.since).0 * speed / 1_000);
+            // An item's `remaining` is its predicted remaining work.
             let item = Item {
                 remaining: dispatched.item.remaining.saturating_sub(done),
                 queued: dispatched.since,

@@ -173,6 +173,7 @@ impl RoutedTasks {
     pub fn record_assignment(&mut self, item: &Item, route: &Route, candidate: NodeId) {
         self.release(item.task);
         let host = route.hosts[candidate.index()];
+        // An item's `remaining` is its predicted remaining work.
         self.tasks.insert(
             item.task,
             RoutedAssignment { set: route.candidate_set, candidate, host, work: item.remaining },

@@ -46,6 +46,7 @@ impl World {
     pub(in crate::world) fn restart_slices(&mut self, id: ServerId) {
         self.workers.suspend_server(id, &mut self.timeline);
         for index in 0..self.workers[id].running.len() {
+            // `unspent` is the unused part of the task's time slice.
             let item = Item { unspent: Duration::ZERO, ..self.workers[id].running[index].item };
             self.workers[id].running[index].slice = self
                 .workers

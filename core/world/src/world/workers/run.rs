@@ -289,6 +289,7 @@ impl World {
             return;
         }
         // No other task is waiting, so this one continues with a new slice.
+        // `unspent` is the unused part of the task's time slice.
         let item = Item { unspent: Duration::ZERO, ..item };
         let slice = if is_late_binding {
             self.control_plane.nodes[0].dispatcher.central_queue.renew(now, &item)

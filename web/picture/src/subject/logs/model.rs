@@ -63,6 +63,7 @@ impl<'a> Logs<'a> {
             Row::new(node, is_shown.then(|| world.replica_log(node.id)).flatten())
         };
         let rows: Vec<_> = view.control.iter().map(row).collect();
+        // `broken` is the run's first safety violation, if any.
         let mut logs = Self {
             leader: frame.leader().map(|leader| leader.id.index()),
             last_index: rows
