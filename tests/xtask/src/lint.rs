@@ -86,8 +86,8 @@ fn lint_rust(
     );
 }
 
-/// Runs Clippy for wasm on the programs that are nearly empty in a native build, or on all with
-/// `--all`. The others differ between the two targets only in a few lines.
+/// Runs Clippy on the site's wasm crates. Without `--all`, it checks only those whose code is
+/// mostly behind `cfg(target_arch = "wasm32")`, which native Clippy skips.
 fn lint_wasm(checks: &mut Checks) -> Result<()> {
     tools::add_wasm_target(checks.root)?;
     // By default: the script interpreter, the zip and GIF encoders, and the decompressor of the

@@ -40,13 +40,13 @@ impl<'a> Attempt<'a> {
         let usage = |resource| self.cluster.usage(resource, node);
         row_passes_node_filters(self.cluster, self.template, node, status)
             && fit::fits(&self.template.demand, capacity, usage)
-            && self.passes_pod_filters(node)
+            && self.passes_inter_pod_filters(node)
     }
 
     /// Returns whether `node` passes the filters that depend on other pods: topology spread and
     /// inter-pod affinity.
     #[inline]
-    pub(super) fn passes_pod_filters(&self, node: NodeId) -> bool {
+    pub(super) fn passes_inter_pod_filters(&self, node: NodeId) -> bool {
         self.spread.as_ref().is_none_or(|spread| spread.admits(node))
             && self.pod_affinity.as_ref().is_none_or(|pod_affinity| pod_affinity.admits(node))
     }

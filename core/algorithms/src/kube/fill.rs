@@ -33,7 +33,7 @@ impl Scheduler {
             nodes.clear();
             totals.clear();
             for (node, score) in
-                candidates.iter().filter(|(node, _)| filters.passes_pod_filters(*node))
+                candidates.iter().filter(|(node, _)| filters.passes_inter_pod_filters(*node))
             {
                 nodes.push(*node);
                 totals.push(i64::from(*score));

@@ -71,6 +71,7 @@ impl Scheduler {
         let mut matcher =
             BudgetMatcher { budgets, budgets_by_template: vec![None; cluster.templates().len()] };
         let candidates = cluster.nodes().filter_map(|(node, _)| {
+            // The funnel is the sequence of filters, and the first that rejects the node decides.
             let is_resolvable =
                 funnel::first_filter_status(&attempt.rejections(node)) == Status::Unschedulable;
             is_resolvable
@@ -200,6 +201,7 @@ struct Trial<'a> {
 
 impl<'a> Trial<'a> {
     fn new(cluster: &'a Cluster, attempt: Attempt<'a>, template: TemplateId, node: NodeId) -> Self {
+        // `template` returns the pod's template in the form that is prepared for scheduling.
         let others = &cluster.template(template).demand.other_requests;
         let other_usage = others
             .iter()
@@ -229,6 +231,6 @@ impl<'a> Trial<'a> {
             usage
         };
         fit::fits(&self.cluster.template(self.template).demand, &self.capacity, usage)
-            && self.attempt.passes_pod_filters(self.node)
+            && self.attempt.passes_inter_pod_filters(self.node)
     }
 }

@@ -110,7 +110,7 @@ pub fn extract_codes(text: &str) -> Vec<String> {
         }
         codes
     };
-    // The question's text may mention the start of a code, which is not a submission.
+    // A quiz's exported question may mention the start of a code, which is not a submission.
     let has_content =
         |code: &String| code.splitn(3, '.').nth(2).is_some_and(|content| !content.is_empty());
     words

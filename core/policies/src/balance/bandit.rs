@@ -56,7 +56,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     name: "Bandit",
     summary: "Tries several balancers during the run and favours those whose tasks finish fastest: finds the best, at the cost of exploring the others.",
     source: "Auer, Cesa-Bianchi, Fischer: Finite-time Analysis of the Multiarmed Bandit Problem (2002)",
-    measure: ScoreUnit::Arm,
+    measure: ScoreUnit::Arm, // The unit of the scores that explain a choice.
     params: &[
         Param {
             key: "algorithm",

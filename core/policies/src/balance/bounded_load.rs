@@ -20,7 +20,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     name: "Bounded-load consistent hashing",
     summary: "Hashes on a ring, but skips nodes above their load bound: a popular key spills to its neighbours.",
     source: "Mirrokni, Thorup and Zadimoghaddam: Consistent Hashing with Bounded Loads (2018)",
-    measure: ScoreUnit::Ratio,
+    measure: ScoreUnit::Ratio, // The unit of the scores that explain a choice.
     params: &[
         Param {
             key: "load_factor",

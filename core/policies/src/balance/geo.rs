@@ -15,7 +15,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     name: "Nearest region",
     summary: "Gives each task to the nearest node by latency, among equals to the least loaded: answers fast, but a busy region gets no help.",
     source: "Envoy documentation: zone aware routing",
-    measure: ScoreUnit::Duration,
+    measure: ScoreUnit::Duration, // The unit of the scores that explain a choice.
     params: &[],
     build: |_| Box::new(Geo),
 };

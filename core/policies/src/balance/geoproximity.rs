@@ -21,7 +21,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     name: "Geoproximity (haversine)",
     summary: "Gives each task to the geographically nearest node, among equals to the least loaded: ignores network latency.",
     source: "Sinnott: Virtues of the Haversine (1984); geoproximity routing of DNS services",
-    measure: ScoreUnit::Distance,
+    measure: ScoreUnit::Distance, // The unit of the scores that explain a choice.
     params: &[],
     build: |_| Box::new(Geoproximity),
 };

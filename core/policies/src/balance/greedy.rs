@@ -16,7 +16,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     name: "Least expected completion",
     summary: "Gives each task to the node expected to finish it first, by its backlog and speed: needs to know how much work tasks are.",
     source: "Maheswaran et al.: Dynamic Mapping of a Class of Independent Tasks onto Heterogeneous Computing Systems (1999)",
-    measure: ScoreUnit::Duration,
+    measure: ScoreUnit::Duration, // The unit of the scores that explain a choice.
     params: &[],
     build: |_| Box::new(Greedy),
 };

@@ -23,7 +23,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     name: "Jump consistent hash",
     summary: "Computes a bucket for each key without a table: perfectly even and quick, but only the last node can leave without a shuffle.",
     source: "Lamping and Veach: A Fast, Minimal Memory, Consistent Hash Algorithm (2014)",
-    measure: ScoreUnit::Turn,
+    measure: ScoreUnit::Turn, // The unit of the scores that explain a choice.
     params: &[],
     build: |_| Box::new(JumpHash),
 };

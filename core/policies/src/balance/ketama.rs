@@ -24,7 +24,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     name: "Ketama",
     summary: "Gives each node 160 points on a ring and each key to the next point: when a node leaves, only its own keys move.",
     source: "nginx 1.22: ngx_http_upstream_hash_module, hash ... consistent",
-    measure: ScoreUnit::Turn,
+    measure: ScoreUnit::Turn, // The unit of the scores that explain a choice.
     params: &[],
     build: |_| Box::<Ketama>::default(),
 };

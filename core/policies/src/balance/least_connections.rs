@@ -19,7 +19,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     name: "Least connections",
     summary: "Gives each task to the node with the fewest unfinished tasks per unit of weight: evens out tasks of different lengths.",
     source: "nginx 1.22: ngx_http_upstream_least_conn",
-    measure: ScoreUnit::Ratio,
+    measure: ScoreUnit::Ratio, // The unit of the scores that explain a choice.
     params: &[],
     build: |_| Box::<LeastConnections>::default(),
 };

@@ -25,7 +25,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     name: "Locality weighted",
     summary: "Gives each region a share by weight, reduced when many of its nodes are down: the excess goes to other regions.",
     source: "Envoy documentation: locality weighted load balancing",
-    measure: ScoreUnit::Ratio,
+    measure: ScoreUnit::Ratio, // The unit of the scores that explain a choice.
     params: &[OVERPROVISIONING_FACTOR, HEALTHY_PANIC_THRESHOLD],
     build: |values| {
         let values = values.by_key(ENTRY.params);

@@ -17,7 +17,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     name: "LVS weighted round robin",
     summary: "Gives nodes turns in proportion to their weights, the heavy ones several in a row: fair over a cycle, in bursts within it.",
     source: "Linux Virtual Server: weighted round-robin scheduling (ip_vs_wrr)",
-    measure: ScoreUnit::Count,
+    measure: ScoreUnit::Count, // The unit of the scores that explain a choice.
     params: &[],
     build: |_| Box::<LvsWeightedRoundRobin>::default(),
 };

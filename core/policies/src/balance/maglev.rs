@@ -27,7 +27,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     name: "Maglev",
     summary: "Looks each key up in a table that the nodes fill in turns: the most even hashing balancer, but a few more keys move.",
     source: "Eisenbud et al.: Maglev: A Fast and Reliable Software Network Load Balancer (2016), section 3.4",
-    measure: ScoreUnit::Turn,
+    measure: ScoreUnit::Turn, // The unit of the scores that explain a choice.
     params: &[Param {
         key: "table_size",
         help: "Number of table slots, rounded up to a prime: keep it well above the node count; more move fewer keys.",

@@ -21,7 +21,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     name: "Modulo hash",
     summary: "Takes the key's hash modulo the number of nodes: a key stays with its node until one joins or leaves, then nearly all move.",
     source: "nginx 1.22: ngx_http_upstream_hash_module",
-    measure: ScoreUnit::Turn,
+    measure: ScoreUnit::Turn, // The unit of the scores that explain a choice.
     params: &[],
     build: |_| Box::<ModuloHash>::default(),
 };

@@ -29,7 +29,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     name: "Peak EWMA (least response time)",
     summary: "Gives each task to the node with the lowest recent response time, weighted by its load: detects slow nodes from responses alone.",
     source: "Finagle: PeakEwma load balancer",
-    measure: ScoreUnit::Duration,
+    measure: ScoreUnit::Duration, // The unit of the scores that explain a choice.
     params: &[
         Param {
             key: "decay",

@@ -22,7 +22,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     name: "Power of d choices",
     summary: "Samples 2 random nodes and gives the task to the less loaded: nearly as good as comparing all of them.",
     source: "Mitzenmacher: The Power of Two Choices in Randomized Load Balancing (1996)",
-    measure: ScoreUnit::Ratio,
+    measure: ScoreUnit::Ratio, // The unit of the scores that explain a choice.
     params: &[
         Param {
             key: "choices",

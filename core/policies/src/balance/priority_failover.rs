@@ -26,7 +26,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     name: "Priority failover",
     summary: "Keeps tasks in the region nearest to their client while enough of its nodes are up, then spills the rest to the next.",
     source: "Envoy documentation: priority levels, overprovisioning, panic threshold",
-    measure: ScoreUnit::Ratio,
+    measure: ScoreUnit::Ratio, // The unit of the scores that explain a choice.
     params: &[OVERPROVISIONING_FACTOR, HEALTHY_PANIC_THRESHOLD],
     build: |values| {
         let values = values.by_key(ENTRY.params);

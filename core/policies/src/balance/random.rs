@@ -13,7 +13,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     name: "Random",
     summary: "Sends each task to a uniformly random node: needs no state, but some nodes get long queues by bad luck.",
     source: "Mitzenmacher: The Power of Two Choices in Randomized Load Balancing (2001), section 1",
-    measure: ScoreUnit::Turn,
+    measure: ScoreUnit::Turn, // The unit of the scores that explain a choice.
     params: &[],
     build: |_| Box::new(Random),
 };

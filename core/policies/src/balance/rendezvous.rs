@@ -18,7 +18,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     name: "Rendezvous (highest random weight)",
     summary: "Hashes each key with each node and takes the highest: when a node leaves, its keys spread over all others, no others move.",
     source: "Thaler and Ravishankar: A Name-Based Mapping Scheme for Rendezvous (1996)",
-    measure: ScoreUnit::Ratio,
+    measure: ScoreUnit::Ratio, // The unit of the scores that explain a choice.
     params: &[],
     build: |_| Box::new(Rendezvous),
 };

@@ -34,7 +34,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     name: "Ring hash",
     summary: "Puts nodes and keys on a ring and gives each key to the next node: a key stays with its node while others come and go.",
     source: "Envoy: ring hash load balancer; Karger et al.: Consistent Hashing and Random Trees (1997)",
-    measure: ScoreUnit::Turn,
+    measure: ScoreUnit::Turn, // The unit of the scores that explain a choice.
     params: &[HASH, MINIMUM_RING_SIZE],
     build: |values| {
         let values = values.by_key(ENTRY.params);

@@ -13,7 +13,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     name: "Round robin",
     summary: "Gives each node a task in turn: needs no knowledge of the nodes, so it ignores how loaded or how fast they are.",
     source: "RFC 1794 (1995), section 3",
-    measure: ScoreUnit::Turn,
+    measure: ScoreUnit::Turn, // The unit of the scores that explain a choice.
     params: &[],
     build: |_| Box::<RoundRobin>::default(),
 };

@@ -16,7 +16,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     name: "Smooth weighted round robin",
     summary: "Gives nodes turns in proportion to their weights, evenly interleaved: considers their size, not their load.",
     source: "nginx 1.22: ngx_http_upstream_round_robin",
-    measure: ScoreUnit::Count,
+    measure: ScoreUnit::Count, // The unit of the scores that explain a choice.
     params: &[],
     build: |_| Box::<SmoothWeightedRoundRobin>::default(),
 };

@@ -17,7 +17,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     name: "Weighted least request",
     summary: "Gives nodes turns in proportion to their weights, fewer to those with active requests: considers both size and load.",
     source: "Envoy documentation: weighted least request",
-    measure: ScoreUnit::Ratio,
+    measure: ScoreUnit::Ratio, // The unit of the scores that explain a choice.
     params: &[Param {
         key: "active_request_bias",
         help: "Influence of active requests: 0 ignores them, 1 divides the weight by them, more avoids busy nodes harder.",

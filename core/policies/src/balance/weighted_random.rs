@@ -15,7 +15,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     name: "Weighted random",
     summary: "Picks a node with probability proportional to its weight: stateless, even in the long run, uneven in the short.",
     source: "Knuth: The Art of Computer Programming, vol. 2, section 3.4.1",
-    measure: ScoreUnit::Count,
+    measure: ScoreUnit::Count, // The unit of the scores that explain a choice.
     params: &[],
     build: |_| Box::new(WeightedRandom),
 };

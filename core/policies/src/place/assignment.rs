@@ -15,7 +15,7 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     name: "Optimal assignment",
     summary: "Assigns one task per node with room, minimising total running time: exact, by the Hungarian method.",
     source: "Kuhn 1955; Munkres 1957",
-    measure: ScoreUnit::Duration,
+    measure: ScoreUnit::Duration, // The unit of the scores that explain a choice.
     params: &[Param {
         key: "window",
         help: "How many waiting tasks it matches with nodes: more find better pairs and take longer.",

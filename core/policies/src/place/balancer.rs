@@ -13,7 +13,7 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     name: "The balancer's choice",
     summary: "Leaves placement to the load balancer, which considers one task at a time.",
     source: "Late binding with a balancer, as a batch system's default",
-    measure: ScoreUnit::Count,
+    measure: ScoreUnit::Count, // The unit of the scores that explain a choice.
     params: &[],
     build: |_| Box::new(Balancer),
 };

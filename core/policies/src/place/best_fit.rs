@@ -14,7 +14,7 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     name: "Best fit",
     summary: "The node with the least capacity left afterwards: keeps large gaps for large tasks.",
     source: "Johnson 1974; Garey and Johnson 1979, section 6.1; over several resources the sum of shares, Panigrahy et al. 2011",
-    measure: ScoreUnit::Ratio,
+    measure: ScoreUnit::Ratio, // The unit of the scores that explain a choice.
     params: PARAMS,
     build: |values| Box::new(BestFit { order: TaskOrder::from_values(values) }),
 };

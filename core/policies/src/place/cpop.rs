@@ -17,7 +17,7 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     name: "CPOP",
     summary: "Plans the whole graph and keeps its critical path on the one node that runs that fastest.",
     source: "Topcuoglu, Hariri and Wu 2002, section 4.3",
-    measure: ScoreUnit::Time,
+    measure: ScoreUnit::Time, // The unit of the scores that explain a choice.
     params: &[],
     build: |_| Box::new(GraphPlanner::new(Dag::cpop)),
 };

@@ -13,7 +13,7 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     name: "First fit",
     summary: "The first node that has room: fills nodes one after the other and keeps the last ones free.",
     source: "Johnson 1974; Garey and Johnson 1979, section 6.1",
-    measure: ScoreUnit::Turn,
+    measure: ScoreUnit::Turn, // The unit of the scores that explain a choice.
     params: PARAMS,
     build: |values| Box::new(FirstFit { order: TaskOrder::from_values(values) }),
 };

@@ -21,7 +21,7 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     name: "Generalised assignment",
     summary: "Assigns several tasks per node within its CPU capacity, minimising total running time: exact, by branch and bound.",
     source: "Fisher, Jaikumar and Van Wassenhove 1986",
-    measure: ScoreUnit::Duration,
+    measure: ScoreUnit::Duration, // The unit of the scores that explain a choice.
     params: PARAMS,
     build: |values| {
         Box::new(BatchPlacer::new(values.by_key(ENTRY.params), |waiting, nodes| {

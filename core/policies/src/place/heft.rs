@@ -16,7 +16,7 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     name: "HEFT",
     summary: "Plans the whole graph: tasks by decreasing upward rank, each on the node that finishes it first, filling gaps.",
     source: "Topcuoglu, Hariri and Wu 2002, section 4.2",
-    measure: ScoreUnit::Time,
+    measure: ScoreUnit::Time, // The unit of the scores that explain a choice.
     params: &[],
     build: |_| Box::new(GraphPlanner::new(Dag::heft)),
 };

@@ -16,7 +16,7 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     name: "Knapsack",
     summary: "Fills each node with the waiting tasks of maximum total weight: exact for CPU, by dynamic programming.",
     source: "Martello and Toth 1990, chapter 2; Pisinger 1997",
-    measure: ScoreUnit::Count,
+    measure: ScoreUnit::Count, // The unit of the scores that explain a choice.
     params: &[Param {
         key: "window",
         help: "Number of waiting tasks considered: more give a higher total weight, but the first may wait longer.",

@@ -22,7 +22,7 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     name: "Kubernetes",
     summary: "Filters the nodes with room, scores how full and how even each would be, and takes the largest weighted sum.",
     source: "kube-scheduler 1.33: NodeResourcesFit and NodeResourcesBalancedAllocation",
-    measure: ScoreUnit::Count,
+    measure: ScoreUnit::Count, // The unit of the scores that explain a choice.
     params: &[
         Param {
             key: "strategy",

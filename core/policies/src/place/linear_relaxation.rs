@@ -24,7 +24,7 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     name: "Linear relaxation",
     summary: "Minimises total running time by a linear program with divisible tasks, then rounds: fast, and gives a bound.",
     source: "Shmoys and Tardos 1993, section 2",
-    measure: ScoreUnit::Duration,
+    measure: ScoreUnit::Duration, // The unit of the scores that explain a choice.
     params: PARAMS,
     build: |values| {
         Box::new(BatchPlacer::new(values.by_key(ENTRY.params), |waiting, nodes| {

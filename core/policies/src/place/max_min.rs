@@ -16,7 +16,7 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     name: "Max-min",
     summary: "Repeatedly assigns the task whose earliest completion time is latest to its best node: long tasks overlap with short ones.",
     source: "Maheswaran et al. 1999, section 4.2",
-    measure: ScoreUnit::Duration,
+    measure: ScoreUnit::Duration, // The unit of the scores that explain a choice.
     params: PARAMS,
     // `Mapper` assigns a window of waiting tasks to nodes by the given rule.
     build: |values| Box::new(Mapper::new(Rule::MaxMin, values)),

@@ -17,7 +17,7 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     name: "Least cost",
     summary: "Packs all waiting tasks onto the idle nodes of minimum total price: exact in every resource, by branch and bound.",
     source: "Friesen and Langston 1986",
-    measure: ScoreUnit::Ratio,
+    measure: ScoreUnit::Ratio, // The unit of the scores that explain a choice.
     params: PARAMS,
     build: |values| {
         Box::new(BatchPlacer::new(values.by_key(ENTRY.params), |waiting, nodes| {

@@ -15,7 +15,7 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     name: "Min-min",
     summary: "Repeatedly assigns the task with the earliest completion time to its best node: short tasks go first, the longest last.",
     source: "Maheswaran et al. 1999, section 4.1",
-    measure: ScoreUnit::Duration,
+    measure: ScoreUnit::Duration, // The unit of the scores that explain a choice.
     params: PARAMS,
     // `Mapper` implements the heuristics that map a batch of waiting tasks to nodes.
     build: |values| Box::new(Mapper::new(Rule::MinMin, values)),

@@ -14,7 +14,7 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     name: "Next fit",
     summary: "Stays with a node until something does not fit, then goes on to the next: remembers one place, wastes room.",
     source: "Johnson 1974; Garey and Johnson 1979, section 6.1",
-    measure: ScoreUnit::Turn,
+    measure: ScoreUnit::Turn, // The unit of the scores that explain a choice.
     params: PARAMS,
     build: |values| Box::new(NextFit { order: TaskOrder::from_values(values), last_index: 0 }),
 };

@@ -15,7 +15,7 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     name: "Sufferage",
     summary: "Gives a node to the task that would lose most on its second-best node.",
     source: "Maheswaran et al. 1999, section 4.3",
-    measure: ScoreUnit::Duration,
+    measure: ScoreUnit::Duration, // The unit of the scores that explain a choice.
     params: PARAMS,
     // `Mapper` assigns a window of waiting tasks to nodes by the given rule.
     build: |values| Box::new(Mapper::new(Rule::Sufferage, values)),

@@ -18,7 +18,7 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     name: "Vector packing",
     summary: "Packs all waiting tasks onto the fewest idle nodes: exact in every resource, by branch and bound.",
     source: "Panigrahy et al. 2011; Korf 2003",
-    measure: ScoreUnit::Count,
+    measure: ScoreUnit::Count, // The unit of the scores that explain a choice.
     params: PARAMS,
     build: |values| {
         Box::new(BatchPlacer::new(values.by_key(ENTRY.params), |waiting, nodes| {

@@ -14,7 +14,7 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     name: "Worst fit",
     summary: "The node with the most capacity left afterwards: spreads tasks, and leaves no gap for a large one.",
     source: "Johnson 1974; Garey and Johnson 1979, section 6.1",
-    measure: ScoreUnit::Ratio,
+    measure: ScoreUnit::Ratio, // The unit of the scores that explain a choice.
     params: PARAMS,
     build: |values| Box::new(WorstFit { order: TaskOrder::from_values(values) }),
 };

@@ -20,7 +20,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     name: "Completely fair",
     summary: "Runs the task with the least virtual runtime for its weighted share of the target latency: slices shrink as tasks arrive.",
     source: "Molnár: CFS of Linux (2007); Arpaci-Dusseau: Operating Systems: Three Easy Pieces, ch. 9",
-    measure: ScoreUnit::VirtualTime,
+    measure: ScoreUnit::VirtualTime, // The unit of the queue's sort key.
     params: &[
         Param {
             key: "sched_latency",

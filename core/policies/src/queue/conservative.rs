@@ -17,7 +17,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     name: "Conservative backfilling",
     summary: "Reserves a start time for every task on arrival; later tasks fill gaps only if they delay no reservation.",
     source: "Feitelson, Mu'alem Weil: Utilization and Predictability in Scheduling the IBM SP2 with Backfilling (1998)",
-    measure: ScoreUnit::Time,
+    measure: ScoreUnit::Time, // The unit of the queue's sort key.
     params: &[Param {
         key: "reservations",
         help: "Number of waiting tasks with a reservation: 1 is EASY backfilling, more fill fewer gaps.",

@@ -20,7 +20,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     name: "Dominant resource fairness",
     summary: "Gives the next resources to the tenant whose largest share of any resource is the smallest: fair when some need processors and others memory.",
     source: "Ghodsi et al.: Dominant Resource Fairness (NSDI 2011), sec. 4",
-    measure: ScoreUnit::Ratio,
+    measure: ScoreUnit::Ratio, // The unit of the queue's sort key.
     params: &[
         Param {
             key: "weighted",

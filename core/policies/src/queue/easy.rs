@@ -21,7 +21,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     name: "EASY backfilling",
     summary: "First come, first served for parallel tasks, but a later task may fill a gap if it does not delay the first task's reservation.",
     source: "Lifka: The ANL/IBM SP Scheduling System (1995)",
-    measure: ScoreUnit::Time,
+    measure: ScoreUnit::Time, // The unit of the queue's sort key.
     params: &[],
     // Only one task has a reservation.
     build: |_| Backfill::boxed(1),

@@ -20,7 +20,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     name: "Earliest deadline first",
     summary: "Runs the task whose deadline comes first: meets every deadline that any order can meet, but under overload one late task makes all behind it late.",
     source: "Liu, Layland: Scheduling Algorithms for Multiprogramming in a Hard-Real-Time Environment (1973), sec. 7",
-    measure: ScoreUnit::Time,
+    measure: ScoreUnit::Time, // The unit of the queue's sort key.
     params: &[Param {
         key: "preemptive",
         help: "Whether a task with an earlier deadline preempts a running task.",

@@ -14,7 +14,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     name: "First come, first served",
     summary: "Runs tasks in the order of arrival, each to its end: simple and fair in order, but a long task holds up all behind it.",
     source: "Silberschatz, Galvin, Gagne: Operating System Concepts, ch. 5",
-    measure: ScoreUnit::Time,
+    measure: ScoreUnit::Time, // The unit of the queue's sort key.
     params: &[],
     build: |_| Box::<Fcfs>::default(),
 };

@@ -22,7 +22,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     name: "Feedback",
     summary: "Demotes a task one level for every quantum that it uses up: tasks that have run least go first, and long tasks wait.",
     source: "Stallings: Operating Systems: Internals and Design Principles, ch. 9",
-    measure: ScoreUnit::Level,
+    measure: ScoreUnit::Level, // The unit of the queue's sort key.
     params: &[
         Param {
             key: "quantum",

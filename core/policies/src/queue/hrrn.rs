@@ -18,7 +18,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     name: "Highest response ratio next",
     summary: "Runs the task with the highest (wait + work) / work: short tasks go first, and long ones rise as they wait.",
     source: "Brinch Hansen: An Analysis of Response Ratio Scheduling (1971)",
-    measure: ScoreUnit::ResponseRatio,
+    measure: ScoreUnit::ResponseRatio, // The unit of the queue's sort key.
     params: &[],
     build: |_| Box::new(Hrrn { waiting: KineticTournament::new(ResponseRatioOrder) }),
 };

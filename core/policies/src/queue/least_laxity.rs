@@ -24,7 +24,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     name: "Least laxity first",
     summary: "Runs the task with the least time to spare before its deadline: sees trouble before earliest deadline first does, and switches often when laxities are close.",
     source: "Mok: Fundamental Design Problems of Distributed Systems for the Hard-Real-Time Environment (1983)",
-    measure: ScoreUnit::Laxity,
+    measure: ScoreUnit::Laxity, // The unit of the queue's sort key.
     params: &[
         Param {
             key: "tick",

@@ -15,7 +15,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     name: "Last in, first out",
     summary: "Runs the newest task first: under overload most are answered in time, and the oldest wait until it ends.",
     source: "Maurer: Fail at Scale (2015)",
-    measure: ScoreUnit::Wait,
+    measure: ScoreUnit::Wait, // The unit of the queue's sort key.
     params: &[Param::integer(
         "above",
         0,

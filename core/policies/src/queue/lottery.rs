@@ -22,7 +22,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     name: "Lottery",
     summary: "Draws a ticket for every quantum, with tickets by weight: shares are right on average, without any accounting.",
     source: "Waldspurger, Weihl: Lottery Scheduling: Flexible Proportional-Share Resource Management (1994)",
-    measure: ScoreUnit::Share,
+    measure: ScoreUnit::Share, // The unit of the queue's sort key.
     params: &[
         Param {
             key: "quantum",

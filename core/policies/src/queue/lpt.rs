@@ -15,7 +15,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     name: "Longest processing time first",
     summary: "Runs the task with the most work first, so that short ones even out the end: a near-optimal makespan, but short tasks wait.",
     source: "Graham: Bounds on Multiprocessing Timing Anomalies (1969)",
-    measure: ScoreUnit::Longest,
+    measure: ScoreUnit::Longest, // The unit of the queue's sort key.
     params: &[],
     build: |_| {
         let is_preemptive = false;

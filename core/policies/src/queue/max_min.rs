@@ -19,7 +19,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     name: "Weighted max-min fair share",
     summary: "Gives the next processors to the tenant that holds the fewest for its weight: small demands are met in full, and large ones share the rest.",
     source: "Bertsekas, Gallager: Data Networks, sec. 6.5",
-    measure: ScoreUnit::Ratio,
+    measure: ScoreUnit::Ratio, // The unit of the queue's sort key.
     params: &[
         Param {
             key: "weighted",

@@ -39,7 +39,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     name: "Multilevel feedback queue",
     summary: "Demotes tasks that use up their quanta: short and interactive tasks stay on top without known lengths, and a periodic boost prevents starvation.",
     source: "Arpaci-Dusseau: Operating Systems: Three Easy Pieces, ch. 8; Corbató et al. (1962)",
-    measure: ScoreUnit::Level,
+    measure: ScoreUnit::Level, // The unit of the queue's sort key.
     params: &[
         Param {
             key: "num_queues",

@@ -35,7 +35,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     name: "Priority",
     summary: "Runs the task with the smallest priority number: urgent work goes first, and the rest may starve unless waiting tasks age.",
     source: "Silberschatz, Galvin, Gagne: Operating System Concepts, ch. 5",
-    measure: ScoreUnit::Priority,
+    measure: ScoreUnit::Priority, // The unit of the queue's sort key.
     params: &[
         Param {
             key: "preemptive",

@@ -21,7 +21,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     name: "Processor sharing",
     summary: "Runs all tasks at once, each at an equal share of the speed: no task waits, and all have the same expected slowdown.",
     source: "Kleinrock: Time-shared Systems: A Theoretical Treatment (1967)",
-    measure: ScoreUnit::Time,
+    measure: ScoreUnit::Time, // The unit of the queue's sort key.
     params: &[],
     build: |_| Box::<ProcessorSharing>::default(),
 };

@@ -21,7 +21,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     name: "Rate monotonic",
     summary: "Runs the task with the shortest period first: fixed priorities that are simple to check, but deadlines may be missed that earliest deadline first would meet.",
     source: "Liu, Layland: Scheduling Algorithms for Multiprogramming in a Hard-Real-Time Environment (1973), sec. 4",
-    measure: ScoreUnit::Duration,
+    measure: ScoreUnit::Duration, // The unit of the queue's sort key.
     params: &[Param {
         key: "by",
         help: "What is compared: the period, or the time from arrival to deadline (deadline monotonic).",

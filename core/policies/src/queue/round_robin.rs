@@ -19,7 +19,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     name: "Round robin",
     summary: "Runs every task for one quantum in turn: short tasks never wait long, but context switches cost time.",
     source: "Silberschatz, Galvin, Gagne: Operating System Concepts, ch. 5",
-    measure: ScoreUnit::Time,
+    measure: ScoreUnit::Time, // The unit of the queue's sort key.
     params: &[
         Param {
             key: "quantum",

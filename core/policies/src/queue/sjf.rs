@@ -14,7 +14,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     name: "Shortest job first",
     summary: "Runs the task with the least work, to its end: the smallest mean wait without preemption when all tasks arrive together, but long tasks may starve.",
     source: "Silberschatz, Galvin, Gagne: Operating System Concepts, ch. 5",
-    measure: ScoreUnit::Duration,
+    measure: ScoreUnit::Duration, // The unit of the queue's sort key.
     params: &[NEXT_BURST],
     build: |values| {
         let is_preemptive = false;

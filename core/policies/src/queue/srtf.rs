@@ -15,7 +15,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     name: "Shortest remaining time first",
     summary: "Runs the task with the least work left, preempting for a shorter arrival: the smallest possible mean turnaround time, but long tasks may starve.",
     source: "Schrage: A Proof of the Optimality of the Shortest Remaining Processing Time Discipline (1968)",
-    measure: ScoreUnit::Duration,
+    measure: ScoreUnit::Duration, // The unit of the queue's sort key.
     params: &[NEXT_BURST],
     build: |values| {
         let preemptive = true;

@@ -20,7 +20,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     name: "Stride",
     summary: "Runs the task with the lowest pass, which grows by its stride each quantum: deterministic proportional shares.",
     source: "Waldspurger: Lottery and Stride Scheduling: Flexible Proportional-Share Resource Management (1995)",
-    measure: ScoreUnit::Pass,
+    measure: ScoreUnit::Pass, // The unit of the queue's sort key.
     params: &[
         Param {
             key: "quantum",

@@ -17,7 +17,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     name: "Weighted shortest processing time",
     summary: "Runs the task with the least work per unit of weight: the smallest weighted mean completion time when all tasks arrive together.",
     source: "Smith: Various Optimizers for Single-Stage Production (1956)",
-    measure: ScoreUnit::PerWeight,
+    measure: ScoreUnit::PerWeight, // The unit of the queue's sort key.
     params: &[Param {
         key: "preemptive",
         help: "Whether a task with less remaining work per weight preempts a running task.",

@@ -1,4 +1,6 @@
 //! Liveness of one unfinished task: what it waits for.
+//!
+//! A server is a queue on a worker, with the processors that serve it.
 
 use super::FIXED_TIMER_ALLOWANCE;
 use crate::progress::Cause;

@@ -2,6 +2,8 @@
 //! time.
 //!
 //! A boost timer is set only while there is a task that the boost would affect.
+//!
+//! A server is a queue on a worker, with the processors that serve it.
 
 use crate::world::control::node::ControlNode;
 use crate::world::scheduler::dispatcher::Dispatcher;

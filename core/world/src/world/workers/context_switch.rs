@@ -2,6 +2,8 @@
 //!
 //! Until then the task counts as waiting and the processors as idle, as in the textbooks' Gantt
 //! charts.
+//!
+//! A server is a queue on a worker, with the processors that serve it.
 
 use crate::world::World;
 use crate::world::scheduler::policies::ActivePolicies;

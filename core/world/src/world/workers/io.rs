@@ -9,6 +9,8 @@
 //! An I/O burst may name a device, which the whole cluster shares. A device serves requests in FIFO
 //! order, so a burst's end is known when it is requested, and time in the device's queue counts as
 //! I/O. A request is never cancelled.
+//!
+//! A server is a queue on a worker, with the processors that serve it.
 
 use crate::world::clients::source::{Task, Tasks};
 use crate::world::network::message::ReturnReason;
