@@ -64,7 +64,7 @@ id!(
 );
 
 id!(
-    /// A replica of the control plane; below [`crate::consensus::REPLICAS_MAX`].
+    /// A replica of the control plane; below `consensus::REPLICAS_MAX`.
     ReplicaId, u8, "s"
 );
 

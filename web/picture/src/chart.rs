@@ -1,9 +1,9 @@
 //! Chart drawing shared by the scenario diagrams, panels, policy comparisons, exported images and
 //! lessons.
 //!
-//! [`line`] draws line charts, and [`metrics`] builds their series from a run. [`bars`] draws the
-//! bars of any Gantt chart, and [`gantt`] lays them out with a row for each node. Each chart draws
-//! within an area, and callers add annotations through its [`Scale`].
+//! [`mod@line`] draws line charts, and [`metrics`] builds their series from a run. [`bars`] draws
+//! the bars of any Gantt chart, and [`gantt`] lays them out with a row for each node. Each chart
+//! draws within an area, and callers add annotations through its [`Scale`].
 
 #![allow(missing_docs, reason = "on plain data, a comment on every field would repeat its name")]
 

@@ -33,7 +33,7 @@ const OTHER_PARTS: [&str; 4] = ["autoscale", "data", "batch", "disks"];
 pub struct LaneChoice {
     /// The lane's complete set of policies.
     pub policies: Policies,
-    /// Paths into [`OTHER_PARTS`], with their values.
+    /// Paths into `OTHER_PARTS`, with their values.
     pub overrides: Vec<(String, String)>,
 }
 

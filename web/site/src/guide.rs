@@ -41,7 +41,7 @@ pub const BOOK: Book = Book {
 /// results. Their scripts import each other, so the file names are not hashed.
 const TOOL_FOLDERS: [&str; 4] = ["scorm", "clip", "codecs", "teach"];
 
-/// Copies the scripts and style sheets of [`TOOL_FOLDERS`] to the top of the site at `out`.
+/// Copies the scripts and style sheets of `TOOL_FOLDERS` to the top of the site at `out`.
 ///
 /// # Errors
 /// Returns an error if a file cannot be read or written.

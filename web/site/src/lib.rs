@@ -1,9 +1,9 @@
 //! The static site around the playground (the interactive simulator). Every figure and measured
 //! number in its books (collections of documentation pages) is computed by a simulation run.
 //!
-//! [`book`] builds the books, [`learn`] renders the lessons, and [`reference`] writes a page for
-//! every policy. [`guide`] is for teachers and [`manual`] for users. [`landing`] and [`gallery`]
-//! are single pages that use the template in [`page_template`].
+//! [`book`] builds the books, [`learn`] renders the lessons, and [`mod@reference`] writes a page
+//! for every policy. [`guide`] is for teachers and [`manual`] for users. [`landing`] and
+//! [`gallery`] are single pages that use the template in [`page_template`].
 
 pub mod learn;
 pub mod stills; // static images of runs

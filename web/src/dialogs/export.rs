@@ -1,5 +1,5 @@
 //! The export dialog. It saves figures and data for the simulated time at which it was opened, and
-//! an interval of the run as an animated [`clip`].
+//! an interval of the run as an animated `clip`.
 //!
 //! The background worker generates the files, and a figure is previewed before it is saved. A run
 //! yields the same file as with `switchyard-site figure`, byte for byte.

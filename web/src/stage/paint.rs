@@ -3,7 +3,7 @@
 //!
 //! Messages, task progress, the clock and the playheads are written directly to the DOM, and only
 //! when they change. Yew owns all other attributes and never touches these. Over a tile map of many
-//! workers, messages are drawn by a [`MessageCanvas`] instead. The data is read from the `World`,
+//! workers, messages are drawn by a `MessageCanvas` instead. The data is read from the `World`,
 //! because building a full view would cost much more. A paused page is not painted.
 
 use super::dot::{Dot, set_attribute};

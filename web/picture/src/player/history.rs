@@ -58,7 +58,7 @@ impl Player {
         action
     }
 
-    /// Returns the ID of the current run; see [`FrameData::run_id`].
+    /// Returns the ID of the current run; see `FrameData::run_id`.
     pub fn run_id(&self) -> u32 {
         self.run_id
     }

@@ -63,7 +63,7 @@ pub enum Outcome {
     },
     /// A script error stopped the run.
     Halted(ScriptError),
-    /// The run needs more than [`STEPS_MAX`] steps.
+    /// The run needs more than `STEPS_MAX` steps.
     TooLong,
 }
 
