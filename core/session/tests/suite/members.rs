@@ -10,7 +10,7 @@ use switchyard_trace::trace::{Event, EventKind};
 fn raft_session(extra_raft_params: &str) -> Session {
     let text = format!(
         "version: 1
-        control: {{raft: {{nodes: 3{extra_raft_params}}}}}
+control: {{raft: {{nodes: 3{extra_raft_params}}}}}
 nodes: [{{count: 2}}]
 network: {{latency: {{fixed: 5ms}}}}
 workload: [{{arrivals: {{deterministic: {{every: 100ms}}}}, service: {{fixed: 50ms}}, limit: 100}}]
