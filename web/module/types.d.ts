@@ -675,8 +675,8 @@ export interface BatchJobView {
   /** The seconds from the job's arrival to its end. */
   turnaround: number | null;
   /**
-   * The seconds from the job's arrival to the start of its first task, or until now if none has
-   * started.
+   * The seconds from the job's arrival to the start of its first task. If none has started, they count
+   * until the job's end, or until now.
    */
   wait: number;
 }
@@ -933,7 +933,7 @@ export type Campaign =
 /** An option that a policy considered in a decision. */
 export interface Candidate {
   /**
-   * The value that candidates were compared by. The policy's `Measure` defines its meaning.
+   * The value that candidates were compared by. The policy's `ScoreUnit` defines its meaning.
    */
   score: number;
   /** The outcome for this candidate. */
@@ -2122,7 +2122,10 @@ export type EventKind =
   | { event: "task_queued"; length: number; task: TaskId }
   /** A worker began or resumed the task. */
   | { attempt: number; event: "task_started"; node: NodeId; remaining: Seconds; task: TaskId; why: Why }
-  /** A worker preempted the task, because its time slice expired or another task displaced it. */
+  /**
+   * A worker stopped the task before its end, for example because its time slice expired, the task
+   * `by` displaced it, or the control plane recalled it.
+   */
   | {
     attempt: number;
     by: TaskId | null;
@@ -2145,7 +2148,7 @@ export type EventKind =
   }
   /** The task went back to the dispatcher with a new attempt number. */
   | { attempt: number; event: "task_requeued"; reason: RequeueReason; task: TaskId }
-  /** A queue was full, or nothing can ever run the task. */
+  /** The task was rejected: a queue was full, it can never run, or it was dropped. */
   | { event: "task_rejected"; reason: RejectReason; task: TaskId }
   /** The ledger or a worker refused a message with an outdated attempt number. */
   | { attempt: number; current: number; event: "fenced"; node: NodeId; task: TaskId; what: MessageKind }
@@ -2233,7 +2236,7 @@ export type EventKind =
   | { event: "read_answered"; index: number; recorded: number }
   /** A control node refused a read, because it is not the leader or cannot confirm that it is. */
   | { event: "read_refused"; leader: ReplicaId | null }
-  /** The network was cut. `ways` is the number of directed links that now deliver nothing. */
+  /** The network was cut. `ways` is the number of directed links that were newly cut. */
   | { event: "network_cut"; ways: number }
   /** The network was healed. */
   | { event: "network_healed" }
@@ -3544,9 +3547,9 @@ export interface Latency {
   bars: [number, number][];
   /** The median turnaround of the tasks completed in each bucket, or 0 for an empty bucket. */
   p50: number[];
-  /** The 95th percentile. */
+  /** The 95th percentile of the turnaround in each bucket. */
   p95: number[];
-  /** The 99th percentile. */
+  /** The 99th percentile of the turnaround in each bucket. */
   p99: number[];
   /** The width of a bucket. */
   width: Seconds;
@@ -3573,8 +3576,8 @@ export interface LayerFigures {
 /** Limits on how much one call may simulate. */
 export interface Limits {
   /**
-   * The maximum number of events, 10 million by default. A run stops after the step that reaches this
-   * number, or after eight times as many steps, since some steps emit no event.
+   * The limit on events, 10 million by default. A run stops shortly after it reaches this number, or
+   * after eight times as many steps, since some steps emit no event.
    */
   maxEvents?: number | null;
 }
@@ -3692,7 +3695,7 @@ export interface MessageView {
 
 /** The metrics of a run so far. */
 export interface Metrics {
-  /** The statistics of all completed tasks. */
+  /** The statistics of all completed tasks that arrived after the warm-up. */
   all: Summary;
   /**
    * Jain's fairness index of the nodes' utilisation: 1 when all are equally busy, 1/n when one does it
@@ -3707,7 +3710,10 @@ export interface Metrics {
   cost_used: number;
   /** Corrupted data, in a scenario with `disks`. */
   disks?: DiskFigures | null;
-  /** Autoscalers, the bill and data, where the run has autoscalers or data. */
+  /**
+   * Autoscalers, the bill and data, where the run has autoscalers, sharded data, or containers that
+   * serve a task class.
+   */
   elastic?: ElasticView | null;
   /**
    * Jain's fairness index of the tenants' mean slowdowns: 1 when all tenants were slowed down alike.
@@ -3716,9 +3722,12 @@ export interface Metrics {
   fairness: number;
   /** The time from the first arrival to the last completion, in seconds. */
   makespan: number;
-  /** Mean number of tasks in the system, waiting or running, since the start. */
+  /**
+   * Mean number of tasks in the system (waiting, running or blocked on I/O) since the end of the
+   * warm-up.
+   */
   mean_in_system: number;
-  /** Mean number of tasks that neither run nor do I/O, since the start. */
+  /** Mean number of tasks that neither run nor do I/O, since the end of the warm-up. */
   mean_waiting: number;
   /**
    * The number of tasks that missed their deadline: completed late, rejected, or overdue and
@@ -3736,7 +3745,7 @@ export interface Metrics {
   resilience?: ResilienceView | null;
   /** The time series of the run. */
   series: Series;
-  /** Completed tasks per second since the start. */
+  /** The number of tasks in `all` per second since the end of the warm-up. */
   throughput: number;
   /** Busy processor time divided by the processor time of all nodes, including removed ones. */
   utilisation: number;
@@ -4630,8 +4639,9 @@ export interface ProbeFigures {
    */
   messages: number;
   /**
-   * The mean latency of writes that were answered in time, excluding the client's own network delay,
-   * in units of the mean round trip between control nodes.
+   * The mean latency of writes that were answered in time (or of the late ones, if there are no
+   * others), excluding the client's own network delay, in units of the mean round trip between control
+   * nodes.
    */
   round_trips: number;
   /** The total duration of all outages. */
@@ -5084,7 +5094,10 @@ export type Reason =
       domain: string;
       /** The topology key. */
       key: string;
-      /** Number of matching pods in the emptiest domain. */
+      /**
+       * Number of matching pods in the emptiest domain, or 0 if there are fewer than `min_domains`
+       * domains.
+       */
       least: number;
       /** The largest allowed difference from the emptiest domain. */
       max_skew: number;
@@ -5238,7 +5251,7 @@ export type RepairMessage =
    */
   | "repair_reply";
 
-/** A replica of the control plane; below `REPLICAS_MAX`. */
+/** A replica of the control plane; below `consensus::REPLICAS_MAX`. */
 export type ReplicaId = number;
 
 /** A set of replicas, in ascending order. */
@@ -5321,7 +5334,7 @@ export type RequestFailure =
   | "deadline"
   /** The service answered with an error. The work may have been done. */
   | "error"
-  /** The call to the next layer failed. */
+  /** The call to the next tier failed. */
   | "downstream"
   /** Too many workers were lost while running the request. */
   | "quarantined"
@@ -5542,7 +5555,10 @@ export type Rule =
   | { place: number }
   /** The time slice expired. */
   | "slice"
-  /** The worker followed a command of the control plane, which determines its queue. */
+  /**
+   * No queue policy of the worker decided: it followed a command of the control plane, or stopped a
+   * task that was dropped.
+   */
   | "order"
   /** An earlier leader made the decision, and its reason is no longer available. */
   | "inherited"
@@ -6852,7 +6868,10 @@ export interface Tally {
   preempted: number;
   /** The number of rejected tasks. */
   rejected: number;
-  /** The number of times that a task was requeued because its node was lost. */
+  /**
+   * The number of times that a task was taken away from its node and requeued, for example because the
+   * node was lost.
+   */
   requeued: number;
   /** The number of running tasks. */
   running: number;
@@ -7120,7 +7139,7 @@ export interface Trend {
   width: Seconds;
 }
 
-/** The tasks that have arrived and not ended. */
+/** The tasks that have arrived and not ended, with the reason and the liveness verdict. */
 export interface Unfinished {
   /** The longest wait that the scenario's timeouts and delays alone can explain. */
   bound: Seconds;
@@ -7207,7 +7226,7 @@ export type Verdict =
    */
   | "unproved"
   /**
-   * Ruled out: the node is ejected, is a spare, belongs to another layer, or has a copy of the task.
+   * Ruled out: the node is ejected, is a spare, belongs to another tier, or has a copy of the task.
    */
   | "excluded";
 

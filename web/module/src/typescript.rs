@@ -31,9 +31,9 @@ const HANDWRITTEN_TYPES: [&str; 3] = ["Seconds", "Time", "Duration"];
 
 /// Constants whose doc links are replaced by their values.
 const INLINED_CONSTANTS: [(&str, usize); 5] = [
-    ("SHOWN", MAX_ITEMS_SHOWN),
-    ("LOG_SHOWN", VIEW_LOG_TERMS_MAX),
-    ("CANDIDATES", RECORDED_CANDIDATES_MAX),
+    ("MAX_ITEMS_SHOWN", MAX_ITEMS_SHOWN),
+    ("VIEW_LOG_TERMS_MAX", VIEW_LOG_TERMS_MAX),
+    ("RECORDED_CANDIDATES_MAX", RECORDED_CANDIDATES_MAX),
     ("SERIES_BUCKETS", SERIES_BUCKETS),
     ("LATENCY_BUCKETS", LATENCY_BUCKETS),
 ];
