@@ -94,7 +94,7 @@ pub struct Cluster {
     /// The domains of each topology that a template names, computed on demand and kept until labels
     /// of nodes change.
     topologies: BTreeMap<String, Arc<OnceLock<Domains>>>,
-    /// For each node, the ID of the first node with the same taints and `unschedulable` flag.
+    /// The ID of the first node with the same taints and `unschedulable` flag, by node.
     /// Computed on demand and reset when a node changes.
     taint_classes: Arc<OnceLock<Vec<u32>>>,
     /// The bound pods of each template.

@@ -23,7 +23,7 @@ pub enum Ownership {
 pub struct Roster {
     students: Vec<Student>,
     student_of_row: Vec<usize>,
-    /// For each student, the number of the first student who may be the same person.
+    /// The number of the first student who may be the same person, by student.
     duplicate_groups: Vec<usize>,
     /// The students by everything that they may have entered as an id.
     owners: StudentIndex,
