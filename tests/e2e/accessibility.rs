@@ -28,13 +28,13 @@ async fn check_playground(name: &str, theme: &str, chinese: bool) -> Result<()> 
     with_page(name, async |page| {
         let feature = json!({ "features": [{ "name": "prefers-color-scheme", "value": theme }] });
         page.devtools_command("Emulation.setEmulatedMedia", feature).await?;
-        page.open("").await?;
+        page.open_default().await?;
         if chinese {
             page.click("language").await?;
         }
         // `sample_evenly` takes only that many items, unless the tests run with `--all`.
         for scenario in sample_evenly(1, SCENARIOS) {
-            page.select_option("scenario", scenario).await?;
+            page.choose_scenario(scenario).await?;
             wait_for_busy_worker(page).await?;
             page.set_playing(false).await?;
             let tabs: Vec<String> = page.evaluate(LIST_TAB_IDS, Vec::new()).await?;
@@ -66,13 +66,13 @@ async fn check_playground(name: &str, theme: &str, chinese: bool) -> Result<()> 
             })
             .await?;
         }
-        page.select_option("scenario", SCENARIOS[0]).await?;
+        page.choose_scenario(SCENARIOS[0]).await?;
         page.click("open-race").await?;
         for tab in sample_evenly(1, ["race-lanes", "race-sweep"]) {
             page.click(tab).await?;
             check_accessibility(page, &axe, tab).await?;
         }
-        page.select_option("scenario", "protocols-slow-clock").await?;
+        page.choose_scenario("protocols-slow-clock").await?;
         page.find("protocol-1").await?;
         page.set_playing(false).await?;
         for step in sample_evenly(1, ["other-protocols", "rules-raft", "show-vote_twice", "harm"]) {

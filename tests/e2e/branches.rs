@@ -166,7 +166,7 @@ async fn undo_and_redo_cover_inputs_scenarios_and_branches() -> Result<()> {
         );
 
         // Undoing a change of scenario restores the previous scenario with its inputs.
-        page.select_option("scenario", "stale-leader").await?;
+        page.choose_scenario("stale-leader").await?;
         page.set_playing(false).await?;
         page.wait_for("the other scenario", async || {
             Ok((page.current_link().await?.scenario != redone.scenario).then_some(()))

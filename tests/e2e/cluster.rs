@@ -49,7 +49,7 @@ async fn expect_answer(page: &Page, expected: &str) -> Result<()> {
 #[tokio::test]
 async fn the_example_answers_its_four_questions() -> Result<()> {
     with_page("the_example_answers_its_four_questions", async |page| {
-        page.open("").await?;
+        page.open_default().await?;
         page.click("menu").await?;
         page.click("open-cluster").await?;
         expect_answer(page, "the next replica has to go to zone c").await?;
@@ -88,7 +88,7 @@ async fn the_example_answers_its_four_questions() -> Result<()> {
 #[ignore = "with --all"]
 async fn dropped_files_stay_local_and_are_anonymised_in_links() -> Result<()> {
     with_page("dropped_files_stay_here", async |page| {
-        page.open("").await?;
+        page.open_default().await?;
         page.evaluate::<()>(
             DROP_FILES,
             vec![json!(["pods.json", PODS]), json!(["nodes.yaml", NODES])],
@@ -125,7 +125,7 @@ async fn dropped_files_stay_local_and_are_anonymised_in_links() -> Result<()> {
 #[ignore = "with --all"]
 async fn a_folder_is_read_a_bad_dump_is_refused_and_a_dump_still_runs() -> Result<()> {
     with_page("a_folder_is_read", async |page| {
-        page.open("").await?;
+        page.open_default().await?;
         open_file(page, "bad-dump.yaml", NODES.replace("cpu: 2", "cpu: 2x").as_bytes()).await?;
         page.expect_text("cluster-error", &["bad-dump.yaml", "line 4", "status.allocatable.cpu"])
             .await?;

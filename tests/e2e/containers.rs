@@ -38,7 +38,7 @@ async fn wait_for_state(page: &Page, service: &str, expected: &str) -> Result<()
 #[tokio::test]
 async fn a_compose_file_starts_its_services_in_order() -> Result<()> {
     with_page("a_compose_file_starts_its_services_in_order", async |page| {
-        page.open("").await?;
+        page.open_default().await?;
         open_file(page, "compose.yaml", COMPOSE.as_bytes()).await?;
         page.expect_text("banner", &["compose.yaml was opened", "ports of a service"]).await?;
         page.click("dismiss").await?;
@@ -71,7 +71,7 @@ async fn a_compose_file_starts_its_services_in_order() -> Result<()> {
 #[ignore = "with --all"]
 async fn drain_shows_what_blocks_it() -> Result<()> {
     with_page("a_drain_says_what_holds_it_up", async |page| {
-        page.open("").await?;
+        page.open_default().await?;
         open_file(page, "drain.yaml", DRAIN.as_bytes()).await?;
         wait_for_state(page, "db", "ready").await?;
         page.click("worker-node1").await?;
@@ -135,7 +135,7 @@ const INVALID_CPU_REQUESTS: &[(&str, [&str; 3])] = &[
 #[ignore = "with --all"]
 async fn manifest_runs_and_unschedulable_pods_show_the_reason() -> Result<()> {
     with_page("a_manifest_runs_and_what_cannot_be_placed_says_why", async |page| {
-        page.open("").await?;
+        page.open_default().await?;
         open_file(page, "shop.k8s.yaml", MANIFEST.as_bytes()).await?;
         for (service, expected) in [("front", "ready"), ("huge", "starts"), ("elsewhere", "starts")]
         {

@@ -33,7 +33,7 @@ async fn a_run_is_saved_as_a_database_and_opened_from_it() -> Result<()> {
             "{name} has other bytes"
         );
 
-        page.open("").await?;
+        page.open_default().await?;
         open_file(page, "cut.db", &file[..file.len() / 2]).await?;
         page.expect_text("banner", &["cut.db", "cut short"]).await?;
         open_file(page, "kept.db", &file).await?;
@@ -64,7 +64,7 @@ async fn a_sweep_is_shown_with_its_intervals_and_its_winner() -> Result<()> {
         writer.add_table("sweeps", "", &[], &[vec![Null, Text("key"), Text(DESIGN), Text("")]]);
         writer.add_table_without_rowid("estimates", "", 3, estimates);
 
-        page.open("").await?;
+        page.open_default().await?;
         open_file(page, "plan.db", &writer.finish((APPLICATION_ID, 1)).context("it is small")?).await?;
         page.expect_text("database-sweep-1", &["<b>two</b>", "2 settings"]).await?;
         page.expect_text("chart-wait_mean", &["sjf is best", "4.00 ± 0.50", "2.00 ± 0.25"]).await?;

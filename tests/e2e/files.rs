@@ -43,7 +43,7 @@ const INVALID_SCENARIOS: &[(&str, [&str; 3])] = &[
 async fn a_setting_without_effect_is_named_in_the_editor_and_above_the_run() -> Result<()> {
     with_page("a_setting_without_effect_is_named", async |page| {
         const NOTE: [&str; 2] = ["policies.place", "backfilling chooses the node"];
-        page.open("").await?;
+        page.open_default().await?;
         page.click("edit").await?;
         let policies = "policies: {binding: late, queue: easy, place: best_fit}";
         let text = format!(
@@ -63,7 +63,7 @@ async fn a_setting_without_effect_is_named_in_the_editor_and_above_the_run() -> 
 #[ignore = "with --all"]
 async fn invalid_text_is_rejected_with_its_position_while_the_run_continues() -> Result<()> {
     with_page("a_bad_text_is_refused_at_its_place", async |page| {
-        page.open("").await?;
+        page.open_default().await?;
         page.click("edit").await?;
         page.expect_text("editor-error", &["Valid"]).await?;
         for (text, expected) in sample_evenly(2, INVALID_SCENARIOS) {
@@ -155,7 +155,7 @@ async fn a_workload_from_a_file_runs_as_it_does_natively() -> Result<()> {
         native.seek(Time::NEVER);
         ensure!(native.view().tally.completed as usize == JOBS && native.view().over);
 
-        page.open("").await?;
+        page.open_default().await?;
         open_file(page, "log.swf", log.as_bytes()).await?;
         page.expect_text("inspector", &["Test machine"]).await?;
         page.set_speed("+", "5000×").await?;
@@ -180,7 +180,7 @@ async fn a_workload_from_a_file_runs_as_it_does_natively() -> Result<()> {
 #[tokio::test]
 async fn a_dropped_file_is_opened() -> Result<()> {
     with_page("a_dropped_file_is_opened", async |page| {
-        page.open("").await?;
+        page.open_default().await?;
         let drop = "
             const data = new DataTransfer();
             data.items.add(new File([arguments[0]], 'jobs.csv'));
@@ -201,7 +201,7 @@ async fn a_dropped_file_is_opened() -> Result<()> {
 #[ignore = "with --all"]
 async fn user_maps_unrecognised_csv_headings_to_columns() -> Result<()> {
     with_page("the_reader_says_which_heading_is_which", async |page| {
-        page.open("").await?;
+        page.open_default().await?;
         open_file(page, "orders.csv", b"Tilaus,Saapui,Kesto,Huom\nA,0,2,x\nB,1,4,y\n").await?;
         page.expect_text("columns-sheet", &["Kesto (first row: 2)"]).await?;
         ensure!(

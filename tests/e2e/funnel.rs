@@ -22,7 +22,7 @@ async fn texts(page: &Page, selector: &str) -> Result<Vec<String>> {
 async fn funnel_explains_placed_and_pending_containers() -> Result<()> {
     with_page("a_container_says_why_it_is_where_it_is", async |page| {
         page.open_and_pause().await?;
-        page.select_option("scenario", "kube-funnel").await?;
+        page.choose_scenario("kube-funnel").await?;
         page.set_playing(false).await?;
         page.click_timeline(0.9).await?;
         page.click("service-web").await?;

@@ -115,7 +115,7 @@ fn workflow(width: usize) -> String {
 #[ignore = "with --all"]
 async fn a_workflow_from_a_file_runs_to_its_end() -> Result<()> {
     with_page("a_workflow_from_a_file_runs_to_its_end", async |page| {
-        page.open("").await?;
+        page.open_default().await?;
         open_file(page, "search.json", workflow(40).as_bytes()).await?;
         page.expect_text("inspector", &["search"]).await?;
         page.expect_text("graph-says", &["43 tasks", "3 levels", "critical path, 10.1 s of work"])
@@ -134,7 +134,7 @@ async fn a_workflow_from_a_file_runs_to_its_end() -> Result<()> {
 #[ignore = "with --all"]
 async fn a_large_graph_is_drawn_as_squares_and_each_leads_to_its_task() -> Result<()> {
     with_page("a_large_graph_is_drawn_as_squares", async |page| {
-        page.open("").await?;
+        page.open_default().await?;
         let mut dot = String::from("digraph wide { node [work=2]\n");
         for number in 0..300 {
             writeln!(dot, "start -> middle{number} -> end")?;

@@ -55,7 +55,7 @@ async fn keys_alone_lead_from_load_to_a_crashed_leader() -> Result<()> {
 #[ignore = "with --all"]
 async fn arrows_go_from_node_to_node_and_escape_comes_back() -> Result<()> {
     with_page("arrows_go_from_node_to_node", async |page| {
-        page.open("").await?;
+        page.open_default().await?;
         wait_for_leader(page, None).await?;
         page.type_text("k").await?;
         page.wait_for("time to stand still", async || {
@@ -127,7 +127,7 @@ async fn arrow_keys_step_through_time_after_a_click() -> Result<()> {
 #[ignore = "with --all"]
 async fn every_stop_of_the_tab_key_has_a_name_and_can_be_seen() -> Result<()> {
     with_page("every_stop_of_the_tab_key", async |page| {
-        page.open("").await?;
+        page.open_default().await?;
         wait_for_leader(page, None).await?;
         page.type_text("k").await?;
         let mut visited: Vec<String> = Vec::new();

@@ -47,7 +47,7 @@ async fn stored_layout_applies_at_the_first_paint() -> Result<()> {
                 json!({ "source": watch }),
             )
             .await?;
-            page.open("").await?;
+            page.open_default().await?;
             let painted: String = page
                 .wait_for("a frame", async || page.evaluate("return window.painted", vec![]).await)
                 .await?;

@@ -23,7 +23,7 @@ const FIND_ILLEGIBLE_TEXT: &str =
 async fn no_text_is_too_small_or_cut_on_a_laptop_or_a_phone() -> Result<()> {
     with_page("legible", async |page| {
         page.simulate_first_visit().await?;
-        page.open("").await?;
+        page.open_default().await?;
         let mut illegible_texts = Vec::new();
         for (width, height) in [(1366, 650), (390, 664)] {
             page.set_viewport(width, height).await?;

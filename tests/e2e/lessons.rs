@@ -181,7 +181,7 @@ async fn after_a_prediction_the_figure_runs_on_to_the_answer() -> Result<()> {
         // The answer appears below the figure only once the run has reached it.
         let read_state = "const question = document.querySelector('.question');
             const inner = question.querySelector('switchyard-figure')?.shadowRoot.querySelector('iframe')?.contentDocument;
-            const time = inner?.querySelector('[data-testid=time]')?.textContent ?? '';
+            const time = inner?.querySelector('[data-testid=time]')?.dataset.time ?? '';
             const playing = inner?.querySelector('.page')?.dataset.playing === 'true';
             return [time, playing, question.querySelector('.answer').checkVisibility()]";
         let state = async || page.evaluate::<(String, bool, bool)>(read_state, Vec::new()).await;

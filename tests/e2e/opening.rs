@@ -11,7 +11,7 @@ use crate::harness::{Page, with_page, with_page_under};
 #[tokio::test]
 async fn work_flows_when_the_page_opens() -> Result<()> {
     with_page("work_flows_when_the_page_opens", async |page| {
-        page.open("").await?;
+        page.open_default().await?;
         ensure!(page.client.find(Locator::Css("h1")).await?.text().await? == "Switchyard");
         wait_for_task_completions(page).await
     })
@@ -22,7 +22,7 @@ async fn work_flows_when_the_page_opens() -> Result<()> {
 #[ignore = "with --all"]
 async fn the_site_works_under_any_path() -> Result<()> {
     with_page_under("the_site_works_under_any_path", "switchyard/", async |page| {
-        page.open("").await?;
+        page.open_default().await?;
         ensure!(page.client.current_url().await?.path() == "/switchyard/play/");
         wait_for_task_completions(page).await
     })
@@ -32,7 +32,7 @@ async fn the_site_works_under_any_path() -> Result<()> {
 #[tokio::test]
 async fn the_policy_lets_no_inline_script_run() -> Result<()> {
     with_page("the_policy_lets_no_inline_script_run", async |page| {
-        page.open("").await?;
+        page.open_default().await?;
         let policy: String = page.evaluate(READ_SECURITY_POLICY, Vec::new()).await?;
         let scripts = policy.split(';').map(str::trim).find(|part| part.starts_with("script-src"));
         let scripts: Vec<_> =
@@ -160,7 +160,7 @@ async fn page_layout_is_painted_without_the_wasm_module() -> Result<()> {
         );
 
         page.devtools_command("Network.setBlockedURLs", json!({ "urls": [] })).await?;
-        page.open("").await?;
+        page.open_default().await?;
         let later: PageLayout = page.evaluate(MEASURE_LAYOUT, Vec::new()).await?;
         ensure!(layout == later, "the program moves the frame: {layout:?} becomes {later:?}");
         Ok(())

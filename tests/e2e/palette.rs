@@ -118,7 +118,7 @@ async fn palette_lists_every_command_of_the_help_dialog_and_runs_the_selected_on
 #[ignore = "with --all"]
 async fn the_palette_goes_to_nodes_tasks_panels_scenarios_and_themes() -> Result<()> {
     with_page("the_palette_goes_to_places", async |page| {
-        page.open("").await?;
+        page.open_default().await?;
         wait_for_leader(page, None).await?;
         let task = page
             .wait_for("a task that waits", async || {
@@ -177,7 +177,7 @@ async fn the_palette_goes_to_nodes_tasks_panels_scenarios_and_themes() -> Result
         page.press(&[Key::Enter]).await?;
         page.expect_text("inspector", &["onvoy"]).await?;
         // The theme persists across visits.
-        page.open("").await?;
+        page.open_default().await?;
         ensure!(page.evaluate::<String>(theme, Vec::new()).await? == "projector");
         Ok(())
     })

@@ -45,7 +45,7 @@ async fn wait_for_picture(page: &Page, picture_key: &str) -> Result<()> {
 async fn each_knob_runs_the_same_seed_again() -> Result<()> {
     with_page("each_knob_runs_the_same_seed_again", async |page| {
         page.simulate_first_visit().await?;
-        page.open("").await?;
+        page.open_default().await?;
         for (key, millis) in CASES {
             let scenario = builtin::scenario(key).context("it is built in")?;
             let at = Time(millis * 1_000);
@@ -183,7 +183,7 @@ async fn the_address_of_a_scenario_survives_a_reload_and_the_back_button() -> Re
         page.install_virtual_clock(50).await?;
         page.open("#shard-join").await?;
         wait_for_picture(page, "ring").await?;
-        page.select_option("scenario", "convoy-fcfs").await?;
+        page.choose_scenario("convoy-fcfs").await?;
         wait_for_picture(page, "queue").await?;
         ensure!(
             page.client.current_url().await?.fragment() == Some("convoy-fcfs"),

@@ -16,7 +16,7 @@ use crate::{
 #[ignore = "with --all"]
 async fn a_paused_page_writes_and_paints_nothing() -> Result<()> {
     with_page("a_paused_page_writes_and_paints_nothing", async |page| {
-        page.open("").await?;
+        page.open_default().await?;
         let is_active = |activity: &Activity| activity.writes > 0 && activity.frames > 0;
         page.wait_for("the measure to see a page that plays", async || {
             Ok(Some(measure_activity(page, 300).await?).filter(is_active))
@@ -118,7 +118,7 @@ async fn acting_in_the_past_keeps_the_old_future() -> Result<()> {
 #[tokio::test]
 async fn keyboard_controls_playback_and_the_focus_is_visible() -> Result<()> {
     with_page("the_keyboard_drives_the_transport", async |page| {
-        page.open("").await?;
+        page.open_default().await?;
         for playing in [false, true, false] {
             page.type_text(" ").await?;
             page.wait_for("space", async || {

@@ -69,7 +69,7 @@ async fn next_cue(page: &Page) -> Result<String> {
 async fn a_remote_leads_from_the_question_to_the_answer() -> Result<()> {
     with_page("a_remote_leads", async |page| {
         page.set_viewport(1280, 720).await?;
-        page.open("").await?;
+        page.open_default().await?;
         let first = wait_for_leader(page, None).await?;
         page.set_playing(false).await?;
         page.type_text("z").await?;

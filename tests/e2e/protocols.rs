@@ -124,7 +124,7 @@ async fn without_workers_the_ring_of_replicas_is_large_and_the_log_icons_are_sma
 #[ignore = "with --all"]
 async fn an_embedded_comparison_has_all_its_lanes() -> Result<()> {
     with_page("an_embedded_comparison", async |page| {
-        page.open("").await?;
+        page.open_default().await?;
         let address = page.client.current_url().await?.join("../embed/?scenario=protocols-order&at=900ms")?;
         page.client.goto(address.as_str()).await?;
         let read_logs =

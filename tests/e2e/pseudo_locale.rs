@@ -17,7 +17,7 @@ const DIALOG_KEYS: [&str; 5] = ["e", "?", "p", "b", "w"];
 #[ignore = "with --all"]
 async fn words_that_are_two_fifths_longer_fit_everywhere() -> Result<()> {
     with_page("stretched", async |page| {
-        page.open("").await?;
+        page.open_default().await?;
         page.client
             .execute("localStorage.setItem('switchyard.lang', 'x-pseudo')", Vec::new())
             .await?;

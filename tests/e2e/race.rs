@@ -200,7 +200,7 @@ fn read_seconds(text: &str) -> Option<f64> {
 #[ignore = "with --all"]
 async fn a_long_sweep_shows_how_far_it_is_and_can_be_cancelled() -> Result<()> {
     with_page("a_long_sweep_can_be_cancelled", async |page| {
-        page.open("").await?;
+        page.open_default().await?;
         page.type_text("v").await?;
         page.click("race-sweep").await?;
         page.fill("sweep-seeds", "900").await?;
@@ -225,12 +225,12 @@ async fn a_long_sweep_shows_how_far_it_is_and_can_be_cancelled() -> Result<()> {
         ensure!(progress().await?.is_none(), "nothing is swept any more");
 
         // A workload without an arrival rate cannot be swept, and the page explains why.
-        page.select_option("scenario", "convoy-fcfs").await?;
+        page.choose_scenario("convoy-fcfs").await?;
         page.click("race-sweep").await?;
         page.expect_text("sweep-problem", &["workload.0", "written out"]).await?;
         // The page also explains when a scenario has nothing to race.
         page.type_text("\u{e00c}").await?;
-        page.select_option("scenario", "first-election").await?;
+        page.choose_scenario("first-election").await?;
         page.evaluate::<()>("document.activeElement.blur()", Vec::new()).await?;
         page.type_text("v").await?;
         page.expect_text("note", &["no tasks and workers to race"]).await?;
@@ -243,7 +243,7 @@ async fn a_long_sweep_shows_how_far_it_is_and_can_be_cancelled() -> Result<()> {
 #[ignore = "with --all"]
 async fn sweep_reports_a_web_worker_that_fails_to_load() -> Result<()> {
     with_page("a_worker_that_cannot_be_loaded", async |page| {
-        page.open("").await?;
+        page.open_default().await?;
         let script =
             "document.querySelector('meta[name=switchyard-worker]').content = './missing.js'";
         page.evaluate::<()>(script, Vec::new()).await?;

@@ -37,8 +37,8 @@ async fn three_clicks_make_an_outage_and_cure_it() -> Result<()> {
         // `sample_evenly` keeps one case, unless the tests run with `--all`.
         for (width, height) in sample_evenly(1, [(1440, 900), (390, 844)]) {
             page.set_viewport(width, height).await?;
-            page.open("").await?;
-            page.select_option("scenario", "retry-storm").await?;
+            page.open_default().await?;
+            page.choose_scenario("retry-storm").await?;
             wait_for_number(page, "goodput", |rate| rate > 40.0).await?;
             page.expect_text("lead-do", &["Stall w1 for 1"]).await?;
             page.click("lead-do").await?;

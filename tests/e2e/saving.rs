@@ -28,7 +28,7 @@ async fn a_saved_run_survives_a_reload() -> Result<()> {
         page.press_with_control('s').await?;
         page.expect_text("note", &["Saved: "]).await?;
 
-        page.open("").await?;
+        page.open_default().await?;
         page.set_playing(false).await?;
         open_saved_runs(page).await?;
         page.expect_text("saved-list", &["1 thing done by hand", &shown.time]).await?;
@@ -36,7 +36,7 @@ async fn a_saved_run_survives_a_reload() -> Result<()> {
         page.press(&[Key::Enter]).await?;
         page.expect_text("saved-said", &["Renamed: Mine <b>"]).await?;
 
-        page.open("").await?;
+        page.open_default().await?;
         page.set_playing(false).await?;
         open_saved_runs(page).await?;
         ensure!(saved_run_names(page).await? == ["Mine <b>"], "{:?}", saved_run_names(page).await?);
@@ -119,7 +119,7 @@ async fn saved_runs_are_exported_and_imported() -> Result<()> {
 
         // An exported run opens like any other file, even in a fresh browser profile.
         let other = page.open_another_browser().await?;
-        other.open("").await?;
+        other.open_default().await?;
         open_file(&other, "Second.switchyard", single_run.as_bytes()).await?;
         wait_for_snapshot(&other, &shown, &hash).await?;
         ensure!(other.console_problems().await?.is_empty());
@@ -138,7 +138,7 @@ async fn crashed_tab_offers_to_restore_its_run() -> Result<()> {
         // Crash the tab, and ignore the driver's error about it.
         let _ = page.client.goto("chrome://crash").await;
         page.client.switch_to_window(spare_window.clone()).await?;
-        page.open("").await?;
+        page.open_default().await?;
         page.expect_text("offer", &["Continue where you left", &shown.time]).await?;
         page.click("take-offer").await?;
         wait_for_snapshot(page, &shown, &hash).await?;
@@ -148,20 +148,20 @@ async fn crashed_tab_offers_to_restore_its_run() -> Result<()> {
         // once.
         let third = page.client.new_window(true).await?.handle;
         page.client.switch_to_window(third.clone()).await?;
-        page.open("").await?;
+        page.open_default().await?;
         open_saved_runs(page).await?;
         page.expect_text("saved-none", &["Nothing is saved yet"]).await?;
         ensure!(page.text("left-list").await?.is_none(), "a tab that is there counts as gone");
         page.client.switch_to_window(spare_window).await?;
         page.client.close_window().await?;
         page.client.switch_to_window(third).await?;
-        page.open("").await?;
+        page.open_default().await?;
         page.find("offer").await?;
         page.type_text("k").await?;
         page.wait_for("no offer", async || Ok(page.text("offer").await?.is_none().then_some(())))
             .await?;
         wait_for_declined_recovery(page).await?;
-        page.open("").await?;
+        page.open_default().await?;
         open_saved_runs(page).await?;
         page.expect_text("left-list", &[&shown.time]).await?;
         ensure!(page.text("offer").await?.is_none(), "it is offered twice");
@@ -231,7 +231,7 @@ async fn viewing_a_shared_or_embedded_run_stores_nothing() -> Result<()> {
                     .then_some(()))
             })
             .await?;
-        other.open("").await?;
+        other.open_default().await?;
         open_saved_runs(&other).await?;
         other.expect_text("saved-none", &["Nothing is saved yet"]).await?;
         let stored: Vec<String> = stored_entries(&other).await?;
@@ -249,7 +249,7 @@ async fn a_run_too_long_for_a_link_is_saved_as_a_file() -> Result<()> {
         let mut rng = switchyard::rng::Rng::stream(1, "long");
         let rows = (0..9_000).map(|row| format!("{row},{}\n", 1 + rng.next_u64() % 1_000_000));
         let table = format!("arrival,length\n{}", rows.collect::<String>());
-        page.open("").await?;
+        page.open_default().await?;
         open_file(page, "many.csv", table.as_bytes()).await?;
         page.expect_text("inspector", &["many.csv"]).await?;
         page.set_playing(false).await?;
@@ -264,7 +264,7 @@ async fn a_run_too_long_for_a_link_is_saved_as_a_file() -> Result<()> {
             wait_for_download(page, &folder, note.trim_start_matches("Saved as the file ")).await?;
         ensure!(text.len() > 32_000, "{} characters", text.len());
         let other = page.open_another_browser().await?;
-        other.open("").await?;
+        other.open_default().await?;
         open_file(&other, "many.switchyard", text.as_bytes()).await?;
         wait_for_snapshot(&other, &shown, &hash).await?;
         Ok(())

@@ -145,7 +145,7 @@ async fn capture_scene(page: &Page, scene: &Scene, theme: &str, shots: &Path) ->
     let (width, height) = SIZES[0];
     page.set_viewport(width, height).await?;
     // Panels that an earlier scene put side by side are remembered.
-    page.open("").await?;
+    page.open_default().await?;
     page.evaluate::<Option<()>>("localStorage.clear()", Vec::new()).await?;
     page.open(&format!("#{}", scene.link)).await?;
     page.set_playing(false).await?;

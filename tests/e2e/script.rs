@@ -31,7 +31,7 @@ async fn has_fetched_the_interpreter(page: &Page) -> Result<bool> {
 #[tokio::test]
 async fn shortest_job_first_is_typed_lowers_the_mean_wait_and_opens_from_its_link() -> Result<()> {
     with_page("script_typed", async |page| {
-        page.open("").await?;
+        page.open_default().await?;
         page.click("menu").await?;
         page.find("write").await?;
         ensure!(

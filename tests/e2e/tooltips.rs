@@ -54,7 +54,7 @@ async fn expect_tooltip(page: &Page, term: &str, by_touch: bool, expected: &str)
 #[ignore = "with --all"]
 async fn metrics_show_their_formulas_and_bars_their_task_names() -> Result<()> {
     with_page("figures_say_their_formulas", async |page| {
-        page.open("").await?;
+        page.open_default().await?;
         open_file(page, "three.csv", b"process,arrival,burst\nAlice,0,4\nBob,1,3\nCarol,2,5\n").await?;
         page.expect_text("note", &["three.csv was opened"]).await?;
         ensure!(page.text("banner").await?.is_none(), "nothing went wrong");

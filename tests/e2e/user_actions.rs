@@ -10,7 +10,7 @@ use crate::harness::{Page, with_page};
 #[ignore = "with --all"]
 async fn policies_and_parameters_change_while_the_run_goes_on() -> Result<()> {
     with_page("policies_and_parameters_change", async |page| {
-        page.open("").await?;
+        page.open_default().await?;
         page.set_speed("+", "5×").await?;
         page.select_option("balance-policy", "random").await?;
         page.expect_text("gateway", &["Random"]).await?;

@@ -296,7 +296,7 @@ async fn pinned_panel_and_panel_sizes_persist() -> Result<()> {
         let after = page
             .wait_for("other sizes", async || Ok(Some(page.evaluate(sizes, vec![]).await?).filter(|now| larger(*now))))
             .await?;
-        page.open("").await?;
+        page.open_default().await?;
         page.find("panel-beside").await?;
         page.wait_for("the sizes again", async || {
             Ok((page.evaluate::<(f64, f64)>(sizes, vec![]).await? == after).then_some(()))

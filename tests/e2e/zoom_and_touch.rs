@@ -35,7 +35,7 @@ async fn touch_targets_are_at_least_44_pixels_square() -> Result<()> {
             let metrics =
                 json!({ "width": width, "height": height, "deviceScaleFactor": 1, "mobile": true });
             page.devtools_command("Emulation.setDeviceMetricsOverride", metrics).await?;
-            page.open("").await?;
+            page.open_default().await?;
             let coarse: bool =
                 page.evaluate("return matchMedia('(pointer: coarse)').matches", Vec::new()).await?;
             ensure!(coarse, "the browser does not play a finger");
@@ -54,7 +54,7 @@ async fn check_at_size(
     script: &str,
 ) -> Result<()> {
     page.set_viewport(width, height).await?;
-    page.open("").await?;
+    page.open_default().await?;
     check_every_part(page, &format!("{name}-{width}"), script).await
 }
 

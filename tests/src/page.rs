@@ -23,7 +23,7 @@ use crate::harness::Page;
 /// A snapshot of what the page displays about the simulation.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
 pub struct PageSnapshot {
-    /// The clock's text.
+    /// The clock's exact time, such as `0:06.240`.
     pub time: String,
     /// Whether the simulation is playing.
     pub playing: bool,
@@ -47,7 +47,11 @@ pub struct WorkerCard {
 }
 
 /// The test ids of the controls inside the menu.
-const IN_MENU: [&str; 12] = [
+const IN_MENU: [&str; 16] = [
+    "start",
+    "end",
+    "open-stops",
+    "new",
     "jobs",
     "open-race",
     "edit",
@@ -66,7 +70,7 @@ const SNAPSHOT_SCRIPT: &str = r#"
 const shown = (name) => document.querySelector(`[data-testid="${name}"]`);
 const titles = (card, what) => [...card.querySelectorAll(what)].map((element) => element.dataset.name);
 return {
-  time: shown("time")?.textContent.trim() ?? "",
+  time: shown("time")?.dataset.time ?? "",
   playing: document.querySelector(".page")?.dataset.playing === "true",
   tally: Object.fromEntries([...document.querySelectorAll('[data-testid^="tally-"]')]
     .map((element) => [element.dataset.testid.slice(6), Number(element.textContent)])),
@@ -174,6 +178,19 @@ impl Page {
         Ok(())
     }
 
+    /// Opens the default scenario, which is a busy cluster with scripted faults.
+    pub async fn open_default(&self) -> Result<()> {
+        self.open("#playground").await
+    }
+
+    /// Opens the built-in scenario `key` through the chooser's search.
+    pub async fn choose_scenario(&self, key: &str) -> Result<()> {
+        self.click("scenario").await?;
+        self.fill("scenario-words", key).await?;
+        self.click(&format!("choose-{key}")).await?;
+        self.wait_for_js("the chooser to close", "!one('[data-testid=scenarios]')").await
+    }
+
     /// Opens a built-in scenario, paused at time `at`.
     pub async fn open_at(&self, key: &str, at: Time) -> Result<()> {
         let scenario = builtin::scenario(key).with_context(|| format!("{key} is not built in"))?;
@@ -191,9 +208,9 @@ impl Page {
             .await
     }
 
-    /// Opens the playground and pauses it.
+    /// Opens the default scenario and pauses it.
     pub async fn open_and_pause(&self) -> Result<()> {
-        self.open("").await?;
+        self.open_default().await?;
         self.set_playing(false).await
     }
 
@@ -217,9 +234,12 @@ impl Page {
         self.evaluate(SNAPSHOT_SCRIPT, Vec::new()).await
     }
 
-    /// Returns the text of the first element with the test id `id`, if there is one.
+    /// Returns the text of the first element with the test id `id`, if there is one. The clock
+    /// gives its exact time instead of the rounded one that it displays.
     pub async fn text(&self, id: &str) -> Result<Option<String>> {
-        let script = "return document.querySelector(`[data-testid=\"${arguments[0]}\"]`)?.textContent.trim() ?? null";
+        let script = "
+            const found = document.querySelector(`[data-testid=\"${arguments[0]}\"]`);
+            return found?.dataset.time ?? found?.textContent.trim() ?? null";
         self.evaluate(script, vec![json!(id)]).await
     }
 
