@@ -3,9 +3,8 @@
 //! `AddedScenarioKeys::workload`.
 //!
 //! Both lists are public, [`Source`] cannot gain an identifier, and classes are not unique. So each
-//! entry of the additions remembers the workload that it was joined with, and sources are
-//! recognised by their contents, as Git recognises a renamed file. Editing a source in place,
-//! appending one, and changing both lists alike are all accepted.
+//! entry of the additions remembers the workload that it was joined with. Only a certain move is
+//! refused, because released programs may edit sources in place.
 
 use crate::{AddedScenarioKeys, Problem, Scenario, Source, is_default};
 use std::fmt;
@@ -17,30 +16,12 @@ use switchyard_text::message;
 #[derive(Clone, Default)]
 pub(super) struct Owner(Option<Snapshot>);
 
-/// The state of both lists when they were joined.
+/// The workload when it was joined with the additions.
 #[derive(Clone)]
 struct Snapshot {
     sources: Arc<Vec<Source>>,
-    /// The length of `AddedScenarioKeys::workload`.
-    entry_count: usize,
     /// The index of the owner. Invariant: `index < sources.len()`.
     index: usize,
-}
-
-/// The evidence that two values are versions of one source, from weakest to strongest. `equal_keys`
-/// counts the settings in which they agree.
-#[derive(Clone, Copy, PartialEq, PartialOrd)]
-enum Similarity {
-    Unrelated,
-    /// The task class differs, but the listed tasks, the arrivals, the think time and the service
-    /// time are the same.
-    Renamed {
-        equal_keys: usize,
-    },
-    SameClass {
-        equal_keys: usize,
-    },
-    Equal,
 }
 
 impl AddedScenarioKeys {
@@ -53,7 +34,8 @@ impl AddedScenarioKeys {
         for (index, entry) in self.workload.iter().enumerate() {
             if let Some(snapshot) = &entry.owner.0
                 && !is_default(entry)
-                && !snapshot.allows(index, &scenario.workload, self.workload.len())
+                // A program that moves or copies the entry itself chooses its new owner.
+&& snapshot.index == index && is_displaced(&snapshot.sources, &scenario.workload, index)
             {
                 let class = &snapshot.sources[snapshot.index].class;
                 let message = message!(
@@ -70,78 +52,37 @@ impl AddedScenarioKeys {
 
     /// Records the source at the index of each entry as the entry's owner.
     pub(super) fn record_owners(&mut self, scenario: &Scenario) {
-        let entry_count = self.workload.len();
-        if entry_count == 0 {
+        if self.workload.is_empty() {
             return;
         }
         let sources = Arc::new(scenario.workload.clone());
         for (index, entry) in self.workload.iter_mut().enumerate().take(sources.len()) {
-            entry.owner =
-                Owner(Some(Snapshot { sources: Arc::clone(&sources), entry_count, index }));
+            entry.owner = Owner(Some(Snapshot { sources: Arc::clone(&sources), index }));
         }
     }
 }
 
-impl Snapshot {
-    /// Returns whether the entry may apply to `current[index]`, now that the additions have
-    /// `entry_count` entries.
-    fn allows(&self, index: usize, current: &[Source], entry_count: usize) -> bool {
-        let compare = |old: usize, new: usize| match (self.sources.get(old), current.get(new)) {
-            (Some(old), Some(new)) => similarity(old, new),
-            _ => Similarity::Unrelated,
-        };
-        let to_owner = compare(self.index, index);
-        let lost_source = current.len() < self.sources.len() && entry_count >= self.entry_count;
-        if to_owner == Similarity::Equal && !lost_source {
-            return true;
-        }
-        // Of two equally similar sources, either may be the one that was removed.
-        let has_moved = |old: usize, new: usize| {
-            let moved = compare(old, new);
-            let stayed = compare(new, new);
-            moved > compare(old, old) && (moved > stayed || lost_source && moved == stayed)
-        };
-        let mut moved_in = (0..self.sources.len()).filter(|old| has_moved(*old, index));
-        if index != self.index {
-            // The program has moved or copied the entry itself, perhaps to give it a new owner.
-            return moved_in.all(|old| compare(old, index) <= to_owner);
-        }
-        // If no source is missing, one that resembles nothing was edited in place.
-        (to_owner > Similarity::Unrelated || !lost_source)
-            && moved_in.next().is_none()
-            && !(0..current.len()).any(|new| has_moved(index, new))
+/// Returns whether `old[index]` has lost its place in `new`, as opposed to having been edited.
+fn is_displaced(old: &[Source], new: &[Source], index: usize) -> bool {
+    let Some(occupant) = new.get(index) else { return true };
+    if *occupant == old[index] {
+        return false;
     }
+    let has_class_moved = (0..old.len().max(new.len())).any(|other| {
+        let [before, after] = [old, new].map(|list| list.get(other).map(|source| &source.class));
+        before != after && (before == Some(&occupant.class) || after == Some(&old[index].class))
+    });
+    (occupant.class != old[index].class && has_class_moved)
+        || contains_all(old, new)
+        || contains_all(new, old)
 }
 
-fn similarity(old: &Source, new: &Source) -> Similarity {
-    if old == new {
-        return Similarity::Equal;
-    }
-    let work = [
-        old.tasks == new.tasks,
-        old.arrivals == new.arrivals,
-        old.think == new.think,
-        old.service == new.service,
-    ];
-    let others = [
-        old.start == new.start,
-        old.end == new.end,
-        old.limit == new.limit,
-        old.clients == new.clients,
-        old.calls == new.calls,
-        old.nodes == new.nodes,
-        old.priority == new.priority,
-        old.tenant == new.tenant,
-        old.region == new.region,
-    ];
-    let equal_keys = work.iter().chain(&others).filter(|is_equal| **is_equal).count();
-    if old.class == new.class {
-        Similarity::SameClass { equal_keys }
-    } else if work.contains(&false) {
-        Similarity::Unrelated
-    } else {
-        Similarity::Renamed { equal_keys }
-    }
+/// Returns whether each source occurs in `whole` at least as often as in `part`.
+fn contains_all(whole: &[Source], part: &[Source]) -> bool {
+    part.iter().all(|source| {
+        let count = |list: &[Source]| list.iter().filter(|other| *other == source).count();
+        count(whole) >= count(part)
+    })
 }
 
 impl PartialEq for Owner {

@@ -83,8 +83,9 @@ fn separating_a_source_from_its_additions_is_refused() {
             sources.iter_mut().for_each(|source| source.limit = Some(9));
         },
     ];
-    for sources in [&[WEB, MAIL][..], &[WEB, MAIL, CHAT], &UNNAMED] {
-        for (index, edit) in edits.into_iter().enumerate() {
+    // Among sources of one class, the last two changes look like edits in place.
+    for (sources, count) in [(&[WEB, MAIL][..], 5), (&[WEB, MAIL, CHAT], 5), (&UNNAMED, 3)] {
+        for (index, edit) in edits.into_iter().enumerate().take(count) {
             assert!(is_refused(&edited(sources, edit)), "edit {index} of {sources:?}");
         }
     }
@@ -92,13 +93,16 @@ fn separating_a_source_from_its_additions_is_refused() {
 
 #[test]
 fn removing_one_of_two_equal_sources_is_refused() {
-    let sources = [UNNAMED[0], "{think: 1s, service: 1s}"];
-    assert!(is_refused(&edited(&sources, |sources| _ = sources.remove(0))));
+    assert!(is_refused(&edited(&TWINS, |sources| _ = sources.remove(0))));
 }
 
 #[test]
 fn edits_that_move_no_source_are_accepted() {
-    let edits: [Edit; 6] = [
+    let edits: [Edit; 7] = [
+        |sources| {
+            sources[0].think = sources[1].think.clone();
+            sources[1].think = new_source().think;
+        },
         |sources| sources[0] = new_source(),
         |sources| sources[0].class = "renamed".to_owned(),
         |sources| sources[0].think = sources[1].think.clone(),
