@@ -16,7 +16,5 @@ export function archiveMax(): number;
 export function classText(bytes: Uint8Array): string;
 /** Reads the sheet of a workbook that holds tasks, or a history. Throws for a known file of another program. */
 export function readSheet(bytes: Uint8Array, prefersHistory: boolean): { text: string; note?: string; isHistory: boolean } | undefined;
-/** Returns the notes on how a homework's table of jobs is read. */
-export function tableNotes(text: string): string[];
 /** Selects the language of errors and notes by a tag such as `zh-CN`. */
 export function selectLanguage(tag: string): void;

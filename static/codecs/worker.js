@@ -1,14 +1,13 @@
 // Answers one request of tables.js.
-import init, { readSheet, selectLanguage, tableNotes } from "./codecs.js";
+import init, { readSheet, selectLanguage } from "./codecs.js";
 
 /** The most bytes that are read of a file. A longer one is only recognised by its beginning. */
 const BYTES_MAX = 64_000_000;
 
-/** @param {{ language: string } & ({ table: string } | { file: Blob, prefersHistory: boolean })} request */
+/** @param {{ language: string, file: Blob, prefersHistory: boolean }} request */
 async function answer(request) {
   await init();
   selectLanguage(request.language);
-  if ("table" in request) return { value: tableNotes(request.table) };
   const bytes = new Uint8Array(await request.file.slice(0, BYTES_MAX).arrayBuffer());
   try {
     const sheet = readSheet(bytes, request.prefersHistory);

@@ -25,15 +25,11 @@ function show() {
 
 /**
  * Lists how the table was read, since the answers follow that reading.
- * @param {string} table
- * @param {string[]} notes the notes in English
+ * @param {string[]} notes
  */
-async function showNotes(table, notes) {
-  // The translations are not kept for times without a network.
-  const translate = () => import("../codecs/tables.js").then((module) => module.tableNotes(table));
-  const translated = lang === "zh" && notes.length > 0 ? await translate().catch(() => notes) : notes;
+function showNotes(notes) {
   const list = part(tool, "[data-testid=homework-notes]", HTMLElement);
-  list.replaceChildren(...translated.map((textContent) => Object.assign(document.createElement("li"), { textContent })));
+  list.replaceChildren(...notes.map((textContent) => Object.assign(document.createElement("li"), { textContent })));
   list.hidden = notes.length === 0;
 }
 
@@ -55,7 +51,7 @@ serve(tool, async (fields) => {
   pages = await ask("homework", { table, students, title, quantum, sheets, seed, contextSwitch, levels, ...flags, policies, lang });
   chooser.replaceChildren(...pages.sheets.map((_, place) => new Option(String(place + 1))));
   show();
-  await showNotes(String(table), pages.notes);
+  showNotes(pages.notes);
   return `${tool.dataset.made}${pages.sheets.length}`;
 });
 chooser.addEventListener("change", show);

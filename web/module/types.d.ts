@@ -3040,7 +3040,7 @@ export interface HomeworkOptions {
 export interface HomeworkPages {
   /** The worked answers, in the same order as `sheets`. */
   answers: Markup[];
-  /** Notes in English on what was guessed or omitted while parsing the job table. */
+  /** Notes on what was guessed or omitted while parsing the job table. */
   notes: string[];
   /** One problem sheet per student. */
   sheets: Markup[];

@@ -20,7 +20,7 @@ use switchyard_browser::Worker;
 use switchyard_picture::library::{self, OpenError, OpenResult};
 use switchyard_picture::race::{LaneChoice, lane_settings};
 use switchyard_picture::worker::{PLAYGROUND_WORKER_NAME, WorkerRequest, file};
-use switchyard_text::{Message, selected_language};
+use switchyard_text::selected_language;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
@@ -68,6 +68,7 @@ impl SweepPlan {
             // A load is called ρ (rho) in queueing theory.
             rhos: self.loads()?,
             seeds: self.seeds,
+            language: selected_language(),
         })
     }
 }
@@ -83,7 +84,7 @@ pub enum SweepStatus {
     /// A sweep that has ended, with its results.
     Done(Rc<Curves>),
     /// A failed sweep, with the error message.
-    Failed(Message),
+    Failed(String),
 }
 
 impl SweepStatus {
@@ -119,12 +120,10 @@ impl BackgroundWorker {
             )),
             Some(Ok(WorkerMessage::Ready)) => {}
             Some(Ok(message)) => message_callback.emit(message),
-            Some(Err(error)) => {
-                message_callback.emit(WorkerMessage::Failed(Message::verbatim(error.to_string())))
-            }
+            Some(Err(error)) => message_callback.emit(WorkerMessage::Failed(error.to_string())),
         };
         Worker::start(PLAYGROUND_WORKER_NAME, on_message, move |message| {
-            error_callback.emit(WorkerMessage::Failed(Message::verbatim(message)))
+            error_callback.emit(WorkerMessage::Failed(message))
         })
         .map(Self)
     }
@@ -169,7 +168,10 @@ impl BackgroundWorker {
             Some(worker) => worker,
             None => slot.insert(Self::new(callback)?),
         }
-        .request(&WorkerRequest::Cluster(question.clone()), files.iter().map(JsValue::from))
+        .request(
+            &WorkerRequest::Cluster(question.clone(), selected_language()),
+            files.iter().map(JsValue::from),
+        )
     }
 
     fn request(
@@ -197,9 +199,7 @@ pub async fn parse_file(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -
     let (resolve, reject) = settle.expect("a promise calls its executor at once");
     let callback = Callback::from(move |message| match message {
         WorkerMessage::Written(text) => drop(resolve.call1(&JsValue::NULL, &text.into())),
-        WorkerMessage::Failed(error) => {
-            drop(reject.call1(&JsValue::NULL, &error.to_string().into()))
-        }
+        WorkerMessage::Failed(error) => drop(reject.call1(&JsValue::NULL, &error.into())),
         // `Tried` reports one trial of a search for a minimal setting.
         WorkerMessage::Ready
         | WorkerMessage::Progress(..)

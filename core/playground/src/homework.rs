@@ -181,7 +181,8 @@ impl Homework {
     pub fn new(options: &HomeworkOptions) -> Result<Self, String> {
         let HomeworkOptions { lang, seed, .. } = *options;
         let text = if options.table.len() <= TABLE_BYTES_MAX { options.table.as_str() } else { "" };
-        let PastedTable { rows, notes } = PastedTable::read(text, TimeUnit::Seconds);
+        let PastedTable { rows, notes } =
+            switchyard_text::with_language(lang, || PastedTable::read(text, TimeUnit::Seconds));
         let (jobs, io) = read_jobs(&rows, lang)?;
         let methods = options.methods(&jobs)?;
         let settings = options.settings()?;

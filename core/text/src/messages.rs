@@ -9,7 +9,7 @@
 //! A `String` in the selected language is only for display. Anything that is stored, exported or
 //! hashed takes [`Message::english`].
 
-use crate::{HAS_CHINESE, Language, selected_language, with_language};
+use crate::{Language, selected_language, with_language};
 use serde::{Deserialize, Serialize};
 use std::fmt::{self, Arguments, Display};
 
@@ -25,7 +25,9 @@ use std::fmt::{self, Arguments, Display};
 #[macro_export]
 macro_rules! phrase {
     ($en:literal, $zh:literal $(,)?) => {
-        $crate::Phrase::new(&const { [$en, if $crate::HAS_CHINESE { $zh } else { $en }] })
+        $crate::Phrase::new(
+            &const { [$en, if $crate::keeps_chinese(module_path!()) { $zh } else { $en }] },
+        )
     };
 }
 
@@ -89,7 +91,7 @@ macro_rules! format_both {
         }
     };
     ($function:path, $en:literal, $zh:literal, [$($bound:ident)*]) => {
-        if $crate::HAS_CHINESE {
+        if const { $crate::keeps_chinese(module_path!()) } {
             $function(format_args!($en $(, $bound)*), Some(format_args!($zh $(, $bound)*)))
         } else {
             $function(format_args!($en $(, $bound)*), None)
@@ -151,7 +153,7 @@ impl Message {
     /// Creates a message by calling `describe` once with each language selected.
     pub fn from_fn(mut describe: impl FnMut() -> String) -> Self {
         let english = with_language(Language::En, &mut describe);
-        let chinese = HAS_CHINESE.then(|| with_language(Language::Zh, describe));
+        let chinese = Some(with_language(Language::Zh, describe));
         Self(Box::new(Translations { english, chinese }))
     }
 
@@ -172,8 +174,8 @@ impl Message {
     }
 }
 
-/// Runs `attempt` in English, and again in Chinese if it fails, for an error that has to outlast a
-/// change of language. A failed attempt must have no side effects.
+/// Runs `attempt` in English, and again in Chinese if it fails, for an error that is both stored
+/// in English and shown. A failed attempt must be a quick validation without side effects.
 ///
 /// # Errors
 /// Returns the error of `attempt` in both languages.
@@ -183,7 +185,7 @@ pub fn with_bilingual_error<T, E: Display>(
     let mut attempt_in =
         |language| with_language(language, || attempt().map_err(|error| error.to_string()));
     attempt_in(Language::En).map_err(|english| {
-        let chinese = if HAS_CHINESE { attempt_in(Language::Zh).err() } else { None };
+        let chinese = attempt_in(Language::Zh).err();
         Message(Box::new(Translations { english, chinese }))
     })
 }

@@ -4,10 +4,18 @@
 use crate::Language;
 use std::cell::Cell;
 
-/// Whether this program contains the Chinese texts of errors and notes. The JavaScript library (an
-/// ES module) reports only in English, and is the only program that is compiled with the cfg flag
-/// `fast_wasm`.
-pub const HAS_CHINESE: bool = !cfg!(fast_wasm);
+/// Returns whether the Chinese errors and notes of the Rust module at `path` are compiled in.
+///
+/// To stay small, the JavaScript library (the only program with the cfg flag `fast_wasm`) keeps
+/// only those of the table readers, whose notes accompany a homework.
+pub const fn keeps_chinese(path: &str) -> bool {
+    !cfg!(fast_wasm) || is_table_reader(path.as_bytes())
+}
+
+const fn is_table_reader(path: &[u8]) -> bool {
+    matches!(path.first_chunk(), Some(b"switchyard_import::table"))
+        || matches!(path.first_chunk(), Some(b"switchyard_playground::jobs::table"))
+}
 
 thread_local! {
     static SELECTED: Cell<Language> = const { Cell::new(Language::En) };
@@ -15,7 +23,7 @@ thread_local! {
 
 /// Returns the language of errors and notes on this thread.
 pub fn selected_language() -> Language {
-    if HAS_CHINESE { SELECTED.get() } else { Language::En }
+    SELECTED.get()
 }
 
 /// Selects the language of all later errors and notes on this thread.

@@ -9,8 +9,7 @@ mod table;
 mod zip;
 
 pub use self::gif::Gif;
-// `table_notes` returns remarks for the user on how a table of jobs was read.
-pub use self::table::{Sheet, read_sheet, table_notes};
+pub use self::table::{Sheet, read_sheet};
 pub use self::zip::Zip;
 use switchyard_import::UnsupportedFormat;
 use switchyard_text::{Language, select_language};

@@ -3,7 +3,6 @@
 use switchyard_import::UnsupportedFormat;
 use switchyard_import::table::{ColumnMap, sheet_note};
 use switchyard_office::{TableContent, read_table};
-use switchyard_playground::jobs::table::{PastedTable, TimeUnit};
 use wasm_bindgen::prelude::{JsError, wasm_bindgen};
 
 /// The chosen sheet of a workbook.
@@ -34,11 +33,4 @@ pub fn read_sheet(bytes: &[u8], prefers_history: bool) -> Result<Option<Sheet>, 
         is_history: table.is_history,
         text: table.text,
     }))
-}
-
-/// Returns the importer's remarks on how it reads a homework's table of jobs. The JavaScript module
-/// that generates the homework has them only in English.
-#[wasm_bindgen(js_name = tableNotes)]
-pub fn table_notes(text: &str) -> Vec<String> {
-    PastedTable::read(text, TimeUnit::Seconds).notes
 }

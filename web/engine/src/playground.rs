@@ -9,7 +9,7 @@ use switchyard::race::{self, Curves, Setting};
 use switchyard::scenario::{RunConfig, from_text};
 use switchyard_picture::library;
 use switchyard_picture::worker::{WorkerJob, WorkerMessage, WorkerRequest, file};
-use switchyard_text::{Language, Message, selected_language, with_bilingual_error, with_language};
+use switchyard_text::{select_language, with_language};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 
@@ -20,14 +20,12 @@ const PROGRESS_INTERVAL_MS: f64 = 80.0;
 
 /// Starts handling the page's jobs and requests.
 pub fn serve() {
-    std::panic::set_hook(Box::new(|info| {
-        post_message(&WorkerMessage::Failed(Message::verbatim(info.to_string())))
-    }));
+    std::panic::set_hook(Box::new(|info| post_message(&WorkerMessage::Failed(info.to_string()))));
     listen(|message| {
         let Some(text) = message.as_string() else {
             return spawn_local(answer(message.unchecked_into()));
         };
-        let job = from_text(&text).map_err(|error| Message::verbatim(error.to_string()));
+        let job = from_text(&text).map_err(|error| error.to_string());
         reply(job.and_then(run_job));
     });
     post_message(&WorkerMessage::Ready);
@@ -37,7 +35,7 @@ fn post_message(message: &WorkerMessage) {
     post(&serde_json::to_string(message).unwrap_or_default().into());
 }
 
-fn reply(outcome: Result<WorkerMessage, Message>) {
+fn reply(outcome: Result<WorkerMessage, String>) {
     match outcome.unwrap_or_else(WorkerMessage::Failed) {
         WorkerMessage::Written(text) => post(&Array::of1(&text.into())),
         message => post_message(&message),
@@ -47,7 +45,8 @@ fn reply(outcome: Result<WorkerMessage, Message>) {
 /// Answers a message that consists of a JSON request followed by any attached files.
 async fn answer(message: Array) {
     let written = match serde_json::from_str(&message.get(0).as_string().unwrap_or_default()) {
-        Ok(WorkerRequest::Cluster(question)) => {
+        Ok(WorkerRequest::Cluster(question, language)) => {
+            select_language(language);
             cluster::reply(question, message.iter().skip(1).map(JsCast::unchecked_into).collect())
                 .await
         }
@@ -59,15 +58,14 @@ async fn answer(message: Array) {
         }
         Err(error) => Err(error.to_string()),
     };
-    reply(written.map(WorkerMessage::Written).map_err(Message::verbatim));
+    reply(written.map(WorkerMessage::Written));
 }
 
-fn run_job(job: WorkerJob) -> Result<WorkerMessage, Message> {
+fn run_job(job: WorkerJob) -> Result<WorkerMessage, String> {
     match job {
-        WorkerJob::Sweep { scenario, additions, settings, rhos, seeds } => {
+        WorkerJob::Sweep { scenario, additions, settings, rhos, seeds, language } => {
             let config = RunConfig::new(*scenario, additions);
-            // A sweep is deterministic, so it fails at the same point in both languages.
-            with_bilingual_error(|| sweep(&config, &settings, rhos.clone(), seeds))
+            with_language(language, || sweep(&config, &settings, rhos, seeds))
                 .map(WorkerMessage::Done)
         }
         // One run of a search for the smallest count (of nodes, for example) that meets a goal.
@@ -75,13 +73,10 @@ fn run_job(job: WorkerJob) -> Result<WorkerMessage, Message> {
             let config = RunConfig::new(*scenario, additions);
             Ok(WorkerMessage::Tried(trial, with_language(language, || plan.run(config, trial))))
         }
-        WorkerJob::Write(request) => {
-            request.render().map(WorkerMessage::Written).map_err(Message::verbatim)
-        }
+        WorkerJob::Write(request) => request.render().map(WorkerMessage::Written),
         WorkerJob::Frames { request, times_us: times } => {
             request
-                .frames(times.into_iter().map(Time))
-                .map_err(Message::verbatim)?
+                .frames(times.into_iter().map(Time))?
                 .for_each(|frame| reply(Ok(WorkerMessage::Written(frame))));
             Ok(WorkerMessage::Ready)
         }
@@ -98,11 +93,9 @@ fn sweep(
 ) -> Result<Curves, String> {
     let sweep = race::Sweep::from_config(config, settings, rhos, seeds);
     let mut sweep = sweep.map_err(|error| error.to_string())?;
-    // The repetition of a failed sweep in Chinese must not move the progress bar back.
-    let reports_progress = selected_language() == Language::En;
     let mut last_report_ms = js_sys::Date::now();
     while !sweep.advance(STEPS_PER_BATCH).map_err(|error| error.to_string())? {
-        if reports_progress && js_sys::Date::now() - last_report_ms > PROGRESS_INTERVAL_MS {
+        if js_sys::Date::now() - last_report_ms > PROGRESS_INTERVAL_MS {
             last_report_ms = js_sys::Date::now();
             post_message(&WorkerMessage::Progress(sweep.progress(), sweep.curves()));
         }

@@ -19,7 +19,7 @@ struct HomeworkPages {
     sheets: Vec<Markup>,
     /// The worked answers, in the same order as `sheets`.
     answers: Vec<Markup>,
-    /// Notes in English on what was guessed or omitted while parsing the job table.
+    /// Notes on what was guessed or omitted while parsing the job table.
     notes: Vec<String>,
 }
 

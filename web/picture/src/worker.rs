@@ -15,7 +15,7 @@ use switchyard::race::{
     Curves, MinimumSearchOutcome, MinimumSearchPlan, MinimumSearchTrial, Setting,
 };
 use switchyard::scenario::{AddedScenarioKeys, Scenario};
-use switchyard_text::{Language, Message};
+use switchyard_text::Language;
 
 /// The name of the web worker, from which the engine recognises that it serves the playground.
 pub const PLAYGROUND_WORKER_NAME: &str = "playground";
@@ -35,6 +35,8 @@ pub enum WorkerJob {
         rhos: Vec<f64>,
         /// The number of seeds to run for each setting and load.
         seeds: u32,
+        /// The language of an error.
+        language: Language,
     },
     /// One trial of a search for the smallest count (of nodes, for example) that meets a goal, with
     /// the scenario and its `AddedScenarioKeys`. An error is in the given language.
@@ -55,8 +57,8 @@ pub enum WorkerJob {
 /// A request to the worker that may be accompanied by files.
 #[derive(Serialize, Deserialize)]
 pub enum WorkerRequest {
-    /// A question about a Kubernetes cluster.
-    Cluster(cluster::ClusterQuestion),
+    /// A question about a Kubernetes cluster. An error in a file is in the given language.
+    Cluster(cluster::ClusterQuestion, Language),
     /// A request to read a scenario from the named file, whose bytes follow. If a `ColumnMap` is
     /// given, the file is read as a table. Errors and notes are in the given language.
     Open(String, Option<ColumnMap>, Language),
@@ -76,5 +78,5 @@ pub enum WorkerMessage {
     /// The content of an export, or the answer to a [`WorkerRequest`].
     Written(String),
     /// The error message of a failed job.
-    Failed(Message),
+    Failed(String),
 }

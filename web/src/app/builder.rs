@@ -153,7 +153,7 @@ impl App {
         let Some(pool) = &mut self.search_pool else { return };
         let result = match message {
             WorkerMessage::Tried(trial, outcome) => pool.on_trial_finished(trial, outcome),
-            WorkerMessage::Failed(error) => Err(error.into()),
+            WorkerMessage::Failed(error) => Err(error),
             _ => return,
         };
         match result {

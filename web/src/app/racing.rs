@@ -15,7 +15,6 @@ use switchyard_picture::library;
 use switchyard_picture::race::{LANES_MAX, LANES_MIN, LaneChoice};
 use switchyard_picture::script::{comparison, scripted_role};
 use switchyard_picture::text::Text;
-use switchyard_text::{Message, with_bilingual_error};
 use yew::Context;
 
 /// Preset lanes for built-in scenarios: the scenario's key, and the policy overrides of each lane.
@@ -215,12 +214,8 @@ impl App {
             }
             SweepRequest::Start => {
                 let on_message = cx.link().callback(Msg::FromSweepWorker);
-                let job = with_bilingual_error(|| {
-                    race.sweep_plan.job(config.clone(), &race.lane_choices)
-                });
-                match job.and_then(|job| {
-                    BackgroundWorker::start(&job, &on_message).map_err(Message::verbatim)
-                }) {
+                let job = race.sweep_plan.job(config.clone(), &race.lane_choices);
+                match job.and_then(|job| BackgroundWorker::start(&job, &on_message)) {
                     Ok(background) => {
                         race.sweep = SweepStatus::Running(0.0, Rc::new(Curves::default()));
                         self.sweep_worker = Some(background);

@@ -15,7 +15,7 @@ use switchyard::script::{Role, Script, ScriptError};
 use switchyard_picture::player::Player;
 use switchyard_picture::script::{compile, infer_role, sample_scenario, trial_run_error};
 use switchyard_picture::text::Text;
-use switchyard_text::with_bilingual_error;
+use switchyard_text::Message;
 
 /// Returns the player for a URL with a `write` parameter, running `requested` or else the role's
 /// sample scenario. Returns `None` if `key` is not a role or the role has no effect in the
@@ -196,8 +196,9 @@ impl App {
         let speed = self.player.speed_override();
         let at = self.player.target_time();
         let config: RunConfig = scenario.into();
-        with_bilingual_error(|| self.player.load(config.clone()))
-            .map_err(|message| script_error(0, message))?;
+        self.player
+            .load(config)
+            .map_err(|error| script_error(0, Message::verbatim(error.to_string())))?;
         if let Some(speed) = speed {
             self.player.set_speed(speed);
         }

@@ -11,7 +11,6 @@ use switchyard::session::{ActionRejected, BranchId};
 use switchyard::trace::Site;
 use switchyard_picture::text::Text;
 use switchyard_picture::{timeline, wording};
-use switchyard_text::with_bilingual_error;
 use yew::Context;
 
 /// Time limit for finding the target event of a jump, in milliseconds.
@@ -71,15 +70,9 @@ impl App {
     }
 
     pub(super) fn add_breakpoint(&mut self, condition: String) {
-        let mut span = 0..0;
-        let added = with_bilingual_error(|| {
-            self.player.stop_when(&condition).map_err(|error| {
-                span = error.at..error.at + error.length;
-                error.message
-            })
-        });
+        let error = self.player.stop_when(&condition).err();
         self.ui_mut().breakpoint_parse_error =
-            added.err().map(|message| (condition, span, message));
+            error.map(|error| (condition, error.at..error.at + error.length, error.message));
     }
 
     /// Seeks to the event `seq` and shows its causes.

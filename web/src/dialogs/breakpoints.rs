@@ -72,7 +72,7 @@ pub fn BreakpointsDialog(scene: &Scene) -> Html {
             </form>
             <div id="stop-mistake" role="status">
                 if let Some((text, span, message)) = error {
-                    <p class="bad" data-testid="stop-mistake">{ scene.translate_with(Text::BreakpointErrorAt, &[&span.start.to_string(), message.get(scene.ui.lang)]) }</p>
+                    <p class="bad" data-testid="stop-mistake">{ scene.translate_with(Text::BreakpointErrorAt, &[&span.start.to_string(), message]) }</p>
                     <pre class="stop-text" aria-hidden="true">{ highlight_error(text, span.start, span.len()) }</pre>
                 }
             </div>

@@ -461,7 +461,7 @@ impl EmbedDialog {
                 // A failed worker may have terminated, so let the next request start a new one.
                 self.pending_count = 0;
                 self.worker = None;
-                self.error = Some(error.into());
+                self.error = Some(error);
             }
             WorkerMessage::Ready
             | WorkerMessage::Progress(..)

@@ -246,7 +246,7 @@ impl ExportDialog {
                 // A failed worker may have terminated, so let the next request start a new one.
                 self.pending.clear();
                 self.worker = None;
-                self.error = Some(error.into());
+                self.error = Some(error);
             }
             WorkerMessage::Ready
             | WorkerMessage::Progress(..)

@@ -22,7 +22,6 @@ use switchyard_picture::library;
 use switchyard_picture::panel::Tab;
 use switchyard_picture::text::{Lang, Text, scenario_title};
 use switchyard_picture::theme::Theme;
-use switchyard_text::Message;
 
 /// The part of the page shown on a phone, which fits only one at a time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -173,7 +172,7 @@ pub struct Ui {
     /// The category of events that the jump actions seek to.
     pub jump_target: EventCategory,
     /// A breakpoint condition that failed to parse, the offending characters, and the error.
-    pub breakpoint_parse_error: Option<(String, Range<usize>, Message)>,
+    pub breakpoint_parse_error: Option<(String, Range<usize>, String)>,
 }
 
 impl Ui {

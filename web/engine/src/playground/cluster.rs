@@ -4,7 +4,6 @@ use std::cell::RefCell;
 use switchyard::cluster::{self, ClusterError, DUMP_LIMIT, File, Snapshot};
 use switchyard_browser::read;
 use switchyard_picture::worker::cluster::{ClusterAnswer, ClusterQuestion, QueryFailure};
-use switchyard_text::{Message, with_bilingual_error};
 
 thread_local! {
     static LAST_SNAPSHOT: RefCell<Option<(Vec<File>, Snapshot)>> = const { RefCell::new(None) };
@@ -23,12 +22,12 @@ pub async fn reply(
             read(vec![File { name: "shop.yaml".to_owned(), bytes: cluster::EXAMPLE.into() }])
         }
         ClusterQuestion::ReadLink(link) => {
-            run_query(|| cluster::from_link(&link)).and_then(|file| read(vec![file]))
+            cluster::from_link(&link).map_err(query_failure).and_then(|file| read(vec![file]))
         }
         ClusterQuestion::ReadFiles => read_attachments(attached).await.and_then(read),
         question => LAST_SNAPSHOT.with_borrow(|cached| {
             let (files, snapshot) = cached.as_ref().ok_or("no cluster was read")?;
-            Ok::<_, String>(run_query(|| answer(files, snapshot, &question)))
+            Ok::<_, String>(answer(files, snapshot, &question).map_err(query_failure))
         })?,
     };
     serde_json::to_string(&answer.unwrap_or_else(ClusterAnswer::Refused))
@@ -42,9 +41,9 @@ async fn read_attachments(attached: Vec<web_sys::File>) -> Result<Vec<File>, Que
     let mut size = 0;
     for file in attached {
         let name = file.name();
-        let bytes = read::bytes(file).await.map_err(|problem| {
-            QueryFailure::File(Message::verbatim(format!("{name}: {problem}")))
-        })?;
+        let bytes = read::bytes(file)
+            .await
+            .map_err(|problem| QueryFailure::File(format!("{name}: {problem}")))?;
         size += bytes.len();
         files.push(File { name, bytes });
         if size > DUMP_LIMIT {
@@ -55,7 +54,7 @@ async fn read_attachments(attached: Vec<web_sys::File>) -> Result<Vec<File>, Que
 }
 
 fn read(files: Vec<File>) -> Result<ClusterAnswer, QueryFailure> {
-    let snapshot = run_query(|| Snapshot::read(&files))?;
+    let snapshot = Snapshot::read(&files).map_err(query_failure)?;
     let overview = snapshot.overview();
     LAST_SNAPSHOT.set(Some((files, snapshot)));
     Ok(ClusterAnswer::Read(overview))
@@ -91,13 +90,10 @@ fn answer(
     })
 }
 
-/// Runs `query`, and converts its error for the page. After an error in a file, the query runs
-/// again to get the message in Chinese too. The page translates an error in the question itself.
-fn run_query<T>(query: impl Fn() -> Result<T, ClusterError>) -> Result<T, QueryFailure> {
-    let outcome = with_bilingual_error(|| match query() {
-        Ok(value) => Ok(Ok(value)),
-        Err(ClusterError::Question(sentence)) => Ok(Err(sentence)),
-        Err(file_error) => Err(file_error),
-    });
-    outcome.map_err(QueryFailure::File)?.map_err(QueryFailure::Question)
+/// Converts `error` for the page, which translates an error in the question itself.
+fn query_failure(error: ClusterError) -> QueryFailure {
+    match error {
+        ClusterError::Question(sentence) => QueryFailure::Question(sentence),
+        file_error => QueryFailure::File(file_error.to_string()),
+    }
 }

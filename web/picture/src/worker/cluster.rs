@@ -7,7 +7,6 @@ use serde::{Deserialize, Serialize};
 use switchyard::cluster::{
     CapacityReport, Change, Explanation, NameHandling, Overview, Repack, Sentence, WhatIf,
 };
-use switchyard_text::Message;
 
 /// A request about a Kubernetes cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -59,7 +58,7 @@ pub enum ClusterAnswer {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum QueryFailure {
     /// A file cannot be read. The message begins with the name of the file.
-    File(Message),
+    File(String),
     /// The question cannot be answered for this cluster.
     Question(Sentence),
 }

@@ -103,7 +103,7 @@ impl Component for ClipExport {
             Msg::FromWorker(WorkerMessage::Written(frame_svg)) => self.on_frame(cx, &frame_svg),
             Msg::FromWorker(WorkerMessage::Failed(error)) => {
                 self.job = None;
-                self.error = Some(error.into());
+                self.error = Some(error);
             }
             Msg::FromWorker(_) => return false,
             Msg::Encoded(count) => self.job.iter_mut().for_each(|job| job.encoded = count),

@@ -30,7 +30,7 @@ pub fn translate_sentence(lang: Lang, sentence: &Sentence) -> String {
 
 pub fn format_refusal(lang: Lang, refusal: &QueryFailure) -> String {
     match refusal {
-        QueryFailure::File(message) => message.get(lang).to_owned(),
+        QueryFailure::File(message) => message.clone(),
         QueryFailure::Question(sentence) => translate_sentence(lang, sentence),
     }
 }

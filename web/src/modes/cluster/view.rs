@@ -134,9 +134,7 @@ impl Component for View {
             // Keep the first error: a panic message is followed by a less informative error from
             // the browser.
             (Msg::FromWorker(WorkerMessage::Failed(_)), State::Failed(_)) => return false,
-            (Msg::FromWorker(WorkerMessage::Failed(error)), _) => {
-                self.state = State::Failed(error.into())
-            }
+            (Msg::FromWorker(WorkerMessage::Failed(error)), _) => self.state = State::Failed(error),
             (Msg::FromWorker(_), _) => return false,
         }
         self.ask_next(cx);

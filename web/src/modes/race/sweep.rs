@@ -29,7 +29,7 @@ pub(super) fn sweep(scene: &Scene, race: &Race) -> Html {
                 _ => html! {},
             } }</p>
             if let SweepStatus::Failed(error) = &race.sweep {
-                <p class="bad" role="alert" data-testid="sweep-failed">{ scene.translate_with(Text::SweepFailed, &[error.get(scene.ui.lang)]) }</p>
+                <p class="bad" role="alert" data-testid="sweep-failed">{ scene.translate_with(Text::SweepFailed, &[error]) }</p>
             }
             if let Some(results) = race.sweep.curves() { { curves::curves(scene, results, race.sweep_plan.load_max) } }
         </div>

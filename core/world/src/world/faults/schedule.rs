@@ -49,10 +49,11 @@ impl World {
     #[inline(never)]
     pub(in crate::world) fn on_script_step(&mut self, index: usize, sink: &mut AnySink<'_>) {
         let input = self.inputs.script[index].input.clone();
-        if let Err(cause) = with_bilingual_error(|| self.try_input(&input, None, sink))
-            && index < self.inputs.scenario_steps
-            && self.inputs.notes.len() < NOTES_MAX
-        {
+        let can_have_note =
+            index < self.inputs.scenario_steps && self.inputs.notes.len() < NOTES_MAX;
+        if !can_have_note {
+            self.on_input(&input, None, sink);
+        } else if let Err(cause) = with_bilingual_error(|| self.try_input(&input, None, sink)) {
             let reason = message!(
                 "was skipped at {}, because {cause}",
                 "在 {} 被跳过，因为{cause}",
