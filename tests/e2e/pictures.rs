@@ -26,7 +26,7 @@ const CASES: [(&str, u64); 10] = [
 
 /// Returns the screen-reader description of the scenario's picture at time `at`, computed natively.
 fn description(scenario: Scenario, at: Time) -> Result<String> {
-    let picture = Picture::for_scenario(&scenario).context("it has a picture")?;
+    let picture = Picture::for_scenario(&scenario);
     let mut player = Player::new(scenario).map_err(anyhow::Error::msg)?;
     player.seek(at);
     Ok((picture.describe)(&player.frame(), Lang::En).join(" "))
@@ -55,8 +55,7 @@ async fn each_knob_runs_the_same_seed_again() -> Result<()> {
             wait_for_picture(page, PictureKind::from_scenario(&scenario).key()).await?;
             let before = description(scenario.clone(), at)?;
             page.expect_text("description", &[&before]).await?;
-            let knob = Picture::for_scenario(&scenario)
-                .and_then(|picture| (picture.knob)(&scenario, Lang::En))
+            let knob = (Picture::for_scenario(&scenario).knob)(&scenario, Lang::En)
                 .context("it has a knob")?;
             let mut ends = Vec::new();
             for (index, press) in [(0, Key::Home), (knob.choices.len() - 1, Key::End)] {
@@ -96,8 +95,7 @@ async fn a_knob_keeps_the_focus_from_its_first_value_to_its_last() -> Result<()>
         for key in ["feedback", "metastable"] {
             page.open(&format!("#{key}")).await?;
             let scenario = builtin::scenario(key).context("it is built in")?;
-            let knob = Picture::for_scenario(&scenario)
-                .and_then(|picture| (picture.knob)(&scenario, Lang::En))
+            let knob = (Picture::for_scenario(&scenario).knob)(&scenario, Lang::En)
                 .context("it has a knob")?;
             page.expect_text("knob-value", &[&knob.choices[knob.chosen].label]).await?;
             let focus =

@@ -13,6 +13,7 @@ use std::path::{Path, PathBuf};
 use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::scenario::{Scenario, from_text};
+use switchyard::subject::PictureKind;
 use switchyard_diagram::svg::{Colour, SvgBuilder};
 use switchyard_picture::player::Player;
 use switchyard_picture::still::{ColourScheme, FigureKind, FigureOptions, draw};
@@ -41,7 +42,8 @@ fn every_figure() -> impl Iterator<Item = (String, String)> {
         // `FigureKind::TopicPicture` is the picture specific to a scenario's topic, which not every
         // scenario has.
         let has_picture =
-            Picture::for_scenario(&builtin::scenario(key).expect("it is built in")).is_some();
+            PictureKind::from_scenario(&builtin::scenario(key).expect("it is built in"))
+                != PictureKind::Cluster;
         FigureKind::ALL
             .into_iter()
             .filter(move |kind| has_picture || *kind != FigureKind::TopicPicture)
@@ -165,7 +167,7 @@ fn check_picture_renders(scenario: Scenario) {
         "remove_node: NODE",
         "crash: leader",
     ];
-    let Some(picture) = Picture::for_scenario(&scenario) else { return };
+    let picture = Picture::for_scenario(&scenario);
     let check_render = |player: &mut Player| {
         let frame = player.frame();
         for (size, lang) in [([1_300.0, 540.0], Lang::En), ([330.0, 230.0], Lang::Zh)] {

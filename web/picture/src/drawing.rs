@@ -1,10 +1,14 @@
 //! Drawing helpers that give all pictures a consistent look. A dashed outline marks something
 //! pending, and hatching marks waste.
 
-use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
+use switchyard_diagram::svg::{Anchor, Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
 /// The gap between cards, and the padding inside them.
 pub const GAP: f64 = 12.0;
+/// The colour of the task that the caption follows.
+pub const FOLLOWED: Colour = Colour::Orange;
+/// The colour of tasks, and of the wires on which they travel.
+pub const TASK_FLOW: Colour = Colour::Teal;
 /// The smallest legible font size.
 const SIZE_MIN: f64 = 11.0;
 
@@ -83,6 +87,59 @@ pub fn draw_centred_label(svg: &mut SvgBuilder, area: Area, style: TextStyle, te
         let (x, y) = area.middle();
         svg.text(x, y + 0.35 * style.size, style.centred(), text);
     }
+}
+
+/// Draws one line of `text` in which the last occurrence of `part`, if any, has `part_style`.
+pub fn draw_with_emphasis(
+    svg: &mut SvgBuilder,
+    (x, y): (f64, f64),
+    style: TextStyle,
+    text: &str,
+    part: &str,
+    part_style: TextStyle,
+) {
+    let Some((before, after)) = text.rsplit_once(part).filter(|_| !part.is_empty()) else {
+        return svg.text(x, y, style, text);
+    };
+    let spans = [(style, before), (part_style, part), (style, after)];
+    let width = spans.iter().map(|(style, text)| text_width(*style, text)).sum();
+    let mut x = aligned_left(x, width, style.anchor);
+    for (style, text) in spans {
+        // SVG ignores leading spaces, so each span is placed from its end.
+        x += text_width(style, text);
+        let left = x - text_width(style, text.trim_start());
+        svg.text(left, y, TextStyle { anchor: Anchor::Start, ..style }, text);
+    }
+}
+
+/// Returns the left edge of something of this `width` that is anchored at `x`.
+pub fn aligned_left(x: f64, width: f64, anchor: Anchor) -> f64 {
+    match anchor {
+        Anchor::Start => x,
+        Anchor::Middle => x - width / 2.0,
+        Anchor::End => x - width,
+    }
+}
+
+/// Draws a leader's crown, centred on a point. Its height is 0.6 times its `width`.
+pub fn draw_crown(svg: &mut SvgBuilder, (x, y): (f64, f64), width: f64, style: Style) {
+    const OUTLINE: [(f64, f64); 9] = [
+        (0.0, 0.3),
+        (-0.4, 0.3),
+        (-0.5, -0.22),
+        (-0.22, 0.0),
+        (0.0, -0.3),
+        (0.22, 0.0),
+        (0.5, -0.22),
+        (0.4, 0.3),
+        (0.0, 0.3),
+    ];
+    svg.polyline(&OUTLINE.map(|(dx, dy)| (x + dx * width, y + dy * width)), style);
+}
+
+/// Outlines a shape with this corner `radius` whose state differs between two compared branches.
+pub fn draw_difference_mark(svg: &mut SvgBuilder, area: Area, radius: f64) {
+    svg.rect(area.inset(-3.0, -3.0), radius + 3.0, Style::line(Colour::Violet, 2.0).dash("5 3"));
 }
 
 /// Draws a card and returns the area inside its padding.

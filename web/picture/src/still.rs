@@ -150,7 +150,7 @@ pub fn draw(player: &mut Player, at: Time, request: &FigureOptions) -> String {
     player.seek(at);
     let frame = player.frame_after_catch_up();
     let picture =
-        Picture::of_kind(frame.picture_kind).filter(|_| request.kind == FigureKind::TopicPicture);
+        (request.kind == FigureKind::TopicPicture).then(|| Picture::of_kind(frame.picture_kind));
     if request.kind == FigureKind::TopicPicture && picture.is_none() {
         return draw(player, at, &FigureOptions { kind: FigureKind::Stage, ..request.clone() });
     }

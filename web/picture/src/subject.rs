@@ -16,6 +16,7 @@ mod recent_events;
 mod gantt_helpers;
 mod waiting_chart;
 
+pub(crate) mod cluster;
 mod queue;
 mod balance;
 mod ring;
@@ -29,7 +30,7 @@ mod logs;
 
 mod outcome;
 
-pub use canvas::{Canvas, ClickAction};
+pub use canvas::{Canvas, ClickAction, Interaction};
 pub use knob::{Knob, KnobChoice};
 pub use outcome::{FinalMetrics, MetricChange};
 
@@ -68,8 +69,11 @@ pub struct Picture {
 }
 
 impl Picture {
-    /// Returns the picture for `scenario`, or `None` if its topic is the whole cluster.
-    pub fn for_scenario(scenario: &Scenario) -> Option<Self> {
+    /// The cluster picture, reduced to its ring of control nodes.
+    pub const RING_ONLY: Self = cluster::RING_ONLY;
+
+    /// Returns the picture for the topic of `scenario`.
+    pub fn for_scenario(scenario: &Scenario) -> Self {
         Self::of_kind(PictureKind::from_scenario(scenario))
     }
 
@@ -79,9 +83,9 @@ impl Picture {
         if is_main_only { Self { draw: self.draw_main_part, ..self } } else { self }
     }
 
-    /// Returns the picture for a topic, or `None` if the topic is the whole cluster.
-    pub fn of_kind(kind: PictureKind) -> Option<Self> {
-        Some(match kind {
+    /// Returns the picture for a topic. The cluster picture can draw any scenario.
+    pub fn of_kind(kind: PictureKind) -> Self {
+        match kind {
             PictureKind::Queue => queue::PICTURE,
             PictureKind::Balance => balance::PICTURE,
             PictureKind::Ring => ring::PICTURE,
@@ -92,7 +96,7 @@ impl Picture {
             PictureKind::Detector => detector::PICTURE,
             PictureKind::Paxos => paxos::PICTURE,
             PictureKind::Logs => logs::PICTURE,
-            _ => return None,
-        })
+            _ => cluster::PICTURE,
+        }
     }
 }

@@ -6,9 +6,9 @@ use std::fs;
 use std::path::Path;
 use switchyard::builtin;
 use switchyard::clock::Time;
+use switchyard::subject::PictureKind;
 use switchyard_picture::player::Player;
 use switchyard_picture::still::{FigureKind, FigureOptions, draw};
-use switchyard_picture::subject::Picture;
 
 /// The latest time that is drawn. Every scenario has some activity by then.
 const LATEST_STILL_TIME: Time = Time(12_500_000);
@@ -24,7 +24,7 @@ pub fn build(folder: &Path) -> Result<()> {
         let mut player = Player::new(config).map_err(|error| anyhow::anyhow!("{key}: {error}"))?;
         let until = player.session().borrow().until();
         let at = Time(until.0 / 2).min(LATEST_STILL_TIME);
-        let has_picture = Picture::for_scenario(player.session().borrow().scenario()).is_some();
+        let has_picture = player.frame().picture_kind != PictureKind::Cluster;
         // `Stage` is the cluster view, and `TopicPicture` the topic-specific picture.
         for (kind, suffix) in [(FigureKind::Stage, "svg")]
             .into_iter()

@@ -16,6 +16,7 @@ use switchyard::exercise::Assignment;
 use switchyard::ids::Seq;
 use switchyard::link::RunLink;
 use switchyard::scenario::{Input, Step};
+use switchyard::subject::PictureKind;
 use switchyard_picture::embed::EmbedOptions;
 use switchyard_picture::embed::host_messages::{HostCommand, event_lines};
 use switchyard_picture::player::Player;
@@ -273,7 +274,8 @@ impl App {
             None => options.height(
                 browser::window_width(),
                 browser::height_of(".task"),
-                Picture::of_kind(self.frame.picture_kind),
+                (self.frame.picture_kind != PictureKind::Cluster)
+                    .then(|| Picture::of_kind(self.frame.picture_kind)),
             ),
         };
         if height != self.embedding.height {

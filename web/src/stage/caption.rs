@@ -28,11 +28,8 @@ pub struct Caption {
 /// Returns the caption for what is on the stage: a picture dedicated to the scenario's topic, or
 /// the whole cluster.
 fn caption(scene: &Scene) -> StageCaption {
-    let picture = scene
-        .ui
-        .shows_picture(&scene.frame)
-        .then(|| Picture::of_kind(scene.frame.picture_kind))
-        .flatten();
+    let picture =
+        scene.ui.shows_picture(&scene.frame).then(|| Picture::of_kind(scene.frame.picture_kind));
     picture.map_or(caption::caption as fn(&_, _) -> _, |picture| picture.caption)(
         &scene.frame,
         scene.ui.lang,

@@ -68,7 +68,7 @@ fn selected(action: ClickAction) -> Option<SelectedItem> {
         ClickAction::Replica(id) => SelectedItem::Replica(id),
         ClickAction::Task(id) => SelectedItem::Task(id),
         ClickAction::Container(id) => SelectedItem::Container(id),
-        ClickAction::Seek(_) => return None,
+        _ => return None,
     })
 }
 
@@ -87,11 +87,8 @@ impl PicturePainter {
     /// Draws `frame`. The container is measured only if it is new or `may_have_resized` is set,
     /// because measuring forces a browser layout.
     pub fn paint(&mut self, document: &Document, frame: &Frame, ui: &Ui, may_have_resized: bool) {
-        let Some((drawing, picture)) =
-            document.get_element_by_id("drawing").zip(Picture::of_kind(frame.picture_kind))
-        else {
-            return;
-        };
+        let Some(drawing) = document.get_element_by_id("drawing") else { return };
+        let picture = Picture::of_kind(frame.picture_kind);
         let is_new = self.drawing.replace(drawing.clone()).as_ref() != Some(&drawing);
         if is_new {
             self.content.clear();

@@ -42,7 +42,7 @@ impl KnobState {
 
     /// Returns the base scenario's knob with all its values.
     pub fn knob(&self, lang: Lang) -> Option<Knob> {
-        (Picture::for_scenario(&self.base_scenario)?.knob)(&self.base_scenario, lang)
+        (Picture::for_scenario(&self.base_scenario).knob)(&self.base_scenario, lang)
     }
 
     /// Returns the base scenario with the chosen value applied.
@@ -101,7 +101,7 @@ impl KnobComparison {
     pub fn update(&mut self, frame: &Frame, state: Option<&KnobState>, lang: Lang) {
         if self.key.replace((frame.run_id, lang)) != self.key {
             let default_knob =
-                || (Picture::of_kind(frame.picture_kind)?.knob)(frame.session().scenario(), lang);
+                || (Picture::of_kind(frame.picture_kind).knob)(frame.session().scenario(), lang);
             self.knob = state.map_or_else(default_knob, |state| state.knob(lang)).map(Rc::new);
         }
         self.chosen = state

@@ -40,11 +40,9 @@ pub fn transcript(
             sentences.extend(describe_messages(frame, lang));
         }
         // The picture that is specific to the scenario's topic.
-        FigureKind::TopicPicture => sentences.extend(
-            Picture::of_kind(frame.picture_kind)
-                .into_iter()
-                .flat_map(|picture| (picture.describe)(frame, lang)),
-        ),
+        FigureKind::TopicPicture => {
+            sentences.extend((Picture::of_kind(frame.picture_kind).describe)(frame, lang))
+        }
         // The space-time diagram.
         FigureKind::Lanes => sentences.extend(describe_latest_events(frame, lang)),
         FigureKind::Gantt => sentences.extend(describe_bars(frame, lang)),

@@ -5,7 +5,8 @@ use crate::chart::line::Series;
 use crate::frame::Frame;
 use crate::text::{Lang, Text};
 use switchyard::clock::Time;
-use switchyard::ids::{ContainerId, NodeId, ReplicaId, TaskId};
+use switchyard::consensus::ReplicaSet;
+use switchyard::ids::{ContainerId, NodeId, ReplicaId, Seq, ServiceId, TaskId};
 use switchyard_diagram::svg::{Area, Colour, Element, Style, SvgBuilder, svg_number};
 
 /// The inputs for drawing a picture.
@@ -16,12 +17,42 @@ pub struct Canvas<'a> {
     pub lang: Lang,
     /// The available area, starting at the origin, in CSS pixels.
     pub area: Area,
+    /// The user's selection and preferences.
+    pub interaction: Interaction,
+}
+
+/// The state of the user's interaction with a picture. The default suits a still image.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Interaction {
+    /// The selected part.
+    pub selected: Option<ClickAction>,
+    /// The part that has the pointer or the focus.
+    pub hovered: Option<ClickAction>,
+    /// The control nodes that are marked for a partition.
+    pub marked: ReplicaSet,
+    /// Whether the picture explains how to interact with it.
+    pub shows_hint: bool,
+    /// Whether the picture responds to clicks, and so needs buttons and hit areas.
+    pub is_live: bool,
+    /// Whether messages stand still instead of moving along their wires.
+    pub reduced_motion: bool,
 }
 
 impl<'a> Canvas<'a> {
     /// Creates a canvas of this width and height, enlarged if necessary to fit the smallest layout.
     pub fn new(frame: &'a Frame, lang: Lang, [width, height]: [f64; 2]) -> Self {
-        Self { frame, lang, area: Area::new(0.0, 0.0, width.max(288.0), height.max(220.0)) }
+        Self::exact(frame, lang, [width.max(288.0), height.max(220.0)])
+    }
+
+    /// Creates a canvas of exactly this width and height.
+    pub fn exact(frame: &'a Frame, lang: Lang, [width, height]: [f64; 2]) -> Self {
+        let area = Area::new(0.0, 0.0, width, height);
+        Self { frame, lang, area, interaction: Interaction::default() }
+    }
+
+    /// Returns whether the part with this click action is selected.
+    pub(super) fn is_selected(&self, action: ClickAction) -> bool {
+        self.interaction.selected == Some(action)
     }
 
     /// Returns whether the canvas is as narrow as a phone, so that parts are stacked vertically.
@@ -80,22 +111,71 @@ pub enum ClickAction {
     Task(TaskId),
     /// Opens the inspector of a container.
     Container(ContainerId),
+    /// Opens the inspector of a service.
+    Service(ServiceId),
+    /// Opens the inspector of the gateway.
+    Gateway,
+    /// Opens the inspector of an unreplicated control plane.
+    Ledger,
+    /// Opens the card of a message in flight.
+    Message(Seq),
+    /// Cuts or mends the wire between two control nodes. The lower ID comes first.
+    Wire(ReplicaId, ReplicaId),
+    /// Mends all cut wires.
+    Heal,
     /// Seeks to a time.
     Seek(Time),
 }
 
 impl ClickAction {
-    /// Parses the value of the `data-touch` attribute that `clickable_group` writes.
-    pub fn parse(value: &str) -> Option<Self> {
-        let (kind, number) = value.split_once('-')?;
+    /// Parses the result of [`Self::token`].
+    pub fn parse(token: &str) -> Option<Self> {
+        let (kind, number) = token.split_once('-').unwrap_or((token, ""));
         Some(match kind {
             "worker" => Self::Worker(NodeId(number.parse().ok()?)),
             "replica" => Self::Replica(ReplicaId(number.parse().ok()?)),
             "task" => Self::Task(TaskId(number.parse().ok()?)),
             "container" => Self::Container(ContainerId(number.parse().ok()?)),
-            _ => Self::Seek(Time(number.parse().ok()?)),
+            "service" => Self::Service(ServiceId(number.parse().ok()?)),
+            "gateway" => Self::Gateway,
+            "ledger" => Self::Ledger,
+            "message" => Self::Message(Seq(number.parse().ok()?)),
+            "wire" => {
+                let (first, second) = number.split_once('-')?;
+                Self::Wire(ReplicaId(first.parse().ok()?), ReplicaId(second.parse().ok()?))
+            }
+            "heal" => Self::Heal,
+            "seek" => Self::Seek(Time(number.parse().ok()?)),
+            _ => return None,
         })
     }
+
+    /// Returns the value of the `data-touch` attribute of the part with this action.
+    pub fn token(self) -> String {
+        match self {
+            Self::Worker(id) => format!("worker-{}", id.0),
+            Self::Replica(id) => format!("replica-{}", id.0),
+            Self::Task(id) => format!("task-{}", id.0),
+            Self::Container(id) => format!("container-{}", id.0),
+            Self::Service(id) => format!("service-{}", id.0),
+            Self::Gateway => "gateway".to_owned(),
+            Self::Ledger => "ledger".to_owned(),
+            Self::Message(id) => format!("message-{}", id.0),
+            Self::Wire(first, second) => format!("wire-{}-{}", first.0, second.0),
+            Self::Heal => "heal".to_owned(),
+            Self::Seek(at) => format!("seek-{}", at.0),
+        }
+    }
+}
+
+/// Returns an empty clickable group with an accessible `label`.
+pub(super) fn clickable(action: ClickAction, label: &str) -> Element {
+    Element::new("g").with("data-touch", action.token()).with("aria-label", label)
+}
+
+/// Returns an empty group that tests find by `test_id`.
+pub(super) fn test_group(test_id: &str) -> Element {
+    Element::new("g").with("data-testid", test_id)
 }
 
 /// Wraps the output of `draw` in a clickable group with an accessible `label`.
@@ -105,14 +185,7 @@ pub(super) fn clickable_group(
     label: &str,
     draw: impl FnOnce(&mut SvgBuilder),
 ) {
-    let value = match action {
-        ClickAction::Worker(id) => format!("worker-{}", id.0),
-        ClickAction::Replica(id) => format!("replica-{}", id.0),
-        ClickAction::Task(id) => format!("task-{}", id.0),
-        ClickAction::Container(id) => format!("container-{}", id.0),
-        ClickAction::Seek(at) => format!("seek-{}", at.0),
-    };
-    svg.with_parent(Element::new("g").with("data-touch", value).with("aria-label", label), draw);
+    svg.with_parent(clickable(action, label), draw);
 }
 
 /// Wraps the output of `draw` in a group translated to a point, with a `key` that must be unique in

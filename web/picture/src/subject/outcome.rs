@@ -2,7 +2,7 @@
 //! with an earlier run.
 
 use super::Picture;
-use super::metric_reader::{Metric, MetricReader, control_plane_outcome};
+use super::metric_reader::{Metric, MetricReader};
 use crate::frame::Frame;
 use crate::numbers::format_trimmed;
 use crate::text::{Lang, Text};
@@ -39,10 +39,8 @@ impl FinalMetrics {
         let undone = (Text::MetricUndone, format_trimmed(work.undone, 0));
         let reader = MetricReader { frame: final_frame };
         // Each kind of picture selects its own metrics.
-        let selected_metrics = match Picture::of_kind(final_frame.picture_kind) {
-            Some(picture) => (picture.outcome_metrics)(&reader),
-            None => control_plane_outcome(&reader),
-        };
+        let selected_metrics =
+            (Picture::of_kind(final_frame.picture_kind).outcome_metrics)(&reader);
         let metrics = selected_metrics.into_iter().flatten().chain([undone]).collect();
         Self { metrics, work, is_outage_open: reader.is_outage_open() }
     }
@@ -127,7 +125,7 @@ mod tests {
     fn sentences_after_choosing(key: &str, label: &str) -> [String; 2] {
         let mut player = player(key);
         let original = player.frame().session().scenario().clone();
-        let knob = (Picture::for_scenario(&original).unwrap().knob)(&original, Lang::En).unwrap();
+        let knob = (Picture::for_scenario(&original).knob)(&original, Lang::En).unwrap();
         let choice = knob.choices.iter().find(|choice| choice.label == label).unwrap();
         player.load_variant(choice.apply_to(&original).unwrap().into(), original.into()).unwrap();
         // The lookahead simulates the run to its end.

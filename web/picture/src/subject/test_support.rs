@@ -191,7 +191,7 @@ pub fn assert_picture_invariants(kind: PictureKind, others: &[&str]) {
 }
 
 fn picture(frame: &Frame) -> Picture {
-    Picture::for_scenario(frame.session().scenario()).expect("the scenario has a picture")
+    Picture::for_scenario(frame.session().scenario())
 }
 
 fn text_errors(frame: &Frame) -> Vec<String> {

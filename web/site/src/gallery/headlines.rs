@@ -5,8 +5,8 @@ use anyhow::{Context as _, Error, Result};
 use std::collections::BTreeMap;
 use switchyard::builtin::{self, TITLES};
 use switchyard::race::settings_from_protocols;
+use switchyard::subject::PictureKind;
 use switchyard::world::World;
-use switchyard_picture::subject::Picture;
 use switchyard_picture::text::{Lang, Text, scenario_headline};
 
 /// Returns each scenario's headline by key, followed by the main button's label if that button
@@ -20,7 +20,7 @@ pub fn by_scenario_key(lang: Lang) -> Result<BTreeMap<&'static str, Vec<&'static
         // The cluster's control nodes are shown unless the scenario has a picture of its own topic,
         // or compares consensus protocols.
         let shows_control_nodes = view.control.len() > 1
-            && Picture::for_scenario(&config.scenario).is_none()
+            && PictureKind::from_scenario(&config.scenario) == PictureKind::Cluster
             && settings_from_protocols(&config.scenario).is_empty();
         Ok((
             key,

@@ -12,7 +12,6 @@ use switchyard::builtin;
 use switchyard::lab::Group;
 use switchyard::scenario::Scenario;
 use switchyard::subject::PictureKind;
-use switchyard_picture::subject::Picture;
 use switchyard_picture::text::{Lang, scenario_group};
 use switchyard_places::SiteSection;
 
@@ -67,8 +66,8 @@ impl RelatedPages {
         });
         let picture = PictureKind::from_scenario(&scenario);
         let lesson = lesson.or_else(|| {
-            Picture::of_kind(picture)
-                .and_then(|_| best_lesson(&|lesson| lesson.picture_count(picture)))
+            best_lesson(&|lesson| lesson.picture_count(picture))
+                .filter(|_| picture != PictureKind::Cluster)
         });
         let page = policy.map(|policy| {
             self.link(

@@ -9,10 +9,10 @@ use std::{fs, thread};
 use switchyard::builtin::{self, TITLES};
 use switchyard::lab::{LabInput, builtins};
 use switchyard::scenario::RunConfig;
+use switchyard::subject::PictureKind;
 use switchyard_diagram::{JudgedRecording, Options, View};
 use switchyard_picture::player::Player;
 use switchyard_picture::still::{FigureKind, FigureOptions, draw};
-use switchyard_picture::subject::Picture;
 use switchyard_places::SiteSection;
 
 /// Drawing width of a scenario's picture, in CSS pixels.
@@ -97,8 +97,11 @@ fn crop(svg: &str, style: &str) -> Option<String> {
 
 fn draw_scenario(config: RunConfig) -> Result<[String; 2]> {
     let at = representative_time(&config)?;
-    let width =
-        if Picture::for_scenario(&config.scenario).is_some() { WIDTH } else { CLUSTER_WIDTH };
+    let width = if PictureKind::from_scenario(&config.scenario) == PictureKind::Cluster {
+        CLUSTER_WIDTH
+    } else {
+        WIDTH
+    };
     let mut player = Player::new(config).map_err(Error::msg)?;
     let request = |lang| FigureOptions {
         // The picture for the scenario's topic, or else the whole cluster.

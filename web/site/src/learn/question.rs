@@ -24,6 +24,7 @@ use switchyard::link::RunLink;
 use switchyard::predicate::{EventCategories, EventCategory};
 use switchyard::scenario::from_text;
 use switchyard::session::{AdvanceOutcome, BreakpointHit, Session, Watch};
+use switchyard::subject::PictureKind;
 use switchyard::trace::{Event, EventKind};
 use switchyard_picture::numbers::format_time;
 use switchyard_picture::player::Player;
@@ -216,7 +217,8 @@ impl Question {
         let mut reasons: String = listed_events.values().map(line).collect();
         // The picture is the diagram of the scenario's topic. Its caption describes the current
         // state.
-        if let Some(picture) = Picture::of_kind(frame.picture_kind) {
+        if frame.picture_kind != PictureKind::Cluster {
+            let picture = Picture::of_kind(frame.picture_kind);
             let state = escape_xml(&(picture.caption)(&frame, lang).text);
             reasons +=
                 &format!("<li><time>{}</time> <b>{state}</b></li>", format_time(session.now()));
