@@ -138,8 +138,8 @@ struct Sheet {
 }
 
 impl Homework {
-    /// Returns English notes on the guesses and omissions made when reading the table. The answers
-    /// are based on that interpretation.
+    /// Returns notes, in the homework's language, on the guesses and omissions made when reading
+    /// the table. The answers are based on that interpretation.
     pub fn notes(&self) -> &[String] {
         &self.notes
     }
