@@ -38,7 +38,7 @@ async function* encode(frames, format) {
   try {
     for (const [place, svg] of frames.entries()) {
       const image = new Image();
-      image.src = `data:image/svg+xml,${encodeURIComponent(svg)}`;
+      image.src = Reflect.get(window, "switchyardImageUrl")(svg);
       await image.decode();
       pen.drawImage(image, 0, 0);
       // Below a frame that is lower than the clip, its ground goes on.

@@ -51,6 +51,7 @@ fn main() -> Result<()> {
         Part::Site => {
             write_programs(root, &site, profile)?;
             licences::write_for_wasm(root, &site, &Program::ALL)?;
+            fs::copy(root.join("static/font/LICENSE-OFL"), site.join("LICENSE-OFL"))?;
             // The template for exporting a figure as one self-contained HTML file.
             single_file::write(root, &site, profile)?;
             offline::write(root, &site)?;

@@ -113,8 +113,9 @@ fn assemble_page(styles: &str, scripts: &[String], parts: &str, program: &str) -
         let can_inline = ["</script", "<!--", "\r"].iter().all(|end| !script.contains(end));
         ensure!(can_inline, "a script would not survive within a page");
     }
+    let loads_nothing = styles.split("url(").skip(1).all(|url| url.starts_with("data:"));
     ensure!(
-        ["</", "url(", "\r"].iter().all(|end| !styles.contains(end)),
+        loads_nothing && ["</", "\r"].iter().all(|end| !styles.contains(end)),
         "the styles would not survive within a page"
     );
     let hashes: String =
@@ -128,7 +129,7 @@ fn assemble_page(styles: &str, scripts: &[String], parts: &str, program: &str) -
 <head>
 <meta charset=\"utf-8\">
 <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">
-<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; script-src 'wasm-unsafe-eval'{hashes}; style-src{sheet}; img-src data:; base-uri 'none'; form-action 'none'\">
+<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; script-src 'wasm-unsafe-eval'{hashes}; style-src{sheet}; font-src data:; img-src data:; base-uri 'none'; form-action 'none'\">
 <meta name=\"color-scheme\" content=\"light dark\">
 <title>{{{{TITLE}}}}</title>
 <style>{styles}</style>
@@ -175,6 +176,8 @@ mod tests {
         assert!(page.contains("<script type=\"module\">let b;</script>"));
         assert!(page.contains(&format!("style-src{};", csp_hash("p { color: red }"))));
         assert!(!page.contains("unsafe-inline"));
+        assert!(assemble_page("a { src: url(data:,) }", &[], "", "").is_ok());
+        assert!(assemble_page("a { src: url(a.woff2) }", &[], "", "").is_err());
         assert!(assemble_page("", &[], "", "'</script>'").is_err());
         Ok(())
     }

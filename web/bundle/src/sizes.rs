@@ -35,8 +35,12 @@ const LAB_PAGE_MAX: usize = 185_000;
 const INTERPRETER_MAX: usize = 360_000;
 /// The gzip budget of the script for the custom HTML element that embeds a simulation as a figure.
 const ELEMENT_MAX: usize = 6_000;
-/// The gzip budget of a single-file figure, including the interpreter but not the run.
+/// The gzip budget of a single-file figure, including the interpreter but not the run or the font.
 const SINGLE_FILE_MAX: usize = 2_600_000;
+/// The style sheet with the font, which all pages share and which has a budget of its own.
+const FONT_FILE: &str = "font.css";
+/// The gzip budget of the font.
+const FONT_MAX: usize = 18_000;
 /// The files of the ES module that a page fetches.
 pub const MODULE_FILES: [&str; 2] = ["module/switchyard.js", "module/switchyard_bg.wasm"];
 /// The maximum number of pages listed per folder. A larger folder is collapsed into one row, and
@@ -48,7 +52,7 @@ const COMPRESSED_EXTENSIONS: [&str; 7] = ["lzma2", "png", "jpg", "webp", "woff2"
 /// The measured files, in the order of their names.
 pub struct Sizes {
     rows: Vec<Row>,
-    /// The download size needed for the first paint of each page.
+    /// The download size needed for the first paint of each page, apart from the font.
     first_paints: Vec<Row>,
 }
 
@@ -87,7 +91,11 @@ impl Sizes {
         let paints = pages.into_iter().map(|(page, blocking)| {
             let page: &Row = &rows[page];
             let folder = page.name.rsplit_once('/').map_or("", |(folder, _)| folder);
-            let blocking: Vec<_> = blocking.iter().map(|path| resolve_path(folder, path)).collect();
+            let blocking: Vec<_> = blocking
+                .iter()
+                .map(|path| resolve_path(folder, path))
+                .filter(|path| path != FONT_FILE)
+                .collect();
             let name = format!("{FIRST_PAINT_PREFIX}{}", page.name);
             sum(&rows, name, |row| row.name == page.name || blocking.contains(&row.name))
         });
@@ -208,7 +216,8 @@ impl Sizes {
             (module, MODULE_MAX),
             (interpreter, INTERPRETER_MAX),
             (element, ELEMENT_MAX),
-            (single, SINGLE_FILE_MAX),
+            (single, SINGLE_FILE_MAX + FONT_MAX),
+            (sum(&self.rows, "font".to_owned(), |row| row.name == FONT_FILE), FONT_MAX),
         ]
         .into_iter()
         .chain(paints)

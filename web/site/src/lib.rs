@@ -15,6 +15,7 @@ pub mod guide;
 pub mod manual;
 pub mod book;
 mod csp;
+mod svg_file;
 
 use std::path::{Path, PathBuf};
 use switchyard_picture::text::Lang;

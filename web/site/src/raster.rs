@@ -1,6 +1,6 @@
-//! Rasterises an SVG figure to PNG, using the system's fonts.
+//! Rasterises an SVG figure to PNG, in the site's font. Other characters use the system's fonts.
 
-use anyhow::{Context as _, Result, bail, ensure};
+use anyhow::{Context as _, Result, ensure};
 use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg::{Options, Tree};
 
@@ -8,38 +8,18 @@ use resvg::usvg::{Options, Tree};
 const SCALE: u32 = 2;
 /// Maximum number of pixels in an image.
 const PIXELS_MAX: u64 = 200_000_000;
-/// Commonly installed sans-serif fonts, in order of preference.
-const FONT_FAMILIES: [&str; 8] = [
-    "Inter",
-    "Noto Sans",
-    "DejaVu Sans",
-    "Liberation Sans",
-    "Roboto",
-    "Arial",
-    "Helvetica",
-    "Segoe UI",
+/// Both weights of the site's font.
+const FONT_FILES: [&[u8]; 2] = [
+    include_bytes!("../../../static/font/inter-regular.ttf"),
+    include_bytes!("../../../static/font/inter-semibold.ttf"),
 ];
 
 /// Renders `svg` and returns the bytes of a PNG file.
 ///
 /// # Errors
-/// Returns an error if no font is installed or the image is too large.
+/// Returns an error if the image is too large.
 pub fn png(svg: &str) -> Result<Vec<u8>> {
-    let mut options = Options::default();
-    let fonts = options.fontdb_mut();
-    fonts.load_system_fonts();
-    let is_installed = |name: &&str| {
-        fonts.faces().any(|face| face.families.iter().any(|(family, _)| family == name))
-    };
-    let preferred =
-        FONT_FAMILIES.iter().find(|name| is_installed(name)).map(|name| (*name).to_owned());
-    let fallback = || Some(fonts.faces().next()?.families.first()?.0.clone());
-    let Some(face) = preferred.or_else(fallback) else {
-        bail!("there is no font on this machine: write the figure as .svg")
-    };
-    fonts.set_sans_serif_family(face);
-    let tree = Tree::from_str(&resolve_css_vars(svg), &options)
-        .context("the picture cannot be read back")?;
+    let tree = parse(svg)?;
     let size = tree.size().to_int_size();
     let width = size.width() * SCALE;
     let height = size.height() * SCALE;
@@ -50,6 +30,17 @@ pub fn png(svg: &str) -> Result<Vec<u8>> {
     let mut picture = Pixmap::new(width, height).context("a picture has a size")?;
     resvg::render(&tree, Transform::from_scale(SCALE as f32, SCALE as f32), &mut picture.as_mut());
     Ok(picture.encode_png()?)
+}
+
+fn parse(svg: &str) -> Result<Tree> {
+    let mut options = Options::default();
+    let fonts = options.fontdb_mut();
+    // The first matching face wins, so an installed version of Inter changes nothing.
+    for file in FONT_FILES {
+        fonts.load_font_data(file.to_vec());
+    }
+    fonts.load_system_fonts();
+    Tree::from_str(&resolve_css_vars(svg), &options).context("the picture cannot be read back")
 }
 
 /// Replaces CSS variables with their fallback values: `var(--ink, #123456)` becomes `#123456`.
@@ -68,6 +59,20 @@ fn resolve_css_vars(svg: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use switchyard_diagram::svg::{FONT_FAMILY, Font};
+
+    #[test]
+    fn text_is_as_wide_as_the_layout_assumes() {
+        let text = "AppendEntries → “Wait” for Zoë, µs…";
+        for (font, weight) in [(Font::plain(20.0), 400), (Font::bold(20.0), 600)] {
+            let svg = format!(
+                "<svg xmlns='http://www.w3.org/2000/svg' font-family=\"{FONT_FAMILY}\">\
+                 <text y='20' font-size='20' font-weight='{weight}'>{text}</text></svg>"
+            );
+            let drawn = f64::from(parse(&svg).unwrap().root().bounding_box().width());
+            assert!((drawn - font.width(text)).abs() < 0.5, "{drawn} px at weight {weight}");
+        }
+    }
 
     #[test]
     fn css_variables_resolve_to_their_fallbacks() {

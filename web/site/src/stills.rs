@@ -1,6 +1,7 @@
 //! Fallback images of every built-in scenario, for embedded figures whose wasm module cannot run.
 //! They show the cluster view and the topic-specific picture.
 
+use crate::svg_file::with_font;
 use anyhow::{Context as _, Result};
 use std::fs;
 use std::path::Path;
@@ -32,7 +33,7 @@ pub fn build(folder: &Path) -> Result<()> {
         {
             let file = folder.join(format!("{key}.{suffix}"));
             let svg = draw(&mut player, at, &FigureOptions { kind, ..FigureOptions::default() });
-            fs::write(&file, svg)
+            fs::write(&file, with_font(&svg))
                 .with_context(|| format!("{} cannot be written", file.display()))?;
         }
     }

@@ -5,6 +5,7 @@ use base64::engine::general_purpose::STANDARD;
 use js_sys::{Array, Uint8Array};
 use switchyard_browser::download;
 use wasm_bindgen::closure::Closure;
+use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{
@@ -15,10 +16,13 @@ use yew::Callback;
 /// Maximum width or height of a bitmap in pixels, which is about the limit that browsers support.
 const SIDE_MAX: u32 = 16_000;
 
-/// Returns `svg` as a `data:` URL. The page's Content Security Policy only allows images from its
-/// own origin and from such URLs.
-pub fn data_url(svg: &str) -> String {
-    format!("data:image/svg+xml,{}", String::from(js_sys::encode_uri_component(svg)))
+// Defined in `static/scripts/image.js`.
+#[wasm_bindgen]
+extern "C" {
+    /// Returns `svg` with the page's font as a `data:` URL. The page's Content Security Policy only
+    /// allows images from its own origin and from such URLs.
+    #[wasm_bindgen(js_name = switchyardImageUrl)]
+    pub fn data_url(svg: &str) -> String;
 }
 
 /// Downloads `text` as a file called `name`.

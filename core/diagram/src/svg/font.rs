@@ -1,9 +1,15 @@
-//! Text widths, estimated without a font.
+//! Text widths in Inter, the font that the site ships (`static/font`).
 //!
-//! The widths are those of a wide sans-serif typeface, so text that is estimated to fit also fits
-//! in the common ones.
+//! Digits are measured as tabular figures, which are the widest. Inter is a wide typeface, so text
+//! that fits in it also fits in the common fallbacks.
+
+mod widths;
 
 use switchyard_text::is_full_width;
+use widths::WIDTHS;
+
+/// The estimated advance of a narrow character that the font lacks, in ems.
+const FALLBACK_ADVANCE: f64 = 0.78;
 
 /// Size and weight of a text.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -96,16 +102,14 @@ impl Font {
     }
 
     fn advance(self, ch: char) -> f64 {
-        let ems = match ch {
-            _ if is_full_width(ch) => return self.size,
-            'i' | 'j' | 'l' | 'I' | '\'' | '.' | ',' | ':' | ';' | '|' | '!' | ' ' => 0.3,
-            'f' | 'r' | 't' | '(' | ')' | '[' | ']' | '-' | '/' | '"' => 0.39,
-            'm' | 'M' | 'W' | '@' | '%' | '…' | '→' | '“' | '”' => 0.95,
-            'w' | '=' | '+' | '<' | '>' | '#' | '&' | '−' => 0.8,
-            'a'..='z' | '_' | '?' => 0.59,
-            '0'..='9' => 0.63,
-            _ => 0.72,
+        let ems = match WIDTHS.binary_search_by_key(&u32::from(ch), |(code, ..)| u32::from(*code)) {
+            Ok(index) => {
+                let (_, plain, bold) = WIDTHS[index];
+                f64::from(if self.bold { bold } else { plain }) / 1000.0
+            }
+            Err(_) if is_full_width(ch) => 1.0,
+            Err(_) => FALLBACK_ADVANCE,
         };
-        ems * self.size * if self.bold { 1.08 } else { 1.0 }
+        ems * self.size
     }
 }

@@ -87,8 +87,8 @@ fn every_released_anchor_of_a_lesson_leads_to_a_section() {
 }
 
 /// Link targets that are not built with the books: the landing page, playground, laboratory, figure
-/// element and gallery.
-const NON_BOOK_PATHS: [&str; 10] = [
+/// element, font and gallery.
+const NON_BOOK_PATHS: [&str; 11] = [
     "",
     "zh/",
     "play/",
@@ -97,6 +97,7 @@ const NON_BOOK_PATHS: [&str; 10] = [
     "lab/index.html",
     "embed/",
     "figure.js",
+    "font.css",
     "scenarios/en/index.html",
     "scenarios/zh/index.html",
 ];
