@@ -152,6 +152,27 @@ pub fn draw_card_background(svg: &mut SvgBuilder, area: Area) -> Area {
     area.inset(GAP, GAP)
 }
 
+/// Draws `text` wrapped into as many lines as fit in `area`.
+pub fn draw_wrapped(svg: &mut SvgBuilder, area: Area, style: TextStyle, text: &str) {
+    let max_lines = (area.height / 15.0) as usize;
+    if max_lines == 1 {
+        return draw_label(svg, (area.x, area.y + 12.0), style, area.width, text);
+    }
+    for (index, line) in
+        Font::plain(style.size).wrap(text, area.width, max_lines).iter().take(max_lines).enumerate()
+    {
+        svg.text(area.x, area.y + 12.0 + 15.0 * index as f64, style, line);
+    }
+}
+
+/// Draws a progress bar filled to the fraction `share`, and returns the filled area.
+pub fn draw_progress_bar(svg: &mut SvgBuilder, area: Area, colour: Colour, share: f64) -> Area {
+    let filled = Area { width: area.width * share.clamp(0.0, 1.0), ..area };
+    svg.rect(area, 3.0, Style::fill(colour).fill_opacity(0.16));
+    svg.rect(filled, 3.0, Style::fill(colour));
+    filled
+}
+
 /// Draws a straight arrow.
 pub fn draw_straight_arrow(svg: &mut SvgBuilder, from: (f64, f64), to: (f64, f64), colour: Colour) {
     svg.line([from.0, from.1, to.0, to.1], Style::line(colour, 1.5));

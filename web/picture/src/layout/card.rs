@@ -132,6 +132,35 @@ fn resilience_role(view: &ResilienceView, node: NodeId) -> Option<Text> {
     }
 }
 
+/// Returns a key and a label for the condition of `worker`: its health or, failing that, the reason
+/// why it gets no work.
+pub fn worker_condition(worker: &WorkerView, view: &View) -> (&'static str, Text) {
+    let resilience = view.metrics.resilience.as_ref();
+    match worker.health {
+        Health::Crashed => ("crashed", Text::Crashed),
+        Health::Removed => ("removed", Text::Removed),
+        Health::Paused => ("paused", Text::Paused),
+        _ if resilience.is_some_and(|it| it.ejected.contains(&worker.id)) => {
+            ("barred", Text::Ejected)
+        }
+        _ if resilience.is_some_and(|it| it.spares.contains(&worker.id)) => ("barred", Text::Spare),
+        Health::Slow => ("slow", Text::Slow),
+        Health::Up if worker.suspected => ("suspected", Text::Suspected),
+        Health::Up if worker.cordoned => ("cordoned", Text::Draining),
+        Health::Up => ("up", Text::Up),
+    }
+}
+
+/// Describes the condition and the load of `worker` in one line.
+pub fn describe_worker(worker: &WorkerView, view: &View, lang: Lang) -> String {
+    // Steps of five keep a screen reader from repeating the line all the time.
+    let busy_percent = (worker.utilisation * 20.0 + 0.5) as usize * 5;
+    let [running, waiting, busy] =
+        [worker.running.len(), worker.queue.length, busy_percent].map(|count| count.to_string());
+    let condition = lang.translate(worker_condition(worker, view).1);
+    lang.translate_with(Text::WorkerLabel, &[&worker.name, condition, &running, &waiting, &busy])
+}
+
 impl WorkerModel {
     /// Creates the model of `worker`, truncating its lists to fit `space`.
     pub fn new(

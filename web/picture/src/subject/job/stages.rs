@@ -2,9 +2,10 @@
 //! stage.
 
 use super::model::JobModel;
-use super::tile::{TileState, draw_progress_bar, draw_title, stage_colour};
+use super::tile::{TileState, draw_title, stage_colour};
 use crate::drawing::{
-    draw_centred_label, draw_label, heading_style, name_style, small_style, text_width,
+    draw_centred_label, draw_label, draw_progress_bar, heading_style, name_style, small_style,
+    text_width,
 };
 use crate::subject::canvas::{ClickAction, clickable_group, keyed_group};
 use crate::subject::gantt_helpers::truncate_name;

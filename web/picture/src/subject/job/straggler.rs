@@ -1,9 +1,8 @@
 //! Draws the progress of a slow task beside that of its speculative copy.
 
 use super::model::{JobModel, RunningTask, Straggler};
-use super::tile::draw_progress_bar;
 use crate::chart::bars::caption_bar;
-use crate::drawing::{draw_label, heading_style};
+use crate::drawing::{draw_label, draw_progress_bar, heading_style};
 use crate::numbers::format_percent;
 use crate::subject::canvas::keyed_group;
 use crate::text::Text;

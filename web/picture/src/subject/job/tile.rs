@@ -84,11 +84,3 @@ pub fn draw_title(
     }
     area.split_top(20.0, 0.0).1
 }
-
-/// Draws a progress bar filled to the fraction `share`, and returns the filled area.
-pub fn draw_progress_bar(svg: &mut SvgBuilder, area: Area, colour: Colour, share: f64) -> Area {
-    let filled = Area { width: area.width * share.clamp(0.0, 1.0), ..area };
-    svg.rect(area, 3.0, Style::fill(colour).fill_opacity(0.16));
-    svg.rect(filled, 3.0, Style::fill(colour));
-    filled
-}

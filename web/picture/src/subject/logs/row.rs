@@ -5,7 +5,9 @@ use super::captions;
 use super::cell::{self, StorageKind};
 use super::grid::Table;
 use super::model::Row;
-use crate::drawing::{draw_centred_label, draw_label, name_style, small_style, text_width};
+use crate::drawing::{
+    draw_centred_label, draw_crown, draw_label, name_style, small_style, text_width,
+};
 use crate::subject::ClickAction;
 use crate::subject::canvas::{clickable_group, keyed_group};
 use crate::text::Text;
@@ -95,9 +97,8 @@ fn draw_node_label(svg: &mut SvgBuilder, table: &Table, row: &Row, label_area: A
     if is_leader {
         // A stale leader does not know that a later one has been elected.
         let crown = if node.stale { Style::line(colour, 1.2) } else { style };
-        let draw =
-            |svg: &mut SvgBuilder| svg.path("M-7 0L-8 -9L-3.5 -5L0 -11L3.5 -5L8 -9L7 0Z", crown);
-        svg.transformed(x, y - radius - 1.0, (radius / 20.0).max(0.6), draw);
+        let width = (0.8 * radius).max(10.0);
+        draw_crown(svg, (x, y - radius - 1.0 - 0.3 * width), width, crown);
     }
     let term = vocabulary.term_label(node.replica.current_term);
     let term_style = TextStyle::new(if is_large { 17.0 } else { 12.0 }, Colour::TextOnTerm).bold();

@@ -4,8 +4,8 @@
 use super::gauge::{Gauge, Reading};
 use super::model::{RETRY_GAUGE, Tier};
 use crate::drawing::{
-    draw_centred_label, draw_label, draw_straight_arrow, fit_label, pending_style, small_style,
-    text_width,
+    draw_centred_label, draw_label, draw_straight_arrow, draw_wrapped, fit_label, pending_style,
+    small_style, text_width,
 };
 use crate::numbers::format_duration;
 use crate::subject::Canvas;
@@ -45,19 +45,6 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, tier: &Tier, index: usize, ar
         _ => keyed_group(svg, &format!("gauge-{}-{index}", tier.depth), (0.0, 0.0), |svg| {
             draw_readings(svg, canvas, gauge, body)
         }),
-    }
-}
-
-/// Draws `text` wrapped into as many lines as fit in `area`.
-fn draw_wrapped(svg: &mut SvgBuilder, area: Area, style: TextStyle, text: &str) {
-    let max_lines = (area.height / 15.0) as usize;
-    if max_lines == 1 {
-        return draw_label(svg, (area.x, area.y + 12.0), style, area.width, text);
-    }
-    for (index, line) in
-        Font::plain(style.size).wrap(text, area.width, max_lines).iter().take(max_lines).enumerate()
-    {
-        svg.text(area.x, area.y + 12.0 + 15.0 * index as f64, style, line);
     }
 }
 
