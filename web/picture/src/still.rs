@@ -2,14 +2,12 @@
 //! self-contained SVG.
 //!
 //! Rendering does no I/O, and its output is byte-identical natively and in the browser. A figure
-//! uses the same layouts, models and texts as the live page; only the renderer differs. Each figure
-//! contains its title and a text transcript, has no script, and loads nothing.
+//! uses the same pictures, layouts and texts as the live page. Each figure contains its title and a
+//! text transcript, has no script, and loads nothing.
 
 mod text_fit;
 mod legend;
-mod ring;
-mod card;
-mod stage;
+mod picture;
 mod protocols;
 mod space_time;
 mod gantt;
@@ -21,19 +19,19 @@ mod export;
 
 pub use export::{DataExport, ExportRequest};
 pub use switchyard_diagram::svg::ColourScheme;
-pub use text_fit::plain_text_width;
 
 use crate::frame::Frame;
 use crate::layout::protocols::{headline, protocol_names};
-use crate::layout::ring::centre_label;
 use crate::numbers::format_time;
 use crate::player::Player;
-use crate::subject::{Canvas, Picture};
+use crate::subject::Picture;
 use crate::text::{Lang, Text, scenario_title};
 use crate::wording;
+use crate::wording::caption::StageCaption;
 use switchyard::builtin;
 use switchyard::clock::Time;
-use switchyard_diagram::svg::{Colour, Element, Style, SvgBuilder, TextStyle};
+use switchyard::subject::PictureKind;
+use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle};
 use text_fit::{truncate, wrap};
 
 /// The kind of figure.
@@ -94,15 +92,24 @@ impl FigureKind {
             Self::TopicPicture => Text::Picture,
         }
     }
+
+    /// Returns the picture that fills a figure of this kind, if there is one. The stage of a run that
+    /// compares consensus protocols is a table instead.
+    fn picture(self, frame: &Frame) -> Option<Picture> {
+        match self {
+            Self::Stage if frame.protocol_frames.is_empty() => {
+                Some(Picture::of_kind(PictureKind::Cluster))
+            }
+            Self::TopicPicture => Some(Picture::of_kind(frame.picture_kind)),
+            _ => None,
+        }
+    }
 }
 
 /// The widths that a figure can have, in CSS pixels.
 pub const WIDTH_RANGE: std::ops::RangeInclusive<u32> = 480..=3_000;
-/// The minimum width of a topic picture, which adapts to phones and can be narrower than other
-/// figures.
+/// The minimum width of a [`Picture`], which adapts to phones and can be narrower than other figures.
 const PICTURE_WIDTH_MIN: u32 = 360;
-/// The height of a picture's main part: the smallest at which it gets the desktop layout.
-const MAIN_HEIGHT: f64 = 340.0;
 /// The maximum number of frames in a storyboard.
 pub const STORYBOARD_FRAMES_MAX: usize = 24;
 
@@ -117,8 +124,8 @@ pub struct FigureOptions {
     pub lang: Lang,
     /// The colour scheme, which should suit the background.
     pub colour_scheme: ColourScheme,
-    /// The width in CSS pixels. It is clamped to [`WIDTH_RANGE`], except that a topic picture may
-    /// be narrower.
+    /// The width in CSS pixels. It is clamped to [`WIDTH_RANGE`], except that a [`Picture`] may be
+    /// narrower.
     pub width: u32,
     /// The number of frames in a storyboard, at most [`STORYBOARD_FRAMES_MAX`].
     pub frames: usize,
@@ -149,11 +156,10 @@ impl Default for FigureOptions {
 pub fn draw(player: &mut Player, at: Time, request: &FigureOptions) -> String {
     player.seek(at);
     let frame = player.frame_after_catch_up();
-    let picture =
-        (request.kind == FigureKind::TopicPicture).then(|| Picture::of_kind(frame.picture_kind));
-    if request.kind == FigureKind::TopicPicture && picture.is_none() {
+    if request.kind == FigureKind::TopicPicture && frame.picture_kind == PictureKind::Cluster {
         return draw(player, at, &FigureOptions { kind: FigureKind::Stage, ..request.clone() });
     }
+    let picture = request.kind.picture(&frame);
     let min_width = if picture.is_some() { PICTURE_WIDTH_MIN } else { *WIDTH_RANGE.start() };
     let width = f64::from(request.width.clamp(min_width, *WIDTH_RANGE.end()));
     let lang = request.lang;
@@ -171,27 +177,23 @@ pub fn draw(player: &mut Player, at: Time, request: &FigureOptions) -> String {
         lang.translate(request.kind.label()),
         format_time(frame.view.now)
     );
-    let sentence = picture.map_or_else(
-        || summary_sentence(&frame, lang),
-        |picture| (picture.caption)(&frame, lang).text,
-    );
+    let sentence = summary_sentence(&frame, request);
     let alt_text = transcript::transcript(player, &frame, request, &events, sentence.clone());
     player.seek(at);
-    // A scenario that compares consensus protocols has one of the `protocol_frames` for each.
     let mut bottom = match request.kind {
-        FigureKind::Stage if !frame.protocol_frames.is_empty() => {
-            protocols::draw(&mut svg, &frame, lang, width)
-        }
-        FigureKind::Stage => stage::draw_stage(&mut svg, &frame, lang, width, true),
-        FigureKind::TopicPicture => {
-            picture.map_or(0.0, |picture| draw_picture(&mut svg, picture, &frame, request, width))
-        }
+        FigureKind::Stage | FigureKind::TopicPicture => match picture {
+            Some(picture) => picture::draw(&mut svg, picture, &frame, request, width),
+            None => protocols::draw(&mut svg, &frame, lang, width),
+        },
         FigureKind::Lanes => space_time::draw(&mut svg, &frame, lang, width),
         FigureKind::Gantt => gantt::draw(&mut svg, &frame, lang, width),
         FigureKind::Log => log::draw(&mut svg, &frame, lang, width),
         FigureKind::Charts => charts::draw(&mut svg, &frame, lang, width),
         FigureKind::Storyboard => storyboard::draw(&mut svg, player, lang, width, &events),
     };
+    for element in svg.take_elements() {
+        svg.group_from(svg.element_count(), picture::strip_interactivity(element));
+    }
     for line in broken_rules(&frame, lang).iter().flat_map(|text| wrap(text, 13.0, width - 48.0, 3))
     {
         bottom += 20.0;
@@ -212,35 +214,6 @@ pub fn draw(player: &mut Player, at: Time, request: &FigureOptions) -> String {
         Colour::Panel
     };
     svg.finish([width, (content_bottom + 16.0).ceil()], background, lang.tag(), &title, &alt_text)
-}
-
-/// Draws `picture` within margins and returns the y of its bottom edge.
-fn draw_picture(
-    svg: &mut SvgBuilder,
-    picture: Picture,
-    frame: &Frame,
-    request: &FigureOptions,
-    width: f64,
-) -> f64 {
-    const MARGIN: f64 = 20.0;
-    let canvas_height = if request.main_only { MAIN_HEIGHT } else { (width * 0.42).max(460.0) };
-    let canvas = Canvas::new(frame, request.lang, [width - 2.0 * MARGIN, canvas_height]);
-    let mut height = if request.main_only { 0.0 } else { canvas_height };
-    svg.transformed(MARGIN, MARGIN, 1.0, |svg| {
-        height = height.max((picture.main_only_if(request.main_only).draw)(svg, &canvas))
-    });
-    for element in svg.take_elements() {
-        svg.group_from(svg.element_count(), strip_interactivity(element));
-    }
-    MARGIN + height
-}
-
-/// Removes the attributes that make elements interactive on the page. Such labels are not allowed
-/// in an image.
-fn strip_interactivity(mut element: Element) -> Element {
-    element.attributes.retain(|(name, _)| !["data-touch", "aria-label"].contains(name));
-    element.children = element.children.into_iter().map(strip_interactivity).collect();
-    element
 }
 
 /// Returns the title of the run's scenario, translated into `lang` if the scenario is built in.
@@ -275,22 +248,18 @@ fn broken_rules(frame: &Frame, lang: Lang) -> Vec<String> {
 }
 
 /// Returns a sentence about the latest notable event, or else about the current state.
-fn summary_sentence(frame: &Frame, lang: Lang) -> String {
+fn summary_sentence(frame: &Frame, request: &FigureOptions) -> String {
+    let lang = request.lang;
     if !frame.protocol_frames.is_empty() {
         let names = || lang.join_with_and(&protocol_names(&frame.protocol_frames, lang));
         return headline(&frame.protocol_frames, lang).unwrap_or_else(names);
     }
-    let narration = wording::narrate(frame, lang);
-    // Without a workload there are no task classes and task counts mean nothing, so use the label
-    // from the centre of the ring of control nodes.
-    match centre_label(frame, lang) {
-        Some([term, status, committed])
-            if !narration.reports_event && frame.view.classes.is_empty() =>
-        {
-            format!("{term} · {status} · {committed}{}", lang.translate(Text::FullStop))
-        }
-        _ => narration.text,
+    if request.kind == FigureKind::TopicPicture {
+        return (Picture::of_kind(frame.picture_kind).caption)(frame, lang).text;
     }
+    let StageCaption { text, detail } = wording::caption::caption(frame, lang);
+    let space = if lang == Lang::Zh || detail.is_empty() { "" } else { " " };
+    format!("{text}{space}{detail}")
 }
 
 /// Draws the title, summary sentence and link below a figure. Returns the y of the last line.

@@ -66,5 +66,5 @@ pub fn draw(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 
     let mut full_legend = legend::class_legend(frame, lang);
     let y = area.bottom() + 30.0;
     full_legend.extend(legend);
-    y + legend::draw_legend(svg, &full_legend, [MARGIN, y], width - 2.0 * MARGIN, Colour::Panel)
+    y + legend::draw_legend(svg, &full_legend, [MARGIN, y], width - 2.0 * MARGIN)
 }

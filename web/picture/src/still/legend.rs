@@ -1,16 +1,13 @@
-//! The symbols for tasks and messages, and their legend.
+//! The legend of a Gantt chart or a space-time diagram, and its symbols.
 
 use super::text_fit::plain_text_width;
 use crate::frame::Frame;
-use crate::layout::card::container_css_class;
-use crate::layout::message::{ColourSource, MINUS_SIGN_PATH, PLUS_SIGN_PATH, shape_css_classes};
 use crate::text::{Lang, Text};
-use switchyard::trace::MessageKind;
-use switchyard::view::{ClassView, ContainerStatus};
+use switchyard::view::ClassView;
 use switchyard_diagram::svg::{self, Colour, Style, SvgBuilder, TextStyle};
 
 /// Draws the symbol of a task class with the given `size`, centred on a point.
-pub fn draw_class_symbol(
+fn draw_class_symbol(
     svg: &mut SvgBuilder,
     class: u16,
     [x, y]: [f64; 2],
@@ -43,63 +40,16 @@ pub fn draw_class_symbol(
     }
 }
 
-/// Draws a message. The shape shows its `kind`, and the colour shows its term or task class.
-pub fn draw_message_symbol(
-    svg: &mut SvgBuilder,
-    kind: MessageKind,
-    hue: ColourSource,
-    lost: bool,
-    granted: Option<bool>,
-    [x, y]: [f64; 2],
-    background: Colour,
-) {
-    let colour = match hue {
-        ColourSource::Term(term) => Colour::for_term(term),
-        ColourSource::Class(class) => Colour::for_class(class),
-        ColourSource::None => Colour::MutedText,
-    };
-    let shape = shape_css_classes(kind);
-    let extra_radius = if shape.contains("vote") { 0.5 } else { 0.0 };
-    let (radius, style) = match shape.split(' ').next() {
-        Some("request") => (5.0 + extra_radius, Style::fill(colour).with_outline(background, 1.5)),
-        Some("heartbeat") => {
-            let colour =
-                if matches!(hue, ColourSource::Term(_)) { colour } else { Colour::StrongLine };
-            (2.5, Style::fill(background).with_outline(colour, 1.2))
-        }
-        _ if shape.contains("small") => (3.5, Style::fill(background).with_outline(colour, 2.0)),
-        _ => (4.5 + extra_radius, Style::fill(background).with_outline(colour, 2.0)),
-    };
-    svg.circle(x, y, radius, if lost { style.opacity(0.45).dash("2 2") } else { style });
-    if let Some(granted) = granted {
-        svg.transformed(x, y, 1.0, |svg| {
-            svg.path(
-                if granted { PLUS_SIGN_PATH } else { MINUS_SIGN_PATH },
-                Style::line(Colour::Text, 1.5),
-            )
-        });
-    }
-}
-
 /// The symbol of a legend entry. A `u16` is a task class, and a `u64` is a term; each selects the
 /// colour.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Symbol {
     Class(u16),
-    /// A task that has waited long.
-    LongWait(u16),
-    /// A message, and for a reply whether it grants the request.
-    Message(MessageKind, Option<bool>),
     Term(u64),
-    /// A leader.
-    Crown(u64),
+    Leader(u64),
     Candidate(u64),
-    /// An election timer or a lease.
-    Timer(u64),
     /// A hatched box, as for a crashed node.
     Hatched,
-    /// A cut network link.
-    Cut,
     /// A lost message.
     Lost,
     /// A log entry that is not committed.
@@ -110,7 +60,6 @@ pub enum Symbol {
     /// A line with its colour and dash pattern.
     Stroke(Colour, &'static str),
     BlockedOnIo(u16),
-    Container(ContainerStatus),
 }
 
 /// A list of symbols with their labels.
@@ -143,7 +92,6 @@ pub fn draw_legend(
     legend: &Legend,
     [left, top]: [f64; 2],
     width: f64,
-    background: Colour,
 ) -> f64 {
     let mut x = 0.0;
     let mut y = 0.0;
@@ -153,7 +101,7 @@ pub fn draw_legend(
             x = 0.0;
             y += ROW_HEIGHT;
         }
-        draw_symbol(svg, symbol, [left + x + 7.0, top + y + ROW_HEIGHT / 2.0], background);
+        draw_symbol(svg, symbol, [left + x + 7.0, top + y + ROW_HEIGHT / 2.0]);
         svg.text(
             left + x + 20.0,
             top + y + ROW_HEIGHT / 2.0 + 4.2,
@@ -165,20 +113,13 @@ pub fn draw_legend(
     if legend.is_empty() { 0.0 } else { y + ROW_HEIGHT }
 }
 
-fn draw_symbol(svg: &mut SvgBuilder, symbol: &Symbol, [x, y]: [f64; 2], background: Colour) {
+fn draw_symbol(svg: &mut SvgBuilder, symbol: &Symbol, [x, y]: [f64; 2]) {
     let cell = [x - 7.0, y - 6.0, 14.0, 12.0];
     match *symbol {
         Symbol::Class(class) => draw_class_symbol(svg, class, [x, y], 10.0, Style::fill),
         Symbol::BlockedOnIo(class) => draw_class_symbol(svg, class, [x, y], 10.0, |colour| {
             Style::fill(colour).fill_opacity(0.25).with_outline(colour, 1.0)
         }),
-        Symbol::LongWait(class) => {
-            draw_class_symbol(svg, class, [x, y], 9.0, Style::fill);
-            svg.rect([x - 7.0, y - 7.0, 14.0, 14.0], 4.0, Style::line(Colour::Bad, 2.0));
-        }
-        Symbol::Message(kind, granted) => {
-            draw_message_symbol(svg, kind, ColourSource::None, false, granted, [x, y], background)
-        }
         Symbol::Term(term) => svg.rect(cell, 3.0, Style::fill(Colour::for_term(term))),
         Symbol::Uncommitted(term) => {
             let colour = Colour::for_term(term);
@@ -192,55 +133,22 @@ fn draw_symbol(svg: &mut SvgBuilder, symbol: &Symbol, [x, y]: [f64; 2], backgrou
             svg.rect(cell, 3.0, Style::fill(Colour::for_term(term)));
             svg.line([x - 4.0, y + 3.0, x + 4.0, y + 3.0], Style::line(Colour::TextOnTerm, 2.0));
         }
-        Symbol::Crown(term) => {
-            let data = "M-6 5l-1-9 4 3.5 3-6 3 6 4-3.5-1 9z";
-            svg.transformed(x, y, 1.0, |svg| svg.path(data, Style::fill(Colour::for_term(term))));
+        Symbol::Leader(term) => {
+            svg.rect(cell, 3.0, Style::fill(Colour::for_term(term)).fill_opacity(0.3))
         }
-        Symbol::Candidate(term) => {
-            svg.circle(x, y, 7.0, Style::fill(Colour::for_term(term)));
-            svg.circle(x - 2.6, y, 2.0, Style::fill(Colour::TextOnTerm));
-            svg.circle(x + 2.6, y, 1.7, Style::line(Colour::TextOnTerm, 0.9).dash("1.5 1"));
-        }
-        Symbol::Timer(term) => {
-            let data = "M0 -6A6 6 0 1 1 -6 0";
-            svg.transformed(x, y, 1.0, |svg| {
-                svg.path(data, Style::line(Colour::for_term(term), 2.4))
-            });
-        }
+        Symbol::Candidate(term) => svg.hatch(cell, 6.0, Style::line(Colour::for_term(term), 2.5)),
         Symbol::Hatched => {
             svg.rect(cell, 3.0, Style::line(Colour::StrongLine, 1.0).dash("3 2"));
             svg.hatch([x - 6.0, y - 5.0, 12.0, 10.0], 4.0, Style::line(Colour::StrongLine, 1.0));
-        }
-        Symbol::Cut => {
-            svg.line([x - 7.0, y, x + 7.0, y], Style::line(Colour::Bad, 2.4).dash("4 2"))
         }
         Symbol::Lost => draw_cross(svg, [x, y], 3.6, 2.0),
         Symbol::Glyph(glyph) => {
             svg.text(x, y + 4.2, TextStyle::new(FONT_SIZE, Colour::Text).centred(), glyph)
         }
-        Symbol::Container(status) => draw_container(svg, status, 0, [x - 6.0, y - 6.0]),
         Symbol::Stroke(colour, dash) => {
             svg.line([x - 7.0, y, x + 7.0, y], Style::line(colour, 2.0).dash(dash))
         }
     }
-}
-
-/// Draws a container of `service`, with its top left corner at the given point.
-pub fn draw_container(
-    svg: &mut SvgBuilder,
-    status: ContainerStatus,
-    service: u16,
-    [x, y]: [f64; 2],
-) {
-    let colour = Colour::for_class(service);
-    let style = match container_css_class(status) {
-        "ready" | "completed" => Style::fill(colour),
-        "started" => Style::fill(colour).fill_opacity(0.45).with_outline(colour, 1.0),
-        "failing" => Style::fill(colour).fill_opacity(0.2).with_outline(Colour::Bad, 2.0),
-        "ending" => Style::line(colour, 1.0).opacity(0.6),
-        _ => Style::line(colour, 1.2).dash("2.5 2"),
-    };
-    svg.rect([x, y, 12.0, 12.0], 2.0, style);
 }
 
 /// Draws a cross, the symbol for a loss or a failure.

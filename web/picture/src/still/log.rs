@@ -74,15 +74,7 @@ pub fn draw(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 
         }
     }
     let bottom = TOP + nodes.len() as f64 * ROW_HEIGHT;
-    bottom
-        + 14.0
-        + legend::draw_legend(
-            svg,
-            &legend,
-            [MARGIN, bottom + 14.0],
-            width - 2.0 * MARGIN,
-            Colour::Panel,
-        )
+    bottom + 14.0 + legend::draw_legend(svg, &legend, [MARGIN, bottom + 14.0], width - 2.0 * MARGIN)
 }
 
 fn draw_node_name(

@@ -1,19 +1,21 @@
 //! Draws consensus protocols side by side: a ring of control nodes for each, and a table of their
 //! terminology and costs.
 
+use super::picture::draw_fitted;
 use super::text_fit::{truncate, wrap};
-use super::{ring, stage};
 use crate::frame::Frame;
-use crate::layout::geometry::Rect;
 use crate::layout::protocols::{self, Cell, Row};
-use crate::layout::tracks::StageLayout;
+use crate::subject::{Canvas, Picture};
 use crate::text::{Lang, Text};
-use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle};
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 const MARGIN: f64 = 24.0;
 const LINE_HEIGHT: f64 = 16.0;
-/// The width and height in which a ring and its node names are drawn before scaling.
-const RING_BOX_SIZE: [f64; 2] = [370.0, 290.0];
+/// The smallest width at which a ring is laid out. A narrower column scales it down.
+const RING_WIDTH_MIN: f64 = 180.0;
+const RING_WIDTH_MAX: f64 = 380.0;
+/// The height of a ring as a fraction of its width.
+const RING_ASPECT: f64 = 0.85;
 
 /// Draws a column for each protocol that `run` compares, and returns the total height.
 pub fn draw(svg: &mut SvgBuilder, run: &Frame, lang: Lang, width: f64) -> f64 {
@@ -21,7 +23,9 @@ pub fn draw(svg: &mut SvgBuilder, run: &Frame, lang: Lang, width: f64) -> f64 {
     let label_width = (width * 0.18).min(220.0);
     let column_width = (width - 2.0 * MARGIN - label_width) / frames.len() as f64;
     let left = |index: usize| MARGIN + label_width + index as f64 * column_width;
-    let scale = (column_width / RING_BOX_SIZE[0]).min(1.0);
+    let ring_width = (column_width - 12.0).min(RING_WIDTH_MAX);
+    let ring_height = ring_width * RING_ASPECT;
+    let canvas_width = ring_width.max(RING_WIDTH_MIN);
     for (index, (frame, name)) in
         frames.iter().zip(protocols::protocol_names(frames, lang)).enumerate()
     {
@@ -39,11 +43,11 @@ pub fn draw(svg: &mut SvgBuilder, run: &Frame, lang: Lang, width: f64) -> f64 {
             TextStyle::new(12.0, colour),
             &truncate(&status.text, 12.0, column_width - 8.0),
         );
-        svg.transformed(left(index) - 20.0 * scale, 60.0, scale, |svg| {
-            draw_control_plane(svg, frame, lang)
-        });
+        let canvas = Canvas::exact(frame, lang, [canvas_width, canvas_width * RING_ASPECT]);
+        let area = Area::new(left(index), 60.0, ring_width, ring_height);
+        draw_fitted(svg, Picture::RING_ONLY, &canvas, area);
     }
-    let mut y = 68.0 + RING_BOX_SIZE[1] * scale;
+    let mut y = 68.0 + ring_height;
     for row in rows(frames, lang) {
         svg.line([MARGIN, y, width - MARGIN, y], Style::line(Colour::Line, 1.0));
         let mut height = draw_wrapped_text(
@@ -128,20 +132,4 @@ fn draw_wrapped_text(
         svg.text(x, y + height + LINE_HEIGHT, style, line);
         height + LINE_HEIGHT
     })
-}
-
-fn draw_control_plane(svg: &mut SvgBuilder, frame: &Frame, lang: Lang) {
-    let area = Rect { x: 60.0, y: 30.0, width: 250.0, height: 250.0 };
-    ring::draw_links_and_centre(svg, frame, lang, area, &mut Vec::new());
-    ring::draw_nodes(svg, frame, lang, area, &mut Vec::new());
-    // Messages are drawn as on the stage, the main picture of a run.
-    let layout = StageLayout {
-        rects: ring::node_rects(&frame.view.control, area).into_iter().collect(),
-        ..StageLayout::default()
-    };
-    frame
-        .view
-        .messages
-        .iter()
-        .for_each(|message| stage::draw_message_in_flight(svg, &frame.view, &layout, message));
 }

@@ -87,15 +87,7 @@ pub fn draw(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 
     let bottom = TOP + lane_height * picture.rows.participants.len() as f64;
     svg.line([picture.right, TOP, picture.right, bottom], Style::line(Colour::Accent, 1.5));
     legend.extend(legend::class_legend(frame, lang));
-    bottom
-        + 12.0
-        + legend::draw_legend(
-            svg,
-            &legend,
-            [MARGIN, bottom + 12.0],
-            width - 2.0 * MARGIN,
-            Colour::Panel,
-        )
+    bottom + 12.0 + legend::draw_legend(svg, &legend, [MARGIN, bottom + 12.0], width - 2.0 * MARGIN)
 }
 
 impl SpaceTimeDiagram<'_> {
@@ -164,7 +156,7 @@ impl SpaceTimeDiagram<'_> {
         match interval.state {
             NodeActivity::Role(term, Role::Leader) => {
                 svg.rect(bar(0.78), 3.0, Style::fill(Colour::for_term(term)).fill_opacity(0.3));
-                add_legend_label(legend, Symbol::Crown(term), vocabulary.role_name(Role::Leader));
+                add_legend_label(legend, Symbol::Leader(term), vocabulary.role_name(Role::Leader));
             }
             NodeActivity::Role(term, Role::Candidate | Role::PreCandidate) => {
                 svg.hatch(bar(0.78), 6.0, Style::line(Colour::for_term(term), 2.5));

@@ -4,24 +4,29 @@
 //! the second, and so on until the storyboard is full. They are shown in chronological order. The
 //! choice is deterministic.
 
-use super::stage::draw_stage;
+use super::picture::{HEIGHT_MIN, draw_fitted};
 use super::text_fit::wrap;
 use crate::frame::Frame;
 use crate::numbers::format_time;
 use crate::player::Player;
+use crate::subject::{Canvas, Picture};
 use crate::text::Lang;
 use crate::wording;
 use std::collections::BTreeSet;
 use switchyard::clock::Time;
 use switchyard::consensus::{DecisionKind, Role};
 use switchyard::ids::Seq;
+use switchyard::subject::PictureKind;
 use switchyard::trace::{DropReason, Event, EventKind, Trace};
-use switchyard_diagram::svg::{Colour, ColourScheme, Style, SvgBuilder, TextStyle};
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 const MARGIN: f64 = 20.0;
 const GAP: f64 = 18.0;
-/// The width at which each cluster diagram (the stage) is laid out before it is scaled down.
-const STAGE_WIDTH: f64 = 780.0;
+/// The space between a panel's outline and its picture.
+const PADDING: f64 = 10.0;
+/// The factor by which each picture is reduced.
+const SCALE: f64 = 0.8;
+const PANEL_HEIGHT: f64 = SCALE * HEIGHT_MIN + 2.0 * PADDING;
 /// The height of a panel's caption.
 const CAPTION_HEIGHT: f64 = 56.0;
 /// The maximum number of events of one kind that are considered.
@@ -126,54 +131,39 @@ pub fn draw(
         3
     };
     let panel_width = (width - 2.0 * MARGIN - (columns - 1) as f64 * GAP) / columns as f64;
-    let scale = panel_width / STAGE_WIDTH;
-    let mut panels = Vec::new();
-    for event in events {
+    let row_top = |row: usize| MARGIN + row as f64 * (PANEL_HEIGHT + CAPTION_HEIGHT);
+    for (index, event) in events.iter().enumerate() {
         player.session().borrow_mut().seek_to_event(*event);
-        let frame = player.frame();
-        let caption_lines =
-            wrap(&panel_caption(&frame, lang, *event), 12.0, panel_width - 100.0, 2);
-        let height =
-            draw_stage(&mut SvgBuilder::new(ColourScheme::Light), &frame, lang, STAGE_WIDTH, false)
-                * scale;
-        panels.push((frame, caption_lines, height));
+        let x = MARGIN + (index % columns) as f64 * (panel_width + GAP);
+        let area = Area::new(x, row_top(index / columns), panel_width, PANEL_HEIGHT);
+        draw_panel(svg, &player.frame(), lang, area, index + 1, *event);
     }
-    let mut top = MARGIN;
-    for (row, panels) in panels.chunks(columns).enumerate() {
-        // All panels of a row are as tall as the tallest.
-        let height = panels.iter().map(|(.., height)| *height).fold(0.0, f64::max);
-        for (column, (frame, caption_lines, _)) in panels.iter().enumerate() {
-            let x = MARGIN + column as f64 * (panel_width + GAP);
-            svg.rect(
-                [x, top, panel_width, height],
-                10.0,
-                Style::fill(Colour::StageBackground).with_outline(Colour::Line, 1.0),
-            );
-            svg.transformed(x, top, scale, |svg| {
-                draw_stage(svg, frame, lang, STAGE_WIDTH, false);
-            });
-            let number = (row * columns + column + 1).to_string();
-            let y = top + height + 20.0;
-            svg.circle(x + 9.0, y - 4.0, 9.0, Style::fill(Colour::Text));
-            svg.text(x + 9.0, y, TextStyle::new(11.0, Colour::Panel).bold().centred(), &number);
-            svg.text(
-                x + 26.0,
-                y,
-                TextStyle::new(12.0, Colour::Text).bold(),
-                &format_time(frame.view.now),
-            );
-            for (line, text) in caption_lines.iter().enumerate() {
-                svg.text(
-                    x + 96.0,
-                    y + line as f64 * 16.0,
-                    TextStyle::new(12.0, Colour::MutedText),
-                    text,
-                );
-            }
-        }
-        top += height + CAPTION_HEIGHT;
+    row_top(events.len().div_ceil(columns))
+}
+
+/// Draws the cluster in `area`, and below it the panel's `number`, its time and its `event`.
+fn draw_panel(
+    svg: &mut SvgBuilder,
+    frame: &Frame,
+    lang: Lang,
+    area: Area,
+    number: usize,
+    event: Seq,
+) {
+    svg.rect(area, 10.0, Style::fill(Colour::StageBackground).with_outline(Colour::Line, 1.0));
+    let inner = area.inset(PADDING, PADDING);
+    let canvas = Canvas::new(frame, lang, [inner.width / SCALE, HEIGHT_MIN]);
+    draw_fitted(svg, Picture::of_kind(PictureKind::Cluster), &canvas, inner);
+
+    let x = area.x;
+    let y = area.bottom() + 20.0;
+    svg.circle(x + 9.0, y - 4.0, 9.0, Style::fill(Colour::Text));
+    svg.text(x + 9.0, y, TextStyle::new(11.0, Colour::Panel).bold().centred(), &number.to_string());
+    svg.text(x + 26.0, y, TextStyle::new(12.0, Colour::Text).bold(), &format_time(frame.view.now));
+    let lines = wrap(&panel_caption(frame, lang, event), 12.0, area.width - 100.0, 2);
+    for (line, text) in lines.iter().enumerate() {
+        svg.text(x + 96.0, y + line as f64 * 16.0, TextStyle::new(12.0, Colour::MutedText), text);
     }
-    top
 }
 
 #[cfg(test)]

@@ -3,16 +3,12 @@
 use super::{FigureKind, FigureOptions, charts, protocols, storyboard};
 use crate::chart::gantt::visible_spans;
 use crate::frame::Frame;
-use crate::layout::card::{CardLimits, WorkerModel};
 use crate::numbers::format_time;
 use crate::player::Player;
-use crate::subject::Picture;
 use crate::text::{Lang, Text};
 use crate::wording;
-use crate::wording::vocabulary::Vocabulary;
 use switchyard::ids::Seq;
 use switchyard::trace::EventKind;
-use switchyard::view::Health;
 
 /// The maximum number of items of one kind that are listed.
 const ITEMS_MAX: usize = 24;
@@ -30,18 +26,11 @@ pub fn transcript(
     // The protocol rules that the scenario breaks on purpose.
     sentences.extend(super::broken_rules(frame, lang));
     match request.kind {
-        // The diagram of the whole cluster, or of each compared protocol.
-        FigureKind::Stage if !frame.protocol_frames.is_empty() => {
-            sentences.extend(protocols::describe(&frame.protocol_frames, lang))
-        }
-        FigureKind::Stage => {
-            sentences.extend(describe_control_nodes(frame, lang));
-            sentences.extend(describe_workers(frame, lang));
-            sentences.extend(describe_messages(frame, lang));
-        }
-        // The picture that is specific to the scenario's topic.
-        FigureKind::TopicPicture => {
-            sentences.extend((Picture::of_kind(frame.picture_kind).describe)(frame, lang))
+        FigureKind::Stage | FigureKind::TopicPicture => {
+            sentences.extend(match request.kind.picture(frame) {
+                Some(picture) => (picture.describe)(frame, lang),
+                None => protocols::describe(&frame.protocol_frames, lang),
+            })
         }
         // The space-time diagram.
         FigureKind::Lanes => sentences.extend(describe_latest_events(frame, lang)),
@@ -69,52 +58,6 @@ pub fn transcript(
         }
     };
     sentences.iter().map(sentence).collect::<Vec<_>>().join(if lang == Lang::Zh { "" } else { " " })
-}
-
-/// Describes each control node: its term, and its role or that it has crashed.
-fn describe_control_nodes(frame: &Frame, lang: Lang) -> Vec<String> {
-    let nodes = frame.view.control.iter();
-    nodes
-        .map(|node| {
-            let vocabulary = Vocabulary::from_view(&frame.view, lang);
-            let state = if node.health == Health::Crashed {
-                lang.translate(Text::Crashed)
-            } else {
-                vocabulary.role_label(node)
-            };
-            let rest = vocabulary.fill(
-                Text::ReplicaLabel,
-                &[&vocabulary.term_label(node.replica.current_term), state],
-            );
-            format!("{}{rest}", node.name)
-        })
-        .collect()
-}
-
-fn describe_workers(frame: &Frame, lang: Lang) -> Vec<String> {
-    let workers = frame.view.workers.iter().filter(|worker| worker.health != Health::Removed);
-    workers
-        .take(ITEMS_MAX)
-        .map(|worker| {
-            let model = WorkerModel::new(worker, &frame.view, CardLimits::SMALL, None);
-            let counts =
-                [worker.running.len(), worker.queue.length, usize::from(model.busy_percent)]
-                    .map(|n| n.to_string());
-            let (_css_class, health_label) = model.health_label();
-            let state = lang.translate(health_label);
-            lang.translate_with(
-                Text::WorkerLabel,
-                &[&worker.name, state, &counts[0], &counts[1], &counts[2]],
-            )
-        })
-        .collect()
-}
-
-/// Describes the messages in flight, using the events that sent them.
-fn describe_messages(frame: &Frame, lang: Lang) -> Vec<String> {
-    let session = frame.session();
-    let sent = frame.view.messages.iter().filter_map(|message| session.trace().get(message.id));
-    sent.take(ITEMS_MAX).map(|event| wording::sentence(frame, lang, event)).collect()
 }
 
 /// Describes the latest events, except the sending and delivery of messages, which the diagram

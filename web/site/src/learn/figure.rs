@@ -42,9 +42,7 @@ const TRANSCRIPT_EVENTS: usize = 6;
 
 /// Width of stills for wide screens, unless the figure's `width` attribute overrides it.
 pub const WIDE_WIDTH: u32 = 800;
-/// Width of stills for narrow screens.
-const NARROW_WIDTH: u32 = 480;
-/// Width of stills for phones, used for topic pictures and diagrams, whose layout adapts to it.
+/// Width of stills for phones. A chart that cannot be so narrow is drawn at its minimum width.
 pub const PHONE_WIDTH: u32 = 380;
 /// Minimum wall-clock duration of playback from a figure's `from` time, in microseconds, as far as
 /// the slowest speed allows.
@@ -78,8 +76,7 @@ pub fn render_stills(
         };
         let kind = kind.with_context(|| format!("there is no view {view:?}"))?;
         let main_only = view == "main";
-        let narrow = if kind == FigureKind::TopicPicture { PHONE_WIDTH } else { NARROW_WIDTH };
-        out += &responsive_images([wide_width, narrow].map(|width| {
+        out += &responsive_images([wide_width, PHONE_WIDTH].map(|width| {
             draw(
                 player,
                 at,
