@@ -10,25 +10,23 @@ pub mod host_messages;
 pub mod snippet;
 pub mod offline;
 
-use crate::embed_layout::{EmbedLayout, FOOTER_HEIGHT};
+use crate::embed_layout::{EmbedLayout, FOOTER_HEIGHT, PHONE_WIDTH_MAX};
 use crate::panel::Tab;
 use crate::player::Player;
 use crate::share::{self, ViewRequest};
-use crate::subject::Picture;
 use crate::text::Lang;
 use crate::theme::Theme;
 use switchyard::clock::{Duration, Time};
 use switchyard::exercise::Assignment;
 use switchyard::link::{self, RunLink};
 use switchyard::scenario::RunConfig;
+use switchyard::subject::PictureKind;
 use switchyard::{builtin, hint};
 use switchyard_text::localise;
 
 /// The maximum length of a parameter's value, in bytes.
 pub const VALUE_BYTES_MAX: usize = 200_000;
 
-/// The minimum width at which an exercise and its figure share one screen, in CSS pixels.
-const EXERCISE_SCREEN_MIN_WIDTH: f64 = 640.0;
 /// The height of the screen that an exercise shares with its figure, in CSS pixels.
 const EXERCISE_SCREEN_HEIGHT: u32 = 600;
 
@@ -118,6 +116,11 @@ impl EmbedOptions {
                     ));
                 }
                 None if view == "stage" => embed.stage = true,
+                None if view == "headline" => {
+                    embed.stage = true;
+                    // An exercise has its own task and buttons.
+                    embed.headline = value("exercise")?.is_none();
+                }
                 None if view == "subject" || view == "main" => {
                     embed.stage = true;
                     embed.starts_with_picture = true;
@@ -126,8 +129,8 @@ impl EmbedOptions {
                 None => {
                     let tabs = Tab::ALL.map(Tab::key).join(", ");
                     return Err(localise!(
-                        "views names {:?}: expected subject, main, stage, {tabs}",
-                        "views 中有“{}”：应为 subject、main、stage、{tabs}",
+                        "views names {:?}: expected subject, main, stage, headline, {tabs}",
+                        "views 中有“{}”：应为 subject、main、stage、headline、{tabs}",
                         hint::truncate_for_message(view)
                     ));
                 }
@@ -167,14 +170,12 @@ impl EmbedOptions {
             EmbedLayout { starts_with_picture: true, .. } => "subject",
             _ => "stage",
         };
-        let views: Vec<_> = self
-            .layout
-            .stage
-            .then_some(stage)
-            .into_iter()
-            .chain(self.layout.panel.map(Tab::key))
-            .collect();
-        let views = views.join(",");
+        let views = [
+            self.layout.headline.then_some("headline"),
+            self.layout.stage.then_some(stage),
+            self.layout.panel.map(Tab::key),
+        ];
+        let views = views.into_iter().flatten().collect::<Vec<_>>().join(",");
         let params = [
             ("scenario", Some(self.scenario.clone()).filter(|scenario| !scenario.is_empty())),
             ("exercise", self.exercise.clone()),
@@ -201,17 +202,17 @@ impl EmbedOptions {
         &self,
         width: f64,
         exercise_height: Option<u32>,
-        picture: Option<Picture>,
+        topic: Option<PictureKind>,
     ) -> u32 {
         match self.exercise {
-            None => self.layout.height(width, picture),
-            Some(_) if width < EXERCISE_SCREEN_MIN_WIDTH => {
-                self.layout.height(width, picture) + exercise_height.unwrap_or(420)
+            None => self.layout.height(width, topic),
+            Some(_) if width < PHONE_WIDTH_MAX => {
+                self.layout.height(width, topic) + exercise_height.unwrap_or(420)
             }
             Some(_) => {
                 EXERCISE_SCREEN_HEIGHT
                     + EmbedLayout { stage: false, controls: false, ..self.layout }
-                        .height(width, picture)
+                        .height(width, topic)
                     - FOOTER_HEIGHT
             }
         }
@@ -326,6 +327,15 @@ mod tests {
     }
 
     #[test]
+    fn the_headline_implies_the_stage_and_yields_to_an_exercise() {
+        let options = read(&[("views", "headline")]).unwrap();
+        assert_eq!(options.layout, EmbedLayout { headline: true, ..EmbedLayout::WHOLE_CLUSTER });
+        assert_eq!(options.query(), "views=headline%2Cstage");
+        let exercise = read(&[("views", "headline"), ("exercise", "election")]).unwrap();
+        assert_eq!(exercise.layout, EmbedLayout::WHOLE_CLUSTER);
+    }
+
+    #[test]
     fn static_and_live_figures_have_the_same_kind() {
         for kind in FigureKind::ALL {
             let live_kind = EmbedLayout::from_figure_kind(kind).figure_kind();
@@ -344,7 +354,7 @@ mod tests {
         };
         assert_eq!(
             error_for(&[("views", "stage,stag")]),
-            "views names \"stag\": expected subject, main, stage, resilience, services, graph, log, terms, lanes, queues, gantt, metrics, events"
+            "views names \"stag\": expected subject, main, stage, headline, resilience, services, graph, log, terms, lanes, queues, gantt, metrics, events"
         );
         assert_eq!(error_for(&[("views", "gantt,log")]), "views has more than one panel: log");
         assert_eq!(

@@ -4,13 +4,18 @@
 use crate::panel::Tab;
 use crate::still::FigureKind;
 use crate::subject::{DEFAULT_MAIN_HEIGHT, Picture};
+use switchyard::subject::PictureKind;
 
 /// The height of the line of links below a figure, in CSS pixels.
 pub const FOOTER_HEIGHT: u32 = 44;
+/// The width below which a figure has the layout for phones, in CSS pixels.
+pub const PHONE_WIDTH_MAX: f64 = 640.0;
 
 /// The parts that an embedded figure shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct EmbedLayout {
+    /// Whether the stage has the playground's headline and buttons, which replace the footer.
+    pub headline: bool,
     /// Whether the stage (the main picture) is shown.
     pub stage: bool,
     /// Whether the stage initially shows the scenario's topic-specific picture instead of the whole
@@ -30,6 +35,7 @@ impl EmbedLayout {
     /// The whole cluster with playback controls. This is the layout for a URL without a `views`
     /// parameter.
     pub const WHOLE_CLUSTER: Self = Self {
+        headline: false,
         stage: true,
         starts_with_picture: false,
         main_only: false,
@@ -42,6 +48,7 @@ impl EmbedLayout {
     /// by spaces.
     pub fn embed_attribute(self) -> String {
         let parts = [
+            ("headline", self.headline),
             ("stage", self.stage),
             ("subject", self.stage && self.starts_with_picture),
             ("panel", self.panel.is_some()),
@@ -76,29 +83,41 @@ impl EmbedLayout {
         )
     }
 
-    /// Returns the preferred height for the given `width`, in CSS pixels. `picture` is the
-    /// scenario's picture, if already known.
-    pub fn height(self, width: f64, picture: Option<Picture>) -> u32 {
-        let stage = match width {
+    /// Returns the preferred height for the given `width`, in CSS pixels. `topic` is the scenario's
+    /// topic, if already known. The rows match `static/styles/embed.css`.
+    pub fn height(self, width: f64, topic: Option<PictureKind>) -> u32 {
+        let is_phone = width < PHONE_WIDTH_MAX;
+        let panel = if self.panel.is_some() { 264 } else { 0 };
+        let controls = match (self.controls, is_phone) {
+            (false, _) => 0,
+            (true, true) => 46,
+            (true, false) => 54,
+        };
+        let headline_or_footer = match (self.headline, is_phone) {
+            (false, _) => FOOTER_HEIGHT,
+            // The buttons have a row of their own.
+            (true, true) => 100,
+            (true, false) => 60,
+        };
+        self.stage_height(width, topic) + panel + controls + headline_or_footer
+    }
+
+    /// Returns the preferred height of the picture with its caption.
+    fn stage_height(self, width: f64, topic: Option<PictureKind>) -> u32 {
+        let shows_cluster = !self.starts_with_picture || topic == Some(PictureKind::Cluster);
+        match width {
             _ if !self.stage => 0,
             _ if self.main_only => {
-                picture.map_or(DEFAULT_MAIN_HEIGHT, |picture| picture.main_height)
+                topic.map_or(DEFAULT_MAIN_HEIGHT, |topic| Picture::of_kind(topic).main_height)
             }
+            _ if self.headline => 488,
+            ..PHONE_WIDTH_MAX => 600,
             // The host page has its own knob above the figure, and both must fit on a laptop
             // screen.
-            640.0.. if !self.knob => 400,
-            ..640.0 => 600,
-            ..1024.0 => 540,
-            _ => 440,
-        };
-        let panel = if self.panel.is_some() { 264 } else { 0 };
-        // The controls take one, two or three lines, depending on the width.
-        let controls = match width {
-            _ if !self.controls => 0,
-            ..480.0 => 142,
-            ..640.0 => 108,
-            _ => 76,
-        };
-        stage + panel + controls + FOOTER_HEIGHT
+            _ if !self.knob && shows_cluster => 500,
+            _ if !self.knob => 400,
+            1024.0.. if !shows_cluster => 440,
+            _ => 540,
+        }
     }
 }

@@ -16,12 +16,10 @@ use switchyard::exercise::Assignment;
 use switchyard::ids::Seq;
 use switchyard::link::RunLink;
 use switchyard::scenario::{Input, Step};
-use switchyard::subject::PictureKind;
 use switchyard_picture::embed::EmbedOptions;
 use switchyard_picture::embed::host_messages::{HostCommand, event_lines};
 use switchyard_picture::player::Player;
 use switchyard_picture::share::ViewRequest;
-use switchyard_picture::subject::Picture;
 use switchyard_picture::text::{Lang, Text};
 use switchyard_text::{with_bilingual_error, with_language};
 use wasm_bindgen::{JsCast, JsValue};
@@ -274,8 +272,7 @@ impl App {
             None => options.height(
                 browser::window_width(),
                 browser::height_of(".task"),
-                (self.frame.picture_kind != PictureKind::Cluster)
-                    .then(|| Picture::of_kind(self.frame.picture_kind)),
+                Some(self.frame.picture_kind),
             ),
         };
         if height != self.embedding.height {

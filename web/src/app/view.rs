@@ -135,7 +135,7 @@ fn mode_view(
         },
         Mode::Run => html! {
             <>
-                if embed.is_none() && active_exercise.is_none() { { headline(scene) } }
+                if embed.is_none_or(|embed| embed.headline) && active_exercise.is_none() { { headline(scene) } }
                 // The stage is the animated picture of the run.
                 if embed.is_none_or(|embed| embed.stage) { { stage(scene) } }
                 if let Some(active_exercise) = active_exercise { { exercise::sidebar(scene, active_exercise) } }

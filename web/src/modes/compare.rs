@@ -7,7 +7,7 @@
 use crate::dialogs::branches::{branch_name_by_id, input_label, seek_to_pointer_callback};
 use crate::shell::playback_bar::density_path;
 use crate::shell::timeline_marks::{group_marks, mark_class_and_symbol};
-use crate::stage::cluster_diagram;
+use crate::stage::picture::picture;
 use crate::state::{Command, Scene, SelectedItem, data_about_token};
 use crate::widgets::icons::icon;
 use crate::widgets::plot;
@@ -65,9 +65,7 @@ fn task_style(diff: &ViewDiff) -> String {
         .iter()
         .take(HIGHLIGHTED_TASKS_MAX)
         .filter_map(|task| data_about_token(SelectedItem::Task(*task)));
-    let selectors = marks.flat_map(|subject_key| {
-        [".run", ".chip"].map(|mark| format!(".compare {mark}[data-about~=\"{subject_key}\"]"))
-    });
+    let selectors = marks.map(|token| format!(".compare .picture [data-about~=\"{token}\"]"));
     match selectors.collect::<Vec<_>>() {
         selectors if selectors.is_empty() => String::new(),
         selectors => selectors.join(",") + "{outline:1.5px dotted var(--ink);outline-offset:1px}",
@@ -155,7 +153,7 @@ fn branch_view(scene: &Scene, compared: &ComparedBranch, name: &str) -> Html {
                 }
             </h3>
             { branch_timeline(scene, compared) }
-            { cluster_diagram(scene) }
+            { picture(scene) }
             <p class="narration" data-testid="narration">{ wording::narrate(&scene.frame, scene.ui.lang).text }</p>
         </section>
     }

@@ -11,7 +11,6 @@ use crate::panels::gantt::Gantt;
 use crate::shell::timeline_marks::{group_marks, mark_class_and_symbol};
 use crate::shell::topbar::title;
 use crate::stage::caption::Caption;
-use crate::stage::cluster_diagram;
 use crate::stage::picture::picture;
 use crate::state::action::ActionContext;
 use crate::state::present::{PresentRequest, Presentation};
@@ -30,7 +29,6 @@ use switchyard_picture::cue::CueTopic;
 use switchyard_picture::frame::Frame;
 use switchyard_picture::layout::protocols;
 use switchyard_picture::layout::ring::term_css_class;
-use switchyard_picture::layout::stage::FEW_WORKERS;
 use switchyard_picture::numbers::format_decimal;
 use switchyard_picture::text::{Lang, Text};
 use switchyard_picture::wording;
@@ -43,6 +41,8 @@ use yew::{Callback, Html, html};
 /// Width at which the Gantt chart is laid out, in CSS pixels. The chart is then scaled to the
 /// screen's width.
 const CHART_WIDTH: f64 = 640.0;
+/// Maximum number of workers for which the Gantt chart is shown.
+const CHART_WORKERS_MAX: usize = 3;
 
 /// The style sheet for this mode's sizes, which is loaded when the mode begins.
 const STYLESHEET: &str = include_str!("present/style.css");
@@ -65,8 +65,8 @@ pub fn present(scene: &Scene, present: Presentation) -> Html {
             <main class="parts">
                 <div class="said" aria-live="polite">{ caption_html }</div>
                 <section class="stage" id="stage" data-testid="stage" aria-label={scene.translate(Text::Stage)} tabindex="-1">
-                    if has_picture { { picture(scene) } } else if scene.frame.protocol_frames.is_empty() { { cluster_diagram(scene) } } else { { replica_rings(scene) } }
-                    if !has_picture && view.control.is_empty() && has_task_classes && view.workers.len() < FEW_WORKERS {
+                    if scene.frame.protocol_frames.is_empty() { { picture(scene) } } else { { replica_rings(scene) } }
+                    if !has_picture && view.control.is_empty() && has_task_classes && view.workers.len() <= CHART_WORKERS_MAX {
                         // In a small run without a control plane, the schedule is the main point of
                         // interest.
                         <div class="chart-wide" ~style={format!("zoom:{}", format_decimal(browser::window_width() / CHART_WIDTH, 3))}><Gantt ..scene.clone() /></div>

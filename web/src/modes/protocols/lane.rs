@@ -1,7 +1,7 @@
 //! One protocol's lane (column) in the comparison of consensus protocols: its ring of replicas, its
 //! failover phases, and the tail of its log.
 
-use crate::stage::ring::control_ring;
+use crate::stage::picture::picture;
 use crate::state::{Command, Scene};
 use switchyard::view::{ControlView, EntryView};
 use switchyard_picture::frame::Frame;
@@ -29,11 +29,7 @@ pub(super) fn card(scene: &Scene, index: usize, lane: &Frame, name: String) -> H
                 }</h2>
                 <p data-testid="status">{ status.text }</p>
             </header>
-            <div class="protocol-yard" id={lane.side.element_id("yard")}>
-                <i data-site="gateway" hidden=true></i>
-                { control_ring(&Scene { frame: lane.clone(), ..scene.clone() }) }
-                <svg class="layer above" aria-hidden="true"><g class="marks" id={lane.side.element_id("marks")}></g></svg>
-            </div>
+            { picture(&Scene { frame: lane.clone(), ..scene.clone() }) }
             { failover(scene, lane) }
             if let Some(question) = injected_bug_description(&lane.view, lang) {
                 <p class="breach" data-testid="mistake"><b>{ scene.translate(Text::RuleBroken) }</b>{ " " }{ question }</p>
