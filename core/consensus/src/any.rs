@@ -271,6 +271,21 @@ macro_rules! protocols {
                 }
             }
 
+            /// Returns the fields of this message from `sender` for display, without its entries.
+            pub fn fields(&self, sender: ReplicaId) -> Vec<(&'static str, Datum)> {
+                match self {
+                    $(Self::$Name(message) => message.fields(sender)),+
+                }
+            }
+
+            /// Returns the consecutive log entries that this message carries, with the position of
+            /// the first.
+            pub fn entries(&self) -> Option<(Index, &Entries<C>)> {
+                match self {
+                    $(Self::$Name(message) => message.entries()),+
+                }
+            }
+
             /// Returns `Some(true)` if this reply grants a request, `Some(false)` if it refuses
             /// one, and `None` for other messages.
             pub fn grants(&self) -> Option<bool> {

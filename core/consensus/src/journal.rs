@@ -30,6 +30,11 @@ pub struct Suffix<C, S> {
 }
 
 impl<C, S> Suffix<C, S> {
+    /// Returns the index of the first entry, and the entries.
+    pub(crate) fn indexed_entries(&self) -> (Index, &Entries<C>) {
+        (self.previous.next(), &self.entries)
+    }
+
     /// Returns the last index of the log.
     pub fn last_index(&self) -> Index {
         self.previous.plus(self.entries.len())

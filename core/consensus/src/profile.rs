@@ -126,6 +126,15 @@ impl From<ReplicaId> for Datum {
     }
 }
 
+/// Builds a list of named values, each converted to a [`Datum`].
+macro_rules! fields {
+    ($($name:literal: $value:expr),*) => {
+        vec![$(($name, $crate::Datum::from($value))),*]
+    };
+}
+
+pub(crate) use fields;
+
 /// Generates a protocol's enum of decision reasons, `Why`, and its table `REASONS`, from each
 /// reason's fields, milestone (its protocol-independent `DecisionKind`) and sentence.
 macro_rules! reasons {

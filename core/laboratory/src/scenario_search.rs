@@ -283,8 +283,7 @@ impl Sink for StepEvents {
 /// guaranteed then.
 fn is_ruled_out(config: &RunConfig, condition: &Condition) -> bool {
     let scenario = &config.scenario;
-    let names_event =
-        |step: &Step| matches!(step.input, Input::Drop(_) | Input::Hold(_) | Input::Deliver(_));
+    let names_event = |step: &Step| step.input.target_message().is_some();
     let needs_trace = matches!(
         condition,
         Condition::Predicate(_) | Condition::Violation(Guarantee::Linearizability)

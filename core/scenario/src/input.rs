@@ -228,11 +228,14 @@ pub enum Input {
     SetHeal(Stack<Heal>),
     /// Changes the standby mode of spares, `policies.standby`.
     SetStandby(StandbyPolicy),
-    /// Pauses a worker for a given time, then resumes it.
+    /// Pauses a worker for a given time, then resumes it. With `node: message/12`, delays the
+    /// message that event 12 sent by that time.
     Stall(TimedCondition),
     /// Makes a worker show signs of failure for a given time, then crash.
     Warn(TimedCondition),
-    /// Cancels all open requests of the named class.
+    /// Cancels all open requests of the named class. `cut/n1<->n2` instead mends that link in both
+    /// directions, and `script/faults` cancels the pending faults and repairs that are random or
+    /// listed above this step.
     Cancel(String),
     /// Corrupts a log entry on a control node's disk (Raft only). The node reads it when it
     /// restarts.
@@ -253,6 +256,7 @@ impl Input {
     /// Returns the input's key in a script if it concerns clients, detectors, healing or spares.
     pub fn resilience_key(&self) -> Option<&'static str> {
         Some(match self {
+            _ if self.intervention().is_some() => return None,
             Self::SetClient(_) => "set_client",
             Self::SetRetry(_) => "set_retry",
             Self::SetGuard(_) => "set_guard",

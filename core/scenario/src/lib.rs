@@ -28,6 +28,7 @@ mod faults;
 mod metric;
 mod repair;
 mod input;
+mod intervention;
 mod names;
 mod notes;
 mod policies;
@@ -79,6 +80,7 @@ pub use input::{
     FOLLOWER, GATEWAY, Impair, Input, LEADER, MembershipMethod, OTHER_CONTROL_NODES, OTHERS,
     ReadWay, Rollout, SINGLE_CONTROL_NODE, Slow, Step,
 };
+pub use intervention::Intervention;
 // The `…FIGURES` constants are older names of the `…METRICS` lists.
 pub use metric::{
     BATCH_FIGURES, BATCH_METRICS, DISK_FIGURES, DISK_METRICS, ELASTIC_FIGURES, ELASTIC_METRICS,

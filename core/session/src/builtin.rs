@@ -12,7 +12,7 @@ use switchyard_scenario::{RunConfig, Scenario};
 macro_rules! table {
     ($($key:literal),+ $(,)?) => {
         /// The key and YAML source of every built-in scenario, in the order of the web page's
-        /// scenario chooser. The page opens with the first one.
+        /// scenario chooser.
         pub const SCENARIOS: &[(&str, &str)] = &[
             $(($key, switchyard_base::static_text!("scenarios/", $key, ".yaml")),)+
             #[cfg(test)]
@@ -35,6 +35,7 @@ macro_rules! table {
 
 table! {
     "playground",
+    "raft-sandbox",
     "three-nodes-fcfs",
     "three-nodes-round-robin",
     "dispatcher",

@@ -19,6 +19,7 @@ mod comparison;
 mod search;
 mod diff;
 mod world_access;
+mod task_input;
 mod watch;
 mod shared;
 
@@ -396,7 +397,7 @@ impl Session {
     pub fn to_config(&self) -> RunConfig {
         let mut config = self.config().clone();
         config.scenario.script.extend_from_slice(self.inputs());
-        Step::sort_by_time(&mut config.scenario.script);
+        config.scenario.sort_script();
         config
     }
 

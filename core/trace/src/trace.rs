@@ -488,6 +488,24 @@ impl MessageKind {
             _ => raft_index().map(|kind| MessageName { protocol: 0, kind: kind as u8 }.purpose()),
         }
     }
+
+    /// Returns the name of a consensus message as its protocol's literature spells it.
+    pub fn protocol_name(self) -> Option<&'static str> {
+        Some(match self {
+            Self::Protocol(name) => name.name(),
+            Self::PreVote => "PreVote",
+            Self::RequestVote => "RequestVote",
+            Self::Vote => "RequestVoteReply",
+            Self::Append | Self::LeaderBeat => "AppendEntries",
+            Self::AppendReply => "AppendEntriesReply",
+            Self::Snapshot => "InstallSnapshot",
+            Self::SnapshotReply => "InstallSnapshotReply",
+            Self::TimeoutNow => "TimeoutNow",
+            Self::ReadIndex => "ReadIndex",
+            Self::ReadIndexReply => "ReadIndexReply",
+            _ => return None,
+        })
+    }
 }
 
 /// The reason why a message was dropped.

@@ -3,6 +3,7 @@
 //! The web page, the command line and the tests read these types. They have no behaviour and expose
 //! no internals of the simulation. Colours, wording and layout are left to the consumer.
 
+mod backlog;
 mod batch;
 mod container;
 mod control;
@@ -11,12 +12,14 @@ mod elastic;
 mod funnel;
 mod gang;
 mod job_task;
+mod prediction;
 mod probe;
 mod resilience;
 mod scaling;
 
 // These lists include older names that are kept for compatibility, such as `DiskFigures` for
 // `DiskMetrics` and `ScalingTurn` for `AutoscalerIteration`.
+pub use backlog::{Backlog, BacklogState, BacklogTask};
 pub use batch::{BatchJobView, BatchQueueView, BatchStageView, BatchStatus, BatchView};
 pub use container::{
     ContainerCounts, ContainerStatus, ContainerTally, ContainerView, DependencyView,
@@ -34,6 +37,7 @@ pub use elastic::{
 pub use funnel::{FunnelNode, FunnelStage, FunnelView};
 pub use gang::GangView;
 pub use job_task::JobTask;
+pub use prediction::{Delivery, Prediction};
 pub use probe::{Failover, ProbeFigures, ProbeMetrics};
 pub use resilience::{
     AlarmView, AvailabilityFigures, AvailabilityMetrics, ClientFigures, ClientMetrics, ClientView,

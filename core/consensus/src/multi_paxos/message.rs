@@ -1,7 +1,10 @@
 //! The messages and timers of Multi-Paxos.
 
-use crate::profile::impl_peer_message;
-use crate::{Ballot, Checkpoint, Entries, Entry, Index, ProtocolTimer, Suffix, TimerPurpose};
+use crate::profile::{fields, impl_peer_message};
+use crate::{
+    Ballot, Checkpoint, Datum, Entries, Entry, Index, ProtocolTimer, Suffix, TimerPurpose,
+};
+use switchyard_base::ids::ReplicaId;
 
 /// An instance, and the ballot and value that were accepted in it.
 pub type Accepted<C> = (Index, Ballot, Entry<C>);
@@ -37,6 +40,35 @@ pub enum Message<C, S> {
     Values(Box<Suffix<C, S>>),
     /// Refuses `ballot`.
     Nack { ballot: Ballot, promised: Ballot },
+}
+
+impl<C, S> Message<C, S> {
+    pub(crate) fn fields(&self, _sender: ReplicaId) -> Vec<(&'static str, Datum)> {
+        match *self {
+            Self::Prepare { ballot, first } => fields!["ballot": ballot, "first": first],
+            Self::Promise { ballot, ref report } => {
+                fields!["ballot": ballot, "accepted": report.accepted.len() as u64]
+            }
+            Self::Accept { ballot, first, commit, .. } => {
+                fields!["ballot": ballot, "first": first, "commit": commit]
+            }
+            Self::Accepted { ballot, first, last } => {
+                fields!["ballot": ballot, "first": first, "last": last]
+            }
+            Self::Commit { ballot, commit } => fields!["ballot": ballot, "commit": commit],
+            Self::Learn { first } => fields!["first": first],
+            Self::Values(ref log) => fields!["last": log.last_index()],
+            Self::Nack { ballot, promised } => fields!["ballot": ballot, "promised": promised],
+        }
+    }
+
+    pub(crate) fn entries(&self) -> Option<(Index, &Entries<C>)> {
+        match self {
+            Self::Accept { first, entries, .. } => Some((*first, entries)),
+            Self::Values(log) => Some(log.indexed_entries()),
+            _ => None,
+        }
+    }
 }
 
 impl_peer_message! {

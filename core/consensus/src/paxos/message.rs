@@ -1,7 +1,8 @@
 //! The messages and timers of Paxos.
 
-use crate::profile::impl_peer_message;
-use crate::{Ballot, Entries, Index, ProtocolTimer, Suffix, TimerPurpose};
+use crate::profile::{fields, impl_peer_message};
+use crate::{Ballot, Datum, Entries, Index, ProtocolTimer, Suffix, TimerPurpose};
+use switchyard_base::ids::ReplicaId;
 
 /// A message of single-decree Paxos (Lamport's Synod protocol) over values `V`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -35,6 +36,42 @@ pub enum Message<C, S> {
     Learn { last: Index },
     /// Chosen values.
     Values(Box<Suffix<C, S>>),
+}
+
+impl<C, S> Message<C, S> {
+    pub(crate) fn fields(&self, _sender: ReplicaId) -> Vec<(&'static str, Datum)> {
+        match *self {
+            Self::Synod(decree, Synod::Promise { ballot, accepted: Some((accepted, _)) }) => {
+                fields!["decree": decree, "ballot": ballot, "accepted": accepted]
+            }
+            Self::Synod(
+                decree,
+                Synod::Prepare { ballot }
+                | Synod::Promise { ballot, .. }
+                | Synod::Accept { ballot, .. }
+                | Synod::Accepted { ballot },
+            ) => {
+                fields!["decree": decree, "ballot": ballot]
+            }
+            Self::Synod(decree, Synod::Chosen { .. }) => fields!["decree": decree],
+            Self::Synod(decree, Synod::Nack { ballot, promised }) => {
+                fields!["decree": decree, "ballot": ballot, "promised": promised]
+            }
+            Self::Alive { lock, last } => fields!["lock": lock, "last": last],
+            Self::Learn { last } => fields!["last": last],
+            Self::Values(ref log) => fields!["last": log.last_index()],
+        }
+    }
+
+    pub(crate) fn entries(&self) -> Option<(Index, &Entries<C>)> {
+        match self {
+            Self::Synod(first, Synod::Accept { value, .. } | Synod::Chosen { value }) => {
+                Some((*first, value))
+            }
+            Self::Values(log) => Some(log.indexed_entries()),
+            _ => None,
+        }
+    }
 }
 
 impl_peer_message! {

@@ -1,7 +1,7 @@
 //! The messages and timers of primary-backup.
 
-use crate::profile::impl_peer_message;
-use crate::{Entries, Index, ProtocolTimer, ReplicaSet, Suffix, Term, TimerPurpose};
+use crate::profile::{fields, impl_peer_message};
+use crate::{Datum, Entries, Index, ProtocolTimer, ReplicaSet, Suffix, Term, TimerPurpose};
 use switchyard_base::ids::ReplicaId;
 
 /// A numbered assignment of the primary and its backups, which are the servers that hold the state.
@@ -44,6 +44,37 @@ pub enum Message<C, S> {
     /// A rejection of the primary of a view before `view`. When sent to the primary of `view`
     /// itself, it reports that the sender's state is out of date.
     Stale { view: Term },
+}
+
+impl<C, S> Message<C, S> {
+    pub(crate) fn fields(&self, _sender: ReplicaId) -> Vec<(&'static str, Datum)> {
+        match *self {
+            Self::Ping { view, .. } | Self::Synced { view } | Self::Stale { view } => {
+                fields!["view": view]
+            }
+            Self::View { view, lease, .. } => fields![
+                "view": view.number,
+                "primary": view.primary.map_or(ReplicaSet::EMPTY.into(), Datum::from),
+                "backups": view.backups,
+                "lease": lease
+            ],
+            Self::Sync { view, ref log, commit } => {
+                fields!["view": view.number, "last": log.last_index(), "commit": commit]
+            }
+            Self::Replicate { view, first, commit, .. } => {
+                fields!["view": view, "first": first, "commit": commit]
+            }
+            Self::Replicated { view, index } => fields!["view": view, "index": index],
+        }
+    }
+
+    pub(crate) fn entries(&self) -> Option<(Index, &Entries<C>)> {
+        match self {
+            Self::Replicate { first, entries, .. } => Some((*first, entries)),
+            Self::Sync { log, .. } => Some(log.indexed_entries()),
+            _ => None,
+        }
+    }
 }
 
 impl_peer_message! {

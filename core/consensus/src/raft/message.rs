@@ -1,11 +1,13 @@
 //! The messages and timers of Raft.
 
 use super::Reads;
+use crate::profile::fields;
 use crate::{
-    Entries, Index, Membership, MessagePurpose, PeerMessage, ProtocolTimer, RequestId, Term,
+    Datum, Entries, Index, Membership, MessagePurpose, PeerMessage, ProtocolTimer, RequestId, Term,
     TimerPurpose, Value,
 };
 use serde::Serialize;
+use switchyard_base::ids::ReplicaId;
 
 /// The kind of campaign for which a candidate requests votes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
@@ -166,6 +168,60 @@ impl<C, S> Message<C, S> {
             | Self::TimeoutNow { term }
             | Self::ReadIndex { term, .. }
             | Self::ReadIndexReply { term, .. } => term,
+        }
+    }
+
+    pub(crate) fn fields(&self, sender: ReplicaId) -> Vec<(&'static str, Datum)> {
+        match *self {
+            Self::RequestVote { term, last_log_index, last_log_term, .. } => fields![
+                "term": term,
+                "candidateId": sender,
+                "lastLogTerm": last_log_term,
+                "lastLogIndex": last_log_index
+            ],
+            Self::RequestVoteReply { term, granted, .. } => {
+                fields!["term": term, "voteGranted": granted]
+            }
+            Self::AppendEntries { term, prev_log_index, prev_log_term, leader_commit, .. } => {
+                fields![
+                    "term": term,
+                    "leaderId": sender,
+                    "prevLogTerm": prev_log_term,
+                    "prevLogIndex": prev_log_index,
+                    "leaderCommit": leader_commit
+                ]
+            }
+            Self::AppendEntriesReply {
+                term, outcome: Appended::Accepted { match_index }, ..
+            } => {
+                fields!["term": term, "success": true, "matchIndex": match_index]
+            }
+            Self::AppendEntriesReply { term, .. } => fields!["term": term, "success": false],
+            Self::InstallSnapshot {
+                term, last_included_index, last_included_term, offset, ..
+            } => fields![
+                "term": term,
+                "lastIncludedTerm": last_included_term,
+                "lastIncludedIndex": last_included_index,
+                "offset": offset
+            ],
+            Self::InstallSnapshotReply { term, received, installed, .. } => {
+                fields!["term": term, "received": received, "done": installed]
+            }
+            Self::TimeoutNow { term }
+            | Self::ReadIndex { term, .. }
+            | Self::ReadIndexReply { term, .. } => {
+                fields!["term": term]
+            }
+        }
+    }
+
+    pub(crate) fn entries(&self) -> Option<(Index, &Entries<C>)> {
+        match self {
+            Self::AppendEntries { prev_log_index, entries, .. } => {
+                Some((prev_log_index.next(), entries))
+            }
+            _ => None,
         }
     }
 }

@@ -1,7 +1,8 @@
 //! The messages and timers of Viewstamped Replication.
 
-use crate::profile::impl_peer_message;
-use crate::{Entries, Index, ProtocolTimer, Suffix, TimerPurpose};
+use crate::profile::{fields, impl_peer_message};
+use crate::{Datum, Entries, Index, ProtocolTimer, Suffix, TimerPurpose};
+use switchyard_base::ids::ReplicaId;
 
 /// A log or a suffix of one, with its commit number. `C` is the command type and `S` the snapshot
 /// type.
@@ -39,6 +40,46 @@ pub enum Message<C, S> {
     Recovery { view: u64, nonce: u64 },
     /// The reply to `Recovery`, with the log if it comes from the primary.
     RecoveryResponse { view: u64, nonce: u64, state: Option<State<C, S>> },
+}
+
+impl<C, S> Message<C, S> {
+    pub(crate) fn fields(&self, _sender: ReplicaId) -> Vec<(&'static str, Datum)> {
+        match *self {
+            Self::Prepare { view, first, commit, .. } => {
+                fields!["view": view, "op": first, "commit": commit]
+            }
+            Self::PrepareOk { view, op } | Self::GetState { view, op } => {
+                fields!["view": view, "op": op]
+            }
+            Self::Commit { view, commit } => fields!["view": view, "commit": commit],
+            Self::StartViewChange { view } => fields!["view": view],
+            Self::DoViewChange { view, last_normal_view, ref state } => fields![
+                "view": view,
+                "lastNormalView": last_normal_view,
+                "op": state.log.last_index(),
+                "commit": state.commit
+            ],
+            Self::StartView { view, ref state } | Self::NewState { view, ref state } => {
+                fields!["view": view, "op": state.log.last_index(), "commit": state.commit]
+            }
+            Self::Recovery { view, nonce } | Self::RecoveryResponse { view, nonce, .. } => {
+                fields!["view": view, "nonce": nonce]
+            }
+        }
+    }
+
+    pub(crate) fn entries(&self) -> Option<(Index, &Entries<C>)> {
+        match self {
+            Self::Prepare { first, entries, .. } => Some((*first, entries)),
+            Self::DoViewChange { state, .. }
+            | Self::StartView { state, .. }
+            | Self::NewState { state, .. }
+            | Self::RecoveryResponse { state: Some(state), .. } => {
+                Some(state.log.indexed_entries())
+            }
+            _ => None,
+        }
+    }
 }
 
 impl_peer_message! {

@@ -1,6 +1,6 @@
 //! The messages and timers of Zab.
 
-use crate::profile::impl_peer_message;
+use crate::profile::{fields, impl_peer_message};
 use crate::{Datum, Entries, Index, ProtocolTimer, Suffix, Term, TimerPurpose};
 use serde::Serialize;
 use switchyard_base::ids::ReplicaId;
@@ -88,6 +88,49 @@ pub enum Message<C, S> {
     Ping { epoch: Term, last: Index, commit: Index },
     /// The reply to `Ping`.
     Pong { epoch: Term, last: Index },
+}
+
+impl<C, S> Message<C, S> {
+    pub(crate) fn fields(&self, _sender: ReplicaId) -> Vec<(&'static str, Datum)> {
+        match *self {
+            Self::Vote { round, vote } => fields![
+                "round": round,
+                "candidate": vote.id,
+                "epoch": vote.epoch,
+                "zxid": vote.zxid
+            ],
+            Self::Leading | Self::Nominate => fields![],
+            Self::FollowerInfo { accepted_epoch } => fields!["acceptedEpoch": accepted_epoch],
+            Self::NewEpoch { epoch } => fields!["epoch": epoch],
+            Self::AckEpoch { epoch, current_epoch, ref history } => {
+                fields!["epoch": epoch, "currentEpoch": current_epoch, "lastZxid": history.last]
+            }
+            Self::NewLeader { epoch, ref history } => {
+                fields!["epoch": epoch, "lastZxid": history.last]
+            }
+            Self::AckNewLeader { epoch, last } | Self::Pong { epoch, last } => {
+                fields!["epoch": epoch, "last": last]
+            }
+            Self::CommitLeader { epoch, commit } => fields!["epoch": epoch, "commit": commit],
+            Self::Propose { zxid, .. } | Self::Ack { zxid } | Self::Commit { zxid } => {
+                fields!["zxid": zxid]
+            }
+            Self::Ping { epoch, last, commit } => {
+                fields!["epoch": epoch, "last": last, "commit": commit]
+            }
+        }
+    }
+
+    pub(crate) fn entries(&self) -> Option<(Index, &Entries<C>)> {
+        match self {
+            // A proposal gives only the position within its epoch.
+            Self::Propose { zxid, entries } => Some((Index(zxid.counter), entries)),
+            Self::AckEpoch { history, .. } | Self::NewLeader { history, .. } => {
+                Some(history.log.indexed_entries())
+            }
+            _ => None,
+        }
+    }
 }
 
 impl_peer_message! {

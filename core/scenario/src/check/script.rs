@@ -6,7 +6,7 @@ mod known_names;
 use super::common::{LargestNodes, Regions, check_attributes, check_range};
 use super::services::{check_rollout, check_scale, service_named};
 use super::{CheckResult, LISTED_TASKS_MAX, Problem};
-use crate::{ALL_PEERS, ControlReadMode, Impair, Input, Scenario, Step, Submit};
+use crate::{ALL_PEERS, ControlReadMode, Impair, Input, Intervention, Scenario, Step, Submit};
 use known_names::{KnownNames, NodeLifetime, dynamic_prefixes, has_prefix};
 use std::collections::{BTreeMap, BTreeSet};
 use std::iter::repeat_n;
@@ -75,6 +75,12 @@ pub(super) fn check(
     let resilience = scenario.resilience_context(workers.len(), &is_worker);
     for (index, step) in order {
         match &step.input {
+            input if let Some(Intervention::MendLink(first, second)) = input.intervention() => {
+                roster
+                    .check_endpoint("cancel", first, step.at)
+                    .and_then(|()| roster.check_endpoint("cancel", second, step.at))
+            }
+            input if input.intervention().is_some() => Ok(()),
             Input::Crash(name) => roster.check_worker_or_control("crash", name, step.at),
             Input::Restart(name) => roster.check_worker_or_control("restart", name, step.at),
             Input::Pause(name) => roster.check_worker_or_control("pause", name, step.at),

@@ -83,6 +83,7 @@ fn note_step(cx: &Context, section: &mut Section, input: &Input) {
     match input {
         Input::SetClient(_) => section.note_if("set_client", !cx.has_tasks, NO_TASKS_REASON),
         Input::SetErrors(_) => section.note_if("set_errors", !cx.has_tasks, NO_TASKS_REASON),
+        _ if input.intervention().is_some() => {}
         Input::Cancel(_) if !cx.has_tasks => section.note_if("cancel", true, NO_TASKS_REASON),
         Input::Cancel(_) => section.note_if(
             "cancel",

@@ -19,6 +19,7 @@ mod predicate;
 mod protocols;
 mod race;
 mod roundtrip;
+mod sandbox;
 mod session;
 mod tree;
 mod world;

@@ -7,9 +7,11 @@
 //! | `schedule` | the scheduled inputs, and the warnings about scripted inputs that could not be applied |
 //! | `crash` | crashes and partitions of control nodes |
 //! | `inject` | faults of timers, disks, clocks and messages |
+//! | `intervention` | delaying a message, mending one link, and cancelling the scripted faults |
 
 pub(super) mod input;
 mod selectors;
 pub(super) mod schedule;
 pub(super) mod crash;
 pub(super) mod inject;
+mod intervention;

@@ -44,6 +44,14 @@ impl Timeline {
         self.set_timer_at(self.now + delay, timer);
     }
 
+    /// Moves the arrival of a message to `due`. A held message, which is never due, stays held.
+    pub fn reschedule_arrival(&mut self, arrival: Timer, due: Time) {
+        if due != Time::NEVER {
+            self.event_queue.remove_matching(arrival);
+            self.event_queue.push(due, EventRank::Arrival, arrival);
+        }
+    }
+
     /// Emits an event at `site` (a client, the gateway or a node) and returns its sequence number,
     /// for use as the cause of later events. Returns `None` if the sink is off.
     #[cfg_attr(inline_hot_paths, inline(always))]

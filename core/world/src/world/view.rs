@@ -10,6 +10,9 @@
 //! | `reservations` | the resources that tenants hold, and reservations |
 //! | `facts` | single metrics by name |
 //! | `animation` | messages in flight |
+//! | `message` | the fields and log entries of one message |
+//! | `prediction` | the effects that a message in flight will have |
+//! | `backlog` | the tasks that the gateway holds |
 //! | `queue_state` | sort keys, time slices and waits of single tasks |
 
 pub(super) mod summary;
@@ -19,4 +22,7 @@ pub(super) mod containers;
 mod reservations;
 pub(super) mod facts;
 pub(super) mod animation;
+mod message;
+mod prediction;
+mod backlog;
 mod queue_state;

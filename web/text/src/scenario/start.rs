@@ -2,10 +2,19 @@
 
 use super::Entry;
 
-pub(super) const ENTRIES: &[Entry] = &[Entry {
-    key: "playground",
-    title_zh: "五个控制节点，八个工作节点",
-    summary_zh: "八个工作节点运行网页请求、紧急请求和批处理作业，紧急请求优先；五个控制节点共同保存账本。第 8 秒一个工作节点宕机，第 20 秒领导者宕机，任务一个也不丢。之后一个节点变慢，又有大批作业同时到达。",
-    headline_en: "A Raft cluster at work: when its leader crashes, the others elect a new one, and no task is lost.",
-    headline_zh: "Raft 集群正在运行：领导者宕机后，其余节点选出新的领导者，任务不会丢失。",
-}];
+pub(super) const ENTRIES: &[Entry] = &[
+    Entry {
+        key: "raft-sandbox",
+        title_zh: "Raft 沙盒",
+        summary_zh: "五个控制节点把每个任务记入复制日志，三个工作节点运行任务。只要你不让节点宕机、不切断链路、不丢弃消息，就不会出现故障。这里运行的是论文中的 Raft，没有预投票和 CheckQuorum，因此被隔离的领导者在得知更大的任期之前，一直以为自己是领导者。",
+        headline_en: "Five nodes keep one log with Raft. A task runs only after a majority has stored it.",
+        headline_zh: "五个节点用 Raft 维护同一份日志：多数节点保存之后，任务才会运行。",
+    },
+    Entry {
+        key: "playground",
+        title_zh: "五个控制节点，八个工作节点",
+        summary_zh: "八个工作节点运行网页请求、紧急请求和批处理作业，紧急请求优先；五个控制节点共同保存账本。第 8 秒一个工作节点宕机，第 20 秒领导者宕机，任务一个也不丢。之后一个节点变慢，又有大批作业同时到达。",
+        headline_en: "A Raft cluster at work: when its leader crashes, the others elect a new one, and no task is lost.",
+        headline_zh: "Raft 集群正在运行：领导者宕机后，其余节点选出新的领导者，任务不会丢失。",
+    },
+];

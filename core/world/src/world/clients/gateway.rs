@@ -172,6 +172,13 @@ impl Gateway {
             .then_some(self.answered_at)
     }
 
+    /// Returns the number of unacknowledged submissions, and their commands, oldest first.
+    pub fn submissions(&self) -> (usize, impl Iterator<Item = &Command>) {
+        let sent = || self.requests.iter().filter(|((kind, _), _)| *kind == SUBMIT);
+        let unsent = self.backlog.iter().map(|(command, ..)| command);
+        (sent().count() + unsent.len(), sent().map(|(_, request)| &request.command).chain(unsent))
+    }
+
     /// Returns whether the window has room for the next command of `class`.
     fn has_capacity(&self, class: ClassId) -> bool {
         let span =

@@ -11,7 +11,7 @@ use switchyard_base::ids::{ReplicaId, Seq};
 use switchyard_consensus::{
     ProtocolParams as _, ProtocolTimer as _, Reads, Request, RequestId, TimerPurpose,
 };
-use switchyard_scenario::{ControlReadMode, Impair, Input};
+use switchyard_scenario::{ControlReadMode, Impair, Input, Intervention};
 use switchyard_text::{Phrase, localise, phrase};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
@@ -82,8 +82,11 @@ impl World {
             | Input::AlignTimers(_)
             | Input::SpreadTimers(_)
             | Input::Write(_) => Some(require_replicated()),
-            Input::Drop(message) | Input::Hold(message) | Input::Deliver(message) => {
-                Some(if self.is_in_flight(Seq(*message)) {
+            _ if let Some(Intervention::MendLink(first, second)) = input.intervention() => {
+                Some(self.find_cut_link(first, second).map(drop))
+            }
+            _ if let Some(message) = input.target_message() => {
+                Some(if self.is_in_flight(Seq(message)) {
                     Ok(())
                 } else {
                     Err(localise!(

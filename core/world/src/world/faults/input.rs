@@ -54,6 +54,9 @@ impl World {
 
     fn apply_input(&mut self, input: &Input, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         self.stats.counts.last_change_at = self.timeline.now;
+        if let Some(intervention) = input.intervention() {
+            return self.on_intervention(intervention, sink);
+        }
         // Resilience inputs concern clients, failure detectors, healing or spares.
         if (self.extensions.has_resilience() || input.resilience_key().is_some())
             && self.on_resilience_input(input, cause, sink)

@@ -21,7 +21,9 @@ pub(in crate::world) struct Inputs {
     pub skipped_quiescence: bool,
     /// The length of the scenario's script. Random faults and a user's inputs follow it, and get no
     /// note.
-    scenario_steps: usize,
+    pub scenario_steps: usize,
+    /// The index of the last step in `script` that has cancelled the faults before it.
+    pub cancelling_step: Option<usize>,
     /// The notes about skipped steps.
     notes: Vec<Note>,
 }

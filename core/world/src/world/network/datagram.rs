@@ -13,7 +13,7 @@ use crate::world::control::host::Message;
 use crate::world::control::inbox::DeferredInput;
 use crate::world::control::plane::ControlPlane;
 use crate::world::control::repair::RepairPacket;
-use crate::world::network::link::{InFlight, LINK_MESSAGES_MAX, Network};
+use crate::world::network::link::{LINK_MESSAGES_MAX, Network};
 use crate::world::network::link_table::LinkKey;
 use crate::world::network::slots::{Slots, VacantSlot};
 use crate::world::timeline::Timeline;
@@ -21,6 +21,7 @@ use crate::world::{Timer, World};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::event_queue::{EventRank, Lane};
 use switchyard_base::ids::{ReplicaId, Seq};
+use switchyard_base::order::sort_by_key;
 use switchyard_base::rng::Rng;
 use switchyard_scenario::Input;
 use switchyard_trace::trace::{AnySink, DropReason, EventKind, MessageKind, Site};
@@ -223,12 +224,38 @@ impl World {
 
     /// Returns whether the packet or stream message that event `sent_seq` sent is still in flight.
     pub(in crate::world) fn is_in_flight(&self, sent_seq: Seq) -> bool {
-        let packets = self.control_plane.replicated.as_ref().map(|plane| &plane.packets);
-        let is_match =
-            |flight: &InFlight| flight.envelope.cause == Some(sent_seq) && !flight.awaits_resend;
-        packets
-            .is_some_and(|packets| packets.iter().any(|packet| packet.sent_seq == Some(sent_seq)))
-            || self.network.in_flight().any(is_match)
+        self.packet(sent_seq).is_some() || self.network.message(sent_seq).is_some()
+    }
+
+    /// Returns the packet in flight that event `sent_seq` sent.
+    pub(in crate::world) fn packet(&self, sent_seq: Seq) -> Option<&Packet> {
+        let plane = self.control_plane.replicated.as_ref()?;
+        plane.packets.iter().find(|packet| packet.sent_seq == Some(sent_seq))
+    }
+
+    /// Postpones the packet that event `sent_seq` sent, unless it is held. On an ordered link, the
+    /// later packets wait for it.
+    pub(in crate::world) fn delay_packet(&mut self, sent_seq: Seq, delay: Duration) {
+        let packet = self.packet(sent_seq).filter(|packet| packet.due != Time::NEVER);
+        let Some(&Packet { link_index, due, .. }) = packet else { return };
+        let Some(plane) = &mut self.control_plane.replicated else { return };
+        let due = due + delay;
+        let is_ordered = plane.packets.is_ordered;
+        let mut delayed = Vec::new();
+        for (slot, packet) in plane.packets.slots.iter_mut() {
+            let seq = packet.sent_seq.unwrap_or_default();
+            let is_behind = is_ordered && packet.link_index == link_index && seq > sent_seq;
+            if (seq == sent_seq || is_behind) && packet.due <= due {
+                packet.due = due;
+                delayed.push((seq.0, slot));
+            }
+        }
+        sort_by_key(&mut delayed, |key| *key);
+        for (_, slot) in delayed {
+            self.timeline.reschedule_arrival(Timer::Packet(slot), due);
+        }
+        let link = self.network.link(link_index);
+        link.due = link.due.max(due);
     }
 
     /// Delivers or drops the packet in `slot` at its arrival time.

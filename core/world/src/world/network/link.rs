@@ -138,6 +138,12 @@ impl Network {
         self.in_flight.iter()
     }
 
+    /// Returns the in-flight message that event `sent_seq` sent.
+    pub fn message(&self, sent_seq: Seq) -> Option<&InFlight> {
+        self.in_flight()
+            .find(|flight| flight.envelope.cause == Some(sent_seq) && !flight.awaits_resend)
+    }
+
     /// Returns the slot and the in-flight message that event `sent_seq` sent.
     pub fn find_in_flight(&mut self, sent_seq: Seq) -> Option<(u32, &mut InFlight)> {
         self.in_flight
@@ -323,6 +329,21 @@ impl Network {
             link.is_dead = false;
             link.impairment = None;
         });
+        self.revive_messages()
+    }
+
+    /// Removes the cuts between two sites. Returns the number of timers that no longer count as
+    /// housekeeping.
+    pub fn mend(&mut self, first: Site, second: Site) -> usize {
+        self.cuts.retain(|cut| *cut != (first, second) && *cut != (second, first));
+        self.refresh(first, second);
+        self.refresh(second, first);
+        self.revive_messages()
+    }
+
+    /// Lets the reliable messages keep the run going until their next loss on a dead link. Returns
+    /// the number that counted as housekeeping.
+    fn revive_messages(&mut self) -> usize {
         let reliable_messages =
             self.in_flight.iter_mut().filter(|(_, flight)| !flight.envelope.body.is_heartbeat());
         reliable_messages

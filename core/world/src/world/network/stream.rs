@@ -19,7 +19,7 @@ use crate::world::{Timer, World};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::event_queue::{EventRank, Lane};
 use switchyard_base::ids::{RegionId, ReplicaId, Seq, TaskId};
-use switchyard_scenario::Input;
+use switchyard_scenario::{Input, Intervention};
 use switchyard_trace::trace::{AnySink, DropReason, EventKind, Site};
 
 /// The time that a sender waits before it retransmits a lost message.
@@ -189,11 +189,10 @@ impl World {
     /// as no alarm (an alerting rule with actions) and no caller heals the network.
     #[doc(hidden)]
     pub fn skip_futile_retransmissions(&mut self) {
-        let link_changes = self
-            .inputs
-            .script
-            .iter()
-            .filter(|step| matches!(step.input, Input::Heal(_) | Input::Impair(_)));
+        let link_changes = self.inputs.script.iter().filter(|step| {
+            matches!(step.input, Input::Heal(_) | Input::Impair(_))
+                || matches!(step.input.intervention(), Some(Intervention::MendLink(..)))
+        });
         self.network.last_link_change =
             link_changes.map(|step| step.at).max().unwrap_or(Time::ZERO);
     }
@@ -400,6 +399,14 @@ impl Network {
             timeline.now + RETRANSMIT_DELAY,
             Timer::Resend(slot),
         );
+    }
+
+    /// Postpones the message that event `sent_seq` sent, if a stream carries it and it is not held.
+    pub fn delay_message(&mut self, sent_seq: Seq, delay: Duration, timeline: &mut Timeline) {
+        if let Some((slot, flight)) = self.find_in_flight(sent_seq) {
+            flight.due = flight.due + delay;
+            timeline.reschedule_arrival(Timer::Deliver(slot), flight.due);
+        }
     }
 
     /// Applies a user's `input` to the message that event `sent_seq` sent: drops it, holds it, or

@@ -158,7 +158,7 @@ fn last_entry_views(process: &Process) -> Vec<EntryView> {
     shown.filter_map(|index| Some(entry_view(index, process.entry(index)?))).collect()
 }
 
-fn entry_view(index: Index, entry: &switchyard_consensus::Entry<Command>) -> EntryView {
+pub(super) fn entry_view(index: Index, entry: &switchyard_consensus::Entry<Command>) -> EntryView {
     let view_of = |kind| EntryView {
         index,
         term: entry.term,

@@ -1,6 +1,8 @@
 //! The log of one control node in memory and on its disk, at any index. The world's view (its
 //! snapshot for display) holds only the last entries in memory.
 
+use super::control::entry_view;
+use crate::view::EntryView;
 use crate::world::World;
 use crate::world::control::host::Process;
 use crate::world::control::node::Replica;
@@ -37,6 +39,13 @@ impl World {
 }
 
 impl ReplicaLog<'_> {
+    /// Returns the entry at `index`, or `None` if it is missing or compacted. A node that is down
+    /// has the entries with which it will restart.
+    pub fn entry(&self, index: Index) -> Option<EntryView> {
+        let process = self.replica.process.as_ref().or(self.restarted.as_ref())?;
+        Some(entry_view(index, process.entry(index)?))
+    }
+
     /// Returns the index of the last entry that the disk has reported as durable.
     pub fn last_confirmed_index(&self) -> Index {
         Process::stored(&self.replica.disk.storage).last
