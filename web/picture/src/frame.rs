@@ -5,6 +5,7 @@
 //! render again.
 
 use crate::cue::Cues;
+use crate::quorum::{is_participating, reaches_majority, uses_lease_election};
 use crate::race::LaneSnapshot;
 use crate::speed::Speed;
 use crate::text::{Lang, class_name};
@@ -15,13 +16,14 @@ use std::rc::Rc;
 use switchyard::clock::Time;
 use switchyard::consensus::Role;
 use switchyard::ids::{ClassId, ContainerId, NodeId, ReplicaId, ServiceId, TaskId};
-use switchyard::scenario::{Note, Step};
+use switchyard::scenario::{Input, Note, Step};
 use switchyard::session::{BranchId, BranchPoint, BranchView, Session, UserAction, ViewDiff};
 use switchyard::subject::PictureKind;
 use switchyard::trace::Trace;
 use switchyard::view::{
     ClassView, ContainerView, ControlView, Health, ServiceView, View, WorkerView,
 };
+use switchyard::world::World;
 
 /// The stage (the animated diagram of the cluster) that a frame belongs to, when several are shown
 /// side by side.
@@ -58,6 +60,8 @@ pub struct FrameData {
     pub unused_setting_notes: Rc<[Note]>,
     /// The state of the simulation at the frame's time.
     pub view: View,
+    /// The task that the caption follows and the picture highlights.
+    pub followed_task: Option<TaskId>,
     /// Whether playback is running.
     pub playing: bool,
     /// The effective playback speed.
@@ -65,6 +69,8 @@ pub struct FrameData {
     /// The speed that the user chose. The effective speed is lower around an election and higher
     /// while little happens.
     pub chosen_speed: Speed,
+    /// Whether the player chooses the speed, because the user has not.
+    pub is_speed_auto: bool,
     /// Whether the computer cannot keep up with `speed`.
     pub cannot_keep_up: bool,
     /// The time up to which the current branch has been simulated.
@@ -113,6 +119,7 @@ impl FrameData {
             view,
             timeline,
             unused_setting_notes: Rc::clone(&self.unused_setting_notes),
+            followed_task: None,
             undo_redo: [None, None],
             stop_conditions: Vec::new(),
             compared: None,
@@ -170,6 +177,21 @@ impl Frame {
         })
     }
 
+    /// Returns the world that the frame shows. Each of two compared branches has its own.
+    pub fn world(&self) -> Ref<'_, World> {
+        Ref::map(self.session(), |session| {
+            let compared = session.compared_world().filter(|_| self.side == StageSide::Compared);
+            compared.unwrap_or_else(|| session.world())
+        })
+    }
+
+    /// Returns the user's last input up to the frame's time, on the current branch.
+    pub fn last_input(&self) -> Option<Input> {
+        let session = self.session();
+        let step = session.inputs().iter().rfind(|step| step.at <= self.view.now)?;
+        (self.side == StageSide::Current).then(|| step.input.clone())
+    }
+
     /// Returns the worker with this `id`.
     pub fn worker(&self, id: NodeId) -> Option<&WorkerView> {
         self.view.workers.get(id.index())
@@ -186,6 +208,13 @@ impl Frame {
             node.replica.role == Role::Leader && node.health != Health::Crashed
         };
         self.view.control.iter().filter(is_leader).max_by_key(|node| node.replica.current_term)
+    }
+
+    /// Returns the leader if it is running, is not stale (superseded by a later leader), and either
+    /// reaches a majority or leads by lease.
+    pub fn effective_leader(&self) -> Option<&ControlView> {
+        let leader = self.leader().filter(|leader| is_participating(leader) && !leader.stale)?;
+        (reaches_majority(&self.view, leader) || uses_lease_election(&self.view)).then_some(leader)
     }
 
     /// Returns the name of a control node.

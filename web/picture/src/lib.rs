@@ -14,7 +14,7 @@
 //! | [`numbers`], [`text`], [`ticks`] | number formats; strings in both languages; the ticks of axes |
 //! | [`theme`], [`actions`], [`library`], [`caret`] | colour themes; user commands and their shortcuts; loading scenarios; the YAML field at the caret |
 //! | [`quorum`], [`speed`], [`term_history`], [`timeline`], [`cue`], [`violation_causes`], [`race`] | quorum checks; playback speed; roles, event density and cues (the points at which a presentation stops), read incrementally from the trace; the causes of a violation; side-by-side runs under different policies |
-//! | [`frame`], [`scan`], [`player`] | an immutable snapshot of a run; searches in its trace; playback of the session, which produces frames |
+//! | [`frame`], [`scan`], [`follow`], [`player`] | an immutable snapshot of a run; searches in its trace; the task that is followed; playback of the session, which produces frames |
 //! | [`wording`] | events and states as sentences |
 //! | [`script`] | user-written policies: highlighting and editing their source, sample scenarios, and built-in policies to compare with |
 //! | [`drawing`], [`chart`] | labels and cards that drawings share; the line chart and the Gantt chart |
@@ -44,6 +44,7 @@ pub mod violation_causes;
 pub mod race;
 pub mod frame;
 pub mod scan;
+pub mod follow;
 pub mod player;
 pub mod wording;
 pub mod script;

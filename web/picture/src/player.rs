@@ -12,12 +12,14 @@ mod lookahead;
 mod cues;
 mod slow_motion;
 mod fast_forward;
+mod sandbox;
 mod notes;
 mod history;
 mod protocols;
 mod seeking;
 
 use crate::cue::Cues;
+use crate::follow::followed_task;
 use crate::frame::{ComparedBranch, Frame, FrameData, StageSide};
 use crate::race::{LaneChoice, LaneSessions};
 use crate::speed::{Speed, TimeRemainder};
@@ -26,6 +28,7 @@ use crate::timeline::Timeline;
 use lookahead::Lookahead;
 use notes::NotesCache;
 use protocols::ProtocolLanes;
+use sandbox::is_sandbox;
 use slow_motion::SlowMotion;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -95,14 +98,15 @@ pub struct Player {
 }
 
 impl Player {
-    /// Creates a player that is playing from the start of `scenario`.
+    /// Creates a player that is playing from the start of `scenario`, or from the sandbox's opening.
     ///
     /// # Errors
     /// Returns an error that describes the first problem if the scenario is invalid.
     pub fn new(scenario: impl Into<RunConfig>) -> Result<Self, String> {
-        Session::from_config(scenario.into())
-            .map(Self::from_session)
-            .map_err(|problem| problem.to_string())
+        let mut session =
+            Session::from_config(scenario.into()).map_err(|problem| problem.to_string())?;
+        sandbox::seek_opening(&mut session);
+        Ok(Self::from_session(session))
     }
 
     /// Creates a player that is playing `session`.
@@ -149,6 +153,7 @@ impl Player {
         let config = scenario.into();
         let speed = initial_speed(&config.scenario);
         self.session.borrow_mut().replace_config(config).map_err(|problem| problem.to_string())?;
+        sandbox::seek_opening(&mut self.session.borrow_mut());
         self.reset_after_load();
         self.speed = speed;
         self.playing = true;
@@ -308,6 +313,19 @@ impl Player {
         self.cannot_keep_up = false;
     }
 
+    /// Leaves the choice of speed to the player again.
+    pub fn set_auto_speed(&mut self) {
+        self.speed = initial_speed(self.session.borrow().scenario());
+        self.is_speed_chosen = false;
+    }
+
+    /// Returns whether the player chooses the speed. The sandbox is unreadable at a constant speed,
+    /// so it is paced even where slow motion is off.
+    fn is_speed_auto(&self) -> bool {
+        !self.is_speed_chosen
+            && (self.slow_motion.enabled || is_sandbox(self.session.borrow().scenario()))
+    }
+
     /// Returns the chosen speed if it differs from the scenario's initial speed.
     pub fn speed_override(&self) -> Option<Speed> {
         Some(self.speed).filter(|speed| *speed != initial_speed(self.session.borrow().scenario()))
@@ -421,6 +439,8 @@ impl Player {
             run_id: self.run_id,
             picture_kind: self.picture_kind,
             unused_setting_notes: self.notes.get(self.run_id, &session),
+            followed_task: followed_task(&session, &view, is_sandbox(session.scenario())),
+            is_speed_auto: self.is_speed_auto(),
             playing: self.playing,
             speed: self.current_speed_and_end().0,
             chosen_speed: self.speed,
@@ -466,6 +486,9 @@ impl Player {
 /// Returns the initial speed for `scenario`. Long runs start fast, and runs that only show a
 /// protocol's messages start slowly.
 fn initial_speed(scenario: &Scenario) -> Speed {
+    if is_sandbox(scenario) {
+        return Speed::default();
+    }
     let is_protocol_demo = scenario.compare.is_some()
         || scenario.control.as_ref().is_some_and(|it| it.injected_bug().is_some());
     if is_protocol_demo && scenario.workload.is_empty() {

@@ -10,23 +10,23 @@ pub fn is_participating(node: &ControlView) -> bool {
     matches!(node.health, Health::Up | Health::Slow)
 }
 
+/// Returns whether two nodes are participating and can exchange messages in both directions.
+pub fn are_connected(view: &View, node: &ControlView, other: &ControlView) -> bool {
+    let can_send = |from: &ControlView, to: &ControlView| {
+        is_participating(from)
+            && !view.cuts.contains(&(Site::Control(from.id), Site::Control(to.id)))
+    };
+    can_send(node, other) && can_send(other, node)
+}
+
 /// Returns whether `node` can exchange messages with a majority of the voters, counting itself.
 pub fn reaches_majority(view: &View, node: &ControlView) -> bool {
-    let is_cut = |from: &ControlView, to: &ControlView| {
-        view.cuts.contains(&(Site::Control(from.id), Site::Control(to.id)))
-    };
-    let reachable = || {
-        view.control
-            .iter()
-            .filter(|other| is_participating(other) && !is_cut(node, other) && !is_cut(other, node))
-    };
+    let reachable = || view.control.iter().filter(|other| are_connected(view, node, other));
     let has_majority = |voters: ReplicaSet| {
         reachable().filter(|other| voters.contains(other.id)).count() > voters.len() / 2
     };
     let members = &node.replica.membership;
-    is_participating(node)
-        && has_majority(members.voters)
-        && (!members.is_joint() || has_majority(members.outgoing))
+    has_majority(members.voters) && (!members.is_joint() || has_majority(members.outgoing))
 }
 
 /// Returns whether the protocol chooses its leader by a lease, which does not need a majority.

@@ -10,6 +10,10 @@ pub mod container;
 pub mod incident;
 mod invariant;
 pub mod raft;
+mod task_step;
+pub mod entry;
+pub mod card;
+pub mod cluster;
 pub mod caption;
 pub mod status;
 pub mod vocabulary;
@@ -330,7 +334,8 @@ const CAPTION_SECONDS: u64 = 4;
 /// Returns the simulated time for which an event stays in the caption. It grows with the playback
 /// speed, and is at least half of `CAPTION_SECONDS`.
 fn caption_duration(frame: &Frame) -> Duration {
-    Duration(frame.speed.simulated_micros(CAPTION_SECONDS).max(CAPTION_SECONDS * 500_000))
+    let speed = frame.speed.max(frame.chosen_speed);
+    Duration(speed.simulated_micros(CAPTION_SECONDS).max(CAPTION_SECONDS * 500_000))
 }
 
 /// Returns the narration for `frame`.

@@ -17,6 +17,7 @@ pub fn describe_command(command: &Command) -> String {
         // Both seek to the event with this sequence number.
         Command::ExplainEvent(seq) | Command::VisitCause(seq) => return format!("visit {seq}"),
         Command::SetSpeed(speed) => return format!("speed {}", speed.label()),
+        Command::AutoSpeed => "speed auto",
         Command::SwitchBranch(branch) => return format!("branch {}", branch.0),
         Command::ApplyInput(input) | Command::TryPolicy(input) => return describe_input(input),
         Command::Undo => "undo",

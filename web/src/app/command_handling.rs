@@ -147,6 +147,10 @@ impl App {
             Command::ExplainEvent(seq) => self.explain_event(seq),
             Command::VisitCause(seq) => self.seek_to_event(seq),
             Command::SetSpeed(speed) => self.player.set_speed(speed),
+            Command::AutoSpeed => {
+                self.set_layout(Layout { auto_slowdown: true, ..self.ui.layout });
+                self.player.set_auto_speed();
+            }
             Command::ApplyInput(input) => self.apply_input(cx, input),
 
             Command::SwitchBranch(branch) => self.switch_branch(branch),

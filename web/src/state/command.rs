@@ -48,6 +48,8 @@ pub enum Command {
     VisitCause(Seq),
     /// Changes the speed.
     SetSpeed(Speed),
+    /// Leaves the choice of speed to the player.
+    AutoSpeed,
     /// Shows another branch (alternative history) of the run.
     SwitchBranch(BranchId),
     /// Applies a manual input, such as a fault, to the run.

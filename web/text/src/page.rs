@@ -40,6 +40,7 @@ mod time;
 mod inspector;
 mod panels;
 mod control_plane;
+mod narration;
 mod disks;
 mod containers;
 mod events;
@@ -89,6 +90,7 @@ const SECTIONS: &[Section] = &[
     inspector::SECTION,
     panels::SECTION,
     control_plane::SECTION,
+    narration::SECTION,
     disks::SECTION,
     containers::SECTION,
     events::SECTION,

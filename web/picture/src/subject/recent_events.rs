@@ -1,14 +1,11 @@
-//! Access to the simulation state (`World`) of a displayed frame, to a bounded window of its recent
-//! events, and to the faults so far.
+//! Access to a bounded window of a frame's recent events, and to the faults so far.
 
-use crate::frame::{Frame, StageSide};
+use crate::frame::Frame;
 use crate::text::Text;
-use std::cell::Ref;
 use switchyard::clock::Time;
 use switchyard::ids::{NodeId, Seq};
 use switchyard::scenario::{Input, Step};
 use switchyard::trace::{Event, EventKind, ReconfiguredPart, ResilienceEvent, Trace};
-use switchyard::world::World;
 
 /// The maximum number of recent events that are read.
 pub const EVENT_WINDOW: u64 = 10_000;
@@ -30,17 +27,6 @@ const EVENTS_PER_INPUT: usize = 4;
 const INPUTS_MAX: usize = 32;
 /// The number of latest faults that are searched for the one that an event ends.
 const FAULT_SEARCH_MAX: usize = 256;
-
-/// Returns the world that `frame` shows. When two branches of a run are compared, each side has its
-/// own.
-pub fn world_of(frame: &Frame) -> Ref<'_, World> {
-    Ref::map(frame.session(), |session| {
-        session
-            .compared_world()
-            .filter(|_| frame.side == StageSide::Compared)
-            .unwrap_or_else(|| session.world())
-    })
-}
 
 /// Returns the events from time `from` up to `frame`, limited to the last `EVENT_WINDOW` events.
 pub fn events_since<'a>(

@@ -1,16 +1,18 @@
 //! The caption of the stage, the animated picture of the whole cluster. An election is narrated
-//! step by step: the timeout, the votes and the new leader.
+//! step by step: the timeout, the votes and the new leader. So is the way of a followed task.
 //!
 //! An event is reported only while it is consistent with the current state. After that, the caption
 //! comes from [`status`].
 
 pub use super::StageCaption;
 use super::end_summary::end_caption;
-use super::status::{self, describe_crash_effect, describe_leadership, effective_leader};
+use super::status::{self, describe_crash_effect, describe_cuts, describe_leadership};
+use super::task_step::step_caption;
 use super::{caption_duration, describe_disk_faults, event_headline, narrate, task_summary};
+use crate::follow::{TaskStep, current_step};
 use crate::frame::Frame;
 use crate::numbers::format_duration;
-use crate::quorum::{is_participating, reaches_majority};
+use crate::quorum::{are_connected, is_participating, reaches_majority};
 use crate::text::{Lang, Text};
 use crate::timeline::{MarkKind, affected_worker, timeline_mark_kind};
 use switchyard::clock::{Duration, Time};
@@ -32,7 +34,9 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
         return end_caption(frame, lang);
     }
     let caption = if frame.view.control.len() > 1 {
-        control_plane_caption(frame, lang)
+        followed_caption(frame, lang)
+            .or_else(|| rejoin_caption(frame, lang))
+            .unwrap_or_else(|| control_plane_caption(frame, lang))
     } else {
         worker_caption(frame, lang)
     };
@@ -71,6 +75,47 @@ fn worker_caption(frame: &Frame, lang: Lang) -> StageCaption {
     }
 }
 
+/// Returns the caption for the followed task. An election that can succeed takes precedence.
+fn followed_caption(frame: &Frame, lang: Lang) -> Option<StageCaption> {
+    let step = current_step(frame)?;
+    let view = &frame.view;
+    let is_electing = frame.effective_leader().is_none()
+        && view.control.iter().any(|node| is_candidate(node) && reaches_majority(view, node));
+    (!is_electing || step == TaskStep::Arriving).then(|| step_caption(frame, lang, step))
+}
+
+/// Returns the caption for a Raft node that the leader reaches again, and that still leads an
+/// earlier term or has entries that conflict with the leader's.
+fn rejoin_caption(frame: &Frame, lang: Lang) -> Option<StageCaption> {
+    let view = &frame.view;
+    let leader = frame.effective_leader().filter(|leader| leader.details.is_none())?;
+    let term = leader.replica.current_term;
+    // A later term deposes the leader instead, and a violation voids Raft's guarantees.
+    if view.control_tally.term > term.0 || view.broken.is_some() {
+        return None;
+    }
+    let mut peers = leader.replica.peers.iter().filter_map(|peer| frame.replica(peer.id));
+    peers.find_map(|node| {
+        if !are_connected(view, leader, node) {
+            return None;
+        }
+        let conflict = node.log.iter().find(|entry| {
+            leader.log.iter().any(|other| other.index == entry.index && other.term != entry.term)
+        });
+        let index = conflict.map(|entry| entry.index.to_string()).unwrap_or_default();
+        let fill = |text: Text| {
+            lang.translate_with(text, &[&node.name, &leader.name, &index, &term.to_string()])
+        };
+        let [text, detail] = match (node.stale, conflict) {
+            (true, None) => [Text::CaptionWillStepDown, Text::CaptionHigherTerm],
+            (true, Some(_)) => [Text::CaptionWillStepDownAndReplace, Text::CaptionHigherTerm],
+            (false, Some(_)) => [Text::CaptionWillReplace, Text::CaptionLogsDiffer],
+            (false, None) => return None,
+        };
+        Some(StageCaption { text: fill(text), detail: fill(detail) })
+    })
+}
+
 /// Returns the caption for a replicated control plane. A notable event, such as a fault, read or
 /// refusal, is reported if it is recent and newer than any leadership event, unless an election is
 /// in progress. A worker's event also yields to a fresh election result. Otherwise the caption
@@ -97,8 +142,8 @@ fn control_plane_caption(frame: &Frame, lang: Lang) -> StageCaption {
             };
             let text = match (&event.kind, frame.view.cuts.len()) {
                 // Cuts accumulate, but the event counts only the links that it cut.
-                (EventKind::NetworkCut { .. }, link_count @ 2..) => {
-                    lang.translate_with(Text::ControlStatusCut, &[&link_count.to_string()])
+                (EventKind::NetworkCut { .. }, 2..) => {
+                    describe_cuts(frame, lang).unwrap_or_default()
                 }
                 _ => event_headline(frame, lang, event),
             };
@@ -204,7 +249,7 @@ fn still_holds(frame: &Frame, node: &ControlView, event: &Event) -> bool {
         .filter(|node| node.replica.role == Role::Leader && is_participating(node));
     match event.kind.milestone() {
         Some(DecisionKind::Became(Role::Leader, _)) => {
-            effective_leader(frame).is_some_and(|leader| leader.id == node.id)
+            frame.effective_leader().is_some_and(|leader| leader.id == node.id)
                 && (leaders.count() == 1 || is_recent(frame, event))
         }
         Some(DecisionKind::Became(role, _)) => node.replica.role == role && is_participating(node),

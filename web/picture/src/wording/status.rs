@@ -4,20 +4,12 @@
 //! sentence cannot be out of date, so the caption uses it as a fallback.
 
 use super::vocabulary::Vocabulary;
-use super::{describe_violation, fill_text, invariant_text};
+use super::{describe_violation, fill_text, invariant_text, site_name};
 use crate::frame::Frame;
 use crate::quorum::{can_elect, is_participating, reaches_majority, uses_lease_election};
 use crate::text::{Lang, Text};
 use switchyard::consensus::Role;
 use switchyard::view::{ControlView, Health, View};
-
-/// Returns the leader if it is running, is not stale (superseded by a later leader), and either
-/// reaches a majority or leads by lease.
-pub(super) fn effective_leader(frame: &Frame) -> Option<&ControlView> {
-    let has_support =
-        |leader| reaches_majority(&frame.view, leader) || uses_lease_election(&frame.view);
-    frame.leader().filter(|leader| is_participating(leader) && !leader.stale && has_support(leader))
-}
 
 /// Describes the current leader, or the reason why there is none.
 pub fn describe_leadership(frame: &Frame, lang: Lang) -> String {
@@ -39,7 +31,7 @@ pub fn describe_leadership(frame: &Frame, lang: Lang) -> String {
     let text = match deposed {
         _ if leader.health == Health::Paused => Text::ControlStatusLeaderPaused,
         _ if leader.stale => Text::ControlStatusDeposed,
-        _ if effective_leader(frame).is_none() => Text::ControlStatusMinority,
+        _ if frame.effective_leader().is_none() => Text::ControlStatusMinority,
         Some(_) => Text::ControlStatusLeadsTwo,
         None => Text::ControlStatusLeads,
     };
@@ -55,13 +47,34 @@ pub fn describe_leadership(frame: &Frame, lang: Lang) -> String {
 
 /// Describes the effect of a control node's crash on the remaining nodes.
 pub fn describe_crash_effect(frame: &Frame, lang: Lang) -> String {
-    let text = match effective_leader(frame) {
+    let text = match frame.effective_leader() {
         Some(_) if uses_lease_election(&frame.view) => Text::CaptionCrashedOther,
         Some(_) => Text::CaptionCrashedFollower,
         None if frame.leader().is_none() && can_elect(&frame.view) => Text::CaptionCrashedLeader,
         None => return describe_leadership(frame, lang),
     };
     lang.translate(text).to_owned()
+}
+
+/// Describes the links that are cut, or returns `None` if there are none.
+pub(super) fn describe_cuts(frame: &Frame, lang: Lang) -> Option<String> {
+    let view = &frame.view;
+    let minority = minority_names(view);
+    Some(match view.cuts[..] {
+        [] => return None,
+        [(from, to), back] if back == (to, from) => {
+            let [from, to] = [from, to].map(|site| site_name(frame, lang, site));
+            lang.translate_with(Text::StatusWireCut, &[&from, &to])
+        }
+        _ if minority.is_empty() => fill_text(lang, Text::ControlStatusCut, &[&view.cuts.len()]),
+        _ => lang.translate_with(Text::StatusMinorityCutOff, &[&lang.join_with_and(&minority)]),
+    })
+}
+
+/// Returns the names of the running control nodes that reach no majority.
+pub(super) fn minority_names(view: &View) -> Vec<String> {
+    let running = view.control.iter().filter(|node| is_participating(node));
+    running.filter(|node| !reaches_majority(view, node)).map(|node| node.name.clone()).collect()
 }
 
 /// Describes how many workers are busy or down. Returns `None` if there are fewer than two workers.

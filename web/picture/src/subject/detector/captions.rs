@@ -33,8 +33,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
                 detail: String::new(),
             },
         };
-    let unfinished =
-        frame.view.over.then(|| recent_events::world_of(frame).progress().unfinished).flatten();
+    let unfinished = frame.view.over.then(|| frame.world().progress().unfinished).flatten();
     match unfinished.filter(|work| work.stuck > 0) {
         Some(stuck) => StageCaption { detail: unfinished_sentence(lang, &stuck), ..caption },
         None => caption,
@@ -76,7 +75,7 @@ fn final_caption(
 /// Returns the opinions of the monitor and the other live workers about the worker on which the
 /// picture focuses.
 fn opinions(frame: &Frame, model: &DetectorModel) -> Vec<MemberView> {
-    let world = recent_events::world_of(frame);
+    let world = frame.world();
     let others = frame
         .view
         .workers
@@ -100,7 +99,7 @@ fn opinion_summary(frame: &Frame, lang: Lang, model: &DetectorModel) -> String {
     let total = opinions.len().to_string();
     // `Confirm` is SWIM's status for a member that is confirmed dead.
     let dead = count(Status::Confirm);
-    let world = recent_events::world_of(frame);
+    let world = frame.world();
     let now = frame.view.now;
     match model.method {
         DetectionMethod::Swim => lang.translate_with(

@@ -7,7 +7,6 @@ use super::model::{DetectionMethod, DetectorModel, is_down};
 use super::traffic::{self, Member, Message};
 use crate::drawing::{draw_centred_label, draw_label, small_style, text_width};
 use crate::subject::canvas::{clickable_group, keyed_group};
-use crate::subject::recent_events;
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
 use std::f64::consts::TAU;
@@ -236,7 +235,7 @@ impl Circle<'_> {
     fn state(&self, member: Option<&WorkerView>) -> Option<(String, StateStyle, f64)> {
         let canvas = self.canvas;
         let focus = self.model.focused_worker;
-        let world = recent_events::world_of(self.canvas.frame);
+        let world = self.canvas.frame.world();
         let labelled = |state_style: StateStyle, elapsed| {
             Some((canvas.translate(state_style.label).to_owned(), state_style, elapsed))
         };

@@ -8,7 +8,6 @@ use crate::chart::Scale;
 use crate::drawing::{small_style, text_width};
 use crate::numbers::{format_seconds, format_trimmed};
 use crate::subject::Canvas;
-use crate::subject::recent_events;
 use crate::text::Text;
 use switchyard::clock::{Duration, Time};
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
@@ -18,7 +17,7 @@ const Y_MAX: f64 = 1.25;
 
 pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: Area) {
     // The simulation behind the frame (the snapshot of the run) being drawn.
-    let world = recent_events::world_of(canvas.frame);
+    let world = canvas.frame.world();
     let now = canvas.frame.view.now;
     let values = model.policy.keyed_values();
     let (title, text, threshold) = match model.policy.key() {

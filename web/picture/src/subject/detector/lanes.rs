@@ -214,7 +214,7 @@ pub fn draw_failure_marks(
 /// Draws each member's opinion of the focused worker over time. The axis stops scrolling once all
 /// consider it dead.
 pub fn draw_opinions(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: Area) {
-    let world = recent_events::world_of(canvas.frame);
+    let world = canvas.frame.world();
     let now = canvas.frame.view.now;
     let lane = |member: Option<&WorkerView>| {
         let opinion = world

@@ -3,10 +3,10 @@ use super::PICTURE;
 use super::model::DetectorModel;
 use crate::frame::Frame;
 use crate::player::Player;
+use crate::subject::KnobChoice;
 use crate::subject::test_support::{
     DESKTOP_SIZE, RenderedPicture, assert_picture_invariants, for_each_frame, player,
 };
-use crate::subject::{KnobChoice, recent_events};
 use crate::text::Lang;
 use switchyard::builtin;
 use switchyard::clock::Time;
@@ -105,7 +105,7 @@ fn suspicion_meets_the_threshold_when_a_worker_is_declared_dead() {
         let frame = frame_at(&mut player(key), 30_000);
         let declared_dead_at =
             DetectorModel::from_frame(&frame).unwrap().focused_verdict().unwrap().from;
-        let silences = recent_events::world_of(&frame).heartbeat_gaps(NodeId(2));
+        let silences = frame.world().heartbeat_gaps(NodeId(2));
         let (_, suspicion) =
             silences.last().unwrap().iter().find(|point| point.0 == declared_dead_at).unwrap();
         assert!((suspicion - 1.0).abs() < 1e-3, "{key}: {suspicion}");

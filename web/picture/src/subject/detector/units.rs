@@ -35,7 +35,7 @@ pub struct Unit<'a> {
 
 /// Returns the units in `frame`, a snapshot of the run.
 pub fn all_units(frame: &Frame) -> Vec<Unit<'_>> {
-    let world = recent_events::world_of(frame);
+    let world = frame.world();
     let with_state = frame
         .view
         .workers

@@ -80,10 +80,8 @@ impl CaptionContext<'_> {
         let metrics = self.metrics;
         let sentence = self
             .fill(Text::RequestsResult, &[&metrics.requests, &metrics.answered, &metrics.failed]);
-        let unfinished = recent_events::world_of(self.frame)
-            .progress()
-            .unfinished
-            .filter(|unfinished| unfinished.stuck > 0);
+        let unfinished =
+            self.frame.world().progress().unfinished.filter(|unfinished| unfinished.stuck > 0);
         let costs: [&dyn ToString; 3] = [
             &format_trimmed(metrics.amplification, 2),
             &format_percent(metrics.wasted),

@@ -118,7 +118,7 @@ pub fn format_per_second(value: f64) -> String {
 
 impl Model {
     pub fn from_frame(frame: &Frame, lang: Lang) -> Self {
-        let world = recent_events::world_of(frame);
+        let world = frame.world();
         let trace = frame.trace();
         let sources: Vec<_> = world.clients().take(SOURCES_MAX).collect();
         let at_depth = |depth| {

@@ -1,0 +1,210 @@
+//! Follows one task from its arrival, through the replicated log, to its worker.
+//!
+//! The followed task and its step are derived from the run and its inputs, so they rewind with the
+//! run and need no place in a link. In a run without workers the user sends a write instead, which
+//! is followed until it is committed.
+
+use crate::frame::Frame;
+use switchyard::clock::Duration;
+use switchyard::consensus::{DecisionKind, MessagePurpose};
+use switchyard::ids::{NodeId, ReplicaId, Seq, TaskId};
+use switchyard::scenario::Input;
+use switchyard::session::Session;
+use switchyard::trace::{Event, EventKind, MessageKind, Site, Trace};
+use switchyard::view::{ControlView, EntryKind, EntryView, Health, MessageView, View};
+
+/// The sandbox follows one in this many tasks until the user acts.
+pub(crate) const FOLLOW_EVERY: u64 = 6;
+/// The simulated time for which a task is still followed after its end.
+pub(crate) const LINGER: Duration = Duration::from_millis(300);
+/// The number of recent events that are searched. A task without an event among them is no longer
+/// followed.
+const EVENT_WINDOW: usize = 10_000;
+/// The maximum number of events from a reply back to the delivery that caused it.
+const CAUSES_MAX: usize = 6;
+
+/// A step on the way of the followed task.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum TaskStep {
+    /// The task travels from its client to the gateway.
+    Arriving,
+    /// The task travels from the gateway to this control node.
+    Forwarded(ReplicaId),
+    /// The gateway waits to send the task again.
+    Held,
+    /// The task's next entry cannot be committed, because no leader reaches a majority.
+    Stalled,
+    /// The leader sends this entry about the task to the other nodes.
+    Replicating(EntryView),
+    /// A majority has the task's first entry, and the leader waits for the replies.
+    Confirming,
+    /// The task is committed and has no worker.
+    Unassigned,
+    /// The assignment to this worker is committed, and the worker does not have the task yet.
+    Ordered(NodeId),
+    /// The task waits in this worker's queue, for about this long in all.
+    Queued(NodeId, Duration),
+    /// The task runs on this worker, for about this long in all.
+    Running(NodeId, Duration),
+    /// The task's worker has stopped or lost it.
+    Interrupted(NodeId),
+    /// This worker has finished the task, and the leader has no entry for that yet.
+    Reporting(NodeId),
+    /// The task was completed this long after its arrival.
+    Done(Duration),
+    /// The task was rejected.
+    Rejected,
+    /// The write in this entry is committed.
+    Written(EntryView),
+}
+
+/// Returns whether `message` is a heartbeat or the reply to one.
+pub fn is_heartbeat(frame: &Frame, message: &MessageView) -> bool {
+    let is_beat = |kind: MessageKind| {
+        kind == MessageKind::Heartbeat || kind.purpose() == Some(MessagePurpose::Beat)
+    };
+    let is_plain_reply = message.what.purpose() == Some(MessagePurpose::Acknowledge)
+        && message.granted != Some(false);
+    is_beat(message.what)
+        || is_plain_reply && request_kind(&frame.trace(), message.id).is_some_and(is_beat)
+}
+
+/// Returns the task to follow at the time of `view`: the last one that the user sent alone or, in a
+/// sandbox that the user has not touched, one of the workload.
+pub(crate) fn followed_task(session: &Session, view: &View, is_sandbox: bool) -> Option<TaskId> {
+    view.protocol?;
+    let trace = session.trace();
+    let mut inputs = session.inputs().iter().rev().filter(|step| step.at <= view.now).peekable();
+    let task = if is_sandbox && inputs.peek().is_none() {
+        TaskId((view.tally.arrived.checked_sub(1)? / FOLLOW_EVERY * FOLLOW_EVERY) as u32)
+    } else {
+        let sent = inputs.find(|step| matches!(&step.input, Input::Submit(it) if it.count == 1))?;
+        let events = trace.since(trace.first_seq_at_or_after(sent.at));
+        let mut events = events.take_while(|event| event.at == sent.at);
+        events.find(|event| matches!(event.kind, EventKind::TaskArrived { .. }))?.kind.task()?
+    };
+    let event = last_transition(trace, view, task)?;
+    let has_ended =
+        matches!(event.kind, EventKind::TaskCompleted { .. } | EventKind::TaskRejected { .. });
+    (!has_ended || view.now.since(event.at) < LINGER).then_some(task)
+}
+
+/// Returns the letter of the user's last input, if that input is a write.
+pub(crate) fn followed_write(frame: &Frame) -> Option<char> {
+    match frame.last_input()? {
+        Input::Write(letter) => Some(letter),
+        _ => None,
+    }
+}
+
+/// Returns the current step of the followed task or write, if there is one.
+pub(crate) fn current_step(frame: &Frame) -> Option<TaskStep> {
+    let Some(task) = frame.followed_task else { return write_step(frame) };
+    let trace = frame.trace();
+    let event = last_transition(&trace, &frame.view, task)?;
+    let entry_step = |kind| {
+        let Some(leader) = frame.effective_leader() else { return Some(TaskStep::Stalled) };
+        let entry = uncommitted(leader).find(|it| it.task == Some(task) && it.what == kind)?;
+        Some(replication_step(&frame.view, leader, entry))
+    };
+    Some(match (&event.kind, event.site) {
+        (EventKind::TaskArrived { .. }, _) => {
+            match (submission_receiver(&frame.view, task), entry_step(EntryKind::Submit)) {
+                (Some(Site::Gateway), _) => TaskStep::Arriving,
+                (Some(Site::Control(node)), None) => TaskStep::Forwarded(node),
+                (_, step) => step.unwrap_or(TaskStep::Held),
+            }
+        }
+        (&EventKind::TaskAssigned { node, .. }, _) => TaskStep::Ordered(node),
+        (&EventKind::TaskFinished { node, .. }, _) => {
+            entry_step(EntryKind::Finish).unwrap_or(TaskStep::Reporting(node))
+        }
+        (&EventKind::TaskCompleted { turnaround, .. }, _) => TaskStep::Done(turnaround),
+        (EventKind::TaskRejected { .. }, _) => TaskStep::Rejected,
+        (_, Site::Worker(node)) => worker_step(frame, task, node, frame.view.now.since(event.at))
+            .unwrap_or(TaskStep::Interrupted(node)),
+        _ => entry_step(EntryKind::Assign).unwrap_or(TaskStep::Unassigned),
+    })
+}
+
+/// Returns the last event that moved `task` to another phase of its life.
+fn last_transition<'a>(trace: &'a Trace, view: &View, task: TaskId) -> Option<&'a Event> {
+    let past = trace.until(view.next).rev().take(EVENT_WINDOW);
+    let mut last = None;
+    for event in past.filter(|event| event.kind.task() == Some(task)) {
+        match event.kind {
+            // An outdated attempt may still run on a worker after the task has ended.
+            EventKind::TaskCompleted { .. } | EventKind::TaskRejected { .. } => return Some(event),
+            EventKind::TaskArrived { .. }
+            | EventKind::TaskSubmitted { .. }
+            | EventKind::TaskAssigned { .. }
+            | EventKind::TaskRequeued { .. } => return last.or(Some(event)),
+            EventKind::TaskQueued { .. }
+            | EventKind::TaskStarted { .. }
+            | EventKind::TaskFinished { .. } => last = last.or(Some(event)),
+            _ => {}
+        }
+    }
+    last
+}
+
+fn write_step(frame: &Frame) -> Option<TaskStep> {
+    let letter = followed_write(frame)?;
+    let leader = frame.effective_leader()?;
+    let entry = leader.log.last().filter(|entry| entry.letter == Some(letter))?;
+    if entry.index > leader.replica.commit_index {
+        return Some(replication_step(&frame.view, leader, entry));
+    }
+    let trace = frame.trace();
+    let past = trace.until(frame.view.next).rev().take(EVENT_WINDOW);
+    past.take_while(|event| frame.view.now.since(event.at) < LINGER)
+        .any(|event| event.kind.milestone() == Some(DecisionKind::Committed))
+        .then_some(TaskStep::Written(*entry))
+}
+
+fn replication_step(view: &View, leader: &ControlView, entry: &EntryView) -> TaskStep {
+    let voters = leader.replica.membership.voters;
+    let holders = view.control.iter().filter(|it| voters.contains(it.id) && it.log.contains(entry));
+    let is_first_entry = matches!(entry.what, EntryKind::Submit | EntryKind::Write);
+    // Counting replies does not commit an entry of an earlier term.
+    let is_current = entry.term == leader.replica.current_term;
+    if is_first_entry && is_current && holders.count() > voters.len() / 2 {
+        TaskStep::Confirming
+    } else {
+        TaskStep::Replicating(*entry)
+    }
+}
+
+/// Returns the step of a task that has been queued or running on `node` for the time `elapsed`, or
+/// `None` if the worker is not working on it.
+fn worker_step(frame: &Frame, task: TaskId, node: NodeId, elapsed: Duration) -> Option<TaskStep> {
+    let worker = frame.worker(node).filter(|it| matches!(it.health, Health::Up | Health::Slow))?;
+    if let Some(running) = worker.running.iter().find(|running| running.id == task) {
+        return Some(TaskStep::Running(node, elapsed + running.remaining));
+    }
+    let queue = &worker.queue;
+    // The view lists only the front of a long queue.
+    let is_queued = queue.length > queue.tasks.len() || queue.tasks.iter().any(|it| it.id == task);
+    let wait = worker.running.iter().map(|running| running.remaining).min().unwrap_or_default();
+    is_queued.then_some(TaskStep::Queued(node, elapsed + wait))
+}
+
+/// Returns the receiver of the submission of `task` that is in flight.
+fn submission_receiver(view: &View, task: TaskId) -> Option<Site> {
+    let mut submissions = view.messages.iter().filter(|it| it.what == MessageKind::Submit);
+    submissions.find(|it| it.task.is_some_and(|(id, _)| id == task)).map(|it| it.to)
+}
+
+/// Returns the entries of `node` that it does not know to be committed.
+fn uncommitted(node: &ControlView) -> impl Iterator<Item = &EntryView> {
+    node.log.iter().filter(|entry| entry.index > node.replica.commit_index)
+}
+
+/// Returns the kind of the message that the message sent as the event `reply` answers.
+fn request_kind(trace: &Trace, reply: Seq) -> Option<MessageKind> {
+    let causes = std::iter::successors(trace.get(reply), |event| trace.get(event.cause?));
+    causes.take(CAUSES_MAX).find_map(|event| match event.kind {
+        EventKind::MessageDelivered { what, .. } => Some(what),
+        _ => None,
+    })
+}

@@ -1,0 +1,54 @@
+//! The texts of the cards that open on a control node or a message in the cluster picture.
+
+use super::fill_text;
+use super::vocabulary::Vocabulary;
+use crate::frame::Frame;
+use crate::numbers::format_duration;
+use crate::text::{Lang, Text};
+use switchyard::consensus::Role;
+use switchyard::view::{ControlView, Health};
+
+/// The text of a card.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct CardText {
+    /// The name of the node or message.
+    pub title: String,
+    /// The node's role and term, or the message's sender and receiver.
+    pub subtitle: String,
+    /// The names and values of the message's fields.
+    pub fields: Vec<(&'static str, String)>,
+    /// The sentence that predicts the receiver's decision. Empty for a node.
+    pub verdict: String,
+    /// Whether the message will succeed, or `None` if the verdict is neutral.
+    pub is_accepted: Option<bool>,
+    /// The reason for the verdict, or the state of the node.
+    pub detail: String,
+}
+
+/// Returns the card of the control node `node`.
+pub fn node_card(frame: &Frame, lang: Lang, node: &ControlView) -> CardText {
+    let vocabulary = Vocabulary::from_view(&frame.view, lang);
+    let replica = &node.replica;
+    let role = match node.health {
+        Health::Crashed => lang.translate(Text::Crashed),
+        Health::Paused => lang.translate(Text::Paused),
+        _ => vocabulary.role_label(node),
+    };
+    let vote = (replica.voted_for.filter(|id| *id != node.id))
+        .map(|id| lang.translate_with(Text::NodeCardVoted, &[&frame.replica_name(id)]));
+    let state = match (node.health, node.election) {
+        (Health::Crashed, _) => fill_text(lang, Text::NodeCardOnDisk, &[&replica.last_index]),
+        (Health::Up | Health::Slow, Some(timer)) if replica.role != Role::Leader => {
+            let left = format_duration(timer.due.since(frame.view.now));
+            lang.translate_with(Text::NodeCardTimeout, &[&left])
+        }
+        _ => fill_text(lang, Text::NodeCardLog, &[&replica.commit_index, &replica.last_index]),
+    };
+    let term = vocabulary.term_label(replica.current_term);
+    CardText {
+        title: node.name.clone(),
+        subtitle: vocabulary.fill(Text::RoleInTerm, &[role, &term]),
+        detail: lang.join_sentences([vote.unwrap_or_default(), state]),
+        ..CardText::default()
+    }
+}
