@@ -18,14 +18,14 @@ Object.assign(window, {
 if (new URLSearchParams(location.search).has("handover")) void handover().then((module) => module.receive());
 
 root.dataset.searchable = "";
-const closePlaces = () => document.querySelector(".places details")?.removeAttribute("open");
+const closeMenu = () => document.querySelector(".site-menu")?.removeAttribute("open");
 addEventListener("click", ({ target }) => {
   if (!(target instanceof Element)) return;
-  if (!target.closest(".places summary")) closePlaces();
+  if (!target.closest(".site-menu summary")) closeMenu();
   if (target.closest(".top .find")) void search().then((module) => module.open());
 });
 addEventListener("keydown", (event) => {
-  if (event.key === "Escape") closePlaces();
+  if (event.key === "Escape") closeMenu();
   // The playground has these keys for its filter and its palette, which lists the same results.
   if (document.querySelector("#playground, [data-embed]")) return;
   const typing = event.target instanceof Element && event.target.closest("input, textarea, select, [contenteditable]");
@@ -45,3 +45,14 @@ class Related extends HTMLElement {
   }
 }
 customElements.define("switchyard-related", Related);
+
+/** The picture cards of the featured scenarios, which web/site/src/gallery/featured.rs writes. */
+class Featured extends HTMLElement {
+  async connectedCallback() {
+    const address = new URL(`scenarios/${this.lang.slice(0, 2)}/featured.txt`, import.meta.url);
+    // Without the cards the chooser still has its search.
+    const response = await fetch(address).catch(() => undefined);
+    if (response?.ok) this.innerHTML = await response.text();
+  }
+}
+customElements.define("switchyard-featured", Featured);

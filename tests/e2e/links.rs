@@ -78,7 +78,7 @@ impl Site {
         switchyard_script::install();
         match file.application {
             Some(extract::Application::Playground)
-                if matches!(&*fragment, "jobs" | "cluster" | "write") => {}
+                if matches!(&*fragment, "build" | "jobs" | "cluster" | "write") => {}
             Some(extract::Application::Playground)
                 if fragment
                     .strip_prefix("practice=")

@@ -19,7 +19,7 @@ use web_sys::{Element, Event, HtmlElement, HtmlSelectElement, Response};
 /// Minimum window width for two panels side by side, in CSS pixels.
 pub const WIDE_WINDOW_PX: f64 = 1_200.0;
 /// Window width below which the phone layout applies, in CSS pixels.
-const PHONE_WIDTH_LIMIT_PX: f64 = 640.0;
+pub const PHONE_WIDTH_LIMIT_PX: f64 = 640.0;
 /// Upper limit of a JavaScript `Date`, in milliseconds since 1970.
 const DATE_LIMIT_MS: u64 = 8_640_000_000_000_000;
 
@@ -135,22 +135,6 @@ pub fn is_narrow() -> bool {
 /// Returns whether the primary pointer is coarse, as on a touch screen.
 pub fn is_touch_device() -> bool {
     matches_media("(pointer: coarse)")
-}
-
-fn window_width_or_default() -> f64 {
-    let width =
-        window().and_then(|window| window.inner_width().ok()).and_then(|width| width.as_f64());
-    width.unwrap_or(1_024.0)
-}
-
-/// Estimates the timeline's width in CSS pixels from the window's width, because measuring the
-/// element would force a layout.
-pub fn estimated_timeline_width() -> f64 {
-    let width = window_width_or_default();
-    // On a phone the timeline has a row to itself. Elsewhere it shares the row with the playback
-    // controls.
-    let controls_width = if width < PHONE_WIDTH_LIMIT_PX { 24.0 } else { 560.0 };
-    (width - controls_width).max(120.0)
 }
 
 /// Returns the height of the window in CSS pixels.

@@ -7,6 +7,7 @@ pub mod saved_runs;
 pub mod help;
 pub mod templates;
 pub mod menu;
+pub mod scenarios;
 // The command palette.
 pub mod palette;
 pub mod editor;

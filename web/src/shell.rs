@@ -5,6 +5,7 @@ pub mod topbar;
 pub mod headline;
 pub mod playback_bar;
 pub mod tooltip;
+pub mod timeline;
 pub mod timeline_marks;
 // A notice with one action, at the foot of the page.
 pub mod offer;

@@ -13,6 +13,10 @@ use switchyard::import::table::ColumnMap;
 use switchyard::scenario::{RunConfig, Scenario, ScenarioError};
 use switchyard::{cost, import, link, script};
 
+/// The key of the scenario that the playground opens with. Embeds and the command line that name no
+/// scenario get the default one instead.
+pub const OPENING_KEY: &str = "raft-sandbox";
+
 /// An error from reading a text or a file as a scenario.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OpenError {
@@ -46,6 +50,22 @@ pub fn builtins() -> impl Iterator<Item = (&'static str, &'static str)> {
     TITLES.iter().copied()
 }
 
+/// Returns the index of the built-in scenario with `key`.
+pub fn builtin_index(key: &str) -> Option<usize> {
+    builtins().position(|(candidate, _)| candidate == key)
+}
+
+/// Returns the index of the scenario [`OPENING_KEY`].
+pub fn opening_index() -> usize {
+    builtin_index(OPENING_KEY).unwrap_or_default()
+}
+
+/// Returns whether `index` is that of the default or the opening scenario, which invite the user to
+/// act and have no result.
+pub fn is_introduction(index: usize) -> bool {
+    index == 0 || index == opening_index()
+}
+
 /// Returns the built-in scenario at `index`, or the default one if `index` is out of range. Returns
 /// `None` if it has settings that `Scenario` has no field for, which only [`builtin_config`] can
 /// return.
@@ -66,7 +86,7 @@ pub fn builtin_index_of(config: &RunConfig) -> Option<usize> {
     };
     // `origin_of` finds the built-in scenario that has the same title and runs identically.
     let key = builtin::origin_of(&config.scenario).filter(has_same_additions)?;
-    TITLES.iter().position(|(candidate, _)| *candidate == key)
+    builtin_index(key)
 }
 
 /// Returns the index of the built-in scenario that follows `index` in the scenario menu.

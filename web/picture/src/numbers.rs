@@ -18,6 +18,21 @@ pub fn format_time(at: Time) -> String {
     }
 }
 
+/// Formats a time for the playback clock, more coarsely the later it is: `0.213 s`, `6.24 s`,
+/// `1:02.4`, `1:02:03`.
+pub fn format_clock(at: Time) -> String {
+    let millis = at.0 / 1_000;
+    let dropped_digits = match millis {
+        0..1_000 => return format!("0.{millis:03} s"),
+        1_000..60_000 => return format!("{}.{:02} s", millis / 1_000, millis % 1_000 / 10),
+        60_000..3_600_000 => "00",
+        _ => ".000",
+    };
+    let mut text = format_time(at);
+    text.truncate(text.len() - dropped_digits.len());
+    text
+}
+
 /// Formats a duration with about three significant digits and a unit: `213 ms`, `1.24 s`,
 /// `3 min 20 s`.
 pub fn format_duration(span: Duration) -> String {
@@ -125,6 +140,13 @@ mod tests {
         ] {
             assert_eq!(format_time(Time(micros)), expected);
         }
+    }
+
+    #[test]
+    fn the_clock_gets_coarser_with_time() {
+        let texts =
+            [213_000, 6_049_000, 62_400_000, 3_723_400_000].map(|at| format_clock(Time(at)));
+        assert_eq!(texts, ["0.213 s", "6.04 s", "1:02.4", "1:02:03"]);
     }
 
     #[test]

@@ -78,12 +78,12 @@ impl TermHistory {
         })
     }
 
-    /// Returns the spans in which a node was the leader, latest first. Each has the ordinal number
-    /// of its term, its start time, and its end time if it has ended.
-    pub fn leader_spans(&self) -> Vec<(u64, Time, Option<Time>)> {
+    /// Returns the spans in which a node was the leader, latest first. Each has its end time if it
+    /// has ended.
+    pub fn leader_spans(&self) -> Vec<(RoleSpan, Option<Time>)> {
         let mut ends = BTreeMap::new();
         let spans = self.0.iter().rev().map(|span| (span, ends.insert(span.node, span.from)));
         let leader_spans = spans.filter(|(span, _)| span.role == Some(Role::Leader));
-        leader_spans.map(|(span, end)| (span.term_ordinal, span.from, end)).collect()
+        leader_spans.map(|(span, end)| (*span, end)).collect()
     }
 }

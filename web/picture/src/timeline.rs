@@ -4,6 +4,7 @@
 //! Events are counted in buckets of equal width, which doubles when the run outgrows them, so
 //! memory is bounded for runs of any length.
 
+pub mod labels;
 mod marks;
 
 use crate::term_history::TermHistory;
@@ -49,6 +50,7 @@ pub struct Timeline {
     bucket_width: u64,
     /// The number of events in each bucket.
     counts: Vec<u32>,
+    last_event_at: Time,
     marks: Vec<TimelineMark>,
     term_history: TermHistory,
     /// The task class and arrival time of each of the first tasks.
@@ -80,6 +82,7 @@ impl Timeline {
             next_seq: Seq(0),
             bucket_width: 1 << 15,
             counts: Vec::new(),
+            last_event_at: Time::ZERO,
             marks: Vec::new(),
             term_history: TermHistory::default(),
             arrivals: Vec::new(),
@@ -102,6 +105,11 @@ impl Timeline {
     /// Returns the marks for faults and changes, in trace order.
     pub fn marks(&self) -> &[TimelineMark] {
         &self.marks
+    }
+
+    /// Returns the time of the latest event.
+    pub fn last_event_at(&self) -> Time {
+        self.last_event_at
     }
 
     /// Returns the last mark before the event `next`.
@@ -164,6 +172,7 @@ impl Timeline {
             self.counts.resize(index + 1, 0);
         }
         self.counts[index] += 1;
+        self.last_event_at = event.at;
         if let EventKind::TaskArrived { task, class, .. } = event.kind
             && task.index() == self.arrivals.len()
             && task.index() < ARRIVALS_MAX

@@ -1,39 +1,47 @@
 //! The parts of the header that every page has. `root` is the relative path from the page to the
 //! site's root.
 
-use crate::{HtmlNode, SiteSection};
+use crate::{HtmlNode, Place, SiteSection};
 use switchyard_diagram::Language;
 
-/// Returns the logo and the links to all sections of the site. Narrow pages show a second copy of
-/// the links in a menu that needs no JavaScript.
+/// Returns the logo, the links to the four places, and those to the sections of the current place.
 pub fn navigation(root: &str, language: Language, current: Option<SiteSection>) -> HtmlNode {
-    let link = |section: SiteSection| {
-        let aria_current = if Some(section) == current { "page" } else { "false" };
-        HtmlNode::with_text(
-            "a",
-            &[
-                ("href", &[root, &section.relative_url(language)].concat()),
-                ("aria-current", aria_current),
-            ],
-            section.name(language),
+    let place = current.map(Place::of);
+    let sections = place.map(|place| {
+        HtmlNode::new(
+            "div",
+            &[("class", "sections")],
+            section_links(root, language, place, current),
         )
+    });
+    navigation_with(root, language, place, sections)
+}
+
+/// Returns the [`navigation`] without sections, whose room the playground's chooser takes.
+pub fn playground_navigation(root: &str, language: Language, current: Place) -> HtmlNode {
+    navigation_with(root, language, Some(current), None)
+}
+
+/// Returns the links of a menu: a row for each place, with its sections.
+pub fn site_map(root: &str, language: Language) -> HtmlNode {
+    let row = |place| {
+        let mut links = vec![place_link(root, language, place, false)];
+        links.append(&mut section_links(root, language, place, None));
+        HtmlNode::new("div", &[], links)
     };
-    let links = || HtmlNode::new("div", &[], SiteSection::ALL.map(link).into());
-    let site = language.pick("Site", "网站导航");
-    let menu_label =
-        HtmlNode::with_text("span", &[], current.map_or(site, |section| section.name(language)));
-    let menu = HtmlNode::new(
-        "details",
-        &[],
-        vec![HtmlNode::new("summary", &[("data-testid", "places")], vec![menu_label]), links()],
-    );
-    let home = [root, language.pick("", "zh/")].concat();
-    let logo = HtmlNode::new(
-        "a",
-        &[("class", "logo"), ("href", &home)],
-        vec![logo(), HtmlNode::with_text("span", &[], "Switchyard")],
-    );
-    HtmlNode::new("nav", &[("class", "places"), ("aria-label", site)], vec![logo, links(), menu])
+    let label = language.pick("Site map", "网站地图");
+    HtmlNode::new(
+        "nav",
+        &[("class", "site-map"), ("aria-label", label)],
+        Place::ALL.map(row).into(),
+    )
+}
+
+/// Returns the `<summary>` that opens the menu of a page other than the playground.
+pub fn menu_summary(language: Language) -> HtmlNode {
+    let bars = HtmlNode::with_text("path", &[("d", "M2 3h12M2 8h12M2 13h12")], "");
+    let label = HtmlNode::with_text("span", &[], language.pick("Menu", "菜单"));
+    HtmlNode::new("summary", &[("data-testid", "menu")], vec![icon("0 0 16 16", vec![bars]), label])
 }
 
 /// Returns the search button, which is invisible until `header.js` has run.
@@ -48,6 +56,51 @@ pub fn search_button(language: Language) -> HtmlNode {
         ("aria-haspopup", "dialog"),
     ];
     HtmlNode::new("button", &attributes, vec![icon("0 0 16 16", vec![magnifier]), label])
+}
+
+fn navigation_with(
+    root: &str,
+    language: Language,
+    current: Option<Place>,
+    sections: Option<HtmlNode>,
+) -> HtmlNode {
+    let home = [root, language.pick("", "zh/")].concat();
+    let logo = HtmlNode::new(
+        "a",
+        &[("class", "logo"), ("href", &home)],
+        vec![logo(), HtmlNode::with_text("span", &[], "Switchyard")],
+    );
+    let places = Place::ALL.map(|place| place_link(root, language, place, Some(place) == current));
+    let mut children = vec![logo, HtmlNode::new("div", &[], places.into())];
+    children.extend(sections);
+    let label = language.pick("Site", "网站导航");
+    HtmlNode::new("nav", &[("class", "places"), ("aria-label", label)], children)
+}
+
+fn place_link(root: &str, language: Language, place: Place, is_current: bool) -> HtmlNode {
+    let current = if is_current { "true" } else { "false" };
+    link(root, &place.relative_url(language), place.name(language), current)
+}
+
+fn section_links(
+    root: &str,
+    language: Language,
+    place: Place,
+    current: Option<SiteSection>,
+) -> Vec<HtmlNode> {
+    let section_link = |section: SiteSection| {
+        let current = if Some(section) == current { "page" } else { "false" };
+        link(root, &section.relative_url(language), section.name(language), current)
+    };
+    place.sections().map(section_link).collect()
+}
+
+fn link(root: &str, url: &str, name: &'static str, aria_current: &str) -> HtmlNode {
+    HtmlNode::with_text(
+        "a",
+        &[("href", &[root, url].concat()), ("aria-current", aria_current)],
+        name,
+    )
 }
 
 fn logo() -> HtmlNode {

@@ -6,9 +6,11 @@
 
 pub mod header;
 mod node;
+mod place;
 mod file_routing;
 
 pub use node::HtmlNode;
+pub use place::{BUILD_FRAGMENT, Place};
 
 use switchyard_diagram::Language;
 
@@ -37,10 +39,10 @@ impl SiteSection {
     pub const ALL: [Self; 7] = [
         Self::Playground,
         Self::Scenarios,
-        Self::Laboratory,
         Self::Lessons,
-        Self::Reference,
+        Self::Laboratory,
         Self::Manual,
+        Self::Reference,
         Self::Guide,
     ];
 

@@ -28,10 +28,11 @@ pub fn header(section: Option<SiteSection>, lang: Lang, translation_url: &str) -
     let theme = lang.pick("Light or dark", "浅色或深色");
     format!(
         "<header class=\"top\">{}{}<div class=\"tools\"><a href=\"{translation_url}\" hreflang=\"{tag}\" lang=\"{tag}\" data-lang=\"{tag}\">{name}</a>\
-         <button type=\"button\" data-theme-button title=\"{theme}\" aria-label=\"{theme}\" hidden><svg viewBox=\"0 0 16 16\" aria-hidden=\"true\">\
-         <path d=\"M8 2a6 6 0 1 0 0 12A6 6 0 0 0 8 2zm0 1.5v9a4.5 4.5 0 0 1 0-9z\"/></svg></button></div></header>",
+         <details class=\"site-menu\">{}<div>{}<button type=\"button\" data-theme-button hidden>{theme}</button></div></details></div></header>",
         header::navigation("[[root]]", lang, section),
         header::search_button(lang),
+        header::menu_summary(lang),
+        header::site_map("[[root]]", lang),
     )
 }
 

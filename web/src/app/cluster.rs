@@ -42,7 +42,11 @@ impl App {
             Command::Cluster(_)
                 | Command::CloseDialog
                 | Command::ToggleDialog(
-                    Dialog::Menu | Dialog::Help | Dialog::Palette | Dialog::SavedRuns
+                    Dialog::Menu
+                        | Dialog::Scenarios
+                        | Dialog::Help
+                        | Dialog::Palette
+                        | Dialog::SavedRuns
                 )
                 | Command::Share
                 | Command::LinkCopied(_)

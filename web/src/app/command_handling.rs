@@ -25,6 +25,7 @@ use switchyard_picture::player::Player;
 use switchyard_picture::share::FRAGMENT_LENGTH_MAX;
 use switchyard_picture::text::Text;
 use switchyard_picture::theme::Theme;
+use switchyard_places::BUILD_FRAGMENT;
 use switchyard_text::select_language;
 use wasm_bindgen_futures::spawn_local;
 use yew::Context;
@@ -34,8 +35,9 @@ const TOAST_DURATION_MS: u32 = 2_600;
 /// Debounce delay before the address bar is updated, in milliseconds.
 const ADDRESS_DEBOUNCE_MS: u32 = 400;
 
-/// Returns a player for the page's initial run: the run in the URL, or the default scenario.
+/// Returns a player for the page's initial run: the run in the URL, or the opening scenario.
 pub fn initial_playground_player(ui: &mut Ui) -> Player {
+    follow_build_link(ui, "");
     let fragment = page_url::fragment();
     if let Some(jobs) = JobTable::from_fragment(&fragment)
         && let Ok(player) = Player::new(jobs.config())
@@ -49,7 +51,7 @@ pub fn initial_playground_player(ui: &mut Ui) -> Player {
     {
         return player;
     }
-    let builtin_index = page_url::scenario_key().and_then(|key| builtin_index_of(&key));
+    let builtin_index = page_url::scenario_key().and_then(|key| library::builtin_index(&key));
     // The URL may ask for the script editor, naming the role (kind of policy) to write.
     if let Some(key) = page_url::script_role()
         && !link::is_link(&fragment)
@@ -70,7 +72,7 @@ pub fn initial_playground_player(ui: &mut Ui) -> Player {
             }
         }
     }
-    let player = library::builtin_config(builtin_index.unwrap_or(0))
+    let player = library::builtin_config(builtin_index.unwrap_or_else(library::opening_index))
         .and_then(|scenario| Player::new(scenario).ok());
     let mut player = player.expect("a test begins every built-in scenario");
     if builtin_index.is_some() {
@@ -84,9 +86,15 @@ pub fn initial_playground_player(ui: &mut Ui) -> Player {
     player
 }
 
-/// Returns the index of the built-in scenario with `key`.
-fn builtin_index_of(key: &str) -> Option<usize> {
-    library::builtins().position(|(candidate, _)| candidate == key)
+/// Offers the builder's templates if the address asks for them, and returns whether it does. The
+/// address goes back to `run_fragment`, because the run stays and the link must work a second time.
+fn follow_build_link(ui: &mut Ui, run_fragment: &str) -> bool {
+    let is_build_link = page_url::fragment() == BUILD_FRAGMENT;
+    if is_build_link {
+        ui.dialog = Dialog::Templates;
+        page_url::replace_fragment(run_fragment);
+    }
+    is_build_link
 }
 
 /// Opens the exercise with the key or link `key` and returns a player at its start. Returns `None`
@@ -294,7 +302,16 @@ impl App {
     }
 
     fn set_layout(&mut self, layout: Layout) {
+        let has_log = Tab::Log.applies(&self.frame);
         let ui = self.ui_mut();
+        // A closer look at a replicated cluster starts with its log, unless the scenario or the
+        // user has chosen something else.
+        let has_other_focus =
+            ![Tab::default(), Tab::Log].contains(&ui.tab) || ui.selected != SelectedItem::System;
+        if layout.shows_details && !ui.shows_details() && has_log && !has_other_focus {
+            ui.tab = Tab::Log;
+            ui.pane = Pane::Panel;
+        }
         if ui.layout.shows_details && !layout.shows_details {
             // The details pane or a selected event would keep the details open, so switch to the
             // stage (the animated picture of the run).
@@ -473,17 +490,20 @@ impl App {
 
     /// Opens the contents of the current URL. An invalid link leaves the run unchanged.
     pub(super) fn open_current_url(&mut self, cx: &Context<Self>) {
+        if follow_build_link(Rc::make_mut(&mut self.ui), &self.last_fragment) {
+            return;
+        }
         let fragment = page_url::fragment();
         // A pending write would overwrite the new fragment with older state.
         self.address_timer = None;
         let was_builtin =
-            builtin_index_of(&std::mem::replace(&mut self.last_fragment, fragment.clone()))
+            library::builtin_index(&std::mem::replace(&mut self.last_fragment, fragment.clone()))
                 .is_some();
         // Going back from the first chosen scenario yields an empty fragment, which means the
-        // default scenario.
+        // opening scenario.
         let builtin_index = page_url::scenario_key()
-            .and_then(|key| builtin_index_of(&key))
-            .or((fragment.is_empty() && was_builtin).then_some(0));
+            .and_then(|key| library::builtin_index(&key))
+            .or((fragment.is_empty() && was_builtin).then(library::opening_index));
         if let Some(scenario) = builtin_index.and_then(library::builtin_config) {
             self.begin_scenario(Ok(scenario), "");
             return self.player.set_playing(!browser::prefers_reduced_motion());

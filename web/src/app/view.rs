@@ -13,6 +13,7 @@ use crate::dialogs::help::help_dialog;
 use crate::dialogs::menu::menu_dialog;
 use crate::dialogs::palette::Palette;
 use crate::dialogs::saved_runs::SavedRunsDialog;
+use crate::dialogs::scenarios::ScenarioChooser;
 use crate::dialogs::templates::templates_dialog;
 use crate::inspector::inspector;
 use crate::modes::builder::{FaultBars, builder, fault_menu};
@@ -154,6 +155,7 @@ fn dialog(scene: &Scene) -> Html {
         Dialog::Help => help_dialog(scene),
         Dialog::Templates => templates_dialog(scene),
         Dialog::Menu => menu_dialog(scene),
+        Dialog::Scenarios => html! { <ScenarioChooser ..scene.clone() /> },
         Dialog::Editor => {
             html! { <Modal scene={scene.clone()} title={Text::EditorTitle} name="editor"><ScenarioEditor ..scene.clone() /></Modal> }
         }

@@ -250,11 +250,11 @@ pub fn seek_to_pointer_callback(
         let marker = event
             .target_dyn_into::<web_sys::Element>()
             .and_then(|target| target.closest("[data-seek]").ok()?);
-        // Browsers redirect a touch on the rail to the nearest marker, so ignore a marker that ends
-        // above the pointer.
-        let marker = marker.filter(|marker| {
-            f64::from(event.client_y()) <= marker.get_bounding_client_rect().bottom()
-        });
+        // Browsers redirect a touch on the rail to the nearest label, so ignore a label that is
+        // above or below the pointer.
+        let touched = event.target_unchecked_into::<web_sys::Element>().get_bounding_client_rect();
+        let marker = marker
+            .filter(|_| (touched.top()..=touched.bottom()).contains(&f64::from(event.client_y())));
         if let Some(at) = marker.and_then(|marker| marker.get_attribute("data-seek")?.parse().ok())
         {
             return emit.emit(Command::Seek(Time(at)));

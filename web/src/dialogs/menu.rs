@@ -1,5 +1,6 @@
-//! The menu: the page's actions with their keyboard shortcuts, and the display settings.
+//! The menu: the site's places, the page's actions with their shortcuts, and the display settings.
 
+use crate::shell::playback_bar::speed_selector;
 use crate::state::action::ActionContext;
 use crate::state::{Command, Dialog, Layout, Scene};
 use crate::widgets::dialog::Modal;
@@ -7,12 +8,13 @@ use crate::widgets::headline::related_links;
 use crate::widgets::icons::icon;
 use switchyard_picture::actions::{self, shortcut_label};
 use switchyard_picture::text::Text;
+use switchyard_places::header;
 use yew::{Callback, Html, html};
 
 /// The menu's entries in groups. Each entry is a key in the table of actions and a test ID.
 const GROUPS: [&[(&str, &str)]; 4] = [
     &[
-        ("new", "menu-new"),
+        ("new", "new"),
         ("build", "open-builder"),
         ("jobs", "jobs"),
         ("write", "write"),
@@ -23,15 +25,16 @@ const GROUPS: [&[(&str, &str)]; 4] = [
         ("open", "browse"),
         ("saved", "saved"),
     ],
+    &[("present", "present"), ("export", "export"), ("embed", "embed"), ("make", "make")],
     &[
-        ("present", "present"),
-        ("share", "menu-share"),
-        ("export", "export"),
-        ("embed", "embed"),
-        ("make", "make"),
+        ("start", "start"),
+        ("end", "end"),
+        ("undo", "undo"),
+        ("redo", "redo"),
+        ("branch-list", "menu-branches"),
+        ("stops", "open-stops"),
     ],
-    &[("undo", "undo"), ("redo", "redo"), ("palette", "open-palette"), ("help", "help")],
-    &[("language", "language")],
+    &[("palette", "open-palette"), ("help", "help"), ("language", "language")],
 ];
 
 /// Renders the menu.
@@ -46,25 +49,32 @@ pub fn menu_dialog(scene: &Scene) -> Html {
     let details_label = if ui.layout.shows_details { Text::LessDetail } else { Text::MoreDetail };
     html! {
         <Modal scene={scene.clone()} title={Text::Menu} name="menu-sheet">
-            { related_links(scene) }
-            { for GROUPS.iter().map(|group| html! { <ul class="menu">{ for group.iter().map(|(key, test_id)| entry(scene, key, test_id)) }</ul> }) }
-            <ul class="menu">
-                <li><button class="plain" data-testid="menu-closer" onclick={close_and_send(scene, Command::SetLayout(shows_details))}>
-                    { icon(if ui.layout.shows_details { "down" } else { "up" }) }<span>{ scene.translate(details_label) }</span></button></li>
-                <li><button class="plain" data-testid="theme" onclick={close_and_send(scene, Command::SetTheme(ui.theme.next()))}>
-                    { icon("theme") }<span>{ theme }</span></button></li>
-                <li><button class="plain" data-testid="ease" aria-pressed={ui.layout.auto_slowdown.to_string()} onclick={close_and_send(scene, Command::SetLayout(auto_slowdown))}>
-                    { icon("slower") }<span>{ scene.translate(Text::SlowDownForElections) }</span>{ if ui.layout.auto_slowdown { "✓" } else { "" } }</button></li>
-                <li><button class="plain" data-testid="cluster-first" aria-pressed={ui.layout.prefers_cluster_view.to_string()} onclick={close_and_send(scene, Command::SetLayout(cluster_first))}>
-                    { icon("protocols") }<span>{ scene.translate(Text::StartWithWholeCluster) }</span>{ if ui.layout.prefers_cluster_view { "✓" } else { "" } }</button></li>
-            </ul>
+            <div class="menu-columns">
+                // A phone has these controls only here, so they come first.
+                <ul class="menu">
+                    if ui.mode.shows_run() { <li>{ speed_selector(scene, "menu-speed") }</li> }
+                    <li><button class="plain" data-testid="menu-closer" onclick={close_and_send(scene, Command::SetLayout(shows_details))}>
+                        { icon(if ui.layout.shows_details { "down" } else { "up" }) }<span>{ scene.translate(details_label) }</span></button></li>
+                    { entry(scene, "share", "menu-share") }
+                </ul>
+                <div class="menu-places">{ header::site_map("../", ui.lang).into_yew_html() }{ related_links(scene) }</div>
+                { for GROUPS.iter().map(|group| html! { <ul class="menu">{ for group.iter().map(|(key, test_id)| entry(scene, key, test_id)) }</ul> }) }
+                <ul class="menu">
+                    <li><button class="plain" data-testid="theme" onclick={close_and_send(scene, Command::SetTheme(ui.theme.next()))}>
+                        { icon("theme") }<span>{ theme }</span></button></li>
+                    <li><button class="plain" data-testid="ease" aria-pressed={ui.layout.auto_slowdown.to_string()} onclick={close_and_send(scene, Command::SetLayout(auto_slowdown))}>
+                        { icon("slower") }<span>{ scene.translate(Text::SlowDownForElections) }</span>{ if ui.layout.auto_slowdown { "✓" } else { "" } }</button></li>
+                    <li><button class="plain" data-testid="cluster-first" aria-pressed={ui.layout.prefers_cluster_view.to_string()} onclick={close_and_send(scene, Command::SetLayout(cluster_first))}>
+                        { icon("protocols") }<span>{ scene.translate(Text::StartWithWholeCluster) }</span>{ if ui.layout.prefers_cluster_view { "✓" } else { "" } }</button></li>
+                </ul>
+            </div>
         </Modal>
     }
 }
 
-/// Returns a callback that closes the menu and sends `command`. Commands do not close the menu by
+/// Returns a callback that closes the dialog and sends `command`. Commands do not close it by
 /// themselves, because timers and browser storage also send them.
-fn close_and_send(scene: &Scene, command: Command) -> Callback<yew::MouseEvent> {
+pub(super) fn close_and_send(scene: &Scene, command: Command) -> Callback<yew::MouseEvent> {
     let emit = scene.emit.clone();
     Callback::from(move |_| {
         emit.emit(Command::CloseDialog);
@@ -82,7 +92,7 @@ fn entry(scene: &Scene, key: &'static str, test_id: &'static str) -> Html {
     let lang = (key == "language").then(|| scene.ui.lang.other().tag());
     let label = if key == "language" { Text::OtherLanguage } else { action.label };
     html! {
-        <li key={key}>
+        <li>
             <button class="plain" data-testid={test_id} {lang} {title} aria-disabled={disabled.to_string()} {onclick}>
                 { icon(key) }<span>{ scene.translate(label) }</span>
                 if let Some(key) = action.shortcuts.first() { <kbd>{ shortcut_label(key) }</kbd> }

@@ -26,6 +26,8 @@ const RANK_COUNT: u8 = 3;
 const TASKS_MAX: usize = 30;
 /// Number of entries that Page Up and Page Down move by.
 const PAGE_STEP: usize = 10;
+/// The [`rank`] of a word whose letters occur in order, but not side by side.
+pub(super) const SUBSEQUENCE_RANK: u8 = 2;
 
 /// The effect of choosing an entry.
 #[derive(Clone)]
@@ -352,7 +354,7 @@ fn search_entry(page: &JsValue) -> Option<Entry> {
 /// Returns how well the lower-case `query` matches `label` or `alias`, which is the rank of its
 /// worst word: 0 if the word's first occurrence starts a word (a non-ASCII word may occur
 /// anywhere), 1 for another substring, 2 for a subsequence, and `None` otherwise.
-fn rank(query: &str, label: &str, alias: &str) -> Option<u8> {
+pub(super) fn rank(query: &str, label: &str, alias: &str) -> Option<u8> {
     let label = label.to_ascii_lowercase();
     let rank_against = |text: &str| {
         query
@@ -369,7 +371,7 @@ fn word_rank(word: &str, text: &str) -> Option<u8> {
         return Some(u8::from(!starts_word && word.is_ascii()));
     }
     let mut rest = text.chars();
-    word.chars().all(|ch| rest.any(|other| other == ch)).then_some(2)
+    word.chars().all(|ch| rest.any(|other| other == ch)).then_some(SUBSEQUENCE_RANK)
 }
 
 #[cfg(test)]

@@ -5,7 +5,7 @@
 //! The view replaces the stage and the panels. The playback controls move both branches.
 
 use crate::dialogs::branches::{branch_name_by_id, input_label, seek_to_pointer_callback};
-use crate::shell::playback_bar::density_path;
+use crate::shell::timeline::density_path;
 use crate::shell::timeline_marks::{group_marks, mark_class_and_symbol};
 use crate::stage::picture::picture;
 use crate::state::{Command, Scene, SelectedItem, data_about_token};

@@ -237,15 +237,15 @@ fn footer(scene: &Scene) -> Html {
         .term_history()
         .leader_spans()
         .into_iter()
-        .filter(|(_, from, _)| *from <= now);
+        .filter(|(span, _)| span.from <= now);
     html! {
         <footer class="cues" aria-label={scene.translate(Text::PlaybackControls)}>
             <output class="clock" id="clock" data-testid="time" aria-label={scene.translate(Text::Time)}></output>
             <span class="pace" data-testid="speed">{ frame.speed.label() }</span>
             <div class="cue-course" aria-hidden="true">
-                { for leaders.rev().map(|(term, from, end)| {
+                { for leaders.rev().map(|(span, end)| {
                     let end = end.unwrap_or(now).min(now);
-                    html! { <i class={term_css_class(term)} ~style={format!("left:{:.2}%;width:{:.2}%", percent(from), percent(end) - percent(from))}></i> }
+                    html! { <i class={term_css_class(span.term_ordinal)} ~style={format!("left:{:.2}%;width:{:.2}%", percent(span.from), percent(end) - percent(span.from))}></i> }
                 }) }
                 { for group_marks(&frame.timeline.marks()[..past], end_micros * MERGE_DISTANCE).map(|group| {
                     let (class, sign) = mark_class_and_symbol(group);

@@ -1,82 +1,110 @@
-//! Timeline markers for past events, and for future events if the run was computed ahead.
+//! The labels of the timeline: times, past events, and future events if the run was computed ahead.
 
-use crate::browser;
 use crate::state::Scene;
+use crate::widgets::plot::left_style;
+use switchyard::clock::Time;
 use switchyard::trace::Site;
 use switchyard_diagram::svg::Font;
+use switchyard_picture::chart::gantt::Window;
 use switchyard_picture::frame::Frame;
-use switchyard_picture::numbers::{format_decimal, format_time};
+use switchyard_picture::numbers::format_time;
 use switchyard_picture::text::{Lang, Text};
+use switchyard_picture::timeline::labels::{LabelRow, round_times, time_label};
 use switchyard_picture::timeline::{MarkKind, TimelineMark};
 use switchyard_picture::wording;
 use web_sys::HtmlElement;
-use yew::{Html, PointerEvent, TargetCast, classes, html};
+use yew::{Callback, Html, PointerEvent, TargetCast, classes, html};
 
-/// Distance in CSS pixels within which marks are merged. Also the padding that a label needs beyond
-/// its own width.
-const MARK_PX: f64 = 32.0;
+/// Distance in CSS pixels within which marks are merged.
+const MARK_PX: f64 = 14.0;
 /// Maximum number of events listed in a mark's tooltip.
 const NAMED_EVENTS_MAX: usize = 6;
-/// The font of `.mark b`, oversized to allow for system fonts wider than Helvetica.
-const FONT: Font = Font { size: 13.5, bold: true };
+/// The font of the timeline's labels.
+pub(super) const FONT: Font = Font { size: 12.0, bold: true };
 
-/// Renders a symbol for each group of marks, with a label on whichever side has enough space.
-pub fn timeline_marks(scene: &Scene) -> Html {
-    // A frame is a snapshot of the run. `final_frame` is set once the run has been computed to its
-    // end.
+/// Renders the labels that fit into `width` CSS pixels. The total length takes precedence, then the
+/// result, the events and the other times.
+pub fn timeline_marks(scene: &Scene, window: Window, width: f64) -> Html {
     let frame = &scene.frame;
-    let lang = scene.ui.lang;
-    let width = browser::estimated_timeline_width();
     let latest_frame = frame.final_frame.as_ref().unwrap_or(frame);
-    let timeline_end = frame.timeline_end.0.max(1) as f64;
-    let groups: Vec<_> =
-        group_marks(latest_frame.timeline.marks(), timeline_end * MARK_PX / width).collect();
-    let x = |group: &[TimelineMark]| (group[0].at.0 as f64 / timeline_end).min(1.0) * width;
-    let result_label = frame.final_frame.as_ref().map(|_| scene.translate(Text::MarkResult));
-    let result_label = result_label.filter(|text| {
-        groups.last().is_none_or(|last| x(last) + FONT.width(text) + MARK_PX < width)
-    });
-    let end = width - result_label.map_or(-MARK_PX / 2.0, |text| FONT.width(text));
-    // The x coordinate at which the previous symbol or label ends.
-    let mut occupied_until = -MARK_PX / 2.0;
-    let mark = |(index, group): (usize, &&[TimelineMark])| {
-        let main_mark = most_severe(group);
-        let (class, sign) = mark_class_and_symbol(group);
-        let name = name(latest_frame, lang, main_mark);
-        let at = x(group);
-        let label_width = FONT.width(&name) + MARK_PX;
-        let is_before = at - label_width >= occupied_until;
-        let is_after =
-            !is_before && at + label_width <= groups.get(index + 1).map_or(end, |next| x(next));
-        occupied_until = at + if is_after { label_width - MARK_PX / 2.0 } else { 0.0 };
-        let class = classes!(
-            class,
-            (group[0].at > frame.view.now).then_some("coming"),
-            is_before.then_some("before")
-        );
-        // The tooltip is built only on hover, because marks are re-rendered throughout playback.
-        let scene = scene.clone();
-        let group = *group;
-        let listed = group[..group.len().min(NAMED_EVENTS_MAX)].to_vec();
-        let count = group.len();
-        let onpointerover = move |event: PointerEvent| {
-            event
-                .target_unchecked_into::<HtmlElement>()
-                .set_title(&describe(&scene, &listed, count));
-        };
+    // The bands of the terms take the row above the rail, and show the elections.
+    let above = frame.view.control.is_empty().then(|| LabelRow::new(width));
+    let mut marks = latest_frame.timeline.marks().to_vec();
+    marks.retain(|mark| mark.kind != MarkKind::Elected);
+    let mut labels =
+        Labels { now: frame.view.now, window, width, above, below: LabelRow::new(width) };
+    let merge_span = window.to.0 as f64 * MARK_PX / width;
+
+    let mut moments = vec![labels.time(window.to)];
+    if let Some(final_frame) = &frame.final_frame {
+        // The result stands once nothing more happens, which may be long before the run ends.
+        let last = final_frame.timeline.last_event_at();
+        let at = if window.to.since(last).0 as f64 > merge_span { last } else { window.to };
+        moments.push(labels.event(at, "result", scene.translate(Text::MarkResult), None));
+    }
+    for group in group_marks(&marks, merge_span) {
+        let mark = most_severe(group);
+        let (class, _) = mark_class_and_symbol(group);
+        let name = name(latest_frame, scene.ui.lang, mark);
+        moments.push(labels.event(mark.at, class, &name, Some(tooltip_callback(scene, group))));
+    }
+    moments.extend(round_times(window.to, width).map(|at| labels.time(at)));
+    html! { <div class="landmarks" data-testid="marks" aria-hidden="true">{ for moments }</div> }
+}
+
+/// The room for labels above and below the rail.
+struct Labels {
+    now: Time,
+    window: Window,
+    width: f64,
+    above: Option<LabelRow>,
+    below: LabelRow,
+}
+
+impl Labels {
+    /// Renders a tick, with its time if there is room.
+    fn time(&mut self, at: Time) -> Html {
+        let percent = self.window.percent(at);
+        let text = time_label(at);
+        let offset = self.below.place_centred(percent / 100.0 * self.width, FONT.width(&text));
+        html! { <span class="moment" ~style={left_style(percent)}>{ label(&text, offset, false) }</span> }
+    }
+
+    /// Renders a diamond that seeks to `at`, with its `name` if there is room.
+    fn event(
+        &mut self,
+        at: Time,
+        class: &'static str,
+        name: &str,
+        onpointerover: Option<Callback<PointerEvent>>,
+    ) -> Html {
+        let percent = self.window.percent(at);
+        let x = percent / 100.0 * self.width;
+        let place = |row: &mut LabelRow| row.place_near(x, FONT.width(name));
+        let above = self.above.as_mut().and_then(place);
+        let offset = above.or_else(|| place(&mut self.below));
         html! {
-            <span key={group[0].seq.0} {class} ~style={format!("left:{}%", format_decimal(at / width * 100.0, 2))} data-seek={main_mark.at.0.to_string()}
-                {onpointerover} aria-hidden="true">
-                { sign }if is_before || is_after { <b>{ name }</b> }
+            <span class={classes!("moment", class, (at > self.now).then_some("coming"))} ~style={left_style(percent)} data-seek={at.0.to_string()} {onpointerover}>
+                { label(name, offset, above.is_some()) }
             </span>
         }
-    };
-    html! {
-        <div class="landmarks" data-testid="marks">
-            <>{ for groups.iter().enumerate().map(mark) }</>
-            if let Some(text) = result_label { <span class="result" data-seek={frame.timeline_end.0.to_string()} aria-hidden="true">{ text }</span> }
-        </div>
     }
+}
+
+fn label(text: &str, offset: Option<f64>, is_above: bool) -> Html {
+    let Some(offset) = offset else { return Html::default() };
+    html! { <b class={is_above.then_some("above")} ~style={format!("left:{}px", offset as i32)}>{ text }</b> }
+}
+
+/// Returns a callback that sets the tooltip of `group`. The text is built only on hover, because
+/// marks are rendered again throughout playback.
+fn tooltip_callback(scene: &Scene, group: &[TimelineMark]) -> Callback<PointerEvent> {
+    let scene = scene.clone();
+    let count = group.len();
+    let listed = group[..count.min(NAMED_EVENTS_MAX)].to_vec();
+    Callback::from(move |event: PointerEvent| {
+        event.target_unchecked_into::<HtmlElement>().set_title(&describe(&scene, &listed, count));
+    })
 }
 
 /// Splits the marks into consecutive groups, each spanning at most `max_span` microseconds.
@@ -146,7 +174,6 @@ fn describe(scene: &Scene, listed: &[TimelineMark], count: usize) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use switchyard::clock::Time;
     use switchyard::ids::Seq;
 
     #[test]

@@ -60,7 +60,7 @@ impl KnobState {
     /// is accepted only if it reproduces `config`.
     pub fn from_link_token(token: &str, config: &RunConfig) -> Option<Self> {
         let (key, choice) = token.split_once('/')?;
-        let index = library::builtins().position(|(candidate, _)| candidate == key)?;
+        let index = library::builtin_index(key)?;
         // The `additions` are the scenario keys added after the first release.
         let base =
             library::builtin_config(index).filter(|base| base.additions == config.additions)?;

@@ -82,6 +82,8 @@ pub enum Dialog {
     None,
     /// The main menu.
     Menu,
+    /// The scenario chooser.
+    Scenarios,
     /// The help dialog.
     Help,
     /// The scenario as text.
@@ -217,9 +219,9 @@ impl Ui {
             || self.is_intro_scenario())
     }
 
-    /// Returns whether the introductory scenario is shown, outside the builder.
+    /// Returns whether an introductory scenario is shown, outside the builder.
     fn is_intro_scenario(&self) -> bool {
-        self.builtin_index == Some(0) && self.mode.builder().is_none()
+        self.builtin_index.is_some_and(library::is_introduction) && self.mode.builder().is_none()
     }
 
     /// Returns the index of the running built-in scenario, even if its knob has been changed.

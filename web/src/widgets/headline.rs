@@ -13,8 +13,9 @@ pub fn headline_bar(
     message: String,
     suggested_action: Option<(String, Option<Command>)>,
 ) -> Html {
-    // The introductory scenario (index 0) is about the page itself and has no lesson.
-    let has_links = scene.ui.base_builtin_index().is_some_and(|index| index > 0);
+    // An introductory scenario is about the page itself and has no lesson.
+    let has_links =
+        scene.ui.base_builtin_index().is_some_and(|index| !library::is_introduction(index));
     // Each child keeps its position, so that Yew does not re-create the knob during a drag.
     html! {
         <div class="lead">

@@ -92,9 +92,13 @@ impl Lab {
                     <button data-testid="language" lang={language.other().tag()} onclick={cx.link().callback(|_| Message::ToggleLanguage)}>
                         { translate!(language, "中文", "English") }
                     </button>
-                    <button data-testid="theme" title={theme.clone()} aria-label={theme} onclick={|_| browser::toggle_theme()}>
-                        <svg viewBox="0 0 16 16" aria-hidden="true"><path d="M8 2a6 6 0 1 0 0 12A6 6 0 0 0 8 2zm0 1.5v9a4.5 4.5 0 0 1 0-9z" /></svg>
-                    </button>
+                    <details class="site-menu">
+                        { header::menu_summary(language).into_yew_html() }
+                        <div>
+                            { header::site_map("../", language).into_yew_html() }
+                            <button data-testid="theme" onclick={|_| browser::toggle_theme()}>{ theme }</button>
+                        </div>
+                    </details>
                 </div>
             </header>
         }

@@ -110,7 +110,7 @@ mod tests {
     use switchyard::scenario::Input;
 
     fn presenting_player(key: &str) -> Player {
-        let index = library::builtins().position(|(candidate, _)| candidate == key).unwrap();
+        let index = library::builtin_index(key).unwrap();
         let mut player = Player::new(library::builtin(index).unwrap()).unwrap();
         let is_presenting = true;
         player.set_playback_options(false, false, is_presenting);

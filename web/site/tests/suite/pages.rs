@@ -105,7 +105,7 @@ const NON_BOOK_PATHS: [&str; 11] = [
 /// Returns whether the playground recognises `fragment` as the name of a scenario or mode.
 fn names_scenario_or_mode(fragment: &str) -> bool {
     let is_method = |key| switchyard::jobs::SchedulingMethod::from_key(key).is_some();
-    ["jobs", "practice", "cluster", "write"].contains(&fragment)
+    ["build", "jobs", "practice", "cluster", "write"].contains(&fragment)
         || fragment.strip_prefix("practice=").is_some_and(is_method)
         || SCENARIOS.iter().any(|(key, _)| *key == fragment)
 }

@@ -3,7 +3,6 @@
 
 texts! {
     // Templates.
-    BuildNew: "New", "新建";
     BuildTitle: "New system", "新建系统";
     BuildAction: "Open in the builder", "在搭建器中打开";
     BuildUnavailable: "A figure, an exercise or a presentation cannot be rebuilt.", "嵌入图、练习和演示中不能改建系统。";

@@ -6,6 +6,13 @@ texts! {
     Scenario: "Scenario", "场景";
     CustomScenario: "Your own scenario", "自定义场景";
     Textbook: "Textbook", "教科书示例";
+    // The scenario chooser.
+    ChooserLabel: "Scenario: ", "场景：";
+    ChooserTitle: "Choose a scenario", "选择场景";
+    ChooserHint: "Search all scenarios", "搜索全部场景";
+    ChooserGallery: "All {0} scenarios", "全部 {0} 个场景";
+    ChooserOneFound: "1 scenario found", "找到 1 个场景";
+    ChooserFound: "{0} scenarios found", "找到 {0} 个场景";
     // Headings of the groups of built-in scenarios.
     GroupStart: "Start here", "从这里开始";
     GroupProtocols: "Paxos, Zab and others", "Paxos、Zab 等协议";

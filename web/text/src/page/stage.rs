@@ -85,7 +85,6 @@ texts! {
     MoreDetail: "Look closer", "查看细节";
     LessDetail: "Less detail", "收起细节";
     Menu: "Menu", "菜单";
-    SlowedDown: "slowed down", "已放慢";
     SlowDownForElections: "Slow down for elections", "选举时放慢";
 
     // The current status.

@@ -8,7 +8,6 @@ texts! {
     StepBack: "Step back", "后退一步";
     Play: "Play", "播放";
     Replay: "Replay", "重播";
-    FastForwarding: "hurrying", "快进中";
     NextChoice: "Next: try “{0}”", "接着试试“{0}”";
     NextScenario: "Next: {0}", "下一个：{0}";
     // The `Mark` strings label notable events on the timeline.
@@ -22,7 +21,7 @@ MarkResult: "result", "结果";
     MarkDeclaredDead: "{0} declared dead", "{0} 被判定失效";
     MarkRestarts: "{0} restarts", "{0} 重启";
     MarkPartition: "partition", "网络分区";
-    MarkHealed: "network heals", "网络恢复";
+    MarkHealed: "healed", "网络恢复";
     MarkStalls: "{0} stalls", "{0} 停顿";
     MarkResumes: "{0} resumes", "{0} 恢复";
     MarkSpeed: "{0} changes speed", "{0} 速度改变";
@@ -60,6 +59,10 @@ MarkResult: "result", "结果";
     Faster: "Faster", "加快";
     Slower: "Slower", "减慢";
     Speed: "Speed", "速度";
+    SpeedAuto: "auto", "自动";
+    PlaybackPaused: "paused", "已暂停";
+    PlaybackEnded: "ended", "已结束";
+    TermLeader: ": {0} leads", "：{0} 领导";
     Scrubber: "Timeline", "时间轴";
     Time: "Time", "时间";
     Branch: "Branch", "分支";

@@ -1,0 +1,174 @@
+//! The scenario chooser: the featured scenarios as picture cards, and a search over all of them.
+//!
+//! The site generator writes the cards, and an element in `static/header/header.js` fetches them.
+
+use super::menu::close_and_send;
+use super::palette::{SUBSEQUENCE_RANK, rank};
+use crate::state::jobs::JobsRequest;
+use crate::state::{Command, Scene};
+use crate::widgets::dialog::Modal;
+use crate::{browser, page_url};
+use switchyard_picture::library;
+use switchyard_picture::text::{Lang, Text, scenario_group, scenario_headline, scenario_title};
+use switchyard_places::SiteSection;
+use web_sys::{Element, HtmlInputElement};
+use yew::{
+    Callback, Component, Context, Event, Html, InputEvent, KeyboardEvent, MouseEvent, TargetCast,
+    html,
+};
+
+/// The scenario chooser component.
+pub struct ScenarioChooser {
+    query: String,
+}
+
+impl Component for ScenarioChooser {
+    /// The new contents of the search field.
+    type Message = String;
+    type Properties = Scene;
+
+    fn create(_cx: &Context<Self>) -> Self {
+        Self { query: String::new() }
+    }
+
+    fn update(&mut self, _cx: &Context<Self>, words: String) -> bool {
+        self.query = words.trim().to_ascii_lowercase();
+        true
+    }
+
+    fn changed(&mut self, cx: &Context<Self>, old: &Scene) -> bool {
+        cx.props().ui != old.ui
+    }
+
+    fn view(&self, cx: &Context<Self>) -> Html {
+        let scene = cx.props();
+        let lang = scene.ui.lang;
+        let is_searching = !self.query.is_empty();
+        let found = if is_searching { search(lang, &self.query) } else { Vec::new() };
+        let count = is_searching.then(|| {
+            lang.translate_count(found.len() as u64, Text::ChooserOneFound, Text::ChooserFound)
+        });
+        let oninput = cx.link().callback(|event: InputEvent| {
+            event.target_unchecked_into::<HtmlInputElement>().value()
+        });
+        let first = found.first().map(|(key, _)| *key);
+        let emit = scene.emit.clone();
+        let onkeydown = move |event: KeyboardEvent| {
+            // Enter that ends a composition belongs to the input method.
+            if let Some(key) = first.filter(|_| event.key() == "Enter" && !event.is_composing()) {
+                choose(&emit, &event, key);
+            }
+        };
+        let hint = scene.translate(Text::ChooserHint);
+        html! {
+            <Modal scene={scene.clone()} title={Text::ChooserTitle} name="scenarios">
+                <div class="scenario-search">
+                    // A phone's keyboard would cover the cards.
+                    <input type="text" aria-label={hint} placeholder={hint} autocomplete="off" maxlength="200"
+                        autofocus={!browser::is_touch_device()} data-testid="scenario-words" {oninput} {onkeydown} />
+                    { other_choices(scene) }
+                </div>
+                <p class="soft" role="status" data-testid="scenario-count">{ count }</p>
+                <div class="scenario-list" onclick={on_link_click(scene)}>
+                    <switchyard-featured lang={lang.tag()} hidden={is_searching} />
+                    <ul class="scenario-results">{ for found.iter().map(|(key, title)| result(lang, key, title)) }</ul>
+                </div>
+            </Modal>
+        }
+    }
+}
+
+/// Renders the ways to the opening scenario, the job table and the gallery.
+fn other_choices(scene: &Scene) -> Html {
+    let lang = scene.ui.lang;
+    let button = |id: &'static str, label: &'static str, command| {
+        html! { <button class="plain boxed" data-testid={id} onclick={close_and_send(scene, command)}>{ label }</button> }
+    };
+    let opening = library::opening_index();
+    let gallery = page_url::site_root_url() + &SiteSection::Scenarios.relative_url(lang);
+    let total = library::builtins().count().to_string();
+    html! {
+        <>
+            { titles(lang).nth(opening).map(|(_, title)| button("open-sandbox", title, Command::OpenBuiltin(opening))) }
+            { button("open-jobs", scene.translate(Text::JobsTitle), Command::Jobs(JobsRequest::Open)) }
+            <a href={gallery} data-testid="gallery">{ scene.translate_with(Text::ChooserGallery, &[&total]) }</a>
+        </>
+    }
+}
+
+fn result(lang: Lang, key: &'static str, title: &'static str) -> Html {
+    html! {
+        <li><a href={format!("#{key}")} data-key={key} data-testid={format!("choose-{key}")}>
+            <strong>{ title }</strong><span>{ scenario_headline(lang, key).unwrap_or_default() }</span>
+        </a></li>
+    }
+}
+
+/// Returns the click handler of cards and results. Following such a link would not restart the
+/// scenario that the address names already.
+fn on_link_click(scene: &Scene) -> Callback<MouseEvent> {
+    let emit = scene.emit.clone();
+    Callback::from(move |event: MouseEvent| {
+        let link = event.target_unchecked_into::<Element>().closest("a").ok().flatten();
+        let opens_elsewhere = event.ctrl_key() || event.meta_key() || event.shift_key();
+        if !opens_elsewhere && let Some(key) = link.and_then(|link| link.get_attribute("data-key"))
+        {
+            choose(&emit, &event, &key);
+        }
+    })
+}
+
+/// Closes the chooser and opens the scenario `key`, instead of the default effect of `event`.
+fn choose(emit: &Callback<Command>, event: &Event, key: &str) {
+    if let Some(index) = library::builtin_index(key) {
+        event.prevent_default();
+        emit.emit(Command::CloseDialog);
+        emit.emit(Command::OpenBuiltin(index));
+    }
+}
+
+/// Returns the key and the translated title of every built-in scenario.
+fn titles(lang: Lang) -> impl Iterator<Item = (&'static str, &'static str)> {
+    library::builtins().map(move |(key, title)| (key, scenario_title(lang, key).unwrap_or(title)))
+}
+
+/// Returns the key and title of each scenario that has all words of the lower-case `query`. Matches
+/// in the title or key come before those in the group or headline.
+fn search(lang: Lang, query: &str) -> Vec<(&'static str, &'static str)> {
+    let mut by_name = Vec::new();
+    let mut by_topic = Vec::new();
+    for (key, title) in titles(lang) {
+        let matches =
+            |text: &str| rank(query, text, key).is_some_and(|rank| rank < SUBSEQUENCE_RANK);
+        let group = lang.translate(scenario_group(key));
+        let headline = scenario_headline(lang, key).unwrap_or_default();
+        if matches(title) {
+            by_name.push((key, title));
+        } else if matches(&[key, title, group, headline].join(" ")) {
+            by_topic.push((key, title));
+        }
+    }
+    by_name.append(&mut by_topic);
+    by_name
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn keys(lang: Lang, query: &str) -> Vec<&'static str> {
+        search(lang, query).into_iter().map(|(key, _)| key).collect()
+    }
+
+    #[test]
+    fn a_scenario_is_found_by_title_key_and_group() {
+        assert_eq!(keys(Lang::En, "gangs block"), ["gang-deadlock"]);
+        assert_eq!(keys(Lang::Zh, "gang-deadlock"), ["gang-deadlock"]);
+        assert!(keys(Lang::Zh, "共识").contains(&"split-vote"));
+    }
+
+    #[test]
+    fn scattered_letters_find_nothing() {
+        assert!(keys(Lang::En, "gngdlck").is_empty());
+    }
+}
