@@ -1,7 +1,9 @@
 //! Drawing helpers that give all pictures a consistent look. A dashed outline marks something
 //! pending, and hatching marks waste.
 
-use switchyard_diagram::svg::{Anchor, Area, Colour, Font, Style, SvgBuilder, TextStyle};
+use switchyard_diagram::svg::{
+    Anchor, Area, Colour, Font, Style, SvgBuilder, TextStyle, svg_number,
+};
 
 /// The gap between cards, and the padding inside them.
 pub const GAP: f64 = 12.0;
@@ -11,6 +13,14 @@ pub const FOLLOWED: Colour = Colour::Orange;
 pub const TASK_FLOW: Colour = Colour::Teal;
 /// The smallest legible font size.
 const SIZE_MIN: f64 = 11.0;
+
+/// A position as x and y.
+pub type Point = (f64, f64);
+
+/// Returns the point that is this `fraction` of the way from one point to another.
+pub fn lerp(from: Point, to: Point, fraction: f64) -> Point {
+    (from.0 + (to.0 - from.0) * fraction, from.1 + (to.1 - from.1) * fraction)
+}
 
 /// Returns the style for small text.
 pub fn small_style() -> TextStyle {
@@ -171,6 +181,12 @@ pub fn draw_progress_bar(svg: &mut SvgBuilder, area: Area, colour: Colour, share
     svg.rect(area, 3.0, Style::fill(colour).fill_opacity(0.16));
     svg.rect(filled, 3.0, Style::fill(colour));
     filled
+}
+
+/// Draws a cross, the symbol for a loss or a failure.
+pub fn draw_cross(svg: &mut SvgBuilder, (x, y): Point, arm: f64, width: f64) {
+    let [l, r, t, b] = [x - arm, x + arm, y - arm, y + arm].map(svg_number);
+    svg.path(&format!("M{l} {t}L{r} {b}M{l} {b}L{r} {t}"), Style::line(Colour::Bad, width));
 }
 
 /// Draws a straight arrow.

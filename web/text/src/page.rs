@@ -64,6 +64,7 @@ mod database;
 // The diagrams that are specific to a scenario's topic.
 mod subject {
     pub mod common;
+    pub mod control_ring;
     pub mod queue;
     pub mod balance;
     pub mod ring;
@@ -109,6 +110,7 @@ const SECTIONS: &[Section] = &[
     cluster::SECTION,
     database::SECTION,
     subject::common::SECTION,
+    subject::control_ring::SECTION,
     subject::queue::SECTION,
     subject::balance::SECTION,
     subject::ring::SECTION,

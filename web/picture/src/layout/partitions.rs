@@ -19,15 +19,19 @@ const INNER_RADIUS: f64 = 20.0;
 /// A line segment, as `[x1, y1, x2, y2]`.
 pub type Line = [f64; 4];
 
+/// Returns whether the link is cut in the direction from one site to another.
+pub fn is_cut(view: &View, from: Site, to: Site) -> bool {
+    view.cuts.binary_search(&(from, to)).is_ok()
+}
+
 /// Returns, for each control node, the lowest index in its connected component. Two nodes are
 /// connected unless both directions between them are cut.
 pub fn connected_components(view: &View) -> Vec<usize> {
     let nodes = &view.control;
-    let is_cut = |from: usize, to: usize| {
-        let link = (Site::Control(nodes[from].id), Site::Control(nodes[to].id));
-        view.cuts.binary_search(&link).is_ok()
+    let are_separated = |a: usize, b: usize| {
+        let (a, b) = (Site::Control(nodes[a].id), Site::Control(nodes[b].id));
+        is_cut(view, a, b) && is_cut(view, b, a)
     };
-    let are_separated = |a: usize, b: usize| is_cut(a, b) && is_cut(b, a);
     let mut groups: Vec<usize> = (0..nodes.len()).collect();
     for a in 0..nodes.len() {
         for b in a + 1..nodes.len() {

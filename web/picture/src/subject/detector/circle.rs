@@ -5,7 +5,9 @@
 use super::lanes::{ALIVE, StateStyle};
 use super::model::{DetectionMethod, DetectorModel, is_down};
 use super::traffic::{self, Member, Message};
-use crate::drawing::{draw_centred_label, draw_label, small_style, text_width};
+use crate::drawing::{
+    Point, draw_centred_label, draw_cross, draw_label, lerp, small_style, text_width,
+};
 use crate::subject::canvas::{clickable_group, keyed_group};
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
@@ -13,8 +15,6 @@ use std::f64::consts::TAU;
 use switchyard::policy_internals::Status;
 use switchyard::view::{Health, WorkerView};
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle, svg_number};
-
-type Point = (f64, f64);
 
 struct Circle<'a> {
     /// The inputs for drawing, including `frame`, the snapshot of the run. `Canvas::translate_with`
@@ -80,21 +80,10 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: 
     }
 }
 
-fn lerp(from: Point, to: Point, share: f64) -> Point {
-    (from.0 + (to.0 - from.0) * share, from.1 + (to.1 - from.1) * share)
-}
-
 pub fn draw_heart(svg: &mut SvgBuilder, (x, y): Point, style: Style) {
     svg.path(
         &format!("M{} {}c-12 -8 -4 -14 0 -8c4 -6 12 0 0 8z", svg_number(x), svg_number(y + 5.0)),
         style,
-    );
-}
-
-fn draw_cross(svg: &mut SvgBuilder, (x, y): Point) {
-    svg.path(
-        &format!("M{} {}m-5 -5l10 10m0 -10l-10 10", svg_number(x), svg_number(y)),
-        Style::line(Colour::Bad, 2.2),
     );
 }
 
@@ -149,7 +138,11 @@ impl Circle<'_> {
                         0.4
                     }),
                 );
-                if message.is_lost { draw_cross(svg, to) } else { svg.arrowhead(from, to, colour) }
+                if message.is_lost {
+                    draw_cross(svg, to, 5.0, 2.2)
+                } else {
+                    svg.arrowhead(from, to, colour)
+                }
             }
             if now < message.due {
                 let at = lerp(
@@ -180,7 +173,11 @@ impl Circle<'_> {
                 [from.0, from.1, to.0, to.1],
                 Style::line(colour, 2.2).dash(if message.is_lost { "5 4" } else { "" }),
             );
-            if message.is_lost { draw_cross(svg, to) } else { svg.arrowhead(from, to, colour) }
+            if message.is_lost {
+                draw_cross(svg, to, 5.0, 2.2)
+            } else {
+                svg.arrowhead(from, to, colour)
+            }
         }
     }
 

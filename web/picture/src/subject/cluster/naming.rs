@@ -1,0 +1,151 @@
+//! The choice of the messages that get a label. All others are dots.
+//!
+//! A message yields only to older ones and to those of the followed task, so a label does not
+//! vanish because another message is sent.
+
+use super::geometry::Obstacles;
+use super::nodes::is_down;
+use super::routes::Routes;
+use super::slots::{self, Form, Slot};
+use crate::frame::Frame;
+use crate::layout::partitions::is_cut;
+use switchyard::clock::Time;
+use switchyard::consensus::{MessagePurpose, ReplicaSet};
+use switchyard::ids::ReplicaId;
+use switchyard::trace::{EventKind, MessageKind, Site};
+use switchyard::view::MessageView;
+use switchyard_diagram::svg::Area;
+
+/// The maximum number of messages between control nodes that show their name.
+pub const NAMED_MAX: usize = 3;
+/// The shortest time on the screen for which a label is worth showing, in seconds.
+const READABLE_SECONDS: f64 = 0.3;
+/// The number of events that are searched for the other messages of a broadcast.
+const BROADCAST_EVENTS_MAX: usize = 96;
+/// The number of causes that are searched for the request that a reply answers.
+const CAUSES_MAX: usize = 4;
+
+/// The two ends of a message's wire.
+#[derive(Clone, Copy)]
+pub struct Ends {
+    /// The control node to whose star the wire belongs. A request and its reply have the same hub.
+    pub hub: ReplicaId,
+    pub far_end: Site,
+}
+
+impl Ends {
+    /// Returns the ends of a message that is to or from a control node.
+    pub fn of(message: &MessageView) -> Option<Self> {
+        let (near, far) = if is_reply(message.what) {
+            (message.to, message.from)
+        } else {
+            (message.from, message.to)
+        };
+        match (near, far) {
+            (Site::Control(hub), far_end) | (far_end, Site::Control(hub)) => {
+                Some(Self { hub, far_end })
+            }
+            _ => None,
+        }
+    }
+}
+
+/// The allocator of labels for one frame.
+pub struct Naming<'a> {
+    frame: &'a Frame,
+    routes: &'a Routes<'a>,
+    obstacles: &'a Obstacles,
+    /// The slots of each control node, computed on first use.
+    stars: Vec<Option<Vec<Slot>>>,
+    /// The slots that earlier messages asked for, whether they got them or not.
+    requested: Vec<Area>,
+    named_count: usize,
+}
+
+impl<'a> Naming<'a> {
+    pub fn new(frame: &'a Frame, routes: &'a Routes<'a>, obstacles: &'a Obstacles) -> Self {
+        let stars = routes.ring.centres.iter().map(|_| None).collect();
+        Self { frame, routes, obstacles, stars, requested: Vec::new(), named_count: 0 }
+    }
+
+    /// Returns the form and the [`Slot::offsets`] of a label for `message`, if it gets one.
+    pub fn request(&mut self, message: &MessageView, ends: Ends) -> Option<(Form, [f64; 2])> {
+        if message.lost || !is_readable(self.frame, message) {
+            return None;
+        }
+        let star = self.stars.get_mut(ends.hub.index())?;
+        let star =
+            star.get_or_insert_with(|| slots::reserve(self.routes, self.obstacles, ends.hub));
+        let slot = star.iter().find(|slot| slot.serves(ends.far_end))?;
+        if self.requested.contains(&slot.area) {
+            return None;
+        }
+        let is_free = !self.requested.iter().any(|area| area.overlaps(slot.area));
+        self.requested.push(slot.area);
+        let mut form = slot.form;
+        if form == Form::Full {
+            if self.named_count < NAMED_MAX
+                && rank_in_broadcast(self.frame, message, ends, star) < NAMED_MAX
+            {
+                self.named_count += 1;
+            } else {
+                form = Form::Brief;
+            }
+        }
+        is_free.then_some((form, slot.offsets))
+    }
+}
+
+pub fn is_reply(kind: MessageKind) -> bool {
+    use MessagePurpose::{Acknowledge, ReadReply, StateReply, Vote};
+    matches!(kind.purpose(), Some(Vote | Acknowledge | StateReply | ReadReply))
+}
+
+/// Returns whether `message` is a heartbeat, or the answer to one that reports nothing wrong.
+pub fn is_heartbeat(frame: &Frame, message: &MessageView) -> bool {
+    if !is_reply(message.what) || message.granted == Some(false) {
+        return is_beat(message.what);
+    }
+    let trace = frame.trace();
+    let causes = std::iter::successors(trace.get(message.id), |event| trace.get(event.cause?));
+    let request = causes.take(CAUSES_MAX).find_map(|event| match event.kind {
+        EventKind::MessageDelivered { what, .. } => Some(what),
+        _ => None,
+    });
+    request.is_some_and(is_beat)
+}
+
+fn is_beat(kind: MessageKind) -> bool {
+    kind == MessageKind::Heartbeat || kind.purpose() == Some(MessagePurpose::Beat)
+}
+
+/// Returns whether `message` stays on the screen long enough to be read at the current speed.
+fn is_readable(frame: &Frame, message: &MessageView) -> bool {
+    let flight = message.due.since(message.sent).0 as f64;
+    !frame.playing || flight >= READABLE_SECONDS * frame.speed.simulated_micros(1) as f64
+}
+
+/// Returns the number of earlier wires with a full slot on which the hub sent a request at about
+/// the same time. The trace is read instead of the messages in flight, so that the last message of
+/// a broadcast does not flash its name when the first one arrives.
+fn rank_in_broadcast(frame: &Frame, message: &MessageView, ends: Ends, star: &[Slot]) -> usize {
+    let flight = message.due.since(message.sent).0;
+    let lookback = if is_reply(message.what) { flight.saturating_mul(3) } else { flight };
+    let from = Time(message.sent.0.saturating_sub(lookback));
+    let hub = Site::Control(ends.hub);
+    let trace = frame.trace();
+    let recent = trace.until(message.id).rev().take(BROADCAST_EVENTS_MAX);
+    let mut peers = ReplicaSet::default();
+    for event in recent.take_while(|event| event.at >= from).filter(|event| event.site == hub) {
+        if let EventKind::MessageSent { to: to @ Site::Control(peer), what, .. } = event.kind
+            && to < ends.far_end
+            && !is_beat(what)
+            && star.iter().any(|slot| slot.site == to && slot.form == Form::Full)
+            && !is_cut(&frame.view, hub, to)
+            && !frame.replica(peer).is_some_and(is_down)
+        {
+            peers = peers.with(peer);
+        }
+    }
+    peers.len()
+}

@@ -1,0 +1,135 @@
+//! The positions of the control nodes: on an ellipse, anticlockwise from the top.
+
+use super::geometry::{Obstacles, Track, distance, towards};
+use crate::drawing::{Point, lerp};
+use std::f64::consts::TAU;
+use switchyard::ids::ReplicaId;
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, svg_number};
+
+/// The largest number of nodes that are drawn in full detail.
+const DETAILED_NODES_MAX: usize = 7;
+/// The height of a crown with its margins, relative to the radius of a node.
+const CROWN_SPACE: f64 = 0.6;
+/// The width that is left for labels on each side of the ring, if the area allows.
+const LABEL_SPACE: f64 = 116.0;
+
+/// The discs of the control nodes, or the one disc of an unreplicated control plane.
+#[derive(Debug)]
+pub struct Ring {
+    pub area: Area,
+    /// The radius of each disc.
+    pub radius: f64,
+    /// The centres of the discs, indexed by ID. Invariant: there is at least one.
+    pub centres: Vec<Point>,
+    /// The bounding box of the ellipse.
+    ellipse: Area,
+}
+
+impl Ring {
+    /// Arranges `count` control nodes in `area`. An unreplicated control plane has a count of 0.
+    pub fn new(area: Area, count: usize) -> Self {
+        if count == 0 {
+            let radius = (area.height / 2.0 - 12.0).min(52.0);
+            return Self { area, radius, centres: vec![area.middle()], ellipse: Area::default() };
+        }
+        let radius = (15.5 + 0.06 * area.height).min(0.15 * area.height).min(0.085 * area.width);
+        let ring = Self::with_radius(area, count, radius.clamp(14.0, 36.0));
+        // Neighbours leave enough space between them for a wire or a crown.
+        let spacings = ring.centres.windows(2).map(|pair| distance(pair[0], pair[1]));
+        let radius = spacings.fold(ring.radius, |radius, spacing| radius.min(0.37 * spacing));
+        Self::with_radius(area, count, radius.floor())
+    }
+
+    /// Returns whether there are too many nodes to label each one and to draw each wire.
+    pub fn is_crowded(&self) -> bool {
+        self.centres.len() > DETAILED_NODES_MAX
+    }
+
+    pub fn middle(&self) -> Point {
+        self.ellipse.middle()
+    }
+
+    pub fn centre(&self, id: ReplicaId) -> Point {
+        self.centres[id.index() % self.centres.len()]
+    }
+
+    /// Returns the point halfway between the node at `index` and the next one.
+    pub fn gap_after(&self, index: usize) -> Point {
+        lerp(self.centres[index], self.centres[(index + 1) % self.centres.len()], 0.5)
+    }
+
+    /// Returns the bounding box of a node's disc.
+    pub fn disc(&self, id: ReplicaId) -> Area {
+        Area::centred_at(self.centre(id), 2.0 * self.radius, 2.0 * self.radius)
+    }
+
+    /// Returns the bounding box of the crown that a node wears while it leads.
+    pub fn crown(&self, id: ReplicaId) -> Area {
+        let (x, y) = self.centre(id);
+        Area::centred_at((x, y - 1.28 * self.radius), 0.66 * self.radius, 0.4 * self.radius)
+    }
+
+    /// Returns the wire from the edge of one disc to the edge of another.
+    pub fn wire(&self, from: ReplicaId, to: ReplicaId) -> Track {
+        let (from, to) = (self.centre(from), self.centre(to));
+        Track(vec![towards(from, to, self.radius), towards(to, from, self.radius)])
+    }
+
+    /// Returns the ring's area, with only the discs taken.
+    pub fn obstacles(&self) -> Obstacles {
+        Obstacles {
+            bounds: self.area,
+            disc_centres: self.centres.clone(),
+            disc_radius: self.radius + 1.0,
+            boxes: Vec::new(),
+            lines: Vec::new(),
+        }
+    }
+
+    /// Draws the pale ellipse on which three or more nodes stand.
+    pub fn draw_background(&self, svg: &mut SvgBuilder) {
+        if self.centres.len() >= 3 {
+            let Area { x, width, height, .. } = self.ellipse;
+            let [x, y, rx, ry, width] =
+                [x, self.middle().1, width / 2.0, height / 2.0, width].map(svg_number);
+            let outline = format!("M{x} {y}a{rx} {ry} 0 0 0 {width} 0a{rx} {ry} 0 0 0 -{width} 0");
+            svg.path(&outline, Style::fill(Colour::Panel).opacity(0.6));
+        }
+    }
+
+    fn with_radius(area: Area, count: usize, radius: f64) -> Self {
+        let is_crowded = count > DETAILED_NODES_MAX;
+        let free_width = area.width - 2.0 * radius - 6.0;
+        let free_height = area.height - (2.0 + CROWN_SPACE) * radius - 3.0;
+        let preferred_width =
+            if is_crowded { 3.2 * free_height } else { 300.0 + 0.8 * free_height };
+        let width =
+            (free_width - 2.0 * LABEL_SPACE).min(preferred_width).max(310.0).min(free_width);
+        // With an odd count no node is at the bottom, so the ellipse may reach further down.
+        let overhang =
+            if count % 2 == 1 && !is_crowded { (0.1 * free_height).min(radius) } else { 0.0 };
+        let height = free_height.min(width);
+        let (x, y) = area.middle();
+        let top = y + CROWN_SPACE * radius / 2.0 - 1.5 - height / 2.0;
+        let ellipse = Area::new(x - width / 2.0, top, width, height + overhang);
+        let (_, y) = ellipse.middle();
+        let at_turn = |turn: f64| {
+            let (sin, cos) = libm::sincos(TAU * turn);
+            (x - sin * width / 2.0, (y - cos * ellipse.height / 2.0).min(top + height))
+        };
+        let turns = (0..count).map(|index| index as f64 / count as f64);
+        let centres = match count {
+            1 => vec![(x, y)],
+            2 => vec![at_turn(0.25), at_turn(0.75)],
+            3 => vec![at_turn(0.0), at_turn(0.37), at_turn(0.63)],
+            // Equal angles would crowd the nodes at the ends of a flat ellipse.
+            _ if is_crowded => {
+                let outline = Track((0..=64).map(|step| at_turn(f64::from(step) / 64.0)).collect());
+                let length = outline.length();
+                turns.map(|turn| outline.point_at(turn * length)).collect()
+            }
+            _ => turns.map(at_turn).collect(),
+        };
+        Self { area, radius, centres, ellipse }
+    }
+}
