@@ -46,7 +46,7 @@ class Related extends HTMLElement {
 }
 customElements.define("switchyard-related", Related);
 
-/** The picture cards of the featured scenarios, which web/site/src/gallery/featured.rs writes. */
+/** The picture cards of the featured scenarios, which web/site/src/featured.rs writes. */
 class Featured extends HTMLElement {
   async connectedCallback() {
     const address = new URL(`scenarios/${this.lang.slice(0, 2)}/featured.txt`, import.meta.url);

@@ -1,26 +1,30 @@
-// The gallery's filter: a card stays if it or its topic has every word.
+// The gallery's filter: a card stays if it or its topic has every word. Topics unfold for the filter and for their anchors.
 addEventListener("DOMContentLoaded", () => {
   const field = document.querySelector("#filter");
   const status = field?.nextElementSibling;
   if (!(field instanceof HTMLInputElement) || !(status instanceof HTMLElement)) return;
   const apply = () => {
     const words = field.value.toLowerCase().split(/\s+/).filter(Boolean);
-    const matches = new Set();
-    for (const section of document.querySelectorAll(".gallery section")) {
+    let matches = 0;
+    for (const section of document.querySelectorAll(".gallery details")) {
       const topic = section.querySelector("h2")?.textContent;
       const shown = [...section.querySelectorAll("li")].filter((card) => {
         const text = `${topic} ${card.textContent} ${card.querySelector("a")?.hash}`.toLowerCase();
         card.hidden = !words.every((word) => text.includes(word));
         return !card.hidden;
       });
-      for (const card of shown) matches.add(card.querySelector("a")?.href);
-      const count = document.querySelector(`.topics [href="#${section.id}"] small`);
-      count?.replaceChildren(`${shown.length}`);
-      for (const part of [section, count?.closest("li")]) part?.toggleAttribute("hidden", !shown.length);
+      matches += shown.length;
+      section.querySelector("small")?.replaceChildren(`${shown.length}`);
+      section.toggleAttribute("hidden", !shown.length);
+      section.toggleAttribute("open", words.length > 0);
     }
-    status.textContent = words.length ? `${status.dataset.label}${matches.size}` : "";
+    document.querySelector("#featured")?.toggleAttribute("hidden", words.length > 0);
+    status.textContent = words.length ? `${status.dataset.label}${matches}` : "";
   };
   field.addEventListener("input", apply);
   // The back button restores the field.
-  addEventListener("pageshow", apply);
+  addEventListener("pageshow", () => field.value && apply());
+  const unfoldTarget = () => document.getElementById(location.hash.slice(1))?.closest("details")?.setAttribute("open", "");
+  addEventListener("hashchange", unfoldTarget);
+  unfoldTarget();
 });

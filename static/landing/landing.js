@@ -1,5 +1,5 @@
 // The site's first page: it leads on to the language that was chosen last time, and to the playground with links to runs
-// that were shared before the playground had a folder of its own; and the hero starts by itself where that does no harm.
+// that were shared before the playground had a folder of its own. It also copies the command that installs Switchyard.
 (() => {
   "use strict";
   const first = document.currentScript.src.replace(/book\/[^/]*$/, "");
@@ -18,14 +18,13 @@
   // Who came by a link of this site has chosen already.
   const inside = document.referrer.startsWith(first);
   if (atRoot && !inside && (chosen() || navigator.language).startsWith("zh")) return location.replace(`${first}zh/`);
-  addEventListener("load", () => {
-    const calm = matchMedia("(prefers-reduced-motion: reduce), (max-width: 899px)").matches || navigator.connection?.saveData;
-    const hero = document.querySelector(".hero switchyard-figure");
-    if (calm || !hero?.start) return;
-    (window.requestIdleCallback ?? setTimeout)(() => {
-      hero.setAttribute("autoplay", "");
-      // It says itself why it does not run.
-      hero.start().catch(() => {});
+  addEventListener("DOMContentLoaded", () => {
+    const button = document.querySelector(".command button");
+    button?.addEventListener("click", () => {
+      const command = button.previousElementSibling;
+      // Without a clipboard, as on plain HTTP, the selection is left for the reader to copy.
+      getSelection().selectAllChildren(command);
+      navigator.clipboard?.writeText(command.textContent).then(() => button.replaceChildren(button.dataset.copied), () => {});
     });
   });
 })();

@@ -7,13 +7,18 @@ const words = {
   en: { loading: "Loading the simulator", kept: "What you pressed follows when it runs.", shared: "A shared run is about to open.", play: "Play" },
   zh: { loading: "正在加载模拟器", kept: "刚才的操作会在加载完成后执行。", shared: "即将打开分享的运行记录。", play: "播放" },
 }[language];
+/** The scenario that opens without an address. */
+const SANDBOX = "raft-sandbox";
 /** More is not kept. */
 const PRESSED_MAX = 16;
-/** How long the main button may take to become enabled, in milliseconds. */
+/** How long a button may take to become enabled, in milliseconds. */
 const ENABLING_MS = 5_000;
 
-/** @type {(() => void)[]} */
-const pressed = [];
+let pressedCount = 0;
+/** @type {(value?: unknown) => void} */
+let beginReplay;
+/** Settles when everything that was pressed so far has been pressed again. */
+let replay = new Promise((resolve) => (beginReplay = resolve));
 const part = (/** @type {string} */ selector) => /** @type {HTMLElement | null} */ (document.querySelector(selector));
 const nextFrame = () => new Promise((resolve) => requestAnimationFrame(resolve));
 
@@ -24,6 +29,8 @@ export function beginWaiting() {
   play?.setAttribute("aria-label", words.play);
   play?.addEventListener("click", () => keep(() => part(".page[data-playing=false] [data-testid=play]")?.click()));
   addEventListener("keydown", onKey);
+  // The landing page passes on the clicks on its still.
+  Object.assign(window, { switchyardClick: keepClick });
 }
 
 /** @param {number | undefined} share of the program that has come, if its size is known */
@@ -44,45 +51,61 @@ export async function showSubject(gallery) {
   const say = (/** @type {string} */ text) => lead?.append(Object.assign(document.createElement("p"), { textContent: text }));
   if (/^[a-z]\d+\./.test(fragment)) return say(words.shared);
   if (query.has("exercise") || query.has("write")) return;
-  const key = fragment.replace(/^scenario=/, "") || query.get("scenario") || "playground";
+  const key = fragment.replace(/^scenario=/, "") || query.get("scenario") || SANDBOX;
   const folder = new URL(`${language}/`, gallery);
-  /** @type {Record<string, [string, string?]>} */
+  /** @type {Record<string, { headline: string, buttons: [string, string][] }>} */
   const headlines = await (await fetch(new URL("headlines.json", folder))).json();
   if (!Object.hasOwn(headlines, key)) return;
-  const [headline, action] = headlines[key];
+  const { headline, buttons } = headlines[key];
   say(headline);
-  // A page that opens paused has another button.
-  if (action && !matchMedia("(prefers-reduced-motion: reduce)").matches) {
-    const button = Object.assign(document.createElement("button"), { className: "lead-do", textContent: action });
-    button.addEventListener("click", () => keep(() => part("[data-testid=lead-do]")?.click()), { once: true });
-    lead?.append(button);
+  const actions = Object.assign(document.createElement("div"), { className: "lead-actions" });
+  for (const [index, [id, label]] of buttons.entries()) {
+    const button = Object.assign(document.createElement("button"), { className: "lead-do", textContent: label });
+    button.classList.toggle("secondary", index > 0);
+    button.addEventListener("click", () => keepClick(`[data-testid=${id}]`), { once: true });
+    actions.append(button);
   }
+  // A run that opens paused at its very start has another button.
+  if (key === SANDBOX || !matchMedia("(prefers-reduced-motion: reduce)").matches) lead?.append(actions);
   const still = Object.assign(new Image(), { className: "poster", alt: "", src: new URL(`play-${key}.svg`, folder) });
   await still.decode();
   part(".waiting .stage")?.prepend(still);
 }
 
-/** Presses again what was kept, once the program has drawn its page and its main button can be pressed. */
+/** Presses again what was kept, once the program has drawn its page. */
 export async function endWaiting() {
   while (part(".waiting")) await nextFrame();
   removeEventListener("keydown", onKey);
-  const deadline = performance.now() + ENABLING_MS;
-  while (pressed.length && part("[data-testid=lead-do][aria-disabled=true]") && performance.now() < deadline) await nextFrame();
-  for (const press of pressed) {
-    press();
-    await nextFrame();
-  }
+  beginReplay();
 }
 
 /** @param {KeyboardEvent} event */
 function onKey({ key, code, shiftKey, ctrlKey, metaKey, altKey, repeat, target }) {
   const isShortcut = (key.length === 1 || key.startsWith("Arrow")) && !(ctrlKey || metaKey || altKey || repeat);
   if (!isShortcut || (key === " " && target instanceof HTMLButtonElement) || !part(".waiting")) return;
-  keep(() => document.body.dispatchEvent(new KeyboardEvent("keydown", { key, code, shiftKey, bubbles: true, cancelable: true })));
+  keep(async () => {
+    // A key may stand for the main button.
+    await enabled("[data-testid=lead-do]");
+    document.body.dispatchEvent(new KeyboardEvent("keydown", { key, code, shiftKey, bubbles: true, cancelable: true }));
+  });
 }
 
-/** @param {() => void} press */
+/** Waits while a control is disabled, as "Crash the leader" is until there is one. @param {string} selector */
+async function enabled(selector) {
+  const deadline = performance.now() + ENABLING_MS;
+  while (part(`${selector}[aria-disabled=true]`) && performance.now() < deadline) await nextFrame();
+}
+
+/** @param {string} selector of a button or of a part of the picture */
+function keepClick(selector) {
+  keep(async () => {
+    await enabled(selector);
+    part(selector)?.dispatchEvent(new MouseEvent("click", { bubbles: true }));
+  });
+}
+
+/** @param {() => unknown} press */
 function keep(press) {
-  if (pressed.length < PRESSED_MAX) pressed.push(press);
+  if (pressedCount++ < PRESSED_MAX) replay = replay.then(nextFrame).then(press);
   part(".waiting .loading p")?.replaceChildren(words.kept);
 }

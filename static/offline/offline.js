@@ -11,7 +11,7 @@ const language = () => (document.documentElement.lang.startsWith("zh") ? "zh" : 
 async function rest() {
   if (document.readyState !== "complete") await new Promise((resolve) => addEventListener("load", resolve, { once: true }));
   do await new Promise((resolve) => setTimeout(resolve, 1_000));
-  while (document.querySelector(".page.waiting"));
+  while (document.querySelector(".page.waiting") || document.querySelector("switchyard-figure")?.shadowRoot?.querySelector(".coming"));
 }
 
 async function offer(registration) {

@@ -13,7 +13,7 @@ import { launchPage, withIndexPages, withoutSite } from "./page.js";
  */
 
 const site = new URL("../", import.meta.url);
-const LICENCES = ["LICENSE-MIT", "LICENSE-APACHE", "LICENSE-THIRD-PARTY.txt"];
+const LICENCES = ["LICENSE-MIT", "LICENSE-APACHE", "LICENSE-OFL", "LICENSE-THIRD-PARTY.txt"];
 /** The modules that sco.js imports. */
 const MODULES = ["backup", "lesson", "record", "runtime", "sender", "status"].map((name) => `scorm/${name}.js`);
 /** What every package holds besides the program. */

@@ -17,7 +17,7 @@
 // and `messages` are the laboratory's, and take its scenarios and histories. Events: ready, event, solved, error.
 // Methods: play(), pause(), seek("12.5s"), act("crash: w1"), vary(link), reset(), state(): promises of the state; a <div> has the element
 // with them as its property `figure`. The program is fetched when the figure is in sight and started, by a frame from where
-// this script comes from; all figures of a page share what it fetched.
+// this script comes from; all figures of a page share what it fetched. Parts for style sheets: start, reason, frame.
 //
 // This file is a module, which browsers take from another host only if that host sends Access-Control-Allow-Origin. The
 // build makes `embed.js` of it, the same as a plain script, for which no host has to send anything.
@@ -99,8 +99,8 @@ class SwitchyardFigure extends HTMLElement {
       const make = (name, fields = {}) => root.appendChild(Object.assign(document.createElement(name), fields));
       this.#parts = {
         still: make("slot", { onclick: (event) => this.#pressed(event) }),
-        start: make("button", { type: "button", onclick: () => this.#try() }),
-        reason: make("p", { hidden: true }),
+        start: make("button", { type: "button", part: "start", onclick: () => this.#try() }),
+        reason: make("p", { part: "reason", hidden: true }),
       };
       this.#parts.reason.setAttribute("role", "status");
     }
@@ -171,6 +171,7 @@ class SwitchyardFigure extends HTMLElement {
     this.#ready.catch(() => {});
     try {
       frame.title = this.words.frame;
+      frame.part = "frame";
       frame.allow = "clipboard-write";
       frame.src = await this.#address();
     } catch (error) {

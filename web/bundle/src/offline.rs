@@ -51,7 +51,7 @@ const INLINE_ICON_PREFIX: &str = "<link rel=\"icon\" href=\"data:";
 /// The names of the per-language content folders.
 const LANGUAGES: [&str; 2] = ["en", "zh"];
 /// The folders that few visits need. They are cached when the network is idle.
-const IDLE_CACHED: [&str; 4] = ["embed/stills/", "manual/nodes/", "clip/", "scorm/"];
+const IDLE_CACHED: [&str; 3] = ["manual/nodes/", "clip/", "scorm/"];
 /// Prefixes of paths that are not cached: files that no page loads, and encoders that few users
 /// need. [`sizes::MODULE_FILES`] are cached all the same.
 const UNCACHED: [&str; 9] = [
@@ -67,10 +67,10 @@ const UNCACHED: [&str; 9] = [
 ];
 
 fn is_uncached(name: &str) -> bool {
-    // `*.subject.svg` stills (static pictures of scenarios) serve embed snippets in third-party
-    // pages, and the gallery is usable without its thumbnails.
-    let is_still =
-        name.ends_with(".subject.svg") || name.starts_with("scenarios/") && name.ends_with(".svg");
+    // Stills (static pictures of scenarios) serve figures in third-party pages, and each has a copy
+    // of the font. The gallery is usable without its thumbnails.
+    let is_still = name.starts_with("embed/stills/")
+        || name.starts_with("scenarios/") && name.ends_with(".svg");
     // Wasm programs are cached in decompressed form, not as their packed copies. The ES module is
     // cached because the teacher's tools load it.
     let is_optional = is_still || packed::is_packing_output(name);
@@ -266,7 +266,7 @@ mod tests {
             file("lab/index.html", ""),
             file("lab/page.wasm", ""),
             file("embed/offline.tpl", ""),
-            file("embed/stills/a.svg", ""),
+            file("clip/clip.js", ""),
             file("learn/en/a.html", ""),
             file("module/switchyard.js", ""),
             file("zh/index.html", ""),
@@ -281,7 +281,7 @@ mod tests {
         let expected =
             "doors: embed/index.html play/index.html en: learn/en/a.html engine: switchyard-engine.wasm lab: lab/page.wasm
             labDoor: lab/index.html module: module/switchyard.js program: boot.js switchyard-web.wasm
-            rare: embed/stills/a.svg script: switchyard-engine_script.wasm shared: index.html icon.png single: embed/offline.tpl
+            rare: clip/clip.js script: switchyard-engine_script.wasm shared: index.html icon.png single: embed/offline.tpl
             zh: zh/index.html";
         assert_eq!(names, expected.split_whitespace().collect::<Vec<_>>());
         // The SHA-256 digest of an empty file.

@@ -33,6 +33,7 @@ mod outcome;
 pub use canvas::{Canvas, ClickAction, Interaction};
 pub use knob::{Knob, KnobChoice};
 pub use outcome::{FinalMetrics, MetricChange};
+pub use ring::ring_items;
 
 use crate::frame::Frame;
 use crate::text::Lang;

@@ -1,8 +1,8 @@
 //! The gallery: every built-in scenario and experiment by topic, with a thumbnail, a sentence, its
 //! lesson and its reference page.
 //!
-//! Only the filter needs JavaScript. JSON files next to the page hold its search data, and the
-//! related links and headlines that the interactive pages show.
+//! Only the filter needs JavaScript. Files next to the page hold its search data, and the
+//! related links, headlines and featured cards that the interactive pages show.
 
 mod card;
 mod headlines;
@@ -11,6 +11,7 @@ mod thumbnail;
 
 use crate::LANGUAGES;
 use crate::book::language_folder;
+use crate::featured::FeaturedCards;
 use crate::learn::element::escape_xml;
 use crate::page_template::Page;
 use anyhow::Result;
@@ -24,7 +25,18 @@ use switchyard_places::SiteSection;
 
 /// Search entries for tools that are not scenarios: URL, keywords, and the title and description in
 /// English and Chinese.
-const TOOLS: [(&str, &str, [[&str; 2]; 2]); 3] = [
+const TOOLS: [(&str, &str, [[&str; 2]; 2]); 4] = [
+    (
+        "play/#build",
+        "capacity planning sizing builder bottleneck replicas 容量规划",
+        [
+            ["Build a system", "搭建系统"],
+            [
+                "Capacity planning: add tiers and load, find the bottleneck, and find the minimum replicas for a latency goal.",
+                "容量规划：设定各层和负载，找出瓶颈，求出达到延迟目标所需的最少副本数。",
+            ],
+        ],
+    ),
     (
         "play/#cluster",
         "kubectl kubernetes k8s pod pending drain",
@@ -65,7 +77,7 @@ const TOOLS: [(&str, &str, [[&str; 2]; 2]); 3] = [
 /// # Errors
 /// Returns an error if a source cannot be read, a scenario cannot be run or a file cannot be
 /// written.
-pub fn build(out: &Path) -> Result<()> {
+pub fn build(out: &Path, featured: &FeaturedCards) -> Result<()> {
     for (lang, folder) in LANGUAGES {
         let topics = card::topics(lang)?;
         let title = &format!("Switchyard · {}", SiteSection::Scenarios.name(lang));
@@ -78,7 +90,7 @@ pub fn build(out: &Path) -> Result<()> {
             lang,
             title,
             description,
-            body: &body(&topics, description, lang),
+            body: &body(&topics, featured, description, lang),
         }
         .write(out)?;
 
@@ -95,6 +107,7 @@ pub fn build(out: &Path) -> Result<()> {
         let related: BTreeMap<_, _> =
             cards.iter().map(|(address, card)| (address, &card.related)).collect();
         let out = out.join(SiteSection::Scenarios.folder()).join(folder);
+        fs::write(out.join("featured.txt"), featured.chooser_html(lang))?;
         fs::write(out.join("search.json"), serde_json::to_vec(&search_entries)?)?;
         fs::write(out.join("related.json"), serde_json::to_vec(&related)?)?;
         fs::write(
@@ -105,48 +118,36 @@ pub fn build(out: &Path) -> Result<()> {
     thumbnail::write_all(&out.join(SiteSection::Scenarios.folder()))
 }
 
-/// Returns the HTML cards of the sample scenarios on the landing page.
-///
-/// # Errors
-/// Returns an error if a sample is not a built-in scenario.
-pub fn sample_cards_html(lang: Lang) -> Result<String> {
-    let cards = card::SAMPLE_SCENARIOS.map(|key| Card::from_scenario(key, lang));
-    Ok(card_list_html(&cards.into_iter().collect::<Result<Vec<_>>>()?, lang))
-}
-
-fn body(topics: &[Topic], description: &str, lang: Lang) -> String {
-    let mut links = String::new();
-    let mut sections = String::new();
-    for Topic { id, title, cards } in topics {
-        let title = escape_xml(title);
-        links += &format!("<li><a href=\"#{id}\">{title} <small>{}</small></a></li>", cards.len());
-        sections += &format!(
-            "<section id=\"{id}\"><h2>{title}</h2>{}</section>\n",
-            card_list_html(cards, lang)
-        );
-    }
+fn body(topics: &[Topic], featured: &FeaturedCards, description: &str, lang: Lang) -> String {
     format!(
-        "<div class=\"gallery\"><h1>{}</h1><p class=\"lead\">{description}</p>\
+        "<div class=\"gallery\"><h1>{}</h1><p>{description}</p>\
          <p class=\"filter\"><input type=\"search\" id=\"filter\" aria-label=\"{filter}\" placeholder=\"{filter}\" maxlength=\"200\">\
-         <span role=\"status\" data-label=\"{}\"></span></p>\
-         <nav aria-label=\"{}\"><ul class=\"topics\">{links}</ul></nav><div>\n{sections}</div></div>",
+         <span role=\"status\" data-label=\"{}\"></span></p>\n{}</div>{}",
         lang.pick("Scenarios and experiments", "场景与实验"),
         lang.pick("Matches: ", "符合条件："),
-        lang.pick("Topics", "主题"),
+        topics.iter().map(|topic| topic_html(topic, lang)).collect::<String>(),
+        featured.section_html(lang, ""),
         filter = lang.pick("Filter, such as raft or retry", "筛选，如 Raft、重试"),
     )
 }
 
-fn card_list_html(cards: &[Card], lang: Lang) -> String {
+/// Returns a topic as a row that unfolds into its cards. The folded row names the first of them.
+fn topic_html(Topic { id, title, cards }: &Topic, lang: Lang) -> String {
+    const TITLES_SHOWN: usize = 4;
     let thumbnails =
         format!("[[root]]{}/{}/", SiteSection::Scenarios.folder(), language_folder(lang));
+    let titles: Vec<_> = cards.iter().take(TITLES_SHOWN).map(|card| card.title.as_str()).collect();
     format!(
-        "<ul class=\"cards\">{}</ul>",
-        cards.iter().map(|card| card.html(&thumbnails)).collect::<String>()
+        "<details id=\"{id}\"><summary><h2>{}</h2> <small>{}</small> <span>{}</span></summary>\
+         <ul class=\"cards\">{}</ul></details>\n",
+        escape_xml(title),
+        cards.len(),
+        escape_xml(&titles.join(" · ")),
+        cards.iter().map(|card| card.html(&thumbnails)).collect::<String>(),
     )
 }
 
-fn tool_search_entries(lang: Lang) -> [Value; 3] {
+fn tool_search_entries(lang: Lang) -> [Value; TOOLS.len()] {
     TOOLS.map(|(address, keywords, translations)| {
         let [page, text] = translations.map(|[english, chinese]| lang.pick(english, chinese));
         let href = format!("../../{address}");

@@ -1,21 +1,17 @@
-//! The landing page in both languages, which introduces Switchyard through example runs.
-//!
-//! The text is in `static/landing/en.html` and `zh.html`. Like the lessons, it contains figures
-//! (embedded simulations) and markers (placeholders for values measured in a run).
+//! The landing page in both languages: the live sandbox, four entrances to the site, the featured
+//! scenarios and the command line. Its prose is in `static/landing/en.html` and `zh.html`.
 
-use crate::book::{self, contents};
-use crate::learn::chapter::FIGURE_TAG;
-use crate::learn::element::{escape_xml, replace_elements};
-use crate::learn::run_cache::RunCache;
-use crate::learn::{self, figure, history, marker};
+mod entrances;
+mod hero;
+
+use crate::featured::FeaturedCards;
+use crate::learn::element::escape_xml;
 use crate::page_template::Page;
-use crate::{LANGUAGES, gallery, reference};
-use anyhow::{Context as _, Result};
-use mdbook_driver::book::BookItem;
+use crate::{LANGUAGES, book};
+use anyhow::{Context as _, Error, Result};
 use std::path::Path;
-use switchyard::builtin;
-use switchyard::race::LANE_COUNT_RANGE;
-use switchyard::session::Session;
+use switchyard::race::{Race, combine_axes, parse_axis};
+use switchyard::{builtin, export};
 use switchyard_picture::text::Lang;
 
 /// Writes `index.html` in English and `zh/index.html` into the site's folder.
@@ -23,10 +19,10 @@ use switchyard_picture::text::Lang;
 /// # Errors
 /// Returns an error if a source cannot be read, a scenario cannot be run or a page cannot be
 /// written.
-pub fn build(out: &Path) -> Result<()> {
-    let runs = learn::BOOK.new_run_cache();
+pub fn build(out: &Path, featured: &FeaturedCards) -> Result<()> {
     for (lang, folder) in LANGUAGES {
-        let body = &body(lang, folder, &runs).with_context(|| format!("landing/{folder}.html"))?;
+        let body =
+            &body(lang, folder, featured).with_context(|| format!("landing/{folder}.html"))?;
         let title = lang.pick(
             "Switchyard: watch a cluster agree, schedule, fail and recover",
             "Switchyard：观察集群怎样达成共识、调度任务、发生故障与恢复",
@@ -39,57 +35,34 @@ pub fn build(out: &Path) -> Result<()> {
     Ok(())
 }
 
-fn body(lang: Lang, folder: &str, runs: &RunCache) -> Result<String> {
-    let body =
-        marker::expand_all(&book::read_static(&format!("landing/{folder}.html"))?, runs, lang)?;
-    let mut count = 0;
-    let body = replace_elements(&body, FIGURE_TAG, |element| {
-        count += 1;
-        figure::html(element, &format!("landing-f{count}"), runs, lang)
-    })?;
-    // These elements show a history of client operations.
-    let mut body = replace_elements(&body, history::TAG_NAME, |element| {
-        history::html(element, "landing-history", lang)
-    })?;
-    let replacements = [
-        ("fingerprint", fingerprint()?),
-        // The maximum number of configurations that can be compared side by side.
-        ("lanes", LANE_COUNT_RANGE.end().to_string()),
-        ("scenarios", builtin::SCENARIOS.len().to_string()),
-        ("policies", reference::all_policies(lang).len().to_string()),
-        ("samples", gallery::sample_cards_html(lang)?),
-        ("chapters", lessons(lang, folder)?),
-        ("address", "https://example.org/switchyard/".to_owned()),
-    ];
-    for (name, text) in replacements {
-        body = body.replace(&format!("[[{name}]]"), &text);
+fn body(lang: Lang, folder: &str, featured: &FeaturedCards) -> Result<String> {
+    let gallery_link = format!(
+        "<a href=\"[[root]]scenarios/{folder}/index.html\">{} {} {}</a>",
+        lang.pick("All", "全部"),
+        builtin::SCENARIOS.len(),
+        lang.pick("scenarios", "个场景"),
+    );
+    Ok(book::read_static(&format!("landing/{folder}.html"))?
+        .replace("[[hero]]", &hero::html(lang)?)
+        .replace("[[entrances]]", &entrances::html(lang)?)
+        .replace("[[featured]]", &featured.section_html(lang, &gallery_link))
+        .replace("[[race]]", &escape_xml(&race_transcript()?)))
+}
+
+/// Returns a `switchyard race` command, with the heading and two rows of the table that it prints.
+fn race_transcript() -> Result<String> {
+    const SCENARIO: &str = "convoy-fcfs";
+    const POLICIES: &str = "queue=fcfs,sjf";
+    let scenario = builtin::scenario(SCENARIO).context("a built-in scenario")?;
+    let settings =
+        parse_axis(POLICIES).and_then(|axis| combine_axes(&[axis])).map_err(Error::msg)?;
+    let table = Race::new(&scenario, &settings, 1)?.run_to_end(&|_| {})?;
+    let output = export::race::text(&scenario, &table);
+    let mut transcript = format!("$ switchyard race {SCENARIO} --policy {POLICIES}");
+    // The heading is the first indented line.
+    for start in [" ", "turnaround mean", "wait mean"] {
+        let line = output.lines().find(|line| line.starts_with(start));
+        transcript.extend(["\n", line.with_context(|| format!("no row starts with {start:?}"))?]);
     }
-    Ok(body)
-}
-
-/// Returns the last line that the command line prints for the page's example run: the hash of all
-/// events.
-fn fingerprint() -> Result<String> {
-    let scenario = builtin::scenario("leader-crash").context("it comes with the program")?;
-    let mut session = Session::new(scenario).context("a built-in scenario")?;
-    while session.step().is_some() {}
-    Ok(format!("fingerprint {} of {} events", session.fingerprint(), session.world().next_seq().0))
-}
-
-/// Returns HTML links to the lessons, grouped and ordered as in their table of contents.
-fn lessons(lang: Lang, folder: &str) -> Result<String> {
-    let book = book::read_chapters(learn::BOOK.source_folder, lang)?;
-    let item = |item: &BookItem| match item {
-        BookItem::PartTitle(title) => format!("</ol></div><div><h3>{}</h3><ol>", escape_xml(title)),
-        BookItem::Chapter(chapter) => {
-            let file = contents::page_file_name(chapter);
-            let title = escape_xml(&chapter.name);
-            format!("<li><a href=\"[[root]]learn/{folder}/{file}\">{title}</a></li>")
-        }
-        _ => String::new(),
-    };
-    // Drop the index page, which precedes the first part.
-    let html: String = book.items.iter().map(item).collect();
-    let (_, parts) = html.split_once("</div>").context("the lessons are in parts")?;
-    Ok(format!("<div class=\"parts\">{parts}</ol></div></div>"))
+    Ok(transcript)
 }

@@ -3,10 +3,13 @@
 //!
 //! [`book`] builds the books, [`learn`] renders the lessons, and [`mod@reference`] writes a page
 //! for every policy. [`guide`] is for teachers and [`manual`] for users. [`landing`] and
-//! [`gallery`] are single pages that use the template in [`page_template`].
+//! [`gallery`] are single pages that use the template in [`page_template`]. Both show the
+//! [`featured`] scenarios.
 
 pub mod learn;
 pub mod stills; // static images of runs
+mod miniature;
+pub mod featured;
 pub mod landing;
 pub mod gallery;
 pub mod page_template;
@@ -15,7 +18,6 @@ pub mod guide;
 pub mod manual;
 pub mod book;
 mod csp;
-mod svg_file;
 
 use std::path::{Path, PathBuf};
 use switchyard_picture::text::Lang;

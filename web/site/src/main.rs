@@ -10,6 +10,7 @@ use clap::{Parser, Subcommand};
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
+use switchyard_site::featured::FeaturedCards;
 use switchyard_site::learn::{exercise, lint};
 use switchyard_site::{book, gallery, landing, stills};
 
@@ -43,6 +44,14 @@ enum Command {
     Figure(figure::Options),
 }
 
+fn build_site(out: &Path) -> Result<()> {
+    book::build(out)?;
+    let featured = FeaturedCards::draw()?;
+    landing::build(out, &featured)?;
+    gallery::build(out, &featured)?;
+    stills::build(&out.join("embed/stills"))
+}
+
 /// Checks the lessons `keys` and writes their pages. The pages are written even if checks fail, so
 /// that they can be previewed.
 fn check_and_preview_lessons(keys: &[String], out: &Path) -> Result<()> {
@@ -64,10 +73,7 @@ fn main() -> ExitCode {
     // Clap exits the process for `--help`, `--version` and invalid arguments.
     let Cli { command } = Cli::parse();
     let result = match command {
-        Command::Build { out } => book::build(&out)
-            .and_then(|()| landing::build(&out))
-            .and_then(|()| gallery::build(&out))
-            .and_then(|()| stills::build(&out.join("embed/stills"))),
+        Command::Build { out } => build_site(&out),
         Command::Lesson { keys, out } => check_and_preview_lessons(&keys, &out),
         Command::Figure(options) => figure::export_figure(&options),
     };

@@ -15,11 +15,14 @@ use switchyard_places::{SiteSection, header};
 const TRANSLATIONS: [book::Translation; 2] = [
     ("skip", "Skip to the content", "跳到正文"),
     (
-        "footer",
-        "<p>Free software, under the MIT licence or Apache-2.0. Nothing is loaded from elsewhere, nothing is counted, and what you do stays in your browser.</p>",
-        "<p>自由软件，采用 MIT 或 Apache-2.0 许可证。本站不加载任何外部资源，不做统计，你的操作只留在你的浏览器里。</p>",
+        "licence",
+        "MIT or Apache-2.0. What you do here stays in your browser.",
+        "MIT 或 Apache-2.0 许可证。你的操作只留在你的浏览器里。",
     ),
 ];
+/// The sections that the footer links to.
+const FOOTER_SECTIONS: [SiteSection; 4] =
+    [SiteSection::Laboratory, SiteSection::Reference, SiteSection::Manual, SiteSection::Guide];
 
 /// Returns the header of a page whose translation is at `translation_url`.
 pub fn header(section: Option<SiteSection>, lang: Lang, translation_url: &str) -> String {
@@ -74,8 +77,18 @@ impl Page<'_> {
             &write_assets(&out.join("book"))?,
         );
         let header = header(self.section, lang, &translation_url);
+        let footer_links = FOOTER_SECTIONS
+            .map(|section| {
+                format!(
+                    "<a href=\"{root}{}\">{}</a>",
+                    section.relative_url(lang),
+                    section.name(lang)
+                )
+            })
+            .concat();
         let parts = [
             ("header", header.as_str()),
+            ("footer-links", &footer_links),
             ("body", self.body),
             ("title", self.title),
             ("description", self.description),
@@ -103,18 +116,12 @@ impl Page<'_> {
 /// Writes the template's style sheet and scripts. Returns their original and hashed names.
 fn write_assets(out: &Path) -> Result<Vec<(&'static str, String)>> {
     fs::create_dir_all(out)?;
+    let concat =
+        |files: [&str; 3]| files.map(book::read_static).into_iter().collect::<Result<String>>();
+    let styles = concat(["landing/landing.css", "landing/hero.css", "landing/gallery.css"])?;
     let files = [
-        (
-            "landing.css",
-            book::page_css("landing/landing.css")? + &book::read_static("landing/gallery.css")?,
-        ),
-        (
-            "landing.js",
-            ["landing/landing.js", "landing/filter.js", "book/knob.js"]
-                .map(book::read_static)
-                .into_iter()
-                .collect::<Result<_>>()?,
-        ),
+        ("landing.css", book::page_css("styles/cards.css")? + &styles),
+        ("landing.js", concat(["landing/landing.js", "landing/hero.js", "landing/filter.js"])?),
         ("early.js", book::read_static("book/early.js")?),
     ];
     book::write_all_hashed(out, &files)

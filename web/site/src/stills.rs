@@ -1,7 +1,7 @@
 //! Fallback images of every built-in scenario, for embedded figures whose wasm module cannot run.
 //! They show the cluster view and the topic-specific picture.
 
-use crate::svg_file::with_font;
+use crate::book;
 use anyhow::{Context as _, Result};
 use std::fs;
 use std::path::Path;
@@ -20,6 +20,8 @@ const LATEST_STILL_TIME: Time = Time(12_500_000);
 /// Returns an error if a file cannot be written.
 pub fn build(folder: &Path) -> Result<()> {
     fs::create_dir_all(folder).with_context(|| format!("{} cannot be made", folder.display()))?;
+    // An image cannot use the font of its page, nor load a file.
+    let ending_with_font = format!("<style>{}</style></svg>", book::read_static("font/font.css")?);
     for (key, _) in builtin::SCENARIOS {
         let config = builtin::config(key).with_context(|| format!("there is no {key}"))?;
         let mut player = Player::new(config).map_err(|error| anyhow::anyhow!("{key}: {error}"))?;
@@ -33,7 +35,7 @@ pub fn build(folder: &Path) -> Result<()> {
         {
             let file = folder.join(format!("{key}.{suffix}"));
             let svg = draw(&mut player, at, &FigureOptions { kind, ..FigureOptions::default() });
-            fs::write(&file, with_font(&svg))
+            fs::write(&file, svg.replace("</svg>", &ending_with_font))
                 .with_context(|| format!("{} cannot be written", file.display()))?;
         }
     }

@@ -41,6 +41,12 @@ pub const PICTURE: Picture = Picture {
     outcome_metrics: outcome,
 };
 
+/// Returns the keys or shard replicas with their owners before and after the last membership
+/// change.
+pub fn ring_items(frame: &Frame) -> Vec<owners::RingItem> {
+    owners_of(frame).map(|owners| owners.items.clone()).unwrap_or_default()
+}
+
 /// Returns the owners of the shards or keys, or `None` if nothing has an owner.
 fn owners_of(frame: &Frame) -> Option<Rc<Owners>> {
     let has_shards = frame.session().scenario().data.is_some();

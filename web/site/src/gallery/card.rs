@@ -13,18 +13,6 @@ use switchyard_picture::text::{
 };
 use switchyard_places::SiteSection;
 
-/// The recommended starting scenarios. All but the first also appear under their own topics.
-pub const SAMPLE_SCENARIOS: [&str; 8] = [
-    "playground",
-    "paxos-duel",
-    "detect-swim",
-    "feedback",
-    "two-choices",
-    "hot-key",
-    "gang-deadlock",
-    "graph-heft",
-];
-
 /// A group of cards, matching a group in the scenario selector of the playground or the laboratory.
 pub struct Topic {
     /// The topic's HTML anchor, which is the same in both languages.
@@ -38,7 +26,7 @@ pub struct Card {
     /// The site section that opens this card: the playground or the laboratory.
     section: SiteSection,
     key: &'static str,
-    title: String,
+    pub title: String,
     headline: String,
     /// Additional text for the site search.
     summary: String,
@@ -51,10 +39,7 @@ pub fn topics(lang: Lang) -> Result<Vec<Topic>> {
     let related = RelatedPages::read(lang)?;
     let mut topics = Vec::new();
     for group in SCENARIO_GROUPS {
-        let group_keys =
-            TITLES.iter().map(|(key, _)| *key).filter(|key| scenario_group(key) == group);
-        let keys = group_keys
-            .chain(SAMPLE_SCENARIOS.into_iter().skip(1).filter(|_| group == SCENARIO_GROUPS[0]));
+        let keys = TITLES.iter().map(|(key, _)| *key).filter(|key| scenario_group(key) == group);
         let card = |key| {
             Ok(Card { related: related.for_scenario(key)?, ..Card::from_scenario(key, lang)? })
         };
@@ -86,7 +71,7 @@ fn anchor(title: &str) -> String {
 }
 
 impl Card {
-    pub fn from_scenario(key: &'static str, lang: Lang) -> Result<Self> {
+    fn from_scenario(key: &'static str, lang: Lang) -> Result<Self> {
         let scenario =
             builtin::config(key).with_context(|| format!("there is no scenario {key}"))?.scenario;
         Ok(Self {

@@ -2,16 +2,17 @@
 //! wasm module loads. `static/loader/waiting.js` reads them.
 
 use anyhow::{Context as _, Error, Result};
+use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use switchyard::builtin::{self, TITLES};
 use switchyard::race::settings_from_protocols;
 use switchyard::subject::PictureKind;
 use switchyard::world::World;
+use switchyard_picture::library::OPENING_KEY;
 use switchyard_picture::text::{Lang, Text, scenario_headline};
 
-/// Returns each scenario's headline by key, followed by the main button's label if that button
-/// crashes the leader.
-pub fn by_scenario_key(lang: Lang) -> Result<BTreeMap<&'static str, Vec<&'static str>>> {
+/// Returns each scenario's headline by key, with the test IDs and labels of its buttons.
+pub fn by_scenario_key(lang: Lang) -> Result<BTreeMap<&'static str, Value>> {
     let entry = |key: &'static str| {
         let config = builtin::config(key).with_context(|| format!("there is no scenario {key}"))?;
         let headline =
@@ -22,13 +23,14 @@ pub fn by_scenario_key(lang: Lang) -> Result<BTreeMap<&'static str, Vec<&'static
         let shows_control_nodes = view.control.len() > 1
             && PictureKind::from_scenario(&config.scenario) == PictureKind::Cluster
             && settings_from_protocols(&config.scenario).is_empty();
-        Ok((
-            key,
-            [headline]
-                .into_iter()
-                .chain(shows_control_nodes.then(|| lang.translate(Text::CrashLeaderButton)))
-                .collect(),
-        ))
+        let mut buttons = Vec::new();
+        if key == OPENING_KEY {
+            buttons.push(["send-task", lang.translate(Text::SendTask)]);
+        }
+        if shows_control_nodes {
+            buttons.push(["lead-do", lang.translate(Text::CrashLeaderButton)]);
+        }
+        Ok((key, json!({ "headline": headline, "buttons": buttons })))
     };
     TITLES.iter().map(|(key, _)| entry(key)).collect()
 }

@@ -20,7 +20,7 @@ pub struct ExerciseSpec {
 }
 
 /// Loads an exercise from its file, so that it need not be compiled into the program.
-fn load_assignment(key: &str) -> Result<Assignment> {
+pub(crate) fn load_assignment(key: &str) -> Result<Assignment> {
     let text = fs::read_to_string(lessons_folder().join(format!("exercises/{key}.yaml")))
         .context("there is no file")?;
     Assignment::parse(&text).map_err(Error::msg)

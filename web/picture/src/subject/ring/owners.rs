@@ -28,6 +28,7 @@ pub struct RingItem {
     pub from: NodeId,
     /// The owner after the membership change.
     pub to: NodeId,
+    /// Whether the new owner has the item.
     pub state: ItemState,
 }
 
@@ -42,6 +43,7 @@ pub enum ItemState {
 }
 
 impl RingItem {
+    /// Returns whether the membership change gave the item another owner.
     pub fn has_moved(&self) -> bool {
         self.from != self.to
     }

@@ -1,0 +1,35 @@
+// Starts the landing page's figure, and passes the clicks on its still on to the running program.
+(() => {
+  "use strict";
+  const prefersCalm = matchMedia("(prefers-reduced-motion: reduce)").matches;
+  /** The test IDs of what was clicked. @type {Set<string>} */
+  const clicked = new Set();
+  const findFigure = () => document.querySelector(".hero switchyard-figure");
+
+  async function start() {
+    await customElements.whenDefined("switchyard-figure");
+    // The figure itself says why it does not run.
+    Object(findFigure()).start?.().catch(() => {});
+  }
+
+  // These listeners are on the document, because the still can be clicked before the rest of the page has arrived.
+  document.addEventListener("click", ({ target }) => {
+    if (!(target instanceof Element) || !target.closest(".stand-in")) return;
+    const control = target.closest("button, [data-touch^=replica], [data-touch^=worker]");
+    const id = control?.getAttribute("data-testid");
+    if (id) {
+      clicked.add(id);
+      document.querySelector(".stand-in .status span")?.removeAttribute("hidden");
+    }
+    void start();
+  });
+  document.addEventListener("ready", async () => {
+    const figure = findFigure();
+    const frame = figure?.shadowRoot?.querySelector("iframe");
+    if (!prefersCalm) await Object(figure).play();
+    // See loader/waiting.js.
+    for (const id of clicked) Object(frame?.contentWindow).switchyardClick(`[data-testid="${id}"]`);
+    if (clicked.size) frame?.focus({ preventScroll: true });
+  }, { capture: true, once: true });
+  if (!prefersCalm && !Object(navigator).connection?.saveData) addEventListener("load", start);
+})();

@@ -1,0 +1,161 @@
+//! The scenarios to start with, as picture cards. The landing page, the gallery and the
+//! playground's chooser all show this list.
+
+use crate::learn::element::escape_xml;
+use crate::miniature::{card_html, consensus, failures, placement, run_builtin, schedules};
+use anyhow::Result;
+use switchyard::session::Session;
+use switchyard_diagram::svg::SvgBuilder;
+use switchyard_picture::text::{Lang, scenario_title};
+
+/// A built-in scenario that has a picture card.
+struct Featured {
+    key: &'static str,
+    /// The question that the scenario answers, in English and Chinese.
+    question: [&'static str; 2],
+    /// Draws the card's picture from the finished run, which it may rewind.
+    draw: fn(&mut SvgBuilder, &mut Session, Lang) -> Result<()>,
+}
+
+const FEATURED: [Featured; 12] = [
+    Featured {
+        key: "figure-8",
+        question: ["Can an entry on a majority still be lost?", "多数节点都有的条目还会丢吗？"],
+        draw: consensus::replaced_entry,
+    },
+    Featured {
+        key: "paxos-duel",
+        question: ["Can Paxos fail to choose a value?", "Paxos 会一直选不出值吗？"],
+        draw: consensus::duel,
+    },
+    Featured {
+        key: "lying-disk",
+        question: ["What if a disk lies about its writes?", "磁盘谎报写入成功会怎样？"],
+        draw: consensus::forgotten_entries,
+    },
+    Featured {
+        key: "detect-swim",
+        question: ["Is a node down, or only slow?", "节点是宕机了，还是响应慢？"],
+        draw: failures::indirect_probes,
+    },
+    Featured {
+        key: "metastable",
+        question: ["Why does a stall become an outage?", "短暂停顿为何变成持续故障？"],
+        draw: failures::lasting_overload,
+    },
+    Featured {
+        key: "circuit-breaker",
+        question: ["Can refusing calls help a server?", "拒绝调用能帮服务器恢复吗？"],
+        draw: failures::breaker_states,
+    },
+    Featured {
+        key: "sessions-ketama",
+        question: ["Which keys move when a node leaves?", "节点离开时，哪些键要迁移？"],
+        draw: placement::moved_keys,
+    },
+    Featured {
+        key: "kube-funnel",
+        question: ["Why is this pod pending?", "这个 Pod 为什么 Pending？"],
+        draw: placement::pending_pod,
+    },
+    Featured {
+        key: "convoy-fcfs",
+        question: ["What if the long task goes first?", "长任务排在最前面会怎样？"],
+        draw: schedules::convoy,
+    },
+    Featured {
+        key: "easy-backfilling",
+        question: ["When may a job jump the queue?", "作业什么时候可以插队？"],
+        draw: schedules::backfilling,
+    },
+    Featured {
+        key: "gang-deadlock",
+        question: ["Why does nothing run on a full cluster?", "集群占满了，为何没有作业在运行？"],
+        draw: placement::deadlocked_gangs,
+    },
+    Featured {
+        key: "mapreduce",
+        question: ["Can a copy overtake the slowest task?", "备份任务能赶超最慢的任务吗？"],
+        draw: schedules::straggler,
+    },
+];
+
+/// The start of a card's link in a page, up to the fragment.
+const PLAYGROUND_URL: &str = "[[root]]play/";
+
+/// The HTML list of the cards in both languages.
+pub struct FeaturedCards {
+    english: String,
+    chinese: String,
+}
+
+impl FeaturedCards {
+    /// Runs the scenarios and draws their cards.
+    ///
+    /// # Errors
+    /// Returns an error if a run lacks the event that its picture is about.
+    pub fn draw() -> Result<Self> {
+        Ok(Self { english: list_html(Lang::En)?, chinese: list_html(Lang::Zh)? })
+    }
+
+    /// Returns the list for the playground's chooser, whose links are bare fragments.
+    pub fn chooser_html(&self, lang: Lang) -> String {
+        self.list(lang).replace(PLAYGROUND_URL, "")
+    }
+
+    /// Returns the list as a section of a page, with the HTML `aside` next to its heading.
+    pub fn section_html(&self, lang: Lang, aside: &str) -> String {
+        format!(
+            "<section id=\"featured\"><div class=\"heading\"><h2>{}</h2>{aside}</div>{}</section>",
+            lang.pick("Twelve scenarios to start with", "从这十二个场景开始"),
+            self.list(lang),
+        )
+    }
+
+    fn list(&self, lang: Lang) -> &str {
+        lang.pick(self.english.as_str(), self.chinese.as_str())
+    }
+}
+
+fn list_html(lang: Lang) -> Result<String> {
+    let mut cards = String::new();
+    for Featured { key, question: [english, chinese], draw } in FEATURED {
+        let mut run = run_builtin(key)?;
+        let title = escape_xml(scenario_title(lang, key).unwrap_or(&run.scenario().title));
+        let link = format!("href=\"{PLAYGROUND_URL}#{key}\" data-key=\"{key}\"");
+        cards += &card_html(&link, [lang.pick(english, chinese), &title], |svg| {
+            draw(svg, &mut run, lang)
+        })?;
+    }
+    Ok(format!("<ul class=\"picture-cards\">{cards}</ul>"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn cards_show_the_results_of_their_runs() {
+        let html = list_html(Lang::En).unwrap();
+        for fact in [
+            "is on 3 of 5",
+            "n5 can replace it",
+            "2.2",
+            "64 lost",
+            "0 answered in time",
+            "17 s",
+            "long jumps ahead",
+            "holds 4",
+        ] {
+            assert!(html.contains(&format!(">{fact}<")), "{fact}");
+        }
+    }
+
+    #[test]
+    fn a_run_without_the_pictured_event_is_an_error() {
+        let mut svg = SvgBuilder::new(Default::default());
+        let mut run = run_builtin("first-election").unwrap();
+        let error = consensus::forgotten_entries(&mut svg, &mut run, Lang::En).unwrap_err();
+        assert_eq!(error.to_string(), "no restart");
+    }
+}

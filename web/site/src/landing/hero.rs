@@ -1,0 +1,102 @@
+//! The landing page's live sandbox, and the still that stands in for it until its program runs.
+//!
+//! The picture's layout depends on its width, so a scaled still would jump when it comes alive.
+//! The page therefore takes one of a few fixed widths, and contains a still for each.
+
+use crate::book;
+use crate::learn::element::escape_xml;
+use crate::miniature::inline_svg;
+use anyhow::{Context as _, Error, Result};
+use switchyard::builtin;
+use switchyard::clock::{Duration, Time};
+use switchyard::trace::{EventKind, MessageKind};
+use switchyard_diagram::svg::{Colour, SvgBuilder};
+use switchyard_picture::frame::Frame;
+use switchyard_picture::library::OPENING_KEY;
+use switchyard_picture::player::Player;
+use switchyard_picture::subject::{Canvas, Picture};
+use switchyard_picture::text::{Lang, Text, scenario_headline};
+
+/// The minimum width of the window and the width of the figure in it, in ascending order.
+const WIDTHS: [(u32, u32); 9] = [
+    (0, 312),
+    (360, 352),
+    (388, 378),
+    (410, 400),
+    (590, 560),
+    (760, 720),
+    (1000, 952),
+    (1220, 1176),
+    (1340, 1286),
+];
+/// The minimum width at which an embed has its buttons beside the headline.
+const WIDE_EMBED_WIDTH: u32 = 640;
+
+/// Returns the figure, filled in from `static/landing/hero.html`.
+pub fn html(lang: Lang) -> Result<String> {
+    let frame = first_frame()?;
+    let picture = Picture::of_kind(frame.picture_kind);
+    let at = frame.view.now.to_string();
+    let description = (picture.describe)(&frame, lang).join(" ");
+    let caption = (picture.caption)(&frame, lang);
+    let texts = [
+        ("scenario", OPENING_KEY),
+        ("at", &at),
+        ("headline", scenario_headline(lang, OPENING_KEY).context("no headline")?),
+        ("send", lang.translate(Text::SendTask)),
+        ("crash", lang.translate(Text::CrashLeaderButton)),
+        ("picture-description", &description),
+        ("caption", &caption.text),
+        ("caption-detail", &caption.detail),
+        (
+            "kept",
+            lang.pick("What you pressed follows when it runs.", "刚才的操作会在加载完成后执行。"),
+        ),
+    ];
+    let mut html = book::read_static("landing/hero.html")?;
+    for (name, text) in texts {
+        html = html.replace(&format!("[[{name}]]"), &escape_xml(text));
+    }
+    let stills = WIDTHS.map(|(_, width)| {
+        let size = picture_size(width);
+        let mut canvas = Canvas::new(&frame, lang, size);
+        canvas.interaction.shows_hint = true;
+        let mut svg = SvgBuilder::with_palette(Colour::variable);
+        (picture.draw)(&mut svg, &canvas);
+        inline_svg(svg, size)
+    });
+    Ok(html.replace("[[widths]]", &width_rules()).replace("[[stills]]", &stills.concat()))
+}
+
+/// Returns the first frame after the sandbox's opening in which an entry is halfway to a follower.
+fn first_frame() -> Result<Frame> {
+    let config = builtin::config(OPENING_KEY).context("a built-in scenario")?;
+    let mut player = Player::new(config).map_err(Error::msg)?;
+    let opening = player.frame().view.now;
+    player.seek(opening + Duration::SECOND);
+    let halfway = player.frame().trace().iter().find_map(|event| match event.kind {
+        EventKind::MessageSent { what: MessageKind::Append, due, .. } if event.at > opening => {
+            Some(Time(event.at.0.midpoint(due.0)))
+        }
+        _ => None,
+    });
+    player.seek(halfway.context("the sandbox replicates nothing in its first second")?);
+    Ok(player.frame())
+}
+
+/// Returns the size of the picture in an embed of this width. A browser test compares the two.
+fn picture_size(width: u32) -> [f64; 2] {
+    let (margin, height) = if width >= WIDE_EMBED_WIDTH { (24, 444) } else { (12, 436) };
+    [width - 2 * margin, height].map(f64::from)
+}
+
+/// Returns the CSS that chooses the page's width and its still.
+fn width_rules() -> String {
+    let rule = |(position, (window, figure))| {
+        format!(
+            "@media (min-width:{window}px){{body{{--column:{figure}px}}\
+             .stills>:nth-child(n){{display:none}}.stills>:nth-child({position}){{display:block}}}}"
+        )
+    };
+    (1..).zip(WIDTHS).map(rule).collect()
+}

@@ -1,0 +1,105 @@
+//! Miniatures: the small pictures on the cards of the landing page, the gallery and the chooser.
+//!
+//! A scenario's own picture is illegible at this size, so a miniature shows one fact of the run in
+//! a few large shapes. Its names, numbers and proportions are read from the run. Drawing fails if
+//! the run no longer has the event that the miniature is about.
+
+pub mod consensus;
+pub mod failures;
+pub mod placement;
+pub mod schedules;
+pub mod tools;
+
+use anyhow::{Context as _, Result};
+use switchyard::builtin;
+use switchyard::clock::Time;
+use switchyard::scenario::RunConfig;
+use switchyard::session::Session;
+use switchyard::trace::EventKind;
+use switchyard_diagram::svg::{Area, Colour, Element, Style, SvgBuilder, TextStyle};
+use switchyard_picture::drawing::draw_centred_label;
+
+/// The size of a miniature, in CSS pixels.
+const SIZE: [f64; 2] = [304.0, 104.0];
+/// The part of a miniature within its margins.
+const CONTENT: Area = Area { x: 14.0, y: 10.0, width: 276.0, height: 84.0 };
+
+/// Returns a card as an item of a `picture-cards` list. `attributes` are those of its link, and
+/// `heading` and `detail` are HTML.
+pub fn card_html(
+    attributes: &str,
+    [heading, detail]: [&str; 2],
+    draw: impl FnOnce(&mut SvgBuilder) -> Result<()>,
+) -> Result<String> {
+    let mut svg = SvgBuilder::with_palette(Colour::variable);
+    draw(&mut svg).with_context(|| format!("the picture for {heading:?}"))?;
+    let picture = inline_svg(svg, SIZE);
+    Ok(format!(
+        "<li><a {attributes}>{picture}<strong>{heading}</strong> <span>{detail}</span></a></li>"
+    ))
+}
+
+/// Returns a drawing as an `<svg>` element that screen readers skip.
+pub fn inline_svg(mut svg: SvgBuilder, [width, height]: [f64; 2]) -> String {
+    let root = Element { children: svg.take_elements(), ..Element::new("svg") };
+    let mut html = String::new();
+    root.with("viewBox", format!("0 0 {width} {height}"))
+        .with("aria-hidden", "true")
+        .write(&mut html);
+    html
+}
+
+/// Runs the built-in scenario `key` to its end.
+pub fn run_builtin(key: &str) -> Result<Session> {
+    run_to_end(builtin::config(key).with_context(|| format!("there is no scenario {key}"))?)
+}
+
+fn run_to_end(config: RunConfig) -> Result<Session> {
+    let mut run = Session::from_config(config)?;
+    run.seek(run.until());
+    Ok(run)
+}
+
+/// Returns the time of the first event of `run` whose kind satisfies `predicate`.
+fn first_time(run: &Session, predicate: impl Fn(&EventKind) -> bool) -> Option<Time> {
+    run.trace().iter().find(|event| predicate(&event.kind)).map(|event| event.at)
+}
+
+/// Returns the part of `row` that `part` covers if the whole row stands for `whole`.
+fn time_slice(row: Area, whole: [Time; 2], part: [Time; 2]) -> Area {
+    let [start, end] = whole.map(|at| at.as_secs_f64());
+    let [left, right] =
+        part.map(|at| row.width * ((at.as_secs_f64() - start) / (end - start)).clamp(0.0, 1.0));
+    Area { x: row.x + left, width: right - left, ..row }
+}
+
+fn bold(colour: Colour) -> TextStyle {
+    TextStyle::new(12.5, colour).bold()
+}
+
+/// Draws `text` at `x`, vertically centred in `row`.
+fn draw_row_text(svg: &mut SvgBuilder, x: f64, row: Area, style: TextStyle, text: &str) {
+    svg.text(x, row.middle().1 + 0.35 * style.size, style, text);
+}
+
+/// Draws a solid box, with `label` if it fits.
+fn draw_block(svg: &mut SvgBuilder, area: Area, colour: Colour, label: &str) {
+    svg.rect(area, 3.0, Style::fill(colour));
+    draw_centred_label(svg, area, bold(Colour::TextOnFill), &[label]);
+}
+
+/// Draws a tinted box with an outline, with `label` if it fits.
+fn draw_tinted_block(svg: &mut SvgBuilder, area: Area, colour: Colour, label: &str) {
+    svg.rect(
+        area.inset(0.5, 0.5),
+        3.0,
+        Style::fill(colour).fill_opacity(0.12).with_outline(colour, 1.0),
+    );
+    draw_centred_label(svg, area, bold(colour), &[label]);
+}
+
+/// Draws a dashed arrow, for a message that has no success.
+fn draw_failed_arrow(svg: &mut SvgBuilder, from: (f64, f64), to: (f64, f64), colour: Colour) {
+    svg.polyline(&[from, to], Style::line(colour, 1.5).dash("4 3"));
+    svg.arrowhead(from, to, colour);
+}

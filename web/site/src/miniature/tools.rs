@@ -1,0 +1,142 @@
+//! Miniatures of the lessons, the builder and the tools for teachers.
+
+use super::{CONTENT, bold, draw_row_text, run_builtin, run_to_end};
+use crate::learn::exercise::load_assignment;
+use anyhow::{Context as _, Result, anyhow};
+use std::f64::consts::TAU;
+use switchyard::consensus::Role;
+use switchyard::scenario::{Step, from_text};
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
+use switchyard_picture::builder::{TEMPLATES, TierLoad, TieredSystem};
+use switchyard_picture::drawing::{
+    draw_card_background, draw_centred_label, draw_label, draw_progress_bar, small_style,
+};
+use switchyard_picture::numbers::{format_percent, format_rate};
+use switchyard_picture::text::Lang;
+
+/// Draws a numbered tile for each lesson. `parts` has each part's title and number of lessons.
+pub fn lessons(svg: &mut SvgBuilder, parts: &[(String, usize)]) -> Result<()> {
+    let columns = parts.iter().map(|(_, count)| *count).max().context("no lessons")?;
+    let style = TextStyle::new(11.5, Colour::Text);
+    let mut number = 0;
+    for (index, (title, count)) in parts.iter().enumerate() {
+        let row = CONTENT.inset(-3.0, -2.0).cell(index, [1, parts.len()], 2.0);
+        let (name, tiles) = row.split_left(126.0, 3.0);
+        draw_label(svg, (name.x, name.bottom() - 4.0), style, name.width, title);
+        for column in 0..*count {
+            number += 1;
+            let tile = tiles.cell(column, [columns, 1], 0.0);
+            svg.rect(
+                tile.inset(1.0, 0.0),
+                3.0,
+                Style::fill(Colour::for_class(index as u16)).fill_opacity(0.2),
+            );
+            draw_centred_label(svg, tile, style, &[&number.to_string()]);
+        }
+    }
+    Ok(())
+}
+
+/// Draws the builder's web shop with the utilisation of its tiers.
+pub fn web_shop(svg: &mut SvgBuilder, lang: Lang) -> Result<()> {
+    let template = TEMPLATES.iter().find(|template| template.key == "shop").context("no shop")?;
+    let system = TieredSystem::from_config(template.config(""));
+    let load = TierLoad::measure(&system, &run_to_end(system.config.clone())?.view());
+    let clients = Area::new(10.0, 32.0, 56.0, 40.0);
+    let front = Area { x: 80.0, width: 82.0, ..clients };
+    let back = Area { x: 180.0, width: 114.0, ..CONTENT };
+    draw_card_background(svg, clients);
+    let (x, y) = clients.middle();
+    svg.text(x, y - 3.0, bold(Colour::Text).centred(), lang.pick("clients", "客户端"));
+    svg.text(
+        x,
+        y + 13.0,
+        small_style().centred(),
+        &format_rate(system.arrival_rate(0).context("no load")?),
+    );
+    for (index, (tier, utilisation)) in system.tiers.iter().zip(&load.utilisations).enumerate() {
+        let (caller, card) = match index {
+            0 => (clients, front),
+            _ => (front, back.cell(index - 1, [1, system.tiers.len() - 1], 6.0)),
+        };
+        let (_, card_y) = card.middle();
+        let wire = [(caller.right(), y), (card.x, y), (caller.right(), card_y), (card.x, card_y)];
+        svg.curve(wire, Style::line(Colour::Indigo, 4.0).opacity(0.3));
+        draw_card_background(svg, card);
+        let colour = if load.bottleneck() == Some(index) { Colour::Orange } else { Colour::Indigo };
+        let (heading, bar) = card.inset(8.0, 7.0).split_top(13.0, 6.0);
+        draw_row_text(svg, heading.x, heading, bold(Colour::Text), &tier.name);
+        draw_row_text(
+            svg,
+            heading.right(),
+            heading,
+            bold(colour).right_aligned(),
+            &format_percent(*utilisation),
+        );
+        draw_progress_bar(svg, bar, colour, *utilisation);
+    }
+    Ok(())
+}
+
+/// Draws a course page with a cluster, and the grades of three attempts at its exercise.
+pub fn graded_exercise(svg: &mut SvgBuilder, lang: Lang) -> Result<()> {
+    const MOVES: &str = "[{at: 1s, timeout: n2}, {at: 1s, timeout: n3}, {at: 1s, timeout: n4}]";
+    let (page, grades) = CONTENT.split_left(124.0, 14.0);
+    draw_course_page(svg, page, lang)?;
+    let assignment = load_assignment("election")?;
+    let moves: Vec<Step> = from_text(MOVES).map_err(|error| anyhow!("{error}"))?;
+    let goals = assignment.file().goals().count();
+    let row = |index| grades.cell(index, [1, moves.len() + 1], 0.0);
+    draw_row_text(
+        svg,
+        grades.x,
+        row(0),
+        bold(Colour::Text),
+        lang.pick("Goals reached", "达成的目标"),
+    );
+    // Each attempt makes one move more than the one before.
+    for attempt in 1..=moves.len() {
+        let grade = assignment.grade(&moves[..attempt]).map_err(|error| anyhow!("{error}"))?;
+        let reached = grade.reached.len() + grade.end.iter().filter(|holds| **holds).count();
+        let is_solved = grade.is_solved(assignment.exercise());
+        let (mark, colour) = if is_solved { ("✓", Colour::Good) } else { ("✗", Colour::Bad) };
+        let name = format!("{} {attempt}", lang.pick("Attempt", "提交"));
+        draw_row_text(svg, grades.x, row(attempt), small_style(), &name);
+        let result = format!("{reached} / {goals} {mark}");
+        draw_row_text(svg, grades.right(), row(attempt), bold(colour).right_aligned(), &result);
+    }
+    Ok(())
+}
+
+fn draw_course_page(svg: &mut SvgBuilder, page: Area, lang: Lang) -> Result<()> {
+    draw_card_background(svg, page);
+    let (heading, figure) = page.inset(6.0, 6.0).split_top(15.0, 3.0);
+    draw_centred_label(
+        svg,
+        heading,
+        bold(Colour::Text),
+        &[lang.pick("Your course page", "你的课程页面")],
+    );
+    svg.rect(figure, 4.0, Style::fill(Colour::StageBackground));
+    let nodes = run_builtin("first-election")?.view().control;
+    let leader =
+        nodes.iter().find(|node| node.replica.role == Role::Leader).context("no leader")?;
+    let colour = Colour::for_term(leader.replica.current_term.0);
+    let (x, y) = figure.middle();
+    let position = |index: usize| {
+        let (sin, cos) = (TAU * index as f64 / nodes.len() as f64).sin_cos();
+        (x + 32.0 * sin, y + 2.0 - 19.0 * cos)
+    };
+    let top = position(0);
+    for follower in (1..nodes.len()).map(position) {
+        svg.polyline(&[top, follower], Style::line(Colour::NetworkLink, 1.0));
+        svg.circle(
+            follower.0,
+            follower.1,
+            5.5,
+            Style::fill(Colour::Panel).with_outline(colour, 1.5),
+        );
+    }
+    svg.circle(top.0, top.1, 7.0, Style::fill(colour));
+    Ok(())
+}
