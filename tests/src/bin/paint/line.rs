@@ -10,6 +10,8 @@ use std::time::{Duration, Instant};
 
 /// The maximum number of bytes of one response that are sent before another connection gets a turn.
 const PACKET_BYTES: usize = 4_096;
+/// The longest pause that the link makes up for. A longer one is idle time, whose bandwidth is lost.
+const CATCH_UP_MAX: Duration = Duration::from_millis(2);
 
 /// A network link whose bandwidth all connections share.
 #[derive(Clone, Copy)]
@@ -47,12 +49,11 @@ impl SlowLink {
         let to_server = server.try_clone()?;
         browser.set_nodelay(true)?;
         thread::spawn(move || self.forward_requests(from_browser, to_server));
-        let mut due_at = Instant::now();
         while let length @ 1.. = server.read(&mut packet)? {
             let mut free_at = free_at.lock().expect("no holder panics");
             // Count from the previous packet's due time, so that late wake-ups do not add up. A
             // byte is 8e-6 megabits.
-            due_at = due_at.max(*free_at)
+            let due_at = (*free_at).max(Instant::now() - CATCH_UP_MAX)
                 + Duration::from_secs_f64(8e-6 * length as f64 / self.megabits_per_second);
             *free_at = due_at;
             drop(free_at);

@@ -1,5 +1,6 @@
 // Notes the moments of a visit for load.rs. On a lesson it starts the first figure as soon as that is possible.
 if (window === top && location.protocol !== "about:") {
+  /** @type {{ still: number, running: number, task: number, playTask?: number, click?: number }} */
   const visit = { still: 0, running: 0, task: 0 };
   const painted = (/** @type {() => unknown} */ isThere) =>
     new Promise((done) => {
@@ -8,13 +9,32 @@ if (window === top && location.protocol !== "about:") {
     });
   const has = (/** @type {string} */ selector) => () => document.querySelector(selector);
   new PerformanceObserver((tasks) => {
-    visit.task = Math.max(visit.task, ...tasks.getEntries().map(({ duration }) => duration));
+    for (const { duration, startTime } of tasks.getEntries()) {
+      visit.task = Math.max(visit.task, duration);
+      if (visit.playTask !== undefined && startTime > visit.running) visit.playTask = Math.max(visit.playTask, duration);
+    }
   }).observe({ type: "longtask", buffered: true });
-  void painted(has(".poster, [data-testid=lead], switchyard-figure :is(svg, img)")).then((ms) => (visit.still = ms));
-  void painted(has("switchyard-figure:defined")).then(() => Object(document.querySelector("switchyard-figure")).start());
-  const running = painted(has("[data-testid=time], switchyard-figure[running]")).then((ms) => void (visit.running = ms));
-  const keys = ["x", "?", "?", "ArrowLeft", "k"];
-  let count = 0;
-  setInterval(() => document.body?.dispatchEvent(new KeyboardEvent("keydown", { key: keys[count++ % keys.length], bubbles: true })), 500);
-  Object.assign(window, { visit, running });
+  void painted(has(".poster, [data-testid=lead], .stand-in .caption, .still svg")).then((ms) => (visit.still = ms));
+  const started = painted(has("[data-testid=time], switchyard-figure[running]")).then((ms) => void (visit.running = ms));
+
+  const useSandbox = async () => {
+    const inProgram = (/** @type {string} */ selector) =>
+      (document.querySelector("switchyard-figure")?.shadowRoot?.querySelector("iframe")?.contentDocument ?? document).querySelector(selector);
+    const crashButton = has(":is(.stand-in, .lead-actions) button + button");
+    await painted(crashButton);
+    Object(crashButton()).click();
+    await started;
+    visit.playTask = 0;
+    visit.click = (await painted(() => inProgram("[data-health=crashed]"))) - visit.running;
+    setInterval(() => Object(inProgram("[data-testid=send-task]")).click(), 3_000);
+  };
+  const pressKeys = () => {
+    void painted(has("switchyard-figure:defined")).then(() => Object(document.querySelector("switchyard-figure")).start());
+    const keys = ["x", "?", "?", "ArrowLeft", "k"];
+    let count = 0;
+    setInterval(() => document.body?.dispatchEvent(new KeyboardEvent("keydown", { key: keys[count++ % keys.length], bubbles: true })), 500);
+    return started;
+  };
+  const isSandbox = ["/", "/play/"].includes(location.pathname + location.hash);
+  Object.assign(window, { visit, running: isSandbox ? useSandbox() : pressKeys() });
 }

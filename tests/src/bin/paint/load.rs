@@ -1,7 +1,8 @@
 //! Measures page loads over a slow link with gzipped files: the time until the headline and the
 //! static preview ("still") are painted, the time until the program runs, and the longest browser
-//! task while a key is pressed twice a second. The first visit has an empty cache, and a second
-//! visit follows it.
+//! task. In the sandbox, "Crash the leader" is clicked while it loads and tasks are sent while it
+//! plays; elsewhere a key is pressed twice a second. The first visit has an empty cache, and a
+//! second visit follows it.
 
 use crate::harness::{Page, copy_site_under, with_page_at, workspace_root};
 use crate::line::SlowLink;
@@ -15,7 +16,8 @@ use tokio::time::sleep;
 use xtask::{files::list_files, server::Server, site};
 
 const ROUNDS: usize = 3;
-const PAGES: [&str; 3] = ["play/", "play/#metastable", "learn/en/queues.html"];
+/// The paths of the pages. The first two open the sandbox.
+const PAGES: [&str; 4] = ["", "play/", "play/#metastable", "learn/en/queues.html"];
 /// The simulated links, each with the time in milliseconds within which a first visit must be
 /// running.
 const LINKS: [(SlowLink, f64); 2] = [
@@ -25,14 +27,23 @@ const LINKS: [(SlowLink, f64); 2] = [
 const STILL_MS_MAX: f64 = 1_500.0;
 const REVISIT_MS_MAX: f64 = 1_000.0;
 const TASK_MS_MAX: f64 = 300.0;
+const PLAY_TASK_MS_MAX: f64 = 100.0;
+const CLICK_MS_MAX: f64 = 1_000.0;
+/// The time for which a run is watched, which also lets the service worker cache the page.
+const PLAY_TIME: Duration = Duration::from_secs(8);
 
 /// The timings of a visit in milliseconds. `still` and `running` count from the navigation, and
 /// `task` is the length of the longest task.
 #[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
 struct VisitTimings {
     still: f64,
     running: f64,
     task: f64,
+    /// The length of the longest task while the sandbox plays, or 0 if none exceeds 50 ms.
+    play_task: Option<f64>,
+    /// The time from the sandbox's start until the click made while loading has had its effect.
+    click: Option<f64>,
 }
 
 /// Runs the measurements and returns whether all targets are met.
@@ -62,42 +73,55 @@ pub async fn measure_slow_links() -> Result<bool> {
                 let first = measure_visit(page, path).await?;
                 let revisit = measure_visit(page, path).await?;
                 rows.push([
-                    first.still,
-                    first.running,
-                    revisit.running,
-                    first.task.max(revisit.task),
+                    Some(first.still),
+                    Some(first.running),
+                    Some(revisit.running),
+                    Some(first.task.max(revisit.task)),
+                    first.play_task,
+                    first.click,
                 ]);
                 Ok(())
             })
             .await?;
         }
         println!(
-            "\n{path} at {} Mbit/s and {:?}, the median of {ROUNDS} visits",
+            "\n/{path} at {} Mbit/s and {:?}, the median of {ROUNDS} visits",
             link.megabits_per_second, link.round_trip
         );
-        let targets = [
-            ("headline and still", STILL_MS_MAX),
-            ("running", *running_ms_max),
-            ("running on the second visit", REVISIT_MS_MAX),
-            ("the longest task", TASK_MS_MAX),
-        ];
-        for (index, (label, max)) in targets.into_iter().enumerate() {
-            let mut times: Vec<_> = rows.iter().map(|row| row[index]).collect();
-            let [min, median, worst] = [0.0, 0.5, 1.0].map(|q| quantile(&mut times, q));
-            all_met &= report_target(
-                median <= max,
-                &format!("{label} within {max} ms: {median:.0} ({min:.0} to {worst:.0})"),
-            );
-        }
+        all_met &= report_visits(&rows, *running_ms_max);
     }
     Ok(all_met)
+}
+
+/// Prints the median and range of each column, and returns whether all medians meet their targets.
+fn report_visits(rows: &[[Option<f64>; 6]], running_ms_max: f64) -> bool {
+    let mut all_met = true;
+    let targets = [
+        ("headline and still", STILL_MS_MAX),
+        ("running", running_ms_max),
+        ("running on the second visit", REVISIT_MS_MAX),
+        ("the longest task", TASK_MS_MAX),
+        ("the longest task during play", PLAY_TASK_MS_MAX),
+        ("a click while loading is carried out", CLICK_MS_MAX),
+    ];
+    for (index, (label, max)) in targets.into_iter().enumerate() {
+        let mut times: Vec<_> = rows.iter().filter_map(|row| row[index]).collect();
+        if times.is_empty() {
+            continue;
+        }
+        let [min, median, worst] = [0.0, 0.5, 1.0].map(|q| quantile(&mut times, q));
+        all_met &= report_target(
+            median <= max,
+            &format!("{label} within {max} ms: {median:.0} ({min:.0} to {worst:.0})"),
+        );
+    }
+    all_met
 }
 
 async fn measure_visit(page: &Page, path: &str) -> Result<VisitTimings> {
     page.load(path).await?;
     page.evaluate::<()>("return window.running", Vec::new()).await?;
     page.evaluate::<()>("return navigator.serviceWorker.ready.then(() => {})", Vec::new()).await?;
-    // Let the key presses continue, and give the service worker time to cache the page.
-    sleep(Duration::from_secs(3)).await;
+    sleep(PLAY_TIME).await;
     page.evaluate("return window.visit", Vec::new()).await
 }
