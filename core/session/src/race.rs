@@ -25,6 +25,7 @@ mod seed_run;
 mod table;
 mod frontier;
 mod load;
+mod curves;
 mod sweep;
 mod minimum_search;
 #[cfg(not(target_arch = "wasm32"))]
@@ -32,6 +33,10 @@ mod parallel;
 
 // These lists include older aliases, kept for compatibility: `Figure` for `RaceMetric`, `product`
 // for `combine_axes`, and so on. An axis is one setting with the values to compare.
+pub use curves::{
+    Cell, Crossing, Curves, LaneAtLoad, LoadPoint, MEASURES, Measure, Point, TURNAROUND_STATISTICS,
+    TurnaroundStatistic,
+};
 pub use divergence::{
     Difference, Divergence, DivergenceDetector, Move, TaskTransition, WorkerAction,
 };
@@ -55,10 +60,7 @@ pub use setting::{
     of_protocols, parse_axis, parse_setting, product, setting, settings_from_link,
     settings_from_policies, settings_from_protocols,
 };
-pub use sweep::{
-    Cell, Crossing, Curves, DEFAULT_LOAD_COUNT, LaneAtLoad, LoadPoint, MEASURES, Measure, POINTS,
-    Point, Sweep, TURNAROUND_STATISTICS, TurnaroundStatistic, loads, loads_between, parse_loads,
-};
+pub use sweep::{DEFAULT_LOAD_COUNT, POINTS, Sweep, loads, loads_between, parse_loads};
 pub use table::{FirstDifference, Paired, PairedComparison, Row, Table};
 pub use work::{Work, WorkCounts, shortfalls};
 
