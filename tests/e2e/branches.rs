@@ -89,7 +89,7 @@ async fn acting_in_the_past_leaves_two_futures_that_can_be_compared() -> Result<
             "{cluster_views:?}"
         );
         ensure!(
-            cluster_views.iter().all(|view| view.rail_path_len > 40 && view.width > 400.0),
+            cluster_views.iter().all(|view| view.wires >= 4 && view.width > 400.0),
             "{cluster_views:?}"
         );
         ensure!(
@@ -285,30 +285,26 @@ struct RenderedCluster {
     workers: usize,
     /// The names of the crashed workers.
     down: Vec<String>,
-    /// Length of the SVG path data of the connecting lines.
-    #[serde(rename = "rails")]
-    rail_path_len: usize,
+    wires: usize,
     width: f64,
 }
 
 const MEASURE_CLUSTERS: &str = r#"
 return [...document.querySelectorAll(".future-column")].map((column) => ({
   now: column.dataset.now,
-  nodes: column.querySelectorAll(".seat").length,
-  workers: column.querySelectorAll(".card").length,
-  down: [...column.querySelectorAll(".card-name[data-health=crashed]")].map((name) => name.textContent.trim()),
-  rails: column.querySelector(".rails").getAttribute("d")?.length ?? 0,
-  width: column.querySelector(".yard").getBoundingClientRect().width,
+  nodes: column.querySelectorAll("[data-touch^=replica-]").length,
+  workers: column.querySelectorAll("[data-touch^=worker-]").length,
+  down: [...column.querySelectorAll("[data-touch^=worker-][data-health=crashed]")].map((worker) => worker.dataset.testid.replace("worker-", "")),
+  wires: column.querySelectorAll("[data-testid^=wire-]").length,
+  width: column.querySelector(".picture").getBoundingClientRect().width,
 }));"#;
 
 /// Returns, for each cluster view, whether `w1` is marked as different both visually and in its
 /// ARIA label.
 async fn w1_difference_marks(page: &Page) -> Result<Vec<bool>> {
     let script = "
-        return [...document.querySelectorAll('[data-testid=worker-w1]')].map((name) => {
-            const marked = getComputedStyle(name.closest('.card'), '::after').content.includes('≠');
-            return marked && name.getAttribute('aria-label').endsWith('differs');
-        });";
+        return [...document.querySelectorAll('[data-testid=worker-w1]')]
+            .map((worker) => 'differs' in worker.dataset && worker.getAttribute('aria-label').includes('differs'));";
     page.evaluate(script, vec![]).await
 }
 

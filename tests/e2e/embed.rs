@@ -70,7 +70,7 @@ async fn cross_origin_page_shows_and_controls_a_figure_and_receives_its_events()
         page.evaluate::<()>("document.querySelector('switchyard-figure').shadowRoot.querySelector('button').click()", vec![]).await?;
         page.wait_for("the figure", async || Ok(page.evaluate::<bool>("return !!heard.ready", vec![]).await?.then_some(()))).await?;
         let [expected, actual]: [f64; 2] = page
-            .evaluate("const frame = document.querySelector('switchyard-figure').shadowRoot.querySelector('iframe'); return [(innerWidth < 1024 ? 540 : 440) + 264 + 76 + 44, frame.clientHeight]", vec![])
+            .evaluate("const frame = document.querySelector('switchyard-figure').shadowRoot.querySelector('iframe'); return [540 + 264 + 54 + 44, frame.clientHeight]", vec![])
             .await?;
         ensure!((actual - expected).abs() < 4.0, "{actual} instead of {expected} pixels high");
 
@@ -257,6 +257,25 @@ async fn figure_emits_events_during_playback() -> Result<()> {
         page.wait_for_js("the element", "customElements.get('switchyard-figure')").await?;
         call_figure(page, "play()").await?;
         page.wait_for_js("events that no order asked for", "heard.event?.length > 100").await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_small_figure_keeps_ring_logs_buttons_and_play_in_sight() -> Result<()> {
+    with_page("a_small_figure", async |page| {
+        page.set_viewport(720, 420).await?;
+        let fits = "['control-n1', 'control-n4', 'logs', 'send-task', 'lead-do', 'play', 'outside']
+            .map((id) => one(`[data-testid=${id}]`)?.getBoundingClientRect())
+            .every((box) => box?.height > 0 && box.top >= 0 && box.bottom <= 420 && box.right <= 720)";
+        for views in ["stage", "headline,stage"] {
+            let query = format!("scenario=raft-sandbox&at=5s&views={views}");
+            page.client.goto(&format!("{}embed/?{query}", page.address)).await?;
+            page.wait_for_js(&format!("{views} on one screen"), fits).await?;
+            page.click("lead-do").await?;
+            page.wait_for_js("the crash", "one('[data-testid=control-n1][data-health=crashed]')").await?;
+        }
+        Ok(())
     })
     .await
 }

@@ -13,18 +13,21 @@ const unit = Math.min(innerWidth / 100, innerHeight * 16 / 900);
 const bad = [];
 const box = (element) => element.getBoundingClientRect();
 const meet = (a, b) => a.left < b.right - 1 && b.left < a.right - 1 && a.top < b.bottom - 1 && b.top < a.bottom - 1;
-const texts = [...document.querySelectorAll('.said p, .seat-name, .middle strong, .middle span, .card-name, .clock, .pace')]
+const texts = [...document.querySelectorAll('.said p, .picture text, .clock, .pace')]
   .filter((element) => element.textContent.trim() && element.checkVisibility());
 for (const text of texts) {
   const { left, top, right, bottom } = box(text);
-  if (parseFloat(getComputedStyle(text).fontSize) < 1.55 * unit) bad.push(`small: ${text.textContent}`);
+  // The names of nodes must be as large as the captions. The picture's other text is detail.
+  const isDetail = text.matches('text:not([data-role] text:first-of-type)');
+  const size = parseFloat(getComputedStyle(text).fontSize) * (text.getScreenCTM?.().a ?? 1);
+  if (size < (isDetail ? 1 : 1.55) * unit) bad.push(`small: ${text.textContent}`);
   if (left < 0 || top < 0 || right > innerWidth + 1 || bottom > innerHeight + 1) bad.push(`outside: ${text.textContent}`);
-  for (const seat of document.querySelectorAll('.seat')) {
-    if (!seat.contains(text) && meet(box(text), box(seat.querySelector('.rim')))) bad.push(`${seat.dataset.testid} covers ${text.textContent}`);
+  for (const node of document.querySelectorAll('[data-role]')) {
+    if (!node.contains(text) && meet(box(text), box(node.querySelector('circle')))) bad.push(`${node.dataset.testid} covers ${text.textContent}`);
   }
 }
-const ring = document.querySelector('.ring');
-if (ring && box(ring).width < 30 * unit) bad.push(`the ring is ${box(ring).width} px wide`);
+const ring = document.querySelector('[data-ring]');
+if (box(ring).width < 30 * unit) bad.push(`the ring is ${box(ring).width} px wide`);
 return bad;";
 
 async fn wait_for_presentation_mode(page: &Page, expected: bool) -> Result<()> {

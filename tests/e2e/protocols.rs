@@ -26,21 +26,21 @@ async fn one_click_crashes_three_leaders_and_the_protocols_recover_differently()
         scenario.script.truncate(1);
         page.open(&format!("#{}", link::encode(&scenario, &[], Time(602_000), None))).await?;
         page.expect_text("protocols", &["term 1", "ballot 1.1", "epoch 1", "proposer n1", "settle 20"]).await?;
-        ensure!(count(page, ".protocol:has(.marks circle:not(.off))").await? == 3, "each lane shows its messages");
+        ensure!(count(page, ".protocol:has([data-testid=message])").await? == 3, "each lane shows its messages");
         page.expect_text("lead-do", &["Crash the leader"]).await?;
         page.click("lead-do").await?;
         page.expect_text("lead", &["The leader is gone"]).await?;
-        ensure!(count(page, "[data-testid=control-n1].crashed").await? == 3);
+        ensure!(count(page, "[data-testid=control-n1][data-health=crashed]").await? == 3);
         page.set_playing(true).await?;
         page.expect_text("lead", &["Not yet: Zab"]).await?;
         page.expect_text("lead", &["All answer again", "Zab only after"]).await?;
         page.set_playing(false).await?;
         for (lane, election) in
-            [["Term 2", "votes"], ["Ballot 2.", "promises"], ["Epoch 2", "histories"]].iter().enumerate()
+            [["term 2", "votes"], ["ballot 2.", "promises"], ["epoch 2", "histories"]].iter().enumerate()
         {
             page.expect_text(&format!("protocol-{lane}"), election).await?;
         }
-        ensure!(count(page, ".seat.leader").await? == 3);
+        ensure!(count(page, "[data-role=leader][data-health=up]").await? == 3);
         let messages = row(page, "Messages per command").await?;
         let outage = row(page, "Longest outage").await?;
         ensure!(messages[2] > messages[0] + 3.0 && outage[2] > outage[0].max(outage[1]), "{messages:?} {outage:?}");
@@ -58,7 +58,7 @@ async fn one_click_crashes_three_leaders_and_the_protocols_recover_differently()
         page.set_viewport(1440, 900).await?;
         page.type_text("z").await?;
         page.expect_text("said", &["All answer again"]).await?;
-        ensure!(count(page, ".ring").await? == 3, "all lanes are presented");
+        ensure!(count(page, "[data-testid=ring]").await? == 3, "all lanes are presented");
         page.type_text("z").await?;
         page.find("protocols").await?;
 
@@ -99,23 +99,16 @@ async fn a_broken_rule_is_chosen_named_and_traced_to_its_causes() -> Result<()> 
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn without_workers_the_ring_of_replicas_is_large_and_the_log_icons_are_small() -> Result<()> {
+async fn without_workers_the_ring_of_replicas_has_the_whole_width() -> Result<()> {
     with_page("a_ring_without_workers", async |page| {
         let scenario = builtin::scenario("paxos-lock").context("it is built in")?;
         page.open(&format!("#{}", link::encode(&scenario, &[], Time(100_000), None))).await?;
-        page.expect_text("control-n1", &["lock holder"]).await?;
-        let width = async |selector: &str| {
-            page.evaluate::<u32>(
-                "return document.querySelector(arguments[0]).offsetWidth",
-                vec![selector.into()],
-            )
-            .await
-        };
-        page.find("log").await?;
-        ensure!(width(".log .who i").await? == 9);
+        page.expect_text("picture", &["lock holder"]).await?;
+        page.find("logs").await?;
         page.click("closer").await?;
-        page.wait_for("a large ring", async || Ok((width(".ring").await? > 420).then_some(())))
-            .await
+        let fills_picture =
+            "one('[data-ring]').getBoundingClientRect().width > 0.9 * one('.picture').offsetWidth";
+        page.wait_for_js("a large ring", fills_picture).await
     })
     .await
 }

@@ -245,7 +245,7 @@ mod tests {
         };
         let expected = "<div data-switchyard=\"leader-crash\">
 <a href=\"https://example.org/play/#v2.3.abc\"><img src=\"figure.svg\" alt=\"The leader crashes\" width=\"100%\" /></a>
-<details><summary>Start the figure</summary><iframe src=\"https://example.org/embed/#scenario=leader-crash\" title=\"The leader crashes\" width=\"100%\" height=\"660\" loading=\"lazy\" frameborder=\"0\"></iframe></details>
+<details><summary>Start the figure</summary><iframe src=\"https://example.org/embed/#scenario=leader-crash\" title=\"The leader crashes\" width=\"100%\" height=\"638\" loading=\"lazy\" frameborder=\"0\"></iframe></details>
 <script async src=\"https://example.org/embed.js\"></script>
 </div>
 ";
