@@ -32,6 +32,11 @@ pub fn heading_style() -> TextStyle {
     TextStyle::new(13.0, Colour::MutedText).bold()
 }
 
+/// Returns the style for the title of a card.
+pub fn title_style() -> TextStyle {
+    TextStyle::new(14.0, Colour::Text).bold()
+}
+
 /// Returns the style for the name of an object, such as a node.
 pub fn name_style() -> TextStyle {
     TextStyle::new(15.0, Colour::Text).bold()
@@ -150,6 +155,38 @@ pub fn draw_crown(svg: &mut SvgBuilder, (x, y): (f64, f64), width: f64, style: S
 /// Outlines a shape with this corner `radius` whose state differs between two compared branches.
 pub fn draw_difference_mark(svg: &mut SvgBuilder, area: Area, radius: f64) {
     svg.rect(area.inset(-3.0, -3.0), radius + 3.0, Style::line(Colour::Violet, 2.0).dash("5 3"));
+}
+
+/// Draws the symbol of a task class with the given `size`, centred on a point.
+pub fn draw_class_symbol(
+    svg: &mut SvgBuilder,
+    class: u16,
+    [x, y]: [f64; 2],
+    size: f64,
+    style: Style,
+) {
+    let half = size / 2.0;
+    let mut path = |data: &[(f64, f64)]| {
+        let corners = data.iter().chain(&data[..1]);
+        let points: Vec<_> = corners.map(|(dx, dy)| (x + dx * half, y + dy * half)).collect();
+        svg.polyline(&points, style);
+    };
+    match class % 8 {
+        0 => svg.rect([x - half, y - half, size, size], size / 4.0, style),
+        1 => svg.circle(x, y, half, style),
+        2 => path(&[(0.0, -1.18), (1.18, 0.0), (0.0, 1.18), (-1.18, 0.0)]),
+        3 => path(&[(0.0, -1.0), (1.0, 1.0), (-1.0, 1.0)]),
+        4 => path(&[(-1.0, 1.0), (-1.0, 0.0), (-0.5, -0.86), (0.5, -0.86), (1.0, 0.0), (1.0, 1.0)]),
+        5 => path(&[(-1.0, -1.0), (1.0, -1.0), (0.0, 1.0)]),
+        6 => path(&[(-1.0, 0.0), (-0.3, -1.0), (1.0, -1.0), (1.0, 0.0), (0.3, 1.0), (-1.0, 1.0)]),
+        _ => svg.rect([x - half, y - half * 0.6, size, size * 0.6], size / 6.0, style),
+    }
+}
+
+/// Draws a cross, the symbol for a loss or a failure.
+pub fn draw_cross(svg: &mut SvgBuilder, [x, y]: [f64; 2], arm: f64, width: f64) {
+    let [l, r, t, b] = [x - arm, x + arm, y - arm, y + arm].map(svg_number);
+    svg.path(&format!("M{l} {t}L{r} {b}M{l} {b}L{r} {t}"), Style::line(Colour::Bad, width));
 }
 
 /// Draws a card and returns the area inside its padding.

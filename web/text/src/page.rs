@@ -75,6 +75,7 @@ mod subject {
     pub mod detector;
     pub mod paxos;
     pub mod logs;
+    pub mod cluster_parts;
 }
 #[cfg(test)]
 mod tests;
@@ -121,6 +122,7 @@ const SECTIONS: &[Section] = &[
     subject::detector::SECTION,
     subject::paxos::SECTION,
     subject::logs::SECTION,
+    subject::cluster_parts::SECTION,
 ];
 
 /// The key of a translatable string of the page. Two keys differ even if their words are the same.

@@ -1,9 +1,11 @@
 //! The data shown on a worker's card: its health, its running and waiting tasks, and its
 //! containers.
 
+use crate::frame::Frame;
 use crate::text::{Lang, Text};
 use switchyard::clock::Time;
-use switchyard::ids::{ContainerId, NodeId, TaskId};
+use switchyard::ids::{ContainerId, NodeId, ReplicaId, TaskId};
+use switchyard::trace::Site;
 use switchyard::view::{ContainerStatus, Health, ResilienceView, TaskView, View, WorkerView};
 
 /// The maximum number of items of each kind that fit on a card.
@@ -41,6 +43,8 @@ pub struct TaskChip {
 }
 
 impl TaskChip {
+    /// The highest `wait_level`.
+    pub const WAITS_LONG: u8 = 2;
     /// The value of `wait_level` for a task whose client has given up.
     pub const ABANDONED: u8 = 3;
 
@@ -58,7 +62,7 @@ impl TaskChip {
     /// Creates the chip for `task` at time `now`.
     pub fn new(task: &TaskView, now: Time) -> Self {
         let wait_ratio = now.since(task.since).0 / task.work.0.max(1);
-        let age = if wait_ratio >= 6 { 2 } else { u8::from(wait_ratio >= 2) };
+        let age = if wait_ratio >= 6 { Self::WAITS_LONG } else { u8::from(wait_ratio >= 2) };
         // Classes cycle through eight colours and shapes.
         Self { id: task.id, name: task.name.clone(), class: task.class.0 % 8, wait_level: age }
     }
@@ -130,6 +134,24 @@ fn resilience_role(view: &ResilienceView, node: NodeId) -> Option<Text> {
     } else {
         view.availability.as_ref().map(|_| Text::Serving)
     }
+}
+
+/// Returns the workers that have not been removed.
+pub fn workers_in_service(view: &View) -> impl Iterator<Item = &WorkerView> {
+    view.workers.iter().filter(|worker| worker.health != Health::Removed)
+}
+
+/// Names the control nodes from which `site` is cut off in either direction, if there are any.
+pub fn cut_off_label(frame: &Frame, lang: Lang, site: Site) -> Option<String> {
+    let view = &frame.view;
+    let is_cut = |id: &ReplicaId| {
+        let node = Site::Control(*id);
+        [(site, node), (node, site)].iter().any(|link| view.cuts.binary_search(link).is_ok())
+    };
+    // An unreplicated control plane has the first ID.
+    let nodes = (0..view.control.len().max(1) as u8).map(ReplicaId);
+    let names: Vec<String> = nodes.filter(is_cut).map(|id| frame.replica_name(id)).collect();
+    (!names.is_empty()).then(|| lang.translate_with(Text::CutOffFromNodes, &[&names.join(" ")]))
 }
 
 /// Returns a key and a label for the condition of `worker`: its health or, failing that, the reason

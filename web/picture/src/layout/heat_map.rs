@@ -1,8 +1,10 @@
 //! The layout of the worker heat map: the position and load level of each tile. All functions are
 //! pure.
 
+use super::card::workers_in_service;
 use switchyard::ids::{NodeId, RegionId};
-use switchyard::view::{Health, WorkerView};
+use switchyard::view::{Health, View, WorkerView};
+use switchyard_diagram::svg::{Area, svg_number};
 
 /// The height of a region's name.
 const NAME_HEIGHT: f64 = 16.0;
@@ -26,6 +28,30 @@ pub struct MapLayout {
 }
 
 impl MapLayout {
+    /// Lays out the workers of `view` in `area`.
+    pub fn from_view(view: &View, area: Area) -> Self {
+        let workers = workers_in_service(view)
+            .map(|worker| (worker.id, worker.region, worker.region_name.as_str()));
+        let mut layout = Self::new(workers, area.width, area.height);
+        for tile in &mut layout.tiles {
+            tile.x += area.x;
+            tile.y += area.y;
+        }
+        layout
+    }
+
+    /// Formats the `area` of a map as the value of an attribute.
+    pub fn attribute(area: Area) -> String {
+        [area.x, area.y, area.width, area.height].map(svg_number).join(" ")
+    }
+
+    /// Lays out the workers of `view` in the area that [`Self::attribute`] has formatted.
+    pub fn from_attribute(view: &View, value: &str) -> Option<Self> {
+        let mut numbers = value.split(' ');
+        let mut next = || numbers.next()?.parse().ok();
+        Some(Self::from_view(view, Area::new(next()?, next()?, next()?, next()?)))
+    }
+
     /// Lays out the workers with the largest tiles that fit. Workers are grouped by region, and
     /// regions are stacked vertically.
     pub fn new<'a>(
@@ -41,7 +67,8 @@ impl MapLayout {
                 None => regions.push((*region, name, vec![index])),
             }
         }
-        let name_height = if regions.len() > 1 { NAME_HEIGHT } else { 0.0 };
+        let has_names = regions.len() > 1 && regions.len() as f64 * NAME_HEIGHT <= 0.7 * height;
+        let name_height = if has_names { NAME_HEIGHT } else { 0.0 };
         let total_height = |size: f64| {
             let columns = (width / size).floor().max(1.0);
             regions
@@ -111,7 +138,7 @@ impl MapLayout {
 pub enum LoadLevel {
     /// The worker has crashed.
     Down,
-    /// No task is running.
+    /// No task or container is running.
     Idle,
     /// Tasks are running, and fewer than one per CPU is waiting.
     Busy,
@@ -146,7 +173,7 @@ impl LoadLevel {
             Self::Hot
         } else if waiting >= 1.0 {
             Self::Warm
-        } else if !worker.running.is_empty() {
+        } else if !worker.running.is_empty() || worker.used[0] > 0.0 {
             Self::Busy
         } else {
             Self::Idle
@@ -155,6 +182,15 @@ impl LoadLevel {
 }
 
 impl Tile {
+    /// The share of a tile's size that its square fills. The rest is the gap to the next tile.
+    pub const FILLED: f64 = 0.86;
+
+    /// Returns the drawn square.
+    pub fn square(&self) -> Area {
+        let side = (Self::FILLED * self.size).max(self.size - 4.0);
+        Area::new(self.x, self.y, side, side)
+    }
+
     /// Returns the side length of the drawn square, which excludes the gap between tiles.
     pub fn side(&self) -> f64 {
         (self.size - if self.size > 6.0 { 2.0 } else { 0.5 }).max(1.0)

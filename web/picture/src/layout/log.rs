@@ -22,21 +22,14 @@ pub enum LogCell {
 /// consensus protocol does.
 pub fn log_cell_at(node: &ControlView, vocabulary: Vocabulary, index: u64) -> LogCell {
     let replica = &node.replica;
-    let visible_count = replica.log_terms.len() as u64;
-    let last = replica.last_index.0;
-    if index <= last && index + visible_count > last {
-        let offset = index + visible_count - last - 1;
-        let term = replica.log_terms[offset as usize];
+    if let Some(term) = accepted_term(node, index) {
         if term == Term(0) {
             return LogCell::Hole;
         }
         let symbol =
             node.log.iter().find(|entry| entry.index.0 == index).and_then(|entry| entry.letter);
-        // Paxos can choose (decide) an entry beyond the commit index.
-        let is_chosen =
-            node.details.as_ref().is_some_and(|details| details.chosen.contains(&Index(index)));
         let text = symbol.map_or_else(|| vocabulary.term_label(term), String::from);
-        let is_uncommitted = index > replica.commit_index.0 && !is_chosen;
+        let is_uncommitted = !is_committed(node, index);
         return LogCell::Entry { term: vocabulary.term_ordinal(term), text, is_uncommitted };
     }
     match replica.snapshot {
@@ -45,4 +38,18 @@ pub fn log_cell_at(node: &ControlView, vocabulary: Vocabulary, index: u64) -> Lo
         }
         _ => LogCell::Empty,
     }
+}
+
+/// Returns the term in which `node` last accepted the entry at `index`, or term 0 for a hole.
+/// Returns `None` unless the entry is among the latest, which the view includes.
+pub fn accepted_term(node: &ControlView, index: u64) -> Option<Term> {
+    let distance = node.replica.last_index.0.checked_sub(index)?;
+    node.replica.log_terms.iter().nth_back(distance as usize).copied()
+}
+
+/// Returns whether `node` knows that its entry at `index` is committed.
+pub fn is_committed(node: &ControlView, index: u64) -> bool {
+    // Paxos can choose (decide) an entry beyond the commit index.
+    index <= node.replica.commit_index.0
+        || node.details.as_ref().is_some_and(|details| details.chosen.contains(&Index(index)))
 }

@@ -1,44 +1,11 @@
 //! The legend of a Gantt chart or a space-time diagram, and its symbols.
 
 use super::text_fit::plain_text_width;
+use crate::drawing::{draw_class_symbol, draw_cross};
 use crate::frame::Frame;
 use crate::text::{Lang, Text};
 use switchyard::view::ClassView;
-use switchyard_diagram::svg::{self, Colour, Style, SvgBuilder, TextStyle};
-
-/// Draws the symbol of a task class with the given `size`, centred on a point.
-fn draw_class_symbol(
-    svg: &mut SvgBuilder,
-    class: u16,
-    [x, y]: [f64; 2],
-    size: f64,
-    make_style: fn(Colour) -> Style,
-) {
-    let style = make_style(Colour::for_class(class));
-    let half = size / 2.0;
-    let mut path = |data: &[(f64, f64)]| {
-        let points = data.iter().enumerate().map(|(index, (dx, dy))| {
-            let command = if index == 0 { "M" } else { "L" };
-            format!(
-                "{command}{} {}",
-                svg::svg_number(x + dx * half),
-                svg::svg_number(y + dy * half)
-            )
-        });
-        let data = points.collect::<String>() + "Z";
-        svg.path(&data, style);
-    };
-    match class % 8 {
-        0 => svg.rect([x - half, y - half, size, size], size / 4.0, style),
-        1 => svg.circle(x, y, half, style),
-        2 => path(&[(0.0, -1.18), (1.18, 0.0), (0.0, 1.18), (-1.18, 0.0)]),
-        3 => path(&[(0.0, -1.0), (1.0, 1.0), (-1.0, 1.0)]),
-        4 => path(&[(-1.0, 1.0), (-1.0, 0.0), (-0.5, -0.86), (0.5, -0.86), (1.0, 0.0), (1.0, 1.0)]),
-        5 => path(&[(-1.0, -1.0), (1.0, -1.0), (0.0, 1.0)]),
-        6 => path(&[(-1.0, 0.0), (-0.3, -1.0), (1.0, -1.0), (1.0, 0.0), (0.3, 1.0), (-1.0, 1.0)]),
-        _ => svg.rect([x - half, y - half * 0.6, size, size * 0.6], size / 6.0, style),
-    }
-}
+use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle};
 
 /// The symbol of a legend entry. A `u16` is a task class, and a `u64` is a term; each selects the
 /// colour.
@@ -116,10 +83,9 @@ pub fn draw_legend(
 fn draw_symbol(svg: &mut SvgBuilder, symbol: &Symbol, [x, y]: [f64; 2]) {
     let cell = [x - 7.0, y - 6.0, 14.0, 12.0];
     match *symbol {
-        Symbol::Class(class) => draw_class_symbol(svg, class, [x, y], 10.0, Style::fill),
-        Symbol::BlockedOnIo(class) => draw_class_symbol(svg, class, [x, y], 10.0, |colour| {
-            Style::fill(colour).fill_opacity(0.25).with_outline(colour, 1.0)
-        }),
+        Symbol::Class(class) => {
+            draw_class_symbol(svg, class, [x, y], 10.0, Style::fill(Colour::for_class(class)))
+        }
         Symbol::Term(term) => svg.rect(cell, 3.0, Style::fill(Colour::for_term(term))),
         Symbol::Uncommitted(term) => {
             let colour = Colour::for_term(term);
@@ -141,6 +107,11 @@ fn draw_symbol(svg: &mut SvgBuilder, symbol: &Symbol, [x, y]: [f64; 2]) {
             svg.rect(cell, 3.0, Style::line(Colour::StrongLine, 1.0).dash("3 2"));
             svg.hatch([x - 6.0, y - 5.0, 12.0, 10.0], 4.0, Style::line(Colour::StrongLine, 1.0));
         }
+        Symbol::BlockedOnIo(class) => {
+            let colour = Colour::for_class(class);
+            let style = Style::fill(colour).fill_opacity(0.25).with_outline(colour, 1.0);
+            draw_class_symbol(svg, class, [x, y], 10.0, style);
+        }
         Symbol::Lost => draw_cross(svg, [x, y], 3.6, 2.0),
         Symbol::Glyph(glyph) => {
             svg.text(x, y + 4.2, TextStyle::new(FONT_SIZE, Colour::Text).centred(), glyph)
@@ -149,10 +120,4 @@ fn draw_symbol(svg: &mut SvgBuilder, symbol: &Symbol, [x, y]: [f64; 2]) {
             svg.line([x - 7.0, y, x + 7.0, y], Style::line(colour, 2.0).dash(dash))
         }
     }
-}
-
-/// Draws a cross, the symbol for a loss or a failure.
-pub fn draw_cross(svg: &mut SvgBuilder, [x, y]: [f64; 2], arm: f64, width: f64) {
-    let [l, r, t, b] = [x - arm, x + arm, y - arm, y + arm].map(svg::svg_number);
-    svg.path(&format!("M{l} {t}L{r} {b}M{l} {b}L{r} {t}"), Style::line(Colour::Bad, width));
 }

@@ -4,6 +4,7 @@
 
 use super::legend::{self, Legend, Symbol, add_legend_label, add_to_legend};
 use super::text_fit::truncate;
+use crate::drawing::draw_cross;
 use crate::frame::Frame;
 use crate::layout::space_time::axes::{
     Participant, ParticipantRows, WINDOW_LENGTHS_US, Window, default_zoom_index,
@@ -233,7 +234,7 @@ impl SpaceTimeDiagram<'_> {
             svg.path(path_data, Style::fill(*colour));
         }
         for at in &lost {
-            legend::draw_cross(svg, *at, 3.6, 2.0);
+            draw_cross(svg, *at, 3.6, 2.0);
         }
         if !lost.is_empty() {
             add_to_legend(legend, lang, Symbol::Lost, Text::FigureLost);
@@ -313,7 +314,7 @@ impl SpaceTimeDiagram<'_> {
                 let path_data = "M-6 4L-7 -4L-3 0L0 -6L3 0L7 -4L6 4Z";
                 svg.transformed(x, y, 1.0, |svg| svg.path(path_data, Style::fill(Colour::Text)));
             }
-            EventEmphasis::Fault => legend::draw_cross(svg, [x, y], 4.5, 2.75),
+            EventEmphasis::Fault => draw_cross(svg, [x, y], 4.5, 2.75),
             EventEmphasis::Recovery => {
                 svg.line([x, y - 5.0, x, y + 5.0], Style::line(Colour::Good, 2.75))
             }

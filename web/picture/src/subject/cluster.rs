@@ -1,5 +1,11 @@
 //! The picture of the whole cluster.
 
+mod chips;
+mod clients;
+mod gateway;
+mod workers;
+pub(crate) mod logs;
+
 use super::metric_reader::control_plane_outcome;
 use super::{DEFAULT_MAIN_HEIGHT, Picture};
 

@@ -1,8 +1,8 @@
 //! The picture of replicated logs: a row for each control node with its memory and its disk, and a
 //! column for each relevant log index.
 
-mod model;
-mod columns;
+pub(super) mod model;
+pub(super) mod columns;
 mod grid;
 mod table;
 mod row;

@@ -22,6 +22,8 @@ pub struct Vocabulary {
     term_word: Option<&'static str>,
     /// The protocol's names for a leader and a follower, if it has its own.
     role_names: Option<[&'static str; 2]>,
+    /// The protocol's words for a log index and for the commit index, if it has its own.
+    log_words: Option<[&'static str; 2]>,
 }
 
 /// Returns the descriptive profile of the run's consensus protocol.
@@ -49,6 +51,7 @@ impl Vocabulary {
             numbering: view.protocol.map(|protocol| protocol.numbering).unwrap_or_default(),
             term_word: period,
             role_names: roles,
+            log_words: terminology.map(|&[_, _, _, index, _, _, _, _, commit, ..]| [index, commit]),
         }
     }
 
@@ -78,6 +81,24 @@ impl Vocabulary {
         self.term_word.map_or(text.into(), |period| {
             replace_term(text, translate_protocol_phrase(self.lang, period)).into()
         })
+    }
+
+    /// Returns the word for a position in the log.
+    pub fn index_word(self) -> &'static str {
+        match self.log_words {
+            Some([index, _]) => translate_protocol_phrase(self.lang, index),
+            None => self.lang.translate(Text::LogsIndex),
+        }
+    }
+
+    /// Returns the label for a commit `index`, such as "commit index 7" or "chosen up to 7".
+    pub fn commit_label(self, index: u64) -> String {
+        match self.log_words {
+            Some([_, commit]) => {
+                format!("{} {index}", translate_protocol_phrase(self.lang, commit))
+            }
+            None => self.lang.translate_with(Text::LogsCommit, &[&index.to_string()]),
+        }
     }
 
     /// Returns the name of `role` for a legend.

@@ -21,9 +21,9 @@ const NORMAL_LAG: u64 = 8;
 
 /// Returns the caption for the stage (the animated picture of the run).
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
-    let session = frame.session();
+    let world = frame.world();
     let view = &frame.view;
-    let logs = Logs::new(frame, &session);
+    let logs = Logs::new(frame, &world);
     if let Some(caption) = violation_caption(frame, lang, &logs) {
         return caption;
     }
@@ -54,9 +54,8 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     if view.over {
         // Unfinished tasks are reported only for the current run, not for one that is compared with
         // it.
-        let unfinished = (frame.side == StageSide::Current)
-            .then(|| session.world().progress().unfinished)
-            .flatten();
+        let unfinished =
+            (frame.side == StageSide::Current).then(|| world.progress().unfinished).flatten();
         let detail = unfinished.map(|unfinished| unfinished_sentence(lang, &unfinished)).or(detail);
         return StageCaption {
             text: with_counts(Text::LogsFinalSummary),
@@ -84,9 +83,9 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
-    let session = frame.session();
+    let world = frame.world();
     let vocabulary = Vocabulary::from_view(&frame.view, lang);
-    let logs = Logs::new(frame, &session);
+    let logs = Logs::new(frame, &world);
     let row = |row: &Row| {
         let [last, durable, commit] =
             [row.last_index, row.durable, row.commit_index].map(|index| index.to_string());

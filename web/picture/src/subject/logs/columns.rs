@@ -45,27 +45,29 @@ pub fn choose(logs: &Logs, max_columns: usize) -> Vec<Column> {
     };
     let neighbours =
         early_anchors().map(|index| index + 1).chain(early_anchors().map(|index| index - 1));
-    let mut shown = vec![last_index];
-    for index in anchors
-        .iter()
-        .copied()
-        .chain(neighbours)
-        .chain((1..=last_index).rev().take(max_columns))
-        .filter(|it| (1..last_index).contains(it))
-    {
+    let important: Vec<u64> = anchors.iter().copied().chain(neighbours).collect();
+    fold((1, last_index), max_columns, &important)
+}
+
+/// Divides the indexes from `first` to `last` into at most `max_columns` columns. The last index
+/// gets its own, then the `important` ones in their order, and then the latest of the others.
+pub fn fold((first, last): Column, max_columns: usize, important: &[u64]) -> Vec<Column> {
+    let mut shown = vec![last];
+    let latest = (first..=last).rev().take(max_columns);
+    for index in important.iter().copied().chain(latest).filter(|it| (first..last).contains(it)) {
         let Err(position) = shown.binary_search(&index) else { continue };
         shown.insert(position, index);
-        if fold_gaps(&shown).count() > max_columns {
+        if fold_gaps(first, &shown).count() > max_columns {
             shown.remove(position);
         }
     }
-    fold_gaps(&shown).collect()
+    fold_gaps(first, &shown).collect()
 }
 
-fn fold_gaps(shown: &[u64]) -> impl Iterator<Item = Column> {
-    let before = std::iter::once(&0).chain(shown);
-    before
+fn fold_gaps(first: u64, shown: &[u64]) -> impl Iterator<Item = Column> {
+    let gap_starts = std::iter::once(first).chain(shown.iter().map(|index| index + 1));
+    gap_starts
         .zip(shown)
-        .flat_map(|(before, index)| [(before + 1, index - 1), (*index, *index)])
+        .flat_map(|(start, index)| [(start, index - 1), (*index, *index)])
         .filter(|(first, last)| first <= last)
 }

@@ -1,19 +1,19 @@
 //! A snapshot of the replicated logs: the extent of each in memory and on disk, where it diverges
 //! from the leader's, and what was lost.
 
-use crate::frame::{Frame, StageSide};
+use crate::frame::Frame;
+use crate::layout::log::accepted_term;
 use switchyard::consensus::raft::Why;
 use switchyard::consensus::{Index, PeerView, Term};
 use switchyard::ids::ReplicaId;
-use switchyard::session::Session;
 use switchyard::trace::{DiskEvent, Event, EventKind, Invariant, Site};
-use switchyard::view::{ControlView, Health};
-use switchyard::world::ReplicaLog;
+use switchyard::view::{ControlView, EntryView, Health};
+use switchyard::world::{ReplicaLog, World};
 
 /// The maximum number of recent events that are read.
 pub const RECENT_EVENTS_MAX: usize = 8_000;
 /// The maximum number of entries that are compared between two logs.
-const COMPARED_MAX: usize = 256;
+pub const COMPARED_MAX: usize = 256;
 
 /// The logs of all control nodes.
 pub struct Logs<'a> {
@@ -53,12 +53,10 @@ pub struct Row<'a> {
 }
 
 impl<'a> Logs<'a> {
-    pub fn new(frame: &'a Frame, session: &'a Session) -> Self {
+    pub fn new(frame: &'a Frame, world: &'a World) -> Self {
         let view = &frame.view;
-        let world = session.world();
-        // The session has the full logs only if the frame shows its own branch, not a compared one,
-        // at the same event.
-        let is_shown = frame.side == StageSide::Current && world.next_seq() == view.next;
+        // The world may have moved on since the frame was made.
+        let is_shown = world.next_seq() == view.next;
         let row = |node: &'a ControlView| {
             Row::new(node, is_shown.then(|| world.replica_log(node.id)).flatten())
         };
@@ -81,12 +79,15 @@ impl<'a> Logs<'a> {
             logs.rows[row_index].first_conflict = logs.conflict(row_index);
             logs.rows[row_index].reported_before_loss = logs.reported_before_loss(row_index);
         }
-        frame
-            .trace()
-            .until(view.next)
-            .rev()
-            .take(RECENT_EVENTS_MAX)
-            .for_each(|event| logs.record_repair(event));
+        // Only a run with corruptible disks has repairs.
+        if view.metrics.disks.is_some() {
+            let trace = frame.trace();
+            trace
+                .until(view.next)
+                .rev()
+                .take(RECENT_EVENTS_MAX)
+                .for_each(|event| logs.record_repair(event));
+        }
         logs
     }
 
@@ -191,16 +192,17 @@ impl<'a> Row<'a> {
             _ if index <= self.snapshot_index || index > self.last_index => None,
             Some(log) if self.is_down() => log.term_on_disk(Index(index)),
             Some(log) => log.term_in_memory(Index(index)),
-            None => self
-                .node
-                .replica
-                .log_terms
-                .iter()
-                .rev()
-                .nth((self.last_index - index) as usize)
-                .copied(),
+            None => accepted_term(self.node, index),
         };
         term.filter(|term| *term != Term(0))
+    }
+
+    /// Returns an entry in memory, or on disk while the node is down.
+    pub fn entry(&self, index: u64) -> Option<EntryView> {
+        match &self.log {
+            Some(log) => log.entry(Index(index)),
+            None => self.node.log.iter().find(|entry| entry.index.0 == index).copied(),
+        }
     }
 
     pub fn term_on_disk(&self, index: u64) -> Option<Term> {

@@ -16,8 +16,8 @@ use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 const HEADER_HEIGHT: f64 = 36.0;
 
 pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
-    let session = canvas.frame.session();
-    let logs = Logs::new(canvas.frame, &session);
+    let world = canvas.frame.world();
+    let logs = Logs::new(canvas.frame, &world);
     let area = canvas.area;
     let count = logs.rows.len().max(1) as f64;
     let footer_height = if area.height - HEADER_HEIGHT > 40.0 * count + 24.0 && !canvas.is_short() {

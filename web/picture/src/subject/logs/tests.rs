@@ -33,8 +33,8 @@ fn caption_text(frame: &Frame) -> String {
 
 /// Returns the log indexes at which the disk cell of `node` satisfies `predicate`.
 fn disk_indexes_where(frame: &Frame, node: usize, predicate: fn(EntryState) -> bool) -> Vec<u64> {
-    let session = frame.session();
-    let logs = Logs::new(frame, &session);
+    let world = frame.world();
+    let logs = Logs::new(frame, &world);
     (1..=logs.last_index)
         .filter(|index| {
             EntryState::at(&logs.rows[node], StorageKind::Disk, *index).is_some_and(predicate)
@@ -62,9 +62,9 @@ fn picture_is_legible_under_every_protocol_with_a_log() {
 fn cells_and_commit_marks_match_the_view() {
     for key in ["log-repair", "snapshot"] {
         test_support::for_each_frame(&mut test_support::player(key), 7, |frame| {
-            let session = frame.session();
+            let world = frame.world();
             let drawn = RenderedPicture::render(frame, Lang::En, DESKTOP_SIZE);
-            let logs = Logs::new(frame, &session);
+            let logs = Logs::new(frame, &world);
             // Each column is the first and last log index that it covers.
             let columns = columns::choose(&logs, 9);
             assert!(columns.len() <= 9);

@@ -1,0 +1,102 @@
+//! The clients, with their wires to the gateway and the state of their requests.
+
+use super::chips::class_colour;
+use crate::drawing::{TASK_FLOW, draw_class_symbol, draw_label, draw_wrapped, small_style};
+use crate::subject::Canvas;
+use crate::subject::canvas::test_group;
+use crate::text::Text;
+use crate::wording::incident::circuit_text;
+use switchyard::guard::Circuit;
+use switchyard::view::{ClientMetrics, TierMetrics};
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle, svg_number};
+
+/// The distance from the top of the area to the wire that enters the gateway.
+const WIRE_OFFSET: f64 = 26.0;
+/// The vertical distance between two clients.
+const PITCH: f64 = 50.0;
+const LINE_HEIGHT: f64 = 16.0;
+/// The number of computers that stand for the clients of a run's only task class.
+const UNNAMED_COUNT: usize = 3;
+
+/// Draws a computer for each task class that fits into `area`, which ends at the gateway.
+pub(super) fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
+    let view = &canvas.frame.view;
+    let metrics = view.metrics.clients();
+    let has_names = view.classes.len() > 1;
+    let notes_height = LINE_HEIGHT * if metrics.is_some() { 5.0 } else { 2.0 };
+    let room = (((area.height - notes_height - 8.0) / PITCH) as usize).max(1);
+    let count = room.min(if has_names { view.classes.len() } else { UNNAMED_COUNT });
+    draw_wires(svg, area, count);
+    for position in 0..count {
+        let middle = (area.x + 20.0, area.y + WIRE_OFFSET - 1.0 + PITCH * position as f64);
+        let screen = Area::centred_at(middle, 32.0, 22.0);
+        let base = screen.bottom() + 4.0;
+        svg.rect(screen, 4.0, Style::fill(Colour::Panel).with_outline(Colour::MutedText, 1.5));
+        svg.line([area.x, base, area.x + 40.0, base], Style::line(Colour::MutedText, 1.5));
+        let Some(class) = view.classes.get(position).filter(|_| has_names) else { continue };
+        let name = if position + 1 == count && count < view.classes.len() {
+            canvas.translate_with(Text::MoreTasks, &[&(view.classes.len() - position).to_string()])
+        } else {
+            draw_class_symbol(
+                svg,
+                class.id.0,
+                middle.into(),
+                11.0,
+                Style::fill(class_colour(canvas, class.id)),
+            );
+            canvas.frame.class_name(canvas.lang, class.id)
+        };
+        draw_label(svg, (area.x, base + 14.0), small_style(), area.width - 20.0, &name);
+    }
+    let notes =
+        Area::new(area.x, area.y + PITCH * count as f64 + 10.0, area.width - 4.0, notes_height);
+    if let Some(metrics) = metrics {
+        svg.with_parent(test_group("patience"), |svg| draw_requests(svg, canvas, metrics, notes));
+    } else if !view.classes.is_empty() {
+        let sent = canvas.lang.translate_count(
+            view.tally.arrived,
+            Text::ClientsSentOne,
+            Text::ClientsSent,
+        );
+        draw_wrapped(svg, notes, small_style(), &sent);
+    }
+}
+
+fn draw_wires(svg: &mut SvgBuilder, area: Area, count: usize) {
+    let y = area.y + WIRE_OFFSET;
+    let [start, bend, top] = [area.x + 36.0, area.right() - 24.0, y].map(svg_number);
+    let mut path = format!("M{start} {top}H{bend}h18");
+    for position in 1..count {
+        let drop = PITCH * position as f64;
+        let [level, rise] = [y + drop, 16.0 - drop].map(svg_number);
+        path += &format!("M{start} {level}H{bend}q8 0 8-8v{rise}q0-8 8-8");
+    }
+    svg.path(&path, Style::line(TASK_FLOW, 2.0).opacity(0.75));
+    svg.arrowhead((area.x, y), (area.right(), y), TASK_FLOW);
+}
+
+/// Draws the numbers of waiting, retrying and failed requests, and the state of a breaker that is
+/// not closed.
+fn draw_requests(svg: &mut SvgBuilder, canvas: &Canvas, metrics: &ClientMetrics, mut area: Area) {
+    let sum = |read: fn(&TierMetrics) -> u64| metrics.layers.iter().map(read).sum::<u64>();
+    let counts = [
+        (
+            Text::ClientWaits,
+            Colour::Text,
+            sum(|tier| tier.requests - tier.answered - tier.failed - tier.retrying),
+        ),
+        (Text::ClientRetries, Colour::Text, sum(|tier| tier.retrying)),
+        (Text::ClientGaveUp, Colour::Bad, sum(|tier| tier.failed)),
+    ];
+    for (text, colour, count) in counts {
+        let style = if count > 0 { TextStyle::new(12.0, colour) } else { small_style() };
+        let line = format!("{count} {}", canvas.translate(text));
+        draw_label(svg, (area.x, area.y + 12.0), style, area.width, &line);
+        area = area.split_top(LINE_HEIGHT, 0.0).1;
+    }
+    let circuit = metrics.each.iter().filter_map(|client| client.circuit).max();
+    if let Some(state) = circuit.filter(|state| *state != Circuit::Closed) {
+        let text = canvas.translate_with(Text::BreakerIs, &[canvas.translate(circuit_text(state))]);
+        draw_wrapped(svg, area, TextStyle::new(12.0, Colour::Bad), &text);
+    }
+}

@@ -1,0 +1,212 @@
+//! The part of one log that falls into one column.
+
+use super::Table;
+use crate::drawing::{
+    FOLLOWED, draw_centred_label, draw_with_emphasis, fit_label, small_style, text_width,
+};
+use crate::layout::log::{accepted_term, is_committed};
+use crate::subject::ClickAction;
+use crate::subject::logs::columns::Column;
+use crate::subject::logs::model::Row;
+use crate::text::Text;
+use crate::wording::entry::entry_label;
+use switchyard::consensus::Term;
+use switchyard::view::EntryView;
+use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
+
+const RADIUS: f64 = 4.0;
+
+/// The content of a cell.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Cell {
+    /// Indexes after the end of the log.
+    Empty,
+    /// An index without an entry, before the end of the log.
+    Hole,
+    /// Indexes that the snapshot covers.
+    Snapshot,
+    Entry {
+        entry: EntryView,
+        term: Term,
+        is_committed: bool,
+    },
+    /// `count` indexes after the snapshot, with the terms of the first and the last.
+    Folded {
+        count: u64,
+        terms: [Term; 2],
+        is_committed: bool,
+        follows_snapshot: bool,
+    },
+}
+
+impl Cell {
+    pub fn new(row: &Row, (first, last): Column) -> Self {
+        let start = first.max(row.snapshot_index + 1);
+        let end = last.min(row.last_index);
+        let term =
+            |index| accepted_term(row.node, index).or_else(|| row.term(index)).unwrap_or_default();
+        if first > end {
+            Self::Empty
+        } else if start > end {
+            Self::Snapshot
+        } else if first == last {
+            let is_committed = is_committed(row.node, first);
+            row.entry(first).map_or(Self::Hole, |entry| Self::Entry {
+                entry,
+                term: term(first),
+                is_committed,
+            })
+        } else {
+            Self::Folded {
+                count: end + 1 - start,
+                terms: [term(start), term(end)],
+                is_committed: end <= row.commit_index,
+                follows_snapshot: start > first,
+            }
+        }
+    }
+
+    /// Returns the colour of the text and the marks in the cell.
+    pub fn ink(self) -> Colour {
+        if self.is_solid() { Colour::TextOnTerm } else { Colour::Text }
+    }
+
+    /// Draws the cell. `is_earlier` is set in the column of all earlier entries, and
+    /// `has_next_mark` if a mark will be drawn at the cell's left end.
+    pub fn draw(
+        self,
+        svg: &mut SvgBuilder,
+        table: &Table,
+        area: Area,
+        is_earlier: bool,
+        has_next_mark: bool,
+    ) {
+        let canvas = table.canvas;
+        let colour = match self {
+            Self::Empty | Self::Hole => {
+                svg.rect(area, RADIUS, Style::fill(Colour::Text).fill_opacity(0.035));
+                if self == Self::Hole {
+                    draw_centred_label(
+                        svg,
+                        area,
+                        small_style(),
+                        &[canvas.translate(Text::LogsHole)],
+                    );
+                }
+                return;
+            }
+            Self::Snapshot => Colour::Slate,
+            Self::Entry { term, .. } | Self::Folded { terms: [_, term], .. } => {
+                Colour::for_term(table.vocabulary.term_ordinal(term))
+            }
+        };
+        let (stack, area) = area.split_left(if is_earlier { 9.0 } else { 0.0 }, 0.0);
+        draw_box(svg, area, colour, self.is_solid());
+        let style = TextStyle::new(12.0, self.ink());
+        if let Self::Entry { entry, term, .. } = self {
+            let free_width = (area.width - self.draw_entry(svg, table, &entry, area)) / 2.0;
+            let term = table.vocabulary.term_label(term);
+            let style = TextStyle { size: 11.0, ..style.bold() };
+            let indent = if has_next_mark { 13.0 } else { 5.0 };
+            if table.has_several_terms && indent + text_width(style, &term) + 5.0 <= free_width {
+                svg.text(area.x + indent, area.middle().1 + 4.0, style, &term);
+            }
+        } else {
+            let [long, short] = self.summaries(table, is_earlier);
+            draw_centred_label(svg, area, style, &[&long, &short]);
+        }
+        if is_earlier {
+            for (offset, width, opacity) in [(0.0, 2.0, 0.35), (4.0, 3.0, 0.65)] {
+                svg.rect(
+                    Area { x: stack.x + offset, width, ..stack },
+                    1.0,
+                    Style::fill(colour).opacity(opacity),
+                );
+            }
+        }
+    }
+
+    fn is_solid(self) -> bool {
+        matches!(
+            self,
+            Self::Snapshot
+                | Self::Entry { is_committed: true, .. }
+                | Self::Folded { is_committed: true, .. }
+        )
+    }
+
+    /// Returns a long and a short label for folded entries or a snapshot.
+    fn summaries(self, table: &Table, is_earlier: bool) -> [String; 2] {
+        let snapshot = table.canvas.translate(Text::LogsSnapshot);
+        let Self::Folded { count, terms, follows_snapshot, .. } = self else {
+            return [snapshot.to_owned(), String::new()];
+        };
+        let more = format!("+{count}");
+        if follows_snapshot {
+            return [format!("{snapshot} {more}"), more];
+        }
+        if !is_earlier {
+            return [
+                table.canvas.translate_with(Text::LogsMoreEntries, &[&count.to_string()]),
+                more,
+            ];
+        }
+        let [first, last] = terms.map(|term| table.vocabulary.term_label(term));
+        let (text, range) = if first == last {
+            (Text::LogsOneTerm, first)
+        } else {
+            (Text::LogsTerms, format!("{first}–{last}"))
+        };
+        [table.vocabulary.fill(text, &[&range]), range]
+    }
+
+    /// Draws the label of `entry`, and returns its width.
+    fn draw_entry(self, svg: &mut SvgBuilder, table: &Table, entry: &EntryView, area: Area) -> f64 {
+        let frame = table.canvas.frame;
+        let label = entry_label(frame, table.canvas.lang, entry);
+        let mut style = TextStyle::new(12.0, self.ink()).centred();
+        // Marks may stand at both ends, and get their room where a smaller font is enough.
+        style.size = fit_label(style, area.width - 22.0, &label).map_or(11.0, |(_, size)| size);
+        let label = Font::plain(style.size).truncate(&label, area.width - 3.0);
+        let followed = entry.task.filter(|task| frame.followed_task == Some(*task));
+        let name = followed.map(|task| frame.task_name(task)).unwrap_or_default();
+        let colour = if self.is_solid() { style.colour } else { FOLLOWED };
+        let (x, y) = area.middle();
+        draw_with_emphasis(
+            svg,
+            (x, y + 4.2),
+            style,
+            &label,
+            &name,
+            TextStyle { colour, ..style.bold() },
+        );
+        if entry.task.is_some_and(|task| table.canvas.is_selected(ClickAction::Task(task))) {
+            svg.rect(area.inset(-1.0, -1.0), RADIUS + 1.0, Style::line(Colour::Text, 2.0));
+        }
+        text_width(style, &label)
+    }
+}
+
+/// Draws the box of an entry: solid if it is committed, and dashed if not.
+pub(super) fn draw_box(svg: &mut SvgBuilder, area: Area, colour: Colour, is_committed: bool) {
+    let style = Style::fill(colour);
+    if is_committed {
+        svg.rect(area, RADIUS, style);
+    } else {
+        svg.rect(
+            area.inset(0.5, 0.5),
+            RADIUS,
+            style.fill_opacity(0.1).with_outline(colour, 1.0).dash("3 2"),
+        );
+    }
+}
+
+/// Draws the mark of a match index, centred on a point.
+pub(super) fn draw_match_mark(svg: &mut SvgBuilder, (x, y): (f64, f64), colour: Colour) {
+    svg.circle(x, y, 3.0, Style::fill(colour));
+}
+
+/// Draws the mark of a next index, centred on a point.
+pub(super) fn draw_next_mark(svg: &mut SvgBuilder, (x, y): (f64, f64), colour: Colour) {
+    svg.polyline(&[(x - 3.0, y - 4.0), (x + 3.5, y), (x - 3.0, y + 4.0)], Style::fill(colour));
+}

@@ -1,0 +1,175 @@
+//! The rows of the logs: their names, cells and marks, and the partitions between them.
+
+use super::cell::{Cell, draw_match_mark, draw_next_mark};
+use super::{Table, format_range, strong_style};
+use crate::drawing::{
+    draw_centred_label, draw_cross, draw_crown, draw_label, small_style, text_width,
+};
+use crate::layout::partitions::connected_components;
+use crate::subject::ClickAction;
+use crate::subject::canvas::test_group;
+use crate::subject::logs::model::Row;
+use crate::text::Text;
+use switchyard::consensus::Role;
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
+
+/// The logs that share a row.
+struct Group<'a> {
+    /// Invariant: there is at least one member.
+    members: Vec<&'a Row<'a>>,
+    cells: Vec<Cell>,
+    /// The side of a partition that the members are on.
+    side: usize,
+    /// Whether the only member is selected or leads, so that its row is neither shared nor left out.
+    is_prominent: bool,
+}
+
+pub(super) fn draw(svg: &mut SvgBuilder, table: &Table) {
+    let mut groups = group_logs(table);
+    let row_area = |position| table.body.cell(position, [1, table.row_count], 0.0);
+    let left_out = leave_out(&mut groups, table.row_count);
+    for (position, group) in groups.iter().enumerate() {
+        let element = test_group("log-row").with("data-nodes", names(&group.members));
+        svg.with_parent(element, |svg| group.draw(svg, table, row_area(position)));
+    }
+    for position in (1..groups.len()).filter(|it| groups[it - 1].side != groups[*it].side) {
+        let area = row_area(position);
+        svg.line([area.x, area.y, area.right(), area.y], Style::line(Colour::Bad, 2.0));
+    }
+    if !left_out.is_empty() {
+        let area = row_area(groups.len());
+        let text = table.canvas.translate_with(Text::LogsOtherNodes, &[&names(&left_out)]);
+        draw_label(svg, (area.x + 2.0, area.middle().1 + 4.2), small_style(), area.width, &text);
+    }
+}
+
+/// Returns a group for each log or, if there are too few rows, for each set of equal logs.
+fn group_logs<'a>(table: &Table<'a>) -> Vec<Group<'a>> {
+    let must_share = table.row_count < table.logs.rows.len();
+    let mut groups: Vec<Group> = Vec::new();
+    for (row, side) in table.logs.rows.iter().zip(connected_components(&table.canvas.frame.view)) {
+        let cells: Vec<Cell> =
+            table.columns.iter().map(|(column, _)| Cell::new(row, *column)).collect();
+        let is_prominent =
+            leads(row) || table.canvas.is_selected(ClickAction::Replica(row.node.id));
+        let equal = groups.iter_mut().find(|group| {
+            must_share
+                && !is_prominent
+                && !group.is_prominent
+                && group.side == side
+                && group.members[0].is_down() == row.is_down()
+                && group.cells == cells
+        });
+        match equal {
+            Some(group) => group.members.push(row),
+            None => groups.push(Group { members: vec![row], cells, side, is_prominent }),
+        }
+    }
+    groups
+}
+
+/// Removes the groups that do not fit, leaving a row to name their members, and returns these.
+fn leave_out<'a>(groups: &mut Vec<Group<'a>>, row_count: usize) -> Vec<&'a Row<'a>> {
+    let mut left_out = Vec::new();
+    while groups.len() + usize::from(!left_out.is_empty()) > row_count {
+        let position = groups.iter().rposition(|group| !group.is_prominent).unwrap_or(0);
+        let mut members = groups.remove(position).members;
+        members.append(&mut left_out);
+        left_out = members;
+    }
+    left_out
+}
+
+fn leads(row: &Row) -> bool {
+    row.node.replica.role == Role::Leader && !row.is_down()
+}
+
+fn names(rows: &[&Row]) -> String {
+    rows.iter().map(|row| row.node.name.as_str()).collect::<Vec<_>>().join(" ")
+}
+
+impl Group<'_> {
+    fn draw(&self, svg: &mut SvgBuilder, table: &Table, area: Area) {
+        if table.canvas.is_selected(ClickAction::Replica(self.members[0].node.id)) {
+            let style =
+                Style::fill(Colour::Accent).fill_opacity(0.08).with_outline(Colour::Accent, 1.0);
+            svg.rect(area.inset(-3.0, 0.0), 6.0, style);
+        }
+        let peers = || self.members.iter().filter_map(|row| table.logs.peer(row));
+        let matched: Vec<u64> = peers().map(|peer| peer.match_index.0).collect();
+        let next: Vec<u64> =
+            peers().filter(|_| table.is_raft).map(|peer| peer.next_index.0).collect();
+        for (cell, &((first, last), column)) in self.cells.iter().zip(&table.columns) {
+            let gap = if area.height < 22.0 { 1.25 } else { 2.0 };
+            let area = Area { y: area.y, height: area.height, ..column }.inset(2.0, gap);
+            let is_earlier = last < table.first_recent;
+            let is_marked = |indexes: &[u64]| {
+                !is_earlier && indexes.iter().any(|it| (first..=last).contains(it))
+            };
+            let indent = if area.width < 90.0 { 5.0 } else { 8.0 };
+            svg.with_parent(test_group("log-cell"), |svg| {
+                cell.draw(svg, table, area, is_earlier, is_marked(&next));
+                if is_marked(&matched) {
+                    draw_match_mark(svg, (area.right() - indent, area.middle().1), cell.ink());
+                }
+                if is_marked(&next) {
+                    draw_next_mark(svg, (area.x + indent, area.middle().1), cell.ink());
+                }
+            });
+        }
+        self.draw_name(svg, table, Area { width: table.cells.x - area.x, ..area });
+        if table.has_progress {
+            let area = area.split_left(table.cells.right() - area.x, 0.0).1;
+            svg.with_parent(test_group("log-progress"), |svg| {
+                self.draw_progress(svg, table, [&matched, &next], area)
+            });
+        }
+    }
+
+    /// Draws the members' names, and a crown for a leader or a cross for nodes that are down.
+    fn draw_name(&self, svg: &mut SvgBuilder, table: &Table, area: Area) {
+        let row = self.members[0];
+        let style = if row.is_down() { small_style().bold() } else { strong_style() };
+        let max_width = area.width - if row.is_down() || leads(row) { 22.0 } else { 4.0 };
+        let mut label = names(&self.members);
+        for count in (1..self.members.len()).rev() {
+            if text_width(style, &label) > max_width {
+                label =
+                    format!("{} +{}", names(&self.members[..count]), self.members.len() - count);
+            }
+        }
+        let y = area.middle().1;
+        draw_label(svg, (area.x + 2.0, y + 4.2), style, max_width, &label);
+        let x = area.x + text_width(style, &label).min(max_width) + 15.0;
+        if row.is_down() {
+            draw_cross(svg, [x, y], 3.5, 1.8);
+        } else if leads(row) {
+            let colour =
+                Colour::for_term(table.vocabulary.term_ordinal(row.node.replica.current_term));
+            let style = if row.node.stale { Style::line(colour, 1.2) } else { Style::fill(colour) };
+            draw_crown(svg, (x, y), 14.0, style);
+        }
+    }
+
+    /// Draws the members' match and next indexes as numbers.
+    fn draw_progress(&self, svg: &mut SvgBuilder, table: &Table, indexes: [&[u64]; 2], area: Area) {
+        if table.logs.leader().is_some_and(|leader| leader.node.id == self.members[0].node.id) {
+            draw_centred_label(
+                svg,
+                area,
+                small_style(),
+                &[table.vocabulary.role_name(Role::Leader)],
+            );
+        }
+        for (position, indexes) in indexes.into_iter().enumerate() {
+            let Some((min, max)) = indexes.iter().min().zip(indexes.iter().max()) else { continue };
+            let style = TextStyle::new(12.0, Colour::Text);
+            draw_centred_label(
+                svg,
+                area.cell(position, [2, 1], 0.0),
+                style,
+                &[&format_range((*min, *max)), "…"],
+            );
+        }
+    }
+}
