@@ -106,12 +106,8 @@ async fn without_workers_the_ring_of_replicas_has_the_whole_width() -> Result<()
         page.expect_text("picture", &["lock holder"]).await?;
         page.find("logs").await?;
         page.click("closer").await?;
-<<<<<<< Updated upstream
         let fills_picture =
             "one('[data-ring]').getBoundingClientRect().width > 0.9 * one('.picture').offsetWidth";
-=======
-        let fills_picture = "one('[data-ring]').getBoundingClientRect().width > 0.9 * one('.picture').offsetWidth";
->>>>>>> Stashed changes
         page.wait_for_js("a large ring", fills_picture).await
     })
     .await
