@@ -2,14 +2,30 @@
 //! rest of the site.
 
 use anyhow::{Context, Result, ensure};
+use fantoccini::Locator;
 use serde_json::json;
 
 use crate::accessibility::{axe_source, check_accessibility};
 use crate::harness::{Page, with_page, with_page_under};
+use crate::loading::{load_with_stalled_download, resume_download};
 
 const HORIZONTAL_OVERFLOW: &str =
     "return document.documentElement.scrollWidth - document.documentElement.clientWidth";
 const PATH: &str = "return location.pathname + location.hash";
+/// An expression for the document of the running figure.
+const FIGURE_DOCUMENT: &str =
+    "document.querySelector('[running]')?.shadowRoot.querySelector('iframe').contentDocument";
+/// A function that returns the centres of the nodes and buttons in `root`, relative to `origin`.
+const CENTRES: &str = "((root, origin) => [...root.querySelectorAll('[data-touch^=replica][data-role] circle:first-of-type, [data-testid=send-task], [data-testid=lead-do]')]
+    .map((it) => it.getBoundingClientRect()).filter((box) => box.width)
+    .flatMap((box) => [box.x + box.width / 2 - origin.x, box.y + box.height / 2 - origin.y]))";
+
+async fn wait_in_figure(page: &Page, selector: &str) -> Result<()> {
+    let script = format!("return !!{FIGURE_DOCUMENT}?.querySelector('{selector}') || null");
+    page.wait_for(selector, async || page.evaluate::<Option<bool>>(&script, Vec::new()).await)
+        .await
+        .map(drop)
+}
 
 async fn emulate_media(page: &Page, features: &[(&str, &str)]) -> Result<()> {
     let features: Vec<_> =
@@ -30,10 +46,10 @@ async fn landing_page_is_readable_without_javascript() -> Result<()> {
             // The driver's own scripts still run.
             let content = page.evaluate::<String>(read_text, Vec::new()).await?;
             let count = content.chars().filter(|ch| ch.is_alphanumeric()).count();
-            ensure!(count > 1_000, "{path:?} has {count} letters");
+            ensure!(count > 600, "{path:?} has {count} letters");
             let count_static_pictures =
-                "return [...document.querySelectorAll('.still svg')].filter(one => one.checkVisibility()).length";
-            ensure!(page.evaluate::<usize>(count_static_pictures, Vec::new()).await? == 6, "the pictures of {path:?} are seen");
+                "return [...document.querySelectorAll('main svg')].filter(one => one.checkVisibility()).length";
+            ensure!(page.evaluate::<usize>(count_static_pictures, Vec::new()).await? == 1 + 4 + 12, "the pictures of {path:?} are seen");
             let buttons = "return [...document.querySelectorAll('button')].filter(one => one.checkVisibility({ visibilityProperty: true })).length";
             ensure!(page.evaluate::<usize>(buttons, Vec::new()).await? == 0, "nothing is there that needs a script");
         }
@@ -43,7 +59,7 @@ async fn landing_page_is_readable_without_javascript() -> Result<()> {
 }
 
 #[tokio::test]
-async fn hero_figure_plays_on_a_wide_screen_unless_motion_is_reduced() -> Result<()> {
+async fn hero_figure_plays_unless_motion_is_reduced() -> Result<()> {
     with_page("first_page_hero", async |page| {
         let running = "return document.querySelector('.hero switchyard-figure').matches('[running]:state(running)')";
         let frames = "return document.querySelector('.hero switchyard-figure').shadowRoot.querySelectorAll('iframe').length";
@@ -61,6 +77,60 @@ async fn hero_figure_plays_on_a_wide_screen_unless_motion_is_reduced() -> Result
         let now = async || page.client.execute_async(time, Vec::new()).await?.as_str().map(str::to_owned).context("a time");
         let first = now().await?;
         page.wait_for("time to pass", async || Ok((now().await? != first).then_some(()))).await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_click_on_the_still_is_carried_out_when_the_figure_runs() -> Result<()> {
+    with_page("first_page_click", async |page| {
+        load_with_stalled_download(page, "").await?;
+        page.client.find(Locator::Css(".stand-in [data-testid=lead-do]")).await?.click().await?;
+        resume_download(page).await?;
+        wait_in_figure(page, "[data-health=crashed]").await
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn nodes_and_buttons_stay_in_place_when_the_figure_starts() -> Result<()> {
+    with_page("first_page_steady", async |page| {
+        emulate_media(page, &[("prefers-reduced-motion", "reduce")]).await?;
+        for (path, width) in [("", 1366), ("zh/", 1024), ("", 768), ("", 420), ("zh/", 340)] {
+            page.set_viewport(width, 800).await?;
+            page.load(path).await?;
+            let measure_and_start = format!(
+                "const figure = document.querySelector('switchyard-figure');
+                const centres = {CENTRES}(figure, figure.getBoundingClientRect());
+                return figure.start().then(() => centres)"
+            );
+            let still: Vec<f64> = page.evaluate(&measure_and_start, Vec::new()).await?;
+            wait_in_figure(page, "[data-role=leader]").await?;
+            let measure = format!("return {CENTRES}({FIGURE_DOCUMENT}, new DOMPoint())");
+            let live: Vec<f64> = page.evaluate(&measure, Vec::new()).await?;
+            let is_steady = still.len() == live.len()
+                && still.iter().zip(&live).all(|(a, b)| (a - b).abs() <= 1.0);
+            ensure!(is_steady, "{path:?} at {width} px: from {still:?} to {live:?}");
+        }
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn every_kind_of_page_uses_the_shipped_font() -> Result<()> {
+    with_page_under("font", "switchyard/", async |page| {
+        let is_used = "return [...document.fonts].some((face) => face.family === 'Inter' && face.status === 'loaded') || null";
+        for path in ["scenarios/en/", "learn/en/queues.html", "lab/", "embed/", "play/"] {
+            page.load(path).await?;
+            page.wait_for(path, async || page.evaluate::<Option<bool>>(is_used, Vec::new()).await).await?;
+        }
+        let export = "return decodeURIComponent(switchyardImageUrl('<svg></svg>'))";
+        let image: String = page.evaluate(export, Vec::new()).await?;
+        ensure!(image.matches("data:font/woff2").count() == 2, "an exported image lacks the font");
+        Ok(())
     })
     .await
 }
@@ -104,7 +174,7 @@ async fn landing_page_redirects_old_links_and_follows_the_chosen_language() -> R
             page.evaluate::<String>("return document.documentElement.lang", Vec::new()).await?
                 == "en"
         );
-        page.client.execute("document.querySelector('.go .main').click()", Vec::new()).await?;
+        page.client.execute("document.querySelector('#featured a').click()", Vec::new()).await?;
         wait_for_path("/switchyard/play/").await
     })
     .await

@@ -44,13 +44,13 @@ async fn wait_for_text(page: &Page, selector: &str, expected: &str) -> Result<()
     .map(drop)
 }
 
-async fn load_with_stalled_download(page: &Page, path: &str) -> Result<()> {
+pub async fn load_with_stalled_download(page: &Page, path: &str) -> Result<()> {
     page.simulate_first_visit().await?;
     page.add_init_script(STALL_DOWNLOAD).await?;
     page.load(path).await
 }
 
-async fn resume_download(page: &Page) -> Result<()> {
+pub async fn resume_download(page: &Page) -> Result<()> {
     page.evaluate("release()", Vec::new()).await
 }
 
@@ -64,16 +64,16 @@ async fn wait_for_crash(page: &Page) -> Result<()> {
 async fn loading_screen_shows_headline_poster_and_progress_and_replays_a_click() -> Result<()> {
     with_page("loading_click", async |page| {
         load_with_stalled_download(page, "play/").await?;
-        wait_for_text(page, ".waiting .lead p", scenario_headline(Lang::En, "playground").context("it has one")?)
+        wait_for_text(page, ".waiting .lead p", scenario_headline(Lang::En, "raft-sandbox").context("it has one")?)
             .await?;
         // Progress counts decompressed bytes, and the compression ratio varies within the module.
         let is_partly_loaded = "return /(3|4)[0-9] %/.test(document.querySelector('.waiting .loading').textContent) || null";
         page.wait_for("about 40 %", async || page.evaluate::<Option<bool>>(is_partly_loaded, Vec::new()).await).await?;
         // The poster is a static picture of the scenario, shown while the module loads.
-        let poster_width_script = "return document.querySelector('.poster[src$=\"en/play-playground.svg\"]')?.naturalWidth";
+        let poster_width_script = "return document.querySelector('.poster[src$=\"en/play-raft-sandbox.svg\"]')?.naturalWidth";
         page.wait_for("the still", async || page.evaluate::<Option<u32>>(poster_width_script, Vec::new()).await).await?;
-        // The button beside the headline crashes a control node.
-        page.client.find(Locator::Css(".waiting .lead-do")).await?.click().await?;
+        // The second button beside the headline crashes a control node.
+        page.client.find(Locator::Css(".waiting .lead-do.secondary")).await?.click().await?;
         wait_for_text(page, ".waiting .loading", "follows when it runs").await?;
         resume_download(page).await?;
         wait_for_crash(page).await?;

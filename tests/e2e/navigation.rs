@@ -73,6 +73,7 @@ async fn the_search_finds_the_right_page_first() -> Result<()> {
             ("时间片", "learn/zh/turns.html"),
             ("一致性哈希", "reference/zh/balance-ring_hash.html"),
             ("选票瓜分", "play/#split-vote"),
+            ("capacity planning", "play/#build"),
             ("kubcetl", "play/#cluster"),
             ("kubectl", "play/#cluster"),
         ] {
@@ -94,7 +95,8 @@ async fn the_search_finds_the_right_page_first() -> Result<()> {
 #[tokio::test]
 async fn the_gallery_leads_to_a_scenario_and_that_to_its_lesson() -> Result<()> {
     with_page("gallery", async |page| {
-        page.load("scenarios/en/").await?;
+        // A topic's anchor unfolds it.
+        page.load("scenarios/en/#textbook").await?;
         let cards = page
             .evaluate::<usize>(
                 "return new Set([...document.querySelectorAll('.cards h3 a')].map(one => one.href)).size",
@@ -103,7 +105,7 @@ async fn the_gallery_leads_to_a_scenario_and_that_to_its_lesson() -> Result<()> 
             .await?;
         let scenario_count = switchyard::builtin::SCENARIOS.len() + switchyard::lab::builtins().count();
         ensure!(cards == scenario_count, "{cards} of {scenario_count} have a card");
-        wait_for_result(page, "return String(document.querySelector('.cards img').naturalWidth > 0)", "true").await?;
+        wait_for_result(page, "return String(document.querySelector('[open] .cards img').naturalWidth > 0)", "true").await?;
         page.client.execute("document.querySelector('[href$=convoy-fcfs]').click()", Vec::new()).await?;
         wait_for_result(
             page,
