@@ -49,10 +49,8 @@ customElements.define("switchyard-related", Related);
 /** The picture cards of the featured scenarios, which web/site/src/featured.rs writes. */
 class Featured extends HTMLElement {
   async connectedCallback() {
-    const address = new URL(`scenarios/${this.lang.slice(0, 2)}/featured.txt`, import.meta.url);
     // Without the cards the chooser still has its search.
-    const response = await fetch(address).catch(() => undefined);
-    if (response?.ok) this.innerHTML = await response.text();
+    this.replaceChildren(await search().then((module) => module.featured(this.lang)).catch(() => ""));
   }
 }
 customElements.define("switchyard-featured", Featured);

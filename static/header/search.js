@@ -224,3 +224,18 @@ export async function related(scenario, tag) {
   const all = await once(address.href, () => json(address)).catch(() => ({}));
   return (all[scenario] ?? []).map(({ href, label }) => make("a", { href: new URL(href, address).href }, label));
 }
+
+/**
+ * The list of the featured scenarios as picture cards.
+ * @param {string} tag
+ */
+export async function featured(tag) {
+  const address = new URL(`scenarios/${languageOf(tag)}/featured.json`, import.meta.url);
+  /** @type {{key: string, question: string, title: string, picture: string}[]} */
+  const all = await once(address.href, () => json(address));
+  const cards = all.map(({ key, question, title, picture }) => {
+    const image = make("img", { src: new URL(picture, address).href, alt: "", width: 304, height: 104 });
+    return make("li", {}, make("a", { href: `#${key}` }, image, make("strong", {}, question), make("span", {}, title)));
+  });
+  return make("ul", { className: "picture-cards" }, ...cards);
+}

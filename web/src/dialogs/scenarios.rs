@@ -98,7 +98,7 @@ fn other_choices(scene: &Scene) -> Html {
 
 fn result(lang: Lang, key: &'static str, title: &'static str) -> Html {
     html! {
-        <li><a href={format!("#{key}")} data-key={key} data-testid={format!("choose-{key}")}>
+        <li><a href={format!("#{key}")} data-testid={format!("choose-{key}")}>
             <strong>{ title }</strong><span>{ scenario_headline(lang, key).unwrap_or_default() }</span>
         </a></li>
     }
@@ -111,9 +111,8 @@ fn on_link_click(scene: &Scene) -> Callback<MouseEvent> {
     Callback::from(move |event: MouseEvent| {
         let link = event.target_unchecked_into::<Element>().closest("a").ok().flatten();
         let opens_elsewhere = event.ctrl_key() || event.meta_key() || event.shift_key();
-        if !opens_elsewhere && let Some(key) = link.and_then(|link| link.get_attribute("data-key"))
-        {
-            choose(&emit, &event, &key);
+        if !opens_elsewhere && let Some(href) = link.and_then(|link| link.get_attribute("href")) {
+            choose(&emit, &event, href.trim_start_matches('#'));
         }
     })
 }
