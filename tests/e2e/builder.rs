@@ -108,3 +108,19 @@ async fn tiers_and_faults_are_edited_by_mouse_and_keys_and_undone() -> Result<()
     })
     .await
 }
+
+#[tokio::test]
+async fn the_goal_stays_in_view_on_a_phone_while_a_tier_is_edited() -> Result<()> {
+    with_page("builder_phone", async |page| {
+        page.set_viewport(390, 664).await?;
+        page.open("#build").await?;
+        page.click_all(&["template-server", "tier-server", "nodes.0.count-more"]).await?;
+        let is_in_view = "['goal-max', 'build-verdict'].every((id) => {
+            const part = one(`[data-testid=${id}]`);
+            const box = part.getBoundingClientRect();
+            return document.elementFromPoint(box.x + 10, box.y + box.height / 2) === part;
+        })";
+        page.wait_for_js("the goal and its verdict to be in view", is_in_view).await
+    })
+    .await
+}

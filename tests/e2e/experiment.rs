@@ -14,7 +14,7 @@ async fn a_turned_knob_is_compared_with_the_scenario_and_survives_a_reload() -> 
         page.set_viewport(1366, 650).await?;
         page.open_at("metastable", Time(1_000_000)).await?;
         page.expect_text("marks", &["w1 stalls", "result"]).await?;
-        page.client.find(fantoccini::Locator::Css(".mark.coming")).await?.click().await?;
+        page.client.find(fantoccini::Locator::Css(".mark.coming b")).await?.click().await?;
         page.expect_text("time", &["0:05.000"]).await?;
         page.click("end").await?;
         page.expect_text("next", &["Retry budget"]).await?;

@@ -70,7 +70,7 @@ async fn a_chooser_keeps_the_focus_of_the_keyboard() -> Result<()> {
         page.choose_scenario("convoy-fcfs").await?;
         page.set_playing(false).await?;
         // The selectors are listed in tab order.
-        for test_id in ["scenario", "queue-policy", "balance-policy"] {
+        for test_id in ["queue-policy", "balance-policy"] {
             tab_to(page, test_id).await?;
             let before: String = page.evaluate(READ_FOCUSED_VALUE, Vec::new()).await?;
             page.press(&[Key::Down]).await?;

@@ -131,7 +131,7 @@ const race = document.getElementById("race-body");
 if (race && race.scrollWidth > race.clientWidth) {
   found.push(`the race holds ${race.scrollWidth} px in ${race.clientWidth}`);
 }
-for (const id of ["start", "step-back", "play", "step", "end", "scrubber", "time"]) {
+for (const id of ["step-back", "play", "step", "scrubber", "time"]) {
   const box = document.querySelector(`.transport [data-testid="${id}"]`)?.getBoundingClientRect();
   const inside = box && box.width > 0 && box.left >= 0 && box.top >= 0
     && box.right <= innerWidth && box.bottom <= innerHeight;

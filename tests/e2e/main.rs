@@ -67,6 +67,7 @@ mod layout;
 mod pseudo_locale;
 mod landing;
 mod navigation;
+mod shell; // The header, the chooser and the playback bar.
 mod lessons;
 mod teaching;
 mod links;

@@ -182,11 +182,12 @@ async fn every_page_has_the_same_header_also_on_a_phone() -> Result<()> {
         page.set_viewport(320, 700).await?;
         for path in sample_evenly(3, PAGES) {
             page.load(path).await?;
-            page.click("places").await?;
-            let links = "return [...document.querySelectorAll('.places details a')]
+            page.click("menu").await?;
+            let links = "return [...document.querySelectorAll('.site-map a')]
                 .filter(one => one.getBoundingClientRect().right <= innerWidth).map(one => one.innerText).join(', ')";
-            wait_for_result(page, links, "Playground, Scenarios, Laboratory, Lessons, Reference, Manual, For teachers")
-                .await?;
+            let expected = "Play, Playground, Scenarios, Build, Learn, Lessons, Laboratory, Docs, Manual, Reference, For teachers";
+            wait_for_result(page, links, expected).await?;
+            page.press(&[Key::Escape]).await?;
             search_and_expect_first(page, "raft", "consensus-raft").await?;
             if let Some(axe) = &axe {
                 check_accessibility(page, axe, &format!("the search on {path:?}")).await?;

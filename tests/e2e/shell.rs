@@ -1,0 +1,134 @@
+//! Tests of what surrounds the picture: the header, the scenario chooser and the playback bar.
+
+use crate::harness::with_page;
+use crate::resilience::expect_accessible;
+use anyhow::{Result, ensure};
+use fantoccini::{Locator, key::Key};
+use switchyard::clock::Time;
+
+/// Lists the controls in the window. A group in the picture that Tab reaches as a whole counts once.
+const CONTROLS: &str = "
+    return [...document.querySelectorAll('a[href], button, input, select, summary, [tabindex=\"0\"]')]
+        .filter((one) => one.checkVisibility() && one.getBoundingClientRect().bottom > 0)
+        .map((one) => one.ariaLabel ?? one.dataset.testid ?? one.textContent)";
+
+/// Lists the labels of the timeline that overlap another one.
+const OVERLAPPING_LABELS: &str = "
+    const labels = [...document.querySelectorAll('.moment b')].map((one) => [one.textContent, one.getBoundingClientRect()]);
+    const overlap = (a, b) => a !== b && a.top === b.top && a.left < b.right && b.left < a.right;
+    return labels.filter(([, a]) => labels.some(([, b]) => overlap(a, b))).map(([text]) => text)";
+
+#[tokio::test]
+async fn the_opening_is_the_sandbox_with_at_most_twenty_controls() -> Result<()> {
+    with_page("opening_controls", async |page| {
+        page.simulate_first_visit().await?;
+        page.open("").await?;
+        page.expect_text("scenario", &["Raft sandbox"]).await?;
+        page.set_playing(false).await?;
+        for (width, height) in [(1366, 650), (390, 664)] {
+            page.set_viewport(width, height).await?;
+            let controls: Vec<String> = page.evaluate(CONTROLS, Vec::new()).await?;
+            ensure!((10..=20).contains(&controls.len()), "at {width} px: {controls:?}");
+            page.wait_for_js("room for the picture", "one('.picture').clientHeight >= 430").await?;
+        }
+        page.set_viewport(1366, 650).await?;
+        page.click("closer").await?;
+        let shows_log = "one('[data-testid=tab-log]')?.ariaSelected === 'true' && one('.pair').checkVisibility()";
+        page.wait_for_js("the log", shows_log).await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn the_chooser_has_twelve_pictures_a_search_and_the_gallery() -> Result<()> {
+    with_page("chooser", async |page| {
+        page.open_and_pause().await?;
+        page.click("scenario").await?;
+        let pictures = "[...document.querySelectorAll('.picture-cards img')].filter((it) => it.naturalWidth).length === 12";
+        page.wait_for_js("twelve pictures", pictures).await?;
+        expect_accessible(page, "the chooser").await?;
+        page.client.find(Locator::Css("[href='#gang-deadlock'] img")).await?.click().await?;
+        page.expect_text("scenario", &["Two gangs"]).await?;
+
+        page.click("scenario").await?;
+        page.expect_focus("scenario-words").await?;
+        page.type_text("<b>?").await?;
+        page.expect_text("scenario-count", &["0 scenarios"]).await?;
+        page.fill("scenario-words", "Stride").await?;
+        page.press(&[Key::Enter]).await?;
+        page.expect_text("scenario", &["Stride"]).await?;
+        page.expect_focus("scenario").await?;
+
+        page.click_all(&["scenario", "gallery"]).await?;
+        page.wait_for_js("the gallery", "location.pathname.endsWith('scenarios/en/index.html')").await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn build_offers_the_templates_each_time_and_keeps_the_run() -> Result<()> {
+    with_page("build_link", async |page| {
+        page.open_at("stride", Time(3_000_000)).await?;
+        for _ in 0..2 {
+            page.client.find(Locator::LinkText("Build")).await?.click().await?;
+            page.find("templates").await?;
+            page.press(&[Key::Escape]).await?;
+            page.wait_for_js("the dialog to close", "!one('dialog')").await?;
+        }
+        ensure!(page.current_link().await?.at == Time(3_000_000));
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn the_timeline_has_times_terms_and_the_result_where_the_work_ends() -> Result<()> {
+    with_page("timeline_labels", async |page| {
+        page.open_at("stride", Time::ZERO).await?;
+        page.expect_text("marks", &["10 s", "20 s", "result"]).await?;
+        page.client.find(Locator::Css(".moment.result b")).await?.click().await?;
+        page.expect_text("time", &["0:08.0"]).await?;
+
+        page.open_at("leader-crash", Time(15_000_000)).await?;
+        page.expect_text("term-bands", &["Term 1: n", "Term 2: n"]).await?;
+        page.expect_text("marks", &["crashes", "restarts"]).await?;
+        for width in [1366, 700, 320] {
+            page.set_viewport(width, 700).await?;
+            page.wait_for(&format!("labels that stay apart at {width} px"), async || {
+                let overlapping: Vec<String> =
+                    page.evaluate(OVERLAPPING_LABELS, Vec::new()).await?;
+                Ok(overlapping.is_empty().then_some(()))
+            })
+            .await?;
+        }
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn the_speed_selector_follows_the_keys_and_returns_to_auto() -> Result<()> {
+    with_page("speed_selector", async |page| {
+        page.simulate_first_visit().await?;
+        page.open_at("stride", Time::ZERO).await?;
+        let expect_choice = async |speed: &str| {
+            page.wait_for_js(
+                speed,
+                &format!("one('[data-testid=speed-choice]').value === '{speed}'"),
+            )
+            .await
+        };
+        page.select_option("speed-choice", "5×").await?;
+        page.expect_text("speed", &["5×"]).await?;
+        page.click("step").await?;
+        for (key, speed) in [("+", "10×"), ("-", "5×")] {
+            page.type_text(key).await?;
+            expect_choice(speed).await?;
+        }
+        page.set_viewport(390, 664).await?;
+        page.click("menu").await?;
+        page.select_option("menu-speed", "auto").await?;
+        expect_choice("auto").await
+    })
+    .await
+}
