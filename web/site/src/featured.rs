@@ -1,9 +1,11 @@
 //! The scenarios to start with, as picture cards. The landing page, the gallery and the
 //! playground's chooser all show this list.
 
-use crate::learn::element::escape_xml;
-use crate::miniature::{card_html, consensus, failures, placement, run_builtin, schedules};
-use anyhow::Result;
+use crate::miniature::{
+    card_html, consensus, failures, miniature, placement, run_builtin, schedules, standalone,
+};
+use anyhow::{Context as _, Result};
+use serde_json::{Value, json};
 use switchyard::session::Session;
 use switchyard_diagram::svg::SvgBuilder;
 use switchyard_picture::text::{Lang, scenario_title};
@@ -80,13 +82,18 @@ const FEATURED: [Featured; 12] = [
     },
 ];
 
-/// The start of a card's link in a page, up to the fragment.
-const PLAYGROUND_URL: &str = "[[root]]play/";
-
-/// The HTML list of the cards in both languages.
+/// The cards in both languages.
 pub struct FeaturedCards {
-    english: String,
-    chinese: String,
+    english: Vec<Card>,
+    chinese: Vec<Card>,
+}
+
+struct Card {
+    key: &'static str,
+    question: &'static str,
+    title: String,
+    /// The miniature, as an `<svg>` element.
+    picture: String,
 }
 
 impl FeaturedCards {
@@ -95,39 +102,42 @@ impl FeaturedCards {
     /// # Errors
     /// Returns an error if a run lacks the event that its picture is about.
     pub fn draw() -> Result<Self> {
-        Ok(Self { english: list_html(Lang::En)?, chinese: list_html(Lang::Zh)? })
+        Ok(Self { english: draw_cards(Lang::En)?, chinese: draw_cards(Lang::Zh)? })
     }
 
-    /// Returns the list for the playground's chooser, whose links are bare fragments.
-    pub fn chooser_html(&self, lang: Lang) -> String {
-        self.list(lang).replace(PLAYGROUND_URL, "")
+    /// Returns the cards for the playground's chooser, which shows each picture as an image with
+    /// the colours of the element `style`.
+    pub fn to_json(&self, lang: Lang, style: &str) -> Value {
+        let entry = |Card { key, question, title, picture }: &Card| json!({ "key": key, "question": question, "title": title, "picture": standalone(picture, style) });
+        self.cards(lang).map(entry).collect()
     }
 
-    /// Returns the list as a section of a page, with the HTML `aside` next to its heading.
+    /// Returns the cards as a section of a page, with the HTML `aside` next to its heading.
     pub fn section_html(&self, lang: Lang, aside: &str) -> String {
+        let item = |Card { key, question, title, picture }: &Card| {
+            card_html(&format!("play/#{key}"), question, title, picture)
+        };
         format!(
-            "<section id=\"featured\"><div class=\"heading\"><h2>{}</h2>{aside}</div>{}</section>",
+            "<section id=\"featured\"><div class=\"heading\"><h2>{}</h2>{aside}</div>\
+             <ul class=\"picture-cards\">{}</ul></section>",
             lang.pick("Twelve scenarios to start with", "从这十二个场景开始"),
-            self.list(lang),
+            self.cards(lang).map(item).collect::<String>(),
         )
     }
 
-    fn list(&self, lang: Lang) -> &str {
-        lang.pick(self.english.as_str(), self.chinese.as_str())
+    fn cards(&self, lang: Lang) -> impl Iterator<Item = &Card> {
+        lang.pick(&self.english, &self.chinese).iter()
     }
 }
 
-fn list_html(lang: Lang) -> Result<String> {
-    let mut cards = String::new();
-    for Featured { key, question: [english, chinese], draw } in FEATURED {
+fn draw_cards(lang: Lang) -> Result<Vec<Card>> {
+    let card = |Featured { key, question: [english, chinese], draw }| {
         let mut run = run_builtin(key)?;
-        let title = escape_xml(scenario_title(lang, key).unwrap_or(&run.scenario().title));
-        let link = format!("href=\"{PLAYGROUND_URL}#{key}\" data-key=\"{key}\"");
-        cards += &card_html(&link, [lang.pick(english, chinese), &title], |svg| {
-            draw(svg, &mut run, lang)
-        })?;
-    }
-    Ok(format!("<ul class=\"picture-cards\">{cards}</ul>"))
+        let title = scenario_title(lang, key).unwrap_or(&run.scenario().title).to_owned();
+        let picture = miniature(|svg| draw(svg, &mut run, lang)).context(key)?;
+        Ok(Card { key, question: lang.pick(english, chinese), title, picture })
+    };
+    FEATURED.into_iter().map(card).collect()
 }
 
 #[cfg(test)]
@@ -136,7 +146,8 @@ mod tests {
 
     #[test]
     fn cards_show_the_results_of_their_runs() {
-        let html = list_html(Lang::En).unwrap();
+        let html: String =
+            draw_cards(Lang::En).unwrap().into_iter().map(|card| card.picture).collect();
         for fact in [
             "is on 3 of 5",
             "n5 can replace it",

@@ -1,7 +1,7 @@
 //! The gallery: every built-in scenario and experiment by topic, with a thumbnail, a sentence, its
 //! lesson and its reference page.
 //!
-//! Only the filter needs JavaScript. Files next to the page hold its search data, and the
+//! Only the filter needs JavaScript. JSON files next to the page hold its search data, and the
 //! related links, headlines and featured cards that the interactive pages show.
 
 mod card;
@@ -78,6 +78,7 @@ const TOOLS: [(&str, &str, [[&str; 2]; 2]); 4] = [
 /// Returns an error if a source cannot be read, a scenario cannot be run or a file cannot be
 /// written.
 pub fn build(out: &Path, featured: &FeaturedCards) -> Result<()> {
+    let style = thumbnail::style()?;
     for (lang, folder) in LANGUAGES {
         let topics = card::topics(lang)?;
         let title = &format!("Switchyard · {}", SiteSection::Scenarios.name(lang));
@@ -107,7 +108,7 @@ pub fn build(out: &Path, featured: &FeaturedCards) -> Result<()> {
         let related: BTreeMap<_, _> =
             cards.iter().map(|(address, card)| (address, &card.related)).collect();
         let out = out.join(SiteSection::Scenarios.folder()).join(folder);
-        fs::write(out.join("featured.txt"), featured.chooser_html(lang))?;
+        fs::write(out.join("featured.json"), featured.to_json(lang, &style).to_string())?;
         fs::write(out.join("search.json"), serde_json::to_vec(&search_entries)?)?;
         fs::write(out.join("related.json"), serde_json::to_vec(&related)?)?;
         fs::write(
@@ -115,7 +116,7 @@ pub fn build(out: &Path, featured: &FeaturedCards) -> Result<()> {
             serde_json::to_vec(&headlines::by_scenario_key(lang)?)?,
         )?;
     }
-    thumbnail::write_all(&out.join(SiteSection::Scenarios.folder()))
+    thumbnail::write_all(&out.join(SiteSection::Scenarios.folder()), &style)
 }
 
 fn body(topics: &[Topic], featured: &FeaturedCards, description: &str, lang: Lang) -> String {

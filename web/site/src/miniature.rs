@@ -16,7 +16,9 @@ use switchyard::clock::Time;
 use switchyard::scenario::RunConfig;
 use switchyard::session::Session;
 use switchyard::trace::EventKind;
-use switchyard_diagram::svg::{Area, Colour, Element, Style, SvgBuilder, TextStyle};
+use switchyard_diagram::svg::{
+    Area, Colour, Element, FONT_FAMILY, Style, SvgBuilder, TextStyle, escape_xml,
+};
 use switchyard_picture::drawing::draw_centred_label;
 
 /// The size of a miniature, in CSS pixels.
@@ -24,19 +26,27 @@ const SIZE: [f64; 2] = [304.0, 104.0];
 /// The part of a miniature within its margins.
 const CONTENT: Area = Area { x: 14.0, y: 10.0, width: 276.0, height: 84.0 };
 
-/// Returns a card as an item of a `picture-cards` list. `attributes` are those of its link, and
-/// `heading` and `detail` are HTML.
-pub fn card_html(
-    attributes: &str,
-    [heading, detail]: [&str; 2],
-    draw: impl FnOnce(&mut SvgBuilder) -> Result<()>,
-) -> Result<String> {
+/// Returns the `<svg>` element of the miniature that `draw` draws.
+pub fn miniature(draw: impl FnOnce(&mut SvgBuilder) -> Result<()>) -> Result<String> {
     let mut svg = SvgBuilder::with_palette(Colour::variable);
-    draw(&mut svg).with_context(|| format!("the picture for {heading:?}"))?;
-    let picture = inline_svg(svg, SIZE);
-    Ok(format!(
-        "<li><a {attributes}>{picture}<strong>{heading}</strong> <span>{detail}</span></a></li>"
-    ))
+    draw(&mut svg)?;
+    Ok(inline_svg(svg, SIZE))
+}
+
+/// Returns an item of a `picture-cards` list that links to `path` in the site.
+pub fn card_html(path: &str, heading: &str, detail: &str, picture: &str) -> String {
+    let [heading, detail] = [heading, detail].map(escape_xml);
+    format!(
+        "<li><a href=\"[[root]]{path}\">{picture}<strong>{heading}</strong> <span>{detail}</span></a></li>"
+    )
+}
+
+/// Returns a miniature as a file of its own, whose colours the element `style` defines.
+pub fn standalone(picture: &str, style: &str) -> String {
+    let [width, height] = SIZE;
+    format!(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" font-family=\"{FONT_FAMILY}\">{style}{picture}</svg>"
+    )
 }
 
 /// Returns a drawing as an `<svg>` element that screen readers skip.

@@ -29,13 +29,12 @@ pub fn file_name(section: SiteSection, key: &str) -> String {
     format!("{}-{key}.svg", section.folder())
 }
 
-/// Writes all thumbnails into the language folders under `out`.
-pub fn write_all(out: &Path) -> Result<()> {
+/// Writes all thumbnails into the language folders under `out`, each with the element `style`.
+pub fn write_all(out: &Path, style: &str) -> Result<()> {
     let scenarios = TITLES.iter().map(|(key, _)| (SiteSection::Playground, *key));
     let subjects: Vec<_> = scenarios
         .chain(builtins().map(|builtin| (SiteSection::Laboratory, builtin.name)))
         .collect();
-    let style = style()?;
     let write = |&(section, key): &(SiteSection, &str)| {
         let svgs = match section {
             SiteSection::Laboratory => draw_experiment(key),
@@ -44,7 +43,7 @@ pub fn write_all(out: &Path) -> Result<()> {
         for ((_, folder), svg) in LANGUAGES.into_iter().zip(svgs.with_context(|| key.to_owned())?) {
             fs::write(
                 out.join(folder).join(file_name(section, key)),
-                crop(&svg, &style).context("a picture has a size")?,
+                crop(&svg, style).context("a picture has a size")?,
             )?;
         }
         Ok(())
@@ -62,7 +61,7 @@ pub fn write_all(out: &Path) -> Result<()> {
 
 /// Returns a `<style>` element with the colour variables of both themes. An image does not inherit
 /// the page's variables, but its media query follows the page's colour scheme.
-fn style() -> Result<String> {
+pub fn style() -> Result<String> {
     let tokens = book::read_static("styles/tokens.css")?;
     let colours = |selector: &str| {
         let (block, _) = tokens.split_once(selector)?.1.split_once('}')?;

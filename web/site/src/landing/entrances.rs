@@ -1,7 +1,7 @@
 //! The landing page's four entrances: the lessons, the job table, the builder and the guide for
 //! teachers.
 
-use crate::miniature::{card_html, schedules, tools};
+use crate::miniature::{card_html, miniature, schedules, tools};
 use crate::{book, learn};
 use anyhow::Result;
 use mdbook_driver::book::BookItem;
@@ -10,7 +10,6 @@ use switchyard_picture::text::Lang;
 /// Returns the entrances as a list of picture cards.
 pub fn html(lang: Lang) -> Result<String> {
     let folder = book::language_folder(lang);
-    let link = |path: &str| format!("href=\"[[root]]{path}\"");
     let parts = lesson_parts(lang)?;
     let count: usize = parts.iter().map(|(_, count)| count).sum();
     let lessons = format!(
@@ -19,37 +18,29 @@ pub fn html(lang: Lang) -> Result<String> {
     );
     let cards = [
         card_html(
-            &link(&format!("learn/{folder}/index.html")),
-            [lang.pick("Learn", "学习"), &lessons],
-            |svg| tools::lessons(svg, &parts),
-        )?,
+            &format!("learn/{folder}/index.html"),
+            lang.pick("Learn", "学习"),
+            &lessons,
+            &miniature(|svg| tools::lessons(svg, &parts))?,
+        ),
         card_html(
-            &link("play/#jobs"),
-            [
-                lang.pick("Check your homework", "核对习题答案"),
-                lang.pick("Type your jobs and get their Gantt chart.", "输入作业表，得到甘特图。"),
-            ],
-            |svg| schedules::round_robin(svg, lang),
-        )?,
+            "play/#jobs",
+            lang.pick("Check your homework", "核对习题答案"),
+            lang.pick("Type your jobs and get their Gantt chart.", "输入作业表，得到甘特图。"),
+            &miniature(|svg| schedules::round_robin(svg, lang))?,
+        ),
         card_html(
-            &link("play/#build"),
-            [
-                lang.pick("Build a system", "搭建系统"),
-                lang.pick("Find its bottleneck, and plan its capacity.", "找出瓶颈，规划容量。"),
-            ],
-            |svg| tools::web_shop(svg, lang),
-        )?,
+            "play/#build",
+            lang.pick("Build a system", "搭建系统"),
+            lang.pick("Find its bottleneck, and plan its capacity.", "找出瓶颈，规划容量。"),
+            &miniature(|svg| tools::web_shop(svg, lang))?,
+        ),
         card_html(
-            &link(&format!("embed/guide/{folder}/index.html")),
-            [
-                lang.pick("Teach", "用于教学"),
-                lang.pick(
-                    "Embed a run, and grade students’ work.",
-                    "把模拟嵌入课件，自动批改练习。",
-                ),
-            ],
-            |svg| tools::graded_exercise(svg, lang),
-        )?,
+            &format!("embed/guide/{folder}/index.html"),
+            lang.pick("Teach", "用于教学"),
+            lang.pick("Embed a run, and grade students’ work.", "把模拟嵌入课件，自动批改练习。"),
+            &miniature(|svg| tools::graded_exercise(svg, lang))?,
+        ),
     ];
     Ok(format!("<ul class=\"picture-cards entrances\">{}</ul>", cards.concat()))
 }
