@@ -58,6 +58,22 @@ pub(crate) enum TaskStep {
     Written(EntryView),
 }
 
+/// Returns whether `message` carries the followed task or write, or acknowledges an entry about it.
+pub fn is_followed(frame: &Frame, message: &MessageView) -> bool {
+    let is_subject = |entry: &EntryView| {
+        entry.task.is_some() && entry.task == frame.followed_task
+            || entry.letter.is_some() && entry.letter == followed_write(frame)
+    };
+    match (message.what.purpose(), message.from) {
+        (None, _) => message.task.is_some_and(|(task, _)| Some(task) == frame.followed_task),
+        (Some(MessagePurpose::Acknowledge), Site::Control(sender)) => {
+            frame.replica(sender).is_some_and(|node| uncommitted(node).any(is_subject))
+                && !is_heartbeat(frame, message)
+        }
+        _ => frame.world().message_entries(message.id).iter().any(is_subject),
+    }
+}
+
 /// Returns whether `message` is a heartbeat or the reply to one.
 pub fn is_heartbeat(frame: &Frame, message: &MessageView) -> bool {
     let is_beat = |kind: MessageKind| {

@@ -16,7 +16,7 @@ use std::rc::Rc;
 use switchyard::clock::Time;
 use switchyard::consensus::Role;
 use switchyard::ids::{ClassId, ContainerId, NodeId, ReplicaId, ServiceId, TaskId};
-use switchyard::scenario::{Input, Note, Step};
+use switchyard::scenario::{Input, Intervention, Note, Step};
 use switchyard::session::{BranchId, BranchPoint, BranchView, Session, UserAction, ViewDiff};
 use switchyard::subject::PictureKind;
 use switchyard::trace::Trace;
@@ -64,7 +64,7 @@ pub struct FrameData {
     pub followed_task: Option<TaskId>,
     /// Whether playback is running.
     pub playing: bool,
-    /// The effective playback speed.
+    /// The effective playback speed. Single messages of the sandbox or of a followed task are slower.
     pub speed: Speed,
     /// The speed that the user chose. The effective speed is lower around an election and higher
     /// while little happens.
@@ -185,10 +185,13 @@ impl Frame {
         })
     }
 
-    /// Returns the user's last input up to the frame's time, on the current branch.
+    /// Returns the user's last input up to the frame's time, on the current branch. Cancelling the
+    /// script only answers a question, and does not count.
     pub fn last_input(&self) -> Option<Input> {
         let session = self.session();
-        let step = session.inputs().iter().rfind(|step| step.at <= self.view.now)?;
+        let mut past = session.inputs().iter().filter(|step| step.at <= self.view.now);
+        let step =
+            past.rfind(|step| step.input.intervention() != Some(Intervention::CancelFaults))?;
         (self.side == StageSide::Current).then(|| step.input.clone())
     }
 

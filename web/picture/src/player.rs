@@ -13,6 +13,8 @@ mod cues;
 mod slow_motion;
 mod fast_forward;
 mod sandbox;
+mod pace;
+mod advancing;
 mod notes;
 mod history;
 mod protocols;
@@ -24,9 +26,10 @@ use crate::frame::{ComparedBranch, Frame, FrameData, StageSide};
 use crate::race::{LaneChoice, LaneSessions};
 use crate::speed::{Speed, TimeRemainder};
 use crate::ticks;
-use crate::timeline::Timeline;
+use crate::timeline::{MarkKind, Timeline};
 use lookahead::Lookahead;
 use notes::NotesCache;
+use pace::Pace;
 use protocols::ProtocolLanes;
 use sandbox::is_sandbox;
 use slow_motion::SlowMotion;
@@ -36,7 +39,7 @@ use switchyard::clock::{Duration, Time};
 use switchyard::ids::Seq;
 use switchyard::race::RaceError;
 use switchyard::scenario::{Input, RunConfig, Scenario};
-use switchyard::session::{ActionRejected, AdvanceOutcome, Session, Watch, diff_views};
+use switchyard::session::{ActionRejected, Session, Watch, diff_views};
 use switchyard::subject::PictureKind;
 use switchyard::view::View;
 
@@ -44,9 +47,6 @@ use switchyard::view::View;
 const BATCH_STEPS: u64 = 2_000;
 /// The maximum number of stop conditions.
 pub const STOP_CONDITIONS_MAX: usize = 12;
-/// The maximum real time that one frame accounts for, so that the run does not jump ahead after a
-/// stall.
-const FRAME_TIME_MAX: Duration = Duration::from_millis(100);
 
 /// The playback controller of a session.
 pub struct Player {
@@ -61,6 +61,8 @@ pub struct Player {
     /// Whether the user has chosen the speed of this run.
     is_speed_chosen: bool,
     slow_motion: SlowMotion,
+    /// The limit on the automatic speed, as of the last frame.
+    pace: Option<Pace>,
     /// Whether the timeline grows as the run is simulated, rather than showing its full length from
     /// the start.
     timeline_grows: bool,
@@ -124,6 +126,7 @@ impl Player {
             speed,
             is_speed_chosen: false,
             slow_motion: SlowMotion::default(),
+            pace: None,
             timeline_grows: false,
             carry: TimeRemainder::default(),
             cannot_keep_up: false,
@@ -224,65 +227,6 @@ impl Player {
         lane_sets.all(|lanes| lanes.are_at(now) || lanes.seek(now, &mut is_out_of_time))
     }
 
-    /// Advances playback by `elapsed` real time. `is_out_of_time` reports when this frame's
-    /// computation budget is spent. Playback pauses at the end of the run.
-    pub fn advance(&mut self, elapsed: Duration, mut is_out_of_time: impl FnMut() -> bool) {
-        let elapsed = elapsed.min(FRAME_TIME_MAX);
-        let (speed, limit) = self.current_speed_and_end();
-        self.slow_motion.advance(elapsed, self.speed);
-        let simulated = speed.to_simulated(elapsed, &mut self.carry);
-        // The run waits for its lanes, so that they are never shown at different times.
-        if !self.catch_up(&mut is_out_of_time) {
-            self.cannot_keep_up = true;
-            self.carry = TimeRemainder::default();
-            return;
-        }
-        let mut session = self.session.borrow_mut();
-        let to = (session.now() + simulated).min(limit).min(self.target_cue.unwrap_or(Time::NEVER));
-        self.cannot_keep_up = false;
-        loop {
-            let advanced = if !self.stop_conditions.is_empty() {
-                session.advance_until(to, BATCH_STEPS, &mut self.stop_conditions)
-            } else if session.advance(to, BATCH_STEPS) {
-                AdvanceOutcome::Arrived
-            } else {
-                AdvanceOutcome::Paused
-            };
-            if let AdvanceOutcome::Stopped(hit) = advanced {
-                let condition_index = hit.sentence;
-                let condition = self
-                    .stop_conditions
-                    .predicates()
-                    .nth(condition_index)
-                    .map(|condition| condition.text().to_owned());
-                self.stop_hit = condition.map(|condition| (condition, hit.event));
-                self.playing = false;
-            }
-            if advanced != AdvanceOutcome::Paused {
-                break;
-            }
-            if is_out_of_time() {
-                self.cannot_keep_up = true;
-                self.carry = TimeRemainder::default();
-                break;
-            }
-        }
-        let has_violation = session.world().violation().is_some();
-        let arrived = self.target_cue.is_some_and(|target| session.now() >= target);
-        drop(session);
-        if arrived {
-            self.set_playing(false);
-        }
-        self.cannot_keep_up |= !self.catch_up(&mut is_out_of_time);
-        self.playing &= !self.is_over();
-        if (has_violation || self.protocols.as_ref().is_some_and(ProtocolLanes::has_violation))
-            && !self.stopped_at_violation
-        {
-            self.playing = false;
-            self.stopped_at_violation = true;
-        }
-    }
-
     /// Starts or pauses playback. A finished run stays paused.
     pub fn set_playing(&mut self, playing: bool) {
         self.playing = playing && !self.is_over();
@@ -326,9 +270,11 @@ impl Player {
             && (self.slow_motion.enabled || is_sandbox(self.session.borrow().scenario()))
     }
 
-    /// Returns the chosen speed if it differs from the scenario's initial speed.
+    /// Returns the speed if the user chose it, or if it differs from the scenario's initial speed.
     pub fn speed_override(&self) -> Option<Speed> {
-        Some(self.speed).filter(|speed| *speed != initial_speed(self.session.borrow().scenario()))
+        Some(self.speed).filter(|speed| {
+            self.is_speed_chosen || *speed != initial_speed(self.session.borrow().scenario())
+        })
     }
 
     /// Sets the playback options. `slow_motion` slows down automatically around elections and
@@ -378,6 +324,15 @@ impl Player {
         self.session.borrow_mut().apply_input(input)
     }
 
+    /// Rewinds a finished run to the election of its last leader, so that there is time for an input.
+    pub fn rewind_if_over(&mut self) {
+        if self.is_over() {
+            let election =
+                self.timeline.marks().iter().rfind(|mark| mark.kind == MarkKind::Elected);
+            self.seek(election.map_or(Time::ZERO, |mark| mark.at));
+        }
+    }
+
     /// Builds a view of the current state for the animation. This is cheaper than building a frame.
     pub fn view(&self) -> View {
         self.session.borrow().view()
@@ -408,6 +363,8 @@ impl Player {
         let view = session.view();
         match &self.protocols {
             Some(protocols) => self.slow_motion.observe_lanes(&protocols.lanes.snapshots()),
+            // The sandbox has its own pace.
+            None if is_sandbox(session.scenario()) => self.slow_motion.observe_lanes(&[]),
             None => self.slow_motion.observe(&view, &self.timeline),
         }
         let compared_state = session.compared_branch().and_then(|branch| {
@@ -479,7 +436,9 @@ impl Player {
         });
         let protocol_frames =
             self.protocols.as_ref().map_or_else(Vec::new, |protocols| protocols.frames(&data));
-        Frame(Rc::new(FrameData { compared, protocol_frames, ..data }))
+        let frame = Frame(Rc::new(FrameData { compared, protocol_frames, ..data }));
+        self.pace = Pace::for_frame(&frame, is_sandbox(session.scenario()));
+        frame
     }
 }
 

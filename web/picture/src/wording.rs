@@ -12,7 +12,10 @@ mod invariant;
 pub mod raft;
 mod task_step;
 pub mod entry;
+pub mod message;
+mod verdict;
 pub mod card;
+pub mod headline;
 pub mod cluster;
 pub mod caption;
 pub mod status;
@@ -139,21 +142,10 @@ pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
             Text::EventDelivered,
             &[message_name(lang, message), &site_name(frame, lang, event.site)],
         ),
-        EventKind::MessageDropped { what: message, reason, .. } => {
-            let reason = match reason {
-                DropReason::Lost => Text::DropLost,
-                DropReason::ReceiverDown => Text::DropReceiverDown,
-                DropReason::Cut => Text::DropCut,
-                // The user or the scenario removed the message.
-                DropReason::Taken => Text::DropManual,
-                DropReason::Full => Text::DropTooManyMessages,
-                DropReason::Duplicate => Text::DropDuplicate,
-            };
-            fill_template(
-                Text::EventDropped,
-                &[message_name(lang, message), lang.translate(reason)],
-            )
-        }
+        EventKind::MessageDropped { what: message, reason, .. } => fill_template(
+            Text::EventDropped,
+            &[message_name(lang, message), lang.translate(drop_text(reason))],
+        ),
         EventKind::PolicyChanged { family, index } => {
             fill_template(Text::EventPolicy, &[policy_name_at(lang, family, index)])
         }
@@ -490,19 +482,22 @@ pub fn message_name(lang: Lang, message: MessageKind) -> &'static str {
         MessageKind::Announce => Text::MsgAnnounce,
         // An operator's request for a change.
         MessageKind::Operate => Text::MsgOperate,
-        MessageKind::PreVote => Text::MsgPreVote,
-        MessageKind::RequestVote => Text::MsgRequestVote,
-        MessageKind::Vote => Text::MsgVote,
-        MessageKind::Append => Text::MsgAppend,
-        MessageKind::AppendReply => Text::MsgAppendReply,
-        MessageKind::Snapshot => Text::MsgSnapshot,
-        MessageKind::SnapshotReply => Text::MsgSnapshotReply,
-        MessageKind::TimeoutNow => Text::MsgTimeoutNow,
-        MessageKind::ReadIndex => Text::MsgReadIndex,
-        MessageKind::ReadIndexReply => Text::MsgReadIndexReply,
         MessageKind::Expired => Text::MsgSessionExpired,
-        MessageKind::Protocol(name) => return name.name(),
+        // Consensus messages keep the names of their papers in both languages.
+        _ => return message.protocol_name().unwrap_or_default(),
     })
+}
+
+fn drop_text(reason: DropReason) -> Text {
+    match reason {
+        DropReason::Lost => Text::DropLost,
+        DropReason::ReceiverDown => Text::DropReceiverDown,
+        DropReason::Cut => Text::DropCut,
+        // The user or the scenario removed the message.
+        DropReason::Taken => Text::DropManual,
+        DropReason::Full => Text::DropTooManyMessages,
+        DropReason::Duplicate => Text::DropDuplicate,
+    }
 }
 
 fn requeue_text(reason: RequeueReason) -> Text {

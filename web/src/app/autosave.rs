@@ -55,6 +55,7 @@ fn is_edit(command: &Command) -> bool {
     matches!(
         command,
         Command::ApplyInput(_)
+            | Command::SendTask
             | Command::TryPolicy(_)
             | Command::Fork
             | Command::RenameBranch(..)

@@ -20,6 +20,8 @@ pub fn describe_command(command: &Command) -> String {
         Command::AutoSpeed => "speed auto",
         Command::SwitchBranch(branch) => return format!("branch {}", branch.0),
         Command::ApplyInput(input) | Command::TryPolicy(input) => return describe_input(input),
+        Command::SendTask => "send a task",
+        Command::KeepScript => "keep the script",
         Command::Undo => "undo",
         Command::Redo => "redo",
         Command::Fork

@@ -7,7 +7,7 @@ use crate::state::builder::BuildRequest;
 use crate::state::cluster::ClusterDump;
 use crate::state::exercise::ActiveExercise;
 use crate::state::jobs::{JobTable, JobsRequest};
-use crate::state::offer::Offer;
+use crate::state::offer::{Offer, Takeover};
 use crate::state::present::PresentRequest;
 use crate::state::share::{self, LoadedLink};
 use crate::state::{
@@ -160,6 +160,8 @@ impl App {
                 self.player.set_auto_speed();
             }
             Command::ApplyInput(input) => self.apply_input(cx, input),
+            Command::SendTask => self.send_task(cx),
+            Command::KeepScript => self.ui_mut().takeover = Takeover::Declined,
 
             Command::SwitchBranch(branch) => self.switch_branch(branch),
             Command::Undo => self.undo_or_redo(cx, false),
@@ -254,10 +256,21 @@ impl App {
             self.player.replay();
             self.show_toast(cx, self.ui.lang.translate(Text::RunAgain).to_owned());
         }
+        // A change of policy is meant to be compared under the same faults.
+        if self.ui.takeover == Takeover::NotOffered && !input.sets_policy() {
+            self.ui_mut().takeover = Takeover::Offered;
+        }
         match self.player.apply_input(input) {
             Ok(_) => _ = self.restart_race(),
             Err(rejected) => self.report_rejection(Err(rejected)),
         }
+    }
+
+    fn send_task(&mut self, cx: &Context<Self>) {
+        self.player.rewind_if_over();
+        let Some(input) = self.player.session().borrow().task_input() else { return };
+        self.apply_input(cx, input);
+        self.player.set_playing(true);
     }
 
     /// Starts the built-in scenario at `index` and adds a history entry, so that the back button
@@ -417,6 +430,7 @@ impl App {
         ui.builtin_index = builtin_index;
         ui.scaled_workers = scaled_workers;
         ui.knob = None;
+        ui.takeover = Takeover::NotOffered;
         ui.forget_event();
     }
 

@@ -2,7 +2,7 @@
 //!
 //! Events occur faster than a listener can follow. Only the most important event since the last
 //! announcement is announced, with ties going to the newest; the others remain in the event list. A
-//! manual step is announced immediately.
+//! manual step is announced immediately. While no event waits, a new caption is announced instead.
 
 use switchyard::ids::Seq;
 use switchyard::session::BranchId;
@@ -25,6 +25,8 @@ pub struct Announcer {
     announced_ms: Option<f64>,
     /// Priority and sequence number of the most important event since the last announcement.
     best: Option<(u8, Seq)>,
+    /// The caption that was announced last.
+    caption: String,
     /// The text of the latest announcement.
     pub message: String,
 }
@@ -46,7 +48,11 @@ impl Announcer {
         let chosen = if frame.playing && from <= view.next {
             let new_events = session.trace().since(from).take_while(|event| event.seq < view.next);
             new_events.for_each(|event| self.on_event(event));
-            self.choose(now_ms)
+            let chosen = self.choose(now_ms);
+            if chosen.is_none() {
+                self.announce_caption(frame, lang, now_ms);
+            }
+            chosen
         } else if was_playing && !frame.playing {
             self.best.take().map(|(_, seq)| seq)
         } else {
@@ -62,6 +68,23 @@ impl Announcer {
         }
     }
 
+    /// Announces the caption of a control plane if it has changed and an announcement is due.
+    fn announce_caption(&mut self, frame: &Frame, lang: Lang, now_ms: f64) {
+        if frame.view.control.len() < 2 || !self.is_due(now_ms) {
+            return;
+        }
+        let text = wording::caption::caption(frame, lang).text;
+        if text != self.caption {
+            self.announced_ms = Some(now_ms);
+            self.message.clone_from(&text);
+            self.caption = text;
+        }
+    }
+
+    fn is_due(&self, now_ms: f64) -> bool {
+        self.announced_ms.is_none_or(|last_ms| now_ms - last_ms >= PAUSE_MS)
+    }
+
     /// Makes `event` the pending announcement, unless its priority is 0 or lower than that of the
     /// pending one.
     fn on_event(&mut self, event: &Event) {
@@ -75,7 +98,7 @@ impl Announcer {
 
     /// Takes the pending event if at least `PAUSE_MS` have passed since the last announcement.
     fn choose(&mut self, now_ms: f64) -> Option<Seq> {
-        if self.announced_ms.is_some_and(|last_ms| now_ms - last_ms < PAUSE_MS) {
+        if !self.is_due(now_ms) {
             return None;
         }
         let (_, seq) = self.best.take()?;

@@ -7,15 +7,17 @@
 use crate::boards::resilience;
 use crate::state::action::input_command;
 use crate::state::{Command, Scene};
-use crate::widgets::headline::{headline_bar, race_suggestion, scenario_headline_text};
-use switchyard::consensus::{Invariant, Role};
+use crate::widgets::headline::{
+    action_buttons, headline_bar, race_suggestion, scenario_headline_text,
+};
 use switchyard::ids::Seq;
 use switchyard::scenario::Input;
 use switchyard::trace::Violation;
-use switchyard::view::{ControlView, Health, WorkerView};
+use switchyard::view::{Health, WorkerView};
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::describe_violation;
-use switchyard_picture::wording::vocabulary::{injected_bug_description, protocol_profile};
+use switchyard_picture::wording::headline::cluster_headline;
+use switchyard_picture::wording::vocabulary::injected_bug_description;
 use yew::Html;
 
 /// A headline's text and suggested action.
@@ -39,24 +41,22 @@ pub fn headline(scene: &Scene) -> Html {
     headline_bar(scene, message, offer)
 }
 
+/// Renders the headline's buttons alone.
+pub fn actions(scene: &Scene) -> Html {
+    action_buttons(scene, Headline::from_scene(scene).suggested_action)
+}
+
 impl Headline {
     fn from_scene(scene: &Scene) -> Self {
         let headline = Self::for_current_state(scene);
         let view = &scene.frame.view;
-        let awaits_leader = [Text::HeadlineLeaderCrashed, Text::HeadlineNoLeader]
-            .iter()
-            .any(|text| headline.message == scene.translate(*text));
-        let is_before_first_event = view.next == Seq(0);
-        if scene.frame.playing || scene.frame.at_end() || !(awaits_leader || is_before_first_event)
-        {
+        let is_paused_at_start =
+            view.next == Seq(0) && !scene.frame.playing && !scene.frame.at_end();
+        if !is_paused_at_start {
             return headline;
         }
-        // Playback is paused at the start or before a leader is elected, so offer to play.
-        let label = if awaits_leader { Text::HeadlineContinueRun } else { Text::HeadlineRun };
-        Self {
-            suggested_action: Some((scene.translate(label).to_owned(), Some(Command::Play(true)))),
-            ..headline
-        }
+        let label = scene.translate(Text::HeadlineRun).to_owned();
+        Self { suggested_action: Some((label, Some(Command::Play(true)))), ..headline }
     }
 
     fn for_current_state(scene: &Scene) -> Self {
@@ -101,75 +101,29 @@ impl Headline {
         }
     }
 
-    /// Returns the headline for a replicated control plane, which offers to crash the leader or
-    /// restart a crashed node.
+    /// Returns the headline for a replicated control plane, which offers to crash the leader or,
+    /// while there is none, to restart a crashed node.
     fn for_control_nodes(scene: &Scene) -> Self {
         let frame = &scene.frame;
         let lang = scene.ui.lang;
-        let nodes = &frame.view.control;
-        let members: Vec<_> = nodes.iter().filter(|node| node.health != Health::Removed).collect();
-        let down: Vec<_> = members.iter().filter(|node| node.health == Health::Crashed).collect();
-        let up = members.len() - down.len();
-        let majority = members.len() / 2 + 1;
-        let protocol_uses_leases = || {
-            protocol_profile(&frame.view)
-                .is_some_and(|profile| profile.promises.contains(&Invariant::OneLease))
+        let down = || frame.view.control.iter().filter(|node| node.health == Health::Crashed);
+        let last_input = frame.last_input();
+        let crashed_last = down()
+            .find(|node| matches!(&last_input, Some(Input::Crash(name)) if *name == node.name));
+        let (label, input) = match (frame.leader(), crashed_last.or_else(|| down().next())) {
+            (None, Some(node)) => (
+                lang.translate_with(Text::HeadlineRestartNode, &[&node.name]),
+                Some(Input::Restart(node.name.clone())),
+            ),
+            (leader, _) => (
+                lang.translate(Text::CrashLeaderButton).to_owned(),
+                leader.map(|leader| Input::Crash(leader.name.clone())),
+            ),
         };
-        let restart = |node: &ControlView| {
-            let message = lang.translate_with(Text::HeadlineRestartNode, &[&node.name]);
-            Some((message, input_command(frame, lang, Input::Restart(node.name.clone())).ok()))
-        };
-        let crash = |node: Option<&ControlView>, text: Text| {
-            let name = node.map_or("", |node| node.name.as_str());
-            Some((
-                lang.translate_with(text, &[name]),
-                node.and_then(|node| {
-                    input_command(frame, lang, Input::Crash(node.name.clone())).ok()
-                }),
-            ))
-        };
-        match (frame.leader(), down.first()) {
-            (leader, None) => Self {
-                message: scenario_headline_text(scene),
-                suggested_action: crash(leader, Text::CrashLeaderButton),
-            },
-            (Some(leader), Some(first)) => {
-                let text = if frame.view.classes.is_empty() {
-                    Text::HeadlineNewLeader
-                } else {
-                    Text::HeadlineNewLeaderNoLoss
-                };
-                Self {
-                    message: lang.translate_with(text, &[&leader.name]),
-                    suggested_action: restart(first),
-                }
-            }
-            (None, Some(first)) if up < majority && !protocol_uses_leases() => {
-                let counts = [up, members.len(), majority].map(|count| count.to_string());
-                let message = lang
-                    .translate_with(Text::HeadlineNoQuorum, &counts.each_ref().map(String::as_str));
-                Self { message, suggested_action: restart(first) }
-            }
-            (None, Some(first)) => {
-                // Offer to crash the candidate too, provided that a majority would remain up.
-                let candidate = nodes
-                    .iter()
-                    .find(|node| node.replica.role == Role::Candidate && node.health == Health::Up);
-                let next = candidate.filter(|_| up > majority);
-                let offer = if next.is_some() {
-                    crash(next, Text::HeadlineCrashToo)
-                } else {
-                    restart(first)
-                };
-                // A partitioned leader steps down, so if any links are cut, the crashed node may
-                // have been a follower.
-                let text = if frame.view.cuts.is_empty() {
-                    Text::HeadlineLeaderCrashed
-                } else {
-                    Text::HeadlineNoLeader
-                };
-                Self { message: lang.translate(text).to_owned(), suggested_action: offer }
-            }
+        let command = input.and_then(|input| input_command(frame, lang, input).ok());
+        Self {
+            message: cluster_headline(frame, lang).unwrap_or_else(|| scenario_headline_text(scene)),
+            suggested_action: Some((label, command)),
         }
     }
 

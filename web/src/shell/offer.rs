@@ -1,31 +1,75 @@
-//! An offer: a notice with one action at the foot of the page. It covers nothing and does not
-//! block.
+//! An offer: a notice with one action at the foot of the page. It does not block the page.
 
-use crate::state::offer::{Offer, SaveCommand};
-use crate::state::{Command, Scene};
+use crate::state::offer::{Offer, SaveCommand, Takeover};
+use crate::state::{Command, Mode, Scene};
 use crate::widgets::icons::icon;
+use switchyard::scenario::Intervention;
 use switchyard_picture::text::Text;
+use switchyard_picture::wording::headline::describe_pending_faults;
 use yew::{Html, html};
 
 /// Renders the notice bar from `scene`, the page's shared render state, or nothing if there is no
 /// offer.
 pub fn offer_bar(scene: &Scene) -> Html {
-    scene.ui.offer.as_ref().map(|offer| bar(scene, offer)).unwrap_or_default()
+    match &scene.ui.offer {
+        Some(offer) => save_offer(scene, offer),
+        None => takeover_offer(scene).unwrap_or_default(),
+    }
 }
 
-fn bar(scene: &Scene, offer: &Offer) -> Html {
-    // The offer is to restore the autosaved run of a closed tab, or to save the current run as a
-    // file.
+/// A button of an offer.
+struct Answer {
+    label: Text,
+    test_id: &'static str,
+    command: Command,
+}
+
+/// Offers to restore the autosaved run of a closed tab, or to save the current run as a file.
+fn save_offer(scene: &Scene, offer: &Offer) -> Html {
     let (request, label) = match offer {
         Offer::Continue(saved_run) => (SaveCommand::Fetch(saved_run.clone()), Text::Continue),
         Offer::File(_) => (SaveCommand::SaveAsFile, Text::SaveFile),
     };
+    let answers = [
+        Answer { label, test_id: "take-offer", command: Command::Saved(request) },
+        Answer {
+            label: Text::Decline,
+            test_id: "decline-offer",
+            command: Command::Saved(SaveCommand::Decline),
+        },
+    ];
+    bar(scene, "offer", offer.sentence(scene.ui.lang), answers)
+}
+
+/// Names the script's pending faults once the user has acted, and offers to cancel them. The faults
+/// of an exercise, a comparison or a built system are its point, so they stay.
+fn takeover_offer(scene: &Scene) -> Option<Html> {
+    let Scene { ui, frame, .. } = scene;
+    let is_free_play =
+        matches!(ui.mode, Mode::Run) && ui.exercise.is_none() && ui.overlay(frame).is_none();
+    if ui.takeover != Takeover::Offered || !is_free_play || frame.last_input().is_none() {
+        return None;
+    }
+    let cancel = Command::ApplyInput(Intervention::CancelFaults.into());
+    let answers = [
+        Answer { label: Text::PendingCancel, test_id: "cancel-script", command: cancel },
+        Answer { label: Text::PendingKeep, test_id: "keep-script", command: Command::KeepScript },
+    ];
+    Some(bar(scene, "takeover", describe_pending_faults(frame, ui.lang)?, answers))
+}
+
+fn bar(
+    scene: &Scene,
+    test_id: &'static str,
+    sentence: String,
+    [accept, decline]: [Answer; 2],
+) -> Html {
     html! {
-        <div class="offer" role="status" data-testid="offer">
-            <p>{ offer.sentence(scene.ui.lang) }</p>
-            <button class="plain main" data-testid="take-offer" onclick={scene.command_callback(Command::Saved(request))}>{ scene.translate(label) }</button>
-            <button class="plain square" data-testid="decline-offer" title={scene.translate(Text::Decline)} aria-label={scene.translate(Text::Decline)}
-                onclick={scene.command_callback(Command::Saved(SaveCommand::Decline))}>{ icon("close") }</button>
+        <div class="offer" role="status" data-testid={test_id}>
+            <p>{ sentence }</p>
+            <button class="plain main" data-testid={accept.test_id} onclick={scene.command_callback(accept.command)}>{ scene.translate(accept.label) }</button>
+            <button class="plain square" data-testid={decline.test_id} title={scene.translate(decline.label)} aria-label={scene.translate(decline.label)}
+                onclick={scene.command_callback(decline.command)}>{ icon("close") }</button>
         </div>
     }
 }

@@ -75,7 +75,11 @@ impl Component for Caption {
         let is_same_context = is_same_context
             && scene.frame.leader().map(|leader| leader.id)
                 == old.frame.leader().map(|leader| leader.id);
+        // The player gives each step of a followed task its time, and an action needs an answer.
+        let is_paced = scene.frame.is_speed_auto && scene.frame.followed_task.is_some();
         let keeps_current = scene.frame.playing
+            && !is_paced
+            && scene.frame.undo_redo == old.frame.undo_redo
             && is_same_context
             && new_caption.text != self.caption.text
             && now - self.since_ms < READ_MS;

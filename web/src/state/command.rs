@@ -54,6 +54,10 @@ pub enum Command {
     SwitchBranch(BranchId),
     /// Applies a manual input, such as a fault, to the run.
     ApplyInput(Input),
+    /// Sends one task, or one write in a run without tasks, and plays to follow it.
+    SendTask,
+    /// Declines the offer to cancel the script's faults.
+    KeepScript,
     /// Undoes the last change.
     Undo,
     /// Redoes the last undone change.

@@ -1,4 +1,5 @@
-//! Commands for saved runs, and the prompts that offer to restore or export a run.
+//! Commands for saved runs, and the prompts that offer to restore or export a run, or to take over
+//! from its script.
 
 use super::saved::{SavedRun, store};
 use switchyard_picture::numbers::format_time;
@@ -39,6 +40,18 @@ pub enum Offer {
     Continue(Box<SavedRun>),
     /// An offer to save the run as a file, with the reason for doing so.
     File(String),
+}
+
+/// The state of the offer to cancel a script's faults, which follows the user's first action.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Takeover {
+    /// The user has not acted on this run.
+    #[default]
+    NotOffered,
+    /// The offer stands whenever faults are still to come, also after rewinding.
+    Offered,
+    /// The user keeps the script.
+    Declined,
 }
 
 impl Offer {

@@ -6,7 +6,7 @@ use super::exercise::ActiveExercise;
 use super::knob::KnobState;
 use super::layout::Layout;
 use super::mode::{Mode, Overlay};
-use super::offer::Offer;
+use super::offer::{Offer, Takeover};
 use super::present::Presentation;
 use super::race::Race;
 use super::script::EditorState;
@@ -141,6 +141,8 @@ pub struct Ui {
     pub banner: Option<Banner>,
     /// The suggested action shown at the foot of the page.
     pub offer: Option<Offer>,
+    /// The state of the offer to cancel the script's faults.
+    pub takeover: Takeover,
     /// A short note that goes away by itself.
     pub toast: Option<String>,
     /// Index of the running built-in scenario, or `None` for a custom one.

@@ -1,4 +1,4 @@
-//! The parts of a headline: the summary of a scenario, and a line with one button.
+//! The parts of a headline: the summary of a scenario, and a line with its buttons.
 
 use super::knob::{has_manual_policy_change, parameter_knob};
 use crate::state::action::ActionContext;
@@ -20,7 +20,7 @@ pub fn headline_bar(
     html! {
         <div class="lead">
             { sentence(scene, message) }
-            if let Some(action) = suggested_action { { button(scene, action) } }
+            { action_buttons(scene, suggested_action) }
             { parameter_knob(scene) }
             if has_links { { related_links(scene) } }
         </div>
@@ -60,12 +60,38 @@ pub fn related_links(scene: &Scene) -> Html {
     html! { <switchyard-related of={address} lang={scene.ui.lang.tag()} /> }
 }
 
+/// Renders the button for `suggested_action`, after "Send a task" if control nodes are shown.
+pub fn action_buttons(scene: &Scene, suggested_action: Option<(String, Option<Command>)>) -> Html {
+    let frame = &scene.frame;
+    if frame.view.control.len() < 2 || scene.ui.shows_picture(frame) {
+        return html! { <div class="lead-actions">{ suggested_action.map(|action| button(scene, action)) }</div> };
+    }
+    // A finished run is rewound first.
+    let can_send = frame.at_end() || frame.session().task_input().is_some();
+    let send = (scene.translate(Text::SendTask).to_owned(), can_send.then_some(Command::SendTask));
+    html! {
+        <div class="lead-actions">
+            { styled_button(scene, "lead-do", "send-task", send) }
+            { suggested_action.map(|action| styled_button(scene, "lead-do secondary", "lead-do", action)) }
+        </div>
+    }
+}
+
 /// Renders the headline's button, which is disabled if it has no command.
-pub fn button(scene: &Scene, (label, command): (String, Option<Command>)) -> Html {
+pub fn button(scene: &Scene, action: (String, Option<Command>)) -> Html {
+    styled_button(scene, "lead-do", "lead-do", action)
+}
+
+fn styled_button(
+    scene: &Scene,
+    class: &'static str,
+    test_id: &'static str,
+    (label, command): (String, Option<Command>),
+) -> Html {
     let disabled = command.is_none();
     let is_minor = matches!(command, Some(Command::Play(true) | Command::Race(_))).then_some("");
     let onclick = command.map_or_else(Callback::noop, |command| scene.command_callback(command));
-    html! { <button class="lead-do" data-testid="lead-do" data-minor={is_minor} aria-disabled={disabled.to_string()} {onclick}>{ label }</button> }
+    html! { <button {class} data-testid={test_id} data-minor={is_minor} aria-disabled={disabled.to_string()} {onclick}>{ label }</button> }
 }
 
 /// Returns the label and command for starting a race (a side-by-side comparison of policies), which

@@ -1,6 +1,7 @@
 //! The sandbox: the calm scenario that opens the page, and the time at which it opens.
 
 use crate::follow::FOLLOW_EVERY;
+use crate::library::OPENING_KEY;
 use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::scenario::Scenario;
@@ -12,7 +13,7 @@ const OPENING_STEPS_MAX: u32 = 10_000;
 /// Returns whether `scenario` is the sandbox. Only the title is compared, so that a copy with other
 /// nodes or another protocol is played in the same way.
 pub(super) fn is_sandbox(scenario: &Scenario) -> bool {
-    builtin::TITLES.iter().any(|(key, title)| *key == "raft-sandbox" && *title == scenario.title)
+    builtin::TITLES.iter().any(|(key, title)| *key == OPENING_KEY && *title == scenario.title)
 }
 
 /// Moves a new sandbox to the arrival of its second followed task, when there is a leader to crash

@@ -1,12 +1,14 @@
 //! The texts of the cards that open on a control node or a message in the cluster picture.
 
 use super::fill_text;
-use super::vocabulary::Vocabulary;
+use super::message::{carried_entries, describe_route, message_label};
+use super::verdict::Verdict;
+use super::vocabulary::{Vocabulary, format_datum};
 use crate::frame::Frame;
 use crate::numbers::format_duration;
 use crate::text::{Lang, Text};
 use switchyard::consensus::Role;
-use switchyard::view::{ControlView, Health};
+use switchyard::view::{ControlView, Health, MessageView};
 
 /// The text of a card.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -51,4 +53,25 @@ pub fn node_card(frame: &Frame, lang: Lang, node: &ControlView) -> CardText {
         detail: lang.join_sentences([vote.unwrap_or_default(), state]),
         ..CardText::default()
     }
+}
+
+/// Returns the card of `message`. The prediction clones the world, so this is too slow to call for
+/// every message.
+pub fn message_card(frame: &Frame, lang: Lang, message: &MessageView) -> CardText {
+    let world = frame.world();
+    let fields = world.message_fields(message.id);
+    let fields = fields.iter().map(|(name, value)| (*name, format_datum(frame, lang, value)));
+    let entries = carried_entries(frame, lang, message)
+        .map(|(summary, indexes)| ("entries", if indexes.is_empty() { summary } else { indexes }));
+    let name = message.what.protocol_name();
+    let card = CardText {
+        title: name.map_or_else(|| message_label(frame, lang, message).name, str::to_owned),
+        subtitle: describe_route(frame, lang, message),
+        fields: fields.chain(entries).collect(),
+        ..CardText::default()
+    };
+    let Some(prediction) = world.predict_delivery(message.id) else { return card };
+    let verdict = Verdict::from_prediction(frame, lang, message, &prediction);
+    let [decision, detail] = verdict.sentences(frame, lang, message, &prediction);
+    CardText { verdict: decision, is_accepted: verdict.is_accepted, detail, ..card }
 }

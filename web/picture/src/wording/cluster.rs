@@ -24,6 +24,10 @@ pub fn describe_cluster(frame: &Frame, lang: Lang) -> Vec<String> {
             &[&node.name, &role, &log.last_index, &log.commit_index],
         ));
     }
+    if !view.control.is_empty() && !view.classes.is_empty() {
+        let backlog = frame.world().gateway_backlog(0).count;
+        sentences.push(fill_text(lang, Text::DescribeGatewayBacklog, &[&backlog]));
+    }
     sentences.extend(describe_worker_status(view, lang));
     sentences.extend(Some(task_summary(frame, lang)).filter(|summary| !summary.is_empty()));
     sentences

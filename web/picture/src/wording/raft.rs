@@ -32,44 +32,9 @@ pub fn describe_raft_decision(
             fill(Text::WhyLeader, &[&term, &granted, &voters])
         }
         Why::CannotCampaign { .. } => fill(Text::WhyCannotCampaign, &[]),
-        Why::Voted {
-            candidate,
-            term,
-            granted,
-            rule,
-            own_term,
-            voted_for,
-            candidate_last,
-            own_last,
-            ..
-        } => {
-            let reason = match rule {
-                VoteRule::FirstCome => lang.translate(Text::VoteFirstCome).to_owned(),
-                VoteRule::SameCandidate => lang.translate(Text::VoteSame).to_owned(),
-                VoteRule::CouldWin => lang.translate(Text::VoteCouldWin).to_owned(),
-                VoteRule::LeaderAlive => lang.translate(Text::VoteLeaderAlive).to_owned(),
-                VoteRule::StaleTerm => {
-                    lang.translate_with(Text::VoteStale, &[&own_term.to_string()])
-                }
-                VoteRule::AlreadyVoted => lang.translate_with(
-                    Text::VoteAlreadyCast,
-                    &[&voted_for.map_or_else(String::new, name)],
-                ),
-                VoteRule::LogBehind => {
-                    let last_entries = [
-                        candidate_last.term.0,
-                        candidate_last.index.0,
-                        own_last.term.0,
-                        own_last.index.0,
-                    ];
-                    lang.translate_with(
-                        Text::VoteLogBehind,
-                        &last_entries.map(|end| end.to_string()).each_ref().map(String::as_str),
-                    )
-                }
-            };
+        Why::Voted { candidate, term, granted, .. } => {
             let text = if granted { Text::WhyVoteGranted } else { Text::WhyVoteRefused };
-            fill(text, &[&name(candidate), &term, &reason])
+            fill(text, &[&name(candidate), &term, &vote_reason(frame, lang, decision)])
         }
         Why::VoteCounted { from, votes, needed, .. } => {
             fill(Text::WhyVoteCounted, &[&votes, &needed, &name(from)])
@@ -104,6 +69,32 @@ pub fn describe_raft_decision(
         }
         Why::CommitLearned { to, .. } => fill(Text::WhyLearned, &[&to]),
         ref other => secondary_sentence(frame, lang, node, other),
+    }
+}
+
+/// Returns the reason for a vote as a clause, or an empty string for any other `decision`.
+pub(super) fn vote_reason(frame: &Frame, lang: Lang, decision: &Why) -> String {
+    let Why::Voted { rule, own_term, voted_for, candidate_last, own_last, .. } = *decision else {
+        return String::new();
+    };
+    match rule {
+        VoteRule::FirstCome => lang.translate(Text::VoteFirstCome).to_owned(),
+        VoteRule::SameCandidate => lang.translate(Text::VoteSame).to_owned(),
+        VoteRule::CouldWin => lang.translate(Text::VoteCouldWin).to_owned(),
+        VoteRule::LeaderAlive => lang.translate(Text::VoteLeaderAlive).to_owned(),
+        VoteRule::StaleTerm => lang.translate_with(Text::VoteStale, &[&own_term.to_string()]),
+        VoteRule::AlreadyVoted => lang.translate_with(
+            Text::VoteAlreadyCast,
+            &[&voted_for.map_or_else(String::new, |id| frame.replica_name(id))],
+        ),
+        VoteRule::LogBehind => {
+            let last_entries =
+                [candidate_last.term.0, candidate_last.index.0, own_last.term.0, own_last.index.0];
+            lang.translate_with(
+                Text::VoteLogBehind,
+                &last_entries.map(|end| end.to_string()).each_ref().map(String::as_str),
+            )
+        }
     }
 }
 

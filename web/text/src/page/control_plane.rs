@@ -156,17 +156,7 @@ texts! {
     MsgRedirect: "redirect", "重定向";
     MsgAnnounce: "announcement", "领导者通告";
     MsgOperate: "operation", "操作请求";
-    MsgPreVote: "pre-vote request", "预投票请求";
-    MsgRequestVote: "vote request", "投票请求";
-    MsgVote: "vote", "选票";
-    MsgAppend: "append", "日志追加";
-    MsgAppendReply: "append reply", "日志追加应答";
-    MsgSnapshot: "snapshot piece", "快照片段";
-    MsgSnapshotReply: "snapshot reply", "快照应答";
-    MsgTimeoutNow: "order to start an election", "立即发起选举的指令";
-    MsgReadIndex: "read index request", "读索引请求";
     MsgSessionExpired: "closed session", "会话已关闭";
-    MsgReadIndexReply: "read index", "读索引应答";
     RuleInherited: "inherited from an earlier leader", "沿用前任领导者的决定";
 
     EventSafetyViolated: "safety violated: {0} ({1})", "安全性被违反：{0}（{1}）";

@@ -37,6 +37,7 @@ texts! {
     NodeCardOnDisk: "Entries on disk: {0}.", "磁盘上有 {0} 个条目。";
     NodeCardLog: "Entries committed: {0} of {1}.", "{1} 个条目中已提交 {0} 个。";
     DescribeControlNode: "{0}: {1}, last index {2}, commit index {3}.", "{0}：{1}，末条索引 {2}，提交索引 {3}。";
+    DescribeGatewayBacklog: "Tasks held at the gateway: {0}.", "网关保留着 {0} 个任务。";
     StatusWireCut: "The wire between {0} and {1} is cut.", "{0} 与 {1} 之间的连线已切断。";
     StatusMinorityCutOff: "The network is partitioned: {0} cannot reach a majority.", "网络分区：{0} 联系不上多数节点。";
     CaptionWillStepDown: "{0} will step down when it hears from {1}.", "{0} 收到 {1} 的消息就会退位。";
@@ -81,4 +82,89 @@ texts! {
     FollowRejected: "{0} was rejected.", "{0} 被拒绝。";
     FollowRejectedWhy: "It will not run.", "它不会再运行。";
     FollowWritten: "{0} is committed as entry {2}.", "{0} 已提交为条目 {2}。";
+
+    // The labels of messages.
+    MessageRun: "run {0}", "运行 {0}";
+    MessageAck: "ack {0}", "确认 {0}";
+    MessageSuccess: "Success", "成功";
+    MessageFailure: "Failure", "失败";
+    MessageVoteGranted: "Vote", "赞成";
+    MessageVoteRefused: "No vote", "反对";
+    MessageEntries: "entries {0} to {1}", "条目 {0} 至 {1}";
+    MessageEntriesFrom: "entries from {0}", "{0} 起的条目";
+    MessageStored: "stored {0}", "已保存 {0}";
+    MessageRoute: "{0} to {1}", "{0} 发往 {1}";
+
+    // The decision of a message's receiver `{0}`, and its reason. `{1}` is the sender.
+    WillNotArrive: "{0} will not receive it.", "{0} 不会收到它。";
+    WillQueue: "{0} will not read it yet.", "{0} 暂时不会读取它。";
+    WillStayHeld: "It is held until you deliver it.", "它已被扣住，等你放行。";
+    WillBeLate: "It arrives too late for a prediction.", "它到达得太晚，无法预测。";
+    WillGrantVote: "{0} will grant its vote.", "{0} 会投赞成票。";
+    WillRefuseVote: "{0} will refuse its vote.", "{0} 会拒绝投票。";
+    WillLead: "{0} will take the lead.", "{0} 将成为领导者。";
+    WillStepDown: "{0} will step down.", "{0} 将退位。";
+    WillCountAnswer: "{0} will count this answer.", "{0} 会记下这个答复。";
+    WillAccept: "{0} will accept it.", "{0} 会接受它。";
+    WillReject: "{0} will reject it.", "{0} 会拒绝它。";
+    WillIgnore: "{0} will ignore it.", "{0} 会忽略它。";
+    WillStore: "{0} will extend its log to entry {2}.", "{0} 的日志将追加到条目 {2}。";
+    WillCommit: "{0} will commit up to entry {2}.", "{0} 将提交到条目 {2}。";
+    WillNotCommit: "{0} will not commit yet.", "{0} 暂时不会提交。";
+    WillRetry: "{0} will retry from entry {2}.", "{0} 将从条目 {2} 起重发。";
+    WillNoteMatch: "{0} will note that {1} has entry {2}.", "{0} 会记下 {1} 已有条目 {2}。";
+    WillForward: "{0} will forward the task.", "{0} 会转发任务。";
+    WillResetTimer: "{0} will restart its election timer.", "{0} 会重置选举计时器。";
+    WillReply: "{0} will answer: {2}.", "{0} 会回复 {2}。";
+    WillTakeNote: "{0} will take note of it.", "{0} 会收下它。";
+    BecauseOf: "{2}.", "{2}。";
+    BecauseStuck: "It is paused or stuck.", "它已暂停或卡住。";
+    BecauseVotes: "It then has {2} votes, which is a majority.", "那时它有 {2} 票，已过半数。";
+    BecauseLogsMatch: "Its log agrees with {1}’s up to index {2}, where these entries attach.", "它的日志到索引 {2} 为止与 {1} 一致，这些条目正好接上。";
+    BecauseLogsDiffer: "They conflict with {1}’s, and the leader’s log wins.", "它们与 {1} 的冲突，以领导者的日志为准。";
+    BecauseMajority: "It then knows that a majority has stored it.", "那时它知道多数派已经保存。";
+    BecauseMismatch: "{1}’s log did not match at the index that it tried.", "{1} 的日志在上次尝试的位置对不上。";
+    BecauseOutdated: "The message is out of date by then.", "那时这条消息已经过时。";
+    BecauseItLeads: "A leader logs each change before it acts on it.", "领导者先把变更记入日志，然后才执行。";
+    BecauseNoLaterLeader: "It knows of nothing later that supersedes these entries.", "据它所知，没有更新的内容取代这些条目。";
+    BecauseSenderCommitted: "It learns of the commit from {1}.", "它从 {1} 得知已经提交。";
+    BecauseCommitted: "That entry is committed by then.", "那时这个条目已经提交。";
+    BecauseTooFew: "That is not enough to commit it yet.", "这还不足以提交它。";
+    BecauseNotLeader: "It does not act as the leader.", "它不是在任的领导者。";
+    BecauseHeartbeat: "This heartbeat shows that {1} still leads.", "这个心跳表明 {1} 仍是领导者。";
+
+    // The headline after an action: what the user did, and how things stand.
+    YouCrashed: "You crashed {0}.", "你让 {0} 宕机了。";
+    YouRestarted: "You restarted {0}.", "你重启了 {0}。";
+    YouPaused: "You paused {0}.", "你暂停了 {0}。";
+    YouResumed: "You resumed {0}.", "你恢复了 {0}。";
+    YouTimedOut: "You made {0} time out.", "你让 {0} 超时了。";
+    YouCutOff: "You cut {0} off.", "你隔开了 {0}。";
+    YouCutWire: "You cut the wire between {0} and {1}.", "你切断了 {0} 与 {1} 的连线。";
+    YouMended: "You reconnected {0} and {1}.", "你接通了 {0} 与 {1}。";
+    YouPartitioned: "You split the network.", "你制造了网络分区。";
+    YouHealed: "You healed the network.", "你恢复了网络。";
+    YouDropped: "You dropped one {0}.", "你丢弃了一条 {0}。";
+    YouDelayed: "You delayed one {0}.", "你延迟了一条 {0}。";
+    YouSent: "You sent {0}.", "你发送了 {0}。";
+    YouWrote: "You sent the write “{0}”.", "你发送了写入“{0}”。";
+    OutcomeFollowTask: "Follow it through the log to its worker.", "看它如何经过日志到达工作节点。";
+    OutcomeNoMajority: "Without a majority, nothing new can commit.", "凑不齐多数派，新条目无法提交。";
+    OutcomeOnlyMajority: "Only the majority can elect and commit.", "只有多数派一侧能选举和提交。";
+    OutcomeWhoLeads: "Who leads next?", "下一个领导者会是谁？";
+    OutcomeLeadsMajority: "{0} leads the majority, which can commit.", "{0} 领导着多数派，可以提交。";
+    OutcomeLeads: "{0} leads, and the cluster carries on.", "{0} 是领导者，集群照常运行。";
+
+    // The scripted faults that are still to come when the user takes over.
+    PendingFaults: "Still to come in the script: {0}.", "脚本还安排了故障：{0}。";
+    PendingAt: "{0} at {1}", "{1} 时 {0}";
+    PendingMore: "and {0} more", "另有 {0} 个";
+    PendingNetworkFault: "a network fault", "网络故障";
+    PendingTimeout: "a forced election", "强制选举";
+    PendingDiskFault: "a disk fault on {0}", "{0} 磁盘故障";
+    PendingOtherFault: "a fault", "发生故障";
+    PendingCancel: "Cancel the faults", "取消这些故障";
+    PendingKeep: "Keep the faults", "保留这些故障";
+    TargetLeader: "the leader", "领导者";
+    TargetFollower: "a follower", "一个跟随者";
 }

@@ -51,15 +51,11 @@ texts! {
     // The headline above the stage, the caption below it, and the menu.
     HeadlineCustomScenario: "Your own scenario", "自定义场景";
     CrashLeaderButton: "Crash the leader", "让领导者宕机";
-    HeadlineCrashToo: "Crash {0} too", "让 {0} 也宕机";
-    HeadlineNoLeader: "The network is partitioned, and no node leads. Who leads next?", "网络出现分区，目前没有领导者。下一个领导者会是谁？";
     HeadlineLeaderCrashed: "The leader has crashed. Who leads next?", "领导者已宕机。下一个领导者会是谁？";
     HeadlineNewLeader: "{0} leads now.", "现在由 {0} 担任领导者。";
     HeadlineNewLeaderNoLoss: "{0} leads now, and no task was lost.", "现在由 {0} 担任领导者，没有任务丢失。";
-    HeadlineNoQuorum: "{0} of {1} nodes are up. Electing a leader takes {2}.", "{1} 个节点中只有 {0} 个在运行，至少要有 {2} 个才能选出领导者。";
     HeadlineRun: "Start the run", "开始运行";
     HeadlineResume: "Continue", "继续运行";
-    HeadlineContinueRun: "Run on and see", "继续运行，看结果";
     HeadlineRestartNode: "Restart {0}", "重启 {0}";
     HeadlineWorkerDown: "{0} has crashed. Its tasks go to the other workers.", "{0} 已宕机，它的任务由其他工作节点接手。";
     HeadlineWorkerDownUndetected: "{0} has crashed. Without a failure detector its tasks wait until it is back.", "{0} 已宕机。没有故障检测器，它的任务只能等它重启。";

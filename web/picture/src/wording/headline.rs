@@ -1,0 +1,140 @@
+//! The page's replies to the user's actions: the headline above a cluster, and the notice of the
+//! faults that the script still holds.
+
+use super::status::minority_names;
+use super::{fill_text, message_name};
+use crate::frame::Frame;
+use crate::numbers::format_duration;
+use crate::quorum::{can_elect, uses_lease_election};
+use crate::text::{Lang, Text};
+use switchyard::clock::Time;
+use switchyard::ids::Seq;
+use switchyard::scenario::{Input, Intervention, Step};
+use switchyard::trace::EventKind;
+use switchyard::view::Health;
+
+/// The maximum number of pending faults that are named.
+const FAULTS_NAMED_MAX: usize = 3;
+
+/// Returns the user's last action and the state of the control plane since. Returns `None` while
+/// there is neither an action nor a crash to report.
+pub fn cluster_headline(frame: &Frame, lang: Lang) -> Option<String> {
+    let action = frame.last_input().and_then(|input| describe_action(frame, lang, &input));
+    let has_crash = frame.view.control.iter().any(|node| node.health == Health::Crashed);
+    let action = action.or(has_crash.then(String::new))?;
+    Some(lang.join_sentences([action, describe_outcome(frame, lang)]))
+}
+
+/// Lists the scripted faults that are still to come, or returns `None` if there are none.
+pub fn describe_pending_faults(frame: &Frame, lang: Lang) -> Option<String> {
+    let world = frame.world();
+    let faults = world.pending_faults();
+    let named = faults.iter().take(FAULTS_NAMED_MAX);
+    let mut parts: Vec<_> = named.map(|step| describe_fault(lang, step)).collect();
+    if faults.len() > FAULTS_NAMED_MAX {
+        parts.push(fill_text(lang, Text::PendingMore, &[&(faults.len() - FAULTS_NAMED_MAX)]));
+    }
+    let list = parts.join(lang.translate(Text::ListComma));
+    (!faults.is_empty()).then(|| lang.translate_with(Text::PendingFaults, &[&list]))
+}
+
+fn describe_action(frame: &Frame, lang: Lang, input: &Input) -> Option<String> {
+    let fill = |text: Text, name: &str| lang.translate_with(text, &[name]);
+    let message = || match frame.trace().get(Seq(input.target_message()?))?.kind {
+        EventKind::MessageSent { what, .. } => Some(message_name(lang, what)),
+        _ => None,
+    };
+    Some(match (input, input.intervention()) {
+        (_, Some(Intervention::DelayMessage { .. })) => fill(Text::YouDelayed, message()?),
+        (_, Some(Intervention::MendLink(first, second))) => {
+            lang.translate_with(Text::YouMended, &[first, second])
+        }
+        (Input::Drop(_), _) => fill(Text::YouDropped, message()?),
+        (Input::Crash(node), _) => fill(Text::YouCrashed, target_name(lang, node)),
+        (Input::Restart(node), _) => fill(Text::YouRestarted, target_name(lang, node)),
+        (Input::Pause(node), _) => fill(Text::YouPaused, target_name(lang, node)),
+        (Input::Resume(node), _) => fill(Text::YouResumed, target_name(lang, node)),
+        (Input::Timeout(node), _) => fill(Text::YouTimedOut, target_name(lang, node)),
+        (Input::Isolate(node), _) => fill(Text::YouCutOff, target_name(lang, node)),
+        (Input::Partition(groups), _) => describe_partition(lang, groups),
+        (Input::Heal(_), _) => fill(Text::YouHealed, ""),
+        (Input::Submit(_), _) => fill(Text::YouSent, &frame.task_name(frame.followed_task?)),
+        (Input::Write(letter), _) => fill(Text::YouWrote, &letter.to_string()),
+        _ => return None,
+    })
+}
+
+fn describe_partition(lang: Lang, groups: &[Vec<String>]) -> String {
+    const NAMES_MAX: usize = 3;
+    let has_only_names = groups.iter().flatten().all(|name| name != "others");
+    match groups {
+        [first, second] if has_only_names && first.len() == 1 && second.len() == 1 => {
+            lang.translate_with(Text::YouCutWire, &[&first[0], &second[0]])
+        }
+        [first, second] if has_only_names && first.len().min(second.len()) <= NAMES_MAX => {
+            let smaller = if first.len() <= second.len() { first } else { second };
+            lang.translate_with(Text::YouCutOff, &[&lang.join_with_and(smaller)])
+        }
+        _ => lang.translate(Text::YouPartitioned).to_owned(),
+    }
+}
+
+fn describe_outcome(frame: &Frame, lang: Lang) -> String {
+    let view = &frame.view;
+    let has_minority = !uses_lease_election(view) && !minority_names(view).is_empty();
+    let Some(leader) = frame.effective_leader() else {
+        let text = match can_elect(view) {
+            false => Text::OutcomeNoMajority,
+            true if has_minority => Text::OutcomeOnlyMajority,
+            true => Text::OutcomeWhoLeads,
+        };
+        return lang.translate(text).to_owned();
+    };
+    let is_first_leader = view.control_tally.offices == u64::from(leader.serving);
+    let is_sending =
+        matches!(frame.last_input(), Some(Input::Submit(_))) && frame.followed_task.is_some();
+    let text = if is_sending {
+        Text::OutcomeFollowTask
+    } else if has_minority {
+        Text::OutcomeLeadsMajority
+    } else if is_first_leader {
+        Text::OutcomeLeads
+    } else if view.tally.arrived == 0 || view.tally.rejected > 0 {
+        Text::HeadlineNewLeader
+    } else {
+        Text::HeadlineNewLeaderNoLoss
+    };
+    lang.translate_with(text, &[&leader.name])
+}
+
+fn describe_fault(lang: Lang, step: &Step) -> String {
+    let (text, target) = match &step.input {
+        input if input.target_message().is_some() => (Text::PendingNetworkFault, ""),
+        Input::Crash(node) => (Text::MarkCrashes, node.as_str()),
+        Input::Pause(node) => (Text::MarkStalls, node.as_str()),
+        Input::Stall(stall) => (Text::MarkStalls, stall.node.as_str()),
+        Input::Slow(slow) => (Text::MarkSpeed, slow.node.as_str()),
+        Input::Partition(_) | Input::Cut(_) | Input::Isolate(_) => (Text::MarkPartition, ""),
+        Input::Impair(_) => (Text::PendingNetworkFault, ""),
+        Input::Timeout(_) | Input::SplitVote(_) | Input::AlignTimers(_) => {
+            (Text::PendingTimeout, "")
+        }
+        Input::FillDisk(node)
+        | Input::SlowDisk { node, .. }
+        | Input::LyingDisk { node, .. }
+        | Input::CorruptDisk { node, .. }
+        | Input::CorruptResults(node) => (Text::PendingDiskFault, node.as_str()),
+        _ => (Text::PendingOtherFault, ""),
+    };
+    let fault = lang.translate_with(text, &[target_name(lang, target)]);
+    lang.translate_with(Text::PendingAt, &[&fault, &format_duration(step.at.since(Time::ZERO))])
+}
+
+/// Returns the words for the target of an input, which may select a node by its role.
+fn target_name(lang: Lang, target: &str) -> &str {
+    match target {
+        "leader" => lang.translate(Text::TargetLeader),
+        "follower" => lang.translate(Text::TargetFollower),
+        name => name,
+    }
+}
