@@ -18,22 +18,20 @@ mod frame_loop;
 mod time_travel;
 mod presentation;
 mod racing;
-mod protocols;
+mod picture;
 mod script;
 mod view;
 
 use crate::background::{BackgroundWorker, SearchPool, WorkerMessage};
-use crate::browser::ResizeWatcher;
 use crate::modes::cluster::allows_shortcut;
 use crate::shell::announcer::Announcer;
 use crate::shell::keyboard;
-use crate::stage::paint::Painter;
-use crate::stage::picture::PicturePainter;
+use crate::shell::playback_bar::paint_playhead;
+use crate::stage::painter::PicturePainter;
 use crate::state::action::ActionContext;
 use crate::state::column_mapping::ColumnDialog;
 use crate::state::knob::KnobComparison;
-use crate::state::tiles::Tiles;
-use crate::state::{Command, Layout, Mode, Overlay, Pane, Scene, SelectedItem, Ui};
+use crate::state::{Command, Layout, Scene, Ui};
 use crate::widgets::animation_frame::AnimationFrame;
 use crate::{browser, page_url, panic_report};
 use autosave::Autosave;
@@ -43,7 +41,7 @@ use gloo_timers::callback::Timeout;
 use std::rc::Rc;
 use switchyard_picture::actions::Action;
 use switchyard_picture::embed::host_messages::HostCommand;
-use switchyard_picture::frame::{Frame, StageSide};
+use switchyard_picture::frame::Frame;
 use switchyard_picture::library::OpenResult;
 use switchyard_picture::player::Player;
 use switchyard_picture::text::{Lang, pseudo_locale};
@@ -63,8 +61,6 @@ pub enum Msg {
     Tick(f64),
     /// The stage (the animated drawing of the system) was resized.
     Resized,
-    /// The positions of the workers on the tile map changed.
-    WorkersMoved,
     /// The tab was hidden or shown.
     TabHidden(bool),
     /// The user changed the fragment of the address.
@@ -86,43 +82,6 @@ pub enum Msg {
     HostCommand(f64, HostCommand),
 }
 
-/// The set of stages (animated drawings of the system) to paint.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Stages {
-    None,
-    One,
-    /// A topic-specific picture instead of the standard stage.
-    Picture,
-    /// One stage for each of two compared branches (alternative histories of the run).
-    Two,
-    /// A ring of replicas for each compared consensus protocol.
-    Protocols,
-}
-
-/// The stages that were drawn last.
-#[derive(Clone, Copy, PartialEq, Eq)]
-struct DrawnStages {
-    stages: Stages,
-    /// Whether the page was in presentation mode.
-    is_presented: bool,
-    has_editor: bool,
-}
-
-/// The state that determines the stage's layout. The stage is measured again whenever this state
-/// changes.
-#[derive(PartialEq)]
-struct StageGeometry {
-    run_id: u32,
-    workers: usize,
-    task_classes: usize,
-    pane: Pane,
-    lang: Lang,
-    theme: Theme,
-    is_playing: bool,
-    shows_details: bool,
-    has_selection: bool,
-}
-
 /// The root component of the page.
 pub struct App {
     player: Player,
@@ -132,17 +91,10 @@ pub struct App {
     knob_comparison: KnobComparison,
     ui: Rc<Ui>,
     emit: Callback<Command>,
-    painter: Painter,
-    /// Paints the stage of the branch that is compared.
-    branch_painter: Painter,
-    /// One painter for each compared protocol's ring of replicas.
-    protocol_painters: Vec<Painter>,
     picture_painter: PicturePainter,
     /// Earliest time at which the picture may be redrawn, in milliseconds.
     next_picture_ms: f64,
     animation_frame: AnimationFrame,
-    resize_watcher: Option<ResizeWatcher>,
-    drawn_stages: DrawnStages,
     _listeners: Vec<EventListener>,
     /// Time of the last animation frame in microseconds, or `None` while playback is stopped.
     last_frame_us: Option<u64>,
@@ -152,10 +104,6 @@ pub struct App {
     render_start_ms: f64,
     /// Pause between two renderings of the panels, in milliseconds.
     panel_pause_ms: f64,
-    /// Positions of the worker tiles on the stage, used when there are many workers.
-    tiles: Tiles,
-    /// The state for which the stage was last measured, or `None` if it must be measured again.
-    geometry: Option<StageGeometry>,
     /// Whether playback was paused because the tab was hidden.
     should_resume: bool,
     address_timer: Option<Timeout>,
@@ -216,25 +164,14 @@ impl Component for App {
             player,
             ui: Rc::new(ui),
             emit: cx.link().callback(|command| Msg::Command(Box::new(command))),
-            painter: Painter::new(StageSide::Current),
-            branch_painter: Painter::new(StageSide::Compared),
-            protocol_painters: Vec::new(),
-            picture_painter: PicturePainter::default(),
+            picture_painter: PicturePainter::new(cx.link().callback(|()| Msg::Resized)),
             next_picture_ms: 0.0,
             animation_frame: AnimationFrame::new(cx.link().callback(Msg::Tick)),
-            resize_watcher: None,
-            drawn_stages: DrawnStages {
-                stages: Stages::None,
-                is_presented: false,
-                has_editor: false,
-            },
             _listeners: listeners(cx, embedded),
             last_frame_us: None,
             last_panel_render_ms: 0.0,
             render_start_ms: 0.0,
             panel_pause_ms: frame_loop::PANEL_INTERVAL_MIN_MS,
-            tiles: Tiles::new(cx.link().callback(|()| Msg::WorkersMoved)),
-            geometry: None,
             should_resume: false,
             address_timer: None,
             last_fragment: page_url::fragment(),
@@ -260,12 +197,8 @@ impl Component for App {
         match msg {
             Msg::Tick(ms) => return self.tick(cx, ms),
             Msg::Resized => {
-                self.geometry = None;
+                self.picture_painter.measure();
                 self.ui_mut().layout.fits_two_panels = browser::is_wide();
-            }
-            Msg::WorkersMoved => {
-                self.paint();
-                return false;
             }
             Msg::WriteAddress => {
                 // Skip the write during playback, because the next pause does it. A changed knob is
@@ -295,9 +228,7 @@ impl Component for App {
             }
             Msg::Command(command) => {
                 self.should_restore_focus = matches!(*command, Command::ApplyInput(_))
-                    && browser::focused_element().is_some_and(|focused| {
-                        focused.matches(".side :focus-visible").unwrap_or(false)
-                    });
+                    && browser::focus_matches(".side :focus-visible");
                 self.on_command(cx, *command);
             }
             Msg::Shortcut(action) => {
@@ -325,6 +256,7 @@ impl Component for App {
             Msg::FromSearchWorker(message) => self.on_search_message(message),
             Msg::FromSweepWorker(message) => self.on_sweep_message(message),
         }
+        self.settle_picture();
         self.render_start_ms = browser::now_ms();
         let branch = self.frame.branch;
         self.player.set_playback_options(
@@ -347,55 +279,21 @@ impl Component for App {
         let frame = self.frame.clone();
         let ui = Rc::clone(&self.ui);
         let emit = self.emit.clone();
-        let tiles = self.tiles.clone();
-        let scene = Scene { frame, ui, knob_comparison: self.knob_comparison.clone(), emit, tiles };
+        let scene = Scene { frame, ui, knob_comparison: self.knob_comparison.clone(), emit };
         view::page(&scene, &self.announcer.message)
     }
 
-    fn rendered(&mut self, cx: &Context<Self>, is_first_render: bool) {
+    fn rendered(&mut self, _cx: &Context<Self>, is_first_render: bool) {
         if is_first_render {
             self.offer_autosave_recovery();
             self.post_events_to_host(true);
             self.sync_builder_with_run();
             self.request_animation_frame();
         }
-        // The stage element is removed during a race (a side-by-side run of several policies), and
-        // is recreated afterwards or when a second stage is added, so the resize watcher must be
-        // reattached.
-        let is_presented = self.ui.presentation.is_some();
-        let single_stage =
-            if self.ui.shows_picture(&self.frame) { Stages::Picture } else { Stages::One };
-        let stages = match (self.ui.overlay(&self.frame), &self.ui.mode) {
-            _ if is_presented && self.frame.protocol_frames.is_empty() => single_stage,
-            _ if is_presented => Stages::Protocols,
-            (Some(Overlay::Race(_)), _) => Stages::None,
-            (Some(Overlay::Compare(_)), _) => Stages::Two,
-            (None, Mode::Cluster { .. } | Mode::Jobs(_) | Mode::Builder(_)) => Stages::None,
-            (None, Mode::Run) if self.ui.shows_protocols(&self.frame) => Stages::Protocols,
-            (None, Mode::Script(_) | Mode::Run) => single_stage,
-        };
-        let drawn =
-            DrawnStages { stages, is_presented, has_editor: self.ui.mode.editor().is_some() };
-        if drawn != self.drawn_stages {
-            self.drawn_stages = drawn;
-            let resized = || cx.link().callback(|()| Msg::Resized);
-            self.resize_watcher =
-                (stages != Stages::None).then(|| browser::watch_size("yard", resized())).flatten();
-            self.geometry = None;
-        }
         if let Some(document) = browser::document() {
-            // The lanes, one for each compared protocol, share the stage's container (`#yard`) but
-            // have their own painters.
-            if stages == Stages::Protocols {
-                self.collect_lane_elements(&document)
-            } else {
-                self.painter.collect_elements(&document)
-            }
-            if stages == Stages::Two {
-                self.branch_painter.collect_elements(&document);
-            }
+            self.picture_painter.paint(&document, &self.frame, &self.ui);
+            paint_playhead(&document, self.frame.view.now, self.frame.timeline_end);
         }
-        self.paint();
         if std::mem::take(&mut self.should_restore_focus) && browser::focused_element().is_none() {
             browser::focus("subject");
         }
@@ -414,40 +312,6 @@ impl App {
         self.sync_builder_with_run();
         self.grade_active_exercise();
         self.post_events_to_host(false);
-    }
-
-    /// Paints the current frame. Measures the stage first if its layout may have changed.
-    fn paint(&mut self) {
-        let Some(document) = browser::document() else { return };
-        let view = &self.frame.view;
-        let geometry = Some(StageGeometry {
-            run_id: self.frame.run_id,
-            workers: view.workers.len(),
-            task_classes: view.classes.len(),
-            pane: self.ui.pane,
-            lang: self.ui.lang,
-            theme: self.ui.shown_theme(),
-            is_playing: self.frame.playing,
-            shows_details: self.ui.shows_details(),
-            has_selection: self.ui.selected != SelectedItem::System,
-        });
-        let geometry_changed = geometry != self.geometry;
-        if self.drawn_stages.stages == Stages::Protocols {
-            self.paint_lanes(&document, geometry_changed);
-        }
-        if self.drawn_stages.stages == Stages::Picture {
-            self.picture_painter.paint(&document, &self.frame, &self.ui, geometry_changed);
-        }
-        if geometry_changed {
-            self.geometry = geometry;
-            self.painter.measure(&document);
-            self.branch_painter.measure(&document);
-        }
-        let session = self.frame.session();
-        self.painter.paint(&document, session.world(), self.frame.timeline_end, &self.tiles);
-        if let Some(world) = session.compared_world() {
-            self.branch_painter.paint(&document, world, self.frame.timeline_end, &self.tiles);
-        }
     }
 
     /// Sets the language and theme attributes on the root element, for style sheets and screen

@@ -6,12 +6,13 @@ pub mod save;
 // `read` reads the files that the user opens, and `store` writes to local storage.
 pub use switchyard_browser::{
     ResizeWatcher, copy_to_clipboard, document, focus_first, load_stored, prefers_dark,
-    prefers_reduced_motion, read, remove_stored, root_element, store, try_store, window,
+    prefers_reduced_motion, query_element, read, remove_stored, root_element, store, try_store,
+    window,
 };
 
 use gloo_timers::callback::Timeout;
 use js_sys::{Date, Object, Reflect};
-use switchyard_browser::{matches_media, query_element};
+use switchyard_browser::matches_media;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{Element, Event, HtmlElement, HtmlSelectElement, Response};
@@ -81,10 +82,16 @@ pub fn focused_element() -> Option<Element> {
     document()?.active_element().filter(|element| element.tag_name() != "BODY")
 }
 
-/// Returns whether the focus is inside an element that matches `selector`, or nothing is focused.
-pub fn focus_is_in(selector: &str) -> bool {
-    focused_element()
-        .is_none_or(|focused| focused.closest(selector).is_ok_and(|found| found.is_some()))
+/// Returns whether the focused element matches `selector`.
+pub fn focus_matches(selector: &str) -> bool {
+    focused_element().is_some_and(|focused| focused.matches(selector).unwrap_or(false))
+}
+
+/// Moves the focus from any control to the page itself, also from the host of an embedded page.
+pub fn focus_page() {
+    // If the browser refuses either call, the focus is unchanged.
+    let _ = window().map(|window| window.focus());
+    let _ = focused_element().map(|focused| focused.unchecked_into::<HtmlElement>().blur());
 }
 
 /// Returns whether the document has an element with `id`.

@@ -5,7 +5,7 @@
 //! [`Player`](switchyard_picture::player::Player), which turns real time into simulated time, and
 //! the UI state, [`state::Ui`]. It passes both down as an immutable [`state::Scene`], and
 //! components send [`state::Command`]s up. Components render text and controls at most 10 times per
-//! second, and [`stage::paint`] draws the animation. A paused page does not modify the DOM. Texts,
+//! second, and [`stage::painter`] draws the picture. A paused page does not modify the DOM. Texts,
 //! layouts and still figures need no browser, and are in [`switchyard_picture`].
 //!
 //! # Layers
@@ -19,7 +19,7 @@
 //! | [`state`] | the UI state, each mode's state, commands, the availability of actions, links and saved runs |
 //! | [`widgets`] | components that several parts share |
 //! | [`boards`] | dashboards of resilience, autoscaling and batch jobs, for the stage (the animated picture of the run) and the panels |
-//! | [`stage`] | gateway, control plane and workers, and the painter of messages |
+//! | [`stage`] | the picture of the run, its cards, and clicks, strokes and keys on it |
 //! | [`panels`], [`inspector`] | the tabs under the stage; the details of what is selected |
 //! | [`dialogs`] | modal dialogs |
 //! | [`shell`] | top bar, headline, playback controls, tooltips, keyboard, files |

@@ -22,8 +22,7 @@ pub mod present;
 pub mod saved;
 // Prompts that offer to restore or export a run.
 pub mod offer;
-// The positions of the tiles in the map of workers.
-pub mod tiles;
+pub mod picture;
 mod mode;
 mod ui;
 mod command;

@@ -10,6 +10,7 @@ pub mod stylesheet;
 pub mod draft_input;
 pub mod dialog;
 pub mod glossary;
+pub mod summary;
 // The control for a scenario's adjustable parameter.
 pub mod knob;
 // The suggestion of what to try when a run ends.

@@ -5,6 +5,7 @@ use super::{App, Msg};
 use crate::browser;
 use crate::browser::save;
 use crate::state::offer::{Offer, SaveCommand};
+use crate::state::picture::PictureRequest;
 use crate::state::race::LaneRequest;
 use crate::state::saved::{
     ClosedTab, Recovery, SavedRun, file, find_closed_tabs, has_user_changes, import, store,
@@ -73,7 +74,7 @@ fn is_user_action(command: &Command) -> bool {
         command,
         Command::Saved(_)
             | Command::DragFile(_)
-            | Command::Focus(_)
+            | Command::Picture(PictureRequest::Target(_))
             | Command::HideNote
             | Command::LinkCopied(_)
             | Command::SetTheme(_)

@@ -48,7 +48,7 @@ pub fn describe_command(command: &Command) -> String {
         Command::OpenFile(name, bytes) => return format!("open {name}, {} bytes", bytes.len()),
         // The knob is the adjustable parameter of the scenario's picture.
         Command::SetKnob(index) => return format!("knob {index}"),
-        Command::ShowPicture(_) => "picture",
+        Command::ShowPicture(_) | Command::Picture(_) => "picture",
         Command::Share => "share",
         Command::ToggleDialog(_) | Command::CloseDialog => "dialog",
         // A race compares sets of policies, called lanes, side by side.
@@ -68,7 +68,6 @@ pub fn describe_command(command: &Command) -> String {
         Command::Saved(_) => "keep",
         Command::StartScenario(..)
         | Command::SetJumpTarget(_)
-        | Command::Focus(_)
         | Command::PinPanel(_)
         | Command::WidenPanel(_)
         | Command::SetLayout(_)

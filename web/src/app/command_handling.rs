@@ -3,16 +3,16 @@
 use super::breadcrumb::describe_command;
 use super::builtin::identify_builtin;
 use super::{App, Msg, script};
+use crate::stage::picture::focus_part_soon;
 use crate::state::builder::BuildRequest;
 use crate::state::cluster::ClusterDump;
 use crate::state::exercise::ActiveExercise;
 use crate::state::jobs::{JobTable, JobsRequest};
 use crate::state::offer::{Offer, Takeover};
+use crate::state::picture::PictureRequest;
 use crate::state::present::PresentRequest;
 use crate::state::share::{self, LoadedLink};
-use crate::state::{
-    Banner, Command, Dialog, Layout, Mode, Pane, SelectedItem, Ui, data_about_token,
-};
+use crate::state::{Banner, Command, Dialog, Layout, Mode, Pane, SelectedItem, Ui};
 use crate::{browser, page_url, panic_report};
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
@@ -222,10 +222,13 @@ impl App {
             // A sweep repeats the run over a range of parameter values.
             Command::Sweep(request) => self.on_sweep_request(cx, request),
 
-            Command::Select(subject) => select(self.ui_mut(), subject),
+            Command::Select(subject) => {
+                self.close_card();
+                select(self.ui_mut(), subject);
+            }
             Command::ShowPicture(shown) => self.ui_mut().prefers_picture = Some(shown),
             Command::SetKnob(index) => self.select_knob_value(index),
-            Command::Focus(subject) => self.ui_mut().remember_focus(subject),
+            Command::Picture(request) => self.on_picture_request(request),
             Command::ShowPanel(tab) => self.ui_mut().show_panel(tab),
             Command::PinPanel(pinned_tab) => {
                 self.set_layout(Layout { pinned_tab, ..self.ui.layout })
@@ -251,6 +254,7 @@ impl App {
     }
 
     pub(super) fn apply_input(&mut self, cx: &Context<Self>, input: Input) {
+        self.close_card();
         // A policy change has no effect on a finished run, so replay the run under the new policy.
         if self.frame.at_end() && input.sets_policy() && self.ui.exercise.is_none() {
             self.player.replay();
@@ -348,12 +352,14 @@ impl App {
         self.apply_theme();
     }
 
-    /// Closes the topmost dialog, banner or mode. In the scenario builder, closes only the sheet of
-    /// controls that covers the diagram on narrow screens. If none of these is open, selects the
-    /// whole system.
+    /// Closes the topmost dialog, card, banner or mode. In the scenario builder, closes only the
+    /// sheet of controls that covers the diagram on narrow screens. If none of these is open,
+    /// selects the whole system.
     fn close_topmost(&mut self, cx: &Context<Self>) {
         if self.ui.dialog != Dialog::None {
             self.ui_mut().dialog = Dialog::None;
+        } else if self.ui.picture.is_dismissible() {
+            self.on_picture_request(PictureRequest::Dismiss);
         } else if self.ui.banner.is_some() {
             self.ui_mut().banner = None;
         } else if self.ui.presentation.is_some() {
@@ -571,8 +577,8 @@ impl App {
 }
 
 fn select(ui: &mut Ui, subject: SelectedItem) {
-    if subject == SelectedItem::System {
-        return_focus(ui.selected);
+    if subject == SelectedItem::System && browser::focus_matches(".side :focus-visible") {
+        focus_part_soon(ui.selected.part());
     }
     ui.selected = subject;
     ui.forget_event();
@@ -590,17 +596,4 @@ fn focus_event_filter(ui: &mut Ui) {
     });
     // The filter field only exists after the next render.
     browser::focus_soon("event-filter".to_owned());
-}
-
-/// Moves the keyboard focus, if it is in the inspector, back to `subject`'s element on the stage.
-fn return_focus(subject: SelectedItem) {
-    // The token identifies the item in the `data-about` attribute of its element.
-    if let Some(subject_key) = data_about_token(subject).filter(|_| browser::focus_is_in(".side")) {
-        let element_id = if browser::element_exists("field") && subject_key.starts_with("worker") {
-            "field".to_owned()
-        } else {
-            format!("at-{subject_key}")
-        };
-        browser::focus_soon(element_id);
-    }
 }

@@ -1,8 +1,9 @@
 //! Animation frames, and how their time is divided between simulating, precomputing the end of the
 //! run and drawing.
 
-use super::{App, Stages};
+use super::App;
 use crate::browser;
+use crate::shell::playback_bar::paint_playhead;
 use switchyard::clock::Duration;
 use yew::Context;
 
@@ -44,19 +45,6 @@ impl App {
         let elapsed = now_us.saturating_sub(self.last_frame_us.unwrap_or(now_us));
         self.last_frame_us = Some(now_us);
         self.player.advance(Duration(elapsed), is_out_of_time);
-        // Paint the stages: the animated drawings of this run and of any run that it is compared
-        // with.
-        if let Some(document) = browser::document() {
-            let session = self.player.session().borrow();
-            self.painter.paint(&document, session.world(), self.frame.timeline_end, &self.tiles);
-            if let Some(world) = session.compared_world() {
-                self.branch_painter.paint(&document, world, self.frame.timeline_end, &self.tiles);
-            }
-            drop(session);
-            if self.drawn_stages.stages == Stages::Protocols && !self.player.is_catching_up() {
-                self.paint_lanes(&document, false);
-            }
-        }
         let panels_due = self.compute_ahead()
             || ms - self.last_panel_render_ms >= self.panel_pause_ms
             || !self.player.is_playing();
@@ -65,12 +53,8 @@ impl App {
             self.render_start_ms = browser::now_ms();
             self.refresh_frame();
             self.announcer.update(&self.frame, self.ui.lang, self.render_start_ms);
-        }
-        if !panels_due
-            && self.drawn_stages.stages == Stages::Picture
-            && start_ms >= self.next_picture_ms
-        {
-            self.animate_picture();
+        } else {
+            self.animate();
         }
         if !self.player.is_playing() {
             self.show_breakpoint_hit(cx);
@@ -99,14 +83,20 @@ impl App {
         self.player.advance_lookahead(|| browser::now_ms() - start_ms > budget_ms)
     }
 
-    /// Redraws the topic-specific picture of the run between two renderings of the page, using at
-    /// most half of the wall-clock time.
-    fn animate_picture(&mut self) {
+    /// Moves the playhead and redraws the pictures between two renderings of the page. The pictures
+    /// use at most half of the wall-clock time.
+    fn animate(&mut self) {
+        let Some(document) = browser::document() else { return };
+        paint_playhead(&document, self.player.session().borrow().now(), self.frame.timeline_end);
         let start_ms = browser::now_ms();
-        if let Some(document) = browser::document().filter(|_| !browser::prefers_reduced_motion()) {
-            self.picture_painter.paint(&document, &self.player.frame(), &self.ui, false);
+        if start_ms >= self.next_picture_ms
+            && self.picture_painter.has_pictures()
+            && !self.player.is_catching_up()
+            && !browser::prefers_reduced_motion()
+        {
+            self.picture_painter.paint(&document, &self.player.frame(), &self.ui);
+            self.next_picture_ms = start_ms + 2.0 * (browser::now_ms() - start_ms);
         }
-        self.next_picture_ms = start_ms + 2.0 * (browser::now_ms() - start_ms);
     }
 
     /// Requests the next animation frame during playback, while lanes catch up, and while the run

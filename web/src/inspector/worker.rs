@@ -4,6 +4,7 @@ use super::container::container_rows;
 use super::decision_card;
 use super::parts::{action_buttons, heading, node_actions, property_row, task_list};
 use crate::state::Scene;
+use crate::widgets::summary::health_text;
 use switchyard::ids::{NodeId, Seq};
 use switchyard::trace::EventKind;
 use switchyard::view::{Health, TaskView, WorkerView};
@@ -22,13 +23,7 @@ const MAIN_ACTIONS_MAX: usize = 3;
 /// state.
 pub(super) fn worker(scene: &Scene, id: NodeId) -> Html {
     let Some(worker) = scene.frame.worker(id) else { return html! {} };
-    let health = match worker.health {
-        Health::Crashed => Text::Crashed,
-        Health::Removed => Text::Removed,
-        Health::Paused => Text::Paused,
-        Health::Slow => Text::Slow,
-        Health::Up => Text::Up,
-    };
+    let health = health_text(worker.health);
     let flags =
         [(worker.suspected, Text::Suspected), (worker.cordoned, Text::Draining)].into_iter();
     let flags = flags.filter(|(is_set, _)| *is_set).map(|(_, label)| scene.translate(label));

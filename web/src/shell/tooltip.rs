@@ -6,16 +6,16 @@
 
 use crate::browser;
 use crate::state::{Scene, SelectedItem, parse_data_about_token};
-use crate::widgets::glossary::CONSENSUS_TERM_TOKEN;
+use crate::widgets::summary::{Summary, item_summary};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use switchyard::causality::cause;
 use switchyard::ids::Seq;
 use switchyard::trace::{Event, Site};
-use switchyard::view::{Health, TaskStatus};
+use switchyard::view::Health;
 use switchyard_picture::frame::StageSide;
 use switchyard_picture::numbers::format_time;
-use switchyard_picture::text::{Text, glossary_definition};
+use switchyard_picture::text::glossary_definition;
 use switchyard_picture::wording;
 use switchyard_picture::wording::decision;
 use switchyard_picture::wording::vocabulary::role_text;
@@ -103,7 +103,7 @@ impl Component for Tooltip {
 
     fn view(&self, cx: &Context<Self>) -> Html {
         let Some(HoverTarget { content, term, side, x, y }) =
-            self.target.as_ref().filter(|_| self.shown)
+            self.target.as_ref().filter(|_| self.shown && !cx.props().ui.picture.is_dismissible())
         else {
             return html! {};
         };
@@ -163,116 +163,42 @@ fn card_of(scene: &Scene, token: &str) -> Option<Card> {
     if let Some(seq) = token.strip_prefix("event-").and_then(|seq| seq.parse().ok()) {
         return event_card(scene, Seq(seq));
     }
-    let simple_card = |title: Text, line: &str| {
-        Some(Card { title: scene.translate(title).to_owned(), lines: vec![line.to_owned()] })
-    };
-    if token == CONSENSUS_TERM_TOKEN {
-        // The vocabulary has the current protocol's word for a Raft term.
-        let lines = vec![
-            scene
-                .vocabulary()
-                .substitute_term_word(glossary_definition(scene.ui.lang, Text::CompareTerm)?)
-                .into_owned(),
-        ];
-        return Some(Card { title: scene.vocabulary().translate(Text::CompareTerm), lines });
-    }
-    let frame = &scene.frame;
     let subject = parse_data_about_token(token)?;
-    let session = frame.session();
-    let card = |title: String, state: String| {
-        // Explanations are available only for the displayed timeline of the run, not for the one
-        // that it is compared with.
-        if frame.side == StageSide::Compared {
-            return Some(Card { title, lines: vec![state] });
-        }
-        let next_event = frame.view.next;
-        let recent = || session.trace().until(next_event).rev().take(SEARCHED_EVENTS_MAX);
-        let decision_event = recent().find(|event| {
-            is_about(event, subject) && decision::decision_reason(&event.kind).is_some()
-        });
-        let brief = decision_event
-            .and_then(|event| decision::brief_explanation(&scene.frame, scene.ui.lang, event.seq));
-        let last_notable_event = || {
-            let milestone =
-                recent().find(|event| is_about(event, subject) && event.kind.milestone().is_some());
-            milestone.map(|event| wording::sentence(frame, scene.ui.lang, event))
-        };
-        let mut lines = vec![state];
-        match brief {
-            Some((outcome, rule)) => lines.extend([outcome, rule]),
-            None => lines.extend(last_notable_event()),
-        }
-        lines.retain(|line| !line.is_empty());
-        Some(Card { title, lines })
-    };
-    match subject {
-        SelectedItem::Task(_) if frame.side == StageSide::Compared => None,
-        SelectedItem::Task(id) => {
-            let detail = session.task(id)?;
-            let status = match detail.status {
-                TaskStatus::Waiting => Text::StatusWaiting,
-                TaskStatus::Assigned => Text::StatusAssigned,
-                TaskStatus::Completed => Text::StatusCompleted,
-                TaskStatus::Rejected => Text::StatusRejected,
-            };
-            let node = detail.node.map_or_else(String::new, |node| frame.node_name(node));
-            let state = format!(
-                "{} · {}",
-                frame.class_name(scene.ui.lang, detail.task.class),
-                scene.translate_with(status, &[&node])
-            );
-            card(frame.task_name(id), state)
-        }
-        SelectedItem::Worker(id) => {
-            let worker = frame.worker(id)?;
-            let health = match worker.health {
-                Health::Crashed => Text::Crashed,
-                Health::Removed => Text::Removed,
-                Health::Paused => Text::Paused,
-                Health::Slow => Text::Slow,
-                Health::Up => Text::Up,
-            };
-            let [running, waiting] =
-                [worker.running.len(), worker.queue.length].map(|count| count.to_string());
-            card(
-                worker.name.clone(),
-                scene.translate_with(
-                    Text::WorkerTooltip,
-                    &[scene.translate(health), &running, &waiting],
-                ),
-            )
-        }
-        SelectedItem::Replica(id) => {
-            let node = frame.replica(id)?;
-            let learner = node.replica.membership.learners.contains(id);
-            let role = match node.health {
-                Health::Crashed => scene.translate(Text::Crashed),
-                _ => scene.vocabulary().role_label(node),
-            };
-            let term_label = scene.vocabulary().term_label(node.replica.current_term);
-            let mut card = card(
-                node.name.clone(),
-                scene.vocabulary().fill(Text::RoleInTerm, &[role, &term_label]),
-            )?;
-            let label = role_text(node.replica.role, learner);
-            card.lines.extend(
-                glossary_definition(scene.ui.lang, label)
-                    .filter(|_| node.health != Health::Crashed && node.details.is_none())
-                    .map(str::to_owned),
-            );
-            Some(card)
-        }
-        SelectedItem::Container(id) => card(frame.container_name(id), String::new()),
-        SelectedItem::Service(id) => card(frame.service_name(id), String::new()),
-        SelectedItem::Gateway => {
-            simple_card(Text::GatewayTitle, scene.translate(Text::GatewayHint))
-        }
-        SelectedItem::Control => {
-            // The ledger is the control plane's record of all tasks.
-            simple_card(Text::Ledger, glossary_definition(scene.ui.lang, Text::Ledger)?)
-        }
-        SelectedItem::System => None,
+    let Summary { title, state } = item_summary(scene, subject)?;
+    let mut lines = vec![state];
+    // Explanations are available only for the displayed timeline of the run, not for the one that
+    // it is compared with.
+    if scene.frame.side != StageSide::Compared {
+        lines.extend(latest_news(scene, subject));
     }
+    if let SelectedItem::Replica(id) = subject
+        && let Some(node) = scene.frame.replica(id)
+        && node.health != Health::Crashed
+        && node.details.is_none()
+    {
+        let role = role_text(node.replica.role, node.replica.membership.learners.contains(id));
+        lines.extend(glossary_definition(scene.ui.lang, role).map(str::to_owned));
+    }
+    lines.retain(|line| !line.is_empty());
+    Some(Card { title, lines })
+}
+
+/// Describes the last decision about `subject`, or else its last notable event.
+fn latest_news(scene: &Scene, subject: SelectedItem) -> Vec<String> {
+    let Scene { frame, ui, .. } = scene;
+    let session = frame.session();
+    let recent = || {
+        let events = session.trace().until(frame.view.next).rev().take(SEARCHED_EVENTS_MAX);
+        events.filter(|event| is_about(event, subject))
+    };
+    let explanation = recent()
+        .find(|event| decision::decision_reason(&event.kind).is_some())
+        .and_then(|event| decision::brief_explanation(frame, ui.lang, event.seq));
+    if let Some((outcome, rule)) = explanation {
+        return vec![outcome, rule];
+    }
+    let milestone = recent().find(|event| event.kind.milestone().is_some());
+    milestone.map(|event| vec![wording::sentence(frame, ui.lang, event)]).unwrap_or_default()
 }
 
 /// Returns the tooltip for an event, including its cause.

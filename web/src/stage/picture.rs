@@ -1,168 +1,284 @@
-//! The topic-specific picture of a scenario, shown on the stage (the page's main area). Yew renders
-//! the container, and a [`PicturePainter`] draws into it on every animation frame.
+//! The container of a picture, which turns clicks, taps and strokes into commands. Yew renders the
+//! container, and the [painter](super::painter) draws into it.
 
-use super::roving_focus;
+use super::card::card;
+use super::hit_test::{self, GRID, enclosing, event_part, position};
+use super::keys::{activate, on_key_down};
+use super::stroke::{Point, distance, separated_nodes};
 use crate::browser;
-use crate::state::{Command, Scene, SelectedItem, Ui, data_about_token};
-use crate::widgets::reconcile::{RenderedElement, reconcile_children};
+use crate::state::action::{partition_input, picture_offers};
+use crate::state::picture::PictureRequest;
+use crate::state::{Command, Scene, SelectedItem};
 use crate::widgets::stylesheet::Stylesheet;
-use switchyard_diagram::svg::{Colour, Element, FONT_FAMILY, SvgBuilder, svg_number};
-use switchyard_picture::frame::Frame;
-use switchyard_picture::subject::{Canvas, ClickAction, Picture};
+use crate::widgets::summary::item_summary;
+use gloo_events::{EventListener, EventListenerOptions};
+use gloo_timers::callback::Timeout;
+use std::cell::Cell;
+use std::rc::Rc;
+use switchyard_diagram::svg::{FONT_FAMILY, svg_number};
+use switchyard_picture::subject::ClickAction;
 use switchyard_picture::text::Text;
 use wasm_bindgen::JsCast;
-use web_sys::{Document, Element as Dom, Event};
-use yew::{FocusEvent, Html, KeyboardEvent, MouseEvent, html};
+use web_sys::{Element, Event, KeyboardEvent, MouseEvent, PointerEvent};
+use yew::{Component, Context, Html, NodeRef, html};
 
-const STYLESHEET: &str = include_str!("picture/style.css");
-/// Maximum width and height at which a picture is laid out. In a larger container it is magnified.
-const SIZE_MAX: [f64; 2] = [1_400.0, 560.0];
-/// The counterpart of `SIZE_MAX` in presentation mode, which magnifies more for the back of a
-/// lecture hall.
-const PRESENTED_SIZE_MAX: [f64; 2] = [940.0, 380.0];
-/// Interval between updates of the screen reader description during playback, in milliseconds.
-const DESCRIPTION_INTERVAL_MS: f64 = 1_000.0;
+const STYLESHEET: &str = concat!(include_str!("picture/style.css"), include_str!("card/style.css"));
+/// The distance by which a press may miss a moving message, in pixels.
+const MOVING_REACH: f64 = 20.0;
+/// The distance by which a finger may miss a message that stands still, in pixels.
+const FINGER_REACH: f64 = 12.0;
+/// The distance from which a drag is a stroke instead of an unsteady click, in pixels.
+const STROKE_LENGTH_MIN: f64 = 24.0;
+/// Maximum number of points in a stroke. Later movements are ignored.
+const STROKE_POINTS_MAX: usize = 2_000;
 
-/// Renders the container of the picture.
+/// Renders the container of the picture of `scene.frame`.
 pub fn picture(scene: &Scene) -> Html {
-    let emit_click = scene.emit.clone();
-    let emit_key = scene.emit.clone();
-    let onclick = move |event: MouseEvent| {
-        command(&event).into_iter().for_each(|command| emit_click.emit(command))
-    };
-    let onkeydown = move |event: KeyboardEvent| match command(&event)
-        .filter(|_| ["Enter", " "].contains(&&*event.key()))
-    {
-        Some(command) => {
-            event.prevent_default();
-            event.stop_propagation();
-            if matches!(command, Command::Select(_)) {
-                browser::focus_soon("subject".to_owned());
-            }
-            emit_key.emit(command);
+    html! { <Container ..scene.clone() /> }
+}
+
+/// Moves the focus to `part` after the pending render, or to the nodes if the part is not drawn.
+pub fn focus_part_soon(part: Option<ClickAction>) {
+    let focus = move || {
+        let grid = matches!(part, Some(ClickAction::Worker(_))).then_some(GRID);
+        let selector = part.map(hit_test::selector_of);
+        let nodes = Some("[data-member=nodes][tabindex='0']");
+        let mut selectors = [selector.as_deref(), grid, nodes].into_iter().flatten();
+        if let Some(found) = selectors.find(|selector| browser::query_element(selector).is_some()) {
+            browser::focus_first(found);
         }
-        None => roving_focus::on_key_down(event),
     };
-    html! {
-        <div class="picture" id="yard" data-testid="picture" data-subject={scene.frame.picture_kind.key()} data-group="" {onclick} {onkeydown}
-            onfocusin={|event: FocusEvent| roving_focus::record_keyboard_focus(&event)}>
-            <Stylesheet text={STYLESHEET} />
-            <svg id="drawing" role="group" aria-label={scene.translate(Text::Picture)} font-family={FONT_FAMILY} />
-            <p class="unseen" id="description" data-testid="description"></p>
-        </div>
-    }
+    Timeout::new(0, focus).forget();
 }
 
-/// Returns the command bound to the picture element that received `event`.
-fn command(event: &Event) -> Option<Command> {
-    let target = event.target()?.dyn_into::<Dom>().ok()?.closest("[data-touch]").ok()??;
-    Some(match ClickAction::parse(&target.get_attribute("data-touch")?)? {
-        ClickAction::Seek(at) => Command::Seek(at),
-        action => Command::Select(selected(action)?),
-    })
+/// A press of the mouse button or a finger.
+struct Press {
+    /// The part that was under the pointer at the start.
+    part: Option<ClickAction>,
+    is_touch: bool,
+    /// Whether the press has had its effect, so that its click is ignored.
+    is_handled: bool,
 }
 
-fn selected(action: ClickAction) -> Option<SelectedItem> {
-    Some(match action {
-        ClickAction::Worker(id) => SelectedItem::Worker(id),
-        ClickAction::Replica(id) => SelectedItem::Replica(id),
-        ClickAction::Task(id) => SelectedItem::Task(id),
-        ClickAction::Container(id) => SelectedItem::Container(id),
-        _ => return None,
-    })
-}
-
-/// The painter that draws the picture into its container.
 #[derive(Default)]
-pub struct PicturePainter {
-    /// The `svg` element that holds `content`.
-    drawing: Option<Dom>,
-    content: Vec<RenderedElement>,
-    size: [f64; 2],
-    /// The wall-clock time of the last update of the screen reader description.
-    described_ms: f64,
+struct Container {
+    drawing: NodeRef,
+    /// The latest press, until its click.
+    press: Option<Press>,
+    /// The path of a press that may partition the ring. It is a stroke from its second point on.
+    path: Vec<Point>,
+    /// Whether `path` is being recorded, which stops a finger from scrolling the page.
+    is_drawing: Rc<Cell<bool>>,
+    listeners: Vec<EventListener>,
 }
 
-impl PicturePainter {
-    /// Draws `frame`. The container is measured only if it is new or `may_have_resized` is set,
-    /// because measuring forces a browser layout.
-    pub fn paint(&mut self, document: &Document, frame: &Frame, ui: &Ui, may_have_resized: bool) {
-        let Some(drawing) = document.get_element_by_id("drawing") else { return };
-        let picture = Picture::of_kind(frame.picture_kind);
-        let is_new = self.drawing.replace(drawing.clone()).as_ref() != Some(&drawing);
-        if is_new {
-            self.content.clear();
-        }
-        if is_new || may_have_resized {
-            let bounds = drawing.get_bounding_client_rect();
-            let [width, height] =
-                if ui.presentation.is_some() { PRESENTED_SIZE_MAX } else { SIZE_MAX };
-            let zoom = (bounds.width() / width).min(bounds.height() / height).max(1.0);
-            self.size = [bounds.width() / zoom, bounds.height() / zoom];
-        }
-        let canvas = Canvas::new(frame, ui.lang, self.size);
-        // Colours are written as CSS variables, so that they follow the theme.
-        let mut svg = SvgBuilder::with_palette(Colour::variable);
-        // An embedded figure may show only the main part of the picture.
-        let picture = picture.main_only_if(ui.embed.is_some_and(|embed| embed.main_only));
-        let height = (picture.draw)(&mut svg, &canvas).max(canvas.area.height);
-        let view_box = format!("0 0 {} {}", svg_number(canvas.area.width), svg_number(height));
-        if drawing.get_attribute("viewBox").as_ref() != Some(&view_box) {
-            let _ = drawing.set_attribute("viewBox", &view_box);
-        }
-        let mut elements = svg.take_elements();
-        annotate(&mut elements, ui.selected, &mut true);
-        self.content =
-            reconcile_children(document, &drawing, std::mem::take(&mut self.content), elements);
-        if !frame.playing || browser::now_ms() - self.described_ms > DESCRIPTION_INTERVAL_MS {
-            self.described_ms = browser::now_ms();
-            let text = (picture.describe)(frame, ui.lang).join(" ");
-            let stale = document
-                .get_element_by_id("description")
-                .filter(|element| element.text_content().as_ref() != Some(&text));
-            stale.inspect(|description| description.set_text_content(Some(&text)));
-        }
+impl Component for Container {
+    type Message = Event;
+    type Properties = Scene;
+
+    fn create(_: &Context<Self>) -> Self {
+        Self::default()
     }
-}
 
-/// Gives clickable elements the button role and makes the first one the tab stop. Other text is
-/// hidden from screen readers, which get the description instead.
-fn annotate(elements: &mut [Element], chosen: SelectedItem, is_first: &mut bool) {
-    for element in elements {
-        let action = element.attribute("data-touch").and_then(ClickAction::parse);
-        let mut add = |name, value: &str| element.attributes.push((name, value.to_owned()));
-        let Some(action) = action else {
-            if element.name == "text" {
-                add("aria-hidden", "true");
+    fn update(&mut self, cx: &Context<Self>, event: Event) -> bool {
+        let scene = cx.props();
+        let Some(drawing) = self.drawing.cast::<Element>() else { return false };
+        let point_count = self.path.len();
+        let pointer = event.dyn_ref::<PointerEvent>().filter(|pointer| pointer.is_primary());
+        match (event.type_().as_str(), pointer) {
+            ("pointerdown", Some(pointer)) if pointer.button() == 0 => {
+                self.on_press(scene, &drawing, pointer);
             }
-            annotate(&mut element.children, chosen, is_first);
-            continue;
-        };
-        add("role", "button");
-        add("data-member", "");
-        add("tabindex", roving_focus::tabindex(std::mem::take(is_first)));
-        if let Some(item) = selected(action) {
-            // `data-about` identifies the item that the element stands for.
-            add("data-about", &data_about_token(item).unwrap_or_default());
-            add("aria-pressed", if item == chosen { "true" } else { "false" });
+            ("pointermove", Some(pointer)) => self.on_move(scene, &drawing, pointer),
+            ("pointerup", Some(_)) => self.on_release(scene, &drawing),
+            ("pointercancel", Some(_)) => self.path.clear(),
+            ("pointerleave", Some(pointer)) if !is_touch(pointer) => {
+                self.path.clear();
+                set_target(scene, None);
+            }
+            ("click", _) => self.on_click(scene, event.unchecked_ref()),
+            // The request also repaints, which makes the focused part the tab stop of its group.
+            ("focusin" | "focusout", _) => {
+                let part = browser::focused_element().as_ref().and_then(hit_test::part_of);
+                let target = part
+                    .filter(|part| matches!(part, ClickAction::Wire(..) | ClickAction::Message(_)));
+                scene.send(Command::Picture(PictureRequest::Target(target)));
+            }
+            _ => {}
         }
-        let text = visible_text(&mut element.children);
-        if let Some((_, label)) =
-            element.attributes.iter_mut().find(|(name, _)| *name == "aria-label")
+        self.is_drawing.set(!self.path.is_empty());
+        self.path.len() != point_count
+    }
+
+    fn view(&self, cx: &Context<Self>) -> Html {
+        let scene = cx.props();
+        let side = scene.frame.side;
+        let key_scene = scene.clone();
+        let onkeydown = move |event: KeyboardEvent| on_key_down(&key_scene, &event);
+        let point = |(x, y): &Point| format!("{},{} ", svg_number(*x), svg_number(*y));
+        let onfocusin = cx.link().callback(Event::from);
+        html! {
+            <div class="picture" id={side.element_id("yard")} data-testid="picture" data-subject={scene.ui.picture_kind(&scene.frame).key()}
+                {onkeydown} onfocusout={onfocusin.clone()} {onfocusin}>
+                <Stylesheet text={STYLESHEET} />
+                <svg ref={&self.drawing} id={side.element_id("drawing")} role="group" aria-label={scene.translate(Text::Picture)} font-family={FONT_FAMILY} />
+                <p class="unseen" id={side.element_id("description")} data-testid="description"></p>
+                if scene.ui.has_cards(&scene.frame) {
+                    <p class="unseen" role="status" data-testid="picture-status">{ status(scene) }</p>
+                    if self.path.len() > 1 {
+                        <svg class="stroke" aria-hidden="true"><polyline points={self.path.iter().map(point).collect::<String>()} /></svg>
+                    } else {
+                        { card(scene) }
+                    }
+                }
+            </div>
+        }
+    }
+
+    fn rendered(&mut self, cx: &Context<Self>, is_first_render: bool) {
+        let Some(drawing) = self.drawing.get().filter(|_| is_first_render) else { return };
+        for name in
+            ["pointerdown", "pointermove", "pointerup", "pointercancel", "pointerleave", "click"]
         {
-            *label = format!("{label} {text}").trim_end().to_owned();
+            let link = cx.link().clone();
+            let forward = move |event: &Event| link.send_message(event.clone());
+            self.listeners.push(EventListener::new(&drawing, name, forward));
+        }
+        let options = EventListenerOptions::enable_prevent_default();
+        let is_drawing = Rc::clone(&self.is_drawing);
+        // Not every browser applies `touch-action` to the elements inside an SVG.
+        self.listeners.push(EventListener::new_with_options(
+            &drawing,
+            "touchmove",
+            options,
+            move |event| {
+                if is_drawing.get() && event.cancelable() {
+                    event.prevent_default();
+                }
+            },
+        ));
+        // A clicked part does not take the focus, so Space and the arrows still control playback.
+        self.listeners.push(EventListener::new_with_options(
+            &drawing,
+            "mousedown",
+            options,
+            |event| {
+                event.prevent_default();
+                browser::focus_page();
+            },
+        ));
+    }
+}
+
+impl Container {
+    fn on_press(&mut self, scene: &Scene, drawing: &Element, event: &PointerEvent) {
+        let part = pointed_part(scene, event);
+        let is_touch = is_touch(event);
+        // A moving message opens at once, because it may have arrived by the end of the click.
+        let caught =
+            part.filter(|part| scene.frame.playing && matches!(part, ClickAction::Message(_)));
+        if let Some(message) = caught {
+            activate(scene, message, false);
+        }
+        self.press = Some(Press { part, is_touch, is_handled: caught.is_some() });
+        self.path.clear();
+        // Outside the ring, a finger scrolls the page.
+        let may_draw = hit_test::find_bounds(drawing, "[data-ring]")
+            .is_some_and(|ring| !is_touch || hit_test::distance_to(ring, position(event)) == 0.0);
+        if may_draw && picture_offers(&scene.frame, &scene.ui, "partition") {
+            self.path.push(position(event));
+        }
+    }
+
+    fn on_move(&mut self, scene: &Scene, drawing: &Element, event: &PointerEvent) {
+        let point = position(event);
+        match self.path.len() {
+            0 if !is_touch(event) => {
+                let is_on_grid = enclosing(event, GRID).is_some();
+                let part = pointed_part(scene, event);
+                set_target(
+                    scene,
+                    part.filter(|part| is_on_grid || matches!(part, ClickAction::Wire(..))),
+                );
+            }
+            1 if distance(self.path[0], point) >= STROKE_LENGTH_MIN => {
+                // If the browser refuses the capture, the stroke ends at the edge of the picture.
+                let _ = drawing.set_pointer_capture(event.pointer_id());
+                self.path.push(point);
+                if let Some(press) = &mut self.press {
+                    press.is_handled = true;
+                }
+                set_target(scene, None);
+            }
+            2..STROKE_POINTS_MAX => self.path.push(point),
+            _ => {}
+        }
+    }
+
+    fn on_release(&mut self, scene: &Scene, drawing: &Element) {
+        let path = std::mem::take(&mut self.path);
+        if path.len() > 1 {
+            scene.send(match separated_nodes(&path, &hit_test::node_centres(drawing)) {
+                Some(side) => Command::ApplyInput(partition_input(&scene.frame, side)),
+                None => Command::ShowToast(scene.translate(Text::StrokeMissed)),
+            });
+        }
+    }
+
+    fn on_click(&mut self, scene: &Scene, event: &MouseEvent) {
+        // A click count of 0 means that the click did not come from a pointer.
+        let Some(press) = self.press.take().filter(|_| event.detail() > 0) else {
+            if let Some(part) = event_part(event) {
+                activate(scene, part, true);
+            }
+            return;
+        };
+        if press.is_handled {
+            return;
+        }
+        let state = scene.ui.picture;
+        // A finger cannot hover, so its first tap on a wire only shows the scissors.
+        let is_first_tap = press.is_touch
+            && matches!(press.part, Some(ClickAction::Wire(..)))
+            && state.target != press.part;
+        set_target(scene, press.part.filter(|_| is_first_tap));
+        match press.part {
+            Some(part) if !is_first_tap => activate(scene, part, false),
+            _ if state.is_dismissible() => scene.send(Command::Picture(PictureRequest::Dismiss)),
+            _ => {}
         }
     }
 }
 
-/// Returns the text inside a button, which its accessible name must contain for speech input.
-/// Appends an invisible space to each text element, so that they are read as separate words.
-fn visible_text(elements: &mut [Element]) -> String {
-    let read = |element: &mut Element| {
-        if element.name == "text" {
-            element.text.push(' ');
-        }
-        element.text.clone() + &visible_text(&mut element.children)
+fn is_touch(event: &PointerEvent) -> bool {
+    event.pointer_type() == "touch"
+}
+
+fn pointed_part(scene: &Scene, event: &PointerEvent) -> Option<ClickAction> {
+    let hit = event_part(event);
+    // The second tap on a wire cuts it, even if a message is passing.
+    if is_touch(event) && hit.is_some() && hit == scene.ui.picture.target {
+        return hit;
+    }
+    let reach = match (scene.frame.playing, is_touch(event)) {
+        (true, _) => MOVING_REACH,
+        (false, true) => FINGER_REACH,
+        (false, false) => 0.0,
     };
-    elements.iter_mut().map(read).collect()
+    hit_test::pointed_part(event, &scene.frame.view, reach)
+}
+
+fn set_target(scene: &Scene, part: Option<ClickAction>) {
+    if scene.ui.picture.target != part {
+        scene.send(Command::Picture(PictureRequest::Target(part)));
+    }
+}
+
+/// Describes for screen readers the choices that do not move the focus: a tile or the marked nodes.
+fn status(scene: &Scene) -> String {
+    let tile = scene.ui.picture.target.and_then(SelectedItem::from_part);
+    match tile.and_then(|worker| item_summary(scene, worker)) {
+        Some(summary) => format!("{} {}", summary.title, summary.state),
+        None => super::card::marked_nodes(scene).unwrap_or_default(),
+    }
 }

@@ -1,15 +1,12 @@
-//! Roving focus: arrow keys move among the nodes of the stage (the animated picture of the
-//! cluster).
+//! Roving focus: arrow keys move within a group of a picture's parts, which is one tab stop.
 //!
-//! The ring of control nodes is one tab stop, and the worker cards are another. Within a group, an
-//! arrow key moves to the nearest node in its direction, and Home and End to the first and last.
-//! This applies only to keyboard focus: after a click, arrow keys remain page shortcuts.
+//! An arrow key moves to the nearest member in its direction, and Home and End to the first and
+//! last. The members of a group have the same value of `data-member`.
 
-use crate::state::{Command, SelectedItem, Ui};
+use super::hit_test::{bounds, enclosing, find_all};
 use crate::widgets::focus_move::FocusMove;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
-use yew::{Callback, FocusEvent, KeyboardEvent, TargetCast};
+use web_sys::{Element, HtmlElement, KeyboardEvent};
 
 impl FocusMove {
     /// Returns the index of the nearest member in this direction, with sideways distance counting
@@ -41,92 +38,33 @@ impl FocusMove {
     }
 }
 
-/// Returns the group's tab stop: the member focused last, or else the selected one, or else
-/// `preferred`, or else the first member.
-pub fn tab_stop(
-    ui: &Ui,
-    mut members: impl Iterator<Item = SelectedItem>,
-    preferred: Option<SelectedItem>,
-) -> Option<SelectedItem> {
-    let mut chosen = None;
-    let mut first_member = None;
-    for member in &mut members {
-        if ui.last_focused.contains(&Some(member)) {
-            return Some(member);
-        }
-        if member == ui.selected {
-            chosen = Some(member);
-        }
-        first_member = first_member.or(Some(member));
-    }
-    chosen.or(preferred).or(first_member)
-}
-
-/// Returns the `tabindex` attribute value for a member.
-pub fn tabindex(is_stop: bool) -> &'static str {
-    if is_stop { "0" } else { "-1" }
-}
-
-/// Attribute set on a member that was focused by keyboard. It is set when the focus arrives,
-/// because browsers may later apply `:focus-visible` to a clicked element too.
-const KEYBOARD_FOCUS_ATTRIBUTE: &str = "data-keys";
-
-/// Returns a focus handler that records `subject` as the last focused member.
-pub fn on_focus(emit: &Callback<Command>, subject: SelectedItem) -> Callback<FocusEvent> {
-    emit.reform(move |event: FocusEvent| {
-        record_keyboard_focus(&event);
-        Command::Focus(subject)
-    })
-}
-
-/// Records on the event's target whether it was focused by keyboard.
-pub fn record_keyboard_focus(event: &FocusEvent) {
-    if let Some(member) = event.target_dyn_into::<Element>() {
-        // The call fails only for a malformed attribute name.
-        let _ = member.toggle_attribute_with_force(
-            KEYBOARD_FOCUS_ATTRIBUTE,
-            member.matches(":focus-visible").unwrap_or(false),
-        );
-    }
-}
-
-/// Handles navigation keys in a group, which is an element with `data-group` whose members have
-/// `data-member`.
-pub fn on_key_down(event: KeyboardEvent) {
+/// Moves the focus if `event` is a navigation key on a member of a group.
+pub(super) fn on_key_down(event: &KeyboardEvent) {
     if event.shift_key() || event.ctrl_key() || event.alt_key() || event.meta_key() {
         return;
     }
     let Some(direction) = FocusMove::from_key(&event.key()) else { return };
-    let Some(focused) = event.target_dyn_into::<Element>() else { return };
-    if !focused.has_attribute(KEYBOARD_FOCUS_ATTRIBUTE) {
-        return;
-    }
-    let Some(group) = focused.closest("[data-group]").ok().flatten() else { return };
-    let Ok(found) = group.query_selector_all("[data-member]") else { return };
-    // SVG elements are not `HtmlElement`s but also have a `focus` method, hence the unchecked cast.
-    let members: Vec<HtmlElement> =
-        (0..found.length()).filter_map(|index| Some(found.get(index)?.unchecked_into())).collect();
-    let positions: Vec<_> = members.iter().map(centre).collect();
-    let current = members.iter().position(|member| focused.is_same_node(Some(member)));
+    let Some(focused) = enclosing(event, "[data-member]") else { return };
+    let Some(picture) = enclosing(event, ".picture") else { return };
+    let group = focused.get_attribute("data-member").unwrap_or_default();
+    let members = find_all(&picture, &format!("[data-member={group}]"));
+    // Wires cross and messages overlap, so they are visited in order, as if on a diagonal.
+    let position = |(index, member): (usize, &Element)| match group.as_str() {
+        "wires" | "messages" => (2.0 * index as f64, 2.0 * index as f64),
+        _ => bounds(member).middle(),
+    };
+    let positions: Vec<_> = members.iter().enumerate().map(position).collect();
+    let current = members.iter().position(|member| *member == focused);
     event.prevent_default();
     if let Some(next) = current.and_then(|current| direction.target_member(current, &positions)) {
-        // If the member cannot be focused, the focus stays where it is.
-        let _ = members[next].focus();
+        // SVG elements have the same `focus` method. If it fails, the focus stays where it is.
+        let _ = members[next].unchecked_ref::<HtmlElement>().focus();
     }
-}
-
-/// Returns the centre of the card that contains `member`, or of `member` itself if there is none.
-fn centre(member: &HtmlElement) -> (f64, f64) {
-    let member: &Element = member;
-    let card = member.closest("[data-site]").ok().flatten();
-    let bounds = card.as_ref().unwrap_or(member).get_bounding_client_rect();
-    (bounds.x() + bounds.width() / 2.0, bounds.y() + bounds.height() / 2.0)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use switchyard::ids::{NodeId, ReplicaId};
 
     const ALL: [FocusMove; 4] = [FocusMove::Left, FocusMove::Right, FocusMove::Up, FocusMove::Down];
 
@@ -189,24 +127,5 @@ mod tests {
             [navigate(5, FocusMove::First), navigate(5, FocusMove::Last)],
             [Some(0), Some(7)]
         );
-    }
-
-    #[test]
-    fn tab_stop_prefers_last_focused_then_selected_then_leader() {
-        let ring = || (0..3).map(|n| SelectedItem::Replica(ReplicaId(n)));
-        let leader = Some(SelectedItem::Replica(ReplicaId(2)));
-        let mut ui = Ui::default();
-        assert_eq!(tab_stop(&ui, ring(), leader), leader);
-        assert_eq!(tab_stop(&ui, ring(), None), Some(SelectedItem::Replica(ReplicaId(0))));
-        ui.selected = SelectedItem::Replica(ReplicaId(1));
-        assert_eq!(tab_stop(&ui, ring(), leader), Some(ui.selected));
-        ui.last_focused[1] = Some(SelectedItem::Worker(NodeId(0)));
-        assert_eq!(
-            tab_stop(&ui, ring(), leader),
-            Some(ui.selected),
-            "what had the focus is in another group"
-        );
-        ui.last_focused[0] = Some(SelectedItem::Replica(ReplicaId(0)));
-        assert_eq!(tab_stop(&ui, ring(), leader), ui.last_focused[0]);
     }
 }

@@ -6,9 +6,11 @@
 
 mod node;
 mod history;
+mod picture;
 mod service;
 
 pub use node::input_command;
+pub use picture::{part_command, partition_input, picture_offers};
 
 use super::builder::BuildRequest;
 use super::cluster::{ClusterDump, DumpSource};
@@ -42,7 +44,7 @@ use switchyard_picture::text::{Lang, Text};
 pub struct ActionContext<'a> {
     /// The simulation state being displayed.
     pub frame: &'a Frame,
-    /// The item selected in the inspector.
+    /// The item selected in the inspector or on the picture.
     pub selected: SelectedItem,
     /// The language in which to explain why an action is unavailable.
     pub lang: Lang,
@@ -64,7 +66,7 @@ impl<'a> ActionContext<'a> {
     pub fn new(frame: &'a Frame, ui: &Ui) -> Self {
         Self {
             frame,
-            selected: ui.selected,
+            selected: ui.action_subject(),
             shows_picture: ui.has_picture(frame).then(|| ui.shows_picture(frame)),
             lang: ui.lang,
             jump_target: ui.jump_target,

@@ -8,6 +8,7 @@ use super::direction::Direction;
 use super::jobs::JobsRequest;
 use super::layout::Layout;
 use super::offer::SaveCommand;
+use super::picture::PictureRequest;
 use super::present::PresentRequest;
 use super::race::{LaneRequest, RaceTab, SweepRequest};
 use super::script::ScriptRequest;
@@ -83,9 +84,8 @@ pub enum Command {
     TryPolicy(Input),
     /// Selects an item for the inspector.
     Select(SelectedItem),
-    /// Records which item on the stage (the animated view of the run) has the focus, so that Tab
-    /// returns to it.
-    Focus(SelectedItem),
+    /// Opens or closes a card on the picture, or targets or marks one of its parts.
+    Picture(PictureRequest),
     /// Shows the diagram of the scenario's topic (its picture) on the stage for `true`, or else the
     /// whole cluster.
     ShowPicture(bool),

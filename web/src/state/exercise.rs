@@ -112,6 +112,12 @@ impl ActiveExercise {
         })
     }
 
+    /// Returns whether the student may apply another input of `kind`, as a script names it.
+    pub fn allows(&self, kind: &str) -> bool {
+        let exercise = self.assignment.exercise();
+        self.inputs.len() < exercise.inputs_max && exercise.may.iter().any(|name| name == kind)
+    }
+
     /// Returns the storage key for the student's script.
     pub fn draft_key(&self) -> String {
         self.storage_key("script")

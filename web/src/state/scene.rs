@@ -1,7 +1,6 @@
 //! The properties shared by all components: the frame, the UI state and the callback for commands.
 
 use super::command::Command;
-use super::tiles::Tiles;
 use super::ui::Ui;
 use std::rc::Rc;
 use switchyard_picture::frame::Frame;
@@ -21,8 +20,6 @@ pub struct Scene {
     pub knob_comparison: super::knob::KnobComparison,
     /// The callback that sends commands to the root component.
     pub emit: Callback<Command>,
-    /// The positions of the worker map's tiles, shared with the message painter.
-    pub tiles: Tiles,
 }
 
 impl Scene {

@@ -28,8 +28,7 @@ impl Selection {
 
     /// Returns the CSS rules that highlight every element related to the selection.
     pub fn style(&self) -> String {
-        const OUTLINED: [&str; 7] =
-            [".chip", ".first", ".run", ".crate", ".pod", ".cell", ".reign"];
+        const OUTLINED: [&str; 6] = [".chip", ".first", ".crate", ".pod", ".cell", ".reign"];
         const HIGHLIGHTED: [&str; 6] =
             [".event", "tr", ".who", ".lane", ".gantt-names span", ".spacetime-names span"];
         let mut style = String::new();

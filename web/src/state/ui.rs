@@ -7,6 +7,7 @@ use super::knob::KnobState;
 use super::layout::Layout;
 use super::mode::{Mode, Overlay};
 use super::offer::{Offer, Takeover};
+use super::picture::PictureState;
 use super::present::Presentation;
 use super::race::Race;
 use super::script::EditorState;
@@ -16,10 +17,12 @@ use std::rc::Rc;
 use switchyard::ids::Seq;
 use switchyard::predicate::EventCategory;
 use switchyard::scenario::Scenario;
+use switchyard::subject::PictureKind;
 use switchyard_picture::embed_layout::EmbedLayout;
-use switchyard_picture::frame::Frame;
+use switchyard_picture::frame::{Frame, StageSide};
 use switchyard_picture::library;
 use switchyard_picture::panel::Tab;
+use switchyard_picture::subject::ClickAction;
 use switchyard_picture::text::{Lang, Text, scenario_title};
 use switchyard_picture::theme::Theme;
 
@@ -123,8 +126,8 @@ pub struct Ui {
     pub theme: Theme,
     /// The item shown in the inspector.
     pub selected: SelectedItem,
-    /// The last focused control node and the last focused worker on the stage, in that order.
-    pub last_focused: [Option<SelectedItem>; 2],
+    /// The open card and the other choices on the picture.
+    pub picture: PictureState,
     /// The event that was picked.
     pub selected_event: Option<Seq>,
     /// The event whose causes are shown. It stays the same while the user visits those causes.
@@ -260,7 +263,7 @@ impl Ui {
     /// Returns whether the stage can show a topic-specific picture. Figures with `views=stage`
     /// always expect the whole cluster.
     pub fn has_picture(&self, frame: &Frame) -> bool {
-        frame.picture_kind != switchyard::subject::PictureKind::Cluster
+        frame.picture_kind != PictureKind::Cluster
             && (self.mode.editor().is_some()
                 || self.embed.is_none_or(|embed| embed.starts_with_picture))
     }
@@ -271,6 +274,43 @@ impl Ui {
             && self
                 .prefers_picture
                 .unwrap_or(self.embed.is_some() || !self.layout.prefers_cluster_view)
+    }
+
+    /// Returns the kind of picture that is drawn for `frame`. Compared runs show their clusters.
+    pub fn picture_kind(&self, frame: &Frame) -> PictureKind {
+        let is_alone = frame.side == StageSide::Current
+            && (frame.compared.is_none() || self.presentation.is_some());
+        if is_alone && self.shows_picture(frame) {
+            frame.picture_kind
+        } else {
+            PictureKind::Cluster
+        }
+    }
+
+    /// Returns whether the parts of the picture of `frame` open cards.
+    pub fn has_cards(&self, frame: &Frame) -> bool {
+        frame.side == StageSide::Current && self.picture_kind(frame) == PictureKind::Cluster
+    }
+
+    /// Returns whether selecting an item opens the inspector.
+    pub fn has_inspector(&self) -> bool {
+        self.embed.is_none() && self.presentation.is_none() && self.exercise.is_none()
+    }
+
+    /// Returns whether the inspector is open.
+    pub fn shows_inspector(&self) -> bool {
+        self.has_inspector() && (self.shows_details() || self.selected != SelectedItem::System)
+    }
+
+    /// Returns the part that the picture highlights: that of the open card, or else the selection.
+    pub fn selected_part(&self) -> Option<ClickAction> {
+        self.picture.card.or(self.selected.part())
+    }
+
+    /// Returns the item to which actions apply: the highlighted one, or else that of the last card.
+    pub fn action_subject(&self) -> SelectedItem {
+        let part = self.selected_part().or(self.picture.last_opened);
+        part.and_then(SelectedItem::from_part).unwrap_or_default()
     }
 
     /// Returns the effective theme, which presentation mode overrides.
@@ -306,15 +346,10 @@ impl Ui {
         }
     }
 
-    /// Records the focused item on the stage, so that Tab returns to it.
-    pub fn remember_focus(&mut self, subject: SelectedItem) {
-        self.last_focused[usize::from(matches!(subject, SelectedItem::Worker(_)))] = Some(subject);
-    }
-
-    /// Clears the selection and the remembered focus, which refer to a previous run.
+    /// Clears the selection and the choices on the picture, which refer to a previous run.
     pub fn forget_selection(&mut self) {
         self.selected = SelectedItem::System;
-        self.last_focused = [None; 2];
+        self.picture = PictureState::default();
         self.forget_event();
     }
 

@@ -5,10 +5,6 @@ use crate::state::Scene;
 use switchyard_picture::text::{Text, glossary_definition};
 use yew::{Html, html};
 
-/// The value of the `data-about` HTML attribute, which says what an element stands for, for the
-/// number of a consensus term.
-pub const CONSENSUS_TERM_TOKEN: &str = "term";
-
 /// Renders `label` in the language of `scene` (the page's state), with its glossary definition as a
 /// tooltip if it has one.
 pub fn glossary_term(scene: &Scene, label: Text) -> Html {

@@ -36,6 +36,7 @@ macro_rules! texts {
 mod page_layout;
 // The main picture, with its headline and caption.
 mod stage;
+mod picture_controls;
 mod time;
 mod inspector;
 mod panels;
@@ -88,6 +89,7 @@ use switchyard_text::Template;
 const SECTIONS: &[Section] = &[
     page_layout::SECTION,
     stage::SECTION,
+    picture_controls::SECTION,
     time::SECTION,
     inspector::SECTION,
     panels::SECTION,

@@ -2,6 +2,7 @@
 //! links. Each wraps an `Input`, an intervention in the running simulation. A control node is a
 //! replica of the consensus protocol.
 
+use super::picture::partition_input;
 use super::{ActionContext, unavailable};
 use crate::state::command::Command;
 use crate::state::selection::SelectedItem;
@@ -52,21 +53,16 @@ pub(super) fn lying_disk(context: &ActionContext, writes: u32) -> Result<Command
 }
 
 /// Isolates the selected site. A control node is cut off only from its peers, so workers and the
-/// gateway still reach it. Any other site is cut off from all sites.
+/// gateway still reach it. Any other site is cut off from all sites, and so is a control node in an
+/// exercise, which would count the former as a partition.
 pub(super) fn isolate(context: &ActionContext) -> Result<Command, String> {
-    if !matches!(context.selected, SelectedItem::Replica(_)) {
-        return command_if_allowed(context, Input::Isolate(selected_site(context)?));
-    }
-    let isolated = selected_replica(context)?;
-    let others = context
-        .frame
-        .view
-        .control
-        .iter()
-        .filter(|node| node.id != isolated.id)
-        .map(|node| node.name.clone())
-        .collect();
-    command_if_allowed(context, Input::Partition(vec![vec![isolated.name.clone()], others]))
+    let input = match context.selected {
+        SelectedItem::Replica(id) if !context.has_exercise => {
+            partition_input(context.frame, ReplicaSet::default().with(id))
+        }
+        _ => Input::Isolate(selected_site(context)?),
+    };
+    command_if_allowed(context, input)
 }
 
 /// Adds loss, duplication and delay to the messages that the selected site sends from now on.

@@ -1,0 +1,84 @@
+//! The cards and marks on the picture, and the pause that lasts while a card is open.
+
+use super::App;
+use crate::browser;
+use crate::stage::picture::focus_part_soon;
+use crate::state::picture::PictureRequest;
+use crate::state::{Pane, SelectedItem};
+use switchyard::consensus::ReplicaSet;
+use switchyard_picture::subject::ClickAction;
+
+impl App {
+    pub(super) fn on_picture_request(&mut self, request: PictureRequest) {
+        match request {
+            PictureRequest::Open(part) => self.open_card(part),
+            PictureRequest::Dismiss => {
+                let ui = self.ui_mut();
+                if ui.picture.card.is_some() && ui.picture.card == ui.selected.part() {
+                    ui.selected = SelectedItem::System;
+                    if ui.pane == Pane::Details {
+                        ui.pane = Pane::Stage;
+                    }
+                }
+                self.close_card();
+            }
+            PictureRequest::Target(part) => self.ui_mut().picture.target = part,
+            PictureRequest::ToggleMark(id) => {
+                let state = &mut self.ui_mut().picture;
+                let marked = state.marked;
+                state.marked =
+                    if marked.contains(id) { marked.without(id) } else { marked.with(id) };
+                state.card = None;
+            }
+        }
+        if self.ui.picture.needs_pause() && self.player.is_playing() {
+            self.ui_mut().picture.has_paused = true;
+            self.player.set_playing(false);
+        }
+    }
+
+    /// Closes the card and clears the marks. The keyboard focus returns from the card to its part.
+    pub(super) fn close_card(&mut self) {
+        let state = &mut self.ui_mut().picture;
+        state.marked = ReplicaSet::default();
+        let part = state.card.take();
+        if browser::focus_matches("#card:focus-visible, #card :focus-visible") {
+            // A focused message would pause playback again.
+            focus_part_soon(
+                part.filter(|part| !(state.has_paused && matches!(part, ClickAction::Message(_)))),
+            );
+        }
+    }
+
+    /// Ends an interaction that playback or the run has overtaken, and continues playback after an
+    /// interaction that paused it.
+    pub(super) fn settle_picture(&mut self) {
+        let state = self.ui.picture;
+        if state.needs_pause() && self.player.is_playing() {
+            self.close_card();
+            self.ui_mut().picture.target = None;
+        } else if let Some(ClickAction::Message(id)) = state.card
+            && !self.player.session().borrow().world().messages().any(|message| message.id == id)
+        {
+            self.ui_mut().picture.has_paused = false;
+            self.close_card();
+        }
+        if self.ui.picture.has_paused && !self.ui.picture.needs_pause() {
+            self.ui_mut().picture.has_paused = false;
+            self.player.set_playing(true);
+        }
+    }
+
+    fn open_card(&mut self, part: ClickAction) {
+        let ui = self.ui_mut();
+        ui.picture.card = Some(part);
+        ui.picture.last_opened = Some(part);
+        // Other views follow the card, unless that opens the inspector and so moves the picture.
+        if let Some(item) = SelectedItem::from_part(part)
+            && (ui.shows_inspector() || !ui.has_inspector())
+        {
+            ui.selected = item;
+            ui.forget_event();
+        }
+    }
+}

@@ -1,0 +1,118 @@
+//! The roles, names and tab stops of a picture's elements.
+
+use crate::state::action::part_command;
+use crate::state::{SelectedItem, Ui, data_about_token};
+use switchyard::subject::PictureKind;
+use switchyard_diagram::svg::Element;
+use switchyard_picture::frame::Frame;
+use switchyard_picture::subject::ClickAction;
+
+/// The groups of the cluster picture, as values of `data-member`. Each is one tab stop.
+const GROUPS: [&str; 6] = ["nodes", "messages", "wires", "heal", "workers", "others"];
+
+/// The part of each group that had the focus last, to which Tab returns.
+#[derive(Default)]
+pub(super) struct TabStops([Option<ClickAction>; GROUPS.len()]);
+
+impl TabStops {
+    /// Makes buttons of the enabled parts in `elements`. Other text is hidden from screen readers,
+    /// which get the description instead.
+    pub(super) fn annotate(
+        &mut self,
+        elements: &mut [Element],
+        frame: &Frame,
+        ui: &Ui,
+        focused: Option<ClickAction>,
+    ) {
+        let kind = ui.picture_kind(frame);
+        if let Some(part) = focused {
+            self.0[group_index(kind, part)] = focused;
+        }
+        let mut buttons = Vec::new();
+        collect_buttons(elements, frame, ui, &mut buttons);
+        let selected = ui.selected_part();
+        let leader = frame.leader().map(|leader| ClickAction::Replica(leader.id));
+        // The stop is the part focused last, or else the selected one, the leader or the first.
+        let mut stops = [(usize::MAX, 0); GROUPS.len()];
+        for (index, (part, _)) in buttons.iter().enumerate() {
+            let group = group_index(kind, *part);
+            let preferred = [self.0[group], selected, leader];
+            let rank = preferred.iter().take_while(|other| **other != Some(*part)).count();
+            stops[group] = stops[group].min((rank, index));
+        }
+        for (index, (part, element)) in buttons.into_iter().enumerate() {
+            let group = group_index(kind, part);
+            let mut add = |name, value: &str| element.attributes.push((name, value.to_owned()));
+            add("role", "button");
+            add("data-member", GROUPS[group]);
+            add("tabindex", if stops[group].1 == index { "0" } else { "-1" });
+            if let Some(token) = SelectedItem::from_part(part).and_then(data_about_token) {
+                add("data-about", &token);
+                add("aria-pressed", if selected == Some(part) { "true" } else { "false" });
+            }
+            append_visible_text(element);
+        }
+    }
+}
+
+/// Returns the index in [`GROUPS`] of the group of `part`. A topic's picture has only one group.
+fn group_index(kind: PictureKind, part: ClickAction) -> usize {
+    match part {
+        _ if kind != PictureKind::Cluster => 0,
+        ClickAction::Replica(_) | ClickAction::Ledger => 0,
+        ClickAction::Message(_) => 1,
+        ClickAction::Wire(..) => 2,
+        ClickAction::Heal => 3,
+        ClickAction::Worker(_) => 4,
+        _ => 5,
+    }
+}
+
+/// Adds the enabled parts in `elements` to `buttons`, and annotates all other elements.
+fn collect_buttons<'a>(
+    elements: &'a mut [Element],
+    frame: &Frame,
+    ui: &Ui,
+    buttons: &mut Vec<(ClickAction, &'a mut Element)>,
+) {
+    for element in elements {
+        match element.attribute("data-touch").and_then(ClickAction::parse) {
+            Some(part) if part_command(frame, ui, part).is_some() => buttons.push((part, element)),
+            Some(ClickAction::Heal) => *element = Element::new("g"),
+            Some(_) => {
+                element
+                    .attributes
+                    .retain(|(name, _)| !matches!(*name, "data-touch" | "aria-label"));
+                element.attributes.push(("aria-hidden", "true".to_owned()));
+            }
+            None if element.name == "text" => {
+                element.attributes.push(("aria-hidden", "true".to_owned()));
+            }
+            None if element.attribute("data-grid").is_some() => {
+                element.attributes.push(("role", "application".to_owned()));
+                element.attributes.push(("tabindex", "0".to_owned()));
+            }
+            None => collect_buttons(&mut element.children, frame, ui, buttons),
+        }
+    }
+}
+
+/// Appends the text inside `button` to its accessible name, which must contain it for speech input.
+fn append_visible_text(button: &mut Element) {
+    let text = visible_text(&mut button.children);
+    if let Some((_, label)) = button.attributes.iter_mut().find(|(name, _)| *name == "aria-label") {
+        *label = format!("{label} {text}").trim_end().to_owned();
+    }
+}
+
+/// Returns the text inside `elements`. Appends an invisible space to each text element, so that
+/// they are read as separate words.
+fn visible_text(elements: &mut [Element]) -> String {
+    let read = |element: &mut Element| {
+        if element.name == "text" {
+            element.children.last_mut().map_or(&mut element.text, |span| &mut span.text).push(' ');
+        }
+        element.text.clone() + &visible_text(&mut element.children)
+    };
+    elements.iter_mut().map(read).collect()
+}

@@ -1,0 +1,98 @@
+//! The position of the open card: near its part, clear of the logs, and over as few nodes as
+//! possible. On a phone the style sheet ignores it and shows a sheet.
+
+use super::hit_test::{GRID, NODES, bounds, distance_to, find_all, find_bounds, selector_of};
+use crate::browser;
+use switchyard_diagram::svg::{Area, svg_number};
+use switchyard_picture::subject::ClickAction;
+use wasm_bindgen::JsCast;
+use web_sys::{Document, HtmlElement};
+
+/// The space around the card, in pixels.
+const GAP: f64 = 10.0;
+/// The cost of covering a node, as an equivalent distance from the part in pixels.
+const NODE_COST: f64 = 400.0;
+/// The cost of covering the logs or the card's own part, which outweighs all nodes.
+const HIDING_COST: f64 = 10_000.0;
+/// The cost of standing above or below the part instead of beside it.
+const STACKING_COST: f64 = 300.0;
+
+/// The areas that decide where a card goes.
+struct Surroundings {
+    window: Area,
+    part: Area,
+    nodes: Vec<Area>,
+    logs: Option<Area>,
+}
+
+/// Moves the open card next to `part`. Returns `None` if either is not in the document.
+pub(super) fn move_card(document: &Document, part: ClickAction) -> Option<()> {
+    let card: HtmlElement = document.get_element_by_id("card")?.unchecked_into();
+    let picture = card.parent_element()?;
+    let part = find_bounds(&picture, &selector_of(part)).or_else(|| find_bounds(&picture, GRID))?;
+    let surroundings = Surroundings {
+        window: Area::new(0.0, 0.0, browser::window_width(), browser::window_height()),
+        part,
+        nodes: find_all(&picture, NODES).iter().map(bounds).collect(),
+        logs: find_bounds(&picture, "[data-part=logs]"),
+    };
+    let area = surroundings.best_area(bounds(&card));
+    let (side, tail_length) = if area.x >= part.right() {
+        ("left", area.x - part.right())
+    } else if area.right() <= part.x {
+        ("right", part.x - area.right())
+    } else {
+        ("none", 0.0)
+    };
+    let tail_y = part.middle().1 - area.y;
+    for (name, pixels) in
+        [("--x", area.x), ("--y", area.y), ("--tail-y", tail_y), ("--tail-length", tail_length)]
+    {
+        card.style().set_property(name, &format!("{}px", svg_number(pixels.round()))).ok()?;
+    }
+    card.set_attribute("data-tail", side).ok()
+}
+
+impl Surroundings {
+    /// Returns the cheapest position for a card of the size of `card`.
+    fn best_area(&self, card: Area) -> Area {
+        let centred = Area::centred_at(self.part.middle(), card.width, card.height);
+        let mut best = (f64::INFINITY, centred);
+        let mut consider = |x: f64, y: f64, extra_cost: f64| {
+            let area = self.constrain(Area { x, y, ..card });
+            let cost = self.cost(area) + extra_cost;
+            if cost < best.0 {
+                best = (cost, area);
+            }
+        };
+        // Of two equal sides, the one that faces away from the middle covers fewer wires.
+        let left_cost = (self.part.middle().0 - self.window.middle().0).signum();
+        for neighbour in self.nodes.iter().chain([&self.part]) {
+            consider(neighbour.right() + GAP, centred.y, 0.0);
+            consider(neighbour.x - GAP - card.width, centred.y, left_cost);
+        }
+        consider(centred.x, self.part.bottom() + GAP, STACKING_COST);
+        consider(centred.x, self.part.y - GAP - card.height, STACKING_COST);
+        best.1
+    }
+
+    /// Moves `card` into the window, and off the logs that are below or to the right of the part.
+    fn constrain(&self, card: Area) -> Area {
+        let (right, bottom) = match self.logs {
+            Some(logs) if logs.y > self.part.y => (self.window.right(), logs.y),
+            Some(logs) if logs.x > self.part.x => (logs.x, self.window.bottom()),
+            _ => (self.window.right(), self.window.bottom()),
+        };
+        let x = card.x.min(right - GAP - card.width).max(GAP);
+        let y = card.y.min(bottom - GAP - card.height).max(GAP);
+        Area { x, y, ..card }
+    }
+
+    fn cost(&self, card: Area) -> f64 {
+        let covered =
+            |areas: &[Area]| areas.iter().filter(|area| area.overlaps(card)).count() as f64;
+        distance_to(card, self.part.middle())
+            + NODE_COST * covered(&self.nodes)
+            + HIDING_COST * (covered(self.logs.as_slice()) + covered(&[self.part]))
+    }
+}

@@ -1,0 +1,106 @@
+//! The parts of a drawn picture and their positions in the window.
+
+use super::stroke::{Point, distance};
+use switchyard::ids::ReplicaId;
+use switchyard::view::View;
+use switchyard_diagram::svg::Area;
+use switchyard_picture::layout::heat_map::MapLayout;
+use switchyard_picture::subject::ClickAction;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, Event, MouseEvent};
+
+/// The selector of the control nodes.
+pub(super) const NODES: &str = "[data-part=nodes] [data-touch]";
+/// The selector of a grid whose workers are too many to have an element each.
+pub(super) const GRID: &str = "[data-grid]";
+
+/// Returns the selector of the element that shows `part`.
+pub(super) fn selector_of(part: ClickAction) -> String {
+    format!("[data-touch={}]", part.token())
+}
+
+/// Returns the part that `element` shows.
+pub(super) fn part_of(element: &Element) -> Option<ClickAction> {
+    ClickAction::parse(&element.get_attribute("data-touch")?)
+}
+
+/// Returns the innermost element that matches `selector` and contains the target of `event`.
+pub(super) fn enclosing(event: &Event, selector: &str) -> Option<Element> {
+    event.target()?.dyn_into::<Element>().ok()?.closest(selector).ok()?
+}
+
+/// Returns the part that received `event`.
+pub(super) fn event_part(event: &Event) -> Option<ClickAction> {
+    part_of(&enclosing(event, "[data-touch]")?)
+}
+
+/// Returns the part that the pointer is on. A message within `reach` pixels takes precedence over a
+/// wire and the background.
+pub(super) fn pointed_part(event: &MouseEvent, view: &View, reach: f64) -> Option<ClickAction> {
+    let hit = event_part(event).or_else(|| grid_worker(event, view));
+    if !matches!(hit, None | Some(ClickAction::Wire(..))) {
+        return hit;
+    }
+    let mut nearest = (reach, hit);
+    for message in find_all(&enclosing(event, ".picture")?, "[data-touch^=message]") {
+        let gap = distance_to(bounds(&message), position(event));
+        if gap < nearest.0 {
+            nearest = (gap, part_of(&message));
+        }
+    }
+    nearest.1
+}
+
+/// Returns the positions of the tiles in `grid`, in the units of the drawing.
+pub(super) fn grid_layout(grid: &Element, view: &View) -> Option<MapLayout> {
+    MapLayout::from_attribute(view, &grid.get_attribute("data-grid")?)
+}
+
+/// Returns the centre of each control node in `picture`.
+pub(super) fn node_centres(picture: &Element) -> Vec<(ReplicaId, Point)> {
+    let centre = |node: &Element| match part_of(node)? {
+        ClickAction::Replica(id) => Some((id, bounds(node).middle())),
+        _ => None,
+    };
+    find_all(picture, NODES).iter().filter_map(centre).collect()
+}
+
+/// Returns the descendants of `parent` that match `selector`.
+pub(super) fn find_all(parent: &Element, selector: &str) -> Vec<Element> {
+    let Ok(found) = parent.query_selector_all(selector) else { return Vec::new() };
+    (0..found.length()).filter_map(|index| Some(found.get(index)?.unchecked_into())).collect()
+}
+
+/// Returns the bounds of the first descendant of `parent` that matches `selector`.
+pub(super) fn find_bounds(parent: &Element, selector: &str) -> Option<Area> {
+    Some(bounds(&parent.query_selector(selector).ok()??))
+}
+
+pub(super) fn bounds(element: &Element) -> Area {
+    let rect = element.get_bounding_client_rect();
+    Area::new(rect.x(), rect.y(), rect.width(), rect.height())
+}
+
+pub(super) fn position(event: &MouseEvent) -> Point {
+    (f64::from(event.client_x()), f64::from(event.client_y()))
+}
+
+/// Returns the distance from a point to `area`, which is 0 inside it.
+pub(super) fn distance_to(area: Area, (x, y): Point) -> f64 {
+    distance((x, y), (x.max(area.x).min(area.right()), y.max(area.y).min(area.bottom())))
+}
+
+/// Returns the worker whose tile of a [`GRID`] the pointer is on.
+fn grid_worker(event: &MouseEvent, view: &View) -> Option<ClickAction> {
+    let layout = grid_layout(&enclosing(event, GRID)?, view)?;
+    let drawing = enclosing(event, "svg")?;
+    let view_box = drawing.get_attribute("viewBox")?;
+    let mut size = view_box.split(' ').skip(2).filter_map(|number| number.parse::<f64>().ok());
+    let (width, height) = size.next().zip(size.next())?;
+    // The view box is scaled to fit its element, and centred in it.
+    let shown = bounds(&drawing);
+    let scale = (shown.width / width).min(shown.height / height);
+    let origin = Area::centred_at(shown.middle(), width * scale, height * scale);
+    let (x, y) = position(event);
+    layout.worker_at((x - origin.x) / scale, (y - origin.y) / scale).map(ClickAction::Worker)
+}

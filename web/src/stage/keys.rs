@@ -1,0 +1,64 @@
+//! Keyboard input on a picture.
+
+use super::hit_test::{GRID, enclosing, event_part, grid_layout};
+use super::roving_focus;
+use crate::browser;
+use crate::state::action::{part_command, picture_offers};
+use crate::state::picture::PictureRequest;
+use crate::state::{Command, Scene};
+use crate::widgets::focus_move::FocusMove;
+use switchyard_picture::subject::ClickAction;
+use web_sys::KeyboardEvent;
+
+/// Handles a key that is pressed on a part of the picture.
+pub(super) fn on_key_down(scene: &Scene, event: &KeyboardEvent) {
+    let state = scene.ui.picture;
+    let part = if enclosing(event, GRID).is_some() { state.target } else { event_part(event) };
+    match (event.key().as_str(), part) {
+        ("Enter", Some(ClickAction::Replica(id)))
+            if event.shift_key() && picture_offers(&scene.frame, &scene.ui, "partition") =>
+        {
+            scene.send(Command::Picture(PictureRequest::ToggleMark(id)));
+        }
+        ("Enter" | " ", Some(part)) => activate(scene, part, true),
+        // The offer to partition comes directly after the nodes that it is about.
+        ("Tab", Some(ClickAction::Replica(_)))
+            if !state.marked.is_empty() && !event.shift_key() =>
+        {
+            browser::focus_first("#card .card-actions button");
+        }
+        _ => match grid_neighbour(scene, event) {
+            Some(worker) => scene.send(Command::Picture(PictureRequest::Target(Some(worker)))),
+            None => return roving_focus::on_key_down(event),
+        },
+    }
+    event.prevent_default();
+}
+
+/// Sends the command of `part`. With `moves_focus`, the card or inspector that opens gets the focus.
+pub(super) fn activate(scene: &Scene, part: ClickAction, moves_focus: bool) {
+    let Some(command) = part_command(&scene.frame, &scene.ui, part) else { return };
+    match command {
+        Command::Select(_) if moves_focus => browser::focus_soon("subject".to_owned()),
+        Command::Picture(_) if moves_focus => browser::focus_soon("card".to_owned()),
+        _ => {}
+    }
+    scene.send(command);
+}
+
+/// Returns the worker to which an arrow key leads in a grid.
+fn grid_neighbour(scene: &Scene, event: &KeyboardEvent) -> Option<ClickAction> {
+    let (columns, rows) = match FocusMove::from_key(&event.key())? {
+        FocusMove::Left => (-1, 0),
+        FocusMove::Right => (1, 0),
+        FocusMove::Up => (0, -1),
+        FocusMove::Down => (0, 1),
+        FocusMove::First | FocusMove::Last => return None,
+    };
+    let current = match scene.ui.picture.target.or(scene.ui.action_subject().part()) {
+        Some(ClickAction::Worker(id)) => Some(id),
+        _ => None,
+    };
+    let layout = grid_layout(&enclosing(event, GRID)?, &scene.frame.view)?;
+    layout.neighbour(current, columns, rows).map(ClickAction::Worker)
+}

@@ -1,0 +1,167 @@
+//! Draws the pictures into the containers that [`super::picture`] renders, on every animation frame.
+
+use super::accessibility::TabStops;
+use super::card_position::move_card;
+use super::hit_test::{bounds, part_of};
+use crate::browser::{self, ResizeWatcher};
+use crate::state::Ui;
+use crate::state::action::picture_offers;
+use crate::widgets::reconcile::{RenderedElement, reconcile_children};
+use switchyard::subject::PictureKind;
+use switchyard_diagram::svg::{Area, Colour, SvgBuilder, svg_number};
+use switchyard_picture::frame::{Frame, StageSide};
+use switchyard_picture::subject::{Canvas, ClickAction, Interaction, Picture};
+use web_sys::{Document, Element};
+use yew::Callback;
+
+/// Maximum width and height at which a picture is laid out. In a larger container it is magnified.
+const SIZE_MAX: [f64; 2] = [1_400.0, 560.0];
+/// The counterpart of `SIZE_MAX` in presentation mode, which magnifies more for the back of a
+/// lecture hall.
+const PRESENTED_SIZE_MAX: [f64; 2] = [940.0, 380.0];
+/// The counterpart of `PRESENTED_SIZE_MAX` for the cluster, which has more parts.
+const PRESENTED_CLUSTER_SIZE_MAX: [f64; 2] = [1_100.0, 444.0];
+/// The counterpart of `SIZE_MAX` for the ring of a compared protocol.
+const LANE_SIZE_MAX: [f64; 2] = [280.0, 220.0];
+/// Interval between updates of the screen reader description during playback, in milliseconds.
+const DESCRIPTION_INTERVAL_MS: f64 = 1_000.0;
+
+/// The painter of all pictures on the page: the run's, a compared branch's and each protocol's.
+pub struct PicturePainter {
+    drawings: Vec<Drawing>,
+    on_resize: Callback<()>,
+}
+
+impl PicturePainter {
+    /// Creates a painter that calls `on_resize` when the container of a picture changes its size.
+    pub fn new(on_resize: Callback<()>) -> Self {
+        Self { drawings: Vec::new(), on_resize }
+    }
+
+    /// Measures the containers again. Painting does not, because measuring forces a browser layout.
+    pub fn measure(&mut self) {
+        for drawing in &mut self.drawings {
+            drawing.bounds = bounds(&drawing.svg);
+        }
+    }
+
+    /// Returns whether the page had a picture when it was last painted.
+    pub fn has_pictures(&self) -> bool {
+        !self.drawings.is_empty()
+    }
+
+    /// Draws `frame` and the frames that it is compared with, each if its container is on the page.
+    pub fn paint(&mut self, document: &Document, frame: &Frame, ui: &Ui) {
+        let mut previous = std::mem::take(&mut self.drawings);
+        let compared = frame.compared.as_ref().map(|compared| &compared.frame);
+        for frame in [frame].into_iter().chain(compared).chain(&frame.protocol_frames) {
+            let Some(svg) = document.get_element_by_id(&frame.side.element_id("drawing")) else {
+                continue;
+            };
+            let mut drawing = match previous.iter().position(|drawing| drawing.svg == svg) {
+                Some(index) => previous.swap_remove(index),
+                None => Drawing::new(svg, frame.side, self.on_resize.clone()),
+            };
+            drawing.paint(document, frame, ui);
+            self.drawings.push(drawing);
+        }
+        let last_marked = ui.picture.marked.iter().last().map(ClickAction::Replica);
+        if let Some(part) = ui.picture.card.or(last_marked) {
+            move_card(document, part);
+        }
+    }
+}
+
+/// One picture in the document.
+struct Drawing {
+    /// The element that holds `content`.
+    svg: Element,
+    content: Vec<RenderedElement>,
+    bounds: Area,
+    tab_stops: TabStops,
+    /// The wall-clock time of the last update of the screen reader description.
+    described_ms: f64,
+    _resize_watcher: Option<ResizeWatcher>,
+}
+
+impl Drawing {
+    fn new(svg: Element, side: StageSide, on_resize: Callback<()>) -> Self {
+        Self {
+            bounds: bounds(&svg),
+            svg,
+            content: Vec::new(),
+            tab_stops: TabStops::default(),
+            described_ms: f64::NEG_INFINITY,
+            _resize_watcher: browser::watch_size(&side.element_id("yard"), on_resize),
+        }
+    }
+
+    fn paint(&mut self, document: &Document, frame: &Frame, ui: &Ui) {
+        let (picture, mut canvas) = self.picture_and_canvas(frame, ui);
+        canvas.interaction = interaction(frame, ui);
+        // Colours are written as CSS variables, so that they follow the theme.
+        let mut svg = SvgBuilder::with_palette(Colour::variable);
+        let height = (picture.draw)(&mut svg, &canvas).max(canvas.area.height);
+        let view_box = format!("0 0 {} {}", svg_number(canvas.area.width), svg_number(height));
+        if self.svg.get_attribute("viewBox").as_ref() != Some(&view_box) {
+            // The call fails only for a malformed attribute name.
+            let _ = self.svg.set_attribute("viewBox", &view_box);
+        }
+        let mut elements = svg.take_elements();
+        let focused = document.active_element().as_ref().and_then(part_of);
+        self.tab_stops.annotate(&mut elements, frame, ui, focused);
+        self.content =
+            reconcile_children(document, &self.svg, std::mem::take(&mut self.content), elements);
+        if !frame.playing || browser::now_ms() - self.described_ms > DESCRIPTION_INTERVAL_MS {
+            self.described_ms = browser::now_ms();
+            let text = (picture.describe)(frame, ui.lang).join(" ");
+            let stale = document
+                .get_element_by_id(&frame.side.element_id("description"))
+                .filter(|element| element.text_content().as_ref() != Some(&text));
+            stale.inspect(|description| description.set_text_content(Some(&text)));
+        }
+    }
+
+    fn picture_and_canvas<'a>(&self, frame: &'a Frame, ui: &Ui) -> (Picture, Canvas<'a>) {
+        let size_within = |[width, height]: [f64; 2]| {
+            let zoom = (self.bounds.width / width).min(self.bounds.height / height).max(1.0);
+            [self.bounds.width / zoom, self.bounds.height / zoom]
+        };
+        if let StageSide::Protocol(_) = frame.side {
+            return (Picture::RING_ONLY, Canvas::exact(frame, ui.lang, size_within(LANE_SIZE_MAX)));
+        }
+        let kind = ui.picture_kind(frame);
+        let size_max = match (ui.presentation, kind) {
+            (None, _) => SIZE_MAX,
+            (Some(_), PictureKind::Cluster) => PRESENTED_CLUSTER_SIZE_MAX,
+            (Some(_), _) => PRESENTED_SIZE_MAX,
+        };
+        let is_main_only = ui.embed.is_some_and(|embed| embed.main_only);
+        let picture = Picture::of_kind(kind).main_only_if(is_main_only);
+        (picture, Canvas::new(frame, ui.lang, size_within(size_max)))
+    }
+}
+
+fn interaction(frame: &Frame, ui: &Ui) -> Interaction {
+    let passive = Interaction {
+        selected: ui.selected.part(),
+        reduced_motion: browser::prefers_reduced_motion(),
+        ..Interaction::default()
+    };
+    if !ui.has_cards(frame) {
+        return passive;
+    }
+    let state = ui.picture;
+    let is_untouched = state.last_opened.is_none() && frame.session().inputs().is_empty();
+    let targeted_tile = state.target.filter(|part| matches!(part, ClickAction::Worker(_)));
+    Interaction {
+        selected: targeted_tile.or(ui.selected_part()),
+        hovered: state.target,
+        marked: state.marked,
+        shows_hint: is_untouched
+            && ui.presentation.is_none()
+            && picture_offers(frame, ui, "partition"),
+        is_live: true,
+        ..passive
+    }
+}

@@ -1,0 +1,64 @@
+//! Commands for the parts of a picture, within what an exercise or an embedded figure allows.
+
+use crate::state::command::Command;
+use crate::state::picture::PictureRequest;
+use crate::state::selection::SelectedItem;
+use crate::state::ui::Ui;
+use switchyard::consensus::ReplicaSet;
+use switchyard::ids::ReplicaId;
+use switchyard::scenario::{All, Input, Intervention};
+use switchyard::trace::Site;
+use switchyard_picture::frame::Frame;
+use switchyard_picture::subject::ClickAction;
+
+/// Returns the command for a click on `part`, or `None` if the part is disabled.
+pub fn part_command(frame: &Frame, ui: &Ui, part: ClickAction) -> Option<Command> {
+    // The inspector replaces the cards that would only repeat it.
+    let is_inspected =
+        !matches!(part, ClickAction::Replica(_) | ClickAction::Message(_)) && ui.shows_inspector();
+    match part {
+        ClickAction::Seek(at) => Some(Command::Seek(at)),
+        ClickAction::Wire(first, second) => {
+            wire_input(frame, ui, first, second).map(Command::ApplyInput)
+        }
+        ClickAction::Heal => {
+            picture_offers(frame, ui, "heal").then_some(Command::ApplyInput(Input::Heal(All::All)))
+        }
+        _ if ui.has_cards(frame) && !is_inspected => {
+            Some(Command::Picture(PictureRequest::Open(part)))
+        }
+        _ => SelectedItem::from_part(part).map(Command::Select),
+    }
+}
+
+/// Returns whether the picture of `frame` offers inputs of `kind`, as a scenario's script names it.
+pub fn picture_offers(frame: &Frame, ui: &Ui, kind: &str) -> bool {
+    let is_allowed = match &ui.exercise {
+        Some(exercise) => exercise.allows(kind),
+        None => ui.embed.is_none_or(|embed| embed.controls),
+    };
+    is_allowed && ui.has_cards(frame)
+}
+
+/// Returns the input that cuts the control nodes in `side` off from the other control nodes.
+pub fn partition_input(frame: &Frame, side: ReplicaSet) -> Input {
+    let mut groups = vec![Vec::new(), Vec::new()];
+    for node in &frame.view.control {
+        groups[usize::from(!side.contains(node.id))].push(node.name.clone());
+    }
+    Input::Partition(groups)
+}
+
+/// Returns the input that mends a wire if it is cut in either direction, and cuts it otherwise.
+fn wire_input(frame: &Frame, ui: &Ui, first: ReplicaId, second: ReplicaId) -> Option<Input> {
+    let is_cut = |from, to| frame.view.cuts.contains(&(Site::Control(from), Site::Control(to)));
+    let first_name = frame.replica_name(first);
+    let second_name = frame.replica_name(second);
+    if is_cut(first, second) || is_cut(second, first) {
+        picture_offers(frame, ui, "cancel")
+            .then(|| Intervention::MendLink(&first_name, &second_name).into())
+    } else {
+        picture_offers(frame, ui, "partition")
+            .then(|| Input::Partition(vec![vec![first_name], vec![second_name]]))
+    }
+}

@@ -1,0 +1,77 @@
+//! The user's interaction with the picture: the open card, the targeted part and the marked nodes.
+
+use super::selection::SelectedItem;
+use switchyard::consensus::ReplicaSet;
+use switchyard::ids::ReplicaId;
+use switchyard_picture::subject::ClickAction;
+
+/// The state of the interaction. A part of the picture is identified by its [`ClickAction`].
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct PictureState {
+    /// The part whose card is open.
+    pub card: Option<ClickAction>,
+    /// The part whose card was opened last. Shortcuts still act on it after the card has closed.
+    pub last_opened: Option<ClickAction>,
+    /// The wire, message or tile of a worker that the next click or Enter activates.
+    pub target: Option<ClickAction>,
+    /// The control nodes that are marked for a partition.
+    pub marked: ReplicaSet,
+    /// Whether the interaction paused playback, which then continues when it ends.
+    pub has_paused: bool,
+}
+
+impl PictureState {
+    /// Returns whether playback must wait: a card is open, or a message would take the focus away
+    /// by arriving.
+    pub fn needs_pause(self) -> bool {
+        self.card.is_some() || matches!(self.target, Some(ClickAction::Message(_)))
+    }
+
+    /// Returns whether there is a card to close or there are marks to clear.
+    pub fn is_dismissible(self) -> bool {
+        self.card.is_some() || !self.marked.is_empty()
+    }
+}
+
+/// A change of the [`PictureState`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PictureRequest {
+    /// Opens the card of a part.
+    Open(ClickAction),
+    /// Closes the card and clears the marks.
+    Dismiss,
+    /// Sets [`PictureState::target`].
+    Target(Option<ClickAction>),
+    /// Marks a control node for a partition, or removes its mark.
+    ToggleMark(ReplicaId),
+}
+
+impl SelectedItem {
+    /// Returns the item that a part of a picture shows, if the inspector can show it too.
+    pub fn from_part(part: ClickAction) -> Option<Self> {
+        Some(match part {
+            ClickAction::Worker(id) => Self::Worker(id),
+            ClickAction::Replica(id) => Self::Replica(id),
+            ClickAction::Task(id) => Self::Task(id),
+            ClickAction::Container(id) => Self::Container(id),
+            ClickAction::Service(id) => Self::Service(id),
+            ClickAction::Gateway => Self::Gateway,
+            ClickAction::Ledger => Self::Control,
+            _ => return None,
+        })
+    }
+
+    /// Returns the part of a picture that shows this item.
+    pub fn part(self) -> Option<ClickAction> {
+        Some(match self {
+            Self::Worker(id) => ClickAction::Worker(id),
+            Self::Replica(id) => ClickAction::Replica(id),
+            Self::Task(id) => ClickAction::Task(id),
+            Self::Container(id) => ClickAction::Container(id),
+            Self::Service(id) => ClickAction::Service(id),
+            Self::Gateway => ClickAction::Gateway,
+            Self::Control => ClickAction::Ledger,
+            Self::System => return None,
+        })
+    }
+}
