@@ -96,7 +96,7 @@ pub fn axe_source() -> Result<Option<String>> {
 
 /// Waits until a worker is busy, so that there are cards, bars and lines to check.
 async fn wait_for_busy_worker(page: &Page) -> Result<()> {
-    let script = "return document.querySelector('.run, .crate, .pod') !== null";
+    let script = "return document.querySelector('[data-testid=run], [data-testid=crate]') !== null";
     page.wait_for("work on a card", async || {
         Ok(page.evaluate::<bool>(script, Vec::new()).await?.then_some(()))
     })
@@ -122,7 +122,7 @@ const IS_DIALOG_OPEN: &str =
 
 const CLICK_BY_ID_PREFIX: &str = r#"
 const one = document.querySelector(`[data-testid^="${arguments[0]}"]`);
-one?.click();
+one?.dispatchEvent(new MouseEvent("click", { bubbles: true }));
 return one !== null;"#;
 
 const RUN_AXE: &str = r#"

@@ -25,7 +25,7 @@ async fn node_attribute(page: &Page, name: &str, attribute: &str) -> Result<Opti
 /// Waits until there is a leader, and returns the name of a live follower.
 async fn wait_for_follower(page: &Page) -> Result<String> {
     let script = r#"
-const seats = [...document.querySelectorAll("[data-testid=ring] .seat")];
+const seats = [...document.querySelectorAll("[data-testid=ring] [data-role]")];
 if (!seats.some((seat) => seat.dataset.role === "leader")) return null;
 const one = seats.find((seat) => seat.dataset.role === "follower" && seat.dataset.health === "up");
 return one?.dataset.testid.replace("control-", "") ?? null;"#;

@@ -21,15 +21,14 @@ async fn keys_alone_lead_from_load_to_a_crashed_leader() -> Result<()> {
         page.press(&[Key::Tab]).await?;
         let skip = page.expect_focus("skip").await?;
         ensure!(skip.name.contains("stage"), "{skip:?}");
-        // The skip link leads to the leader, Enter opens its inspector, and Tab moves on to its
-        // actions.
+        // The skip link leads to the leader, Enter opens its card, and Tab moves on to its actions.
         page.press(&[Key::Enter]).await?;
         page.expect_focus(&format!("control-{}", first.name)).await?;
         page.press(&[Key::Enter]).await?;
-        let heading = page.expect_focus("subject").await?;
-        ensure!(heading.name == first.name, "{heading:?}");
+        let card = page.expect_focus("card").await?;
+        ensure!(card.name.starts_with(&first.name), "{card:?}");
         page.press(&[Key::Tab]).await?;
-        page.expect_focus("crash").await?;
+        page.expect_focus("card-crash").await?;
         page.press(&[Key::Enter]).await?;
         page.wait_for("the crash", async || {
             let down = |node: &&crate::leader::ControlNode| {
@@ -38,8 +37,8 @@ async fn keys_alone_lead_from_load_to_a_crashed_leader() -> Result<()> {
             Ok(control_nodes(page).await?.iter().find(down).map(|_| ()))
         })
         .await?;
-        // The crash button has disappeared, but the focus stays in the inspector.
-        page.expect_focus("subject").await?;
+        // The card has closed, and the focus is back on its node.
+        page.expect_focus(&format!("control-{}", first.name)).await?;
         let second = wait_for_leader(page, Some(&first)).await?;
         ensure!(second.name != first.name && second.term > first.term);
         page.wait_for("the news aloud", async || {

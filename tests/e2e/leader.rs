@@ -27,9 +27,9 @@ struct RoleInterval {
 }
 
 const READ_CONTROL_NODES: &str = r#"
-return [...document.querySelectorAll("[data-testid=ring] .seat")].map((seat) => ({
-  name: seat.dataset.testid.replace("control-", ""), role: seat.dataset.role, health: seat.dataset.health,
-  term: Number(seat.dataset.term),
+return [...document.querySelectorAll("[data-testid=ring] [data-role]")].map((node) => ({
+  name: node.dataset.testid.replace("control-", ""), role: node.dataset.role, health: node.dataset.health,
+  term: Number(node.dataset.term),
 }));"#;
 
 const READ_INTERVALS: &str = r#"

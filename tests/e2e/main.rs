@@ -15,6 +15,7 @@
 
 mod newcomer;
 mod pictures;
+mod picture_controls;
 mod experiment;
 mod legibility;
 mod presentation_mode;

@@ -104,7 +104,7 @@ const over = document.querySelector("dialog");
 for (const one of (over ?? document).querySelectorAll("button, select, input, h2, h3, [role=slider], output")) {
   const box = one.getBoundingClientRect();
   const style = getComputedStyle(one);
-  if (box.width === 0 || style.visibility === "hidden" || one.closest(".skip, .unseen, .strip, .legend, .gantt, .spacetime, .log, .events, table")) continue;
+  if (box.width === 0 || style.visibility === "hidden" || one.closest(".skip, .unseen, .strip, .gantt, .spacetime, .log, .events, table")) continue;
   if (one.classList.contains("skip") || one.classList.contains("unseen")) continue;
   if (box.left < -1 || box.right > innerWidth + 1) found.push(`${tell(one)} ends at ${box.left} and ${box.right}`);
   if (one.matches("button") && one.scrollWidth > one.clientWidth + 1 && style.overflow !== "visible") found.push(`${tell(one)} is cut off`);
@@ -113,17 +113,17 @@ const stage = document.querySelector(".page")?.dataset.pane === "stage" && docum
 if (stage && stage.clientHeight < 130) found.push(`the stage is ${stage.clientHeight} px high`);
 return found;"#;
 
-/// Script that lists touch targets under 44 by 44 pixels, measuring the enclosing label or card
+/// Script that lists touch targets under 44 by 44 pixels, measuring the enclosing label
 /// where there is one. Chart marks are exempt, because their size represents data and adjacent
 /// lists offer the same items.
 const FIND_SMALL_TARGETS_SCRIPT: &str = r#"
 const found = [];
 const over = document.querySelector("dialog");
-for (const one of (over ?? document).querySelectorAll("button, a[href], select, input, summary, [role=slider], [role=option]")) {
-  if (one.closest(".gantt, .spacetime, .lanes, .log, .tree, .skip, .splitter, .central, table")) continue;
+for (const one of (over ?? document).querySelectorAll("button, a[href], select, input, summary, [role=slider], [role=option], [data-member=nodes]")) {
+  if (one.closest(".gantt, .spacetime, .lanes, .log, .tree, .skip, .splitter, table")) continue;
   const style = getComputedStyle(one);
   if (style.visibility === "hidden" || style.pointerEvents === "none") continue;
-  const whole = one.matches(".card-name") ? one.closest(".card") : one.matches("input") ? one.closest("label, .field") ?? one : one;
+  const whole = one.matches("input") ? one.closest("label, .field") ?? one : one;
   const box = whole.getBoundingClientRect();
   if (box.width === 0) continue;
   if (box.width < 43.5 || box.height < 43.5)
@@ -146,8 +146,7 @@ async fn reduced_motion_stops_message_animation() -> Result<()> {
             marks > 200 && 2 * small_steps > marks,
             "{small_steps} small steps of {marks} marks"
         );
-        // Allow a few small steps, because a mark reused for another message on the same route may
-        // land near its old position.
+        // Allow a few steps, because a mark may make way for the label of another message.
         let (small_steps, marks) = count_small_steps(page, "reduce").await?;
         ensure!(
             marks > 200 && 50 * small_steps < marks,
@@ -170,25 +169,21 @@ async fn count_small_steps(page: &Page, motion: &str) -> Result<(u32, u32)> {
     Ok(serde_json::from_value(counted)?)
 }
 
-/// Script that counts small steps, in which a mark keeps its class and moves a few pixels. A mark
-/// reused for another message jumps further.
-const COUNT_SMALL_STEPS_SCRIPT: &str = r##"
+/// Script that counts the steps in which a mark moves and keeps its size.
+const COUNT_SMALL_STEPS_SCRIPT: &str = r#"
 const done = arguments[arguments.length - 1];
 const last = new Map();
 let [steps, marks, frames] = [0, 0, 0];
 const look = () => {
-  for (const mark of document.querySelectorAll("#marks circle:not(.off)")) {
-    const now = { x: Number(mark.getAttribute("cx")), y: Number(mark.getAttribute("cy")), as: mark.getAttribute("class") };
+  for (const mark of document.querySelectorAll("[data-testid=message]")) {
+    const now = mark.getBoundingClientRect();
     const before = last.get(mark);
     marks += 1;
-    if (before && before.as === now.as) {
-      const far = Math.hypot(now.x - before.x, now.y - before.y);
-      if (far > 0 && far < 3) steps += 1;
-    }
+    if (before && before.width.toFixed(0) === now.width.toFixed(0) && (now.x !== before.x || now.y !== before.y)) steps += 1;
     last.set(mark, now);
   }
   frames += 1;
   if (frames < 120) requestAnimationFrame(look); else done([steps, marks]);
 };
 granted = Infinity;
-look();"##;
+look();"#;
