@@ -153,9 +153,8 @@ fn interaction(frame: &Frame, ui: &Ui) -> Interaction {
     }
     let state = ui.picture;
     let is_untouched = state.last_opened.is_none() && frame.session().inputs().is_empty();
-    let targeted_tile = state.target.filter(|part| matches!(part, ClickAction::Worker(_)));
     Interaction {
-        selected: targeted_tile.or(ui.selected_part()),
+        selected: ui.selected_part(),
         hovered: state.target,
         marked: state.marked,
         shows_hint: is_untouched
