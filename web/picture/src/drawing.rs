@@ -183,12 +183,6 @@ pub fn draw_class_symbol(
     }
 }
 
-/// Draws a cross, the symbol for a loss or a failure.
-pub fn draw_cross(svg: &mut SvgBuilder, [x, y]: [f64; 2], arm: f64, width: f64) {
-    let [l, r, t, b] = [x - arm, x + arm, y - arm, y + arm].map(svg_number);
-    svg.path(&format!("M{l} {t}L{r} {b}M{l} {b}L{r} {t}"), Style::line(Colour::Bad, width));
-}
-
 /// Draws a card and returns the area inside its padding.
 pub fn draw_card_background(svg: &mut SvgBuilder, area: Area) -> Area {
     svg.rect(

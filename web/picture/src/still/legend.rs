@@ -112,7 +112,7 @@ fn draw_symbol(svg: &mut SvgBuilder, symbol: &Symbol, [x, y]: [f64; 2]) {
             let style = Style::fill(colour).fill_opacity(0.25).with_outline(colour, 1.0);
             draw_class_symbol(svg, class, [x, y], 10.0, style);
         }
-        Symbol::Lost => draw_cross(svg, [x, y], 3.6, 2.0),
+        Symbol::Lost => draw_cross(svg, (x, y), 3.6, 2.0),
         Symbol::Glyph(glyph) => {
             svg.text(x, y + 4.2, TextStyle::new(FONT_SIZE, Colour::Text).centred(), glyph)
         }

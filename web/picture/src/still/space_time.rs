@@ -314,7 +314,7 @@ impl SpaceTimeDiagram<'_> {
                 let path_data = "M-6 4L-7 -4L-3 0L0 -6L3 0L7 -4L6 4Z";
                 svg.transformed(x, y, 1.0, |svg| svg.path(path_data, Style::fill(Colour::Text)));
             }
-            EventEmphasis::Fault => draw_cross(svg, [x, y], 4.5, 2.75),
+            EventEmphasis::Fault => draw_cross(svg, (x, y), 4.5, 2.75),
             EventEmphasis::Recovery => {
                 svg.line([x, y - 5.0, x, y + 5.0], Style::line(Colour::Good, 2.75))
             }

@@ -39,13 +39,13 @@ pub struct RenderedPicture {
 
 impl RenderedPicture {
     pub fn render(frame: &Frame, lang: Lang, size: [f64; 2]) -> Self {
+        Self::draw(picture(frame), &Canvas::new(frame, lang, size))
+    }
+
+    pub fn draw(picture: Picture, canvas: &Canvas) -> Self {
         // Colours are written as CSS variables.
         let mut svg = SvgBuilder::with_palette(Colour::variable);
-        let picture = picture(frame);
-        let mut drawn = Self {
-            height: (picture.draw)(&mut svg, &Canvas::new(frame, lang, size)),
-            ..Self::default()
-        };
+        let mut drawn = Self { height: (picture.draw)(&mut svg, canvas), ..Self::default() };
         svg.take_elements().iter().for_each(|element| drawn.read(element, (0.0, 0.0), ""));
         drawn
     }
@@ -95,7 +95,7 @@ impl RenderedPicture {
         element.children.iter().for_each(|child| self.read(child, (x, y), item_key.unwrap_or(key)));
     }
 
-    fn layout_errors(&self, [width, height]: [f64; 2]) -> Vec<String> {
+    pub fn layout_errors(&self, [width, height]: [f64; 2]) -> Vec<String> {
         let mut errors = Vec::new();
         for (index, (text, area, _)) in self.texts.iter().enumerate() {
             if area.x < 0.0

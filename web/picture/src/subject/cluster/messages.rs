@@ -2,7 +2,7 @@
 //! dots: solid for a request, hollow for a reply, small for a heartbeat, and a cross if lost.
 
 use super::geometry::{Obstacles, Track, distance};
-use super::naming::{Ends, Naming, is_heartbeat, is_reply};
+use super::naming::{Ends, Naming, is_reply};
 use super::nodes::term_colour;
 use super::partition::Partition;
 use super::routes::Routes;
@@ -11,11 +11,11 @@ use super::wires::draw_arrow;
 use crate::drawing::{
     FOLLOWED, Point, TASK_FLOW, draw_cross, draw_with_emphasis, fit_label, small_style, text_width,
 };
-use crate::follow::is_followed;
+use crate::follow::{is_followed, is_heartbeat};
 use crate::layout::partitions::is_cut;
 use crate::subject::canvas::{Canvas, ClickAction, clickable};
 use crate::wording::message::{describe_message, message_label};
-use crate::wording::message_name;
+use crate::wording::{message_name, site_name};
 use switchyard::clock::Time;
 use switchyard::trace::Site;
 use switchyard::view::MessageView;
@@ -198,17 +198,12 @@ impl<'a> Flight<'a> {
 
     fn group(&self) -> Element {
         let (Canvas { frame, lang, .. }, message) = (self.canvas, self.message);
-        let site_name = |site| match site {
-            Site::Control(id) => frame.replica_name(id),
-            Site::Worker(id) => frame.node_name(id),
-            _ => "gateway".to_owned(),
-        };
         let group =
             clickable(ClickAction::Message(message.id), &describe_message(frame, *lang, message))
                 .with("data-testid", "message")
                 .with("data-name", message_name(*lang, message.what))
-                .with("data-from", site_name(message.from))
-                .with("data-to", site_name(message.to));
+                .with("data-from", site_name(frame, *lang, message.from))
+                .with("data-to", site_name(frame, *lang, message.to));
         match self.label.as_ref().map(|label| label.form) {
             Some(Form::Full) => group.with("data-named", "full"),
             Some(Form::Name) => group.with("data-named", "name"),

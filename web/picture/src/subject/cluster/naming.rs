@@ -22,8 +22,6 @@ pub const NAMED_MAX: usize = 3;
 const READABLE_SECONDS: f64 = 0.3;
 /// The number of events that are searched for the other messages of a broadcast.
 const BROADCAST_EVENTS_MAX: usize = 96;
-/// The number of causes that are searched for the request that a reply answers.
-const CAUSES_MAX: usize = 4;
 
 /// The two ends of a message's wire.
 #[derive(Clone, Copy)]
@@ -101,24 +99,6 @@ pub fn is_reply(kind: MessageKind) -> bool {
     matches!(kind.purpose(), Some(Vote | Acknowledge | StateReply | ReadReply))
 }
 
-/// Returns whether `message` is a heartbeat, or the answer to one that reports nothing wrong.
-pub fn is_heartbeat(frame: &Frame, message: &MessageView) -> bool {
-    if !is_reply(message.what) || message.granted == Some(false) {
-        return is_beat(message.what);
-    }
-    let trace = frame.trace();
-    let causes = std::iter::successors(trace.get(message.id), |event| trace.get(event.cause?));
-    let request = causes.take(CAUSES_MAX).find_map(|event| match event.kind {
-        EventKind::MessageDelivered { what, .. } => Some(what),
-        _ => None,
-    });
-    request.is_some_and(is_beat)
-}
-
-fn is_beat(kind: MessageKind) -> bool {
-    kind == MessageKind::Heartbeat || kind.purpose() == Some(MessagePurpose::Beat)
-}
-
 /// Returns whether `message` stays on the screen long enough to be read at the current speed.
 fn is_readable(frame: &Frame, message: &MessageView) -> bool {
     let flight = message.due.since(message.sent).0 as f64;
@@ -139,7 +119,7 @@ fn rank_in_broadcast(frame: &Frame, message: &MessageView, ends: Ends, star: &[S
     for event in recent.take_while(|event| event.at >= from).filter(|event| event.site == hub) {
         if let EventKind::MessageSent { to: to @ Site::Control(peer), what, .. } = event.kind
             && to < ends.far_end
-            && !is_beat(what)
+            && what.purpose() != Some(MessagePurpose::Beat)
             && star.iter().any(|slot| slot.site == to && slot.form == Form::Full)
             && !is_cut(&frame.view, hub, to)
             && !frame.replica(peer).is_some_and(is_down)

@@ -142,7 +142,7 @@ impl Group<'_> {
         draw_label(svg, (area.x + 2.0, y + 4.2), style, max_width, &label);
         let x = area.x + text_width(style, &label).min(max_width) + 15.0;
         if row.is_down() {
-            draw_cross(svg, [x, y], 3.5, 1.8);
+            draw_cross(svg, (x, y), 3.5, 1.8);
         } else if leads(row) {
             let colour =
                 Colour::for_term(table.vocabulary.term_ordinal(row.node.replica.current_term));
