@@ -1,6 +1,9 @@
-//! The colour themes of the page.
+//! The colour themes of the page, and the colours of terms.
 
 use crate::text::Text;
+
+/// The number of colours through which terms cycle.
+const TERM_COLOURS: u64 = 6;
 
 /// A colour theme.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -54,5 +57,23 @@ impl Theme {
             Self::Dark => Text::ThemeDark,
             Self::Projector => Text::ThemeProjector,
         }
+    }
+}
+
+/// Returns the CSS class that colours `term`.
+pub fn term_css_class(term: u64) -> String {
+    match term {
+        0 => "t-none".to_owned(),
+        term => format!("t-{}", (term - 1) % TERM_COLOURS),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn terms_cycle_through_their_colours() {
+        assert_eq!([0, 1, 6, 7].map(term_css_class), ["t-none", "t-0", "t-5", "t-0"]);
     }
 }

@@ -28,9 +28,9 @@ use switchyard_picture::actions::{self, shortcut_label};
 use switchyard_picture::cue::CueTopic;
 use switchyard_picture::frame::Frame;
 use switchyard_picture::layout::protocols;
-use switchyard_picture::layout::ring::term_css_class;
 use switchyard_picture::numbers::format_decimal;
 use switchyard_picture::text::{Lang, Text};
+use switchyard_picture::theme::term_css_class;
 use switchyard_picture::wording;
 use switchyard_picture::wording::caption::{
     StageCaption, caption, election_caption, format_voters,

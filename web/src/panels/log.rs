@@ -12,8 +12,8 @@ use crate::state::{
 };
 use switchyard::view::{ControlView, Health};
 use switchyard_picture::layout::log::{LogCell, log_cell_at};
-use switchyard_picture::layout::ring::term_css_class;
 use switchyard_picture::text::Text;
+use switchyard_picture::theme::term_css_class;
 use switchyard_picture::wording::vocabulary::Vocabulary;
 use web_sys::Element;
 use yew::{Callback, Html, MouseEvent, TargetCast, classes, html};

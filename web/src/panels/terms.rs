@@ -6,10 +6,10 @@ use crate::widgets::plot;
 use switchyard::clock::Time;
 use switchyard::consensus::Role;
 use switchyard::view::ControlView;
-use switchyard_picture::layout::ring::term_css_class;
 use switchyard_picture::numbers::{format_decimal, format_time};
 use switchyard_picture::term_history::RoleSpan;
 use switchyard_picture::text::Text;
+use switchyard_picture::theme::term_css_class;
 use switchyard_picture::ticks;
 use yew::{Html, classes, html};
 

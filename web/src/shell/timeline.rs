@@ -9,9 +9,9 @@ use crate::widgets::plot::left_style;
 use switchyard::clock::Time;
 use switchyard_picture::actions::{ACTIONS, ActionGroup};
 use switchyard_picture::chart::gantt::Window;
-use switchyard_picture::layout::ring::term_css_class;
 use switchyard_picture::numbers::{format_decimal, format_time};
 use switchyard_picture::text::Text;
+use switchyard_picture::theme::term_css_class;
 use yew::{Callback, Html, KeyboardEvent, classes, html};
 
 /// Number of columns in the event density graph.

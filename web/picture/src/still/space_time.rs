@@ -234,7 +234,7 @@ impl SpaceTimeDiagram<'_> {
             svg.path(path_data, Style::fill(*colour));
         }
         for at in &lost {
-            draw_cross(svg, *at, 3.6, 2.0);
+            draw_cross(svg, (*at).into(), 3.6, 2.0);
         }
         if !lost.is_empty() {
             add_to_legend(legend, lang, Symbol::Lost, Text::FigureLost);

@@ -6,9 +6,9 @@ use crate::state::{Command, Scene};
 use switchyard::view::{ControlView, EntryView};
 use switchyard_picture::frame::Frame;
 use switchyard_picture::layout::protocols::{self, FailoverPhase};
-use switchyard_picture::layout::ring::term_css_class;
 use switchyard_picture::numbers::format_decimal;
 use switchyard_picture::text::{Lang, Text};
+use switchyard_picture::theme::term_css_class;
 use switchyard_picture::wording::vocabulary::{Vocabulary, injected_bug_description};
 use yew::{Html, classes, html};
 

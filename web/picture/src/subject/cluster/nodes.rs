@@ -9,7 +9,6 @@ use super::selection_style;
 use crate::drawing::{
     Point, draw_centred_label, draw_crown, draw_difference_mark, draw_label, small_style,
 };
-use crate::layout::ring::control_plane_counter;
 use crate::subject::canvas::{Canvas, ClickAction, clickable};
 use crate::text::Text;
 use crate::wording::vocabulary::{Vocabulary, term_ordinal};
@@ -38,7 +37,13 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, ring: &Ring) {
 /// Draws an unreplicated control plane as one disc, with its count of tasks or containers.
 pub fn draw_ledger(svg: &mut SvgBuilder, canvas: &Canvas, ring: &Ring) {
     let (x, y) = ring.centre(ReplicaId(0));
-    let (count, unit) = control_plane_counter(&canvas.frame.view);
+    let view = &canvas.frame.view;
+    let (count, unit) = if view.classes.is_empty() && !view.services.is_empty() {
+        let counts = &view.container_tally;
+        (format!("{}/{}", counts.ready + counts.completed, counts.desired), Text::ContainersReady)
+    } else {
+        ((view.tally.arrived - view.tally.submitting).to_string(), Text::RecordedShort)
+    };
     if canvas.is_selected(ClickAction::Ledger) {
         svg.circle(x, y, ring.radius + 7.0, selection_style());
     }

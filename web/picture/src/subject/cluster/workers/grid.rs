@@ -115,7 +115,7 @@ fn draw_tile(svg: &mut SvgBuilder, canvas: &Canvas, worker: &WorkerView, area: A
         let ink = if level == LoadLevel::Hot { Colour::TextOnFill } else { Colour::Text };
         if level == LoadLevel::Down {
             svg.rect(area, radius, Style::fill(Colour::BadTint).with_outline(Colour::Bad, 1.0));
-            draw_cross(svg, head.middle().into(), head.height / 5.0, 1.5);
+            draw_cross(svg, head.middle(), head.height / 5.0, 1.5);
         } else {
             let in_trouble = |_| fill(level).with_outline(Colour::Bad, 1.5).dash("3 2");
             svg.rect(area, radius, card::trouble(canvas, worker).map_or(fill(level), in_trouble));
