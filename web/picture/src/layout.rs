@@ -2,8 +2,7 @@
 
 #![allow(missing_docs, reason = "on plain data, a comment on every field would repeat its name")]
 
-pub mod stage; // The diagram of the cluster.
-pub mod card; // The box that shows one worker.
+pub mod card; // The states of workers, tasks and containers.
 pub mod log;
 pub mod space_time;
 pub mod partitions;

@@ -1,5 +1,5 @@
-//! Views of resilience: the dashboard below the stage (the animated picture of the run), the
-//! sections of its panel, and the client indicators on the stage.
+//! Views of resilience: the dashboard below the stage (the animated picture of the run) and the
+//! sections of its panel.
 //!
 //! | module | shows |
 //! | --- | --- |
@@ -11,7 +11,6 @@ pub mod clients;
 mod supervision;
 mod remedy;
 
-pub use clients::client_indicators;
 pub use remedy::headline;
 
 use crate::state::Scene;

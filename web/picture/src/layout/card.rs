@@ -1,32 +1,11 @@
-//! The data shown on a worker's card: its health, its running and waiting tasks, and its
-//! containers.
+//! The states of workers, tasks and containers, as the cluster picture and the panels show them.
 
 use crate::frame::Frame;
 use crate::text::{Lang, Text};
 use switchyard::clock::Time;
-use switchyard::ids::{ContainerId, NodeId, ReplicaId, TaskId};
+use switchyard::ids::{ReplicaId, TaskId};
 use switchyard::trace::Site;
-use switchyard::view::{ContainerStatus, Health, ResilienceView, TaskView, View, WorkerView};
-
-/// The maximum number of items of each kind that fit on a card.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct CardLimits {
-    /// Bars for running tasks.
-    pub bars: usize,
-    /// Slots for waiting tasks.
-    pub slots: usize,
-    /// Boxes for containers.
-    pub containers: usize,
-    /// Containers shown with their names, in runs without tasks.
-    pub names: usize,
-}
-
-impl CardLimits {
-    /// The limits for a small card, used when there are many workers.
-    pub const SMALL: Self = Self { bars: 4, slots: 6, containers: 14, names: 6 };
-    /// The limits for a large card, used when there are few workers.
-    pub const LARGE: Self = Self { bars: 12, slots: 36, containers: 60, names: 12 };
-}
+use switchyard::view::{ContainerStatus, Health, TaskView, View, WorkerView};
 
 /// The visible state of a task in a queue slot or a progress bar.
 #[derive(Clone, Debug, PartialEq)]
@@ -38,26 +17,13 @@ pub struct TaskChip {
     /// The index that selects the colour and shape of the task's class.
     pub class: u16,
     /// The level of the task's waiting time relative to its work: 0, 1 (at least twice) or 2 (at
-    /// least six times); or [`Self::ABANDONED`].
+    /// least six times).
     pub wait_level: u8,
 }
 
 impl TaskChip {
     /// The highest `wait_level`.
     pub const WAITS_LONG: u8 = 2;
-    /// The value of `wait_level` for a task whose client has given up.
-    pub const ABANDONED: u8 = 3;
-
-    /// Returns the chip with its wait level set to [`Self::ABANDONED`] if the task's client has
-    /// given up.
-    #[must_use]
-    pub fn mark_abandoned(self, view: &View) -> Self {
-        let is_abandoned = view
-            .metrics
-            .clients()
-            .is_some_and(|clients| clients.abandoned.binary_search(&self.id).is_ok());
-        Self { wait_level: if is_abandoned { Self::ABANDONED } else { self.wait_level }, ..self }
-    }
 
     /// Creates the chip for `task` at time `now`.
     pub fn new(task: &TaskView, now: Time) -> Self {
@@ -66,16 +32,6 @@ impl TaskChip {
         // Classes cycle through eight colours and shapes.
         Self { id: task.id, name: task.name.clone(), class: task.class.0 % 8, wait_level: age }
     }
-}
-
-/// The visible state of a container.
-#[derive(Clone, Debug, PartialEq)]
-pub struct ContainerModel {
-    pub id: ContainerId,
-    pub name: String,
-    /// The index that selects the colour of the container's service.
-    pub service: u16,
-    pub status: ContainerStatus,
 }
 
 /// Returns the CSS class for a container with this `status`.
@@ -90,49 +46,6 @@ pub fn container_css_class(status: ContainerStatus) -> &'static str {
         | ContainerStatus::Lost => "failing",
         ContainerStatus::Stopping => "ending",
         ContainerStatus::Completed => "completed",
-    }
-}
-
-/// The visible state of a worker.
-#[derive(Clone, Debug, PartialEq)]
-pub struct WorkerModel {
-    pub id: NodeId,
-    pub name: String,
-    pub health: Health,
-    /// Whether the failure detector believes that the worker is down.
-    pub suspected: bool,
-    pub cordoned: bool,
-    /// The label for the worker's role: ejected from load balancing, spare or serving.
-    role_label: Option<Text>,
-    pub running: Vec<TaskChip>,
-    pub running_count: usize,
-    pub waiting: Vec<TaskChip>,
-    pub waiting_count: usize,
-    /// The tasks that are blocked on I/O.
-    pub blocked: Vec<TaskChip>,
-    /// The number of slots that are drawn for waiting tasks.
-    pub slots: usize,
-    pub containers: Vec<ContainerModel>,
-    /// The number of containers on the worker, or `None` if the run has no services.
-    pub container_count: Option<usize>,
-    /// Whether there is space for the containers' names.
-    pub shows_names: bool,
-    /// The percentage of time that the worker was busy, in steps of five.
-    pub busy_percent: u8,
-    /// The percentages of CPU and memory in use. An element is `None` if the worker lacks that
-    /// resource.
-    pub used_percent: [Option<u8>; 2],
-    /// A text that lists the control nodes which the worker cannot reach.
-    pub unreachable_label: Option<String>,
-}
-
-fn resilience_role(view: &ResilienceView, node: NodeId) -> Option<Text> {
-    if view.ejected.contains(&node) {
-        Some(Text::Ejected)
-    } else if view.spares.contains(&node) {
-        Some(Text::Spare)
-    } else {
-        view.availability.as_ref().map(|_| Text::Serving)
     }
 }
 
@@ -181,118 +94,6 @@ pub fn describe_worker(worker: &WorkerView, view: &View, lang: Lang) -> String {
         [worker.running.len(), worker.queue.length, busy_percent].map(|count| count.to_string());
     let condition = lang.translate(worker_condition(worker, view).1);
     lang.translate_with(Text::WorkerLabel, &[&worker.name, condition, &running, &waiting, &busy])
-}
-
-impl WorkerModel {
-    /// Creates the model of `worker`, truncating its lists to fit `space`.
-    pub fn new(
-        worker: &WorkerView,
-        view: &View,
-        space: CardLimits,
-        unreachable_label: Option<String>,
-    ) -> Self {
-        let now = view.now;
-        let containers =
-            view.containers.iter().filter(|container| container.node == Some(worker.id));
-        let used = |resource: usize| {
-            let used = worker.used[resource];
-            let capacity = worker.capacity[resource];
-            (capacity > 0.0).then(|| (used / capacity * 100.0) as u8)
-        };
-        let has_task_classes = !view.classes.is_empty();
-        let blocked = worker.queue.blocked.iter().take(space.slots);
-        let limit = worker.queue.limit.map_or(CardLimits::SMALL.slots, |limit| limit as usize);
-        Self {
-            id: worker.id,
-            name: worker.name.clone(),
-            health: worker.health,
-            suspected: worker.suspected,
-            cordoned: worker.cordoned,
-            role_label: view
-                .metrics
-                .resilience
-                .as_ref()
-                .and_then(|resilience| resilience_role(resilience, worker.id)),
-            running: worker
-                .running
-                .iter()
-                .take(space.bars)
-                .map(|task| {
-                    TaskChip { wait_level: 0, ..TaskChip::new(task, now) }.mark_abandoned(view)
-                })
-                .collect(),
-            running_count: worker.running.len(),
-            waiting: worker
-                .queue
-                .tasks
-                .iter()
-                .take(space.slots)
-                .map(|task| TaskChip::new(task, now).mark_abandoned(view))
-                .collect(),
-            waiting_count: worker.queue.length,
-            blocked: blocked
-                .map(|blocked| TaskChip { wait_level: 0, ..TaskChip::new(&blocked.task, now) })
-                .collect(),
-            slots: limit.min(space.slots),
-            shows_names: !has_task_classes && containers.clone().count() <= space.names,
-            container_count: (!view.services.is_empty()).then(|| containers.clone().count()),
-            containers: containers
-                .take(space.containers)
-                .map(|container| ContainerModel {
-                    id: container.id,
-                    name: container.name.clone(),
-                    service: container.service.0 % 8,
-                    status: container.status,
-                })
-                .collect(),
-            busy_percent: (worker.utilisation * 20.0 + 0.5) as u8 * 5,
-            used_percent: [used(0), used(1)],
-            unreachable_label,
-        }
-    }
-
-    /// Returns the CSS class and the label for the worker's health.
-    pub fn health_label(&self) -> (&'static str, Text) {
-        match self.health {
-            Health::Crashed => ("crashed", Text::Crashed),
-            Health::Removed => ("removed", Text::Removed),
-            Health::Paused => ("paused", Text::Paused),
-            _ if let Some(role_label @ (Text::Ejected | Text::Spare)) = self.role_label => {
-                ("barred", role_label)
-            }
-            Health::Slow => ("slow", Text::Slow),
-            Health::Up if self.suspected => ("suspected", Text::Suspected),
-            Health::Up if self.cordoned => ("cordoned", Text::Draining),
-            Health::Up => ("up", Text::Up),
-        }
-    }
-
-    /// Returns a short description of the worker's current activity.
-    pub fn state_label(&self, lang: Lang) -> String {
-        match (self.health, self.running.first()) {
-            _ if let ("barred", role_label) = self.health_label() => {
-                lang.translate(role_label).to_owned()
-            }
-            (Health::Up | Health::Slow, Some(first)) if self.running_count > 1 => lang
-                .translate_with(
-                    Text::RunningPlusMore,
-                    &[&first.name, &(self.running_count - 1).to_string()],
-                ),
-            (Health::Up | Health::Slow, Some(first)) => first.name.clone(),
-            (Health::Up, None) if self.suspected || self.cordoned => {
-                lang.translate(self.health_label().1).to_owned()
-            }
-            (Health::Up, None) => match self.container_count {
-                None | Some(0) => lang.translate(self.role_label.unwrap_or(Text::Idle)).to_owned(),
-                Some(count) => lang.translate_count(
-                    count as u64,
-                    Text::ContainerCountOne,
-                    Text::ContainerCount,
-                ),
-            },
-            _ => lang.translate(self.health_label().1).to_owned(),
-        }
-    }
 }
 
 #[cfg(test)]

@@ -23,8 +23,8 @@ pub struct Tile {
 pub struct MapLayout {
     /// One tile for each worker.
     pub tiles: Vec<Tile>,
-    /// Each region's name with its x and y. Empty if there is only one region.
-    pub region_labels: Vec<(String, f64, f64)>,
+    /// Each region's name with its baseline. Empty if there is one region, or too many to name.
+    pub region_labels: Vec<(String, f64)>,
 }
 
 impl MapLayout {
@@ -32,12 +32,7 @@ impl MapLayout {
     pub fn from_view(view: &View, area: Area) -> Self {
         let workers = workers_in_service(view)
             .map(|worker| (worker.id, worker.region, worker.region_name.as_str()));
-        let mut layout = Self::new(workers, area.width, area.height);
-        for tile in &mut layout.tiles {
-            tile.x += area.x;
-            tile.y += area.y;
-        }
-        layout
+        Self::new(workers, area)
     }
 
     /// Formats the `area` of a map as the value of an attribute.
@@ -54,10 +49,9 @@ impl MapLayout {
 
     /// Lays out the workers with the largest tiles that fit. Workers are grouped by region, and
     /// regions are stacked vertically.
-    pub fn new<'a>(
+    fn new<'a>(
         workers: impl Iterator<Item = (NodeId, RegionId, &'a str)>,
-        width: f64,
-        height: f64,
+        Area { x: left, y: mut top, width, height }: Area,
     ) -> Self {
         let workers: Vec<_> = workers.collect();
         let mut regions: Vec<(RegionId, &str, Vec<usize>)> = Vec::new();
@@ -85,14 +79,13 @@ impl MapLayout {
             tiles: vec![Tile { id: NodeId(0), x: 0.0, y: 0.0, size }; workers.len()],
             region_labels: Vec::new(),
         };
-        let mut top = 0.0;
         for (_, name, indexes) in &regions {
             if name_height > 0.0 {
-                layout.region_labels.push(((*name).to_owned(), 0.0, top + NAME_HEIGHT - 5.0));
+                layout.region_labels.push(((*name).to_owned(), top + NAME_HEIGHT - 5.0));
             }
             top += name_height;
             for (n, index) in indexes.iter().enumerate() {
-                let x = (n % columns) as f64 * size;
+                let x = left + (n % columns) as f64 * size;
                 let y = top + (n / columns) as f64 * size;
                 layout.tiles[*index] = Tile { id: workers[*index].0, x, y, size };
             }
@@ -152,17 +145,6 @@ impl LoadLevel {
     /// All levels, from lowest to highest.
     pub const ALL: [Self; 5] = [Self::Down, Self::Idle, Self::Busy, Self::Warm, Self::Hot];
 
-    /// Returns the CSS class for the legend.
-    pub fn css_class(self) -> &'static str {
-        match self {
-            Self::Down => "down",
-            Self::Idle => "idle",
-            Self::Busy => "busy",
-            Self::Warm => "warm",
-            Self::Hot => "hot",
-        }
-    }
-
     /// Returns the load level of `worker`.
     pub fn from_worker(worker: &WorkerView) -> Self {
         // Resource 0 is the CPU.
@@ -190,11 +172,6 @@ impl Tile {
         let side = (Self::FILLED * self.size).max(self.size - 4.0);
         Area::new(self.x, self.y, side, side)
     }
-
-    /// Returns the side length of the drawn square, which excludes the gap between tiles.
-    pub fn side(&self) -> f64 {
-        (self.size - if self.size > 6.0 { 2.0 } else { 0.5 }).max(1.0)
-    }
 }
 
 #[cfg(test)]
@@ -210,7 +187,7 @@ mod tests {
         let workers = workers
             .enumerate()
             .map(|(id, (region, _))| (NodeId(id as u16), RegionId(region as u16), names[region]));
-        MapLayout::new(workers, width, height)
+        MapLayout::new(workers, Area::new(0.0, 0.0, width, height))
     }
 
     #[test]

@@ -12,18 +12,12 @@ use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle};
 #[derive(Clone, Debug, PartialEq)]
 pub enum Symbol {
     Class(u16),
-    Term(u64),
     Leader(u64),
     Candidate(u64),
     /// A hatched box, as for a crashed node.
     Hatched,
     /// A lost message.
     Lost,
-    /// A log entry that is not committed.
-    Uncommitted(u64),
-    /// A log entry that has been applied.
-    Applied(u64),
-    Glyph(&'static str),
     /// A line with its colour and dash pattern.
     Stroke(Colour, &'static str),
     BlockedOnIo(u16),
@@ -86,19 +80,6 @@ fn draw_symbol(svg: &mut SvgBuilder, symbol: &Symbol, [x, y]: [f64; 2]) {
         Symbol::Class(class) => {
             draw_class_symbol(svg, class, [x, y], 10.0, Style::fill(Colour::for_class(class)))
         }
-        Symbol::Term(term) => svg.rect(cell, 3.0, Style::fill(Colour::for_term(term))),
-        Symbol::Uncommitted(term) => {
-            let colour = Colour::for_term(term);
-            svg.rect(
-                cell,
-                3.0,
-                Style::fill(colour).fill_opacity(0.26).with_outline(colour, 1.0).dash("3 2"),
-            );
-        }
-        Symbol::Applied(term) => {
-            svg.rect(cell, 3.0, Style::fill(Colour::for_term(term)));
-            svg.line([x - 4.0, y + 3.0, x + 4.0, y + 3.0], Style::line(Colour::TextOnTerm, 2.0));
-        }
         Symbol::Leader(term) => {
             svg.rect(cell, 3.0, Style::fill(Colour::for_term(term)).fill_opacity(0.3))
         }
@@ -113,9 +94,6 @@ fn draw_symbol(svg: &mut SvgBuilder, symbol: &Symbol, [x, y]: [f64; 2]) {
             draw_class_symbol(svg, class, [x, y], 10.0, style);
         }
         Symbol::Lost => draw_cross(svg, (x, y), 3.6, 2.0),
-        Symbol::Glyph(glyph) => {
-            svg.text(x, y + 4.2, TextStyle::new(FONT_SIZE, Colour::Text).centred(), glyph)
-        }
         Symbol::Stroke(colour, dash) => {
             svg.line([x - 7.0, y, x + 7.0, y], Style::line(colour, 2.0).dash(dash))
         }

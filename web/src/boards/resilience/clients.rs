@@ -4,8 +4,6 @@ use super::{metric_tiles, table, time_axis_end};
 use crate::state::{Command, Scene};
 use crate::widgets::plot::plot;
 use switchyard::clock::MICROS_PER_SECOND;
-use switchyard::guard::Circuit;
-use switchyard::ids::ClassId;
 use switchyard::view::{ClientMetrics, ClientView, FailureCount, TierMetrics, Trend};
 use switchyard_picture::chart::metrics::requests_chart;
 use switchyard_picture::numbers::{format_decimal, format_percent, format_seconds, format_trimmed};
@@ -13,9 +11,6 @@ use switchyard_picture::text::Text;
 use switchyard_picture::wording::incident::{circuit_text, failure_label_and_explanation};
 use yew::{Html, html};
 
-/// Maximum number of clients per task class that get a dot on the stage (the animated picture of
-/// the run).
-const DOTS_MAX: usize = 24;
 /// Maximum number of rows in the table of clients.
 const CLIENT_ROWS_MAX: usize = 128;
 
@@ -98,7 +93,7 @@ pub(crate) fn tier_and_client_tables(scene: &Scene, metrics: &ClientMetrics) -> 
         let in_flight_limit = client.limit.map_or("–".to_owned(), |limit| limit.to_string());
         vec![
             format!("{} {}", name(client.class), client.number + 1),
-            scene.translate(state_class_and_label(client).1).to_owned(),
+            scene.translate(state_label(client)).to_owned(),
             client.open.to_string(),
             circuit.to_owned(),
             in_flight_limit,
@@ -112,46 +107,15 @@ pub(crate) fn tier_and_client_tables(scene: &Scene, metrics: &ClientMetrics) -> 
     }
 }
 
-/// Returns the CSS class and the label for the state of `client`.
-fn state_class_and_label(client: &ClientView) -> (&'static str, Text) {
+/// Returns the label for the state of `client`.
+fn state_label(client: &ClientView) -> Text {
     if client.retrying > 0 {
-        ("retries", Text::ClientRetries)
+        Text::ClientRetries
     } else if client.open > 0 {
-        ("waits", Text::ClientWaits)
+        Text::ClientWaits
     } else if client.gave_up {
-        ("gave-up", Text::ClientGaveUp)
+        Text::ClientGaveUp
     } else {
-        ("", Text::Idle)
-    }
-}
-
-/// Renders the indicators next to `class` on the stage: the numbers of waiting, retrying and failed
-/// requests, and a dot per client if there are several.
-pub fn client_indicators(scene: &Scene, metrics: &ClientMetrics, class: ClassId) -> Html {
-    let sum = |read: fn(&TierMetrics) -> u64| {
-        metrics.layers.iter().filter(|tier| tier.class == class).map(read).sum::<u64>()
-    };
-    let counts = [
-        (
-            "waits",
-            Text::ClientWaits,
-            sum(|tier| tier.requests - tier.answered - tier.failed - tier.retrying),
-        ),
-        ("retries", Text::ClientRetries, sum(|tier| tier.retrying)),
-        ("gave-up", Text::ClientGaveUp, sum(|tier| tier.failed)),
-    ];
-    let clients: Vec<_> =
-        metrics.each.iter().filter(|client| client.class == class).take(DOTS_MAX).collect();
-    let circuit = clients
-        .iter()
-        .filter_map(|client| client.circuit)
-        .max()
-        .filter(|state| *state != Circuit::Closed);
-    html! {
-        <span class="patience" data-testid="patience">
-            { for counts.map(|(class, label, count)| html! { <span title={scene.translate(label)}><i {class}></i><b>{ count }</b><small>{ scene.translate(label) }</small></span> }) }
-            if clients.len() > 1 { <span class="each" aria-hidden="true">{ for clients.iter().map(|client| html! { <i class={state_class_and_label(client).0}></i> }) }</span> }
-            if let Some(state) = circuit { <em>{ scene.translate_with(Text::BreakerIs, &[scene.translate(circuit_text(state))]) }</em> }
-        </span>
+        Text::Idle
     }
 }

@@ -43,10 +43,10 @@ pub(super) fn draw(svg: &mut SvgBuilder, canvas: &Canvas, map: &MapLayout, area:
     let count = workers.len().to_string();
     svg.with_parent(test_group("field").with("data-count", &count), |svg| {
         draw_card_background(svg, area);
-        for (name, _, y) in &map.region_labels {
+        for (name, y) in &map.region_labels {
             draw_label(
                 svg,
-                (tiles.x, tiles.y + y),
+                (tiles.x, *y),
                 TextStyle::new(11.0, Colour::MutedText),
                 tiles.width,
                 name,
