@@ -234,7 +234,7 @@ export async function featured(tag) {
   /** @type {{key: string, question: string, title: string, picture: string}[]} */
   const all = await once(address.href, () => json(address));
   const cards = all.map(({ key, question, title, picture }) => {
-    const image = make("img", { src: new URL(picture, address).href, alt: "", width: 304, height: 104 });
+    const image = make("img", { src: Reflect.get(window, "switchyardImageUrl")(picture), alt: "", width: 304, height: 104 });
     return make("li", {}, make("a", { href: `#${key}` }, image, make("strong", {}, question), make("span", {}, title)));
   });
   return make("ul", { className: "picture-cards" }, ...cards);
