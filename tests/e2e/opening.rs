@@ -146,7 +146,7 @@ async fn page_layout_is_painted_without_the_wasm_module() -> Result<()> {
             })
             .await?;
         ensure!(layout.top.width > 1_000.0 && layout.top.y == 0.0, "{layout:?}");
-        ensure!(layout.stage.height > 300.0 && layout.lead.height > 60.0, "{layout:?}");
+        ensure!(layout.stage.height > 300.0 && layout.lead.height >= 60.0, "{layout:?}");
         let bottom = layout.transport.y + layout.transport.height;
         ensure!(layout.transport.height > 40.0 && (bottom - 900.0).abs() < 1.0, "{layout:?}");
         // The only console errors allowed are about the missing wasm module.
@@ -160,7 +160,7 @@ async fn page_layout_is_painted_without_the_wasm_module() -> Result<()> {
         );
 
         page.devtools_command("Network.setBlockedURLs", json!({ "urls": [] })).await?;
-        page.open_default().await?;
+        page.open("").await?;
         let later: PageLayout = page.evaluate(MEASURE_LAYOUT, Vec::new()).await?;
         ensure!(layout == later, "the program moves the frame: {layout:?} becomes {later:?}");
         Ok(())

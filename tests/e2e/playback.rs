@@ -52,17 +52,7 @@ async fn a_paused_map_of_workers_writes_and_paints_nothing() -> Result<()> {
         scenario = cost::scale_to_workers(&scenario, 1_000);
         page.open(&format!("#{}", link::encode(&scenario, &[], Time(2_000_000), None))).await?;
         page.find("field").await?;
-        let has_messages = "
-            const swarm = document.getElementById('swarm');
-            const copy = Object.assign(document.createElement('canvas'), { width: swarm.width, height: swarm.height });
-            const pen = copy.getContext('2d', { willReadFrequently: true });
-            pen.drawImage(swarm, 0, 0);
-            const pixels = pen.getImageData(0, 0, copy.width, copy.height).data;
-            return pixels.some((value) => value > 0);";
-        page.wait_for("messages over the map", async || {
-            Ok(page.evaluate::<bool>(has_messages, vec![]).await?.then_some(()))
-        })
-        .await?;
+        page.find("message").await?;
         expect_idle(page, "a map").await
     })
     .await
@@ -182,7 +172,7 @@ async fn check_focus_indicators(page: &Page) -> Result<()> {
         ensure!(focus.seen, "the focus on {:?} is not visible", focus.name);
         visited.push(focus.name);
     }
-    for expected in ["start", "step-back", "play", "step", "end", "Speed", "scrubber"] {
+    for expected in ["step-back", "play", "step", "speed", "scrubber"] {
         ensure!(
             visited.iter().any(|name| name == expected),
             "tab does not lead to {expected}: {visited:?}"

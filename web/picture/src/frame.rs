@@ -64,7 +64,7 @@ pub struct FrameData {
     pub followed_task: Option<TaskId>,
     /// Whether playback is running.
     pub playing: bool,
-    /// The effective playback speed. Single messages of the sandbox or of a followed task are slower.
+    /// The effective playback speed.
     pub speed: Speed,
     /// The speed that the user chose. The effective speed is lower around an election and higher
     /// while little happens.

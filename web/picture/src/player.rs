@@ -364,7 +364,7 @@ impl Player {
         match &self.protocols {
             Some(protocols) => self.slow_motion.observe_lanes(&protocols.lanes.snapshots()),
             // The sandbox has its own pace.
-            None if is_sandbox(session.scenario()) => self.slow_motion.observe_lanes(&[]),
+            None if is_sandbox(session.scenario()) => self.slow_motion.stop(),
             None => self.slow_motion.observe(&view, &self.timeline),
         }
         let compared_state = session.compared_branch().and_then(|branch| {
@@ -436,8 +436,11 @@ impl Player {
         });
         let protocol_frames =
             self.protocols.as_ref().map_or_else(Vec::new, |protocols| protocols.frames(&data));
-        let frame = Frame(Rc::new(FrameData { compared, protocol_frames, ..data }));
+        let mut frame = Frame(Rc::new(FrameData { compared, protocol_frames, ..data }));
         self.pace = Pace::for_frame(&frame, is_sandbox(session.scenario()));
+        if let Some((pace, data)) = self.pace.zip(Rc::get_mut(&mut frame.0)) {
+            data.speed = data.speed.min(pace.speed());
+        }
         frame
     }
 }

@@ -25,6 +25,8 @@ pub mod policy;
 pub mod metrics;
 pub mod exercise;
 pub mod decision;
+#[cfg(test)]
+mod tests;
 
 pub use invariant::{describe_disk_faults, describe_violation, invariant_text};
 

@@ -21,13 +21,12 @@ impl NotesCache {
         let due = scenario.script.iter().chain(inputs).filter(|step| step.at <= now).count();
         let key = Some((run, session.revision(), due, session.world().skipped_steps().len()));
         if self.key != key {
-            *self = Self {
-                key,
-                notes: session
-                    .world()
-                    .append_skipped_step_notes(session.config().notes_at(now, inputs))
-                    .into(),
-            };
+            let mut notes = session.config().notes_at(now, inputs);
+            // After the user has acted, a skipped step is no mistake of the scenario.
+            if inputs.is_empty() {
+                notes = session.world().append_skipped_step_notes(notes);
+            }
+            *self = Self { key, notes: notes.into() };
         }
         Rc::clone(&self.notes)
     }

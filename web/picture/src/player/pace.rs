@@ -4,6 +4,7 @@
 use crate::follow::{LINGER, TaskStep, current_step, is_followed, is_heartbeat};
 use crate::frame::Frame;
 use crate::quorum::can_elect;
+use crate::speed::Speed;
 use switchyard::clock::{Duration, Time};
 use switchyard::consensus::MessagePurpose;
 use switchyard::ids::TaskId;
@@ -65,6 +66,11 @@ impl Pace {
     /// Converts `elapsed` real time to simulated time, rounding up so that the run always advances.
     pub fn to_simulated(self, elapsed: Duration) -> Duration {
         Duration(self.rate.0.saturating_mul(elapsed.0).div_ceil(Duration::SECOND.0))
+    }
+
+    /// Returns the fastest listed speed that does not exceed this pace.
+    pub fn speed(self) -> Speed {
+        Speed::for_playback_time(self.rate, Duration::SECOND.0)
     }
 
     /// Returns whether the pace must be chosen anew after `event`. A message of a few milliseconds

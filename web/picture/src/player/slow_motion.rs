@@ -72,6 +72,11 @@ impl SlowMotion {
         self.slowed_for = Duration::ZERO;
     }
 
+    /// Ends slow motion until an election is observed again.
+    pub fn stop(&mut self) {
+        self.slow = None;
+    }
+
     /// Records that the user chose a speed, which disables slow motion for the current election.
     pub fn override_speed(&mut self) {
         self.overridden = self.slow.is_some();
