@@ -236,12 +236,18 @@ impl EmbedOptions {
             let (config, at) = match assignment.map(|assignment| {
                 assignment.for_student(self.student.as_deref().unwrap_or_default())
             }) {
-                Some(assignment) => (assignment.config(), assignment.file().at),
-                None => (self.config()?, Time::ZERO),
+                Some(assignment) => (assignment.config(), Some(assignment.file().at)),
+                None => (self.config()?, None),
             };
-            let mut run_link = RunLink::from_config(config);
-            run_link.link.at = self.at.unwrap_or(at);
-            (Player::open(run_link)?, ViewRequest::default())
+            let player = match self.at.or(at) {
+                None => Player::new(config)?,
+                Some(at) => {
+                    let mut run_link = RunLink::from_config(config);
+                    run_link.link.at = at;
+                    Player::open(run_link)?
+                }
+            };
+            (player, ViewRequest::default())
         };
         if self.exercise.is_some() {
             player.speed_up_for_exercise();

@@ -27,7 +27,8 @@ pub struct EmbedLayout {
     pub panel: Option<Tab>,
     /// Whether the playback controls are shown.
     pub controls: bool,
-    /// Whether the picture's knob, a control that varies one setting, is shown.
+    /// Whether the picture's knob, a control that varies one setting, is shown. The cluster picture
+    /// has the headline's buttons in its place.
     pub knob: bool,
 }
 
@@ -96,7 +97,7 @@ impl EmbedLayout {
         let headline_or_footer = match (self.headline, is_phone) {
             (false, _) => FOOTER_HEIGHT,
             // The buttons have a row of their own.
-            (true, true) => 100,
+            (true, true) => 90,
             (true, false) => 60,
         };
         self.stage_height(width, topic) + panel + controls + headline_or_footer

@@ -3,8 +3,8 @@
 
 use super::builtin::identify_builtin;
 use super::{App, Msg};
-use crate::shell::host_messages;
 use crate::shell::topbar::title;
+use crate::shell::{headline, host_messages};
 use crate::state::exercise::ActiveExercise;
 use crate::state::{Banner, Command, Scene, Ui, share};
 use crate::widgets::knob::parameter_knob;
@@ -386,10 +386,10 @@ pub fn footer(scene: &Scene) -> Html {
     let lang: Lang = scene.ui.lang;
     html! {
         <nav class="embed-foot" aria-label="Switchyard">
-            <button class="plain" data-testid="reset" onclick={scene.command_callback(Command::Reset)}>{ lang.translate(Text::Reset) }</button>
-            // The knob switches a scenario parameter between presets. `main_only` limits the
-            // picture to its main part.
-            if scene.ui.embed.is_some_and(|embed| embed.controls && embed.knob && !embed.main_only) && scene.ui.mode.editor().is_none() && scene.ui.exercise.is_none() { { parameter_knob(scene) } }
+            if !scene.ui.embed.is_some_and(|embed| embed.headline) {
+                <button class="plain" data-testid="reset" onclick={scene.command_callback(Command::Reset)}>{ lang.translate(Text::Reset) }</button>
+                { picture_controls(scene) }
+            }
             if !page_url::site_root_url().is_empty() {
                 <a href={page_url::playground_url("")} target="_blank" rel="noopener" data-testid="outside" {onclick}>{ lang.translate(Text::OpenInSwitchyard) }</a>
             }
@@ -397,6 +397,26 @@ pub fn footer(scene: &Scene) -> Html {
                 <a href={guide} data-testid="guide">{ lang.translate(Text::EmbedGuide) }</a>
             }
         </nav>
+    }
+}
+
+/// Renders the controls that the playground has beside its headline: the buttons that act on the
+/// control nodes, or the knob of a topic's picture.
+fn picture_controls(scene: &Scene) -> Html {
+    let Scene { ui, frame, .. } = scene;
+    let are_wanted = ui
+        .embed
+        .is_some_and(|embed| embed.stage && embed.controls && embed.knob && !embed.main_only);
+    if !are_wanted
+        || ui.mode.editor().is_some()
+        || ui.exercise.is_some()
+        || ui.shows_protocols(frame)
+    {
+        html! {}
+    } else if frame.view.control.len() > 1 && !ui.shows_picture(frame) {
+        headline::actions(scene)
+    } else {
+        parameter_knob(scene)
     }
 }
 

@@ -63,6 +63,11 @@ pub fn related_links(scene: &Scene) -> Html {
 /// Renders the button for `suggested_action`, after "Send a task" if control nodes are shown.
 pub fn action_buttons(scene: &Scene, suggested_action: Option<(String, Option<Command>)>) -> Html {
     let frame = &scene.frame;
+    // An embedded figure has no inspector and no room for a race.
+    let suggested_action = suggested_action.filter(|(_, command)| {
+        scene.ui.embed.is_none()
+            || !matches!(command, Some(Command::ExplainEvent(_) | Command::Race(_)))
+    });
     if frame.view.control.len() < 2 || scene.ui.shows_picture(frame) {
         return html! { <div class="lead-actions">{ suggested_action.map(|action| button(scene, action)) }</div> };
     }
