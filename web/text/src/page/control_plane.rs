@@ -59,12 +59,7 @@ texts! {
     StaleLeader: "stale leader", "过期的领导者";
     Learner: "learner", "学习者";
     TermNumber: "Term {0}", "任期 {0}";
-    RingLeads: "{0} leads", "{0} 是领导者";
-    RingVotes: "{0} has {1} of {2} votes", "{0} 已得 {1} 票，需 {2} 票";
     NoLeader: "no leader", "没有领导者";
-    RingCommitted: "{0} entries committed", "已提交 {0} 个条目";
-    RingCommittedOne: "1 entry committed", "已提交 1 个条目";
-    ReplicaLabel: ", term {0}, {1}", "，任期 {0}，{1}";
     EventLeadershipStarted: "{0} starts to schedule as the leader of term {1}", "{0} 作为任期 {1} 的领导者开始调度";
     EventLeadershipStartedWithTasks: "{0} starts to schedule as the leader of term {1}; unfinished tasks: {2}", "{0} 作为任期 {1} 的领导者开始调度，接手 {2} 个未完成的任务";
 

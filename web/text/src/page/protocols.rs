@@ -42,7 +42,6 @@ texts! {
     Timers: "Timers and disks: {0}.", "计时器与磁盘：{0}。";
     LogLegendPlain: "Colour: term. Dashed: not known to be committed. Line: applied. ○ a hole. Hatched: in the snapshot.", "颜色：任期。虚线：尚未确认提交。横线：已应用。○ 空洞。斜纹：已在快照中。";
     Lease: "lease left", "租约剩余";
-    NodeTakingOver: "{0} is taking over", "{0} 正在接任";
     CaptionCrashedOther: "It was not the leader.", "它不是领导者。";
     InvariantTermOrder: "term order", "任期顺序";
     InvariantLease: "one lease at a time", "同时只有一份租约";
