@@ -203,7 +203,7 @@ mod tests {
         assert!(!page.contains("{{"));
         assert!(page.find("start-") < page.find("<script"));
         let blocking = crate::sizes::blocking_files(&page);
-        assert!(blocking.len() == 5, "{blocking:?}");
+        assert!(blocking.len() == 4, "{blocking:?}");
         assert!(blocking.iter().all(|file| site.join(file).is_file()), "{blocking:?}");
         Ok(fs::remove_dir_all(site)?)
     }

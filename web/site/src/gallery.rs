@@ -15,7 +15,7 @@ use crate::featured::FeaturedCards;
 use crate::learn::element::escape_xml;
 use crate::page_template::Page;
 use anyhow::Result;
-use card::{Card, Topic};
+use card::Topic;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::fs;
