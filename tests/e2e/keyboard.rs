@@ -80,18 +80,21 @@ async fn arrows_go_from_node_to_node_and_escape_comes_back() -> Result<()> {
             "arrows met {visited:?} of the ring"
         );
 
-        // The ring is a single tab stop, and so is the grid of workers.
-        page.press(&[Key::Tab]).await?;
+        // The ring is a single tab stop, and so are the messages and the workers.
+        let tab_count = if page.text("message").await?.is_some() { 2 } else { 1 };
+        page.press(&vec![Key::Tab; tab_count]).await?;
         page.expect_focus("worker-w1").await?;
         page.press(&[Key::Right]).await?;
         page.expect_focus("worker-w2").await?;
         page.press(&[Key::End]).await?;
         let last = page.snapshot().await?.workers.last().context("there are workers")?.name.clone();
         page.expect_focus(&format!("worker-{last}")).await?;
-        page.press_with_shift(Key::Tab).await?;
+        for _ in 0..tab_count {
+            page.press_with_shift(Key::Tab).await?;
+        }
         let back = page.focus().await?.context("a control node has the focus")?;
         ensure!(back.id.starts_with("control-"), "{back:?}");
-        page.press(&[Key::Tab]).await?;
+        page.press(&vec![Key::Tab; tab_count]).await?;
         page.expect_focus(&format!("worker-{last}")).await?;
 
         // Enter opens the inspector, and Escape returns the focus to the worker.

@@ -1,5 +1,6 @@
 //! The cluster picture as the control of a run, by mouse, touch and keyboard.
 
+mod experiments;
 mod visitor;
 
 use crate::accessibility::{axe_source, check_accessibility};

@@ -33,6 +33,18 @@ pub enum Device {
     Finger,
 }
 
+impl Device {
+    /// Sets `page` up for a first visit with this device.
+    pub async fn emulate(self, page: &Page) -> Result<()> {
+        page.simulate_first_visit().await?;
+        let is_phone = self == Self::Finger;
+        page.devtools_command("Emulation.setTouchEmulationEnabled", json!({ "enabled": is_phone }))
+            .await?;
+        let (width, height) = if is_phone { (390, 664) } else { (1366, 650) };
+        page.set_viewport(width, height).await
+    }
+}
+
 pub struct Visitor<'a> {
     pub page: &'a Page,
     device: Device,
@@ -47,12 +59,7 @@ pub fn by_id(id: &str) -> String {
 impl<'a> Visitor<'a> {
     /// Opens the sandbox as on a first visit, paused at [`CALM_TIME`].
     pub async fn open_sandbox(page: &'a Page, device: Device) -> Result<Self> {
-        page.simulate_first_visit().await?;
-        let is_phone = device == Device::Finger;
-        page.devtools_command("Emulation.setTouchEmulationEnabled", json!({ "enabled": is_phone }))
-            .await?;
-        let (width, height) = if is_phone { (390, 664) } else { (1366, 650) };
-        page.set_viewport(width, height).await?;
+        device.emulate(page).await?;
         page.open_at("raft-sandbox", CALM_TIME).await?;
         let visitor = Self { page, device, action_count: Cell::new(0) };
         visitor.expect("[data-testid=control-n1][data-role=leader]").await?;
@@ -119,16 +126,18 @@ impl<'a> Visitor<'a> {
         self.send(["mouseReleased", "touchEnd"], path[path.len() - 1]).await
     }
 
-    /// Steps through events until an element matches `selector`.
-    pub async fn step_until(&self, selector: &str) -> Result<()> {
-        let script = "
-            if (document.querySelector(arguments[0])) return true;
-            document.querySelector('[data-testid=step]').click();
-            return false;";
+    /// Steps through events until `condition` holds, which is written as for `wait_for_js`.
+    pub async fn step_until(&self, condition: &str) -> Result<()> {
+        let script = format!(
+            "const one = (css) => document.querySelector(css);
+            if ({condition}) return true;
+            one('[data-testid=step]').click();
+            return false;"
+        );
         let mut step_count = 0;
-        while !self.page.evaluate::<bool>(script, vec![json!(selector)]).await? {
+        while !self.page.evaluate::<bool>(&script, Vec::new()).await? {
             step_count += 1;
-            ensure!(step_count < STEPS_MAX, "{selector} does not appear");
+            ensure!(step_count < STEPS_MAX, "no step leads to {condition}");
         }
         Ok(())
     }
