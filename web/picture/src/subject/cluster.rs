@@ -27,6 +27,8 @@ pub(crate) mod logs;
 
 #[cfg(test)]
 mod layout_tests;
+#[cfg(test)]
+mod truth_tests;
 
 use super::canvas::test_group;
 use super::metric_reader::control_plane_outcome;
