@@ -240,7 +240,12 @@ impl EmbedOptions {
                 None => (self.config()?, None),
             };
             let player = match self.at.or(at) {
-                None => Player::new(config)?,
+                None => {
+                    // Seeking includes the events at the opening time, so a paused figure is not empty.
+                    let mut player = Player::new(config)?;
+                    player.seek(player.target_time());
+                    player
+                }
                 Some(at) => {
                     let mut run_link = RunLink::from_config(config);
                     run_link.link.at = at;
@@ -339,6 +344,15 @@ mod tests {
         assert_eq!(options.query(), "views=headline%2Cstage");
         let exercise = read(&[("views", "headline"), ("exercise", "election")]).unwrap();
         assert_eq!(exercise.layout, EmbedLayout::WHOLE_CLUSTER);
+    }
+
+    #[test]
+    fn a_figure_without_a_time_shows_the_opening_of_its_scenario() {
+        let frame = |key| read(&[("scenario", key)]).unwrap().open().unwrap().0.frame();
+        assert!(frame("raft-sandbox").leader().is_some());
+        let convoy = frame("convoy-fcfs");
+        assert_eq!(convoy.view.now, Time::ZERO);
+        assert!(convoy.view.tally.arrived > 0);
     }
 
     #[test]
