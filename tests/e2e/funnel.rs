@@ -67,11 +67,7 @@ async fn waiting_task_shows_what_each_node_lacks() -> Result<()> {
         open_file(page, "tasks.yaml", TASKS.as_bytes()).await?;
         page.set_playing(false).await?;
         page.click_timeline(0.2).await?;
-        page.evaluate::<Option<bool>>(
-            "document.querySelector('.central .slots button, .queue button').click()",
-            Vec::new(),
-        )
-        .await?;
+        page.dispatch_click("[data-testid=central-queue] [data-testid=slot]").await?;
         page.expect_text(
             "prospect",
             &[

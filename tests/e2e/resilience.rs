@@ -47,7 +47,7 @@ async fn three_clicks_make_an_outage_and_cure_it() -> Result<()> {
             wait_for_number(page, "served", |rate| rate > 80.0).await?;
             ensure!(
                 page.evaluate::<bool>(
-                    "return !!document.querySelector('.card .chip.age-3')",
+                    "return !!document.querySelector('[data-testid=worker] [aria-label*=\"has left\"]')",
                     Vec::new()
                 )
                 .await?,

@@ -333,6 +333,24 @@ async fn charts_keep_their_data_after_rewinding() -> Result<()> {
     .await
 }
 
+/// Focuses the element with `test_id`, presses each key of `steps` and expects its worker, and then
+/// opens and closes the inspector of w1.
+async fn inspect_first_tile_by_keyboard(
+    page: &Page,
+    test_id: &str,
+    steps: &[(Key, &str)],
+) -> Result<()> {
+    let focus = format!("document.querySelector('[data-testid={test_id}]').focus()");
+    page.evaluate::<Option<bool>>(&focus, vec![]).await?;
+    for (key, worker) in steps {
+        page.press(&[*key]).await?;
+        page.expect_text("field-said", &[&format!("{worker}:"), "running"]).await?;
+    }
+    page.press(&[Key::Enter]).await?;
+    page.expect_text("inspector", &["w1"]).await?;
+    page.press(&[Key::Escape]).await
+}
+
 #[tokio::test]
 #[ignore = "with --all"]
 async fn the_default_scenario_goes_to_five_thousand_workers() -> Result<()> {
@@ -355,26 +373,7 @@ async fn the_default_scenario_goes_to_five_thousand_workers() -> Result<()> {
         page.set_playing(false).await?;
         page.expect_text("scale", &["100 workers"]).await?;
 
-        // Move between tiles by keyboard, and open a worker's inspector.
-        page.evaluate::<Option<bool>>(
-            "document.querySelector('[data-testid=field-map]').focus()",
-            vec![],
-        )
-        .await?;
-        for (key, expected) in [(Key::Right, "0"), (Key::Right, "1"), (Key::Left, "0")] {
-            page.press(&[key]).await?;
-            let cursor = async || {
-                Ok(page
-                    .attribute("[data-testid=field-map]", "data-aim")
-                    .await?
-                    .filter(|cursor| cursor == expected))
-            };
-            page.wait_for(expected, cursor).await?;
-        }
-        page.expect_text("field-said", &["w1", "running"]).await?;
-        page.press(&[Key::Enter]).await?;
-        page.expect_text("inspector", &["w1"]).await?;
-        page.press(&[Key::Escape]).await?;
+inspect_first_tile_by_keyboard(page, "worker-w1", &[(Key::Right, "w2"), (Key::Left, "w1")]).await?;
 
         page.wait_for("the slider", async || {
             let script = format!(
@@ -391,6 +390,9 @@ async fn the_default_scenario_goes_to_five_thousand_workers() -> Result<()> {
         })
         .await?;
         page.set_playing(false).await?;
+let steps = [(Key::Right, "w1"), (Key::Right, "w2"), (Key::Left, "w1")];
+inspect_first_tile_by_keyboard(page, "field-map", &steps).await?;
+page.find("cost").await?;
         // The curve of messages by cluster size is measured only once its section is expanded.
         page.evaluate::<Option<bool>>(
             "document.querySelector('[data-testid=cost]').click()",
