@@ -18,6 +18,31 @@ use switchyard_places::SiteSection;
 /// A scenario that has the default policy of every family (queueing, balancing and so on).
 const DEFAULT_SCENARIO: &str = "version: 1\nnodes: [{count: 1}]";
 
+/// The lessons that teach the topics of these scenarios with examples of their own, so that the
+/// lessons' figures do not reveal the connection.
+const LESSONS_BY_TOPIC: [(&str, &[&str]); 11] = [
+    ("shares.html", &["lottery", "stride", "completely-fair"]),
+    ("shortest.html", &["past-and-present", "exaggeration", "weighted-jobs"]),
+    ("turns.html", &["processor-sharing"]),
+    ("hashing.html", &["sessions-ring", "few-keys", "hot-key"]),
+    ("retries.html", &["newest-first"]),
+    ("failover.html", &["three-zones"]),
+    (
+        "election.html",
+        &["split-vote", "pre-vote", "disruptive-rejoiner", "chained", "chained-stable", "transfer"],
+    ),
+    ("partition.html", &["reads-stale", "reads-index"]),
+    ("leases.html", &["reads-lease"]),
+    (
+        "monitoring.html",
+        &["alarms", "crash-loop", "grey-node", "restart-storm", "poison-task", "replace-node"],
+    ),
+    (
+        "starvation.html",
+        &["rate-monotonic", "earliest-deadline-first", "domino-effect", "least-laxity"],
+    ),
+];
+
 /// A link whose `href` is relative to the gallery page.
 #[derive(Serialize)]
 pub struct Link {
@@ -41,8 +66,8 @@ impl RelatedPages {
     }
 
     /// Returns links to a lesson and to the reference page of the scenario's main policy. Prefers
-    /// the lesson that runs the scenario most often, then one that uses the policy, then one that
-    /// draws its runs with the same kind of picture.
+    /// the lesson in [`LESSONS_BY_TOPIC`], then the one that runs the scenario most often, then one
+    /// that uses the policy, then one that draws its runs with the same kind of picture.
     pub fn for_scenario(&self, key: &str) -> Result<Vec<Link>> {
         let scenario = builtin::config(key).context("a built-in scenario")?.scenario;
         let policy = self.main_policy(key, &scenario)?;
@@ -58,12 +83,18 @@ impl RelatedPages {
                 .filter(|(other, _)| scenario_group(other) == scenario_group(key));
             topic.map(|(other, _)| lesson.run_count(other)).sum()
         };
-        let lesson = best_lesson(&|lesson| lesson.run_count(key)).or_else(|| {
-            // A lesson may use the policy only incidentally, as the Two Generals lesson uses
-            // retries.
-            let first = self.lessons.using_policy(policy?).next()?;
-            best_lesson(&topic_run_count).filter(|_| topic_run_count(first) == 0).or(Some(first))
+        let listed = self.lessons.all().find(|lesson| {
+            LESSONS_BY_TOPIC.iter().any(|(file, keys)| *file == lesson.file && keys.contains(&key))
         });
+        let lesson =
+            listed.or_else(|| best_lesson(&|lesson| lesson.run_count(key))).or_else(|| {
+                // A lesson may use the policy only incidentally, as the Two Generals lesson uses
+                // retries.
+                let first = self.lessons.using_policy(policy?).next()?;
+                best_lesson(&topic_run_count)
+                    .filter(|_| topic_run_count(first) == 0)
+                    .or(Some(first))
+            });
         let picture = PictureKind::from_scenario(&scenario);
         let lesson = lesson.or_else(|| {
             best_lesson(&|lesson| lesson.picture_count(picture))
@@ -176,6 +207,11 @@ mod tests {
             links("detect-swim"),
             ["../../learn/en/detectors.html", "../../reference/en/detect-swim.html"]
         );
+        for (file, keys) in LESSONS_BY_TOPIC {
+            for key in keys {
+                assert_eq!(links(key)[0], format!("../../learn/en/{file}"), "{key}");
+            }
+        }
         assert_eq!(links("paxos-duel").last().unwrap(), "../../reference/en/consensus-paxos.html");
         assert_eq!(
             links("autoscaler-settles"),
