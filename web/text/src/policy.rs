@@ -564,9 +564,10 @@ pub fn policy_summary<F: Family>(lang: Lang, entry: &Entry<F::Object>) -> &'stat
 /// Returns a parameter's display name in `lang`. The English name is normally its key in scenario
 /// files, with spaces for underscores.
 pub fn param_name(lang: Lang, policy: &str, param: &'static Param) -> String {
-    // These keys are the flags of the simulator in the OSTEP textbook, and are not
-    // self-explanatory.
+    // These keys are not self-explanatory. Most are flags of the OSTEP textbook's simulator.
     let english = match (policy, param.key) {
+        ("swim", "indirect") => "indirect probes",
+        ("circuit_breaker" | "consecutive_breaker", "wait") => "open duration",
         (_, "num_queues") => "levels",
         ("mlfq", "stay") => "I/O resets the quantum",
         ("mlfq", "iobump") => "to the front after I/O",

@@ -82,7 +82,7 @@ pub(super) fn add(config: &mut RunConfig, system: &TieredSystem, source: usize, 
     // Use the 25 letters from `b` to `z`, because a name that ends with a digit could clash with a
     // replica of another tier.
     let mut names = (0..).map(|n| {
-        format!("tier-{}", char::from(b'b' + (n % 25) as u8).to_string().repeat(1 + n / 25))
+        format!("service-{}", char::from(b'b' + (n % 25) as u8).to_string().repeat(1 + n / 25))
     });
     let is_free = |name: &String| {
         scenario.workload.iter().all(|it| it.class != *name)

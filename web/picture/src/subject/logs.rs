@@ -117,7 +117,8 @@ fn repair_knob(scenario: &Scenario, control: &ControlPolicy, lang: Lang) -> Opti
         return None;
     };
     Some(if scenario.script.iter().any(|step| matches!(step.input, Input::Crash(_))) {
-        let options = [("none", Text::LogsKnobNo), (COMMIT_OLD_TERM, Text::LogsKnobYes)];
+        let options =
+            [("none", Text::LogsKnobWithNewer), (COMMIT_OLD_TERM, Text::LogsKnobByCounting)];
         choice_knob(
             Text::LogsKnobCommitOldTerms,
             "control.raft.mistake",

@@ -45,7 +45,7 @@ impl UiText {
             Self::OpenInPlayground => ("Open in Switchyard", "在 Switchyard 中打开"),
             Self::Transcript => ("What happened last", "刚刚发生的事"),
             Self::Predict => ("Predict", "先猜一猜"),
-            Self::Reveal => ("Run on and see", "继续运行，看结果"),
+            Self::Reveal => ("Continue", "继续运行"),
             Self::Skip => ("Skip it and read on", "跳过，继续阅读"),
             Self::Answer => ("Answer:", "答案："),
             Self::ExplanationHeading => ("Why, as the run tells it", "为什么：运行给出的因果"),

@@ -75,6 +75,9 @@ fn verdict(scene: &Scene, state: &BuilderState) -> Html {
     let details = outcome.and_then(|outcome| {
         let median = format_latency(lang, outcome.median?);
         Some(match outcome.failed_fraction {
+            Some(failed) if outcome.median?.is_infinite() => {
+                scene.translate_with(Text::BuildFailedShare, &[&format_trimmed(failed * 100.0, 0)])
+            }
             Some(failed) => scene.translate_with(
                 Text::BuildMedianAndFailedShare,
                 &[&median, &format_trimmed(failed * 100.0, 2)],
@@ -99,8 +102,10 @@ fn search_controls(scene: &Scene, state: &BuilderState, chosen: &CapacityVariabl
     let is_running = state.search.as_ref().is_some_and(|search| search.progress.is_some());
     let (text, request) = if is_running {
         (Text::Cancel, BuildRequest::Cancel)
+    } else if chosen.is_replica_count {
+        (Text::BuildFindMinimumReplicas, BuildRequest::StartSearch)
     } else {
-        (Text::BuildFindMinimum, BuildRequest::StartSearch)
+        (Text::BuildFindMinimumWorkers, BuildRequest::StartSearch)
     };
     html! {
         <div class="builder-line">

@@ -41,7 +41,7 @@ texts! {
     BuildSlowed: "slow", "变慢";
 
     // The controls.
-    BuildTier: "Tier {0}", "{0} 层";
+    BuildTier: "Tier: {0}", "{0} 层";
     BuildName: "Name", "名称";
     BuildReplicas: "Replicas", "副本数";
     BuildWorkers: "Workers per replica", "每副本线程数";
@@ -53,7 +53,7 @@ texts! {
     BuildQueue: "Queue", "队列";
     BuildQueueLimit: "Queue limit", "队列上限";
     BuildNoLimit: "none", "不限";
-    BuildAppliesToAllTiers: "Balancer and queue hold for all tiers.", "负载均衡和队列的设置对各层都生效。";
+    BuildAppliesToAllTiers: "Balancer and queue apply to all tiers.", "负载均衡和队列的设置对各层都生效。";
     BuildTimeout: "Timeout", "超时";
     BuildRetries: "Retries", "重试次数";
     BuildAutoscale: "Autoscale", "自动伸缩";
@@ -124,13 +124,15 @@ texts! {
     BuildNoGoal: "no goal", "未设定";
     BuildMet: "Met: {0}", "已达到：{0}";
     BuildNotMet: "Not met: {0}", "未达到：{0}";
-    BuildTooManyRequestsFail: "too many fail", "失败的请求太多";
+    BuildTooManyRequestsFail: "too many requests failed", "失败的请求太多";
+    BuildFailedShare: "{0} % of requests failed.", "{0}% 的请求失败。";
     BuildNotMeasured: "Nothing to measure", "没有可统计的请求";
     BuildRunTooLong: "Too long to compute ahead", "运行太长，无法预先算完";
     BuildComputing: "Computing…", "正在计算…";
     BuildMedian: "Finished tasks only: median {0}.", "只计已完成的任务：中位数 {0}。";
     BuildMedianAndFailedShare: "Whole run: median {0}, {1} % failed.", "全程：中位数 {0}，失败 {1}%。";
-    BuildFindMinimum: "Find the fewest", "求最小值";
+    BuildFindMinimumReplicas: "Find minimum replicas", "求最少副本数";
+    BuildFindMinimumWorkers: "Find minimum workers", "求最少线程数";
     BuildVary: "What may vary", "可变的量";
     BuildFindHint: "State a goal and choose what may vary. The answer must hold under {0} seeds, with all faults.", "设定目标，再选一个可变的量。答案须在 {0} 个随机种子下都成立，包含全部故障。";
     BuildFailuresCountAsSlow: "A failed request counts as too slow.", "失败的请求按太慢计。";

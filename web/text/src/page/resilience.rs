@@ -6,7 +6,7 @@ texts! {
     ResilienceNone: "This run has no clients, failure detector metrics or spares. Choose some under Resilience in the details.", "本次运行没有等待答复的客户端、检测器指标或备机。可以在详情的“容错”一栏里选用。";
     // A family is a group of interchangeable policies.
     RetryFamily: "Retry", "重试";
-    GuardFamily: "Client guards", "客户端防护";
+    GuardFamily: "Circuit breakers and limits", "熔断与限流";
     AdmitFamily: "Admission control", "准入控制";
     DetectFamily: "Failure detector", "故障检测器";
     StandbyFamily: "Standby", "备用方式";

@@ -51,9 +51,9 @@ texts! {
     LogsKnobCrash: "stay down", "保持宕机";
     LogsKnobTruncate: "truncate", "截断日志";
     LogsKnobRepair: "ask a peer", "向其他节点索取";
-    LogsKnobCommitOldTerms: "Commit entries of old terms by counting", "按副本数提交旧任期的条目";
-    LogsKnobNo: "no", "否";
-    LogsKnobYes: "yes", "是";
+    LogsKnobCommitOldTerms: "Commit entries of old terms", "如何提交旧任期的条目";
+    LogsKnobWithNewer: "With a newer entry", "随新条目提交";
+    LogsKnobByCounting: "By counting replicas", "按副本数提交";
     LogsKnobBacktracking: "After a refusal the leader backtracks by", "被拒绝后领导者回退";
     LogsKnobEntry: "one entry", "一个条目";
     LogsKnobTerm: "a whole term", "整个任期";
