@@ -5,7 +5,7 @@ use super::model::Model;
 use crate::numbers::format_percent;
 use crate::subject::gantt_helpers::{duration_label, seconds_label};
 use crate::text::Text;
-use switchyard::clock::Duration;
+use switchyard::clock::{Duration, Time};
 use switchyard::ids::ClassId;
 use switchyard::policy::ScoreUnit;
 use switchyard::view::TaskDetail;
@@ -132,6 +132,7 @@ pub fn metric_rows<'a>(model: &'a Model) -> (Text, Vec<Row<'a>>) {
     let classes = &model.frame.view.classes;
     let name = match focus {
         Focus::Estimates => Text::QueueEstimateAndLength,
+        Focus::Shares if model.has_whole_rounds => Text::QueueShareAndTicketShare,
         Focus::Shares => Text::QueueShareAndFairShare,
         _ if model.listed_tasks.is_some() => Text::QueueWaited,
         Focus::Deadlines => Text::QueueDoneLate,
@@ -155,9 +156,7 @@ fn task_row<'a>(model: &Model, focus: Focus, detail: &'a TaskDetail) -> Row<'a> 
             (text, task.work.as_secs_f64(), Some(task.predicted.as_secs_f64()))
         }
         Focus::Shares => {
-            let lifetime =
-                detail.completed.unwrap_or(model.recent_bars.now).since(task.arrival).0.max(1)
-                    as f64;
+            let lifetime = share_period_end(model, detail).since(task.arrival).0.max(1) as f64;
 
             let share = received_micros(model, detail) / lifetime;
             let fair_share = entitled_micros(model, detail) / lifetime;
@@ -195,6 +194,12 @@ fn wait_time(model: &Model, detail: &TaskDetail) -> Duration {
     model.frame.session().world().time_waited(detail.task.id).unwrap_or_default()
 }
 
+/// Returns the end of the period over which a task's share is measured. In a round of stride
+/// scheduling, a task that finishes early has only had its turns early, so its period goes on.
+fn share_period_end(model: &Model, detail: &TaskDetail) -> Time {
+    detail.completed.filter(|_| !model.has_whole_rounds).unwrap_or(model.recent_bars.now)
+}
+
 /// Returns the processor time that a task has received, in microseconds.
 fn received_micros(model: &Model, detail: &TaskDetail) -> f64 {
     model.work_received(detail).0 as f64
@@ -219,7 +224,7 @@ fn entitled_micros(model: &Model, target: &TaskDetail) -> f64 {
             .filter(|_| !ignores_weights)
             .map_or(1.0, f64::from)
     };
-    let lifetime = |detail: &TaskDetail| detail.task.arrival..detail.completed.unwrap_or(now);
+    let lifetime = |detail: &TaskDetail| detail.task.arrival..share_period_end(model, detail);
     let mut at = target.task.arrival;
     let mut sum = 0.0;
     while at < lifetime(target).end {

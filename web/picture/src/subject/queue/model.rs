@@ -44,6 +44,8 @@ pub struct Model<'a> {
     /// The latest bars of the Gantt chart.
     pub recent_bars: RecentBars,
     pub has_io: bool,
+    /// Whether all tasks take part in every round of stride scheduling.
+    pub has_whole_rounds: bool,
     /// The number of levels of a feedback queue, or 1 for any other discipline.
     levels: usize,
 }
@@ -105,6 +107,8 @@ impl<'a> Model<'a> {
             _ => 1,
         };
         Self {
+            has_whole_rounds: view.queue_policy.key == "stride"
+                && would_finish_together(frame, &tasks),
             frame,
             lang,
             order,
@@ -224,6 +228,17 @@ impl ListedTasks {
             end: Time(busy_until.max(latest_end) as u64),
         })
     }
+}
+
+/// Returns whether `tasks` arrive together and have work in proportion to their weights.
+fn would_finish_together(frame: &Frame, tasks: &[TaskDetail]) -> bool {
+    let world = frame.world();
+    let arrival_and_work_per_weight = |TaskDetail { task, .. }: &TaskDetail| {
+        (task.arrival, task.work.0 as f64 / world.task_weight(task.id).map_or(1.0, f64::from))
+    };
+    tasks
+        .windows(2)
+        .all(|pair| arrival_and_work_per_weight(&pair[0]) == arrival_and_work_per_weight(&pair[1]))
 }
 
 fn keyed_entries<'a>(frame: &Frame, tasks: Vec<&'a TaskView>) -> Vec<KeyedTask<'a>> {

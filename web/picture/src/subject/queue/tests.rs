@@ -123,7 +123,8 @@ fn waits_leave_out_io_and_end_at_the_mean_of_the_run() {
 #[test]
 fn shares_and_misses_are_those_of_the_run() {
     let drawn = RenderedPicture::render(&frame_at("stride", 8.0), Lang::En, DESKTOP_SIZE);
-    assert!(drawn.texts_of("row-2")[0].starts_with("63 % / "));
+    let shares = ["row-0", "row-1", "row-2"].map(|row| drawn.texts_of(row)[0]);
+    assert_eq!(shares, ["25 % / 25 %", "13 % / 13 %", "63 % / 63 %"]);
     for_each_frame(&mut player("rate-monotonic"), 6, |frame| {
         assert_eq!(
             RenderedPicture::render(frame, Lang::En, DESKTOP_SIZE)

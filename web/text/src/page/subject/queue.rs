@@ -73,6 +73,7 @@ texts! {
     QueueWaited: "Waited", "已等待";
     QueueDoneLate: "Late / done", "逾期 / 完成";
     QueueEstimateAndLength: "Estimate → true length", "估计 → 实际时长";
+    QueueShareAndTicketShare: "Share of CPU / share of tickets", "CPU 份额 / 彩票份额";
     QueueShareAndFairShare: "Share since arrival / fair share", "到达以来的份额 / 应得份额";
     QueueMetricSentence: "{0}: {1}.", "{0}：{1}。";
     QueueResult: "{0} of {1} tasks are done after {2}. {3}", "{2} 内完成 {0}/{1} 个任务。{3}";
