@@ -2,13 +2,14 @@
 //! can be read.
 //!
 //! During playback each sentence stays long enough to be read. Events skipped in the meantime
-//! appear in the event list.
+//! appear in the event list. The numbers in a sentence keep up with the picture.
 
 use crate::browser;
 use crate::state::{Command, Layout, Scene};
 use crate::widgets::icons::icon;
 use crate::widgets::next_suggestion::next_suggestion_button;
 use crate::widgets::script::editor_button;
+use switchyard::subject::PictureKind;
 use switchyard_picture::script::role_for_picture;
 use switchyard_picture::subject::Picture;
 use switchyard_picture::text::Text;
@@ -33,6 +34,30 @@ fn caption(scene: &Scene) -> StageCaption {
     picture.map_or(caption::caption as fn(&_, _) -> _, |picture| picture.caption)(
         &scene.frame,
         scene.ui.lang,
+    )
+}
+
+/// Returns whether two sentences have the same words. Names such as `w2` count as words.
+fn differs_only_in_numbers(first: &str, second: &str) -> bool {
+    fn words(text: &str) -> impl Iterator<Item = &str> {
+        let is_numeral = |ch: char| ch.is_ascii_digit() || ch == '.';
+        text.split([' ', '，', '：', '；', '/'])
+            .map(move |word| word.trim_start_matches(is_numeral))
+    }
+    words(first).eq(words(second))
+}
+
+/// Returns whether a fault or another marked event since `old` has outdated the caption.
+fn has_new_mark(scene: &Scene, old: &Scene) -> bool {
+    let mut marks = scene.frame.timeline.marks().iter();
+    marks.any(|mark| old.frame.view.now < mark.at && mark.at <= scene.frame.view.now)
+}
+
+/// Returns whether the second line reports the present state instead of explaining the sentence.
+fn has_status_line(scene: &Scene) -> bool {
+    matches!(
+        scene.ui.picture_kind(&scene.frame),
+        PictureKind::Queue | PictureKind::Balance | PictureKind::Job | PictureKind::Requests
     )
 }
 
@@ -66,7 +91,8 @@ impl Component for Caption {
 
     fn changed(&mut self, cx: &Context<Self>, old: &Scene) -> bool {
         let scene = cx.props();
-        let new_caption = caption(scene);
+        let mut new_caption = caption(scene);
+        let is_new_sentence = !differs_only_in_numbers(&new_caption.text, &self.caption.text);
         let now = browser::now_ms();
         let is_same_context = scene.frame.run_id == old.frame.run_id
             && (scene.ui.lang, scene.ui.prefers_picture) == (old.ui.lang, old.ui.prefers_picture);
@@ -81,12 +107,17 @@ impl Component for Caption {
             && !is_paced
             && scene.frame.undo_redo == old.frame.undo_redo
             && is_same_context
-            && new_caption.text != self.caption.text
+            && !has_new_mark(scene, old)
+            && is_new_sentence
             && now - self.since_ms < READ_MS;
         if keeps_current {
-            return scene.ui != old.ui;
-        }
-        if new_caption.text != self.caption.text {
+            new_caption.text.clone_from(&self.caption.text);
+            if !has_status_line(scene)
+                && !differs_only_in_numbers(&new_caption.detail, &self.caption.detail)
+            {
+                new_caption.detail.clone_from(&self.caption.detail);
+            }
+        } else if is_new_sentence {
             self.since_ms = now;
         }
         let has_changed = new_caption != self.caption;
@@ -115,5 +146,17 @@ impl Component for Caption {
                 }
             </div>
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_new_name_makes_a_new_sentence_but_a_new_number_does_not() {
+        assert!(differs_only_in_numbers("Goodput is 69 /s.", "Goodput is 7.5 /s."));
+        assert!(differs_only_in_numbers("已完成：9，共 20 个。", "已完成：10，共 20 个。"));
+        assert!(!differs_only_in_numbers("T1 went to w2.", "T2 went to w2."));
     }
 }
