@@ -25,9 +25,31 @@ async fn a_turned_knob_is_compared_with_the_scenario_and_survives_a_reload() -> 
         })
         .await?;
         page.client.refresh().await?;
-        page.expect_text("lead", &["Retry budget: outage 7", "instead of", "456", "2400"]).await?;
-        page.expect_text("picture", &["earlier run"]).await?;
+        page.expect_text(
+            "lead",
+            &["A retry budget ends the outage after 7", "instead of", "456", "2400"],
+        )
+        .await?;
+        page.expect_text("picture", &["No protection"]).await?;
         expect_accessible(page, "a turned knob").await
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn a_headline_that_claims_a_difference_opens_with_both_runs() -> Result<()> {
+    with_page("opens_compared", async |page| {
+        page.simulate_first_visit().await?;
+        page.open_at("mapreduce", Time::ZERO).await?;
+        page.expect_text("comparison", &["with backup copies", "without backup copies"]).await?;
+        page.click("end").await?;
+        page.expect_text("lead", &["the job ends after 206"]).await?;
+        page.click("next").await?;
+        page.expect_text("lead", &["Without copies, the job takes 362"]).await?;
+        page.click("end").await?;
+        page.click("next").await?;
+        page.expect_text("lead", &["Hedged requests"]).await.map(drop)
     })
     .await
 }

@@ -153,11 +153,11 @@ impl Component for App {
             ui.has_growing_timeline(),
             ui.presentation.is_some(),
         );
-        player.set_lookahead_enabled(ui.precomputes_run());
+        knob::set_up_lookahead(&mut player, &ui);
         let frame = player.frame();
         let embedded = ui.embed.is_some();
         let mut knob_comparison = KnobComparison::default();
-        knob_comparison.update(&frame, ui.knob.as_ref(), ui.lang);
+        knob_comparison.update(&frame, &ui);
         let app = Self {
             frame,
             knob_comparison,
@@ -264,7 +264,7 @@ impl Component for App {
             self.ui.has_growing_timeline(),
             self.ui.presentation.is_some(),
         );
-        self.player.set_lookahead_enabled(self.ui.precomputes_run());
+        knob::set_up_lookahead(&mut self.player, &self.ui);
         self.refresh_frame();
         if self.frame.branch != branch {
             // The selected sequence number may refer to a different event on the new branch.
@@ -291,7 +291,7 @@ impl Component for App {
             self.request_animation_frame();
         }
         if let Some(document) = browser::document() {
-            self.picture_painter.paint(&document, &self.frame, &self.ui);
+            self.picture_painter.paint(&document, &self.frame, &self.ui, &self.knob_comparison);
             paint_playhead(&document, self.frame.view.now, self.frame.timeline_end);
         }
         if std::mem::take(&mut self.should_restore_focus) && browser::focused_element().is_none() {
@@ -307,7 +307,7 @@ impl App {
     fn refresh_frame(&mut self) {
         self.frame = self.player.frame();
         if self.ui.mode.shows_run() {
-            self.knob_comparison.update(&self.frame, self.ui.knob.as_ref(), self.ui.lang);
+            self.knob_comparison.update(&self.frame, &self.ui);
         }
         self.sync_builder_with_run();
         self.grade_active_exercise();

@@ -105,8 +105,8 @@ pub struct FrameData {
     pub is_looking_ahead: bool,
     /// The last frame of this run, once it has been simulated ahead.
     pub final_frame: Option<Frame>,
-    /// The last frame of the run before the user changed its main parameter, as long as that is the
-    /// only difference between the runs.
+    /// The last frame of the run that this one is compared with, as long as they differ in only
+    /// one setting.
     pub baseline: Option<Frame>,
     pub(crate) session: Rc<RefCell<Session>>,
 }

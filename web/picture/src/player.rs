@@ -93,7 +93,7 @@ pub struct Player {
     link_fingerprints: Option<seeking::LinkFingerprints>,
     /// A copy of this run that is simulated ahead to its end.
     lookahead: Option<Lookahead>,
-    /// The run from before the user changed a setting, simulated ahead for comparison.
+    /// A run that differs in one setting, simulated ahead for comparison.
     baseline: Option<Lookahead>,
     /// The ID of the run that [`Self::load_variant`] last started with a changed setting.
     variant_run_id: Option<u32>,

@@ -29,10 +29,16 @@ mod paxos;
 mod logs;
 
 mod outcome;
+mod comparison;
+mod contrast;
+mod results;
 
 pub use canvas::{Canvas, ClickAction, Interaction};
+pub use comparison::Comparison;
+pub use contrast::Contrast;
 pub use knob::{Knob, KnobChoice};
 pub use outcome::{FinalMetrics, MetricChange};
+pub use results::WrittenResults;
 pub use ring::ring_items;
 
 use crate::frame::Frame;

@@ -163,6 +163,16 @@ mod tests {
     }
 
     #[test]
+    fn every_featured_scenario_has_written_results() {
+        for Featured { key, .. } in FEATURED {
+            assert!(
+                switchyard_picture::subject::WrittenResults::for_builtin(key).is_some(),
+                "{key}"
+            );
+        }
+    }
+
+    #[test]
     fn a_run_without_the_pictured_event_is_an_error() {
         let mut svg = SvgBuilder::new(Default::default());
         let mut run = run_builtin("first-election").unwrap();

@@ -75,10 +75,11 @@ impl App {
     /// the end.
     fn compute_ahead(&mut self) -> bool {
         let start_ms = browser::now_ms();
-        // Use the larger budget when nothing is being drawn (paused), or when a changed knob (an
-        // adjustable scenario parameter) or the scenario builder needs the result.
-        let is_awaited =
-            !self.player.is_playing() || self.ui.knob.is_some() || self.ui.mode.builder().is_some();
+        // Use the larger budget when nothing is being drawn (paused), or when a comparison or the
+        // scenario builder needs the result.
+        let is_awaited = !self.player.is_playing()
+            || self.knob_comparison.comparison.is_some()
+            || self.ui.mode.builder().is_some();
         let budget_ms = if is_awaited { COMPUTE_AHEAD_MS } else { SIMULATION_BUDGET_MS };
         self.player.advance_lookahead(|| browser::now_ms() - start_ms > budget_ms)
     }
@@ -94,7 +95,12 @@ impl App {
             && !self.player.is_catching_up()
             && !browser::prefers_reduced_motion()
         {
-            self.picture_painter.paint(&document, &self.player.frame(), &self.ui);
+            self.picture_painter.paint(
+                &document,
+                &self.player.frame(),
+                &self.ui,
+                &self.knob_comparison,
+            );
             self.next_picture_ms = start_ms + 2.0 * (browser::now_ms() - start_ms);
         }
     }

@@ -2,10 +2,20 @@
 //! value of one parameter.
 
 use super::App;
+use crate::state::Ui;
 use crate::state::knob::KnobState;
 use switchyard::scenario::RunConfig;
 use switchyard_picture::library::OpenError;
+use switchyard_picture::player::Player;
 use switchyard_picture::text::Text;
+
+/// Tells `player` which runs to simulate ahead: none, its own, or also the scenario's contrast.
+pub(super) fn set_up_lookahead(player: &mut Player, ui: &Ui) {
+    player.set_lookahead_enabled(ui.precomputes_run());
+    if let Some(contrast) = ui.contrast() {
+        player.set_default_baseline(contrast);
+    }
+}
 
 impl App {
     pub(super) fn select_knob_value(&mut self, index: usize) {
@@ -15,8 +25,8 @@ impl App {
             || KnobState::new(frame.session().scenario().clone(), self.ui.builtin_index, 0);
         let mut knob_state = self.ui.knob.clone().unwrap_or_else(initial_state);
         let Some((knob, chosen)) = comparison.knob() else { return };
-        // Remember the current value's result, once both it and the baseline's are known.
-        if let [Some(outcome), Some(_)] = &comparison.outcomes {
+        // Remember the current value's result, if it is known.
+        if let [Some(outcome), _] = &comparison.outcomes {
             knob_state.tried_outcomes.insert(chosen, outcome.clone());
         }
         knob_state.choice = index;

@@ -6,6 +6,7 @@ use super::hit_test::{bounds, part_of};
 use crate::browser::{self, ResizeWatcher};
 use crate::state::Ui;
 use crate::state::action::picture_offers;
+use crate::state::knob::KnobComparison;
 use crate::widgets::reconcile::{RenderedElement, reconcile_children};
 use switchyard::subject::PictureKind;
 use switchyard_diagram::svg::{Area, Colour, SvgBuilder, svg_number};
@@ -51,7 +52,7 @@ impl PicturePainter {
     }
 
     /// Draws `frame` and the frames that it is compared with, each if its container is on the page.
-    pub fn paint(&mut self, document: &Document, frame: &Frame, ui: &Ui) {
+    pub fn paint(&mut self, document: &Document, frame: &Frame, ui: &Ui, knob: &KnobComparison) {
         let mut previous = std::mem::take(&mut self.drawings);
         let compared = frame.compared.as_ref().map(|compared| &compared.frame);
         for frame in [frame].into_iter().chain(compared).chain(&frame.protocol_frames) {
@@ -62,7 +63,7 @@ impl PicturePainter {
                 Some(index) => previous.swap_remove(index),
                 None => Drawing::new(svg, frame.side, self.on_resize.clone()),
             };
-            drawing.paint(document, frame, ui);
+            drawing.paint(document, frame, ui, knob);
             self.drawings.push(drawing);
         }
         let last_marked = ui.picture.marked.iter().last().map(ClickAction::Replica);
@@ -96,12 +97,14 @@ impl Drawing {
         }
     }
 
-    fn paint(&mut self, document: &Document, frame: &Frame, ui: &Ui) {
+    fn paint(&mut self, document: &Document, frame: &Frame, ui: &Ui, knob: &KnobComparison) {
         let (picture, mut canvas) = self.picture_and_canvas(frame, ui);
         canvas.interaction = interaction(frame, ui);
+        canvas.comparison =
+            knob.comparison.as_deref().filter(|_| ui.picture_kind(frame) != PictureKind::Cluster);
         // Colours are written as CSS variables, so that they follow the theme.
         let mut svg = SvgBuilder::with_palette(Colour::variable);
-        let height = (picture.draw)(&mut svg, &canvas).max(canvas.area.height);
+        let height = picture.draw_with_comparison(&mut svg, &canvas).max(canvas.area.height);
         let view_box = format!("0 0 {} {}", svg_number(canvas.area.width), svg_number(height));
         if self.svg.get_attribute("viewBox").as_ref() != Some(&view_box) {
             // The call fails only for a malformed attribute name.

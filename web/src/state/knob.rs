@@ -1,12 +1,13 @@
 //! The state of a scenario's knob: a parameter that the user can switch between preset values to
 //! compare outcomes.
 
+use super::Ui;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use switchyard::scenario::{RunConfig, Scenario, ScenarioError};
 use switchyard_picture::frame::Frame;
 use switchyard_picture::library;
-use switchyard_picture::subject::{FinalMetrics, Knob, Picture};
+use switchyard_picture::subject::{Comparison, FinalMetrics, Knob, Picture, WrittenResults};
 use switchyard_picture::text::Lang;
 
 /// A knob setting chosen by the user. The available values always come from the original scenario.
@@ -82,11 +83,16 @@ pub struct KnobComparison {
     knob: Option<Rc<Knob>>,
     /// Index of the knob's selected value.
     chosen: usize,
-    /// The final frames of this run and of the baseline run before the knob changed. Each is `None`
-    /// if it is not known yet, the knob is untouched, or manual inputs also affect the result.
+    /// The final frames of this run and of its baseline. Each is `None` if it is not known yet, or
+    /// if manual inputs also affect the result.
     final_frames: [Option<Frame>; 2],
     /// The outcomes of this run and of the baseline run, in that order.
     pub outcomes: [Option<Rc<FinalMetrics>>; 2],
+    /// The comparison with the baseline: the scenario as it was written if the knob is turned, and
+    /// otherwise the scenario's contrast.
+    pub comparison: Option<Rc<Comparison>>,
+    /// The run's result, if the scenario has written ones.
+    pub written_result: Option<Rc<str>>,
 }
 
 impl PartialEq for KnobComparison {
@@ -98,8 +104,11 @@ impl PartialEq for KnobComparison {
 
 impl KnobComparison {
     /// Recomputes the cached values that `frame` has made stale.
-    pub fn update(&mut self, frame: &Frame, state: Option<&KnobState>, lang: Lang) {
-        if self.key.replace((frame.run_id, lang)) != self.key {
+    pub fn update(&mut self, frame: &Frame, ui: &Ui) {
+        let state = ui.knob.as_ref();
+        let lang = ui.lang;
+        let mut is_stale = self.key.replace((frame.run_id, lang)) != self.key;
+        if is_stale {
             let default_knob =
                 || (Picture::of_kind(frame.picture_kind).knob)(frame.session().scenario(), lang);
             self.knob = state.map_or_else(default_knob, |state| state.knob(lang)).map(Rc::new);
@@ -108,19 +117,55 @@ impl KnobComparison {
             .map(|state| state.choice)
             .or(self.knob.as_ref().map(|knob| knob.chosen))
             .unwrap_or(0);
-        let is_compared = state.is_some() && frame.session().inputs().is_empty();
+        let is_compared =
+            (state.is_some() || ui.builtin_index.is_some()) && frame.session().inputs().is_empty();
         for (index, final_frame) in [&frame.final_frame, &frame.baseline].into_iter().enumerate() {
             let final_frame = final_frame.as_ref().filter(|_| is_compared);
             if self.final_frames[index].as_ref() != final_frame {
                 self.final_frames[index] = final_frame.cloned();
                 self.outcomes[index] = final_frame
                     .map(|final_frame| Rc::new(FinalMetrics::from_final_frame(final_frame)));
+                is_stale = true;
             }
         }
+        let has_baseline =
+            is_compared && (frame.is_looking_ahead || self.outcomes.iter().all(Option::is_some));
+        if is_stale || has_baseline != self.comparison.is_some() {
+            self.comparison = has_baseline.then(|| self.compare(frame, ui)).flatten().map(Rc::new);
+            self.written_result = self.describe_result(ui).map(Rc::from);
+        }
+    }
+
+    /// Returns the knob, if its value is not the scenario's own.
+    pub fn turned_knob(&self) -> Option<&Knob> {
+        self.knob.as_deref().filter(|knob| knob.chosen != self.chosen)
     }
 
     /// Returns the original scenario's knob and the index of the selected value.
     pub fn knob(&self) -> Option<(&Knob, usize)> {
         Some((self.knob.as_ref()?, self.chosen))
+    }
+
+    fn compare(&self, frame: &Frame, ui: &Ui) -> Option<Comparison> {
+        let names = match self.turned_knob() {
+            Some(knob) => [self.chosen, knob.chosen].map(|index| knob.setting_label(index)),
+            None => ui.contrast()?.names(frame.session().scenario(), ui.lang),
+        };
+        Some(match (self.final_frames.clone(), &self.outcomes) {
+            ([Some(run), Some(baseline)], [Some(outcome), Some(baseline_outcome)]) => {
+                Comparison::new(names, [run, baseline], [outcome, baseline_outcome])
+            }
+            _ => Comparison::pending(names),
+        })
+    }
+
+    fn describe_result(&self, ui: &Ui) -> Option<String> {
+        let [run, baseline] = &self.final_frames;
+        let original = if self.turned_knob().is_some() { baseline } else { run };
+        WrittenResults::for_builtin(ui.base_builtin_key()?)?.describe(
+            run.as_ref()?,
+            original.as_ref()?,
+            ui.lang,
+        )
     }
 }

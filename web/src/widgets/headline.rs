@@ -27,30 +27,36 @@ pub fn headline_bar(
     }
 }
 
-/// Renders `message` or, once the knob has been changed, a comparison with the original run.
+/// Renders the run's result if that is due, and otherwise `message`.
 fn sentence(scene: &Scene, message: String) -> Html {
-    let knob = scene.knob_comparison.knob();
-    let outcomes = &scene.knob_comparison.outcomes;
-    let frame = &scene.frame;
-    let is_known = outcomes.iter().all(Option::is_some)
-        || frame.is_looking_ahead && frame.session().inputs().is_empty();
-    // `view.broken` is the run's safety violation, if any.
-    let is_compared = is_known && frame.view.broken.is_none();
-    let Some((knob, chosen)) = knob.filter(|(knob, chosen)| is_compared && *chosen != knob.chosen)
-    else {
+    let Some([message, detail]) = result_sentences(scene) else {
         return html! { <p data-testid="lead">{ message }</p> };
     };
-    let [setting, baseline_setting] = [chosen, knob.chosen].map(|index| knob.setting_label(index));
-    let [message, detail] = match outcomes {
+    html! { <p data-testid="lead" class="compared">{ message }<small data-testid="lead-more">{ detail }</small></p> }
+}
+
+/// Returns a headline and a second line about the whole run. A written result is due once the knob
+/// has been used or the run has ended. Other scenarios get a comparison while the knob is turned.
+fn result_sentences(scene: &Scene) -> Option<[String; 2]> {
+    let state = &scene.knob_comparison;
+    let lang = scene.ui.lang;
+    let is_due = scene.ui.knob.is_some() || scene.frame.at_end();
+    if let Some(result) = state.written_result.as_ref().filter(|_| is_due) {
+        let headline = first_sentence(lang, result);
+        return Some([headline.to_owned(), result[headline.len()..].to_owned()]);
+    }
+    // A safety violation matters more than a difference in a metric.
+    state.turned_knob().filter(|_| scene.frame.view.broken.is_none())?;
+    let [setting, baseline_setting] = &state.comparison.as_ref()?.names;
+    Some(match &state.outcomes {
         [Some(current), Some(baseline)] => {
-            current.comparison_sentences(baseline, scene.ui.lang, [&setting, &baseline_setting])
+            current.comparison_sentences(baseline, lang, [setting, baseline_setting])
         }
         _ => [
-            scene.translate_with(Text::KnobComparing, &[&setting]),
-            scene.translate_with(Text::KnobComparedWithBaseline, &[&baseline_setting]),
+            scene.translate_with(Text::KnobComparing, &[setting]),
+            scene.translate_with(Text::KnobComparedWithBaseline, &[baseline_setting]),
         ],
-    };
-    html! { <p data-testid="lead" class="compared">{ message }<small data-testid="lead-more">{ detail }</small></p> }
+    })
 }
 
 /// Links to the lesson and the reference page of a built-in scenario. `static/header/header.js`

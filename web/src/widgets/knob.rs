@@ -60,10 +60,12 @@ fn segments(scene: &Scene, knob: &Knob, chosen: usize) -> Html {
     let outcomes = &scene.knob_comparison.outcomes;
     let mut tried =
         scene.ui.knob.as_ref().map(|state| state.tried_outcomes.clone()).unwrap_or_default();
+    // At the scenario's own value, the baseline is not a value of the knob.
+    let run_count = if chosen == knob.chosen { 1 } else { 2 };
     tried.extend(
         [chosen, knob.chosen]
             .into_iter()
-            .zip(outcomes)
+            .zip(&outcomes[..run_count])
             .filter_map(|(index, outcome)| Some((index, outcome.clone()?))),
     );
     // Each segment shows the headline's metric, or else a metric that differs for some tried value.

@@ -3,30 +3,37 @@
 
 use crate::state::{Command, Scene};
 use switchyard_picture::library;
+use switchyard_picture::subject::WrittenResults;
 use switchyard_picture::text::{Text, scenario_title};
 use yew::{Html, html};
 
 /// Renders the button for the suggestion, if there is one.
 pub fn next_suggestion_button(scene: &Scene) -> Html {
+    let results = scene.ui.base_builtin_key().and_then(WrittenResults::for_builtin);
     // The knob is offered only with the scenario's topic-specific visualisation (picture).
-    let knob = scene
-        .knob_comparison
-        .knob()
-        .filter(|(knob, _)| !knob.is_numeric && scene.ui.shows_picture(&scene.frame));
+    let knob = scene.knob_comparison.knob().filter(|(knob, _)| {
+        (!knob.is_numeric || results.is_some()) && scene.ui.shows_picture(&scene.frame)
+    });
     let choice = knob.and_then(|(knob, selected_index)| {
         let was_tried = |index: &usize| {
             scene.ui.knob.as_ref().is_some_and(|state| state.tried_outcomes.contains_key(index))
         };
+        // Only the two ends of a slider are suggested.
+        let step = if knob.is_numeric { knob.choices.len().max(2) - 1 } else { 1 };
         // `knob.chosen` is the index of the scenario's original value.
         let index = (0..knob.choices.len())
+            .step_by(step)
             .find(|index| ![selected_index, knob.chosen].contains(index) && !was_tried(index))?;
         Some((
-            scene.translate_with(Text::NextChoice, &[knob.choices[index].short_label()]),
+            scene.translate_with(Text::NextChoice, &[&knob.setting_label(index)]),
             Command::SetKnob(index),
         ))
     });
     let scenario = || {
-        let index = library::next_builtin(scene.ui.base_builtin_index()?)?;
+        let index = match results {
+            Some(results) => library::builtin_index(results.next)?,
+            None => library::next_builtin(scene.ui.base_builtin_index()?)?,
+        };
         let (key, title) = library::builtins().nth(index)?;
         let title = scenario_title(scene.ui.lang, key).unwrap_or(title);
         Some((scene.translate_with(Text::NextScenario, &[title]), Command::OpenBuiltin(index)))

@@ -76,6 +76,7 @@ mod subject {
     pub mod detector;
     pub mod paxos;
     pub mod logs;
+    pub mod results;
     pub mod cluster_parts;
 }
 #[cfg(test)]
@@ -124,6 +125,7 @@ const SECTIONS: &[Section] = &[
     subject::detector::SECTION,
     subject::paxos::SECTION,
     subject::logs::SECTION,
+    subject::results::SECTION,
     subject::cluster_parts::SECTION,
 ];
 

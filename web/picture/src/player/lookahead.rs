@@ -6,6 +6,7 @@
 
 use super::{BATCH_STEPS, Player, fast_forward::NotableTimes};
 use crate::frame::Frame;
+use crate::subject::Contrast;
 use switchyard::clock::Time;
 use switchyard::scenario::{RunConfig, Step};
 use switchyard::session::Deed;
@@ -98,6 +99,17 @@ impl Player {
     /// Compares the run with `origin`, from which it differs in one setting.
     pub fn set_baseline(&mut self, origin: RunConfig) {
         self.baseline = Some(Lookahead::new(origin, self.run_id, &[]));
+    }
+
+    /// Compares the run with its `contrast`, if it is simulated ahead and has no other baseline.
+    pub fn set_default_baseline(&mut self, contrast: Contrast) {
+        if self.lookahead.is_none() || self.baseline.is_some() {
+            return;
+        }
+        let config = self.session.borrow().config().clone();
+        if let Some(scenario) = contrast.apply_to(&config.scenario) {
+            self.set_baseline(config.with_scenario(scenario));
+        }
     }
 
     /// Starts `config`, which is `origin` with one setting changed, and compares the two. A

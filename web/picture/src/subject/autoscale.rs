@@ -17,9 +17,7 @@ mod tests;
 use super::metric_reader::{Metric, MetricReader};
 use super::{Canvas, Picture};
 use crate::drawing::GAP;
-use crate::numbers::format_seconds;
 use crate::text::Text;
-use crate::wording::metrics::format_value;
 use model::AutoscaleModel;
 use switchyard::race::Unit;
 use switchyard_diagram::svg::{Area, SvgBuilder};
@@ -99,8 +97,8 @@ fn outcome(metrics: &MetricReader) -> Vec<Option<Metric>> {
     vec![
         metrics.by_key("elastic_reversals").filter(|_| view.tally.arrived > 0),
         metrics.p99_latency(),
-        bill.map(|bill| (Text::MetricBill, format_value(Unit::Money, bill))),
-        Some((Text::MetricRestarts, view.container_tally.restarts.to_string())),
-        time_to_ready.map(|seconds| (Text::MetricTimeToReady, format_seconds(seconds))),
+        bill.map(|bill| Metric::new(Text::MetricBill, Unit::Money, bill)),
+        Some(Metric::count(Text::MetricRestarts, view.container_tally.restarts)),
+        time_to_ready.map(|seconds| Metric::seconds(Text::MetricTimeToReady, seconds)),
     ]
 }

@@ -1,6 +1,7 @@
 //! The canvas of a picture: its inputs, its drawing surface, and its animated and interactive
 //! groups.
 
+use super::Comparison;
 use crate::chart::line::Series;
 use crate::frame::Frame;
 use crate::text::{Lang, Text};
@@ -19,6 +20,8 @@ pub struct Canvas<'a> {
     pub area: Area,
     /// The user's selection and preferences.
     pub interaction: Interaction,
+    /// The comparison that the headline makes, if any.
+    pub comparison: Option<&'a Comparison>,
 }
 
 /// The state of the user's interaction with a picture. The default suits a still image.
@@ -47,7 +50,7 @@ impl<'a> Canvas<'a> {
     /// Creates a canvas of exactly this width and height.
     pub fn exact(frame: &'a Frame, lang: Lang, [width, height]: [f64; 2]) -> Self {
         let area = Area::new(0.0, 0.0, width, height);
-        Self { frame, lang, area, interaction: Interaction::default() }
+        Self { frame, lang, area, interaction: Interaction::default(), comparison: None }
     }
 
     /// Returns whether the part with this click action is selected.
@@ -69,19 +72,40 @@ impl<'a> Canvas<'a> {
     /// Returns the end of the time axis.
     pub(super) fn axis_end(&self) -> Time {
         let view = &self.frame.view;
-        if view.until == Time::NEVER { crate::ticks::timeline_end(view.now) } else { view.until }
+        match (view.until, self.compared_runs()) {
+            (Time::NEVER, Some([run, baseline])) => run.view.now.max(baseline.view.now),
+            (Time::NEVER, None) => crate::ticks::timeline_end(view.now),
+            (until, _) => until,
+        }
     }
 
-    /// Returns a series up to `end` from the baseline run (the run before the user changed a
-    /// setting), if there is one. It belongs first among a chart's series.
-    pub(super) fn baseline_series(
+    /// Returns the last frames of this run and of the baseline that it is compared with.
+    pub(super) fn compared_runs(&self) -> Option<&'a [Frame; 2]> {
+        self.comparison?.final_frames()
+    }
+
+    /// Returns the whole baseline in grey and the whole of this run dashed in `colour`, both up to
+    /// `end`, or nothing without a comparison. They belong first among a chart's series.
+    pub(super) fn compared_series(
         &self,
         end: Time,
-        points: impl FnOnce(&Frame) -> Vec<(Time, f64)>,
-    ) -> Option<Series<'static>> {
-        let mut points = points(self.frame.baseline.as_ref()?);
-        points.retain(|(at, _)| *at <= end);
-        Some(Series::stepped(self.translate(Text::EarlierRun), points, baseline_style()))
+        colour: Colour,
+        points: &dyn Fn(&Frame) -> Vec<(Time, f64)>,
+    ) -> Vec<Series<'a>> {
+        let (Some(comparison), Some([run, baseline])) = (self.comparison, self.compared_runs())
+        else {
+            return Vec::new();
+        };
+        let series = |name, frame, style| {
+            let mut points = points(frame);
+            points.retain(|(at, _)| *at <= end);
+            Series::stepped(name, points, style)
+        };
+        let [_, baseline_name] = &comparison.names;
+        vec![
+            series(baseline_name.as_str(), baseline, baseline_style()),
+            series("", run, Style::line(colour, 1.5).dash("4 2")),
+        ]
     }
 
     pub(super) fn translate(&self, text: Text) -> &'static str {

@@ -2,14 +2,38 @@
 //! them as the run's outcome.
 
 use crate::frame::Frame;
-use crate::numbers::{format_duration, format_seconds};
 use crate::text::Text;
 use crate::wording::metrics::{format_value, metric_label};
 use switchyard::clock::Duration;
-use switchyard::race::RACE_METRICS;
+use switchyard::race::{RACE_METRICS, Unit};
 
-/// A metric's label and formatted value. Values that are formatted alike count as equal.
-pub type Metric = (Text, String);
+/// One measurement of a finished run.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Metric {
+    pub label: Text,
+    pub amount: f64,
+    /// The formatted amount. Amounts that are formatted alike count as equal.
+    pub value: String,
+}
+
+impl Metric {
+    pub fn new(label: Text, unit: Unit, amount: f64) -> Self {
+        Self { label, amount, value: format_value(unit, amount) }
+    }
+
+    pub fn count(label: Text, count: u64) -> Self {
+        Self::new(label, Unit::Count, count as f64)
+    }
+
+    pub fn seconds(label: Text, seconds: f64) -> Self {
+        Self::new(label, Unit::Seconds, seconds)
+    }
+
+    /// Marks the amount as a lower bound if it `is_open`: still growing at the end of the run.
+    pub fn at_least_if(self, is_open: bool) -> Self {
+        if is_open { Self { value: format!("≥ {}", self.value), ..self } } else { self }
+    }
+}
 
 /// The metrics of a finished run. A method returns `None` if the run does not have its metric.
 pub struct MetricReader<'a> {
@@ -28,12 +52,12 @@ impl MetricReader<'_> {
     pub fn labelled(&self, label: Text, key: &str) -> Option<Metric> {
         let view = &self.frame.view;
         let definition = RACE_METRICS.iter().find(|definition| definition.key == key)?;
-        Some((label, format_value(definition.unit, definition.value(&view.metrics, &view.tally)?)))
+        Some(Metric::new(label, definition.unit, definition.value(&view.metrics, &view.tally)?))
     }
 
     /// Formats a time that was measured over the finished tasks, if there are any.
     pub fn task_time(&self, label: Text, seconds: f64) -> Option<Metric> {
-        (self.frame.view.metrics.all.tasks > 0).then(|| (label, format_seconds(seconds)))
+        (self.frame.view.metrics.all.tasks > 0).then(|| Metric::seconds(label, seconds))
     }
 
     pub fn longest_wait(&self) -> Option<Metric> {
@@ -67,9 +91,12 @@ pub fn control_plane_outcome(metrics: &MetricReader) -> Vec<Option<Metric>> {
     let view = &metrics.frame.view;
     let safety_violations = view.control_tally.broken;
     vec![
-        Some((Text::DisksSafetyViolations, safety_violations.to_string())),
+        Some(Metric::count(Text::DisksSafetyViolations, safety_violations)),
         metrics.by_key("disks_down"),
-        (view.tally.arrived > 0).then(|| (Text::MetricDone, view.tally.completed.to_string())),
-        Some((Text::MetricLeaderless, format_duration(Duration(view.control_tally.leaderless_us)))),
+        (view.tally.arrived > 0).then(|| Metric::count(Text::MetricDone, view.tally.completed)),
+        Some(Metric::seconds(
+            Text::MetricLeaderless,
+            Duration(view.control_tally.leaderless_us).as_secs_f64(),
+        )),
     ]
 }

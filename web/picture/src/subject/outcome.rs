@@ -4,9 +4,8 @@
 use super::Picture;
 use super::metric_reader::{Metric, MetricReader};
 use crate::frame::Frame;
-use crate::numbers::format_trimmed;
 use crate::text::{Lang, Text};
-use switchyard::race::{WorkCounts, shortfalls};
+use switchyard::race::{Unit, WorkCounts, shortfalls};
 
 /// Metrics that count losses, which a run cannot improve by leaving work unfinished.
 const LOSS_METRICS: [Text; 4] =
@@ -36,7 +35,7 @@ impl FinalMetrics {
     /// Computes the metrics of a run from its final frame (the snapshot that is drawn).
     pub fn from_final_frame(final_frame: &Frame) -> Self {
         let work = WorkCounts::from_view(&final_frame.view);
-        let undone = (Text::MetricUndone, format_trimmed(work.undone, 0));
+        let undone = Metric::new(Text::MetricUndone, Unit::Count, work.undone.round());
         let reader = MetricReader { frame: final_frame };
         // Each kind of picture selects its own metrics.
         let selected_metrics =
@@ -47,22 +46,41 @@ impl FinalMetrics {
 
     /// Returns the formatted value of the metric with this `label`.
     pub fn value(&self, label: Text) -> Option<&str> {
-        self.metrics
-            .iter()
-            .find(|(candidate, _)| *candidate == label)
-            .map(|(_, value)| value.as_str())
+        self.metric(label).map(|metric| metric.value.as_str())
+    }
+
+    /// Returns the metric of the headline, for this run and then for `earlier`.
+    pub(super) fn key_metric(&self, earlier: &Self) -> Option<[Metric; 2]> {
+        let label = match self.differences(earlier).first() {
+            Some(change) => change.label,
+            None => self.unchanged_metric(earlier).label,
+        };
+        Some([self.metric(label)?.clone(), earlier.metric(label)?.clone()])
+    }
+
+    fn metric(&self, label: Text) -> Option<&Metric> {
+        self.metrics.iter().find(|metric| metric.label == label)
+    }
+
+    /// Returns the metric to report if nothing differs. Losses that neither run has say little.
+    fn unchanged_metric(&self, earlier: &Self) -> &Metric {
+        self.comparable_metrics(earlier)
+            .find(|metric| metric.amount > 0.0 || !LOSS_METRICS.contains(&metric.label))
+            .expect("undone work is always measured")
     }
 
     fn comparable_metrics(&self, earlier: &Self) -> impl Iterator<Item = &Metric> {
         let both_outages_open = self.is_outage_open && earlier.is_outage_open;
-        self.metrics.iter().filter(move |(label, _)| !(both_outages_open && *label == Text::Outage))
+        self.metrics
+            .iter()
+            .filter(move |metric| !(both_outages_open && metric.label == Text::Outage))
     }
 
     /// Returns the metrics that differ from `earlier`. Times cover only finished work, so if one
     /// run completed markedly less, the unfinished work is listed first, unless the first
     /// difference is in a metric that counts losses.
     pub fn differences(&self, earlier: &Self) -> Vec<MetricChange> {
-        let to_change = |(label, value): &Metric| {
+        let to_change = |Metric { label, value, .. }: &Metric| {
             let before = earlier.value(*label).filter(|before| before != value)?;
             Some(MetricChange { label: *label, values: [value.clone(), before.to_owned()] })
         };
@@ -85,8 +103,6 @@ impl FinalMetrics {
         lang: Lang,
         [setting, earlier_setting]: [&str; 2],
     ) -> [String; 2] {
-        // A line never breaks within a value.
-        let non_breaking = |value: &str| value.replace(' ', "\u{a0}");
         let format_metric =
             |label: Text, value: &str| format!("{} {}", lang.translate(label), non_breaking(value));
         let describe_change =
@@ -97,8 +113,7 @@ impl FinalMetrics {
                 )
             };
         let differences = self.differences(earlier);
-        let (label, value) =
-            self.comparable_metrics(earlier).next().expect("undone work is always measured");
+        let Metric { label, value, .. } = self.unchanged_metric(earlier);
         let unchanged_text = || {
             lang.translate_with(Text::MetricUnchanged, &[setting, &format_metric(*label, value)])
         };
@@ -113,6 +128,11 @@ impl FinalMetrics {
             }),
         ]
     }
+}
+
+/// Returns `value` with spaces at which a line does not break.
+pub(super) fn non_breaking(value: &str) -> String {
+    value.replace(' ', "\u{a0}")
 }
 
 #[cfg(test)]
@@ -144,7 +164,7 @@ mod tests {
             player.frame_after_lookahead().final_frame.as_ref().unwrap(),
         );
         let mut current = earlier.clone();
-        current.metrics[0].1 = "≥ 1 s".to_owned();
+        current.metrics[0].value = "≥ 1 s".to_owned();
         let [headline, _] = current.comparison_sentences(&earlier, Lang::En, ["A", "B"]);
         assert_eq!(headline, "A: failed requests 2400, as before.");
     }
@@ -159,7 +179,7 @@ mod tests {
             sentences_after_choosing("metastable", "Retry budget"),
             [
                 "Retry budget: outage 7 s instead of ≥ 34 s.",
-                "Whole run against “None”; failed requests 456 instead of 2400."
+                "Whole run against “No protection”; failed requests 456 instead of 2400."
             ]
         );
         assert_eq!(

@@ -34,7 +34,7 @@ pub const PICTURE: Picture = Picture {
 };
 
 /// Returns the time at which the latest decree's value was chosen, if it has been.
-fn chosen_at(frame: &crate::frame::Frame) -> Option<Time> {
+pub(super) fn chosen_at(frame: &crate::frame::Frame) -> Option<Time> {
     DecreeHistory::from_frame(frame).chosen()?.chosen_at
 }
 
@@ -147,12 +147,12 @@ pub(super) fn deliberate_bug_knob(protocol: &str, bug: &str, lang: Lang) -> Knob
 
 /// Returns the metrics that sum up a finished run, most important first.
 fn outcome(metrics: &MetricReader) -> Vec<Option<Metric>> {
-    let time_to_choose = match chosen_at(metrics.frame) {
-        Some(at) => format_duration(at.since(Time::ZERO)),
-        None => format!("> {}", format_duration(metrics.frame.view.now.since(Time::ZERO))),
-    };
+    let chosen_at = chosen_at(metrics.frame);
+    let seconds = chosen_at.unwrap_or(metrics.frame.view.now).as_secs_f64();
+    let time_to_choose =
+        Metric::seconds(Text::MetricTimeToChoose, seconds).at_least_if(chosen_at.is_none());
     let mut outcome = control_plane_outcome(metrics);
     // Only a safety violation matters more.
-    outcome.insert(1, Some((Text::MetricTimeToChoose, time_to_choose)));
+    outcome.insert(1, Some(time_to_choose));
     outcome
 }

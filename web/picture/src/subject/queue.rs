@@ -63,6 +63,6 @@ fn outcome(metrics: &MetricReader) -> Vec<Option<Metric>> {
         metrics.labelled(Text::MetricResponse, "response_mean"),
         metrics.longest_wait().filter(|_| !has_priorities),
         metrics.task_time(Text::MetricWeightedTurnaround, view.metrics.all.weighted_turnaround),
-        Some((Text::MetricPreemptions, view.tally.preempted.to_string())),
+        Some(Metric::count(Text::MetricPreemptions, view.tally.preempted)),
     ]
 }

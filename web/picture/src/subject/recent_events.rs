@@ -3,6 +3,7 @@
 use crate::frame::Frame;
 use crate::text::Text;
 use switchyard::clock::Time;
+use switchyard::guard::Circuit;
 use switchyard::ids::{NodeId, Seq};
 use switchyard::scenario::{Input, Step};
 use switchyard::trace::{Event, EventKind, ReconfiguredPart, ResilienceEvent, Trace};
@@ -74,6 +75,13 @@ pub fn faults(frame: &Frame) -> Vec<Fault> {
         frame.view.metrics.resilience.as_ref().is_some_and(|view| view.errors.rate > 0.0);
     faults.retain(|fault| fault.node.is_some() || fault.to.is_some() || has_errors);
     faults
+}
+
+/// Returns the state that a circuit breaker enters in `event`.
+pub fn new_circuit(event: &Event) -> Option<Circuit> {
+    let EventKind::Resilience(incident) = &event.kind else { return None };
+    let ResilienceEvent::CircuitChanged { state, .. } = **incident else { return None };
+    Some(state)
 }
 
 fn input_times(frame: &Frame, before: Time) -> Vec<Time> {

@@ -4,6 +4,7 @@
 //! Each tier of a call chain has its own pipeline. Individual requests are drawn only while they
 //! wait.
 
+mod period;
 mod model;
 mod gauge;
 mod cards;
@@ -19,9 +20,9 @@ use super::canvas::keyed_group;
 use super::metric_reader::{Metric, MetricReader};
 use super::{Canvas, Picture};
 use crate::drawing::{GAP, draw_label, heading_style, small_style, text_width};
-use crate::numbers::format_seconds;
 use crate::text::Text;
 use model::{Model, format_per_second};
+use switchyard::subject::PictureKind;
 use switchyard_diagram::svg::{Area, SvgBuilder, TextStyle};
 
 pub const PICTURE: Picture = Picture {
@@ -39,6 +40,21 @@ pub const PICTURE: Picture = Picture {
 const MAIN_HEIGHT: f64 = 220.0;
 /// The minimum height of a pipeline.
 const ROW_HEIGHT_MIN: f64 = 66.0;
+/// The minimum height of a pipeline with its policy cards and its retry path.
+const SINGLE_ROW_HEIGHT_MIN: f64 = 190.0;
+
+/// Returns whether `canvas` gets this picture with the goodput chart, which compares two runs well
+/// enough by itself. Hedging changes latencies, which that chart does not show.
+pub(super) fn compares_goodput(canvas: &Canvas) -> bool {
+    let frame = canvas.frame;
+    frame.picture_kind == PictureKind::Requests
+        && !canvas.is_short()
+        && frame
+            .world()
+            .clients()
+            .next()
+            .is_some_and(|group| group.retry_schedule().hedge.is_none())
+}
 
 fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let model = Model::from_frame(canvas.frame, canvas.lang);
@@ -48,20 +64,18 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
         draw_goodput_line(svg, canvas, &model, line);
         area = rest;
     }
-    // A phone screen fits either the pipeline or the chart, and only the chart shows the comparison
-    // with the baseline, which is the run from before the user changed a setting.
-    if canvas.is_narrow() && canvas.is_short() && canvas.frame.baseline.is_some() {
-        charts::draw(svg, canvas, &model, area);
-        return canvas.area.height;
-    }
     if charts::has_alarms(canvas) && !charts::has_second_chart(canvas) {
         let (rest, line) = area.split_top(area.height - 28.0, 4.0);
         charts::draw_alarms_in_line(svg, canvas, line);
         area = rest;
     }
     let rows = model.tiers.len().min((area.height / ROW_HEIGHT_MIN) as usize).clamp(1, 4);
-    let chart_height = (area.height * if rows > 1 { 0.27 } else { 0.37 }).max(112.0);
-    let min_height = if rows > 1 { rows as f64 * (ROW_HEIGHT_MIN + 6.0) } else { 200.0 };
+    let (chart_share, min_height) = match rows {
+        1 => (0.5, SINGLE_ROW_HEIGHT_MIN),
+        _ => (0.27, rows as f64 * (ROW_HEIGHT_MIN + 6.0)),
+    };
+    let chart_height =
+        (area.height * chart_share).min(area.height - GAP - min_height).max(112.0).floor();
     if !canvas.is_short() && area.height - chart_height - GAP >= min_height {
         let (rest, below) = area.split_top(area.height - chart_height - GAP, GAP);
         charts::draw(svg, canvas, &model, below);
@@ -110,9 +124,7 @@ fn draw_goodput_line(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area:
 /// Returns the metrics by which two finished runs are compared.
 fn outcome(metrics: &MetricReader) -> Vec<Option<Metric>> {
     let outage = metrics.frame.view.metrics.clients().map(|clients| {
-        // An outage that is still going on at the end of the run has only a lower bound.
-        let prefix = if metrics.is_outage_open() { "≥ " } else { "" };
-        (Text::Outage, [prefix, &format_seconds(clients.outage)].concat())
+        Metric::seconds(Text::Outage, clients.outage).at_least_if(metrics.is_outage_open())
     });
     vec![
         outage,

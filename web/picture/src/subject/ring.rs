@@ -24,10 +24,8 @@ use super::{Canvas, Knob, KnobChoice, Picture, balance};
 use crate::drawing::{GAP, draw_card_background};
 use crate::frame::Frame;
 use crate::text::{Lang, Text};
-use crate::wording::metrics::format_value;
 use owners::Owners;
 use std::rc::Rc;
-use switchyard::race::Unit;
 use switchyard::scenario::{Input, Scenario};
 use switchyard_diagram::svg::{Area, SvgBuilder};
 
@@ -51,16 +49,6 @@ pub fn ring_items(frame: &Frame) -> Vec<owners::RingItem> {
 fn owners_of(frame: &Frame) -> Option<Rc<Owners>> {
     let has_shards = frame.session().scenario().data.is_some();
     if has_shards { shards::owners(frame).map(Rc::new) } else { keys::owners(frame) }
-}
-
-/// Returns the share of keys or shard replicas that the last membership change moved, or `None` if
-/// nothing has an owner or the membership has not changed.
-fn moved_share(frame: &Frame) -> Option<f64> {
-    Some(
-        owners_of(frame)
-            .filter(|owners| owners.has_membership_changed())?
-            .share_of_items(owners::RingItem::has_moved),
-    )
 }
 
 fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
@@ -174,10 +162,12 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
 /// Returns the metrics by which two finished runs are compared, the most relevant first.
 fn outcome(metrics: &MetricReader) -> Vec<Option<Metric>> {
     let shards = metrics.frame.view.metrics.elastic.as_ref().and_then(|elastic| elastic.data);
-    let keys_moved =
-        || Some((Text::MetricKeysMoved, format_value(Unit::Share, moved_share(metrics.frame)?)));
+    let keys_moved = || {
+        owners_of(metrics.frame).filter(|owners| owners.has_membership_changed())?;
+        Some(Metric::count(Text::MetricKeysMoved, metrics.frame.view.tally.moved))
+    };
     vec![
-        shards.map(|shards| (Text::MetricShardsLost, shards.lost.to_string())),
+        shards.map(|shards| Metric::count(Text::MetricShardsLost, shards.lost.into())),
         metrics.by_key("elastic_moved").or_else(keys_moved),
         metrics.by_key("elastic_imbalance"),
         metrics.mean_latency(),

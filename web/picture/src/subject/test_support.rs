@@ -45,7 +45,8 @@ impl RenderedPicture {
     pub fn draw(picture: Picture, canvas: &Canvas) -> Self {
         // Colours are written as CSS variables.
         let mut svg = SvgBuilder::with_palette(Colour::variable);
-        let mut drawn = Self { height: (picture.draw)(&mut svg, canvas), ..Self::default() };
+        let mut drawn =
+            Self { height: picture.draw_with_comparison(&mut svg, canvas), ..Self::default() };
         svg.take_elements().iter().for_each(|element| drawn.read(element, (0.0, 0.0), ""));
         drawn
     }

@@ -10,8 +10,8 @@ use crate::ticks;
 use switchyard::clock::Time;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder};
 
-/// Draws the number of waiting tasks over the whole run, on top of the line of the baseline (the
-/// run before the user changed a setting). Returns the chart's scale.
+/// Draws the number of waiting tasks over the whole run, on top of the compared runs, if any.
+/// Returns the chart's scale.
 pub fn draw_chart(svg: &mut SvgBuilder, canvas: &Canvas, title: Text, area: Area) -> Scale {
     let points = |frame: &Frame| -> Vec<_> {
         let series = &frame.view.metrics.series;
@@ -22,8 +22,9 @@ pub fn draw_chart(svg: &mut SvgBuilder, canvas: &Canvas, title: Text, area: Area
             .collect()
     };
     let end = canvas.axis_end();
-    let current = Series::new("", points(canvas.frame), Style::line(Colour::Indigo, 1.5));
-    let lines: Vec<_> = canvas.baseline_series(end, points).into_iter().chain([current]).collect();
+    let current = Series::stepped("", points(canvas.frame), Style::line(Colour::Indigo, 1.5));
+    let mut lines = canvas.compared_series(end, Colour::Indigo, &points);
+    lines.push(current);
     let top = ticks::axis_max(Series::peak(&lines, 2.0));
     LineChart::new(canvas.translate(title), &lines, (Time::ZERO, end), top, |count| {
         format_trimmed(count, 1)

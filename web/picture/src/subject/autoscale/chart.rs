@@ -49,11 +49,9 @@ pub fn draw(
     } else {
         node_lines(model, elastic)
     };
-    // The baseline is the run from before the user changed a setting.
-    let baseline = canvas.baseline_series(model.axis_end(), |earlier| {
+    let mut lines = canvas.compared_series(model.axis_end(), Colour::Indigo, &|run| {
         let line = if model.scaler.is_some() { READY } else { NODES };
-        earlier
-            .view
+        run.view
             .metrics
             .elastic
             .as_ref()
@@ -65,7 +63,7 @@ pub fn draw(
         fill: (name == Text::ChartReady).then(|| Style::fill(Colour::Indigo).fill_opacity(0.1)),
         ..Series::new(lang.translate(name), points, style)
     };
-    let lines: Vec<_> = baseline.into_iter().chain(named_lines.into_iter().map(line)).collect();
+    lines.extend(named_lines.into_iter().map(line));
     // An even number just above the peak: a round one would leave half of the chart empty.
     let top = (Series::peak(&lines, 1.0) * 0.53).ceil() * 2.0;
     let scale = LineChart::new(&title, &lines, (Time::ZERO, model.axis_end()), top, |it| {

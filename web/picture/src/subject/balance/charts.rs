@@ -35,7 +35,7 @@ pub fn has_canary(frame: &Frame) -> bool {
 pub fn draw_latency_summary(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let task_metrics = &canvas.frame.view.metrics.all;
     if task_metrics.tasks > 0 {
-        let [mean, tail] = latency_labels(canvas);
+        let [mean, tail] = latency_labels(canvas, canvas.frame);
         let text = format!(
             "{}: {mean}{}{tail}",
             canvas.translate(Text::BalanceLatency),
@@ -51,8 +51,8 @@ pub fn draw_latency_summary(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     }
 }
 
-fn latency_labels(canvas: &Canvas) -> [String; 2] {
-    let stat = canvas.frame.view.metrics.all.turnaround;
+fn latency_labels(canvas: &Canvas, run: &Frame) -> [String; 2] {
+    let stat = run.view.metrics.all.turnaround;
     [(Text::BalanceMean, stat.mean), (Text::BalanceTail, stat.p99)]
         .map(|(text, it)| canvas.translate_with(text, &[&format_seconds(it)]))
 }
@@ -72,15 +72,14 @@ pub fn draw_title_row(
     area.split_top(20.0, 0.0).1
 }
 
-/// Draws the histogram of the latencies so far, and the outline of the baseline (the run before the
-/// user changed a parameter), if any. The first bar includes all shorter latencies.
+/// Draws the histogram of the latencies so far. In a comparison it covers the whole run, as the
+/// baseline's outline does. The first bar includes all shorter latencies.
 pub fn draw_latency_histogram(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
-    let metrics = &canvas.frame.view.metrics;
-    let text = if canvas.frame.baseline.is_some() {
-        Text::BalanceLatencyWithBaseline
-    } else {
-        Text::BalanceLatencyNote
+    let (run, baseline_run, text) = match canvas.compared_runs() {
+        Some([run, baseline]) => (run, Some(baseline), Text::BalanceLatencyWithBaseline),
+        None => (canvas.frame, None, Text::BalanceLatencyNote),
     };
+    let metrics = &run.view.metrics;
     let note = canvas.translate_with(text, &[&metrics.all.tasks.to_string()]);
     let area =
         draw_title_row(svg, area, name_style(), canvas.translate(Text::BalanceLatency), &note);
@@ -96,8 +95,7 @@ pub fn draw_latency_histogram(svg: &mut SvgBuilder, canvas: &Canvas, area: Area)
             canvas.translate(Text::BalanceNoneDone),
         );
     };
-    let baseline =
-        canvas.frame.baseline.as_ref().map_or(&[][..], |it| &it.view.metrics.series.latency.bars);
+    let baseline = baseline_run.map_or(&[][..], |it| &it.view.metrics.series.latency.bars);
     let end_bucket = bucket(
         baseline
             .last()
@@ -107,8 +105,7 @@ pub fn draw_latency_histogram(svg: &mut SvgBuilder, canvas: &Canvas, area: Area)
         + 1.0;
     let first_bucket = (bucket(first_upper_bound).round() - 1.0)
         .clamp(end_bucket - BARS_MAX, end_bucket - BARS_MIN);
-    // Use fractions rather than counts, because the baseline run is complete and the current one
-    // may not be.
+    // Use fractions rather than counts, because the runs may finish different numbers of tasks.
     let [shares, baseline] = [bars, baseline].map(|bars: &[_]| {
         let mut shares = vec![0.0; (end_bucket - first_bucket) as usize];
         let total = bars.iter().map(|&(_, count)| f64::from(count)).sum::<f64>();
@@ -141,7 +138,7 @@ pub fn draw_latency_histogram(svg: &mut SvgBuilder, canvas: &Canvas, area: Area)
             );
         }
     }
-    if canvas.frame.baseline.is_some() {
+    if baseline_run.is_some() {
         svg.path(&outline, baseline_style());
     }
     svg.line(
@@ -165,7 +162,7 @@ pub fn draw_latency_histogram(svg: &mut SvgBuilder, canvas: &Canvas, area: Area)
         }
     }
     let stat = metrics.all.turnaround;
-    let [mean, tail] = latency_labels(canvas);
+    let [mean, tail] = latency_labels(canvas, run);
     for (key, value, text, colour, y) in
         [("tail", stat.p99, tail, Colour::Bad, 12.0), ("mean", stat.mean, mean, Colour::Text, 28.0)]
     {
@@ -184,8 +181,8 @@ pub fn draw_latency_histogram(svg: &mut SvgBuilder, canvas: &Canvas, area: Area)
     }
 }
 
-/// Draws the balancer's recent picks of a worker or, under late binding, the history of the central
-/// queue.
+/// Draws the balancer's recent picks of a worker or the history of the waiting tasks, which says
+/// more about a central queue and about two runs with a slow worker.
 pub fn draw_decision_history(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
@@ -193,8 +190,12 @@ pub fn draw_decision_history(
     area: Area,
 ) {
     let frame = canvas.frame;
-    if frame.view.binding == Binding::Late {
-        waiting_chart::draw_chart(svg, canvas, Text::BalanceWaiting, area);
+    let has_slow_worker = canvas.compared_runs().is_some_and(|[run, _]| {
+        run.timeline.marks().iter().any(|mark| mark.label == Text::MarkSpeed)
+    });
+    if frame.view.binding == Binding::Late || has_slow_worker {
+        let scale = waiting_chart::draw_chart(svg, canvas, Text::BalanceWaiting, area);
+        scale.draw_vertical_line(svg, frame.view.now, Style::line(Colour::Accent, 1.5));
         return;
     }
     let arms = bandit_arm_names(frame, canvas.lang);

@@ -5,6 +5,7 @@ use super::recent::Pick;
 use crate::frame::Frame;
 use crate::numbers::{format_duration, format_trimmed};
 use crate::text::{Lang, Text, policy_name, policy_name_by_key};
+use std::cmp::Ordering;
 use switchyard::balance::{Balance, BalancePolicy};
 use switchyard::clock::{Duration, LONGEST_MICROS};
 use switchyard::ids::NodeId;
@@ -164,20 +165,24 @@ fn from_comparison(
         Text::BalanceRoutedNearer if chosen_value == 0 => Text::BalanceRoutedLocal,
         _ => sentence,
     };
-    let sign = ["<", "=", ">"][(chosen_value.cmp(&runner_up_value) as i8 + 1) as usize];
+    let comparison = match chosen_value.cmp(&runner_up_value) {
+        Ordering::Less => format!("{chosen_score} < {runner_up_score}"),
+        Ordering::Equal => lang.translate(Text::BalanceTie).to_owned(),
+        Ordering::Greater => format!("{chosen_score} > {runner_up_score}"),
+    };
     let labelled = |&(node, value): &(NodeId, i64)| {
         let value = score(lang, value);
         (node, label.map_or_else(|| value.clone(), |label| lang.translate_with(label, &[&value])))
     };
     let chosen_text =
-        if sentence == Text::BalanceRoutedTie { labelled(chosen).1 } else { chosen_score.clone() };
+        if sentence == Text::BalanceRoutedTie { labelled(chosen).1 } else { chosen_score };
     Some(PickExplanation {
         labels: [chosen, runner_up]
             .into_iter()
             .chain(others.iter().filter(|(node, _)| *node != runner_up_node))
             .map(labelled)
             .collect(),
-        comparison: format!("{chosen_score} {sign} {runner_up_score}"),
+        comparison,
         sentence: lang.translate_with(
             sentence,
             &[

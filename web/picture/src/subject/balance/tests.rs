@@ -81,12 +81,12 @@ fn two_choices_caption_reports_the_task_counts() {
         let Some((node, count)) = last.filter(|_| !frame.view.over) else { return };
         let drawn = RenderedPicture::render(frame, Lang::En, DESKTOP_SIZE);
         let caption = (PICTURE.caption)(frame, Lang::En).text;
-        assert_eq!(drawn.texts_of("score-0"), vec![&*format!("held {count} ✓")]);
+        assert_eq!(drawn.texts_of("score-0"), vec![&*format!("{count} active ✓")]);
         assert_eq!(drawn.items_with_prefix("score-").len(), 2);
         let has = |part: String| caption.contains(&part);
         assert!(has(format!("went to {}, ", frame.node_name(node))), "{caption}");
         assert!(
-            has(format!("held {count}, and not")) || has(format!("(held {count})")),
+            has(format!("{count} active, and not")) || has(format!("({count} active)")),
             "{caption}"
         );
     });

@@ -1,6 +1,8 @@
 //! The caption and the text description of the request diagram on the stage (the page's main
 //! picture). The diagram has a tier for each depth of the call chain, in which attempts pass
 //! client-side guards (such as circuit breakers) and admission control on their way to a server.
+//!
+//! Captions leave the lengths of queues to the picture, which is redrawn more often.
 
 use super::charts::alarm_state;
 use super::model::{
@@ -121,8 +123,15 @@ impl CaptionContext<'_> {
         let mut readings = tiers.flat_map(|tier| {
             tier.gauges[GUARD_GAUGE].readings.iter().map(move |reading| (tier, reading))
         });
-        let (tier, reading) =
-            readings.find(|(_, reading)| reading.circuit > Some(Circuit::Closed))?;
+        let Some((tier, reading)) =
+            readings.find(|(_, reading)| reading.circuit > Some(Circuit::Closed))
+        else {
+            let has_closed = self.model.tiers.iter().any(|tier| tier.has_breaker_changed);
+            return has_closed.then(|| StageCaption {
+                text: self.fill(Text::RequestsCaptionClosed, &[]),
+                detail: self.goodput(),
+            });
+        };
         let [value, max] = reading.value_and_max;
         let sentence = match reading.circuit? {
             Circuit::Open => {
@@ -133,7 +142,12 @@ impl CaptionContext<'_> {
                 &[&format_trimmed(value, 0), &format_trimmed(max, 0)],
             ),
         };
-        let healthy = || self.fill(Text::RequestsCaptionServerUp, &[&tier.queue.len()]);
+        let state = if tier.queue.is_empty() {
+            Text::RequestsCaptionServerIdle
+        } else {
+            Text::RequestsCaptionServerUp
+        };
+        let healthy = || self.fill(state, &[]);
         Some(StageCaption {
             text: sentence,
             detail: self.fault_caption().map_or_else(healthy, |fault| fault.text),
@@ -176,8 +190,6 @@ impl CaptionContext<'_> {
         let [lost, offered] = [tier.lost[loss_point].sum(), offered].map(format_per_second);
         // The gauge of a loss point is at `loss_point + 1`, because the retry gauge comes first.
         let sentence = match loss_point {
-            LOST_AT_GUARD if reason == Failure::BreakerOpen && tier.clients == 1 => self
-                .fill(Text::RequestsCaptionClosed, &[&lost, &format_duration(self.model.window)]),
             LOST_AT_SERVER if reason == Failure::Shed => self.fill(
                 Text::RequestsCaptionDropped,
                 &[&truncate_name(&tier.gauges[ADMISSION_GAUGE].title), &lost],
@@ -222,8 +234,9 @@ impl CaptionContext<'_> {
         let name = truncate_name(&worker.name);
         let state = self.lang.translate(state);
         let sentence = match tier.backing_off {
-            0 => self.fill(Text::RequestsCaptionFault, &[&name, &state, &tier.queue.len()]),
-            count => self.fill(Text::RequestsCaptionFaultBackoff, &[&name, &state, &count]),
+            0 if tier.queue.is_empty() => self.fill(Text::RequestsCaptionFault, &[&name, &state]),
+            0 => self.fill(Text::RequestsCaptionFaultQueue, &[&name, &state]),
+            _ => self.fill(Text::RequestsCaptionFaultBackoff, &[&name, &state]),
         };
         (state != self.lang.translate(Text::Removed))
             .then(|| StageCaption { text: sentence, detail: self.goodput() })
@@ -245,10 +258,7 @@ impl CaptionContext<'_> {
                 let ago = format_trimmed(self.frame.view.now.since(end).as_secs_f64().floor(), 0);
                 self.fill(Text::RequestsCaptionMetastable, &[&ago, &goodput, &requested])
             }
-            None => self.fill(
-                Text::RequestsCaptionAbandoned,
-                &[&tier.abandoned_count(), &tier.queue.len()],
-            ),
+            None => self.fill(Text::RequestsCaptionAbandoned, &[]),
         };
         let rates =
             [tier.sent_rate(), tier.retried, tier.served, tier.wasted].map(format_per_second);
@@ -264,7 +274,7 @@ impl CaptionContext<'_> {
         let tier = self.tier;
         let rate = format_per_second(self.tier.retried);
         let sentence = match (tier.hedge, tier.backing_off) {
-            (None, count @ 1..) => self.fill(Text::RequestsCaptionBackoff, &[&count, &rate]),
+            (None, 1..) => self.fill(Text::RequestsCaptionBackoff, &[&rate]),
             _ if tier.retried == 0.0 => return None,
             (Some(delay), _) => {
                 self.fill(Text::RequestsCaptionHedged, &[&format_duration(delay), &rate])

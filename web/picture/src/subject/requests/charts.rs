@@ -47,7 +47,10 @@ pub fn has_second_chart(canvas: &Canvas) -> bool {
 pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let (first, second) =
         area.split_left(area.width * if has_second_chart(canvas) { 0.64 } else { 1.0 }, GAP);
-    let chart_area = if area.height < 140.0 { first } else { draw_card_background(svg, first) };
+    let draw_card = |svg: &mut SvgBuilder, area: Area| {
+        if area.height < 140.0 { area } else { draw_card_background(svg, area).inset(0.0, -7.0) }
+    };
+    let chart_area = draw_card(svg, first);
     // A tier holds the clients at one depth of the call chain. The first is the outermost.
     let Some(tier) = model.tiers.first() else { return };
     // Hedging targets tail latency, so show the latencies instead of the goodput.
@@ -58,7 +61,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     if !has_second_chart(canvas) {
         return;
     }
-    let chart_area = if area.height < 140.0 { second } else { draw_card_background(svg, second) };
+    let chart_area = draw_card(svg, second);
     if has_alarms(canvas) {
         draw_alarm_rows(svg, canvas, chart_area)
     } else if tier.timeout.is_none() && model.tiers.len() == 1 {
@@ -94,8 +97,7 @@ fn draw_goodput(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     };
     let [requested, sent, answered] =
         [REQUESTED_LINE, SENT_LINE, ANSWERED_LINE].map(|line| rate(trend, line));
-    // The baseline is the run before the user changed a setting.
-    let baseline = canvas.baseline_series(span.1, |frame| {
+    let mut lines = canvas.compared_series(span.1, Colour::Good, &|frame| {
         frame
             .view
             .metrics
@@ -105,12 +107,11 @@ fn draw_goodput(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     });
     let line = |name, points, style| Series::stepped(canvas.translate(name), points, style);
     let fill = Some(Style::fill(Colour::Good).fill_opacity(0.14));
-    let lines = [
+    lines.extend([
         line(Text::Requests, requested, Style::line(Colour::MutedText, 1.0).dash("3 3")),
         line(Text::Attempts, sent, Style::line(Colour::Orange, 1.3)),
         Series { fill, ..line(Text::RequestsInTime, answered, Style::line(Colour::Good, 2.5)) },
-    ];
-    let lines: Vec<_> = baseline.into_iter().chain(lines).collect();
+    ]);
     let title =
         canvas.translate(if canvas.is_narrow() { Text::PerSecond } else { Text::RequestsChart });
     let scale =

@@ -147,7 +147,7 @@ fn reaction_time_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
 
 fn protection_knob(scenario: &Scenario, lang: Lang) -> Knob {
     let mut choices = [
-        (Text::NoPolicy, "policies.queue", "fcfs"),
+        (Text::RequestsNoProtection, "policies.queue", "fcfs"),
         (Text::RequestsBudget, "policies.guard", "{finagle_budget: {reserve: 1}}"),
         (Text::RequestsBreaker, "policies.guard", "{circuit_breaker: {wait: 5s}}"),
         (Text::RequestsShortQueue, "policies.admit", "queue_length"),

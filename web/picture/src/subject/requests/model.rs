@@ -2,20 +2,18 @@
 //! current queue.
 
 use super::gauge::{self, Gauge};
+use super::period::{Period, window};
 use crate::frame::Frame;
 use crate::numbers::{format_rate, format_trimmed};
 use crate::subject::recent_events;
 use crate::text::{Lang, Text};
-use switchyard::clock::{Duration, MICROS_PER_SECOND, Time};
+use switchyard::clock::{Duration, Time};
 use switchyard::failure::Failure;
 use switchyard::ids::{ClassId, NodeId, TaskId};
 use switchyard::trace::{Event, EventKind, ResilienceEvent, Site, Trace};
 use switchyard::world::{ClientGroupView, World};
 use switchyard_diagram::svg::Colour;
 
-/// The interval, in microseconds, at which rates are updated. Updating them continuously would make
-/// them unreadable.
-const UPDATE_INTERVAL: u64 = MICROS_PER_SECOND / 4;
 /// The maximum number of request sources that are read.
 const SOURCES_MAX: usize = 64;
 /// The maximum number of streams in a tier. Further classes are merged into the last stream.
@@ -62,6 +60,8 @@ pub struct Tier {
     /// The rate of new requests.
     pub requested: f64,
     pub retried: f64,
+    /// The rate of retries that guards refuse to send.
+    pub refused_retries: f64,
     /// The rate of attempts that workers finish.
     pub served: f64,
     /// The rate of requests whose clients get an answer.
@@ -80,6 +80,12 @@ pub struct Tier {
     /// The stream index of each waiting attempt, or `None` if its client has abandoned it. The
     /// oldest attempt comes first, or the newest under LIFO.
     pub queue: Vec<Option<u8>>,
+    /// Whether the breaker of the tier's only client changed its state within the window.
+    pub has_breaker_changed: bool,
+    /// The period over which attempts and their failures are counted.
+    input_period: Period,
+    /// The period over which the servers' work is counted.
+    output_period: Period,
 }
 
 /// One drawn flow of attempts, with its rates per second.
@@ -135,15 +141,13 @@ impl Model {
         let (from, to) = window(frame, &trace, mean_rate);
         let mut model =
             Self { tiers, window: to.since(from), full_rate: (1.2 * mean_rate).max(1e-9) };
-        let mut counter = RateCounter {
-            world: &world,
-            trace: &trace,
-            rate_per_event: 1.0 / model.window.as_secs_f64(),
-            retries: vec![],
-        };
-        for event in
-            recent_events::events_since(frame, &trace, from).take_while(|event| event.at < to)
-        {
+        let events = || recent_events::events_since(frame, &trace, from);
+        let period = Period::new(from, to);
+        for tier in &mut model.tiers {
+            tier.set_periods(period, events());
+        }
+        let mut counter = RateCounter { world: &world, trace: &trace, period, retries: vec![] };
+        for event in events() {
             counter.count(&mut model, event);
         }
         model.fill_queues(frame, &world);
@@ -170,25 +174,6 @@ impl Model {
         if frame.view.queue_policy.key == "lifo" {
             self.tiers.iter_mut().for_each(|tier| tier.queue.reverse());
         }
-    }
-}
-
-/// Returns the period over which rates are measured: two seconds or, below one request per second,
-/// long enough for about 8 to 16 requests. The period is shorter at the start of the run, or if its
-/// earliest events are older than the recent events that can be read.
-fn window(frame: &Frame, trace: &Trace, mean_rate: f64) -> (Time, Time) {
-    let now = frame.view.now;
-    let horizon = recent_events::window_start(frame, trace);
-    let length =
-        if mean_rate < 1.0 { ((8.0 / mean_rate.max(1e-6)) as u64).next_power_of_two() } else { 2 }
-            * MICROS_PER_SECOND;
-    let to = Time(now.0 - now.0 % UPDATE_INTERVAL);
-    if to == Time::ZERO && horizon == to {
-        (to, Time(UPDATE_INTERVAL))
-    } else if horizon.0 + UPDATE_INTERVAL <= to.0 || horizon == Time::ZERO {
-        (Time(to.0.saturating_sub(length)).max(horizon), to)
-    } else {
-        (horizon, now + Duration(1))
     }
 }
 
@@ -258,6 +243,34 @@ impl Tier {
         }
     }
 
+    /// Shortens the periods to the time since the last abrupt change. Otherwise a stopped server
+    /// would seem to answer, and an open breaker to let calls pass, for a whole window.
+    fn set_periods<'a>(&mut self, window: Period, events: impl Iterator<Item = &'a Event>) {
+        self.input_period = window;
+        self.output_period = window;
+        for event in events {
+            match (&event.kind, event.site) {
+                (
+                    EventKind::NodePaused { node }
+                    | EventKind::NodeResumed { node }
+                    | EventKind::NodeCrashed { node, .. }
+                    | EventKind::NodeRestarted { node }
+                    | EventKind::NodeSlowed { node, .. },
+                    _,
+                ) if self.nodes == [*node] => self.output_period = window.since(event.at),
+                (_, Site::Client(class))
+                    if self.clients == 1
+                        && self.classes == [class]
+                        && recent_events::new_circuit(event).is_some() =>
+                {
+                    self.has_breaker_changed = true;
+                    self.input_period = window.since(event.at);
+                }
+                _ => {}
+            }
+        }
+    }
+
     /// Returns the stream index for the given `class` and one-based `attempt` number.
     fn stream_index(&self, class: ClassId, attempt: u32) -> usize {
         let index = match self.classes.len() {
@@ -290,14 +303,15 @@ impl Tier {
 struct RateCounter<'a> {
     world: &'a World,
     trace: &'a Trace,
-    /// The amount that one event adds to a rate.
-    rate_per_event: f64,
+    /// The period over which new requests are counted.
+    period: Period,
     /// The task IDs of the retries sent within the window, in ascending order.
     retries: Vec<TaskId>,
 }
 
 impl RateCounter<'_> {
     fn count(&mut self, model: &mut Model, event: &Event) -> Option<()> {
+        let at = event.at;
         match (&event.kind, event.site) {
             (&EventKind::TaskArrived { task, class, .. }, _) => {
                 let cause = event.cause.and_then(|cause| self.trace.get(cause));
@@ -305,15 +319,16 @@ impl RateCounter<'_> {
                 self.retries.extend(is_retry.then_some(task));
                 let tier = model.tier(class)?;
                 let stream = tier.stream_index(class, 1 + u32::from(is_retry));
-                tier.streams[stream].sent += self.rate_per_event;
+                tier.streams[stream].sent += tier.input_period.rate_of(at);
                 tier.highest_attempt = tier.highest_attempt.max(1);
             }
             (&EventKind::TaskFinished { task, .. }, _) => {
                 let class = self.class_of(model, task, event.site)?;
-                model.tier(class)?.served += self.rate_per_event;
+                let tier = model.tier(class)?;
+                tier.served += tier.output_period.rate_of(at);
             }
             (EventKind::Resilience(incident), Site::Client(class)) => {
-                self.count_client_incident(model.tier(class)?, class, incident)
+                self.count_client_incident(model.tier(class)?, class, incident, at)
             }
             (EventKind::Resilience(incident), site) => {
                 let ResilienceEvent::TaskDropped { task, reason, admit: admission_rule, .. } =
@@ -326,11 +341,11 @@ impl RateCounter<'_> {
                 let tier = model.tier(class)?;
                 let is_refused = admission_rule.is_some() && site == Site::Gateway;
                 tier.lost[if is_refused { LOST_AT_ADMISSION } else { LOST_AT_SERVER }].0
-                    [reason as usize] += self.rate_per_event;
+                    [reason as usize] += tier.input_period.rate_of(at);
                 let stream = tier
                     .stream_index(class, 1 + u32::from(self.retries.binary_search(&task).is_ok()));
                 tier.streams[stream].refused_by_admission +=
-                    if is_refused { self.rate_per_event } else { 0.0 };
+                    if is_refused { tier.input_period.rate_of(at) } else { 0.0 };
             }
             _ => {}
         }
@@ -348,24 +363,35 @@ impl RateCounter<'_> {
             .or_else(|| model.tiers.iter().find(serves)?.classes.first().copied())
     }
 
-    fn count_client_incident(&self, tier: &mut Tier, class: ClassId, incident: &ResilienceEvent) {
+    fn count_client_incident(
+        &self,
+        tier: &mut Tier,
+        class: ClassId,
+        incident: &ResilienceEvent,
+        at: Time,
+    ) {
         match *incident {
-            ResilienceEvent::RequestStarted { .. } => tier.requested += self.rate_per_event,
-            ResilienceEvent::RequestAnswered { .. } => tier.answered += self.rate_per_event,
-            ResilienceEvent::WorkWasted { .. } => tier.wasted += self.rate_per_event,
+            ResilienceEvent::RequestStarted { .. } => tier.requested += self.period.rate_of(at),
+            ResilienceEvent::RequestAnswered { .. } => {
+                tier.answered += tier.output_period.rate_of(at)
+            }
+            ResilienceEvent::WorkWasted { .. } => tier.wasted += tier.output_period.rate_of(at),
             ResilienceEvent::AttemptFailed { reason, .. } => {
-                tier.failed_attempts.0[reason as usize] += self.rate_per_event
+                tier.failed_attempts.0[reason as usize] += tier.input_period.rate_of(at)
             }
             ResilienceEvent::RequestRetried { attempt, .. } => {
-                tier.retried += self.rate_per_event;
+                tier.retried += tier.input_period.rate_of(at);
                 tier.highest_attempt = tier.highest_attempt.max(attempt);
             }
             ResilienceEvent::RequestFailed { reason, attempts, guard, .. } => {
-                tier.failed.0[reason as usize] += self.rate_per_event;
+                tier.failed.0[reason as usize] += tier.input_period.rate_of(at);
                 if guard.is_some() || reason == Failure::ConcurrencyLimit {
-                    tier.lost[LOST_AT_GUARD].0[reason as usize] += self.rate_per_event;
+                    tier.lost[LOST_AT_GUARD].0[reason as usize] += tier.input_period.rate_of(at);
+                    if attempts > 0 {
+                        tier.refused_retries += tier.input_period.rate_of(at);
+                    }
                     let stream = tier.stream_index(class, attempts + 1);
-                    tier.streams[stream].refused_by_guards += self.rate_per_event;
+                    tier.streams[stream].refused_by_guards += tier.input_period.rate_of(at);
                 }
             }
             _ => {}

@@ -423,7 +423,12 @@ impl<'a> Pipeline<'a> {
         let rate = format_per_second(self.tier.retried);
         let short = match (tier.backing_off, tier.retried > 0.0) {
             (0, false) => {
-                return [0; 2].map(|_| canvas.translate(Text::RequestsNoRetries).to_owned());
+                let text = if tier.refused_retries > 0.0 {
+                    Text::RequestsRetriesRefused
+                } else {
+                    Text::RequestsNoRetries
+                };
+                return [0; 2].map(|_| canvas.translate(text).to_owned());
             }
             (0, true) => canvas.translate_with(Text::RequestsRetryRate, &[&rate]),
             (count, _) => canvas.translate_with(Text::RequestsBackingOff, &[&count.to_string()]),

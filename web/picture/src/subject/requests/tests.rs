@@ -87,7 +87,7 @@ fn queue_matches_the_queues_of_the_workers() {
 fn rates_are_the_growth_of_the_counts() {
     for key in ["retry-budget", "token-bucket", "retry-layers"] {
         let mut player = player(key);
-        for millis in [13_000, 8_500, 6_000] {
+        for millis in [13_000, 8_500, 2_500] {
             let before = frame_at(&mut player, millis - 2_000)
                 .view
                 .metrics
@@ -114,6 +114,23 @@ fn rates_are_the_growth_of_the_counts() {
             assert!(texts(&frame, "goodput").contains(&format_per_second(model.tiers[0].answered)));
         }
     }
+}
+
+#[test]
+fn a_paused_server_answers_nothing_while_requests_still_come() {
+    let model = Model::from_frame(&frame_at(&mut player("metastable"), 5_100), Lang::En);
+    let tier = &model.tiers[0];
+    assert_eq!([tier.served, tier.answered], [0.0, 0.0]);
+    assert!(tier.sent_rate() > 60.0);
+}
+
+#[test]
+fn an_open_breaker_lets_nothing_pass() {
+    let mut player = player("circuit-breaker");
+    let model = Model::from_frame(&frame_at(&mut player, 6_100), Lang::En);
+    assert_eq!(model.tiers[0].sent_rate(), 0.0);
+    let drawn = RenderedPicture::render(&frame_at(&mut player, 8_700), Lang::En, DESKTOP_SIZE);
+    assert!(drawn.texts.iter().any(|(text, ..)| text == "every retry is refused"));
 }
 
 #[test]

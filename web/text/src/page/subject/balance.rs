@@ -5,8 +5,9 @@ texts! {
     // The drawing.
     BalanceBalancer: "Load balancer", "负载均衡器";
     BalanceCentral: "Central queue: {0}", "中央队列：{0}";
-    BalanceReasonAndChoice: "{0}, so {1}", "{0}，选 {1}";
-    BalanceActiveTasks: "held {0}", "已有 {0} 个";
+    BalanceReasonAndChoice: "{0}: {1} is picked", "{0}，选 {1}";
+    BalanceActiveTasks: "{0} active", "已有 {0} 个";
+    BalanceTie: "Tie", "平局";
     BalancePerWeight: "load {0}", "负载 {0}";
     BalanceCredit: "credit {0}", "积分 {0}";
     BalanceWeight: "weight {0}", "权重 {0}";
@@ -20,7 +21,7 @@ texts! {
     BalancePercent: "{0} %", "{0}%";
     BalanceCanary: "canary: {0}", "灰度：{0}";
     BalanceLatency: "Latency", "延迟";
-    BalanceLatencyWithBaseline: "{0} tasks; grey: earlier run", "{0} 个任务；灰线为改动前";
+    BalanceLatencyWithBaseline: "whole run; grey: the other run", "整次运行；灰线为对照";
     BalanceLatencyNote: "tasks done: {0}; log scale", "已完成 {0} 个，对数坐标";
     BalanceNoneDone: "No task is done yet.", "还没有任务完成。";
     BalanceMean: "mean {0}", "均值 {0}";
@@ -30,7 +31,7 @@ texts! {
     BalanceFailed: "× failed", "× 失败";
     BalanceCanaryLegend: "tall: canary", "长条：灰度";
     BalanceMovedTaskLegend: "tall: moved", "长条：迁移";
-    BalanceWaiting: "Tasks in the central queue", "中央队列长度";
+    BalanceWaiting: "Waiting tasks", "排队的任务";
     BalanceWorkersUp: "{0} of {1} workers up", "{0}/{1} 个节点在线";
     BalanceClients: "clients", "客户端";
     BalanceLocalShare: "{0} % stay here", "{0}% 留在本地";
@@ -44,7 +45,7 @@ texts! {
     BalanceRoutedWeightedRandom: "{0} went to {1}, drawn at random by weight.", "按权重随机抽中 {1}，{0} 分给了它。";
     BalanceRoutedFreeCapacity: "{0} left the central queue for {1}, which had room.", "{1} 有空位，从中央队列取走了 {0}。";
     BalanceRoutedByBandit: "{0} went to {1}: the bandit asked “{2}”.", "多臂老虎机这次选用“{2}”，{0} 分给了 {1}。";
-    BalanceRoutedFewestTasks: "{0} went to {1}, which held {2}, and not to {3}, which held {4}.", "{0} 分给了已有 {2} 个任务的 {1}，而不是已有 {4} 个的 {3}。";
+    BalanceRoutedFewestTasks: "{0} went to {1}, which had {2} active, and not to {3}, which had {4}.", "{0} 分给了已有 {2} 个任务的 {1}，而不是已有 {4} 个的 {3}。";
     BalanceRoutedLoad: "{0} went to {1}, with {2} tasks per unit of weight; {3} had {4}.", "{0} 分给了 {1}：它每单位权重有 {2} 个任务，{3} 有 {4} 个。";
     BalanceRoutedEarliestFinish: "{0} went to {1}, expected to finish it in {2}; {3} would need {4}.", "{0} 分给了 {1}：预计 {2} 后完成，而 {3} 需要 {4}。";
     BalanceRoutedLowestLatency: "{0} went to {1}: its response time times its load was {2}, against {4} at {3}.", "{0} 分给了 {1}：响应时间乘以负载为 {2}，而 {3} 为 {4}。";

@@ -16,7 +16,10 @@ texts! {
     KnobComparedWithBaseline: "Whole run, same seed, against “{0}”.", "同一种子，与“{0}”的整次运行相比。";
     SecondMetricChanged: "Whole run against “{0}”; {1} instead of {2}.", "与“{0}”的整次运行相比；{1}，原来是 {2}。";
     PolicyChangedByUser: "{0}, with a policy that you changed.", "{0}，其中的策略已由你改动。";
-    EarlierRun: "earlier run", "改动前";
+    ContrastWith: "with {0}", "有{0}";
+    ContrastWithout: "without {0}", "无{0}";
+    ContrastBreaker: "a breaker", "熔断器";
+    ContrastCopies: "backup copies", "备份任务";
     MetricUndone: "work left undone", "未完成的工作";
     MetricMissedDeadlines: "missed deadlines", "逾期任务数";
     MetricResponse: "mean response time", "平均响应时间";
@@ -25,7 +28,7 @@ texts! {
     MetricPreemptions: "preemptions", "抢占次数";
     MetricLatency: "mean latency", "平均延迟";
     MetricFailed: "failed requests", "失败的请求";
-    MetricKeysMoved: "keys moved last", "最近一次迁移的键";
+    MetricKeysMoved: "key moves", "键迁移次数";
     MetricShardsLost: "shards lost", "丢失的分片";
     MetricBill: "bill", "账单";
     MetricRestarts: "restarts", "重启次数";
