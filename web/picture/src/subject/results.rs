@@ -9,12 +9,12 @@ mod tests;
 use super::gantt_helpers::seconds_label;
 use super::outcome::non_breaking;
 use super::paxos::chosen_at;
+use super::recent_events::new_circuit;
 use crate::frame::Frame;
 use crate::numbers::{format_seconds, format_trimmed};
 use crate::text::{Lang, Text};
 use switchyard::guard::Circuit;
 use switchyard::scenario::GangAdmission;
-use switchyard::trace::{Event, EventKind, ResilienceEvent};
 
 /// A text and the values for its placeholders.
 type Wording = (Text, Vec<String>);
