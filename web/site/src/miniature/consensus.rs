@@ -5,9 +5,9 @@ use super::{
 };
 use anyhow::{Context as _, Result};
 use switchyard::clock::Time;
-use switchyard::consensus::Role;
+use switchyard::consensus::{AnyNote, Ballot, Role, paxos};
 use switchyard::session::Session;
-use switchyard::trace::EventKind;
+use switchyard::trace::{EventKind, Site};
 use switchyard::view::ControlView;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 use switchyard_picture::drawing::draw_straight_arrow;
@@ -53,26 +53,14 @@ pub fn replaced_entry(svg: &mut SvgBuilder, run: &mut Session, lang: Lang) -> Re
 
 /// Draws two proposers at the first moment at which each has the promises of half the acceptors.
 pub fn duel(svg: &mut SvgBuilder, run: &mut Session, lang: Lang) -> Result<()> {
-    run.seek(Time::ZERO);
-    let (promises, ballots) = loop {
-        run.step().context("the acceptors are never split")?;
-        let promises: Vec<_> =
-            run.view().control.iter().map(|node| node.replica.current_term).collect();
-        let mut sorted = promises.clone();
-        sorted.sort();
-        let ballots = [sorted[sorted.len() / 2 - 1], sorted[sorted.len() / 2]];
-        if ballots[0].0 > 0 && ballots[0] < ballots[1] {
-            break (promises, ballots);
-        }
-    };
-    let numbering = run.view().protocol.context("no protocol")?.numbering;
+    let (promises, ballots) = first_even_split(run).context("the acceptors are never split")?;
     let (middle, y) = CONTENT.middle();
     let acceptors = Area::centred_at((middle, y), 44.0, CONTENT.height);
     for (ballot, (side, colour)) in
         ballots.into_iter().zip([(-1.0, Colour::Blue), (1.0, Colour::Rose)])
     {
         let x = middle + side * 108.0;
-        let label = numbering.label(ballot);
+        let label = ballot.to_string();
         for (index, promise) in promises.iter().enumerate() {
             let acceptor = acceptors.cell(index, [1, promises.len()], 4.0);
             let tip = (middle + side * 25.0, acceptor.middle().1);
@@ -117,6 +105,25 @@ pub fn forgotten_entries(svg: &mut SvgBuilder, run: &mut Session, lang: Lang) ->
         }
     }
     Ok(())
+}
+
+/// Returns the ballot that each acceptor has promised when two ballots first divide them in half,
+/// and those two ballots.
+fn first_even_split(run: &Session) -> Option<(Vec<Ballot>, [Ballot; 2])> {
+    let mut promises = vec![Ballot::NONE; run.view().control.len()];
+    for event in run.trace().iter() {
+        if let (Site::Control(node), EventKind::Protocol { note }) = (event.site, &event.kind)
+            && let AnyNote::Paxos(paxos::Why::Promised { ballot }) = **note
+        {
+            promises[node.index()] = ballot;
+            let rival = *promises.iter().min()?;
+            let count = promises.iter().filter(|promise| **promise == ballot).count();
+            if rival != Ballot::NONE && 2 * count == promises.len() {
+                return Some((promises, [rival, ballot]));
+            }
+        }
+    }
+    None
 }
 
 fn seek_to_before_crash(run: &mut Session) -> Result<()> {
