@@ -63,7 +63,7 @@ fn a_result_has_the_numbers_of_both_runs() {
 fn figure_8_loses_a_committed_entry_only_by_counting() {
     assert_claims("figure-8", 2, |text, run, _| {
         let before_crash = rewound(run, Time(71_000));
-        let was_committed = before_crash.view.control[0].replica.commit_index == 2;
+        let was_committed = before_crash.view.control[0].replica.commit_index.0 == 2;
         run.leader().unwrap().name == "n5" && was_committed == (text == Text::ResultOldEntryLost)
     });
 }
