@@ -11,7 +11,7 @@ use serde_json::json;
 use switchyard::scenario::{Input, Intervention};
 use visitor::{CALM_TIME, Device, Visitor, by_id};
 
-const VOTE_REQUEST: &str = "[data-name=RequestVote][data-named]";
+const VOTE_REQUEST: &str = "[data-name=RequestVote]";
 
 /// The limits are the numbers of actions that the same tasks take in RaftScope.
 #[tokio::test]
@@ -217,7 +217,7 @@ async fn message_id(page: &Page, selector: &str) -> Result<u64> {
     Ok(token.strip_prefix("message-").with_context(|| format!("{selector} is {token}"))?.parse()?)
 }
 
-/// Opens the card of the focused part, and presses the button `id`, which is `tab_count` stops away.
+/// Opens the card of the focused part, and presses the button `id` after `tab_count` stops.
 async fn press_card_button(page: &Page, tab_count: usize, id: &str) -> Result<()> {
     page.press(&[Key::Enter]).await?;
     page.expect_focus("card").await?;

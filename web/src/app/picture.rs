@@ -3,8 +3,8 @@
 use super::App;
 use crate::browser;
 use crate::stage::picture::focus_part_soon;
+use crate::state::SelectedItem;
 use crate::state::picture::PictureRequest;
-use crate::state::{Pane, SelectedItem};
 use switchyard::consensus::ReplicaSet;
 use switchyard_picture::subject::ClickAction;
 
@@ -14,11 +14,10 @@ impl App {
             PictureRequest::Open(part) => self.open_card(part),
             PictureRequest::Dismiss => {
                 let ui = self.ui_mut();
-                if ui.picture.card.is_some() && ui.picture.card == ui.selected.part() {
+                // Closing an inspector that only the selection keeps open would move the picture.
+                let keeps_selection = ui.shows_inspector() && !ui.shows_details();
+                if ui.picture.card == ui.selected.part() && !keeps_selection {
                     ui.selected = SelectedItem::System;
-                    if ui.pane == Pane::Details {
-                        ui.pane = Pane::Stage;
-                    }
                 }
                 self.close_card();
             }
@@ -50,13 +49,16 @@ impl App {
         }
     }
 
-    /// Ends an interaction that playback or the run has overtaken, and continues playback after an
-    /// interaction that paused it.
+    /// Closes the card when playback starts, the picture is hidden or the card's message arrives.
+    /// Continues playback after an interaction that paused it.
     pub(super) fn settle_picture(&mut self) {
         let state = self.ui.picture;
-        if state.needs_pause() && self.player.is_playing() {
+        let is_hidden =
+            !self.ui.has_cards(&self.frame) || self.ui.race.is_some() || !self.ui.mode.shows_run();
+        if state.needs_pause() && (is_hidden || self.player.is_playing()) {
             self.close_card();
             self.ui_mut().picture.target = None;
+            self.ui_mut().picture.has_paused = false;
         } else if let Some(ClickAction::Message(id)) = state.card
             && !self.player.session().borrow().world().messages().any(|message| message.id == id)
         {

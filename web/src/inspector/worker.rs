@@ -4,10 +4,10 @@ use super::container::container_rows;
 use super::decision_card;
 use super::parts::{action_buttons, heading, node_actions, property_row, task_list};
 use crate::state::Scene;
-use crate::widgets::summary::health_text;
 use switchyard::ids::{NodeId, Seq};
 use switchyard::trace::EventKind;
 use switchyard::view::{Health, TaskView, WorkerView};
+use switchyard_picture::layout::card::health_names;
 use switchyard_picture::numbers::{format_percent, format_trimmed};
 use switchyard_picture::text::Text;
 use yew::{Html, html};
@@ -23,7 +23,7 @@ const MAIN_ACTIONS_MAX: usize = 3;
 /// state.
 pub(super) fn worker(scene: &Scene, id: NodeId) -> Html {
     let Some(worker) = scene.frame.worker(id) else { return html! {} };
-    let health = health_text(worker.health);
+    let health = health_names(worker.health).1;
     let flags =
         [(worker.suspected, Text::Suspected), (worker.cordoned, Text::Draining)].into_iter();
     let flags = flags.filter(|(is_set, _)| *is_set).map(|(_, label)| scene.translate(label));

@@ -8,7 +8,7 @@ use switchyard_picture::frame::Frame;
 use switchyard_picture::subject::ClickAction;
 
 /// The groups of the cluster picture, as values of `data-member`. Each is one tab stop.
-const GROUPS: [&str; 6] = ["nodes", "messages", "wires", "heal", "workers", "others"];
+const GROUPS: [&str; 5] = ["nodes", "messages", "wires", "workers", "others"];
 
 /// The part of each group that had the focus last, to which Tab returns.
 #[derive(Default)]
@@ -61,10 +61,9 @@ fn group_index(kind: PictureKind, part: ClickAction) -> usize {
         _ if kind != PictureKind::Cluster => 0,
         ClickAction::Replica(_) | ClickAction::Ledger => 0,
         ClickAction::Message(_) => 1,
-        ClickAction::Wire(..) => 2,
-        ClickAction::Heal => 3,
-        ClickAction::Worker(_) => 4,
-        _ => 5,
+        ClickAction::Wire(..) | ClickAction::Heal => 2,
+        ClickAction::Worker(_) => 3,
+        _ => 4,
     }
 }
 
@@ -101,7 +100,7 @@ fn collect_buttons<'a>(
 fn append_visible_text(button: &mut Element) {
     let text = visible_text(&mut button.children);
     if let Some((_, label)) = button.attributes.iter_mut().find(|(name, _)| *name == "aria-label") {
-        *label = format!("{label} {text}").trim_end().to_owned();
+        *label = format!("{label} {text}").trim().to_owned();
     }
 }
 

@@ -20,6 +20,7 @@ const STACKING_COST: f64 = 300.0;
 /// The areas that decide where a card goes.
 struct Surroundings {
     window: Area,
+    picture: Area,
     part: Area,
     nodes: Vec<Area>,
     logs: Option<Area>,
@@ -32,6 +33,7 @@ pub(super) fn move_card(document: &Document, part: ClickAction) -> Option<()> {
     let part = find_bounds(&picture, &selector_of(part)).or_else(|| find_bounds(&picture, GRID))?;
     let surroundings = Surroundings {
         window: Area::new(0.0, 0.0, browser::window_width(), browser::window_height()),
+        picture: bounds(&picture),
         part,
         nodes: find_all(&picture, NODES).iter().map(bounds).collect(),
         logs: find_bounds(&picture, "[data-part=logs]"),
@@ -66,7 +68,7 @@ impl Surroundings {
             }
         };
         // Of two equal sides, the one that faces away from the middle covers fewer wires.
-        let left_cost = (self.part.middle().0 - self.window.middle().0).signum();
+        let left_cost = (self.part.middle().0 - self.picture.middle().0).signum();
         for neighbour in self.nodes.iter().chain([&self.part]) {
             consider(neighbour.right() + GAP, centred.y, 0.0);
             consider(neighbour.x - GAP - card.width, centred.y, left_cost);
@@ -84,7 +86,7 @@ impl Surroundings {
             _ => (self.window.right(), self.window.bottom()),
         };
         let x = card.x.min(right - GAP - card.width).max(GAP);
-        let y = card.y.min(bottom - GAP - card.height).max(GAP);
+        let y = card.y.max(self.picture.y).min(bottom - GAP - card.height).max(GAP);
         Area { x, y, ..card }
     }
 

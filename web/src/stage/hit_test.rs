@@ -1,18 +1,25 @@
 //! The parts of a drawn picture and their positions in the window.
 
-use super::stroke::{Point, distance};
+use crate::state::Scene;
 use switchyard::ids::ReplicaId;
 use switchyard::view::View;
 use switchyard_diagram::svg::Area;
+use switchyard_picture::drawing::Point;
 use switchyard_picture::layout::heat_map::MapLayout;
-use switchyard_picture::subject::ClickAction;
+use switchyard_picture::subject::{ClickAction, distance, distance_to_segment};
 use wasm_bindgen::JsCast;
-use web_sys::{Element, Event, MouseEvent};
+use web_sys::{Element, Event, MouseEvent, PointerEvent};
 
 /// The selector of the control nodes.
 pub(super) const NODES: &str = "[data-part=nodes] [data-touch]";
 /// The selector of a grid whose workers are too many to have an element each.
 pub(super) const GRID: &str = "[data-grid]";
+/// The distance by which a press may miss a moving message, in pixels.
+const MOVING_REACH: f64 = 20.0;
+/// The distance by which a finger may miss the scissors or a paused message, in pixels.
+const FINGER_REACH: f64 = 12.0;
+/// The distance by which a finger may miss a wire, which is half of a touch target.
+const WIRE_REACH: f64 = 22.0;
 
 /// Returns the selector of the element that shows `part`.
 pub(super) fn selector_of(part: ClickAction) -> String {
@@ -34,21 +41,40 @@ pub(super) fn event_part(event: &Event) -> Option<ClickAction> {
     part_of(&enclosing(event, "[data-touch]")?)
 }
 
-/// Returns the part that the pointer is on. A message within `reach` pixels takes precedence over a
-/// wire and the background.
-pub(super) fn pointed_part(event: &MouseEvent, view: &View, reach: f64) -> Option<ClickAction> {
-    let hit = event_part(event).or_else(|| grid_worker(event, view));
-    if !matches!(hit, None | Some(ClickAction::Wire(..))) {
-        return hit;
-    }
-    let mut nearest = (reach, hit);
-    for message in find_all(&enclosing(event, ".picture")?, "[data-touch^=message]") {
-        let gap = distance_to(bounds(&message), position(event));
-        if gap < nearest.0 {
-            nearest = (gap, part_of(&message));
+/// Returns the part of `drawing` that the pointer is on or narrowly misses. A nearby message takes
+/// precedence over a wire.
+pub(super) fn pointed_part(
+    scene: &Scene,
+    drawing: &Element,
+    event: &PointerEvent,
+) -> Option<ClickAction> {
+    let point = position(event);
+    let target = scene.ui.picture.target;
+    let mut hit = event_part(event).or_else(|| grid_worker(drawing, event, &scene.frame.view));
+    let is_exact = !matches!(hit, None | Some(ClickAction::Wire(..)));
+    if is_touch(event) {
+        if !is_exact {
+            hit = nearest_wire(drawing, point);
+        }
+        // The second tap on a wire or on its scissors cuts it, even if a message is passing.
+        let is_on_scissors = find_all(drawing, "[data-part=wire-tip] > :is(circle, rect)")
+            .iter()
+            .any(|shape| distance_to(bounds(shape), point) < FINGER_REACH);
+        if is_on_scissors || hit.is_some() && hit == target {
+            return target;
         }
     }
-    nearest.1
+    let reach = match (is_exact, scene.frame.playing, is_touch(event)) {
+        (false, true, _) => MOVING_REACH,
+        (false, false, true) => FINGER_REACH,
+        _ => return hit,
+    };
+    let gap = |message: &Element| Some(distance_to(bounds(message), point));
+    nearest(drawing, "[data-member=messages]", reach, &gap).or(hit)
+}
+
+pub(super) fn is_touch(event: &PointerEvent) -> bool {
+    event.pointer_type() == "touch"
 }
 
 /// Returns the positions of the tiles in `grid`, in the units of the drawing.
@@ -90,15 +116,40 @@ pub(super) fn distance_to(area: Area, (x, y): Point) -> f64 {
     distance((x, y), (x.max(area.x).min(area.right()), y.max(area.y).min(area.bottom())))
 }
 
+/// Returns the part that matches `selector` and has the smallest `gap` below `reach`.
+fn nearest(
+    drawing: &Element,
+    selector: &str,
+    reach: f64,
+    gap: &dyn Fn(&Element) -> Option<f64>,
+) -> Option<ClickAction> {
+    let mut best = (reach, None);
+    for element in find_all(drawing, selector) {
+        if let Some(gap) = gap(&element).filter(|gap| *gap < best.0) {
+            best = (gap, part_of(&element));
+        }
+    }
+    best.1
+}
+
+fn nearest_wire(drawing: &Element, point: Point) -> Option<ClickAction> {
+    let centre =
+        |id| find_bounds(drawing, &selector_of(ClickAction::Replica(id))).map(Area::middle);
+    let gap = |wire: &Element| match part_of(wire)? {
+        ClickAction::Wire(from, to) => Some(distance_to_segment(point, centre(from)?, centre(to)?)),
+        _ => None,
+    };
+    nearest(drawing, "[data-member=wires]", WIRE_REACH, &gap)
+}
+
 /// Returns the worker whose tile of a [`GRID`] the pointer is on.
-fn grid_worker(event: &MouseEvent, view: &View) -> Option<ClickAction> {
+fn grid_worker(drawing: &Element, event: &MouseEvent, view: &View) -> Option<ClickAction> {
     let layout = grid_layout(&enclosing(event, GRID)?, view)?;
-    let drawing = enclosing(event, "svg")?;
     let view_box = drawing.get_attribute("viewBox")?;
     let mut size = view_box.split(' ').skip(2).filter_map(|number| number.parse::<f64>().ok());
     let (width, height) = size.next().zip(size.next())?;
     // The view box is scaled to fit its element, and centred in it.
-    let shown = bounds(&drawing);
+    let shown = bounds(drawing);
     let scale = (shown.width / width).min(shown.height / height);
     let origin = Area::centred_at(shown.middle(), width * scale, height * scale);
     let (x, y) = position(event);

@@ -1,6 +1,6 @@
 //! Keyboard input on a picture.
 
-use super::hit_test::{GRID, enclosing, event_part, grid_layout};
+use super::hit_test::{GRID, NODES, enclosing, event_part, grid_layout};
 use super::roving_focus;
 use crate::browser;
 use crate::state::action::{part_command, picture_offers};
@@ -35,12 +35,14 @@ pub(super) fn on_key_down(scene: &Scene, event: &KeyboardEvent) {
     event.prevent_default();
 }
 
-/// Sends the command of `part`. With `moves_focus`, the card or inspector that opens gets the focus.
+/// Sends the command of `part`. With `moves_focus`, its card or inspector gets the focus.
 pub(super) fn activate(scene: &Scene, part: ClickAction, moves_focus: bool) {
     let Some(command) = part_command(&scene.frame, &scene.ui, part) else { return };
     match command {
         Command::Select(_) if moves_focus => browser::focus_soon("subject".to_owned()),
         Command::Picture(_) if moves_focus => browser::focus_soon("card".to_owned()),
+        // The button disappears with the partition.
+        _ if moves_focus && part == ClickAction::Heal => browser::focus_first(NODES),
         _ => {}
     }
     scene.send(command);

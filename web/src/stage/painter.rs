@@ -1,4 +1,4 @@
-//! Draws the pictures into the containers that [`super::picture`] renders, on every animation frame.
+//! Draws the pictures into the containers that [`super::picture`] renders.
 
 use super::accessibility::TabStops;
 use super::card_position::move_card;

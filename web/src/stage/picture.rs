@@ -1,10 +1,10 @@
 //! The container of a picture, which turns clicks, taps and strokes into commands. Yew renders the
 //! container, and the [painter](super::painter) draws into it.
 
-use super::card::card;
-use super::hit_test::{self, GRID, enclosing, event_part, position};
+use super::card::{card, marked_nodes};
+use super::hit_test::{self, GRID, enclosing, event_part, is_touch, pointed_part, position};
 use super::keys::{activate, on_key_down};
-use super::stroke::{Point, distance, separated_nodes};
+use super::stroke::separated_nodes;
 use crate::browser;
 use crate::state::action::{partition_input, picture_offers};
 use crate::state::picture::PictureRequest;
@@ -16,17 +16,14 @@ use gloo_timers::callback::Timeout;
 use std::cell::Cell;
 use std::rc::Rc;
 use switchyard_diagram::svg::{FONT_FAMILY, svg_number};
-use switchyard_picture::subject::ClickAction;
+use switchyard_picture::drawing::Point;
+use switchyard_picture::subject::{ClickAction, distance};
 use switchyard_picture::text::Text;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, KeyboardEvent, MouseEvent, PointerEvent};
 use yew::{Component, Context, Html, NodeRef, html};
 
 const STYLESHEET: &str = concat!(include_str!("picture/style.css"), include_str!("card/style.css"));
-/// The distance by which a press may miss a moving message, in pixels.
-const MOVING_REACH: f64 = 20.0;
-/// The distance by which a finger may miss a message that stands still, in pixels.
-const FINGER_REACH: f64 = 12.0;
 /// The distance from which a drag is a stroke instead of an unsteady click, in pixels.
 const STROKE_LENGTH_MIN: f64 = 24.0;
 /// Maximum number of points in a stroke. Later movements are ignored.
@@ -172,7 +169,7 @@ impl Component for Container {
 
 impl Container {
     fn on_press(&mut self, scene: &Scene, drawing: &Element, event: &PointerEvent) {
-        let part = pointed_part(scene, event);
+        let part = pointed_part(scene, drawing, event);
         let is_touch = is_touch(event);
         // A moving message opens at once, because it may have arrived by the end of the click.
         let caught =
@@ -195,7 +192,7 @@ impl Container {
         match self.path.len() {
             0 if !is_touch(event) => {
                 let is_on_grid = enclosing(event, GRID).is_some();
-                let part = pointed_part(scene, event);
+                let part = pointed_part(scene, drawing, event);
                 set_target(
                     scene,
                     part.filter(|part| is_on_grid || matches!(part, ClickAction::Wire(..))),
@@ -250,24 +247,6 @@ impl Container {
     }
 }
 
-fn is_touch(event: &PointerEvent) -> bool {
-    event.pointer_type() == "touch"
-}
-
-fn pointed_part(scene: &Scene, event: &PointerEvent) -> Option<ClickAction> {
-    let hit = event_part(event);
-    // The second tap on a wire cuts it, even if a message is passing.
-    if is_touch(event) && hit.is_some() && hit == scene.ui.picture.target {
-        return hit;
-    }
-    let reach = match (scene.frame.playing, is_touch(event)) {
-        (true, _) => MOVING_REACH,
-        (false, true) => FINGER_REACH,
-        (false, false) => 0.0,
-    };
-    hit_test::pointed_part(event, &scene.frame.view, reach)
-}
-
 fn set_target(scene: &Scene, part: Option<ClickAction>) {
     if scene.ui.picture.target != part {
         scene.send(Command::Picture(PictureRequest::Target(part)));
@@ -279,6 +258,6 @@ fn status(scene: &Scene) -> String {
     let tile = scene.ui.picture.target.and_then(SelectedItem::from_part);
     match tile.and_then(|worker| item_summary(scene, worker)) {
         Some(summary) => format!("{} {}", summary.title, summary.state),
-        None => super::card::marked_nodes(scene).unwrap_or_default(),
+        None => marked_nodes(scene).unwrap_or_default(),
     }
 }

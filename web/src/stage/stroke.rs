@@ -2,9 +2,8 @@
 
 use switchyard::consensus::ReplicaSet;
 use switchyard::ids::ReplicaId;
-
-/// A position in the window, in CSS pixels.
-pub(super) type Point = (f64, f64);
+use switchyard_picture::drawing::Point;
+use switchyard_picture::subject::distance;
 
 /// A stroke is a loop if the gap between its ends is less than this share of its length.
 const LOOP_GAP_MAX: f64 = 0.25;
@@ -35,11 +34,7 @@ pub(super) fn separated_nodes(
     is_deliberate.then_some(if near.len() <= far.len() { near } else { far })
 }
 
-pub(super) fn distance(from: Point, to: Point) -> f64 {
-    (to.0 - from.0).hypot(to.1 - from.1)
-}
-
-/// Completes `stroke` to a border that divides the plane: closes a loop, and extends any other line.
+/// Completes `stroke` to a border that divides the plane: closes a loop, or extends a line.
 fn complete(stroke: &[Point]) -> Option<Vec<Point>> {
     let first = *stroke.first()?;
     let last = *stroke.last()?;

@@ -4,6 +4,7 @@ use crate::state::{Scene, SelectedItem};
 use switchyard::ids::TaskId;
 use switchyard::view::{ControlView, Health, TaskStatus, WorkerView};
 use switchyard_picture::frame::StageSide;
+use switchyard_picture::layout::card::health_names;
 use switchyard_picture::text::{Text, glossary_definition};
 use switchyard_picture::wording::container::status_text;
 
@@ -41,17 +42,6 @@ pub fn item_summary(scene: &Scene, item: SelectedItem) -> Option<Summary> {
     Some(Summary { title, state })
 }
 
-/// Returns the word for `health`.
-pub fn health_text(health: Health) -> Text {
-    match health {
-        Health::Crashed => Text::Crashed,
-        Health::Removed => Text::Removed,
-        Health::Paused => Text::Paused,
-        Health::Slow => Text::Slow,
-        Health::Up => Text::Up,
-    }
-}
-
 fn task_state(scene: &Scene, id: TaskId) -> Option<String> {
     let frame = &scene.frame;
     let detail = frame.session().task(id)?;
@@ -67,7 +57,7 @@ fn task_state(scene: &Scene, id: TaskId) -> Option<String> {
 }
 
 fn worker_state(scene: &Scene, worker: &WorkerView) -> String {
-    let health = scene.translate(health_text(worker.health));
+    let health = scene.translate(health_names(worker.health).1);
     let [running, waiting] =
         [worker.running.len(), worker.queue.length].map(|count| count.to_string());
     scene.translate_with(Text::WorkerTooltip, &[health, &running, &waiting])

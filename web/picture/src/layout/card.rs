@@ -96,6 +96,17 @@ pub fn describe_worker(worker: &WorkerView, view: &View, lang: Lang) -> String {
     lang.translate_with(Text::WorkerLabel, &[&worker.name, condition, &running, &waiting, &busy])
 }
 
+/// Returns the value of the `data-health` attribute, and the word for a node's health.
+pub fn health_names(health: Health) -> (&'static str, Text) {
+    match health {
+        Health::Crashed => ("crashed", Text::Crashed),
+        Health::Removed => ("removed", Text::Removed),
+        Health::Paused => ("paused", Text::Paused),
+        Health::Slow => ("slow", Text::Slow),
+        Health::Up => ("up", Text::Up),
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

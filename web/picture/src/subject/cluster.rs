@@ -5,7 +5,7 @@
 //! each later layer takes the space that the earlier ones leave: wires, the button that heals a
 //! partition, the nodes' labels, the hint, and the messages' labels.
 
-mod geometry;
+pub(crate) mod geometry;
 mod layout;
 
 mod ring;

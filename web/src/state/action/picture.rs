@@ -9,6 +9,7 @@ use switchyard::ids::ReplicaId;
 use switchyard::scenario::{All, Input, Intervention};
 use switchyard::trace::Site;
 use switchyard_picture::frame::Frame;
+use switchyard_picture::layout::partitions::is_cut;
 use switchyard_picture::subject::ClickAction;
 
 /// Returns the command for a click on `part`, or `None` if the part is disabled.
@@ -51,10 +52,10 @@ pub fn partition_input(frame: &Frame, side: ReplicaSet) -> Input {
 
 /// Returns the input that mends a wire if it is cut in either direction, and cuts it otherwise.
 fn wire_input(frame: &Frame, ui: &Ui, first: ReplicaId, second: ReplicaId) -> Option<Input> {
-    let is_cut = |from, to| frame.view.cuts.contains(&(Site::Control(from), Site::Control(to)));
+    let [from, to] = [first, second].map(Site::Control);
     let first_name = frame.replica_name(first);
     let second_name = frame.replica_name(second);
-    if is_cut(first, second) || is_cut(second, first) {
+    if is_cut(&frame.view, from, to) || is_cut(&frame.view, to, from) {
         picture_offers(frame, ui, "cancel")
             .then(|| Intervention::MendLink(&first_name, &second_name).into())
     } else {

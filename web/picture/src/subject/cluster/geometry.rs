@@ -122,6 +122,7 @@ impl Obstacles {
     }
 }
 
+/// Returns the distance between two points.
 pub fn distance(a: Point, b: Point) -> f64 {
     ((a.0 - b.0) * (a.0 - b.0) + (a.1 - b.1) * (a.1 - b.1)).sqrt()
 }

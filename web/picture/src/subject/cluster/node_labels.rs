@@ -2,10 +2,11 @@
 //! most. A label that finds no space loses its lower lines.
 
 use super::geometry::Obstacles;
-use super::nodes::{health_names, is_down, rim_timer, term_colour};
+use super::nodes::{is_down, rim_timer, term_colour};
 use super::ring::Ring;
 use super::wires::uses_its_wires;
 use crate::drawing::{Point, aligned_left, draw_cross, small_style, text_width};
+use crate::layout::card::health_names;
 use crate::numbers::format_decimal;
 use crate::quorum::{reaches_majority, uses_lease_election};
 use crate::subject::canvas::{Canvas, test_group};

@@ -9,6 +9,7 @@ use super::selection_style;
 use crate::drawing::{
     Point, draw_centred_label, draw_crown, draw_difference_mark, draw_label, small_style,
 };
+use crate::layout::card::health_names;
 use crate::subject::canvas::{Canvas, ClickAction, clickable};
 use crate::text::Text;
 use crate::wording::vocabulary::{Vocabulary, term_ordinal};
@@ -85,17 +86,6 @@ pub fn wears_crown(node: &ControlView) -> bool {
 pub fn rim_timer(node: &ControlView) -> Option<TimerView> {
     let election = node.election.filter(|_| node.replica.role != Role::Leader);
     node.lease.or(election).filter(|timer| timer.due != Time::NEVER && !is_down(node))
-}
-
-/// Returns the value of the `data-health` attribute, and the word for a node's health.
-pub fn health_names(health: Health) -> (&'static str, Text) {
-    match health {
-        Health::Crashed => ("crashed", Text::Crashed),
-        Health::Removed => ("removed", Text::Removed),
-        Health::Paused => ("paused", Text::Paused),
-        Health::Slow => ("slow", Text::Slow),
-        Health::Up => ("up", Text::Up),
-    }
 }
 
 struct Disc<'a> {

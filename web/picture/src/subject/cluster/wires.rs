@@ -52,15 +52,23 @@ impl Wires<'_> {
         let style = TextStyle::new(12.0, Colour::Panel).bold();
         let tip_y = if y + 42.0 > self.ring.area.bottom() { y - 29.0 } else { y + 29.0 };
         let tip_area = obstacles.box_near((x, tip_y), text_width(style, tip) + 16.0, 22.0);
-        svg.with_parent(test_group("wire-tip").with("pointer-events", "none"), |svg| {
-            svg.polyline(&wire.0, Style::line(Colour::Accent, 9.0).opacity(0.14));
-            svg.polyline(&wire.0, Style::line(Colour::Accent, 2.0));
-            svg.circle(x, y, 14.0, Style::fill(Colour::Panel).with_outline(Colour::Accent, 1.5));
-            let icon = if is_intact { SCISSORS_PATH } else { "M-6 0H6M0 -6V6" };
-            svg.transformed(x, y, 1.0, |svg| svg.path(icon, Style::line(Colour::Accent, 1.5)));
-            svg.rect(tip_area, 5.0, Style::fill(Colour::Text));
-            draw_centred_label(svg, tip_area, style, &[tip]);
-        });
+        svg.with_parent(
+            test_group("wire-tip").with("data-part", "wire-tip").with("pointer-events", "none"),
+            |svg| {
+                svg.polyline(&wire.0, Style::line(Colour::Accent, 9.0).opacity(0.14));
+                svg.polyline(&wire.0, Style::line(Colour::Accent, 2.0));
+                svg.circle(
+                    x,
+                    y,
+                    14.0,
+                    Style::fill(Colour::Panel).with_outline(Colour::Accent, 1.5),
+                );
+                let icon = if is_intact { SCISSORS_PATH } else { "M-6 0H6M0 -6V6" };
+                svg.transformed(x, y, 1.0, |svg| svg.path(icon, Style::line(Colour::Accent, 1.5)));
+                svg.rect(tip_area, 5.0, Style::fill(Colour::Text));
+                draw_centred_label(svg, tip_area, style, &[tip]);
+            },
+        );
     }
 
     fn draw_wire(&self, svg: &mut SvgBuilder, [a, b]: [&ControlView; 2], idle_opacity: f64) {
