@@ -20,7 +20,7 @@ for (const text of texts) {
   // The names of nodes must be as large as the captions. The picture's other text is detail.
   const isDetail = text.matches('text:not([data-role] text:first-of-type)');
   const size = parseFloat(getComputedStyle(text).fontSize) * (text.getScreenCTM?.().a ?? 1);
-  if (size < (isDetail ? 1 : 1.55) * unit) bad.push(`small: ${text.textContent}`);
+  if (size < (isDetail ? 1.05 : 1.55) * unit) bad.push(`small: ${text.textContent}`);
   if (left < 0 || top < 0 || right > innerWidth + 1 || bottom > innerHeight + 1) bad.push(`outside: ${text.textContent}`);
   for (const node of document.querySelectorAll('[data-role]')) {
     if (!node.contains(text) && meet(box(text), box(node.querySelector('circle')))) bad.push(`${node.dataset.testid} covers ${text.textContent}`);

@@ -1,9 +1,9 @@
 //! The content of the web playground as plain data: texts, formatted numbers, frames, layouts and
 //! static figures.
 //!
-//! This crate must not depend on Yew or a browser. Each picture is laid out once, here. The live
-//! page renders the layout as components, and [`still`] writes it as SVG for embeds, lessons and
-//! tests.
+//! This crate must not depend on Yew or a browser. Each picture is drawn once, here, as SVG
+//! elements. The live page puts them into its DOM, and [`still`] writes them out for exports and
+//! lessons.
 //!
 //! # Modules
 //!
@@ -18,8 +18,8 @@
 //! | [`wording`] | events and states as sentences |
 //! | [`script`] | user-written policies: highlighting and editing their source, sample scenarios, and built-in policies to compare with |
 //! | [`drawing`], [`chart`] | labels and cards that drawings share; the line chart and the Gantt chart |
-//! | [`layout`] | positions for the cluster diagram, ring of control nodes, worker cards and space-time diagram |
-//! | [`subject`] | a picture for each scenario topic, with its caption and its main adjustable setting |
+//! | [`layout`] | positions and labels for the space-time diagram, dependency graphs, the grid of workers and the table of protocols |
+//! | [`subject`] | a picture for the whole cluster and for each scenario topic, with its caption and its main adjustable setting |
 //! | [`builder`] | a scenario as tiers, with its edits, its load and the plot of a capacity search |
 //! | [`still`] | figures as SVG |
 //! | [`panel`], [`embed_layout`], [`share`], [`embed`] | the table of panels; the parts of a figure; links; embedding |

@@ -20,8 +20,6 @@ const SIZE_MAX: [f64; 2] = [1_400.0, 560.0];
 /// The counterpart of `SIZE_MAX` in presentation mode, which magnifies more for the back of a
 /// lecture hall.
 const PRESENTED_SIZE_MAX: [f64; 2] = [940.0, 380.0];
-/// The counterpart of `PRESENTED_SIZE_MAX` for the cluster, which has more parts.
-const PRESENTED_CLUSTER_SIZE_MAX: [f64; 2] = [1_100.0, 444.0];
 /// The counterpart of `SIZE_MAX` for the ring of a compared protocol.
 const LANE_SIZE_MAX: [f64; 2] = [280.0, 220.0];
 /// Interval between updates of the screen reader description during playback, in milliseconds.
@@ -134,11 +132,7 @@ impl Drawing {
             return (Picture::RING_ONLY, Canvas::exact(frame, ui.lang, size_within(LANE_SIZE_MAX)));
         }
         let kind = ui.picture_kind(frame);
-        let size_max = match (ui.presentation, kind) {
-            (None, _) => SIZE_MAX,
-            (Some(_), PictureKind::Cluster) => PRESENTED_CLUSTER_SIZE_MAX,
-            (Some(_), _) => PRESENTED_SIZE_MAX,
-        };
+        let size_max = if ui.presentation.is_some() { PRESENTED_SIZE_MAX } else { SIZE_MAX };
         let is_main_only = ui.embed.is_some_and(|embed| embed.main_only);
         let picture = Picture::of_kind(kind).main_only_if(is_main_only);
         (picture, Canvas::new(frame, ui.lang, size_within(size_max)))

@@ -204,12 +204,12 @@ impl Ui {
     }
 
     /// Returns whether the timeline grows with the run. That suits the introductory scenario, which
-    /// is about user actions seconds apart and has no final result to seek to.
+    /// is about user actions seconds apart and has no final result to seek to. The sandbox has no
+    /// script either, so its timeline grows in every view.
     pub fn has_growing_timeline(&self) -> bool {
         self.is_intro_scenario()
-            && self.embed.is_none()
-            && !self.shows_details()
-            && self.presentation.is_none()
+            && (self.builtin_index == Some(library::opening_index())
+                || self.embed.is_none() && !self.shows_details() && self.presentation.is_none())
     }
 
     /// Returns whether the run is computed ahead of playback. Timeline marks and the result would
