@@ -8,6 +8,8 @@ use switchyard_diagram::svg::Element;
 use web_sys::{Document, Element as Dom};
 
 const SVG_NAMESPACE: Option<&str> = Some("http://www.w3.org/2000/svg");
+/// The attributes that identify a group among its siblings, the most specific first.
+const KEY_ATTRIBUTES: [&str; 4] = ["data-key", "data-touch", "data-part", "data-testid"];
 
 /// A DOM element and the content last written to it.
 pub struct RenderedElement {
@@ -18,8 +20,7 @@ pub struct RenderedElement {
 }
 
 fn key(element: &Element) -> Option<&str> {
-    (element.name == "g")
-        .then(|| element.attribute("data-key").or_else(|| element.attribute("data-touch")))?
+    (element.name == "g").then(|| KEY_ATTRIBUTES.iter().find_map(|name| element.attribute(name)))?
 }
 
 /// Updates the children of `parent` from `old` to `new`, and returns the state for the next call.
