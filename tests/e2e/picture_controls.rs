@@ -161,7 +161,7 @@ async fn cards_pass_axe_and_neither_move_the_picture_nor_cover_the_logs() -> Res
                 [&by_id("control-n1"), &by_id("control-n3"), &by_id("worker-w3"), VOTE_REQUEST]
             {
                 visitor.press(part).await?;
-                visitor.expect("#card").await?;
+                visitor.locate("#card").await?;
                 page.wait_for_js(&format!("the card of {part} to clear the logs"), is_clear)
                     .await?;
                 ensure!(

@@ -15,6 +15,10 @@ pub const CALM_TIME: Time = Time(10_900_000);
 /// Maximum number of events to step through while waiting for a condition.
 const STEPS_MAX: u32 = 600;
 
+/// Script that lets a rendering finish, which Yew spreads over a few timers on a busy machine.
+const AWAIT_RENDERING: &str =
+    "for (let turn = 0; turn < 5; turn++) await new Promise((done) => setTimeout(done));";
+
 /// Script that returns a point on a diagonal of an element at which nothing covers it.
 const LOCATE: &str = "
 for (const element of document.querySelectorAll(arguments[0])) {
@@ -85,7 +89,8 @@ impl<'a> Visitor<'a> {
 
     /// Returns a point of an element that is in view without scrolling.
     pub async fn locate(&self, selector: &str) -> Result<Point> {
-        let locate = async || self.page.evaluate(LOCATE, vec![json!(selector)]).await;
+        let script = format!("{AWAIT_RENDERING}{LOCATE}");
+        let locate = async || self.page.evaluate(&script, vec![json!(selector)]).await;
         self.page.wait_for(&format!("{selector} to be in view"), locate).await
     }
 
@@ -129,7 +134,8 @@ impl<'a> Visitor<'a> {
     /// Steps through events until `condition` holds, which is written as for `wait_for_js`.
     pub async fn step_until(&self, condition: &str) -> Result<()> {
         let script = format!(
-            "const one = (css) => document.querySelector(css);
+            "{AWAIT_RENDERING}
+            const one = (css) => document.querySelector(css);
             if ({condition}) return true;
             one('[data-testid=step]').click();
             return false;"

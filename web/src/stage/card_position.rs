@@ -26,11 +26,14 @@ struct Surroundings {
     logs: Option<Area>,
 }
 
-/// Moves the open card next to `part`. Returns `None` if either is not in the document.
+/// Moves the open card next to `part`, or to the middle of a picture that does not show the part.
+/// Returns `None` if there is no card.
 pub(super) fn move_card(document: &Document, part: ClickAction) -> Option<()> {
     let card: HtmlElement = document.get_element_by_id("card")?.unchecked_into();
     let picture = card.parent_element()?;
-    let part = find_bounds(&picture, &selector_of(part)).or_else(|| find_bounds(&picture, GRID))?;
+    let part = find_bounds(&picture, &selector_of(part))
+        .or_else(|| find_bounds(&picture, GRID))
+        .unwrap_or_else(|| Area::centred_at(bounds(&picture).middle(), 0.0, 0.0));
     let surroundings = Surroundings {
         window: Area::new(0.0, 0.0, browser::window_width(), browser::window_height()),
         picture: bounds(&picture),
