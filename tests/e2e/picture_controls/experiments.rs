@@ -68,6 +68,7 @@ async fn figure_8_overwrites_an_entry_that_a_majority_stored() -> Result<()> {
 /// Times the node `name` out until it has a term in which nobody has voted, and lets it win.
 async fn elect(visitor: &Visitor<'_>, name: &str, timeout_count: usize) -> Result<()> {
     for _ in 0..timeout_count {
+        visitor.step_until("!one('[data-name^=RequestVote]')").await?;
         visitor.act_on_node(name, "time-out").await?;
     }
     visitor.step_until(&format!("one('[data-testid=control-{name}][data-role=leader]')")).await

@@ -75,10 +75,11 @@ impl App {
         let ui = self.ui_mut();
         ui.picture.card = Some(part);
         ui.picture.last_opened = Some(part);
-        // Other views follow the card, unless that opens the inspector and so moves the picture.
-        if let Some(item) = SelectedItem::from_part(part)
-            && (ui.shows_inspector() || !ui.has_inspector())
-        {
+        // Views of the selection follow the card. Without one, selecting would open the inspector.
+        let shows_selection = ui.shows_inspector()
+            || ui.exercise.is_some()
+            || ui.embed.is_some_and(|embed| embed.panel.is_some());
+        if let Some(item) = SelectedItem::from_part(part).filter(|_| shows_selection) {
             ui.selected = item;
             ui.forget_event();
         }

@@ -84,8 +84,8 @@ impl Surroundings {
     /// Moves `card` into the window, and off the logs that are below or to the right of the part.
     fn constrain(&self, card: Area) -> Area {
         let (right, bottom) = match self.logs {
+            Some(logs) if logs.x > self.part.right() => (logs.x, self.window.bottom()),
             Some(logs) if logs.y > self.part.y => (self.window.right(), logs.y),
-            Some(logs) if logs.x > self.part.x => (logs.x, self.window.bottom()),
             _ => (self.window.right(), self.window.bottom()),
         };
         let x = card.x.min(right - GAP - card.width).max(GAP);
