@@ -13,7 +13,7 @@ use switchyard::subject::PictureKind;
 use switchyard_picture::script::role_for_picture;
 use switchyard_picture::subject::Picture;
 use switchyard_picture::text::Text;
-use switchyard_picture::wording::caption::{self, StageCaption};
+use switchyard_picture::wording::caption::StageCaption;
 use yew::{Component, Context, Html, html};
 
 /// Minimum time that a sentence is shown during playback, in milliseconds.
@@ -29,12 +29,7 @@ pub struct Caption {
 /// Returns the caption for what is on the stage: a picture dedicated to the scenario's topic, or
 /// the whole cluster.
 fn caption(scene: &Scene) -> StageCaption {
-    let picture =
-        scene.ui.shows_picture(&scene.frame).then(|| Picture::of_kind(scene.frame.picture_kind));
-    picture.map_or(caption::caption as fn(&_, _) -> _, |picture| picture.caption)(
-        &scene.frame,
-        scene.ui.lang,
-    )
+    (Picture::of_kind(scene.ui.picture_kind(&scene.frame)).caption)(&scene.frame, scene.ui.lang)
 }
 
 /// Returns whether two sentences have the same words. Names such as `w2` count as words.
@@ -102,7 +97,9 @@ impl Component for Caption {
             && scene.frame.leader().map(|leader| leader.id)
                 == old.frame.leader().map(|leader| leader.id);
         // The player gives each step of a followed task its time, and an action needs an answer.
-        let is_paced = scene.frame.is_speed_auto && scene.frame.followed_task.is_some();
+        let is_paced = scene.frame.is_speed_auto
+            && !scene.ui.shows_picture(&scene.frame)
+            && scene.frame.followed_task.is_some();
         let keeps_current = scene.frame.playing
             && !is_paced
             && scene.frame.undo_redo == old.frame.undo_redo
