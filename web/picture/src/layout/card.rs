@@ -1,5 +1,6 @@
 //! The states of workers, tasks and containers, as the cluster picture and the panels show them.
 
+use super::partitions::is_cut;
 use crate::frame::Frame;
 use crate::text::{Lang, Text};
 use switchyard::clock::Time;
@@ -57,13 +58,13 @@ pub fn workers_in_service(view: &View) -> impl Iterator<Item = &WorkerView> {
 /// Names the control nodes from which `site` is cut off in either direction, if there are any.
 pub fn cut_off_label(frame: &Frame, lang: Lang, site: Site) -> Option<String> {
     let view = &frame.view;
-    let is_cut = |id: &ReplicaId| {
+    let is_cut_off = |id: &ReplicaId| {
         let node = Site::Control(*id);
-        [(site, node), (node, site)].iter().any(|link| view.cuts.binary_search(link).is_ok())
+        is_cut(view, site, node) || is_cut(view, node, site)
     };
     // An unreplicated control plane has the first ID.
     let nodes = (0..view.control.len().max(1) as u8).map(ReplicaId);
-    let names: Vec<String> = nodes.filter(is_cut).map(|id| frame.replica_name(id)).collect();
+    let names: Vec<String> = nodes.filter(is_cut_off).map(|id| frame.replica_name(id)).collect();
     (!names.is_empty()).then(|| lang.translate_with(Text::CutOffFromNodes, &[&names.join(" ")]))
 }
 

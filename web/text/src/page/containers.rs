@@ -133,8 +133,6 @@ StartWaveRow: "wave", "启动批次";
     FailedChecksRow: "failed checks in a row", "连续未通过检查";
     TaintsRow: "taints", "污点";
     ContainerGone: "It was removed, or is not created yet.", "已不存在，或尚未出现。";
-    ContainerCount: "{0} containers", "{0} 个容器";
-    ContainerCountOne: "{0} container", "{0} 个容器";
     Draining: "draining", "正在排空";
     DrainWaits: "Why the drain is blocked", "排空为什么要等待";
     BlockedBy: "The disruption budget blocks evicting {0}: {1} ready, {2} required.", "干扰预算不允许驱逐 {0}：就绪 {1} 个，至少要保留 {2} 个。";

@@ -119,10 +119,6 @@ texts! {
     FigureLost: "lost", "丢失";
     FigureLostRun: "lost with its node", "随节点丢失";
     FigureCommitted: "committed", "已提交";
-    FigureApplied: "applied", "已应用";
-    FigureUncommitted: "not known to be committed", "尚未确认提交";
     FigureSnapshot: "in the snapshot", "已在快照中";
-    LegendMatchIndex: "agrees with the leader up to here", "到此与领导者一致";
-    LegendNextIndex: "what the leader sends next", "领导者下一个要发送的条目";
     LogAltText: "the log of {0} reaches entry {1}, committed up to {2}", "{0} 的日志到第 {1} 条，已提交到第 {2} 条";
 }

@@ -8,12 +8,9 @@ texts! {
     ControlPlane: "Control plane", "控制平面";
     Workers: "Workers", "工作节点";
     Gateway: "gateway", "网关";
-    GatewayThroughput: "{0} done", "完成 {0}";
     // The control plane's record of tasks.
     Ledger: "Ledger", "账本";
     RecordedShort: "tasks recorded", "个任务已记录";
-    CentralQueue: "{0} wait here", "{0} 个在此等待";
-    CentralQueueEmpty: "no task waits here", "没有任务等待";
     Idle: "idle", "空闲";
     Slow: "slow", "变慢";
     Paused: "paused", "暂停";

@@ -1,8 +1,6 @@
 //! The chips (small boxes) that stand for tasks and containers, and the slots that hold them.
 
-use crate::drawing::{
-    FOLLOWED, TASK_FLOW, draw_centred_label, draw_class_symbol, draw_label, text_width,
-};
+use crate::drawing::{FOLLOWED, TASK_FLOW, draw_class_symbol, draw_label, text_width};
 use crate::layout::card::{TaskChip, container_css_class};
 use crate::subject::canvas::clickable;
 use crate::subject::{Canvas, ClickAction};
@@ -164,10 +162,18 @@ pub(super) struct Slots {
 
 impl Slots {
     /// Fills `area` with slots that are wide enough for the names of `chips`.
-    pub fn named(area: Area, chips: &[Chip]) -> Self {
-        let widths =
-            chips.iter().map(|chip| text_width(name_style(Colour::Text), &chip.name) + 4.0);
-        let columns = ((area.width + GAP) / (widths.fold(30.0, f64::max) + GAP)).floor().max(1.0);
+    pub fn named(canvas: &Canvas, area: Area, chips: &[Chip]) -> Self {
+        // Slots suit the longest numbered name so far, so that they do not change with their chips.
+        let digits = canvas.frame.view.tally.arrived.max(100).ilog10() + 1;
+        let mut width = 8.0 * f64::from(digits + 1);
+        for chip in chips {
+            let needed =
+                text_width(TextStyle { size: 11.0, ..name_style(Colour::Text) }, &chip.name) + 2.0;
+            if needed > width {
+                width = needed + 14.0;
+            }
+        }
+        let columns = ((area.width + GAP) / (width + GAP)).floor().max(1.0);
         Self::new(area, (area.width + GAP) / columns - GAP, area.height.min(22.0))
     }
 
@@ -178,8 +184,8 @@ impl Slots {
 
     /// Fills `area` with slots for names if all `chips` fit into those, and else with small ones.
     /// Empty slots are not outlined.
-    pub fn fitting(area: Area, chips: &[Chip]) -> Self {
-        let named = Self::named(area, chips);
+    pub fn fitting(canvas: &Canvas, area: Area, chips: &[Chip]) -> Self {
+        let named = Self::named(canvas, area, chips);
         let has_room = area.height >= 16.0 && area.width >= 80.0 && chips.len() <= named.count;
         Self { outlined: 0, ..if has_room { named } else { Self::small(area) } }
     }
@@ -216,8 +222,10 @@ impl Slots {
             let needed =
                 (((text_width(style, &more(total)) + 1.0) / pitch) as usize + 1).min(self.columns);
             shown = shown.min(self.count - needed);
-            let area = Area { width: needed as f64 * pitch - GAP, ..self.area(shown) };
-            draw_centred_label(svg, area.inset(-GAP, 0.0), style, &[&more(total - shown), "+"]);
+            let slot = self.area(shown);
+            let indent =
+                (needed as f64 * pitch - GAP - text_width(style, &more(total))).max(0.0) / 2.0;
+            svg.text(slot.x + indent, slot.middle().1 + 4.0, style, &more(total - shown));
         }
         for position in total..self.outlined.min(self.count) {
             let radius = RADIUS.min(self.first.width / 4.0);

@@ -1,6 +1,9 @@
 //! The clients, with their wires to the gateway and the state of their requests.
 
 use super::chips::class_colour;
+use super::geometry::Track;
+use super::wires::draw_arrow;
+use super::workers::PORT_OFFSET;
 use crate::drawing::{TASK_FLOW, draw_class_symbol, draw_label, draw_wrapped, small_style};
 use crate::subject::Canvas;
 use crate::subject::canvas::test_group;
@@ -8,10 +11,8 @@ use crate::text::Text;
 use crate::wording::incident::circuit_text;
 use switchyard::guard::Circuit;
 use switchyard::view::{ClientMetrics, TierMetrics};
-use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle, svg_number};
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
-/// The distance from the top of the area to the wire that enters the gateway.
-const WIRE_OFFSET: f64 = 26.0;
 /// The vertical distance between two clients.
 const PITCH: f64 = 50.0;
 const LINE_HEIGHT: f64 = 16.0;
@@ -24,11 +25,11 @@ pub(super) fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let metrics = view.metrics.clients();
     let has_names = view.classes.len() > 1;
     let notes_height = LINE_HEIGHT * if metrics.is_some() { 5.0 } else { 2.0 };
-    let room = (((area.height - notes_height - 8.0) / PITCH) as usize).max(1);
+    let room = (((area.height - notes_height - 16.0) / PITCH) as usize).max(1);
     let count = room.min(if has_names { view.classes.len() } else { UNNAMED_COUNT });
     draw_wires(svg, area, count);
     for position in 0..count {
-        let middle = (area.x + 20.0, area.y + WIRE_OFFSET - 1.0 + PITCH * position as f64);
+        let middle = (area.x + 20.0, area.y + PORT_OFFSET - 1.0 + PITCH * position as f64);
         let screen = Area::centred_at(middle, 32.0, 22.0);
         let base = screen.bottom() + 4.0;
         svg.rect(screen, 4.0, Style::fill(Colour::Panel).with_outline(Colour::MutedText, 1.5));
@@ -49,7 +50,7 @@ pub(super) fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
         draw_label(svg, (area.x, base + 14.0), small_style(), area.width - 20.0, &name);
     }
     let notes =
-        Area::new(area.x, area.y + PITCH * count as f64 + 10.0, area.width - 4.0, notes_height);
+        Area::new(area.x, area.y + PITCH * count as f64 + 16.0, area.width - 4.0, notes_height);
     if let Some(metrics) = metrics {
         svg.with_parent(test_group("patience"), |svg| draw_requests(svg, canvas, metrics, notes));
     } else if !view.classes.is_empty() {
@@ -63,16 +64,17 @@ pub(super) fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
 }
 
 fn draw_wires(svg: &mut SvgBuilder, area: Area, count: usize) {
-    let y = area.y + WIRE_OFFSET;
-    let [start, bend, top] = [area.x + 36.0, area.right() - 24.0, y].map(svg_number);
-    let mut path = format!("M{start} {top}H{bend}h18");
-    for position in 1..count {
-        let drop = PITCH * position as f64;
-        let [level, rise] = [y + drop, 16.0 - drop].map(svg_number);
-        path += &format!("M{start} {level}H{bend}q8 0 8-8v{rise}q0-8 8-8");
+    let port = (area.right(), area.y + PORT_OFFSET);
+    let bus = port.0 - 18.0;
+    for position in 0..count {
+        let start = (area.x + 36.0, port.1 + PITCH * position as f64);
+        let track = if position == 0 {
+            Track(vec![start, port])
+        } else {
+            Track::rounded(&[start, (bus, start.1), (bus, port.1), port])
+        };
+        draw_arrow(svg, &track, track.length(), TASK_FLOW);
     }
-    svg.path(&path, Style::line(TASK_FLOW, 2.0).opacity(0.75));
-    svg.arrowhead((area.x, y), (area.right(), y), TASK_FLOW);
 }
 
 /// Draws the numbers of waiting, retrying and failed requests, and the state of a breaker that is

@@ -21,8 +21,10 @@ use switchyard_diagram::svg::{Area, Colour, SvgBuilder, TextStyle};
 
 /// The height below which a card has a single line.
 const STRIP_HEIGHT_MAX: f64 = 76.0;
-/// The height of the card of a gateway without a backlog.
-const POLICIES_HEIGHT: f64 = 104.0;
+/// The height of the card of a gateway without a backlog, above the central queue.
+const POLICIES_HEIGHT: f64 = 132.0;
+/// The height of a policy or a rate with its name.
+const FACT_HEIGHT: f64 = 58.0;
 
 /// Draws the gateway in `area`, with the central queue below or beside it.
 pub(super) fn draw(svg: &mut SvgBuilder, canvas: &Canvas, mut area: Area) {
@@ -40,7 +42,6 @@ pub(super) fn draw(svg: &mut SvgBuilder, canvas: &Canvas, mut area: Area) {
         });
         area = own;
     }
-    area.height = area.height.min(max_height);
     let cut_off = cut_off_label(canvas.frame, canvas.lang, Site::Gateway);
     let label = format!("{} {}", canvas.translate(Text::Gateway), cut_off.as_deref().unwrap_or(""));
     svg.with_parent(
@@ -72,21 +73,27 @@ fn draw_policies(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     };
     let inner = area.inset(GAP, 8.0);
     if is_strip(area) {
-        let text = canvas
-            .translate_with(Text::LogsNodeStatus, &[canvas.translate(Text::Gateway), balancer]);
+        let text = canvas.translate_with(
+            Text::LogsNodeStatus,
+            &[canvas.translate(Text::RingGatewayHeading), balancer],
+        );
         let style = TextStyle::new(12.0, Colour::Text);
         return draw_label(svg, (inner.x, area.middle().1 + 4.2), style, inner.width, &text);
     }
-    let rate =
-        canvas.translate_with(Text::GatewayThroughput, &[&format_rate(view.metrics.throughput)]);
-    draw_label(svg, (inner.x, area.y + 26.0), title_style(), inner.width, &rate);
-    let queue = policy_name_by_key::<Queue>(canvas.lang, view.queue_policy.key);
-    draw_wrapped(
-        svg,
-        inner.split_top(26.0, 0.0).1,
-        small_style(),
-        &format!("{balancer} · {queue}"),
-    );
+    let facts = [
+        (Text::GatewayChoosesBy, balancer),
+        (Text::GatewayQueueOrder, policy_name_by_key::<Queue>(canvas.lang, view.queue_policy.key)),
+        (Text::Throughput, &format_rate(view.metrics.throughput)),
+    ];
+    let count = if view.classes.is_empty() { 2 } else { facts.len() };
+    let style = TextStyle::new(13.0, Colour::Text);
+    for (position, (name, value)) in
+        facts.into_iter().take(count.min((inner.height / FACT_HEIGHT) as usize)).enumerate()
+    {
+        let y = inner.y + 18.0 + FACT_HEIGHT * position as f64;
+        draw_label(svg, (inner.x, y), small_style(), inner.width, canvas.translate(name));
+        draw_wrapped(svg, Area { y: y + 6.0, height: 30.0, ..inner }, style, value);
+    }
 }
 
 fn draw_backlog(svg: &mut SvgBuilder, canvas: &Canvas, area: Area, cut_off: Option<&str>) {
@@ -102,7 +109,7 @@ fn draw_backlog(svg: &mut SvgBuilder, canvas: &Canvas, area: Area, cut_off: Opti
     };
     let mut list = draw_title(svg, area, canvas.translate(title), backlog.count, colour);
     if is_strip(area) {
-        Slots::named(list, &chips).draw(svg, canvas, &chips, backlog.count);
+        Slots::named(canvas, list, &chips).draw(svg, canvas, &chips, backlog.count);
         return;
     }
     if list.height >= 90.0 {
@@ -142,7 +149,12 @@ fn draw_central_queue(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     draw_card_background(svg, area);
     let list =
         draw_title(svg, area, canvas.translate(Text::CentralQueueTitle), waiting, Colour::Text);
-    Slots::named(list, &chips).draw(svg, canvas, &chips, waiting + view.central.blocked.len());
+    Slots::named(canvas, list, &chips).draw(
+        svg,
+        canvas,
+        &chips,
+        waiting + view.central.blocked.len(),
+    );
 }
 
 /// Draws the title of a queue's card and, unless the card is a strip, the queue's `length`. Returns

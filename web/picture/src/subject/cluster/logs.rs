@@ -20,8 +20,10 @@ use crate::text::Text;
 use crate::wording::vocabulary::Vocabulary;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
-/// The number of rows for which the card asks. If more nodes do not fit, equal logs share a row.
+/// The maximum number of nodes that always have a row each.
 const ROWS_MAX: usize = 7;
+/// The number of rows for more nodes than that, whose equal logs share a row.
+const SHARED_ROWS: usize = 5;
 /// The maximum number of columns, apart from the one for all earlier entries.
 const COLUMNS_MAX: usize = 12;
 /// The card's width from which earlier entries have a column.
@@ -35,13 +37,13 @@ const PROGRESS_WIDTH: f64 = 134.0;
 
 /// Returns the height that the card needs at this `width`.
 pub fn height(frame: &Frame, width: f64) -> f64 {
-    height_for_rows(frame.view.control.len().min(ROWS_MAX), width)
+    height_for_rows(rows_needed(frame.view.control.len()), width)
 }
 
 /// Returns the height of a card with this number of `rows`, besides its header and its footer.
 pub fn height_for_rows(rows: usize, width: f64) -> f64 {
     let rows = if width >= WITH_LEGEND { rows.max(4) } else { rows };
-    (rows + 2) as f64 * if width >= WIDE { 24.0 } else { 20.0 }
+    (rows + 2) as f64 * row_height(width)
 }
 
 /// Draws the card in `area`.
@@ -89,8 +91,11 @@ struct Table<'a> {
 impl<'a> Table<'a> {
     fn new(canvas: &'a Canvas<'a>, logs: &'a Logs<'a>, area: Area) -> Self {
         let node_count = logs.rows.len();
-        let row_count =
-            node_count.min(((area.height / 20.0) as usize).saturating_sub(2).max(ROWS_MAX));
+        let row_count = node_count.min(
+            ((area.height / row_height(area.width)) as usize)
+                .saturating_sub(2)
+                .max(rows_needed(node_count)),
+        );
         let margin = (area.height / (row_count + 2) as f64).clamp(18.0, 24.0);
         let legend_width = if area.width >= WITH_LEGEND { LEGEND_WIDTH } else { 0.0 };
         let spare_height = (area.height - 36.0 * row_count as f64) / 2.0;
@@ -168,6 +173,14 @@ impl<'a> Table<'a> {
             draw_centred_label(svg, self.header(area), style, &[&format_range(column), "…"]);
         }
     }
+}
+
+fn rows_needed(node_count: usize) -> usize {
+    if node_count > ROWS_MAX { SHARED_ROWS } else { node_count }
+}
+
+fn row_height(card_width: f64) -> f64 {
+    if card_width >= WIDE { 24.0 } else { 20.0 }
 }
 
 fn strong_style() -> TextStyle {

@@ -17,7 +17,7 @@ const FEW: usize = 4;
 /// The maximum number of workers that are not drawn as a grid.
 const CARDS_MAX: usize = 12;
 /// The distance from the top of a card to the wire that enters its side.
-const PORT_OFFSET: f64 = 26.0;
+pub(super) const PORT_OFFSET: f64 = 26.0;
 
 /// Returns the width that the workers need as a column.
 pub(super) fn width(view: &View) -> f64 {

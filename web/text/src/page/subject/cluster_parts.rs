@@ -32,10 +32,11 @@ texts! {
     BacklogRule: "Held until committed", "保留到提交为止";
     BacklogOnItsWay: "on its way", "发送中";
     BacklogWaitsForLeader: "seeks a leader", "寻找领导者";
+    GatewayChoosesBy: "Choice of worker", "节点选择";
+    GatewayQueueOrder: "Order of queues", "排队规则";
     CentralQueueTitle: "Central queue", "中央队列";
 
     // The workers.
     WorkerRuns: "runs {0}", "运行 {0}";
     WorkerQueue: "queue", "队列";
-    WorkerCutOff: "cut off", "网络不通";
 }

@@ -1,9 +1,7 @@
 //! The part of one log that falls into one column.
 
 use super::Table;
-use crate::drawing::{
-    FOLLOWED, draw_centred_label, draw_with_emphasis, fit_label, small_style, text_width,
-};
+use crate::drawing::{FOLLOWED, draw_centred_label, draw_with_emphasis, small_style, text_width};
 use crate::layout::log::{accepted_term, is_committed};
 use crate::subject::ClickAction;
 use crate::subject::logs::columns::Column;
@@ -34,9 +32,17 @@ pub(super) enum Cell {
     Folded {
         count: u64,
         terms: [Term; 2],
-        is_committed: bool,
+        /// The number of these indexes that the node knows to be committed.
+        committed: u64,
         follows_snapshot: bool,
     },
+}
+
+/// The leader's marks in a cell.
+#[derive(Clone, Copy)]
+pub(super) struct Marks {
+    pub has_match: bool,
+    pub has_next: bool,
 }
 
 impl Cell {
@@ -60,40 +66,67 @@ impl Cell {
             Self::Folded {
                 count: end + 1 - start,
                 terms: [term(start), term(end)],
-                is_committed: end <= row.commit_index,
+                committed: (end.min(row.commit_index) + 1).saturating_sub(start),
                 follows_snapshot: start > first,
             }
         }
     }
 
     /// Returns the colour of the text and the marks in the cell.
-    pub fn ink(self) -> Colour {
+    fn ink(self) -> Colour {
         if self.is_solid() { Colour::TextOnTerm } else { Colour::Text }
     }
 
-    /// Draws the cell. `is_earlier` is set in the column of all earlier entries, and
-    /// `has_next_mark` if a mark will be drawn at the cell's left end.
+    /// Draws the cell. `is_earlier` is set in the column of all earlier entries.
     pub fn draw(
         self,
         svg: &mut SvgBuilder,
         table: &Table,
         area: Area,
         is_earlier: bool,
-        has_next_mark: bool,
+        marks: Marks,
     ) {
-        let canvas = table.canvas;
+        let area = self.draw_background(svg, table, area, is_earlier);
+        let indent = if area.width < 90.0 { 5.0 } else { 8.0 };
+        let mut free = area.inset(1.5, 0.0);
+        if marks.has_match {
+            draw_match_mark(svg, (area.right() - indent, area.middle().1), self.ink());
+            free.width -= indent + 3.0;
+        }
+        if marks.has_next {
+            draw_next_mark(svg, (area.x + indent, area.middle().1), self.ink());
+            free = free.split_left(indent + 3.0, 0.0).1;
+        }
+        match self {
+            Self::Empty => {}
+            Self::Hole => draw_centred_label(
+                svg,
+                area,
+                small_style(),
+                &[table.canvas.translate(Text::LogsHole)],
+            ),
+            Self::Entry { entry, term, .. } => {
+                self.draw_entry(svg, table, &entry, term, [area, free])
+            }
+            Self::Snapshot | Self::Folded { .. } => {
+                let [long, short] = self.summaries(table, is_earlier);
+                draw_centred_label(svg, area, TextStyle::new(12.0, self.ink()), &[&long, &short]);
+            }
+        }
+    }
+
+    /// Draws the box, which is the top of a stack for all earlier entries, and returns its area.
+    fn draw_background(
+        self,
+        svg: &mut SvgBuilder,
+        table: &Table,
+        area: Area,
+        is_earlier: bool,
+    ) -> Area {
         let colour = match self {
             Self::Empty | Self::Hole => {
                 svg.rect(area, RADIUS, Style::fill(Colour::Text).fill_opacity(0.035));
-                if self == Self::Hole {
-                    draw_centred_label(
-                        svg,
-                        area,
-                        small_style(),
-                        &[canvas.translate(Text::LogsHole)],
-                    );
-                }
-                return;
+                return area;
             }
             Self::Snapshot => Colour::Slate,
             Self::Entry { term, .. } | Self::Folded { terms: [_, term], .. } => {
@@ -102,18 +135,11 @@ impl Cell {
         };
         let (stack, area) = area.split_left(if is_earlier { 9.0 } else { 0.0 }, 0.0);
         draw_box(svg, area, colour, self.is_solid());
-        let style = TextStyle::new(12.0, self.ink());
-        if let Self::Entry { entry, term, .. } = self {
-            let free_width = (area.width - self.draw_entry(svg, table, &entry, area)) / 2.0;
-            let term = table.vocabulary.term_label(term);
-            let style = TextStyle { size: 11.0, ..style.bold() };
-            let indent = if has_next_mark { 13.0 } else { 5.0 };
-            if table.has_several_terms && indent + text_width(style, &term) + 5.0 <= free_width {
-                svg.text(area.x + indent, area.middle().1 + 4.0, style, &term);
-            }
-        } else {
-            let [long, short] = self.summaries(table, is_earlier);
-            draw_centred_label(svg, area, style, &[&long, &short]);
+        if let Self::Folded { count, committed, .. } = self
+            && (1..count).contains(&committed)
+        {
+            let width = (area.width - 4.0) * committed as f64 / count as f64;
+            svg.rect([area.x + 2.0, area.bottom() - 3.0, width, 3.0], 1.5, Style::fill(colour));
         }
         if is_earlier {
             for (offset, width, opacity) in [(0.0, 2.0, 0.35), (4.0, 3.0, 0.65)] {
@@ -124,15 +150,16 @@ impl Cell {
                 );
             }
         }
+        area
     }
 
     fn is_solid(self) -> bool {
-        matches!(
-            self,
-            Self::Snapshot
-                | Self::Entry { is_committed: true, .. }
-                | Self::Folded { is_committed: true, .. }
-        )
+        match self {
+            Self::Empty | Self::Hole => false,
+            Self::Snapshot => true,
+            Self::Entry { is_committed, .. } => is_committed,
+            Self::Folded { count, committed, .. } => committed == count,
+        }
     }
 
     /// Returns a long and a short label for folded entries or a snapshot.
@@ -160,18 +187,38 @@ impl Cell {
         [table.vocabulary.fill(text, &[&range]), range]
     }
 
-    /// Draws the label of `entry`, and returns its width.
-    fn draw_entry(self, svg: &mut SvgBuilder, table: &Table, entry: &EntryView, area: Area) -> f64 {
+    /// Draws the label of `entry` as near to the middle of `area` as its `free` part allows. The term
+    /// comes first if several are in sight and it fits.
+    fn draw_entry(
+        self,
+        svg: &mut SvgBuilder,
+        table: &Table,
+        entry: &EntryView,
+        term: Term,
+        [area, mut free]: [Area; 2],
+    ) {
         let frame = table.canvas.frame;
         let label = entry_label(frame, table.canvas.lang, entry);
-        let mut style = TextStyle::new(12.0, self.ink()).centred();
-        // Marks may stand at both ends, and get their room where a smaller font is enough.
-        style.size = fit_label(style, area.width - 22.0, &label).map_or(11.0, |(_, size)| size);
-        let label = Font::plain(style.size).truncate(&label, area.width - 3.0);
+        let (middle, y) = area.middle();
+        let small = TextStyle::new(11.0, self.ink());
+        let term = table.vocabulary.term_label(term);
+        let after_term = free.split_left(text_width(small.bold(), &term), 9.0).1;
+        if table.has_several_terms && text_width(small, &label) + 2.0 <= after_term.width {
+            svg.text(free.x + 3.5, y + 4.2, small.bold(), &term);
+            free = after_term;
+        }
+        let large = TextStyle { size: 12.0, ..small };
+        let style = if area.width >= 80.0 && text_width(large, &label) + 4.0 <= free.width {
+            large
+        } else {
+            small
+        };
+        let label = Font::plain(style.size).truncate(&label, free.width);
+        let width = text_width(style, &label);
+        let x = (middle - width / 2.0).min(free.right() - width).max(free.x);
         let followed = entry.task.filter(|task| frame.followed_task == Some(*task));
         let name = followed.map(|task| frame.task_name(task)).unwrap_or_default();
         let colour = if self.is_solid() { style.colour } else { FOLLOWED };
-        let (x, y) = area.middle();
         draw_with_emphasis(
             svg,
             (x, y + 4.2),
@@ -183,7 +230,6 @@ impl Cell {
         if entry.task.is_some_and(|task| table.canvas.is_selected(ClickAction::Task(task))) {
             svg.rect(area.inset(-1.0, -1.0), RADIUS + 1.0, Style::line(Colour::Text, 2.0));
         }
-        text_width(style, &label)
     }
 }
 

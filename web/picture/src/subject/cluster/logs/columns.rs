@@ -11,7 +11,15 @@ pub(super) fn choose(logs: &Logs, commit_index: u64, count: usize) -> Vec<Column
     let has_room = count >= 6;
     let last = logs.rows.iter().map(|row| row.last_index).max().unwrap_or(0);
     let disagreement = first_disagreement(logs);
-    let oldest = (disagreement.min(commit_index + 1) - u64::from(has_room)).max(1);
+    let mut oldest = disagreement.min(commit_index + 1);
+    if has_room {
+        // A node that has just restarted knows of no commit after its snapshot, and does not count.
+        let informed = logs
+            .rows
+            .iter()
+            .filter(|row| is_replicated(logs, row) && row.commit_index > row.snapshot_index);
+        oldest = informed.map(|row| row.commit_index + 1).fold(oldest - 1, u64::min).max(1);
+    }
     // The columns advance several at a time, so that they do not move with every entry.
     let page_end = (last + 1).next_multiple_of(width / 2).max(width);
     let end = page_end.min(oldest + width - 1).max(last + u64::from(count > 3));
@@ -42,14 +50,16 @@ pub(super) fn place(
     placed
 }
 
-/// Returns the first index at which a log ends or differs from another. Nodes to which the leader
-/// does not replicate, such as spares and former members, do not count.
+/// Returns whether the leader, if any, replicates to `row`, which is not so for a spare or a former
+/// member.
+fn is_replicated(logs: &Logs, row: &Row) -> bool {
+    logs.peer(row).is_some()
+        || logs.leader_of(row).is_none_or(|leader| leader.node.replica.peers.is_empty())
+}
+
+/// Returns the first index at which a log ends or differs from another.
 fn first_disagreement(logs: &Logs) -> u64 {
-    let is_replicated = |row: &&Row| {
-        logs.peer(row).is_some()
-            || logs.leader_of(row).is_none_or(|leader| leader.node.replica.peers.is_empty())
-    };
-    let rows: Vec<&Row> = logs.rows.iter().filter(is_replicated).collect();
+    let rows: Vec<&Row> = logs.rows.iter().filter(|row| is_replicated(logs, row)).collect();
     let shortest = rows.iter().map(|row| row.last_index).min().unwrap_or(0);
     let differs = |index: &u64| {
         let mut terms =

@@ -1,6 +1,6 @@
 //! The rows of the logs: their names, cells and marks, and the partitions between them.
 
-use super::cell::{Cell, draw_match_mark, draw_next_mark};
+use super::cell::{Cell, Marks};
 use super::{Table, format_range, strong_style};
 use crate::drawing::{
     draw_centred_label, draw_cross, draw_crown, draw_label, small_style, text_width,
@@ -8,6 +8,7 @@ use crate::drawing::{
 use crate::layout::partitions::connected_components;
 use crate::subject::ClickAction;
 use crate::subject::canvas::test_group;
+use crate::subject::cluster::nodes::wears_crown;
 use crate::subject::logs::model::Row;
 use crate::text::Text;
 use switchyard::consensus::Role;
@@ -51,7 +52,7 @@ fn group_logs<'a>(table: &Table<'a>) -> Vec<Group<'a>> {
         let cells: Vec<Cell> =
             table.columns.iter().map(|(column, _)| Cell::new(row, *column)).collect();
         let is_prominent =
-            leads(row) || table.canvas.is_selected(ClickAction::Replica(row.node.id));
+            wears_crown(row.node) || table.canvas.is_selected(ClickAction::Replica(row.node.id));
         let equal = groups.iter_mut().find(|group| {
             must_share
                 && !is_prominent
@@ -80,10 +81,6 @@ fn leave_out<'a>(groups: &mut Vec<Group<'a>>, row_count: usize) -> Vec<&'a Row<'
     left_out
 }
 
-fn leads(row: &Row) -> bool {
-    row.node.replica.role == Role::Leader && !row.is_down()
-}
-
 fn names(rows: &[&Row]) -> String {
     rows.iter().map(|row| row.node.name.as_str()).collect::<Vec<_>>().join(" ")
 }
@@ -106,15 +103,9 @@ impl Group<'_> {
             let is_marked = |indexes: &[u64]| {
                 !is_earlier && indexes.iter().any(|it| (first..=last).contains(it))
             };
-            let indent = if area.width < 90.0 { 5.0 } else { 8.0 };
+            let marks = Marks { has_match: is_marked(&matched), has_next: is_marked(&next) };
             svg.with_parent(test_group("log-cell"), |svg| {
-                cell.draw(svg, table, area, is_earlier, is_marked(&next));
-                if is_marked(&matched) {
-                    draw_match_mark(svg, (area.right() - indent, area.middle().1), cell.ink());
-                }
-                if is_marked(&next) {
-                    draw_next_mark(svg, (area.x + indent, area.middle().1), cell.ink());
-                }
+                cell.draw(svg, table, area, is_earlier, marks)
             });
         }
         self.draw_name(svg, table, Area { width: table.cells.x - area.x, ..area });
@@ -130,7 +121,8 @@ impl Group<'_> {
     fn draw_name(&self, svg: &mut SvgBuilder, table: &Table, area: Area) {
         let row = self.members[0];
         let style = if row.is_down() { small_style().bold() } else { strong_style() };
-        let max_width = area.width - if row.is_down() || leads(row) { 22.0 } else { 4.0 };
+        let max_width =
+            area.width - if row.is_down() || wears_crown(row.node) { 22.0 } else { 4.0 };
         let mut label = names(&self.members);
         for count in (1..self.members.len()).rev() {
             if text_width(style, &label) > max_width {
@@ -143,7 +135,7 @@ impl Group<'_> {
         let x = area.x + text_width(style, &label).min(max_width) + 15.0;
         if row.is_down() {
             draw_cross(svg, (x, y), 3.5, 1.8);
-        } else if leads(row) {
+        } else if wears_crown(row.node) {
             let colour =
                 Colour::for_term(table.vocabulary.term_ordinal(row.node.replica.current_term));
             let style = if row.node.stale { Style::line(colour, 1.2) } else { Style::fill(colour) };

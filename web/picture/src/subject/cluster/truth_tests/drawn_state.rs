@@ -143,7 +143,7 @@ fn check_cell(
     } else if let Some(expected) = expected_label(frame, &entry) {
         let is_shortened = label.strip_suffix('…').is_some_and(|start| expected.starts_with(start));
         ensure!(
-            label == expected || label == format!("{expected}{term}") || is_shortened,
+            label == expected || label == format!("{term}{expected}") || is_shortened,
             "expected {expected}"
         );
     }

@@ -7,8 +7,9 @@ use crate::drawing::{
 };
 use crate::layout::card::{cut_off_label, describe_worker, worker_condition};
 use crate::numbers::format_decimal;
-use crate::subject::canvas::clickable;
+use crate::subject::canvas::{clickable, test_group};
 use crate::subject::cluster::chips::{Chip, SLOTS_MAX, Slots};
+use crate::subject::cluster::wires::draw_cut_mark;
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
 use switchyard::scenario::Binding;
@@ -42,10 +43,7 @@ pub(super) fn group(canvas: &Canvas, worker: &WorkerView) -> Element {
 /// Returns the word for what is wrong with `worker`, if anything is.
 pub(super) fn trouble(canvas: &Canvas, worker: &WorkerView) -> Option<Text> {
     let (_, condition) = worker_condition(worker, &canvas.frame.view);
-    if condition != Text::Up {
-        return Some(condition);
-    }
-    cut_off_label(canvas.frame, canvas.lang, Site::Worker(worker.id)).map(|_| Text::WorkerCutOff)
+    (condition != Text::Up).then_some(condition)
 }
 
 pub(super) fn draw(
@@ -73,6 +71,13 @@ pub(super) fn draw(
     });
     card.draw_bars(svg, parts.bars);
     card.draw_contents(svg, &parts);
+    if cut_off_label(canvas.frame, canvas.lang, Site::Worker(worker.id)).is_some() {
+        svg.with_parent(test_group("cut"), |svg| {
+            svg.transformed(area.right() - 5.0, area.y + 4.0, 0.7, |svg| {
+                draw_cut_mark(svg, (0.0, 0.0))
+            });
+        });
+    }
 }
 
 /// Draws the containers on `worker`.
@@ -84,7 +89,7 @@ pub(super) fn draw_containers(
 ) {
     let containers = canvas.frame.view.containers.iter().filter(|it| it.node == Some(worker.id));
     let chips: Vec<Chip> = containers.clone().take(SLOTS_MAX).map(Chip::container).collect();
-    Slots::fitting(area, &chips).draw(svg, canvas, &chips, containers.count());
+    Slots::fitting(canvas, area, &chips).draw(svg, canvas, &chips, containers.count());
 }
 
 struct Card<'a> {
@@ -144,17 +149,23 @@ impl Card<'_> {
             parts.bars = activity;
         }
         // The bars of tasks that take one processor each say as much as a meter.
-        if self.has_containers || !self.has_queue || self.worker.capacity[0] > 1.0 {
-            if inner.width >= 140.0
-                && parts.contents.height >= if has_contents { 44.0 } else { 14.0 }
-            {
-                (parts.contents, parts.meters) =
-                    parts.contents.split_top(parts.contents.height - 17.0, 3.0);
-            } else if area.height >= 22.0 {
-                parts.meters = Area { y: area.bottom() - 4.5, height: 2.0, ..inner };
-            }
+        if self.has_containers || self.worker.capacity[0] > 1.0 || self.worker.capacity[1] > 0.0 {
+            self.place_meters(&mut parts, area, inner);
         }
         parts
+    }
+
+    /// Finds room for named meters, or else puts thin ones along the bottom edge of the card.
+    fn place_meters(&self, parts: &mut Parts, card: Area, inner: Area) {
+        let contents_height_min = if self.has_queue || self.has_containers { 38.0 } else { 14.0 };
+        if self.trouble.is_none() && parts.bars.width <= 0.0 && parts.status.width >= 160.0 {
+            parts.meters = parts.status.split_left(8.0, 0.0).1;
+        } else if inner.width >= 140.0 && parts.contents.height >= contents_height_min {
+            (parts.contents, parts.meters) =
+                parts.contents.split_top(parts.contents.height - 16.0, 3.0);
+        } else if card.height >= 22.0 {
+            parts.meters = Area { y: card.bottom() - 4.0, height: 2.0, ..inner };
+        }
     }
 
     fn trouble_colour(&self) -> Colour {
@@ -281,7 +292,11 @@ impl Card<'_> {
             let queue = &self.worker.queue;
             let chips = Chip::queue(self.canvas, queue);
             let has_names = area.height >= 16.0 && area.width >= 64.0;
-            let mut slots = if has_names { Slots::named(area, &chips) } else { Slots::small(area) };
+            let mut slots = if has_names {
+                Slots::named(self.canvas, area, &chips)
+            } else {
+                Slots::small(area)
+            };
             slots.outlined = queue.limit.map_or(slots.count, |limit| limit as usize);
             slots.draw(svg, self.canvas, &chips, queue.length + queue.blocked.len());
         }

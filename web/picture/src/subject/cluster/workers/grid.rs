@@ -10,10 +10,12 @@ use crate::drawing::{
 };
 use crate::layout::card::{describe_worker, workers_in_service};
 use crate::layout::heat_map::{LoadLevel, MapLayout, Tile};
+use crate::layout::partitions::is_cut;
 use crate::subject::canvas::test_group;
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
 use std::fmt::Write as _;
+use switchyard::trace::Site;
 use switchyard::view::{Health, WorkerView};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle, svg_number};
 
@@ -117,8 +119,19 @@ fn draw_tile(svg: &mut SvgBuilder, canvas: &Canvas, worker: &WorkerView, area: A
             svg.rect(area, radius, Style::fill(Colour::BadTint).with_outline(Colour::Bad, 1.0));
             draw_cross(svg, head.middle(), head.height / 5.0, 1.5);
         } else {
-            let in_trouble = |_| fill(level).with_outline(Colour::Bad, 1.5).dash("3 2");
-            svg.rect(area, radius, card::trouble(canvas, worker).map_or(fill(level), in_trouble));
+            let is_cut_off =
+                |leader| is_cut(&canvas.frame.view, Site::Worker(worker.id), Site::Control(leader));
+            let has_trouble =
+                card::trouble(canvas, worker).is_some() || worker.leader.is_some_and(is_cut_off);
+            svg.rect(
+                area,
+                radius,
+                if has_trouble {
+                    fill(level).with_outline(Colour::Bad, 1.5).dash("3 2")
+                } else {
+                    fill(level)
+                },
+            );
             let number = worker.name.rsplit(|it: char| !it.is_ascii_digit()).next().unwrap_or("");
             if area.width >= 24.0 {
                 draw_centred_label(svg, head, TextStyle::new(11.0, ink), &[&worker.name, number]);
