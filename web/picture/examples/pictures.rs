@@ -64,6 +64,7 @@ fn frame_at(scenario: Scenario, seconds: Option<f64>) -> Result<Frame, Box<dyn E
         let end = player.frame().view.now;
         player.seek(Time(end.0 / 5 * 3));
     }
+    player.set_playing(false);
     Ok(player.frame())
 }
 

@@ -127,15 +127,20 @@ fn draw_control_plane(svg: &mut SvgBuilder, canvas: &Canvas, routes: &Routes) {
             partition.draw_heal_button(svg, canvas, &mut obstacles);
         }
     });
-    obstacles.lines.extend_from_slice(&partition.lines);
+    obstacles.lines.extend(partition.lines.iter().cloned().chain(ring.mesh()));
     svg.with_parent(part("labels").with("pointer-events", "none"), |svg| {
         node_labels::draw(svg, canvas, ring, &mut obstacles);
         if view.control.len() > 1 {
             draw_hint(svg, canvas, ring, &mut obstacles);
         }
     });
-    let draw_nodes = if view.control.is_empty() { nodes::draw_ledger } else { nodes::draw };
-    svg.with_parent(part("nodes"), |svg| draw_nodes(svg, canvas, ring));
+    svg.with_parent(part("nodes"), |svg| {
+        if view.control.is_empty() {
+            nodes::draw_ledger(svg, canvas, ring, &mut obstacles);
+        } else {
+            nodes::draw(svg, canvas, ring);
+        }
+    });
     svg.with_parent(part("messages"), |svg| {
         messages::draw(svg, canvas, routes, &partition, &obstacles)
     });

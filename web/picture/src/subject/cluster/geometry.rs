@@ -60,12 +60,11 @@ impl Track {
         })
     }
 
-    /// Returns whether the track crosses one of the diagonals of `area`, as it does if it passes
-    /// through.
-    pub fn passes_through(&self, area: Area) -> bool {
-        let crosses =
-            |from_y, to_y| self.crossing((area.x, from_y), (area.right(), to_y)).is_some();
-        crosses(area.y, area.bottom()) || crosses(area.bottom(), area.y)
+    /// Returns whether the track crosses the outline of `area`.
+    fn enters(&self, area: Area) -> bool {
+        let (right, bottom) = (area.right(), area.bottom());
+        let corners = [(area.x, area.y), (right, area.y), (right, bottom), (area.x, bottom)];
+        (0..4).any(|index| self.crossing(corners[index], corners[(index + 1) % 4]).is_some())
     }
 
     /// Returns the number of points before `offset`, and the point there.
@@ -108,7 +107,7 @@ impl Obstacles {
     /// index.
     pub fn claim(&mut self, candidates: &[Area]) -> Option<usize> {
         let index = candidates.iter().position(|area| {
-            self.is_free(*area) && !self.lines.iter().any(|line| line.passes_through(*area))
+            self.is_free(*area) && !self.lines.iter().any(|line| line.enters(*area))
         })?;
         self.boxes.push(candidates[index]);
         Some(index)

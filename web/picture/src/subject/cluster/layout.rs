@@ -16,8 +16,10 @@ const GATEWAY_STRIP_HEIGHT: f64 = 36.0;
 const WORKER_STRIP_HEIGHT_MIN: f64 = 56.0;
 /// The smallest width and height of a ring that shares the canvas with the gateway and the workers.
 const RING_SIZE_MIN: [f64; 2] = [300.0, 130.0];
+/// The height beyond its minimum that the ring gets before the logs get their full height.
+const RING_SPARE_HEIGHT: f64 = 56.0;
 /// The counterpart of `RING_SIZE_MIN` for an unreplicated control plane.
-const LEDGER_SIZE_MIN: [f64; 2] = [180.0, 100.0];
+const LEDGER_SIZE_MIN: [f64; 2] = [180.0, 84.0];
 /// The smallest height of gateway, ring and workers side by side.
 const COLUMNS_HEIGHT_MIN: f64 = 190.0;
 /// The smallest width of gateway, ring and workers side by side.
@@ -64,7 +66,9 @@ impl Layout {
             columns(logs_beside(canvas, 0.31))
         } else if let Some(areas) = logs_below(canvas, rows_height) {
             rows(areas)
-        } else if !canvas.is_narrow() && !canvas.is_short() {
+        } else if !canvas.is_narrow()
+            && (!canvas.is_short() || view.control.len() <= 3 && area.height >= rows_height)
+        {
             rows(logs_beside(canvas, 0.48))
         } else {
             Self::ring_and_logs(canvas)
@@ -116,7 +120,7 @@ impl Layout {
         let mut layout = Self { gateway: Some(gateway), ..Self::ring_only(rest) };
         if !view.workers.is_empty() {
             let shared = rest.height - BUS_GAP;
-            let spare = if view.control.is_empty() { 0.6 * shared } else { 0.0 };
+            let spare = if view.control.is_empty() { shared } else { 0.0 };
             let ring_height =
                 (shared - workers::strip_height(view).max(spare)).max(ring_height_min);
             let (ring, workers) = rest.split_top(ring_height, BUS_GAP);
@@ -133,8 +137,12 @@ fn logs_below(canvas: &Canvas, height_min: f64) -> Option<(Area, Area)> {
     let area = canvas.area;
     let gap = if canvas.is_narrow() { 8.0 } else { GAP };
     let wanted = logs::height(canvas.frame, area.width);
-    let (rest, logs) = area.split_top((area.height - gap - wanted).max(height_min), gap);
-    (logs.height >= 0.8 * wanted).then_some((rest, logs))
+    let shared = area.height - gap;
+    let height = (shared - height_min - RING_SPARE_HEIGHT)
+        .min(wanted)
+        .max(0.84 * wanted)
+        .min(shared - height_min);
+    (height >= 0.8 * wanted).then(|| area.split_top((shared - height).floor(), gap))
 }
 
 /// Splits the canvas into a left part and the logs, which get this `share` of the width.

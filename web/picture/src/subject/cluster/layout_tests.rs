@@ -5,10 +5,11 @@ use super::naming::NAMED_MAX;
 use super::*;
 use crate::drawing::Point;
 use crate::frame::Frame;
+use crate::player::Player;
 use crate::subject::ClickAction;
-use crate::subject::test_support::{RenderedPicture, player};
+use crate::subject::test_support::{self, RenderedPicture};
 use crate::text::Lang;
-use switchyard::consensus::REPLICAS_MAX;
+use switchyard::consensus::CONTROL_NODES_MAX;
 use switchyard::ids::{NodeId, ReplicaId};
 use switchyard::trace::Site;
 use switchyard_support::scope::quick_or_full;
@@ -28,6 +29,13 @@ const SIZES: [[f64; 2]; 9] = [
     [334.0, 230.0],
 ];
 const FAULTS: &str = "{at: 1500ms, isolate: n1}, {at: 2500ms, heal: all}, {at: 3s, crash: n1}";
+
+/// Creates a paused player, whose messages have labels however short their flight is.
+fn player(scenario: &str) -> Player {
+    let mut player = test_support::player(scenario);
+    player.set_playing(false);
+    player
+}
 
 fn scenario(protocol: &str, nodes: usize, script: &str) -> String {
     format!(
@@ -78,6 +86,13 @@ fn label_box(message: &Element) -> Option<Area> {
     )
 }
 
+fn is_named_in_ring(message: &Element) -> bool {
+    let is_control_node = |end| message.attribute(end).is_some_and(|name| name.starts_with('n'));
+    message.attribute("data-named").is_some()
+        && is_control_node("data-from")
+        && is_control_node("data-to")
+}
+
 fn touches(track: &Track, centre: Point, radius: f64) -> bool {
     track.0.windows(2).any(|pair| distance_to_segment(centre, pair[0], pair[1]) < radius)
 }
@@ -85,7 +100,7 @@ fn touches(track: &Track, centre: Point, radius: f64) -> bool {
 #[test]
 fn discs_and_crowns_stay_apart_and_within_the_area() {
     for [width, height] in [[876.0, 264.0], [366.0, 188.0], [300.0, 130.0], [260.0, 200.0]] {
-        for count in 1..=REPLICAS_MAX {
+        for count in 1..=CONTROL_NODES_MAX as usize {
             let ring = Ring::new(Area::new(0.0, 0.0, width, height), count);
             for index in 0..count {
                 let id = ReplicaId(index as u8);
@@ -133,8 +148,7 @@ fn labels_of_messages_glide_apart_and_last_until_arrival() {
         for step in 0..300 {
             player.seek(Time(start + step * 3_000));
             let messages = find_all(&player.frame(), size, "message");
-            let named =
-                messages.iter().filter(|message| message.attribute("data-named") == Some("full"));
+            let named = messages.iter().filter(|message| is_named_in_ring(message));
             named_max = named_max.max(named.count());
             let boxes: Vec<_> = messages.iter().filter_map(label_box).collect();
             for (index, area) in boxes.iter().enumerate() {
@@ -165,7 +179,7 @@ fn labels_of_messages_glide_apart_and_last_until_arrival() {
 
 #[test]
 fn task_wires_reach_any_leader_without_touching_another_node() {
-    for count in 1..=9 {
+    for count in 1..=CONTROL_NODES_MAX as usize {
         let frame = frame_after(count, "heal: all");
         for size in [LAPTOP, PHONE] {
             let layout = Layout::all_parts(&Canvas::exact(&frame, Lang::En, size));
@@ -257,5 +271,19 @@ fn labels_tell_the_state_of_a_node() {
         let labels = find_all(&frame_after(5, step), LAPTOP, label);
         let lines: Vec<_> = labels[0].children.iter().map(|line| line.text.as_str()).collect();
         assert_eq!(lines, expected);
+    }
+}
+
+#[test]
+fn requests_for_votes_are_named_first() {
+    for size in [LAPTOP, PHONE] {
+        let messages = find_all(&frame_after(5, "timeout: n4"), size, "message");
+        let mut named = messages.iter().filter(|message| is_named_in_ring(message));
+        assert!(
+            named.any(|message| message
+                .attribute("data-name")
+                .is_some_and(|name| name.ends_with("Vote"))),
+            "{size:?}"
+        );
     }
 }

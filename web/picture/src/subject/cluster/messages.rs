@@ -2,7 +2,7 @@
 //! dots: solid for a request, hollow for a reply, small for a heartbeat, and a cross if lost.
 
 use super::geometry::{Obstacles, Track, distance};
-use super::naming::{Ends, Naming, is_reply};
+use super::naming::{Ends, Naming, Priority, is_reply};
 use super::nodes::term_colour;
 use super::partition::Partition;
 use super::routes::Routes;
@@ -11,7 +11,6 @@ use super::wires::draw_arrow;
 use crate::drawing::{
     FOLLOWED, Point, TASK_FLOW, draw_cross, draw_with_emphasis, fit_label, small_style, text_width,
 };
-use crate::follow::{is_followed, is_heartbeat};
 use crate::layout::partitions::is_cut;
 use crate::subject::canvas::{Canvas, ClickAction, clickable};
 use crate::wording::message::{describe_message, message_label};
@@ -46,12 +45,9 @@ pub fn draw(
             flights.push(flight);
         }
     }
-    let mut naming = Naming::new(canvas.frame, routes, obstacles);
-    for followed in [true, false] {
-        for flight in flights
-            .iter_mut()
-            .filter(|flight| flight.is_followed == followed && !flight.is_heartbeat)
-        {
+    let mut naming = Naming::new(canvas, routes, obstacles);
+    for priority in Priority::LABELLED {
+        for flight in flights.iter_mut().filter(|flight| flight.priority == priority) {
             let slot = naming.request(flight.message, flight.ends);
             flight.label = slot.and_then(|(form, offsets)| flight.fit_into_slot(form, offsets));
         }
@@ -80,8 +76,7 @@ struct Flight<'a> {
     /// The fraction of the flight that is over.
     progress: f64,
     colour: Colour,
-    is_heartbeat: bool,
-    is_followed: bool,
+    priority: Priority,
     label: Option<Label>,
 }
 
@@ -121,26 +116,15 @@ impl<'a> Flight<'a> {
         } else {
             super::progress(message.sent, message.due, frame.view.now)
         };
-        let is_heartbeat = is_heartbeat(frame, message);
-        let is_followed = !is_heartbeat && is_followed(frame, message);
+        let priority = Priority::of(frame, message);
         let colour = match (message.from, message.to) {
             (Site::Control(sender), Site::Control(_)) => {
                 term_colour(&frame.view, frame.replica(sender)?)
             }
-            _ if is_followed => FOLLOWED,
+            _ if priority == Priority::FollowedTask => FOLLOWED,
             _ => TASK_FLOW,
         };
-        Some(Self {
-            canvas,
-            message,
-            ends,
-            track,
-            progress,
-            colour,
-            is_heartbeat,
-            is_followed,
-            label: None,
-        })
+        Some(Self { canvas, message, ends, track, progress, colour, priority, label: None })
     }
 
     /// Returns the label for a slot, or `None` if nothing that the message has to say fits.
@@ -205,8 +189,7 @@ impl<'a> Flight<'a> {
                 .with("data-from", site_name(frame, *lang, message.from))
                 .with("data-to", site_name(frame, *lang, message.to));
         match self.label.as_ref().map(|label| label.form) {
-            Some(Form::Full) => group.with("data-named", "full"),
-            Some(Form::Name) => group.with("data-named", "name"),
+            Some(Form::Full | Form::Name) => group.with("data-named", ""),
             _ if message.lost => group.with("data-lost", ""),
             _ => group,
         }
@@ -227,12 +210,12 @@ impl<'a> Flight<'a> {
         } else if canvas.interaction.is_live {
             svg.circle(x, y, 11.0, super::hit_area_style());
         }
-        let radius = if self.is_heartbeat { 2.8 } else { 5.0 };
+        let radius = if self.priority == Priority::Background { 2.8 } else { 5.0 };
         if message.lost {
             return draw_cross(svg, (x, y), radius, 1.8);
         }
         let fill = if is_reply(message.what) { Colour::Panel } else { colour };
-        let verdict = message.granted.filter(|_| !self.is_heartbeat);
+        let verdict = message.granted.filter(|_| self.priority != Priority::Background);
         svg.circle(
             x,
             y,
@@ -268,7 +251,7 @@ impl<'a> Flight<'a> {
     /// Draws a line that is centred on a point, with the name of the followed task in its colour.
     fn draw_text(&self, svg: &mut SvgBuilder, (x, y): Point, line: &FittedText) {
         let frame = self.canvas.frame;
-        let followed = frame.followed_task.filter(|_| self.is_followed);
+        let followed = frame.followed_task.filter(|_| self.priority == Priority::FollowedTask);
         let name = followed.map_or_else(String::new, |task| frame.task_name(task));
         let emphasis = TextStyle { colour: FOLLOWED, ..line.style }.bold();
         draw_with_emphasis(

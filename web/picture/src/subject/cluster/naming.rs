@@ -1,14 +1,14 @@
 //! The choice of the messages that get a label. All others are dots.
 //!
-//! A message yields only to older ones and to those of the followed task, so a label does not
-//! vanish because another message is sent.
+//! A message yields only to older ones and to those of a higher [`Priority`], so routine traffic
+//! never takes a label away.
 
 use super::geometry::Obstacles;
-use super::nodes::is_down;
 use super::routes::Routes;
 use super::slots::{self, Form, Slot};
+use crate::follow::{is_followed, is_heartbeat};
 use crate::frame::Frame;
-use crate::layout::partitions::is_cut;
+use crate::subject::Canvas;
 use switchyard::clock::Time;
 use switchyard::consensus::{MessagePurpose, ReplicaSet};
 use switchyard::ids::ReplicaId;
@@ -19,9 +19,37 @@ use switchyard_diagram::svg::Area;
 /// The maximum number of messages between control nodes that show their name.
 pub const NAMED_MAX: usize = 3;
 /// The shortest time on the screen for which a label is worth showing, in seconds.
-const READABLE_SECONDS: f64 = 0.3;
+const READABLE_SECONDS: f64 = 0.2;
 /// The number of events that are searched for the other messages of a broadcast.
 const BROADCAST_EVENTS_MAX: usize = 96;
+
+/// The claim of a message to a label.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Priority {
+    Election,
+    FollowedTask,
+    Routine,
+    /// A heartbeat or another periodic message, which never has a label.
+    Background,
+}
+
+impl Priority {
+    /// The priorities that get labels, highest first.
+    pub const LABELLED: [Self; 3] = [Self::Election, Self::FollowedTask, Self::Routine];
+
+    pub fn of(frame: &Frame, message: &MessageView) -> Self {
+        if message.what == MessageKind::Announce || is_heartbeat(frame, message) {
+            Self::Background
+        } else if matches!(message.what.purpose(), Some(MessagePurpose::Ask | MessagePurpose::Vote))
+        {
+            Self::Election
+        } else if is_followed(frame, message) {
+            Self::FollowedTask
+        } else {
+            Self::Routine
+        }
+    }
+}
 
 /// The two ends of a message's wire.
 #[derive(Clone, Copy)]
@@ -50,7 +78,7 @@ impl Ends {
 
 /// The allocator of labels for one frame.
 pub struct Naming<'a> {
-    frame: &'a Frame,
+    canvas: &'a Canvas<'a>,
     routes: &'a Routes<'a>,
     obstacles: &'a Obstacles,
     /// The slots of each control node, computed on first use.
@@ -61,19 +89,20 @@ pub struct Naming<'a> {
 }
 
 impl<'a> Naming<'a> {
-    pub fn new(frame: &'a Frame, routes: &'a Routes<'a>, obstacles: &'a Obstacles) -> Self {
+    pub fn new(canvas: &'a Canvas<'a>, routes: &'a Routes<'a>, obstacles: &'a Obstacles) -> Self {
         let stars = routes.ring.centres.iter().map(|_| None).collect();
-        Self { frame, routes, obstacles, stars, requested: Vec::new(), named_count: 0 }
+        Self { canvas, routes, obstacles, stars, requested: Vec::new(), named_count: 0 }
     }
 
     /// Returns the form and the [`Slot::offsets`] of a label for `message`, if it gets one.
     pub fn request(&mut self, message: &MessageView, ends: Ends) -> Option<(Form, [f64; 2])> {
-        if message.lost || !is_readable(self.frame, message) {
+        if message.lost || !is_readable(self.canvas, message) {
             return None;
         }
+        let frame = self.canvas.frame;
         let star = self.stars.get_mut(ends.hub.index())?;
-        let star =
-            star.get_or_insert_with(|| slots::reserve(self.routes, self.obstacles, ends.hub));
+        let star = star
+            .get_or_insert_with(|| slots::reserve(frame, self.routes, self.obstacles, ends.hub));
         let slot = star.iter().find(|slot| slot.serves(ends.far_end))?;
         if self.requested.contains(&slot.area) {
             return None;
@@ -81,9 +110,9 @@ impl<'a> Naming<'a> {
         let is_free = !self.requested.iter().any(|area| area.overlaps(slot.area));
         self.requested.push(slot.area);
         let mut form = slot.form;
-        if form == Form::Full {
+        if form != Form::Brief && matches!(ends.far_end, Site::Control(_)) {
             if self.named_count < NAMED_MAX
-                && rank_in_broadcast(self.frame, message, ends, star) < NAMED_MAX
+                && rank_in_broadcast(frame, message, ends, star) < NAMED_MAX
             {
                 self.named_count += 1;
             } else {
@@ -100,14 +129,16 @@ pub fn is_reply(kind: MessageKind) -> bool {
 }
 
 /// Returns whether `message` stays on the screen long enough to be read at the current speed.
-fn is_readable(frame: &Frame, message: &MessageView) -> bool {
+fn is_readable(canvas: &Canvas, message: &MessageView) -> bool {
+    let frame = canvas.frame;
+    let is_moving = canvas.interaction.is_live && frame.playing;
     let flight = message.due.since(message.sent).0 as f64;
-    !frame.playing || flight >= READABLE_SECONDS * frame.speed.simulated_micros(1) as f64
+    !is_moving || flight >= READABLE_SECONDS * frame.speed.simulated_micros(1) as f64
 }
 
-/// Returns the number of earlier wires with a full slot on which the hub sent a request at about
-/// the same time. The trace is read instead of the messages in flight, so that the last message of
-/// a broadcast does not flash its name when the first one arrives.
+/// Returns the number of earlier wires with space for a name on which the hub sent a request at
+/// about the same time. The trace is read instead of the messages in flight, so that the last
+/// message of a broadcast does not flash its name when the first one arrives.
 fn rank_in_broadcast(frame: &Frame, message: &MessageView, ends: Ends, star: &[Slot]) -> usize {
     let flight = message.due.since(message.sent).0;
     let lookback = if is_reply(message.what) { flight.saturating_mul(3) } else { flight };
@@ -120,9 +151,7 @@ fn rank_in_broadcast(frame: &Frame, message: &MessageView, ends: Ends, star: &[S
         if let EventKind::MessageSent { to: to @ Site::Control(peer), what, .. } = event.kind
             && to < ends.far_end
             && what.purpose() != Some(MessagePurpose::Beat)
-            && star.iter().any(|slot| slot.site == to && slot.form == Form::Full)
-            && !is_cut(&frame.view, hub, to)
-            && !frame.replica(peer).is_some_and(is_down)
+            && star.iter().any(|slot| slot.site == to && slot.form != Form::Brief)
         {
             peers = peers.with(peer);
         }

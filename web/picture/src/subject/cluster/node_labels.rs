@@ -4,7 +4,6 @@
 use super::geometry::Obstacles;
 use super::nodes::{is_down, rim_timer, term_colour};
 use super::ring::Ring;
-use super::wires::uses_its_wires;
 use crate::drawing::{Point, aligned_left, draw_cross, small_style, text_width};
 use crate::layout::card::health_names;
 use crate::numbers::format_decimal;
@@ -22,8 +21,6 @@ const LINE_HEIGHT: f64 = 16.0;
 const DETAIL_WIDTH_MIN: f64 = 106.0;
 /// The distance between the dots of two votes.
 const VOTE_PITCH: f64 = 13.0;
-/// The width of the ring's area from which followers have a second line.
-const FOLLOWER_DETAILS_FROM_WIDTH: f64 = 560.0;
 
 /// One line of a label.
 enum Line {
@@ -75,11 +72,11 @@ fn lines(canvas: &Canvas, vocabulary: Vocabulary, ring: &Ring, node: &ControlVie
         lines.extend(detail.map(|detail| Line::Detail(detail.to_owned())));
         return lines;
     }
-    if !is_notable(node) && ring.area.width < FOLLOWER_DETAILS_FROM_WIDTH {
+    if !is_notable(node) && !ring.has_label_space() {
         return vec![Line::Title(role, small_style())];
     }
     let colour = term_colour(&canvas.frame.view, node);
-    let mut lines = vec![if uses_its_wires(node) {
+    let mut lines = vec![if is_notable(node) {
         title(role, colour)
     } else {
         Line::Title(role, TextStyle::new(12.0, Colour::Text).bold())
@@ -118,6 +115,9 @@ fn detail(canvas: &Canvas, vocabulary: Vocabulary, node: &ControlView) -> Option
         canvas.translate(Text::RingWithoutMajority).to_owned()
     } else if let Some(candidate) = open_vote {
         canvas.translate_with(Text::RingVotedFor, &[&canvas.frame.replica_name(candidate)])
+    } else if replica.role == Role::Leader && node.details.is_some() && node.lease.is_none() {
+        // The protocol's own word for a term may be too long for the disc.
+        vocabulary.fill(Text::RingTerm, &[&vocabulary.term_label(replica.current_term)])
     } else {
         let timer = rim_timer(node)?;
         let digits = if timer.due.since(timer.set) < Duration::SECOND { 2 } else { 1 };
@@ -151,6 +151,8 @@ fn claim_space(
         stacked(vertical),
         stacked(-vertical),
         at_side(-outwards, vertical),
+        // Above a crown.
+        ((x, y - 1.6 * ring.radius - height / 2.0), Anchor::Middle),
     ];
     let areas = candidates.map(|(middle, _)| obstacles.box_near(middle, width, height));
     obstacles.claim(&areas).map(|index| (areas[index], candidates[index].1))
@@ -170,9 +172,8 @@ impl Line {
     }
 
     fn draw(&self, svg: &mut SvgBuilder, (x, y): Point, anchor: Anchor) {
-        // A label inside the ring may lie on a wire.
         let mut draw_text = |style: TextStyle, text: &str| {
-            svg.haloed_text((x, y), TextStyle { anchor, ..style }, Colour::StageBackground, text);
+            svg.text(x, y, TextStyle { anchor, ..style }, text);
         };
         match self {
             Self::Title(text, style) => draw_text(*style, text),

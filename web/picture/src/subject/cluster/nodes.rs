@@ -4,10 +4,11 @@
 //! leader is stale. A candidate is tinted, and a node without a vote has a dashed rim. The arc on
 //! the rim is the time left on the node's lease or election timer. A badge shows poor health.
 
+use super::geometry::Obstacles;
 use super::ring::Ring;
 use super::selection_style;
 use crate::drawing::{
-    Point, draw_centred_label, draw_crown, draw_difference_mark, draw_label, small_style,
+    Point, draw_crown, draw_difference_mark, draw_label, fit_label, small_style, text_width,
 };
 use crate::layout::card::health_names;
 use crate::subject::canvas::{Canvas, ClickAction, clickable};
@@ -36,7 +37,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, ring: &Ring) {
 }
 
 /// Draws an unreplicated control plane as one disc, with its count of tasks or containers.
-pub fn draw_ledger(svg: &mut SvgBuilder, canvas: &Canvas, ring: &Ring) {
+pub fn draw_ledger(svg: &mut SvgBuilder, canvas: &Canvas, ring: &Ring, obstacles: &mut Obstacles) {
     let (x, y) = ring.centre(ReplicaId(0));
     let view = &canvas.frame.view;
     let (count, unit) = if view.classes.is_empty() && !view.services.is_empty() {
@@ -48,25 +49,23 @@ pub fn draw_ledger(svg: &mut SvgBuilder, canvas: &Canvas, ring: &Ring) {
     if canvas.is_selected(ClickAction::Ledger) {
         svg.circle(x, y, ring.radius + 7.0, selection_style());
     }
-    svg.with_parent(clickable(ClickAction::Ledger, "").with("data-testid", "control"), |svg| {
+    let (name, unit) = (canvas.translate(Text::Ledger), canvas.translate(unit));
+    let group = clickable(ClickAction::Ledger, &format!("{name}, {unit}:"));
+    svg.with_parent(group.with("data-testid", "control"), |svg| {
         svg.circle(x, y, ring.radius, Style::fill(Colour::Panel).with_outline(Colour::Blue, 2.5));
-        let size =
-            (2.6 * ring.radius / count.len() as f64).clamp(12.0, 0.44 * ring.radius.max(30.0));
-        let lines = [
-            (-0.38, TextStyle::new(13.0, Colour::Text).bold(), canvas.translate(Text::Ledger)),
-            (0.15, TextStyle::new(size, Colour::Text).bold(), count.as_str()),
-            (0.54, small_style(), canvas.translate(unit)),
-        ];
-        for (offset, style, text) in lines {
-            draw_label(
-                svg,
-                (x, y + offset * ring.radius),
-                style.centred(),
-                1.8 * ring.radius,
-                text,
-            );
-        }
+        let size = (2.6 * ring.radius / count.len() as f64).clamp(11.0, 20.0);
+        svg.text(x, y + 0.36 * size, TextStyle::new(size, Colour::Text).bold().centred(), &count);
     });
+    // The name goes below the disc, unless a wire is there.
+    let width = text_width(small_style(), unit);
+    let middles = [(x, y + ring.radius + 24.0), (x + ring.radius + 10.0 + width / 2.0, y)];
+    if let Some(index) =
+        obstacles.claim(&middles.map(|middle| Area::centred_at(middle, width, 32.0)))
+    {
+        let (x, y) = middles[index];
+        svg.text(x, y - 4.0, TextStyle::new(13.0, Colour::Text).bold().centred(), name);
+        svg.text(x, y + 12.0, small_style().centred(), unit);
+    }
 }
 
 pub fn term_colour(view: &View, node: &ControlView) -> Colour {
@@ -223,13 +222,11 @@ impl Disc<'_> {
         if has_term {
             let number = vocabulary.term_label(node.replica.current_term);
             let style = TextStyle::new(if radius < 27.0 { 11.0 } else { 12.0 }, term_colour);
-            let line = Area::centred_at((x, y + 2.5 + 0.23 * radius), 1.68 * radius, 14.0);
-            draw_centred_label(
-                svg,
-                line,
-                style,
-                &[&vocabulary.fill(Text::RingTerm, &[&number]), &number],
-            );
+            let named = vocabulary.fill(Text::RingTerm, &[&number]);
+            let fit = |text| fit_label(style, 1.46 * radius, text);
+            if let Some((text, size)) = fit(&named).or_else(|| fit(&number)) {
+                svg.text(x, y + 6.5 + 0.23 * radius, TextStyle { size, ..style }.centred(), text);
+            }
         }
     }
 

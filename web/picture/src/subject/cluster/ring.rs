@@ -1,6 +1,6 @@
 //! The positions of the control nodes: on an ellipse, anticlockwise from the top.
 
-use super::geometry::{Obstacles, Track, distance, towards};
+use super::geometry::{Obstacles, Track, distance, distance_to_segment, towards};
 use crate::drawing::{Point, lerp};
 use std::f64::consts::TAU;
 use switchyard::ids::ReplicaId;
@@ -11,7 +11,13 @@ const DETAILED_NODES_MAX: usize = 7;
 /// The height of a crown with its margins, relative to the radius of a node.
 const CROWN_SPACE: f64 = 0.6;
 /// The width that is left for labels on each side of the ring, if the area allows.
-const LABEL_SPACE: f64 = 116.0;
+const LABEL_SPACE: f64 = 120.0;
+/// The width below which the ellipse takes the labels' space, so that messages keep their names.
+const ELLIPSE_WIDTH_MIN: f64 = 400.0;
+const RADIUS_MIN: f64 = 13.0;
+const LEDGER_RADIUS: f64 = 30.0;
+/// The greatest distance of the ledger's centre from the top of its area.
+const LEDGER_DEPTH: f64 = 56.0;
 
 /// The discs of the control nodes, or the one disc of an unreplicated control plane.
 #[derive(Debug)]
@@ -29,15 +35,36 @@ impl Ring {
     /// Arranges `count` control nodes in `area`. An unreplicated control plane has a count of 0.
     pub fn new(area: Area, count: usize) -> Self {
         if count == 0 {
-            let radius = (area.height / 2.0 - 12.0).min(52.0);
-            return Self { area, radius, centres: vec![area.middle()], ellipse: Area::default() };
+            let centres =
+                vec![(area.middle().0, area.y + (area.height / 2.0 + 5.0).min(LEDGER_DEPTH))];
+            return Self { area, radius: LEDGER_RADIUS, centres, ellipse: Area::default() };
         }
         let radius = (15.5 + 0.06 * area.height).min(0.15 * area.height).min(0.085 * area.width);
-        let ring = Self::with_radius(area, count, radius.clamp(14.0, 36.0));
-        // Neighbours leave enough space between them for a wire or a crown.
-        let spacings = ring.centres.windows(2).map(|pair| distance(pair[0], pair[1]));
-        let radius = spacings.fold(ring.radius, |radius, spacing| radius.min(0.37 * spacing));
-        Self::with_radius(area, count, radius.floor())
+        let ring = Self::with_radius(area, count, radius.clamp(RADIUS_MIN, 36.0));
+        // A disc leaves space for its neighbour's crown, and for the wire between its neighbours.
+        let limit = |index: usize| {
+            let [before, centre, after] =
+                [0, 1, 2].map(|step| ring.centres[(index + step) % count]);
+            (0.37 * distance(before, centre)).min(distance_to_segment(centre, before, after))
+        };
+        if count < 3 {
+            return ring;
+        }
+        let radius = (0..count).map(limit).fold(ring.radius, f64::min);
+        Self::with_radius(area, count, radius.floor().max(RADIUS_MIN))
+    }
+
+    /// Returns whether there is space for a label with a detail on each side of the ring.
+    pub fn has_label_space(&self) -> bool {
+        self.ellipse.x - self.radius - self.area.x >= LABEL_SPACE
+    }
+
+    /// Returns lines between all pairs of nodes.
+    pub fn mesh(&self) -> impl Iterator<Item = Track> {
+        let nodes = self.centres.iter().enumerate();
+        nodes.flat_map(|(index, from)| {
+            self.centres[..index].iter().map(|to| Track(vec![*from, *to]))
+        })
     }
 
     /// Returns whether there are too many nodes to label each one and to draw each wire.
@@ -98,16 +125,19 @@ impl Ring {
     }
 
     fn with_radius(area: Area, count: usize, radius: f64) -> Self {
-        let is_crowded = count > DETAILED_NODES_MAX;
         let free_width = area.width - 2.0 * radius - 6.0;
         let free_height = area.height - (2.0 + CROWN_SPACE) * radius - 3.0;
-        let preferred_width =
-            if is_crowded { 3.2 * free_height } else { 300.0 + 0.8 * free_height };
-        let width =
-            (free_width - 2.0 * LABEL_SPACE).min(preferred_width).max(310.0).min(free_width);
+        let preferred_width = 310.0 + 0.8 * free_height;
+        let width = (free_width - 2.0 * LABEL_SPACE)
+            .min(preferred_width)
+            .max(ELLIPSE_WIDTH_MIN)
+            .min(free_width);
         // With an odd count no node is at the bottom, so the ellipse may reach further down.
-        let overhang =
-            if count % 2 == 1 && !is_crowded { (0.1 * free_height).min(radius) } else { 0.0 };
+        let overhang = if count % 2 == 1 {
+            (2.5 * free_height / (count * count) as f64).min(radius)
+        } else {
+            0.0
+        };
         let height = free_height.min(width);
         let (x, y) = area.middle();
         let top = y + CROWN_SPACE * radius / 2.0 - 1.5 - height / 2.0;
@@ -115,19 +145,13 @@ impl Ring {
         let (_, y) = ellipse.middle();
         let at_turn = |turn: f64| {
             let (sin, cos) = libm::sincos(TAU * turn);
-            (x - sin * width / 2.0, (y - cos * ellipse.height / 2.0).min(top + height))
+            (x - sin * width / 2.0, (y - cos * ellipse.height / 2.0).min(top + height).round())
         };
         let turns = (0..count).map(|index| index as f64 / count as f64);
         let centres = match count {
             1 => vec![(x, y)],
             2 => vec![at_turn(0.25), at_turn(0.75)],
             3 => vec![at_turn(0.0), at_turn(0.37), at_turn(0.63)],
-            // Equal angles would crowd the nodes at the ends of a flat ellipse.
-            _ if is_crowded => {
-                let outline = Track((0..=64).map(|step| at_turn(f64::from(step) / 64.0)).collect());
-                let length = outline.length();
-                turns.map(|turn| outline.point_at(turn * length)).collect()
-            }
             _ => turns.map(at_turn).collect(),
         };
         Self { area, radius, centres, ellipse }

@@ -4,7 +4,7 @@
 //! reach its node. It takes the shortest route that stays clear of the other nodes.
 
 use super::geometry::{Track, distance, distance_to_segment, towards};
-use super::layout::Layout;
+use super::layout::{BUS_GAP, Layout};
 use super::ring::Ring;
 use super::wires::{draw_arrow, draw_cut_mark};
 use super::workers;
@@ -97,8 +97,11 @@ impl Routes<'_> {
             return None;
         };
         let trunk = self.trunk(leader);
-        for port in ports {
-            let track = self.branch(&trunk, *port);
+        // Drawing the whole trunk for each worker would thicken it.
+        let (before, fork) = (trunk[trunk.len() - 2], trunk[trunk.len() - 1]);
+        let tail = [towards(fork, before, distance(fork, before).min(BUS_GAP)), fork];
+        for (index, port) in ports.iter().enumerate() {
+            let track = self.branch(if index == 0 { &trunk[..] } else { &tail[..] }, *port);
             draw_arrow(svg, &track, track.length(), TASK_FLOW);
         }
         Some(Track::rounded(&trunk))
@@ -135,12 +138,18 @@ impl Routes<'_> {
             turns.extend([-1.0, 1.0].map(|side| (along, lane + side * (ring.radius + 22.0))));
             for index in 0..ring.centres.len() {
                 let gap = self.orient(ring.gap_after(index));
-                turns.extend([gap, (self.orient(ring.middle()).0, gap.1)]);
+                // A turn in a gap next to the node would lead along the wire to its neighbour.
+                let is_adjacent = [index, (index + 1) % ring.centres.len()].contains(&node.index());
+                let near_turn = if is_adjacent { (along, gap.1) } else { gap };
+                turns.extend([near_turn, (self.orient(ring.middle()).0, gap.1)]);
             }
         }
         let mut best = (f64::INFINITY, [centre; 3]);
         for turn in turns {
             let corner = self.orient(turn);
+            if turn.0 != edge && distance(corner, centre) < ring.radius + LOOSE_END {
+                continue;
+            }
             let corners =
                 [towards(centre, corner, ring.radius), corner, self.orient((edge, turn.1))];
             let cost = self.cost(node, corners);

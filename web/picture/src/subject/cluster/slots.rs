@@ -5,7 +5,10 @@
 //! so a label never has to dodge another.
 
 use super::geometry::{Obstacles, Track, union};
+use super::nodes::is_down;
 use super::routes::Routes;
+use crate::frame::Frame;
+use crate::layout::partitions::is_cut;
 use switchyard::ids::{NodeId, ReplicaId};
 use switchyard::trace::Site;
 use switchyard_diagram::svg::Area;
@@ -22,7 +25,7 @@ const ARROW_SPACE: f64 = 10.0;
 pub enum Form {
     /// A box with the message's name and content.
     Full,
-    /// A pill with the name of a message to or from the gateway or a worker.
+    /// A pill with the message's name.
     Name,
     /// A small pill with an index, a task or a tick.
     Brief,
@@ -33,7 +36,7 @@ impl Form {
     pub fn size(self) -> [f64; 2] {
         match self {
             Self::Full => [116.0, 42.0],
-            Self::Name => [104.0, 24.0],
+            Self::Name => [96.0, 24.0],
             Self::Brief => [38.0, 22.0],
         }
     }
@@ -58,22 +61,22 @@ impl Slot {
     }
 }
 
-/// Reserves slots on as many of the wires of `hub` as possible.
-pub fn reserve(routes: &Routes, obstacles: &Obstacles, hub: ReplicaId) -> Vec<Slot> {
+/// Reserves slots on as many of the working wires of `hub` as possible.
+pub fn reserve(frame: &Frame, routes: &Routes, obstacles: &Obstacles, hub: ReplicaId) -> Vec<Slot> {
     let mut star = Star { obstacles, slots: Vec::new() };
-    let peers = (0..routes.ring.centres.len()).map(|index| Site::Control(ReplicaId(index as u8)));
+    let is_connected = |peer: &Site| {
+        !is_cut(&frame.view, Site::Control(hub), *peer)
+            || !is_cut(&frame.view, *peer, Site::Control(hub))
+    };
+    let peers = frame.view.control.iter().filter(|node| !is_down(node));
+    let peers = peers.map(|node| Site::Control(node.id)).filter(is_connected);
     let sites = peers.chain([Site::Gateway, Site::Worker(NodeId(0))]);
     let mut wires: Vec<_> =
         sites.filter_map(|site| Some((site, routes.track(hub, site)?))).collect();
-    wires.retain(|(site, track)| {
-        !star.add(
-            *site,
-            track,
-            if matches!(site, Site::Control(_)) { Form::Full } else { Form::Name },
-        )
-    });
-    for (site, track) in &wires {
-        star.add(*site, track, Form::Brief);
+    for form in [Form::Full, Form::Name, Form::Brief] {
+        // Only messages between control nodes have a content line.
+        let suits = |site: Site| form != Form::Full || matches!(site, Site::Control(_));
+        wires.retain(|(site, track)| !(suits(*site) && star.add(*site, track, form)));
     }
     // The slots grow in turns, so that each gets a share of the free space.
     for _ in 0..STEPS_MAX {

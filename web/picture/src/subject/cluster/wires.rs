@@ -3,7 +3,7 @@
 //! Only the wires of leaders and candidates are drawn, because the others carry almost nothing. In
 //! a small ring the others can still be pointed at and cut.
 
-use super::geometry::{Obstacles, Track, towards};
+use super::geometry::{Obstacles, Track, distance, towards};
 use super::partition::Partition;
 use super::ring::Ring;
 use crate::drawing::{Point, draw_centred_label, draw_cross, text_width};
@@ -16,6 +16,7 @@ use switchyard::trace::Site;
 use switchyard::view::ControlView;
 use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle};
 
+const CUT_MARK_RADIUS: f64 = 8.0;
 const SCISSORS_PATH: &str =
     "M-2 -2.5L7 5M-2 2.5L7 -5M-1.5 -4a2.7 2.7 0 1 0 0 .1M-1.5 4a2.7 2.7 0 1 0 0 .1";
 
@@ -31,9 +32,10 @@ impl Wires<'_> {
         let nodes = &self.canvas.frame.view.control;
         // Without any wire in use, the faint mesh shows that the nodes are still connected.
         let idle_opacity = if nodes.iter().any(uses_its_wires) { 0.0 } else { 0.3 };
+        let mut marks = Vec::new();
         for (index, first) in nodes.iter().enumerate() {
             for second in &nodes[index + 1..] {
-                self.draw_wire(svg, [first, second], idle_opacity);
+                self.draw_wire(svg, [first, second], idle_opacity, &mut marks);
             }
         }
     }
@@ -71,7 +73,13 @@ impl Wires<'_> {
         );
     }
 
-    fn draw_wire(&self, svg: &mut SvgBuilder, [a, b]: [&ControlView; 2], idle_opacity: f64) {
+    fn draw_wire(
+        &self,
+        svg: &mut SvgBuilder,
+        [a, b]: [&ControlView; 2],
+        idle_opacity: f64,
+        marks: &mut Vec<Point>,
+    ) {
         let cuts = self.cut_directions(a.id, b.id);
         let is_intact = cuts == [false; 2];
         // A dividing line already stands for the idle wires that it cuts.
@@ -103,18 +111,29 @@ impl Wires<'_> {
                 svg.polyline(&wire.0, style.opacity(opacity));
             }
             if is_shown && !is_intact {
-                self.draw_cut(svg, &wire, cuts);
+                self.draw_cut(svg, &wire, cuts, marks);
             }
         });
     }
 
-    /// Draws a cross on a cut wire, and an arrowhead in a direction that still works.
-    fn draw_cut(&self, svg: &mut SvgBuilder, wire: &Track, [forward, backward]: [bool; 2]) {
+    /// Draws a cross on a cut wire, and an arrowhead in a direction that still works. Cuts that are
+    /// close together share one of the `marks`.
+    fn draw_cut(
+        &self,
+        svg: &mut SvgBuilder,
+        wire: &Track,
+        [forward, backward]: [bool; 2],
+        marks: &mut Vec<Point>,
+    ) {
         let point = self.partition.cut_point(wire);
         if forward != backward {
             let receiver = wire.0[usize::from(backward)];
             svg.arrowhead(point, towards(point, receiver, 22.0), Colour::Text);
         }
+        if marks.iter().any(|mark| distance(*mark, point) < 2.0 * CUT_MARK_RADIUS) {
+            return;
+        }
+        marks.push(point);
         if self.ring.is_crowded() {
             draw_cross(svg, point, 3.0, 1.5);
         } else {
@@ -129,14 +148,20 @@ impl Wires<'_> {
     }
 }
 
-/// Returns whether `node` sends to all other nodes, as leaders and candidates do.
-pub fn uses_its_wires(node: &ControlView) -> bool {
-    node.replica.role != Role::Follower && !super::nodes::is_down(node)
+/// Returns whether `node` sends to all other nodes, as leaders, candidates and the grantors of
+/// leases do.
+fn uses_its_wires(node: &ControlView) -> bool {
+    (node.replica.role != Role::Follower || node.lease.is_some()) && !super::nodes::is_down(node)
 }
 
 /// Draws the circled cross on a cut wire.
 pub fn draw_cut_mark(svg: &mut SvgBuilder, (x, y): Point) {
-    svg.circle(x, y, 8.0, Style::fill(Colour::StageBackground).with_outline(Colour::Bad, 1.5));
+    svg.circle(
+        x,
+        y,
+        CUT_MARK_RADIUS,
+        Style::fill(Colour::StageBackground).with_outline(Colour::Bad, 1.5),
+    );
     draw_cross(svg, (x, y), 3.0, 1.5);
 }
 
