@@ -71,7 +71,7 @@ async fn one_click_crashes_the_leader_and_the_page_reports_the_outcome() -> Resu
                 (top().await? - before).abs() < 2.0,
                 "{width} px: the button moved under the finger"
             );
-            advance_until_text(page, "narration", &["asks for votes"], CAPTION_MS).await?;
+            advance_until_text(page, "narration", &["for votes"], CAPTION_MS).await?;
             let elapsed_ms =
                 advance_until_text(page, "lead", &["no task was lost"], 29_000).await?;
             ensure!(elapsed_ms > 1_000, "the election took {elapsed_ms} ms");

@@ -7,7 +7,7 @@
 use crate::frame::Frame;
 use switchyard::clock::Duration;
 use switchyard::consensus::{DecisionKind, MessagePurpose};
-use switchyard::ids::{NodeId, ReplicaId, Seq, TaskId};
+use switchyard::ids::{NodeId, Seq, TaskId};
 use switchyard::scenario::Input;
 use switchyard::session::Session;
 use switchyard::trace::{Event, EventKind, MessageKind, Site, Trace};
@@ -28,14 +28,16 @@ const CAUSES_MAX: usize = 6;
 pub(crate) enum TaskStep {
     /// The task travels from its client to the gateway.
     Arriving,
-    /// The task travels from the gateway to this control node.
-    Forwarded(ReplicaId),
-    /// The gateway waits to send the task again.
+    /// The task travels from the gateway to the leader.
+    Forwarded,
+    /// The gateway looks for the leader, or waits to send the task again.
     Held,
     /// The task's next entry cannot be committed, because no leader reaches a majority.
     Stalled,
     /// The leader sends this entry about the task to the other nodes.
     Replicating(EntryView),
+    /// The task waits for a round of single-decree Paxos, whose logs hold only chosen entries.
+    Proposing,
     /// A majority has the task's first entry, and the leader waits for the replies.
     Confirming,
     /// The task is committed and has no worker.
@@ -86,12 +88,12 @@ pub fn is_heartbeat(frame: &Frame, message: &MessageView) -> bool {
 }
 
 /// Returns the task to follow at the time of `view`: the last one that the user sent alone or, in a
-/// sandbox that the user has not touched, one of the workload.
+/// sandbox where the user has acted on nothing but messages, one of the workload.
 pub(crate) fn followed_task(session: &Session, view: &View, is_sandbox: bool) -> Option<TaskId> {
     view.protocol?;
     let trace = session.trace();
-    let mut inputs = session.inputs().iter().rev().filter(|step| step.at <= view.now).peekable();
-    let task = if is_sandbox && inputs.peek().is_none() {
+    let mut inputs = session.inputs().iter().rev().filter(|step| step.at <= view.now);
+    let task = if is_sandbox && inputs.clone().all(|step| step.input.target_message().is_some()) {
         TaskId((view.tally.arrived.checked_sub(1)? / FOLLOW_EVERY * FOLLOW_EVERY) as u32)
     } else {
         let sent = inputs.find(|step| matches!(&step.input, Input::Submit(it) if it.count == 1))?;
@@ -118,19 +120,21 @@ pub(crate) fn current_step(frame: &Frame) -> Option<TaskStep> {
     let Some(task) = frame.followed_task else { return write_step(frame) };
     let trace = frame.trace();
     let event = last_transition(&trace, &frame.view, task)?;
+    let receiver = request_receiver(&frame.view, task);
     let entry_step = |kind| {
         let Some(leader) = frame.effective_leader() else { return Some(TaskStep::Stalled) };
+        if is_proposing(frame) && receiver.is_none() {
+            return Some(TaskStep::Proposing);
+        }
         let entry = uncommitted(leader).find(|it| it.task == Some(task) && it.what == kind)?;
         Some(replication_step(&frame.view, leader, entry))
     };
     Some(match (&event.kind, event.site) {
-        (EventKind::TaskArrived { .. }, _) => {
-            match (submission_receiver(&frame.view, task), entry_step(EntryKind::Submit)) {
-                (Some(Site::Gateway), _) => TaskStep::Arriving,
-                (Some(Site::Control(node)), None) => TaskStep::Forwarded(node),
-                (_, step) => step.unwrap_or(TaskStep::Held),
-            }
-        }
+        (EventKind::TaskArrived { .. }, _) => match (receiver, entry_step(EntryKind::Submit)) {
+            (Some(Site::Gateway), _) => TaskStep::Arriving,
+            (Some(Site::Control(node)), None) if frame.leader()?.id == node => TaskStep::Forwarded,
+            (_, step) => step.unwrap_or(TaskStep::Held),
+        },
         (&EventKind::TaskAssigned { node, .. }, _) => TaskStep::Ordered(node),
         (&EventKind::TaskFinished { node, .. }, _) => {
             entry_step(EntryKind::Finish).unwrap_or(TaskStep::Reporting(node))
@@ -205,10 +209,21 @@ fn worker_step(frame: &Frame, task: TaskId, node: NodeId, elapsed: Duration) -> 
     is_queued.then_some(TaskStep::Queued(node, elapsed + wait))
 }
 
-/// Returns the receiver of the submission of `task` that is in flight.
-fn submission_receiver(view: &View, task: TaskId) -> Option<Site> {
-    let mut submissions = view.messages.iter().filter(|it| it.what == MessageKind::Submit);
-    submissions.find(|it| it.task.is_some_and(|(id, _)| id == task)).map(|it| it.to)
+/// Returns the receiver of the newest submission or report of `task` that is in flight.
+fn request_receiver(view: &View, task: TaskId) -> Option<Site> {
+    let mut messages = view.messages.iter().filter(|it| it.task.is_some_and(|(id, _)| id == task));
+    Some(messages.rfind(|it| matches!(it.what, MessageKind::Submit | MessageKind::Report))?.to)
+}
+
+/// Returns whether a round of single-decree Paxos is in progress.
+fn is_proposing(frame: &Frame) -> bool {
+    let view = &frame.view;
+    view.protocol.is_some_and(|protocol| protocol.key == "paxos")
+        && (view.control.iter().any(|node| node.unsynced > 0)
+            || view
+                .messages
+                .iter()
+                .any(|it| it.what.purpose().is_some() && !is_heartbeat(frame, it)))
 }
 
 /// Returns the entries of `node` that it does not know to be committed.

@@ -60,12 +60,12 @@ fn takeover_offer(scene: &Scene) -> Option<Html> {
 
 fn bar(
     scene: &Scene,
-    test_id: &'static str,
+    kind: &'static str,
     sentence: String,
     [accept, decline]: [Answer; 2],
 ) -> Html {
     html! {
-        <div class="offer" role="status" data-testid={test_id}>
+        <div class="offer" data-kind={kind} role="status" data-testid={kind}>
             <p>{ sentence }</p>
             <button class="plain main" data-testid={accept.test_id} onclick={scene.command_callback(accept.command)}>{ scene.translate(accept.label) }</button>
             <button class="plain square" data-testid={decline.test_id} title={scene.translate(decline.label)} aria-label={scene.translate(decline.label)}

@@ -55,7 +55,10 @@ impl Pace {
             let other = is_sandbox.then(|| sandbox_time(frame, message)).flatten();
             Some(rate_for(message.due.since(message.sent), followed.max(other)?))
         });
-        let is_replicating = matches!(step, Some(TaskStep::Replicating(_) | TaskStep::Confirming));
+        let is_replicating = matches!(
+            step,
+            Some(TaskStep::Replicating(_) | TaskStep::Proposing | TaskStep::Confirming)
+        );
         Some(Self {
             rate: rates.fold(base_rate, Duration::min),
             task: frame.followed_task,
@@ -87,7 +90,7 @@ impl Pace {
 fn followed_time(frame: &Frame, step: TaskStep, message: &MessageView) -> Option<Duration> {
     let is_consensus = message.what.purpose().is_some();
     let time = match (step, message.what) {
-        (TaskStep::Arriving | TaskStep::Forwarded(_), MessageKind::Submit)
+        (TaskStep::Arriving | TaskStep::Forwarded, MessageKind::Submit)
         | (TaskStep::Ordered(_), MessageKind::Order)
         | (TaskStep::Reporting(_), MessageKind::Report) => CAPTION_TIME,
         (TaskStep::Replicating(entry), _)
@@ -96,6 +99,12 @@ fn followed_time(frame: &Frame, step: TaskStep, message: &MessageView) -> Option
             MESSAGE_TIME
         }
         (TaskStep::Replicating(_) | TaskStep::Confirming, _) if is_consensus => CAPTION_TIME,
+        (TaskStep::Proposing, _) if is_consensus && !is_heartbeat(frame, message) => {
+            return Some(MESSAGE_TIME);
+        }
+        (TaskStep::Held, MessageKind::Announce) if message.to == Site::Gateway => {
+            return Some(CAPTION_TIME);
+        }
         _ => return None,
     };
     is_followed(frame, message).then_some(time)
@@ -114,7 +123,9 @@ fn sandbox_time(frame: &Frame, message: &MessageView) -> Option<Duration> {
     if deposes_receiver || message.what == MessageKind::RequestVote {
         Some(CAPTION_TIME)
     } else {
-        (!is_heartbeat(frame, message)).then_some(BACKGROUND_TIME)
+        // The result of an election is read while the new leader commits its first entry.
+        let time = if leader.serving { BACKGROUND_TIME } else { MESSAGE_TIME };
+        (!is_heartbeat(frame, message)).then_some(time)
     }
 }
 

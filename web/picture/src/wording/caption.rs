@@ -20,7 +20,7 @@ use switchyard::consensus::raft::{Campaign, Why};
 use switchyard::consensus::{DecisionKind, Role};
 use switchyard::ids::{ReplicaId, Seq};
 use switchyard::trace::{Event, EventKind, MessageKind, Site};
-use switchyard::view::{ControlView, Health};
+use switchyard::view::{ControlView, Health, View};
 
 /// The number of recent events that are searched for the steps of an election.
 const EVENT_WINDOW: usize = 20_000;
@@ -35,6 +35,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     }
     let caption = if frame.view.control.len() > 1 {
         followed_caption(frame, lang)
+            .or_else(|| rivals_caption(frame, lang))
             .or_else(|| rejoin_caption(frame, lang))
             .unwrap_or_else(|| control_plane_caption(frame, lang))
     } else {
@@ -75,13 +76,40 @@ fn worker_caption(frame: &Frame, lang: Lang) -> StageCaption {
     }
 }
 
-/// Returns the caption for the followed task. An election that can succeed takes precedence.
+/// Returns the caption for the followed task. An election that can succeed takes precedence,
+/// until its winner serves.
 fn followed_caption(frame: &Frame, lang: Lang) -> Option<StageCaption> {
     let step = current_step(frame)?;
     let view = &frame.view;
-    let is_electing = frame.effective_leader().is_none()
-        && view.control.iter().any(|node| is_candidate(node) && reaches_majority(view, node));
+    let is_electing = match frame.effective_leader() {
+        Some(leader) => !leader.serving,
+        None => viable_candidates(view).next().is_some(),
+    };
     (!is_electing || step == TaskStep::Arriving).then(|| step_caption(frame, lang, step))
+}
+
+/// Returns the caption for several Raft candidates that wait for votes in the latest term.
+fn rivals_caption(frame: &Frame, lang: Lang) -> Option<StageCaption> {
+    let view = &frame.view;
+    let is_correct_raft = view.protocol.is_some_and(|it| it.key == "raft" && it.mistake.is_none());
+    let term = view.control_tally.term;
+    let rivals: Vec<_> = viable_candidates(view)
+        .filter(|node| node.replica.role == Role::Candidate && node.replica.current_term.0 == term)
+        .map(|node| node.id)
+        .collect();
+    (is_correct_raft && rivals.len() > 1 && frame.effective_leader().is_none()).then(|| {
+        StageCaption {
+            text: lang.translate_with(
+                Text::CaptionRivals,
+                &[&format_names(frame, lang, &rivals), &term.to_string()],
+            ),
+            detail: lang.translate(Text::CaptionOneVoteEach).to_owned(),
+        }
+    })
+}
+
+fn viable_candidates(view: &View) -> impl Iterator<Item = &ControlView> {
+    view.control.iter().filter(|node| is_candidate(node) && reaches_majority(view, node))
 }
 
 /// Returns the caption for a Raft node that the leader reaches again, and that still leads an
@@ -240,17 +268,12 @@ pub fn election_caption(frame: &Frame, lang: Lang) -> Option<StageCaption> {
 }
 
 /// Returns whether `node` is still in the state into which `event` put it. A leader must also be
-/// the effective leader and, unless the event is recent, have no rival.
+/// the effective leader, and its election must be recent.
 fn still_holds(frame: &Frame, node: &ControlView, event: &Event) -> bool {
-    let leaders = frame
-        .view
-        .control
-        .iter()
-        .filter(|node| node.replica.role == Role::Leader && is_participating(node));
     match event.kind.milestone() {
         Some(DecisionKind::Became(Role::Leader, _)) => {
             frame.effective_leader().is_some_and(|leader| leader.id == node.id)
-                && (leaders.count() == 1 || is_recent(frame, event))
+                && is_recent(frame, event)
         }
         Some(DecisionKind::Became(role, _)) => node.replica.role == role && is_participating(node),
         _ => node.health == Health::Crashed,
@@ -286,7 +309,7 @@ fn elected_caption(
     };
     let majority =
         lang.translate_with(Text::CaptionMajority, &[&granted.to_string(), &voters.to_string()]);
-    StageCaption { text, detail: majority + &task_summary(frame, lang) }
+    StageCaption { text, detail: majority }
 }
 
 /// Returns the caption for a candidate: the reason for its campaign and its progress.

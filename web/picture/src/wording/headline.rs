@@ -4,14 +4,14 @@
 use super::status::minority_names;
 use super::{fill_text, message_name};
 use crate::frame::Frame;
-use crate::numbers::format_duration;
+use crate::numbers::format_trimmed;
 use crate::quorum::{can_elect, uses_lease_election};
 use crate::text::{Lang, Text};
-use switchyard::clock::Time;
 use switchyard::ids::Seq;
 use switchyard::scenario::{Input, Intervention, Step};
 use switchyard::trace::EventKind;
 use switchyard::view::Health;
+use switchyard_text::remove_cjk_spaces;
 
 /// The maximum number of pending faults that are named.
 const FAULTS_NAMED_MAX: usize = 3;
@@ -20,8 +20,10 @@ const FAULTS_NAMED_MAX: usize = 3;
 /// there is neither an action nor a crash to report.
 pub fn cluster_headline(frame: &Frame, lang: Lang) -> Option<String> {
     let action = frame.last_input().and_then(|input| describe_action(frame, lang, &input));
-    let has_crash = frame.view.control.iter().any(|node| node.health == Health::Crashed);
-    let action = action.or(has_crash.then(String::new))?;
+    let action = action.or_else(|| {
+        let down = frame.view.control.iter().find(|node| node.health == Health::Crashed)?;
+        Some(lang.translate_with(Text::CaptionCrashed, &[&down.name]))
+    })?;
     Some(lang.join_sentences([action, describe_outcome(frame, lang)]))
 }
 
@@ -127,7 +129,8 @@ fn describe_fault(lang: Lang, step: &Step) -> String {
         _ => (Text::PendingOtherFault, ""),
     };
     let fault = lang.translate_with(text, &[target_name(lang, target)]);
-    lang.translate_with(Text::PendingAt, &[&fault, &format_duration(step.at.since(Time::ZERO))])
+    let seconds = format_trimmed(step.at.0 as f64 / 1e6, 2);
+    remove_cjk_spaces(&lang.translate_with(Text::PendingAt, &[&fault, &seconds]))
 }
 
 /// Returns the words for the target of an input, which may select a node by its role.

@@ -23,11 +23,8 @@ pub(super) fn step_caption(frame: &Frame, lang: Lang, step: TaskStep) -> StageCa
     let at_worker = |text, detail, node| caption(text, detail, [&frame.node_name(node), ""]);
     match step {
         TaskStep::Arriving => plain(Text::FollowArriving, Text::FollowArrivingWhy),
-        TaskStep::Forwarded(node) => {
-            let receiver = frame.replica_name(node);
-            let why = if receiver == leader { Text::FollowToLeader } else { Text::FollowToOther };
-            caption(Text::FollowForwarded, why, [&receiver, ""])
-        }
+        TaskStep::Forwarded => plain(Text::FollowForwarded, Text::FollowForwardedWhy),
+        TaskStep::Proposing => plain(Text::FollowProposing, Text::FollowProposingWhy),
         TaskStep::Held => plain(Text::FollowHeld, Text::FollowHeldWhy),
         TaskStep::Stalled => StageCaption {
             text: lang.translate_with(Text::FollowStalled, &[&task]),

@@ -77,7 +77,8 @@ fn each_step_of_a_sent_task_stays_long_enough_to_read() {
         send_task(&mut player);
         let shown = play_until(&mut player, "is done after");
         let mut readable = shown.iter().filter(|(_, time)| *time >= Duration::from_millis(1_500));
-        for step in STEPS {
+        let paxos_steps = ["forwards", "round of Paxos", "goes to", "runs", "finished"];
+        for step in if name == "paxos" { &paxos_steps[..] } else { &STEPS } {
             assert!(readable.any(|(text, _)| text.contains(step)), "{name}, {step}: {shown:?}");
         }
         let total: Duration = shown.iter().map(|(_, time)| *time).sum();
@@ -94,7 +95,7 @@ fn a_task_is_followed_across_a_crash_and_after_rewinding() {
         let before = player.frame();
         let sentence = caption(&before, Lang::En);
         player.apply_input(Input::Crash("leader".into())).unwrap();
-        for step in ["has to wait", "asks for votes", "is done after"] {
+        for step in ["has to wait", "for votes", "voted for it", "is done after"] {
             play_until(&mut player, step);
             assert_eq!(player.frame().followed_task, before.followed_task, "seed {seed}");
         }
@@ -122,7 +123,7 @@ fn pending_faults_are_named_until_they_are_cancelled() {
     player.seek(Time(3_000_000));
     player.apply_input(Input::Isolate("n1".into())).unwrap();
     let notice = describe_pending_faults(&player.frame(), Lang::En).unwrap();
-    assert!(notice.contains("w7 crashes at 8 s, the leader crashes at 20 s"), "{notice}");
+    assert!(notice.contains("w7 crashes at 8\u{a0}s, the leader crashes at 20"), "{notice}");
     player.apply_input(Intervention::CancelFaults.into()).unwrap();
     assert_eq!(describe_pending_faults(&player.frame(), Lang::En), None);
     assert_eq!(

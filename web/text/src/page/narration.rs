@@ -40,6 +40,8 @@ texts! {
     DescribeGatewayBacklog: "Tasks held at the gateway: {0}.", "网关保留着 {0} 个任务。";
     StatusWireCut: "The wire between {0} and {1} is cut.", "{0} 与 {1} 之间的连线已切断。";
     StatusMinorityCutOff: "The network is partitioned: {0} cannot reach a majority.", "网络分区：{0} 联系不上多数节点。";
+    CaptionRivals: "{0} compete for votes in term {1}.", "{0} 在任期 {1} 争夺选票。";
+    CaptionOneVoteEach: "Each node votes once, so at most one wins.", "每个节点只投一票，所以最多一个当选。";
     CaptionWillStepDown: "{0} will step down when it hears from {1}.", "{0} 收到 {1} 的消息就会退位。";
     CaptionHigherTerm: "{1} leads the later term {3}.", "{1} 的任期 {3} 更新。";
     CaptionWillStepDownAndReplace: "{0} will step down and replace its entries from {2} on.", "{0} 将退位，它从索引 {2} 起的条目会被替换。";
@@ -50,9 +52,10 @@ texts! {
     SendTask: "Send a task", "发送任务";
     FollowArriving: "A client sends {0} to the gateway.", "客户端把 {0} 发给网关。";
     FollowArrivingWhy: "It is held there until it is committed.", "提交之前，网关会一直保留它。";
-    FollowForwarded: "The gateway forwards {0} to {2}.", "网关把 {0} 转发给 {2}。";
-    FollowToLeader: "Only the leader adds entries to the log.", "只有领导者能向日志添加条目。";
-    FollowToOther: "It does not know that {1} leads.", "它还不知道领导者是 {1}。";
+    FollowForwarded: "The gateway forwards {0} to {1}.", "网关把 {0} 转发给 {1}。";
+    FollowForwardedWhy: "Only the leader adds entries to the log.", "只有领导者能向日志添加条目。";
+    FollowProposing: "{0} waits for a round of Paxos.", "{0} 在等待一轮 Paxos。";
+    FollowProposingWhy: "Every decree needs both Prepare and Accept.", "每个决议都要经过 Prepare 和 Accept。";
     FollowHeld: "The gateway still holds {0}.", "网关仍保留着 {0}。";
     FollowHeldWhy: "It retries until a leader confirms the commit.", "它会不断重试，直到领导者确认已提交。";
     FollowStalled: "{0} has to wait.", "{0} 只能等待。";
@@ -70,7 +73,7 @@ texts! {
     FollowQueued: "{0} waits in the queue of {2}.", "{0} 在 {2} 的队列中等待。";
     FollowQueuedWhy: "The worker is still busy.", "这个工作节点还在忙。";
     FollowRunning: "{2} runs {0}.", "{2} 正在运行 {0}。";
-    FollowRunningWhy: "The work goes on even without a leader.", "即使没有领导者，运行也不会中断。";
+    FollowRunningWhy: "A worker needs no leader to finish what it has.", "运行手头的任务不需要领导者。";
     FollowInterrupted: "{2} has stopped working on {0}.", "{2} 中断了 {0}。";
     FollowInterruptedWhy: "The log still has the task, so it is not lost.", "日志里仍有这个任务，它不会丢失。";
     FollowReporting: "{2} has finished {0}.", "{2} 运行完了 {0}。";
@@ -157,7 +160,7 @@ texts! {
 
     // The scripted faults that are still to come when the user takes over.
     PendingFaults: "Still to come in the script: {0}.", "脚本还安排了故障：{0}。";
-    PendingAt: "{0} at {1}", "{1} 时 {0}";
+    PendingAt: "{0} at {1}\u{a0}s", "第\u{a0}{1}\u{a0}秒 {0}";
     PendingMore: "and {0} more", "另有 {0} 个";
     PendingNetworkFault: "a network fault", "网络故障";
     PendingTimeout: "a forced election", "强制选举";
