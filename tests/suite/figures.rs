@@ -87,7 +87,7 @@ fn the_figure_of_a_comparison_has_every_protocol_and_names_a_deliberate_bug() {
     let request = FigureOptions { caption: false, ..FigureOptions::default() };
     let order = figure("protocols-order", 900, &request);
     assert_eq!(
-        [">C B D<", ">C D<", ">Ballot 3.3<", ">Epoch 3<"].map(|text| order.matches(text).count()),
+        [">C B D<", ">C D<", ">ballot 3.3<", ">epoch 3<"].map(|text| order.matches(text).count()),
         [1, 2, 1, 1]
     );
     assert!(
@@ -168,11 +168,14 @@ fn check_picture_renders(scenario: Scenario) {
         "crash: leader",
     ];
     let picture = Picture::for_scenario(&scenario);
+    // Every run can be shown as the whole cluster, too.
+    let cluster = Picture::of_kind(PictureKind::Cluster);
     let check_render = |player: &mut Player| {
         let frame = player.frame();
         for (size, lang) in [([1_300.0, 540.0], Lang::En), ([330.0, 230.0], Lang::Zh)] {
             let mut builder = SvgBuilder::new(ColourScheme::Light);
             (picture.draw)(&mut builder, &Canvas::new(&frame, lang, size));
+            (cluster.draw)(&mut builder, &Canvas::new(&frame, lang, size));
             let description =
                 (picture.caption)(&frame, lang).text + &(picture.describe)(&frame, lang).concat();
             assert!(

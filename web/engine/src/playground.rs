@@ -76,7 +76,7 @@ fn run_job(job: WorkerJob) -> Result<WorkerMessage, String> {
         WorkerJob::Write(request) => request.render().map(WorkerMessage::Written),
         WorkerJob::Frames { request, times_us: times } => {
             request
-                .frames(times.into_iter().map(Time))?
+                .frames(times.into_iter().map(Time).collect())?
                 .for_each(|frame| reply(Ok(WorkerMessage::Written(frame))));
             Ok(WorkerMessage::Ready)
         }

@@ -17,7 +17,7 @@ mod storyboard;
 mod transcript;
 mod export;
 
-pub use export::{DataExport, ExportRequest};
+pub use export::{CLIP_FRAME_RATE, DataExport, ExportRequest};
 pub use switchyard_diagram::svg::ColourScheme;
 
 use crate::frame::Frame;
@@ -151,13 +151,24 @@ impl Default for FigureOptions {
     }
 }
 
-/// Renders the figure of a run at time `at`, or at its end if that is earlier. Changes the position
-/// of `player`.
+/// Renders the figure of a run at time `at`, or at its end if that is earlier. Pauses `player`
+/// and changes its position.
 pub fn draw(player: &mut Player, at: Time, request: &FigureOptions) -> String {
+    player.set_playing(false);
+    draw_frame(player, at, request)
+}
+
+/// Renders a figure like [`draw`]. If `player` is playing, the figure leaves out the labels that
+/// would pass too quickly to be read.
+fn draw_frame(player: &mut Player, at: Time, request: &FigureOptions) -> String {
     player.seek(at);
     let frame = player.frame_after_catch_up();
     if request.kind == FigureKind::TopicPicture && frame.picture_kind == PictureKind::Cluster {
-        return draw(player, at, &FigureOptions { kind: FigureKind::Stage, ..request.clone() });
+        return draw_frame(
+            player,
+            at,
+            &FigureOptions { kind: FigureKind::Stage, ..request.clone() },
+        );
     }
     let picture = request.kind.picture(&frame);
     let min_width = if picture.is_some() { PICTURE_WIDTH_MIN } else { *WIDTH_RANGE.start() };
@@ -322,6 +333,12 @@ mod tests {
             let fresh = draw(&mut player("leader-crash"), Time(12_500_000), &request);
             assert_eq!(draw(&mut used, Time(12_500_000), &request), fresh, "{kind:?}");
         }
+    }
+
+    #[test]
+    fn a_figure_names_messages_however_short_their_flight() {
+        let svg = draw(&mut player("first-election"), Time(162_000), &FigureOptions::default());
+        assert!(svg.contains(">RequestVote<"), "{svg}");
     }
 
     #[test]

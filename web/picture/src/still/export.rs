@@ -1,15 +1,16 @@
 //! Export requests to the background worker, which renders a figure or a data file for a run
 //! encoded as a share link.
 
-use super::{FigureKind, FigureOptions, draw};
+use super::{FigureKind, FigureOptions, draw, draw_frame};
 use crate::player::Player;
+use crate::speed::Speed;
 use crate::text::{Lang, Text};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde::{Deserialize, Serialize};
 use std::io;
 use switchyard::builtin;
-use switchyard::clock::Time;
+use switchyard::clock::{MICROS_PER_SECOND, Time};
 use switchyard::export::gantt::Bars;
 use switchyard::export::metrics;
 use switchyard::export::ndjson::NdjsonWriter;
@@ -22,6 +23,9 @@ use switchyard::trace::Sink;
 use switchyard::world::World;
 use switchyard_database::{SaveFailure, save_run};
 use switchyard_diagram::svg::ColourScheme;
+
+/// The frames per second of a clip. Must match `static/clip/clip.js`.
+pub const CLIP_FRAME_RATE: u32 = 20;
 
 /// A format in which the data of a run can be exported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -113,13 +117,14 @@ impl ExportRequest {
     ///
     /// # Errors
     /// Returns an error if the run cannot be opened or the kind of figure is unknown.
-    pub fn frames(
-        self,
-        times: impl Iterator<Item = Time>,
-    ) -> Result<impl Iterator<Item = String>, String> {
+    pub fn frames(self, times: Vec<Time>) -> Result<impl Iterator<Item = String>, String> {
         let mut player = Player::from_session(self.open_session()?.0);
         let request = self.into_figure_options()?;
-        Ok(times.map(move |at| draw(&mut player, at, &request)))
+        if let [first, second, ..] = times[..] {
+            let frame_micros = MICROS_PER_SECOND / u64::from(CLIP_FRAME_RATE);
+            player.set_speed(Speed::for_playback_time(second.since(first), frame_micros));
+        }
+        Ok(times.into_iter().map(move |at| draw_frame(&mut player, at, &request)))
     }
 
     fn open_session(&self) -> Result<(Session, Time), String> {
@@ -247,12 +252,24 @@ mod tests {
 
     #[test]
     fn clip_frame_equals_the_figure_at_its_time() {
-        let frames: Vec<_> = export_request("stage")
-            .frames([Time(3_000_000), Time(4_000_000)].into_iter())
-            .unwrap()
-            .collect();
-        assert_eq!(frames[1], export_request("stage").render().unwrap());
-        assert_ne!(frames[0], frames[1]);
+        let request = ExportRequest { caption: false, ..export_request("stage") };
+        let times = vec![Time(3_999_900), Time(4_000_000)];
+        let frames: Vec<_> = request.clone().frames(times).unwrap().collect();
+        // The transcript begins with the caption, which depends on the speed.
+        let drawing = |svg: &str| svg.split_once("</desc>").unwrap().1.to_owned();
+        assert_eq!(drawing(&frames[1]), drawing(&request.render().unwrap()));
+        assert_ne!(drawing(&frames[0]), drawing(&frames[1]));
+    }
+
+    #[test]
+    fn only_a_slow_clip_names_messages() {
+        let names_a_message = |step: u64| {
+            let times = (0..20).map(|index| Time(1_000_000 + index * step)).collect();
+            let mut frames = export_request("stage").frames(times).unwrap();
+            frames.any(|svg| svg.contains(">AppendEntries<"))
+        };
+        assert!(names_a_message(1_000));
+        assert!(!names_a_message(100_000));
     }
 
     #[test]

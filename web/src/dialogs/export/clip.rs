@@ -13,15 +13,13 @@ use std::rc::{Rc, Weak};
 use switchyard::clock::{Duration, Time};
 use switchyard_browser::{download, encode_clip, error_message};
 use switchyard_picture::numbers::format_time;
-use switchyard_picture::still::ExportRequest;
+use switchyard_picture::still::{CLIP_FRAME_RATE, ExportRequest};
 use switchyard_picture::text::Text;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::HtmlInputElement;
 use yew::{Callback, Component, Context, Event, Html, Properties, TargetCast, html};
 
-/// Frames per second. Must match `static/clip/clip.js`.
-const FRAME_RATE: u32 = 20;
 /// The selectable clip lengths, in seconds. All frames are in memory at once.
 const LENGTHS: [u32; 4] = [2, 5, 10, 30];
 /// The selectable clip widths, in pixels.
@@ -169,7 +167,7 @@ impl ClipExport {
             request.format,
             format_time(self.from).replace(':', "-")
         );
-        let count = self.length_secs * FRAME_RATE;
+        let count = self.length_secs * CLIP_FRAME_RATE;
         let job = WorkerJob::Frames { request, times_us: frame_times(self.from, self.to, count) };
         let worker = Some(BackgroundWorker::start(&job, &cx.link().callback(Msg::FromWorker))?);
         self.job = Some(ClipJob {
