@@ -124,6 +124,8 @@ pub struct App {
     /// Whether an input was just applied from the inspector, which may have removed the focused
     /// element.
     should_restore_focus: bool,
+    /// The id of the element that takes the focus after the next rendering.
+    next_focus: Option<&'static str>,
     autosave: Autosave,
     /// Listener that detects leaving fullscreen during a presentation.
     fullscreen_listener: Option<EventListener>,
@@ -183,6 +185,7 @@ impl Component for App {
             announcer: Announcer::default(),
             embedding,
             should_restore_focus: false,
+            next_focus: None,
             autosave: Autosave::default(),
             fullscreen_listener: None,
         };
@@ -293,6 +296,9 @@ impl Component for App {
         if let Some(document) = browser::document() {
             self.picture_painter.paint(&document, &self.frame, &self.ui, &self.knob_comparison);
             paint_playhead(&document, self.frame.view.now, self.frame.timeline_end);
+        }
+        if let Some(id) = self.next_focus.take() {
+            browser::focus(id);
         }
         if std::mem::take(&mut self.should_restore_focus) && browser::focused_element().is_none() {
             browser::focus("subject");

@@ -223,6 +223,7 @@ impl App {
             Command::Sweep(request) => self.on_sweep_request(cx, request),
 
             Command::Select(subject) => {
+                self.pass_focus_to("subject");
                 self.close_card();
                 select(self.ui_mut(), subject);
             }

@@ -6,11 +6,14 @@ use crate::stage::picture::focus_part_soon;
 use crate::state::SelectedItem;
 use crate::state::picture::PictureRequest;
 use switchyard::consensus::ReplicaSet;
+use switchyard::ids::Seq;
 use switchyard_picture::subject::ClickAction;
 
 impl App {
     pub(super) fn on_picture_request(&mut self, request: PictureRequest) {
         match request {
+            // The message arrived between its last drawing and the click.
+            PictureRequest::Open(ClickAction::Message(id)) if !self.is_in_flight(id) => {}
             PictureRequest::Open(part) => self.open_card(part),
             PictureRequest::Dismiss => {
                 let ui = self.ui_mut();
@@ -38,10 +41,12 @@ impl App {
 
     /// Closes the card and clears the marks. The keyboard focus returns from the card to its part.
     pub(super) fn close_card(&mut self) {
+        let returns_focus = self.next_focus.is_none()
+            && browser::focus_matches("#card:focus-visible, #card :focus-visible");
         let state = &mut self.ui_mut().picture;
         state.marked = ReplicaSet::default();
         let part = state.card.take();
-        if browser::focus_matches("#card:focus-visible, #card :focus-visible") {
+        if returns_focus {
             // A focused message would pause playback again.
             focus_part_soon(
                 part.filter(|part| !(state.has_paused && matches!(part, ClickAction::Message(_)))),
@@ -60,7 +65,7 @@ impl App {
             self.ui_mut().picture.target = None;
             self.ui_mut().picture.has_paused = false;
         } else if let Some(ClickAction::Message(id)) = state.card
-            && !self.player.session().borrow().world().messages().any(|message| message.id == id)
+            && !self.is_in_flight(id)
         {
             self.ui_mut().picture.has_paused = false;
             self.close_card();
@@ -71,7 +76,17 @@ impl App {
         }
     }
 
+    /// Moves the focus, if it is on the picture, to the element with `id` once that is rendered.
+    pub(super) fn pass_focus_to(&mut self, id: &'static str) {
+        self.next_focus = browser::focus_matches(".picture :focus").then_some(id);
+    }
+
+    fn is_in_flight(&self, id: Seq) -> bool {
+        self.player.session().borrow().world().messages().any(|message| message.id == id)
+    }
+
     fn open_card(&mut self, part: ClickAction) {
+        self.pass_focus_to("card");
         let ui = self.ui_mut();
         ui.picture.card = Some(part);
         ui.picture.last_opened = Some(part);

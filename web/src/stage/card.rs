@@ -1,7 +1,6 @@
 //! The card of a part of the cluster picture, with its state and its actions. On a phone it is a
 //! sheet below the picture.
 
-use crate::browser;
 use crate::state::action::{ActionContext, input_command, partition_input, picture_offers};
 use crate::state::picture::PictureRequest;
 use crate::state::{Command, Scene, SelectedItem};
@@ -15,7 +14,7 @@ use switchyard_picture::actions::find_action;
 use switchyard_picture::subject::ClickAction;
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::card::{CardText, message_card, node_card};
-use yew::{Html, MouseEvent, html};
+use yew::{Html, html};
 
 /// A button of a card.
 #[derive(Clone, Copy)]
@@ -146,12 +145,7 @@ fn action_button(scene: &Scene, button: Button, command: Result<Command, String>
 fn details_button(scene: &Scene, part: ClickAction) -> Option<Html> {
     let item = SelectedItem::from_part(part)
         .filter(|_| scene.ui.has_inspector() && scene.frame.compared.is_none())?;
-    let onclick = scene.emit.reform(move |_: MouseEvent| {
-        // The card must not hand the focus back to its part when it closes.
-        browser::focus_page();
-        browser::focus_soon("subject".to_owned());
-        Command::Select(item)
-    });
+    let onclick = scene.command_callback(Command::Select(item));
     Some(html! {
         <button class="link card-details" data-testid="card-details" {onclick}>{ scene.translate(Text::Details) }</button>
     })

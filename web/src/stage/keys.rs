@@ -20,7 +20,13 @@ pub(super) fn on_key_down(scene: &Scene, event: &KeyboardEvent) {
         {
             scene.send(Command::Picture(PictureRequest::ToggleMark(id)));
         }
-        ("Enter" | " ", Some(part)) => activate(scene, part, true),
+        ("Enter" | " ", Some(part)) => {
+            activate(scene, part);
+            if part == ClickAction::Heal {
+                // The button disappears with the partition.
+                browser::focus_first(NODES);
+            }
+        }
         // The offer to partition comes directly after the nodes that it is about.
         ("Tab", Some(ClickAction::Replica(_)))
             if !state.marked.is_empty() && !event.shift_key() =>
@@ -35,17 +41,11 @@ pub(super) fn on_key_down(scene: &Scene, event: &KeyboardEvent) {
     event.prevent_default();
 }
 
-/// Sends the command of `part`. With `moves_focus`, its card or inspector gets the focus.
-pub(super) fn activate(scene: &Scene, part: ClickAction, moves_focus: bool) {
-    let Some(command) = part_command(&scene.frame, &scene.ui, part) else { return };
-    match command {
-        Command::Select(_) if moves_focus => browser::focus_soon("subject".to_owned()),
-        Command::Picture(_) if moves_focus => browser::focus_soon("card".to_owned()),
-        // The button disappears with the partition.
-        _ if moves_focus && part == ClickAction::Heal => browser::focus_first(NODES),
-        _ => {}
+/// Sends the command of `part`, unless the part is disabled.
+pub(super) fn activate(scene: &Scene, part: ClickAction) {
+    if let Some(command) = part_command(&scene.frame, &scene.ui, part) {
+        scene.send(command);
     }
-    scene.send(command);
 }
 
 /// Returns the worker to which an arrow key leads in a grid.

@@ -175,7 +175,7 @@ impl Container {
         let caught =
             part.filter(|part| scene.frame.playing && matches!(part, ClickAction::Message(_)));
         if let Some(message) = caught {
-            activate(scene, message, false);
+            activate(scene, message);
         }
         self.press = Some(Press { part, is_touch, is_handled: caught.is_some() });
         self.path.clear();
@@ -226,7 +226,7 @@ impl Container {
         // A click count of 0 means that the click did not come from a pointer.
         let Some(press) = self.press.take().filter(|_| event.detail() > 0) else {
             if let Some(part) = event_part(event) {
-                activate(scene, part, true);
+                activate(scene, part);
             }
             return;
         };
@@ -240,7 +240,7 @@ impl Container {
             && state.target != press.part;
         set_target(scene, press.part.filter(|_| is_first_tap));
         match press.part {
-            Some(part) if !is_first_tap => activate(scene, part, false),
+            Some(part) if !is_first_tap => activate(scene, part),
             _ if state.is_dismissible() => scene.send(Command::Picture(PictureRequest::Dismiss)),
             _ => {}
         }
