@@ -17,7 +17,7 @@ const STEPS_MAX: u32 = 600;
 
 /// Script that lets a rendering finish, which Yew spreads over a few timers on a busy machine.
 const AWAIT_RENDERING: &str =
-    "for (let turn = 0; turn < 5; turn++) await new Promise((done) => setTimeout(done));";
+    "for (let turn = 0; turn < 4; turn++) await new Promise((done) => setTimeout(done, 5));";
 
 /// Script that returns a point on a diagonal of an element at which nothing covers it.
 const LOCATE: &str = "
