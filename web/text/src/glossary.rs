@@ -61,7 +61,7 @@ const DEFINITIONS: &[Definition] = &[
         "只用来表明发送者仍在正常工作的短消息。",
     ),
     (
-        &[Text::FigureCommitted],
+        &[Text::LogsCommitted],
         "Stored safely on a majority of the control nodes. It can no longer be lost or changed.",
         "已安全保存在多数控制节点上，不会再丢失或改变。",
     ),

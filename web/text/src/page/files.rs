@@ -118,7 +118,6 @@ texts! {
     FigureCutLink: "cut", "断开";
     FigureLost: "lost", "丢失";
     FigureLostRun: "lost with its node", "随节点丢失";
-    FigureCommitted: "committed", "已提交";
     FigureSnapshot: "in the snapshot", "已在快照中";
     LogAltText: "the log of {0} reaches entry {1}, committed up to {2}", "{0} 的日志到第 {1} 条，已提交到第 {2} 条";
 }

@@ -21,8 +21,8 @@ use switchyard_diagram::svg::{Area, Colour, SvgBuilder, TextStyle};
 
 /// The height below which a card has a single line.
 const STRIP_HEIGHT_MAX: f64 = 76.0;
-/// The height of the card of a gateway without a backlog, above the central queue.
-const POLICIES_HEIGHT: f64 = 132.0;
+/// The height of the card of a gateway without a backlog.
+const POLICIES_HEIGHT: f64 = 3.0 * FACT_HEIGHT + 16.0;
 /// The height of a policy or a rate with its name.
 const FACT_HEIGHT: f64 = 58.0;
 
@@ -42,6 +42,7 @@ pub(super) fn draw(svg: &mut SvgBuilder, canvas: &Canvas, mut area: Area) {
         });
         area = own;
     }
+    area.height = area.height.min(max_height);
     let cut_off = cut_off_label(canvas.frame, canvas.lang, Site::Gateway);
     let label = format!("{} {}", canvas.translate(Text::Gateway), cut_off.as_deref().unwrap_or(""));
     svg.with_parent(

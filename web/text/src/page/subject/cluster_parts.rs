@@ -13,7 +13,6 @@ texts! {
     LogsNextMark: "next", "下一条";
     LogsAcknowledgedMark: "acknowledged", "已确认";
     LogsAsKnownBy: "as {0} knows them", "据 {0} 所知";
-    LogsOneTerm: "term {0}", "任期 {0}";
     LogsTerms: "terms {0}", "任期 {0}";
     LogsMoreEntries: "{0} more", "另有 {0} 条";
     LogsHole: "hole", "空洞";
@@ -32,8 +31,8 @@ texts! {
     BacklogRule: "Held until committed", "保留到提交为止";
     BacklogOnItsWay: "on its way", "发送中";
     BacklogWaitsForLeader: "seeks a leader", "寻找领导者";
-    GatewayChoosesBy: "Choice of worker", "节点选择";
-    GatewayQueueOrder: "Order of queues", "排队规则";
+    GatewayChoosesBy: "choice of worker", "节点选择";
+    GatewayQueueOrder: "order of queues", "排队规则";
     CentralQueueTitle: "Central queue", "中央队列";
 
     // The workers.

@@ -180,7 +180,7 @@ impl Cell {
         }
         let [first, last] = terms.map(|term| table.vocabulary.term_label(term));
         let (text, range) = if first == last {
-            (Text::LogsOneTerm, first)
+            (Text::RingTerm, first)
         } else {
             (Text::LogsTerms, format!("{first}–{last}"))
         };
