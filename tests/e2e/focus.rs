@@ -65,8 +65,7 @@ async fn arrows_go_from_bar_to_bar() -> Result<()> {
 async fn a_chooser_keeps_the_focus_of_the_keyboard() -> Result<()> {
     with_page("a_chooser_keeps_the_focus_of_the_keyboard", async |page| {
         page.open_default().await?;
-        // Both this scenario and the next in the list have tasks. The policy selectors are only
-        // shown when there are tasks.
+        // The policy selectors are only shown when there are tasks.
         page.choose_scenario("convoy-fcfs").await?;
         page.set_playing(false).await?;
         // The selectors are listed in tab order.

@@ -45,13 +45,13 @@ async fn common_tasks_take_no_more_clicks_than_in_raftscope() -> Result<()> {
 
         visitor.press(&by_id("send-task")).await?;
         visitor.finish_task("sending a request", 2)?;
+        visitor.expect("[data-playing=true]").await?;
         page.set_playing(false).await?;
         ensure!(matches!(visitor.inputs(6).await?[5], Input::Submit(_)));
 
-        visitor.locate(&by_id("speed")).await?;
-        page.find("speed").await?.select_by_label("2×").await?;
-        page.wait_for_js("the new speed", "one('[data-testid=speed] :checked').text === '2×'")
-            .await?;
+        visitor.locate(&by_id("speed-choice")).await?;
+        page.select_option("speed-choice", "2×").await?;
+        page.expect_text("speed", &["2×"]).await?;
         ensure!(page.click_timeline(0.2).await?.seconds() < CALM_TIME.0 as f64 / 1e6);
         visitor.expect_none(&by_id("rift")).await
     })

@@ -11,9 +11,6 @@ texts! {
     WorkerSomeWaiting: "some wait", "有等待";
     WorkerManyWaiting: "many wait", "大量等待";
     WorkerMapSummary: "{0} workers: {1} busy, {2} down", "{0} 个工作节点：{1} 个忙碌，{2} 个宕机";
-    ZoomOut: "Zoom out", "缩小";
-    ZoomIn: "Zoom in", "放大";
-    ZoomToFit: "Fit all", "显示全部";
     ScaleTitle: "Size", "规模";
     ScaleWorkers: "{0} workers, the same load for each", "{0} 个工作节点，每个负载相同";
     MessageRateTitle: "Messages per second", "每秒消息数";

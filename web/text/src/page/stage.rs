@@ -26,13 +26,8 @@ texts! {
     Disk: "disk", "磁盘";
 
     // The legend.
-    Legend: "Legend", "图例";
-    Request: "request", "请求";
-    Reply: "reply", "应答";
     Heartbeat: "heartbeat", "心跳";
     WaitsLong: "waits long", "等待较久";
-    Granted: "granted", "同意";
-    Refused: "refused", "拒绝";
     CutOffFromNodes: "cut off from {0}", "与 {0} 网络不通";
 
     // Narration.
