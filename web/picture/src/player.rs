@@ -387,7 +387,7 @@ impl Player {
                 || ticks::timeline_end(simulated_until),
                 |end| end.view.now.max(Time(1)),
             ),
-            until if self.timeline_grows => until.min(ticks::timeline_end(simulated_until)),
+            until if self.timeline_grows => until.min(ticks::doubling_end(simulated_until)),
             until => until,
         };
         let data = FrameData {

@@ -57,6 +57,13 @@ pub fn timeline_end(latest: Time) -> Time {
     Time(latest.div_ceil(step) * step)
 }
 
+/// Returns the first of 15 s, 30 s, 1 min and so on that is after `latest`. Unlike [`timeline_end`]
+/// it always leaves room ahead, so that a run that goes on does not look finished.
+pub fn doubling_end(latest: Time) -> Time {
+    const FIRST_END: u64 = 15 * MICROS_PER_SECOND;
+    Time((latest.0 / FIRST_END + 1).next_power_of_two().saturating_mul(FIRST_END))
+}
+
 /// Rounds `max_value` up to a round number for the top of a value axis.
 pub fn axis_max(max_value: f64) -> f64 {
     // Count in whole thousandths, rounded up.
@@ -128,6 +135,12 @@ mod tests {
             (0..6_000)
                 .all(|s| timeline_end(Time(s * MICROS_PER_SECOND)) >= Time(s * MICROS_PER_SECOND))
         );
+    }
+
+    #[test]
+    fn a_doubling_timeline_has_room_ahead() {
+        let end = |seconds| doubling_end(Time(seconds * MICROS_PER_SECOND)).0 / MICROS_PER_SECOND;
+        assert_eq!([0_u64, 15, 29, 30, 61].map(end), [15, 30, 30, 60, 120]);
     }
 
     #[test]

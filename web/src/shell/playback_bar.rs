@@ -82,7 +82,7 @@ pub fn paint_playhead(document: &Document, now: Time, timeline_end: Time) {
 fn timeline_width(scene: &Scene, has_breakpoints: bool) -> f64 {
     let window = browser::window_width();
     let controls = if window < browser::PHONE_WIDTH_LIMIT_PX {
-        216.0
+        218.0
     } else {
         let branch_tools = if window < 1024.0 { 104.0 } else { 256.0 };
         let branches = if scene.frame.branches.len() > 1 { branch_tools } else { 0.0 };

@@ -22,8 +22,8 @@ const NAMED_EVENTS_MAX: usize = 6;
 /// The font of the timeline's labels.
 pub(super) const FONT: Font = Font { size: 12.0, bold: true };
 
-/// Renders the labels that fit into `width` CSS pixels. The total length takes precedence, then the
-/// result, the events and the other times.
+/// Renders the labels that fit into `width` CSS pixels. The total length is always named. The other
+/// times yield to events, unless those have a row of their own.
 pub fn timeline_marks(scene: &Scene, window: Window, width: f64) -> Html {
     let frame = &scene.frame;
     let latest_frame = frame.final_frame.as_ref().unwrap_or(frame);
@@ -36,11 +36,18 @@ pub fn timeline_marks(scene: &Scene, window: Window, width: f64) -> Html {
     let merge_span = window.to.0 as f64 * MARK_PX / width;
 
     let mut moments = vec![labels.time(window.to)];
+    let mut times = round_times(window.to, width);
+    if labels.above.is_some() {
+        moments.extend(times.by_ref().map(|at| labels.time(at)));
+    }
     if let Some(final_frame) = &frame.final_frame {
         // The result stands once nothing more happens, which may be long before the run ends.
         let last = final_frame.timeline.last_event_at();
         let at = if window.to.since(last).0 as f64 > merge_span { last } else { window.to };
-        moments.push(labels.event(at, "result", scene.translate(Text::MarkResult), None));
+        // Below the rail, the total length takes the room at the end.
+        if at < window.to || labels.above.is_some() {
+            moments.push(labels.event(at, "result", scene.translate(Text::MarkResult), None));
+        }
     }
     for group in group_marks(&marks, merge_span) {
         let mark = most_severe(group);
@@ -48,7 +55,7 @@ pub fn timeline_marks(scene: &Scene, window: Window, width: f64) -> Html {
         let name = name(latest_frame, scene.ui.lang, mark);
         moments.push(labels.event(mark.at, class, &name, Some(tooltip_callback(scene, group))));
     }
-    moments.extend(round_times(window.to, width).map(|at| labels.time(at)));
+    moments.extend(times.map(|at| labels.time(at)));
     html! { <div class="landmarks" data-testid="marks" aria-hidden="true">{ for moments }</div> }
 }
 
