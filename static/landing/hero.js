@@ -2,7 +2,7 @@
 (() => {
   "use strict";
   const prefersCalm = matchMedia("(prefers-reduced-motion: reduce)").matches;
-  /** The test IDs of what was clicked. @type {Set<string>} */
+  /** The selectors of what was clicked. @type {Set<string>} */
   const clicked = new Set();
   const findFigure = () => document.querySelector(".hero switchyard-figure");
 
@@ -15,10 +15,11 @@
   // These listeners are on the document, because the still can be clicked before the rest of the page has arrived.
   document.addEventListener("click", ({ target }) => {
     if (!(target instanceof Element) || !target.closest(".stand-in")) return;
-    const control = target.closest("button, [data-touch^=replica], [data-touch^=worker]");
-    const id = control?.getAttribute("data-testid");
-    if (id) {
-      clicked.add(id);
+    // A button has the same test ID in the program, and a part of the picture the same token.
+    const attribute = target.closest("button") ? "data-testid" : "data-touch";
+    const value = target.closest(`[${attribute}]`)?.getAttribute(attribute);
+    if (value) {
+      clicked.add(`[${attribute}="${value}"]`);
       document.querySelector(".stand-in .status span")?.removeAttribute("hidden");
     }
     void start();
@@ -28,7 +29,7 @@
     const frame = figure?.shadowRoot?.querySelector("iframe");
     if (!prefersCalm) await Object(figure).play();
     // See loader/waiting.js.
-    for (const id of clicked) Object(frame?.contentWindow).switchyardClick(`[data-testid="${id}"]`);
+    for (const selector of clicked) Object(frame?.contentWindow).switchyardClick(selector);
     if (clicked.size) frame?.focus({ preventScroll: true });
   }, { capture: true, once: true });
   if (!prefersCalm && !Object(navigator).connection?.saveData) addEventListener("load", start);

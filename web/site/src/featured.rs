@@ -154,6 +154,7 @@ mod tests {
             "2.2",
             "64 lost",
             "0 answered in time",
+            "20 %",
             "17 s",
             "long jumps ahead",
             "holds 4",

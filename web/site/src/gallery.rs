@@ -132,15 +132,16 @@ fn body(topics: &[Topic], featured: &FeaturedCards, description: &str, lang: Lan
     )
 }
 
-/// Returns a topic as a row that unfolds into its cards. The folded row names the first of them.
+/// Returns a topic as a row that unfolds into its cards. The folded row shows the first of them.
 fn topic_html(Topic { id, title, cards }: &Topic, lang: Lang) -> String {
     const TITLES_SHOWN: usize = 4;
     let thumbnails =
         format!("[[root]]{}/{}/", SiteSection::Scenarios.folder(), language_folder(lang));
     let titles: Vec<_> = cards.iter().take(TITLES_SHOWN).map(|card| card.title.as_str()).collect();
     format!(
-        "<details id=\"{id}\"><summary><h2>{}</h2> <small>{}</small> <span>{}</span></summary>\
+        "<details id=\"{id}\"><summary>{}<h2>{}</h2> <small>{}</small> <span>{}</span></summary>\
          <ul class=\"cards\">{}</ul></details>\n",
+        cards.first().map(|card| card.image_html(&thumbnails)).unwrap_or_default(),
         escape_xml(title),
         cards.len(),
         escape_xml(&titles.join(" · ")),

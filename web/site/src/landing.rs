@@ -46,10 +46,10 @@ fn body(lang: Lang, folder: &str, featured: &FeaturedCards) -> Result<String> {
         .replace("[[hero]]", &hero::html(lang)?)
         .replace("[[entrances]]", &entrances::html(lang)?)
         .replace("[[featured]]", &featured.section_html(lang, &gallery_link))
-        .replace("[[race]]", &escape_xml(&race_transcript()?)))
+        .replace("[[race]]", &race_transcript()?))
 }
 
-/// Returns a `switchyard race` command, with the heading and two rows of the table that it prints.
+/// Returns a `switchyard race` command as HTML, with the heading and two rows of its output.
 fn race_transcript() -> Result<String> {
     const SCENARIO: &str = "convoy-fcfs";
     const POLICIES: &str = "queue=fcfs,sjf";
@@ -62,7 +62,22 @@ fn race_transcript() -> Result<String> {
     // The heading is the first indented line.
     for start in [" ", "turnaround mean", "wait mean"] {
         let line = output.lines().find(|line| line.starts_with(start));
-        transcript.extend(["\n", line.with_context(|| format!("no row starts with {start:?}"))?]);
+        let line = line.with_context(|| format!("no row starts with {start:?}"))?;
+        transcript += &format!("\n{}", escape_xml(line));
     }
     Ok(transcript)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_transcript_has_a_line_for_each_row() {
+        let transcript = race_transcript().unwrap();
+        let rows: Vec<Vec<_>> =
+            transcript.lines().map(|line| line.split_whitespace().collect()).collect();
+        assert_eq!(rows[1], ["fcfs", "sjf"]);
+        assert_eq!(rows[3], ["wait", "mean", "17.000", "s", "3.000", "s*"]);
+    }
 }

@@ -103,9 +103,9 @@ fn draw_tinted_block(svg: &mut SvgBuilder, area: Area, colour: Colour, label: &s
     svg.rect(
         area.inset(0.5, 0.5),
         3.0,
-        Style::fill(colour).fill_opacity(0.12).with_outline(colour, 1.0),
+        Style::fill(colour).fill_opacity(0.18).with_outline(colour, 1.0),
     );
-    draw_centred_label(svg, area, bold(colour), &[label]);
+    draw_centred_label(svg, area, bold(Colour::Text), &[label]);
 }
 
 /// Draws a dashed arrow, for a message that has no success.

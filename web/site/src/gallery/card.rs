@@ -104,14 +104,20 @@ impl Card {
         format!("{}/#{}", self.section.folder(), self.key)
     }
 
-    /// Returns the card as an HTML list item, with its image from the folder `thumbnails`. The
-    /// image has no alt text, since it adds nothing to the headline.
+    /// Returns the card's image from the folder `thumbnails`. It has no alt text, since it adds
+    /// nothing to the headline.
+    pub fn image_html(&self, thumbnails: &str) -> String {
+        let file = thumbnail::file_name(self.section, self.key);
+        format!("<img src=\"{thumbnails}{file}\" alt=\"\" loading=\"lazy\">")
+    }
+
+    /// Returns the card as an HTML list item, with its image from the folder `thumbnails`.
     pub fn html(&self, thumbnails: &str) -> String {
         let link =
             |Link { href, label }: &Link| format!("<a href=\"{href}\">{}</a>", escape_xml(label));
         format!(
-            "<li><img src=\"{thumbnails}{}\" alt=\"\" loading=\"lazy\"><h3><a href=\"[[root]]{}\">{}</a></h3><p>{}</p>{}</li>\n",
-            thumbnail::file_name(self.section, self.key),
+            "<li>{}<h3><a href=\"[[root]]{}\">{}</a></h3><p>{}</p>{}</li>\n",
+            self.image_html(thumbnails),
             self.relative_url(),
             escape_xml(&self.title),
             escape_xml(&self.headline),

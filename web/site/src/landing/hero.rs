@@ -6,11 +6,13 @@
 use crate::book;
 use crate::learn::element::escape_xml;
 use crate::miniature::inline_svg;
-use anyhow::{Context as _, Error, Result};
+use anyhow::{Context as _, Error, Result, ensure};
 use switchyard::builtin;
 use switchyard::clock::{Duration, Time};
-use switchyard::trace::{EventKind, MessageKind};
+use switchyard::trace::MessageKind;
+use switchyard::view::MessageView;
 use switchyard_diagram::svg::{Colour, SvgBuilder};
+use switchyard_picture::follow::is_followed;
 use switchyard_picture::frame::Frame;
 use switchyard_picture::library::OPENING_KEY;
 use switchyard_picture::player::Player;
@@ -31,6 +33,8 @@ const WIDTHS: [(u32, u32); 9] = [
 ];
 /// The minimum width at which an embed has its buttons beside the headline.
 const WIDE_EMBED_WIDTH: u32 = 640;
+/// The step of the search for the first frame, which is shorter than the flight of any message.
+const SEARCH_STEP: Duration = Duration(10_000);
 
 /// Returns the figure, filled in from `static/landing/hero.html`.
 pub fn html(lang: Lang) -> Result<String> {
@@ -68,20 +72,22 @@ pub fn html(lang: Lang) -> Result<String> {
     Ok(html.replace("[[widths]]", &width_rules()).replace("[[stills]]", &stills.concat()))
 }
 
-/// Returns the first frame after the sandbox's opening in which an entry is halfway to a follower.
+/// Returns the first frame in which the entry of the followed task is halfway to a follower.
 fn first_frame() -> Result<Frame> {
     let config = builtin::config(OPENING_KEY).context("a built-in scenario")?;
     let mut player = Player::new(config).map_err(Error::msg)?;
-    let opening = player.frame().view.now;
-    player.seek(opening + Duration::SECOND);
-    let halfway = player.frame().trace().iter().find_map(|event| match event.kind {
-        EventKind::MessageSent { what: MessageKind::Append, due, .. } if event.at > opening => {
-            Some(Time(event.at.0.midpoint(due.0)))
+    loop {
+        let frame = player.frame();
+        let carries_task = |message: &&MessageView| {
+            message.what == MessageKind::Append && is_followed(&frame, message)
+        };
+        if let Some(message) = frame.view.messages.iter().find(carries_task) {
+            player.seek(Time(message.sent.0.midpoint(message.due.0)));
+            return Ok(player.frame());
         }
-        _ => None,
-    });
-    player.seek(halfway.context("the sandbox replicates nothing in its first second")?);
-    Ok(player.frame())
+        ensure!(!frame.at_end(), "the sandbox follows no task into the log");
+        player.seek(frame.view.now + SEARCH_STEP);
+    }
 }
 
 /// Returns the size of the picture in an embed of this width. A browser test compares the two.

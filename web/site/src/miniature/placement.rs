@@ -33,7 +33,7 @@ pub fn moved_keys(svg: &mut SvgBuilder, run: &mut Session, lang: Lang) -> Result
         };
         svg.polyline(&radii.map(|radius| (x + radius * sin, y - radius * cos)), style);
     }
-    let share = format_percent(moved as f64 / keys.len() as f64);
+    let share = format_percent(moved as f64 / keys.len() as f64) + " %";
     svg.text(134.0, 52.0, TextStyle::new(26.0, Colour::Orange).bold(), &share);
     svg.text(134.0, 71.0, small_style(), lang.pick("of the keys change owner", "的键换了节点"));
     Ok(())

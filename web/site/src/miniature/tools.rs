@@ -7,11 +7,11 @@ use std::f64::consts::TAU;
 use switchyard::consensus::Role;
 use switchyard::scenario::{Step, from_text};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
-use switchyard_picture::builder::{TEMPLATES, TierLoad, TieredSystem};
+use switchyard_picture::builder::{TEMPLATES, TierLoad, TieredSystem, format_load};
 use switchyard_picture::drawing::{
     draw_card_background, draw_centred_label, draw_label, draw_progress_bar, small_style,
 };
-use switchyard_picture::numbers::{format_percent, format_rate};
+use switchyard_picture::numbers::format_percent;
 use switchyard_picture::text::Lang;
 
 /// Draws a numbered tile for each lesson. `parts` has each part's title and number of lessons.
@@ -52,7 +52,7 @@ pub fn web_shop(svg: &mut SvgBuilder, lang: Lang) -> Result<()> {
         x,
         y + 13.0,
         small_style().centred(),
-        &format_rate(system.arrival_rate(0).context("no load")?),
+        &format_load(system.arrival_rate(0).context("no load")?),
     );
     for (index, (tier, utilisation)) in system.tiers.iter().zip(&load.utilisations).enumerate() {
         let (caller, card) = match index {
@@ -71,7 +71,7 @@ pub fn web_shop(svg: &mut SvgBuilder, lang: Lang) -> Result<()> {
             heading.right(),
             heading,
             bold(colour).right_aligned(),
-            &format_percent(*utilisation),
+            &(format_percent(*utilisation) + " %"),
         );
         draw_progress_bar(svg, bar, colour, *utilisation);
     }
