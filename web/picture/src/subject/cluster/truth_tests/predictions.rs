@@ -120,7 +120,10 @@ impl Outcome {
             "refuse its vote" => granted == Some(false),
             "take the lead" => leads == [false, true],
             "step down" => leads == [true, false],
-            "count this answer" => before.votes != after.votes && !leads[1],
+            // The last pre-vote starts an election, whose tally may equal the earlier one.
+            "count this answer" => {
+                (before.role, before.votes) != (after.role, after.votes) && !leads[1]
+            }
             "ignore it" => {
                 (before.role, &before.log_terms, before.commit_index)
                     == (after.role, &after.log_terms, after.commit_index)
