@@ -12,6 +12,7 @@ use switchyard::clock::{Duration, Time};
 use switchyard::trace::MessageKind;
 use switchyard::view::MessageView;
 use switchyard_diagram::svg::{Colour, SvgBuilder};
+use switchyard_picture::embed_layout::PHONE_WIDTH_MAX;
 use switchyard_picture::follow::is_followed;
 use switchyard_picture::frame::Frame;
 use switchyard_picture::library::OPENING_KEY;
@@ -31,8 +32,6 @@ const WIDTHS: [(u32, u32); 9] = [
     (1220, 1176),
     (1340, 1286),
 ];
-/// The minimum width at which an embed has its buttons beside the headline.
-const WIDE_EMBED_WIDTH: u32 = 640;
 /// The step of the search for the first frame, which is shorter than the flight of any message.
 const SEARCH_STEP: Duration = Duration(10_000);
 
@@ -92,7 +91,7 @@ fn first_frame() -> Result<Frame> {
 
 /// Returns the size of the picture in an embed of this width. A browser test compares the two.
 fn picture_size(width: u32) -> [f64; 2] {
-    let (margin, height) = if width >= WIDE_EMBED_WIDTH { (24, 444) } else { (12, 436) };
+    let (margin, height) = if f64::from(width) >= PHONE_WIDTH_MAX { (24, 444) } else { (12, 436) };
     [width - 2 * margin, height].map(f64::from)
 }
 
