@@ -282,7 +282,12 @@ impl Page {
                 // A click that fails is tried again.
                 let _ = self.find("more-verbs").await?.click().await;
             }
-            Ok(self.find(id).await?.click().await.ok())
+            let mut target = self.find(id).await?;
+            // The centre of a worker may be one of its tasks, so its name takes the click.
+            if id.starts_with("worker-") {
+                target = target.find(Locator::Css("text")).await.unwrap_or(target);
+            }
+            Ok(target.click().await.ok())
         };
         self.wait_for(&format!("{id} to take a click"), click).await
     }
