@@ -86,8 +86,9 @@ impl Vocabulary {
     /// Returns the word for a position in the log.
     pub fn index_word(self) -> &'static str {
         match self.log_words {
+            // A zxid counts from the start of its epoch, so it is not a position in the whole log.
+            None | Some(["zxid", _]) => self.lang.translate(Text::LogsIndex),
             Some([index, _]) => translate_protocol_phrase(self.lang, index),
-            None => self.lang.translate(Text::LogsIndex),
         }
     }
 

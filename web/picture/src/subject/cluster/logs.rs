@@ -111,7 +111,7 @@ impl<'a> Table<'a> {
         cells.width -= if has_progress { PROGRESS_WIDTH } else { 0.0 };
         let highest_commit = logs.rows.iter().map(|row| row.commit_index).max().unwrap_or(0);
         let commit_index = logs.leader().map_or(highest_commit, |leader| leader.commit_index);
-        let count = if is_wide { (cells.width - 72.0) / 98.0 } else { cells.width / 72.0 };
+        let count = if is_wide { (cells.width - 72.0) / 98.0 } else { cells.width / 74.0 };
         let recent = columns::choose(logs, commit_index, (count as usize).clamp(3, COLUMNS_MAX));
         let mut terms =
             logs.rows.iter().flat_map(|row| recent.iter().filter_map(|it| row.term(it.0)));

@@ -5,7 +5,7 @@ texts! {
     // The logs.
     LogsTitle: "Replicated logs", "复制日志";
     LogsTitleShort: "Logs", "日志";
-    LogsMajorityRule: "A {0} commits a new entry once it knows that {1} of {2} have it.", "{0}得知 {2} 个节点中有 {1} 个存下新条目，就提交它。";
+    LogsMajorityRule: "A {0} commits a new entry once it knows that {1} of {2} have it.", "{0}得知 {2} 个节点中有 {1} 个存下新条目即提交。";
     LogsBackupRule: "A primary commits a new entry once every backup has it.", "所有备份节点都存下新条目后，主节点才提交它。";
     LogsCommitted: "committed", "已提交";
     LogsUncommitted: "not committed", "未提交";

@@ -9,10 +9,11 @@ use crate::subject::logs::model::Row;
 use crate::text::Text;
 use crate::wording::entry::entry_label;
 use switchyard::consensus::Term;
-use switchyard::view::EntryView;
+use switchyard::view::{EntryKind, EntryView};
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
 const RADIUS: f64 = 4.0;
+const SMALL_FONT: Font = Font::plain(11.0);
 
 /// The content of a cell.
 #[derive(Clone, Copy, PartialEq)]
@@ -198,12 +199,14 @@ impl Cell {
         [area, mut free]: [Area; 2],
     ) {
         let frame = table.canvas.frame;
-        let label = entry_label(frame, table.canvas.lang, entry);
+        let label = fitting_label(table, entry, free.width);
         let (middle, y) = area.middle();
-        let small = TextStyle::new(11.0, self.ink());
+        let small = TextStyle::new(SMALL_FONT.size, self.ink());
         let term = table.vocabulary.term_label(term);
         let after_term = free.split_left(text_width(small.bold(), &term), 9.0).1;
-        if table.has_several_terms && text_width(small, &label) + 2.0 <= after_term.width {
+        // The label of a no-op names its term already.
+        let needs_term = table.has_several_terms && entry.what != EntryKind::Noop;
+        if needs_term && text_width(small, &label) + 2.0 <= after_term.width {
             svg.text(free.x + 3.5, y + 4.2, small.bold(), &term);
             free = after_term;
         }
@@ -213,7 +216,6 @@ impl Cell {
         } else {
             small
         };
-        let label = Font::plain(style.size).truncate(&label, free.width);
         let width = text_width(style, &label);
         let x = (middle - width / 2.0).min(free.right() - width).max(free.x);
         let followed = entry.task.filter(|task| frame.followed_task == Some(*task));
@@ -231,6 +233,23 @@ impl Cell {
             svg.rect(area.inset(-1.0, -1.0), RADIUS + 1.0, Style::line(Colour::Text, 2.0));
         }
     }
+}
+
+/// Returns the label of `entry` or, if that is wider than `max_width`, the name of its task or
+/// container. A label that ends in the middle of a number would name another task.
+fn fitting_label(table: &Table, entry: &EntryView, max_width: f64) -> String {
+    let frame = table.canvas.frame;
+    let label = entry_label(frame, table.canvas.lang, entry);
+    let shorter = match (entry.task, entry.container) {
+        _ if SMALL_FONT.width(&label) <= max_width => return label,
+        (Some(task), _) => frame.task_name(task),
+        (_, Some(container)) => frame.container_name(container),
+        _ if entry.what == EntryKind::Noop => {
+            table.vocabulary.fill(Text::RingTerm, &[&table.vocabulary.term_label(entry.term)])
+        }
+        _ => label,
+    };
+    SMALL_FONT.truncate(&shorter, max_width)
 }
 
 /// Draws the box of an entry: solid if it is committed, and dashed if not.

@@ -141,9 +141,10 @@ fn check_cell(
             "{count} entries up to term {term}"
         );
     } else if let Some(expected) = expected_label(frame, &entry) {
-        let is_shortened = label.strip_suffix('…').is_some_and(|start| expected.starts_with(start));
+        let is_drawn = |it: &String| label == *it || label == format!("{term}{it}");
+        let short = frame.task_name(entry.task.unwrap());
         ensure!(
-            label == expected || label == format!("{term}{expected}") || is_shortened,
+            is_drawn(&expected) || number(shape, "width") < 80.0 && is_drawn(&short),
             "expected {expected}"
         );
     }

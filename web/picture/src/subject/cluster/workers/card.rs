@@ -310,7 +310,8 @@ impl Card<'_> {
                 continue;
             }
             let share = self.worker.used[resource] / capacity;
-            let mut bar = area.cell(resource, [2, 1], 8.0);
+            let count = if self.worker.capacity[1] > 0.0 { 2 } else { 1 };
+            let mut bar = area.cell(resource, [count, 1], 8.0);
             if area.height > BAR_HEIGHT {
                 let style = TextStyle::new(11.0, Colour::MutedText);
                 let mut text = self.canvas.translate(name).to_owned();
