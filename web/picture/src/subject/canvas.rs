@@ -84,7 +84,7 @@ impl<'a> Canvas<'a> {
         self.comparison?.final_frames()
     }
 
-    /// Returns the whole baseline in grey and the whole of this run dashed in `colour`, both up to
+    /// Returns the whole baseline in grey and the whole of this run in a pale `colour`, both up to
     /// `end`, or nothing without a comparison. They belong first among a chart's series.
     pub(super) fn compared_series(
         &self,
@@ -101,10 +101,14 @@ impl<'a> Canvas<'a> {
             points.retain(|(at, _)| *at <= end);
             Series::stepped(name, points, style)
         };
-        let [_, baseline_name] = &comparison.names;
+        let [name, baseline_name] = &comparison.names;
         vec![
             series(baseline_name.as_str(), baseline, baseline_style()),
-            series("", run, Style::line(colour, 1.5).dash("4 2")),
+            series(
+                if self.is_narrow() { "" } else { name.as_str() },
+                run,
+                Style::line(colour, 2.0).opacity(0.5),
+            ),
         ]
     }
 

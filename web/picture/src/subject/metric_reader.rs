@@ -1,6 +1,7 @@
 //! Reads and formats the metrics of a finished run. Each topic-specific picture selects some of
 //! them as the run's outcome.
 
+use super::gantt_helpers::seconds_label;
 use crate::frame::Frame;
 use crate::text::Text;
 use crate::wording::metrics::{format_value, metric_label};
@@ -73,7 +74,9 @@ impl MetricReader<'_> {
     }
 
     pub fn makespan(&self) -> Option<Metric> {
-        self.labelled(Text::Makespan, "makespan")
+        let metric = self.labelled(Text::Makespan, "makespan")?;
+        // Gantt charts count in seconds, also beyond a minute.
+        Some(Metric { value: seconds_label(metric.amount), ..metric })
     }
 
     pub fn failed_requests(&self) -> Option<Metric> {

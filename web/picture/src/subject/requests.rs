@@ -75,7 +75,7 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
         _ => (0.27, rows as f64 * (ROW_HEIGHT_MIN + 6.0)),
     };
     let chart_height =
-        (area.height * chart_share).min(area.height - GAP - min_height).max(112.0).floor();
+        (area.height * chart_share).min(area.height - GAP - min_height).max(108.0).floor();
     if !canvas.is_short() && area.height - chart_height - GAP >= min_height {
         let (rest, below) = area.split_top(area.height - chart_height - GAP, GAP);
         charts::draw(svg, canvas, &model, below);

@@ -113,12 +113,18 @@ fn draw_readings(svg: &mut SvgBuilder, canvas: &Canvas, gauge: &Gauge, mut area:
         .readings
         .first()
         .and_then(|reading| reading.circuit)
-        .filter(|_| count == 1 && area.height >= 42.0)
+        .filter(|_| count == 1 && (area.height >= 42.0 || area.width >= 240.0))
     {
-        let (states, below) =
-            area.split_top(if area.height >= 76.0 { area.height - 26.0 } else { 20.0 }, 2.0);
+        let (states, rest) = match area.height {
+            76.0.. => area.split_top(area.height - 26.0, 2.0),
+            42.0.. => area.split_top(20.0, 2.0),
+            _ => {
+                let (left, right) = area.split_left(80.0, 4.0);
+                (Area { height: 20.0, ..left }, right)
+            }
+        };
         draw_breaker(svg, canvas, circuit, states);
-        area = below;
+        area = rest;
     }
     for (index, reading) in gauge.readings.iter().take(count).enumerate() {
         let cell = area.cell(index, [1, count], 0.0);

@@ -43,7 +43,7 @@ texts! {
     JobCopiesCost: "Speculative copies that won: {0} of {1}. Wasted CPU time: {2}.", "跑赢的推测副本：{0}/{1}。浪费的 CPU 时间：{2}。";
     // The labels of the knob, which is the control for the scenario's main setting.
     JobKnobCopies: "Copy slow tasks", "为慢任务启动副本";
-    JobKnobNever: "Never", "从不";
+    JobKnobNever: "No copies", "不启动副本";
     JobKnobSpeculate: "Speculate", "推测执行";
     JobKnobSpeed: "Speed of {0}", "{0} 的速度";
 }
