@@ -1,6 +1,7 @@
 //! Quorum checks: whether control nodes can form a majority, read from a `View` (a snapshot of the
 //! simulation).
 
+use crate::layout::partitions::is_cut;
 use switchyard::consensus::{Invariant, ReplicaSet, profile};
 use switchyard::trace::Site;
 use switchyard::view::{ControlView, Health, View};
@@ -13,8 +14,7 @@ pub fn is_participating(node: &ControlView) -> bool {
 /// Returns whether two nodes are participating and can exchange messages in both directions.
 pub fn are_connected(view: &View, node: &ControlView, other: &ControlView) -> bool {
     let can_send = |from: &ControlView, to: &ControlView| {
-        is_participating(from)
-            && !view.cuts.contains(&(Site::Control(from.id), Site::Control(to.id)))
+        is_participating(from) && !is_cut(view, Site::Control(from.id), Site::Control(to.id))
     };
     can_send(node, other) && can_send(other, node)
 }

@@ -70,7 +70,7 @@ texts! {
     EventServiceCompleted: "{0} has completed, version {1}", "{0} 已完成，版本 {1}";
     EventServiceFailed: "Job {0} fails and is stopped; container failures: {1}", "作业 {0} 的容器共失败 {1} 次，作业失败，其余容器停止";
     NarrateContainers: "{0} of {1} containers are ready or have completed.", "{1} 个容器中有 {0} 个就绪或已完成。";
-    ContainersReady: "containers ready", "个容器就绪";
+    ContainersReady: "containers ready", "就绪的容器";
     EventDraining: "{0} is being drained: it gets no new work", "{0} 开始排空：不再接收新任务";
     EventDrainBlocked: "the disruption budget blocks evicting {0} from {1}: {2} ready, {3} required", "干扰预算不允许从 {1} 驱逐 {0}：就绪 {2} 个，至少要保留 {3} 个";
     EventDrained: "{0} is drained", "{0} 已排空";

@@ -10,7 +10,7 @@ texts! {
     Gateway: "gateway", "网关";
     // The control plane's record of tasks.
     Ledger: "Ledger", "账本";
-    RecordedShort: "tasks recorded", "个任务已记录";
+    RecordedShort: "tasks recorded", "已记录的任务";
     Idle: "idle", "空闲";
     Slow: "slow", "变慢";
     Paused: "paused", "暂停";

@@ -6,7 +6,7 @@
 
 use super::columns::unavailable_reason;
 use super::recent::RecentPicks;
-use crate::drawing::{draw_card_background, text_width};
+use crate::drawing::{Point, draw_card_background, text_width};
 use crate::frame::Frame;
 use crate::numbers::{format_duration, format_percent};
 use crate::subject::Canvas;
@@ -20,8 +20,6 @@ use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
 /// The maximum number of regions for which a map is drawn.
 const REGIONS_MAX: usize = 8;
-
-type Point = (f64, f64);
 
 pub struct RegionMap<'a> {
     regions: Vec<Region<'a>>,

@@ -122,7 +122,7 @@ fn texts_do_not_overlap_for_any_protocol_size_or_node_count() {
         let mut player = player(&scenario(protocol, nodes, FAULTS));
         let mut layouts = [None; SIZES.len()];
         let mut run_errors = Vec::new();
-        for (step, millis) in (0..4_000).step_by(quick_or_full(53, 7)).enumerate() {
+        for (step, millis) in (0..4_000).step_by(quick_or_full(107, 7)).enumerate() {
             player.seek(Time(millis * 1_000));
             let frame = player.frame();
             let size = SIZES[step % SIZES.len()];

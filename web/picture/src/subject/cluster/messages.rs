@@ -45,7 +45,7 @@ pub fn draw(
             flights.push(flight);
         }
     }
-    let mut naming = Naming::new(canvas, routes, obstacles);
+    let mut naming = Naming::new(canvas.frame, routes, obstacles);
     for priority in Priority::LABELLED {
         for flight in flights.iter_mut().filter(|flight| flight.priority == priority) {
             let slot = naming.request(flight.message, flight.ends);
@@ -202,7 +202,8 @@ impl<'a> Flight<'a> {
         if matches!(self.ends.far_end, Site::Control(_))
             && is_cut(&canvas.frame.view, message.from, message.to)
         {
-            offset = offset.min(distance(track.0[0], partition.cut_point(track)));
+            // The message stops short of the mark on the cut.
+            offset = offset.min((distance(track.0[0], partition.cut_point(track)) - 17.0).max(7.0));
         }
         let (x, y) = track.point_at(offset);
         if self.is_selected() {
@@ -229,7 +230,8 @@ impl<'a> Flight<'a> {
 
     fn draw_label(&self, svg: &mut SvgBuilder, label: &Label) {
         let area = label.area;
-        let radius = if label.form == Form::Full { 8.0 } else { area.height / 2.0 };
+        let is_box = label.form != Form::Brief && matches!(self.ends.far_end, Site::Control(_));
+        let radius = if is_box { 8.0 } else { area.height / 2.0 };
         let plain = Style::fill(Colour::Panel).with_outline(self.colour, 1.5);
         svg.rect(area, radius, if self.is_selected() { super::selection_style() } else { plain });
         let (x, y) = area.middle();

@@ -8,7 +8,6 @@ use super::routes::Routes;
 use super::slots::{self, Form, Slot};
 use crate::follow::{is_followed, is_heartbeat};
 use crate::frame::Frame;
-use crate::subject::Canvas;
 use switchyard::clock::Time;
 use switchyard::consensus::{MessagePurpose, ReplicaSet};
 use switchyard::ids::ReplicaId;
@@ -78,7 +77,7 @@ impl Ends {
 
 /// The allocator of labels for one frame.
 pub struct Naming<'a> {
-    canvas: &'a Canvas<'a>,
+    frame: &'a Frame,
     routes: &'a Routes<'a>,
     obstacles: &'a Obstacles,
     /// The slots of each control node, computed on first use.
@@ -89,17 +88,17 @@ pub struct Naming<'a> {
 }
 
 impl<'a> Naming<'a> {
-    pub fn new(canvas: &'a Canvas<'a>, routes: &'a Routes<'a>, obstacles: &'a Obstacles) -> Self {
+    pub fn new(frame: &'a Frame, routes: &'a Routes<'a>, obstacles: &'a Obstacles) -> Self {
         let stars = routes.ring.centres.iter().map(|_| None).collect();
-        Self { canvas, routes, obstacles, stars, requested: Vec::new(), named_count: 0 }
+        Self { frame, routes, obstacles, stars, requested: Vec::new(), named_count: 0 }
     }
 
     /// Returns the form and the [`Slot::offsets`] of a label for `message`, if it gets one.
     pub fn request(&mut self, message: &MessageView, ends: Ends) -> Option<(Form, [f64; 2])> {
-        if message.lost || !is_readable(self.canvas, message) {
+        if message.lost || !is_readable(self.frame, message) {
             return None;
         }
-        let frame = self.canvas.frame;
+        let frame = self.frame;
         let star = self.stars.get_mut(ends.hub.index())?;
         let star = star
             .get_or_insert_with(|| slots::reserve(frame, self.routes, self.obstacles, ends.hub));
@@ -129,11 +128,9 @@ pub fn is_reply(kind: MessageKind) -> bool {
 }
 
 /// Returns whether `message` stays on the screen long enough to be read at the current speed.
-fn is_readable(canvas: &Canvas, message: &MessageView) -> bool {
-    let frame = canvas.frame;
-    let is_moving = canvas.interaction.is_live && frame.playing;
+fn is_readable(frame: &Frame, message: &MessageView) -> bool {
     let flight = message.due.since(message.sent).0 as f64;
-    !is_moving || flight >= READABLE_SECONDS * frame.speed.simulated_micros(1) as f64
+    !frame.playing || flight >= READABLE_SECONDS * frame.speed.simulated_micros(1) as f64
 }
 
 /// Returns the number of earlier wires with space for a name on which the hub sent a request at

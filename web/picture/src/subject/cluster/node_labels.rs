@@ -150,7 +150,7 @@ fn claim_space(
         at_side(outwards, -vertical),
         stacked(vertical),
         stacked(-vertical),
-        at_side(-outwards, vertical),
+        at_side(-outwards, -1.0),
         // Above a crown.
         ((x, y - 1.6 * ring.radius - height / 2.0), Anchor::Middle),
     ];

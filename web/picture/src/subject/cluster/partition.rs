@@ -11,6 +11,8 @@ use switchyard::view::View;
 use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle};
 
 const BUTTON_HEIGHT: f64 = 28.0;
+/// The width of the ring's area from which the button's full label leaves space for the nodes'.
+const FULL_LABEL_FROM_WIDTH: f64 = 450.0;
 
 /// The groups of control nodes that cannot reach one another.
 pub struct Partition {
@@ -64,11 +66,17 @@ impl Partition {
         canvas: &Canvas,
         obstacles: &mut Obstacles,
     ) {
-        let label = canvas.translate(if self.lines.is_empty() {
+        let name = canvas.translate(if self.lines.is_empty() {
             Text::HealAll
         } else {
             Text::RingHealPartition
         });
+        // The page appends the visible label to the accessible one.
+        let (label, hidden_label) = if obstacles.bounds.width < FULL_LABEL_FROM_WIDTH {
+            (canvas.translate(Text::RingHealShort), name)
+        } else {
+            (name, "")
+        };
         let style = TextStyle::new(13.0, Colour::Bad).bold();
         let width = text_width(style, label) + 24.0;
         let bounds = obstacles.bounds;
@@ -90,7 +98,7 @@ impl Partition {
         let Some(area) = found.map(|index| areas[index]) else { return };
         obstacles.boxes.push(area.inset(-2.0, -2.0));
         svg.with_parent(
-            clickable(ClickAction::Heal, "").with("data-testid", "heal-partition"),
+            clickable(ClickAction::Heal, hidden_label).with("data-testid", "heal-partition"),
             |svg| {
                 svg.rect(area.inset(0.0, -8.0), 0.0, super::hit_area_style());
                 svg.rect(

@@ -4,7 +4,9 @@
 use super::captions;
 use super::decree::{BallotAttempt, DecreeHistory};
 use super::nodes::{self, proposer_colour};
-use crate::drawing::{draw_centred_label, draw_label, heading_style, small_style, text_width};
+use crate::drawing::{
+    Point, draw_centred_label, draw_label, heading_style, small_style, text_width,
+};
 use crate::subject::Canvas;
 use crate::text::Text;
 use switchyard::ids::ReplicaId;
@@ -14,8 +16,6 @@ use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 /// The maximum number of messages that are drawn.
 const MESSAGES_MAX: usize = 40;
-
-type Point = (f64, f64);
 
 /// The position of a proposer and of its links to the acceptors.
 struct ProposerLayout {

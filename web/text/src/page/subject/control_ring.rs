@@ -24,5 +24,6 @@ texts! {
     RingMendWire: "Mend this wire", "恢复这条链路";
     RingCutWireBetween: "Cut the wire between {0} and {1}", "切断 {0} 与 {1} 之间的链路";
     RingMendWireBetween: "Mend the wire between {0} and {1}", "恢复 {0} 与 {1} 之间的链路";
+    RingHealShort: "Heal", "恢复";
     RingHealPartition: "Heal partition", "消除分区";
 }
