@@ -7,6 +7,7 @@ pub mod form;
 pub mod icons;
 pub mod colour;
 pub mod stylesheet;
+pub mod speed;
 pub mod draft_input;
 pub mod dialog;
 pub mod glossary;

@@ -1,11 +1,11 @@
 //! The menu: the site's places, the page's actions with their shortcuts, and the display settings.
 
-use crate::shell::playback_bar::speed_selector;
 use crate::state::action::ActionContext;
 use crate::state::{Command, Dialog, Layout, Scene};
 use crate::widgets::dialog::Modal;
 use crate::widgets::headline::related_links;
 use crate::widgets::icons::icon;
+use crate::widgets::speed::speed_selector;
 use switchyard_picture::actions::{self, shortcut_label};
 use switchyard_picture::text::Text;
 use switchyard_places::header;

@@ -6,17 +6,17 @@ use super::timeline::timeline;
 use crate::browser;
 use crate::dialogs::branches::{branch_selector, branch_tree};
 use crate::state::action::ActionContext;
-use crate::state::{Command, Dialog, Scene, filter_callback};
+use crate::state::{Command, Dialog, Scene};
 use crate::widgets::icons::icon;
+use crate::widgets::speed::speed_selector;
 use switchyard::clock::Time;
 use switchyard_picture::actions;
 use switchyard_picture::chart::gantt::Window;
 use switchyard_picture::numbers::{format_clock, format_decimal, format_time};
-use switchyard_picture::speed::Speed;
 use switchyard_picture::text::Text;
 use wasm_bindgen::JsCast;
 use web_sys::{Document, HtmlElement};
-use yew::{Callback, Event, Html, classes, html};
+use yew::{Callback, Html, classes, html};
 
 /// Renders the transport bar from `scene`, the page's state. The page's current mode supplies an
 /// `overlay` for the timeline and `trailing` content to follow it.
@@ -34,29 +34,6 @@ pub fn playback_bar(scene: &Scene, [overlay, trailing]: [Html; 2]) -> Html {
             if has_breakpoints { { breakpoints_button(scene) } }
             { clock(scene) }
         </footer>
-    }
-}
-
-/// Renders the choice between the automatic speed and the fixed ones.
-pub fn speed_selector(scene: &Scene, test_id: &'static str) -> Html {
-    let chosen = (!scene.frame.is_speed_auto).then_some(scene.frame.chosen_speed);
-    let onchange = filter_callback(&scene.emit, |event: Event| {
-        let speed = Speed::from_label(&browser::selected_value(&event)?);
-        Some(speed.map_or(Command::AutoSpeed, Command::SetSpeed))
-    });
-    let option = |speed: Option<Speed>| {
-        let label = speed.map_or_else(|| scene.translate(Text::SpeedAuto).to_owned(), Speed::label);
-        let selected = speed == chosen;
-        // An option that the user has picked ignores its attribute, so the key replaces it.
-        html! { <option key={format!("{label}{selected}")} value={label.clone()} {selected}>{ label.as_str() }</option> }
-    };
-    let fixed = (0..=Speed::FASTEST_INDEX).map(|index| Some(Speed::from_index(index)));
-    html! {
-        <label class="speed">
-            <span>{ scene.translate(Text::Speed) }</span>
-            <select data-testid={test_id} {onchange}>{ for std::iter::once(None).chain(fixed).map(option) }</select>
-            { icon("down") }
-        </label>
     }
 }
 
@@ -96,11 +73,11 @@ fn timeline_width(scene: &Scene, has_breakpoints: bool) -> f64 {
 /// Renders the clock, which [`paint_playhead`] fills in, above the speed at which it runs.
 fn clock(scene: &Scene) -> Html {
     let frame = &scene.frame;
-    let state = match frame.playing {
-        true if frame.cannot_keep_up => "< ",
-        true => "",
-        false if frame.at_end() => scene.translate(Text::PlaybackEnded),
-        false => scene.translate(Text::PlaybackPaused),
+    let state = if frame.playing {
+        // A simulation that cannot keep up runs at less than the speed that follows.
+        if frame.cannot_keep_up { "< " } else { "" }
+    } else {
+        scene.translate(if frame.at_end() { Text::PlaybackEnded } else { Text::PlaybackPaused })
     };
     html! {
         <div class="time">
@@ -145,7 +122,7 @@ fn breakpoints_button(scene: &Scene) -> Html {
     let count = scene.frame.stop_conditions.len();
     let title = format!("{} (b)", scene.translate(Text::BreakpointsAction));
     html! {
-        <button class="plain square stops" data-testid="open-stops" title={title}
+        <button class="plain square stops" data-testid="set-stops" title={title}
             aria-label={scene.translate(Text::BreakpointsAction)} onclick={scene.command_callback(Command::ToggleDialog(Dialog::Breakpoints))}>
             { icon("stop") }<sup>{ count }</sup>
         </button>
