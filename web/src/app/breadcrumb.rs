@@ -71,6 +71,7 @@ pub fn describe_command(command: &Command) -> String {
         | Command::PinPanel(_)
         | Command::WidenPanel(_)
         | Command::SetLayout(_)
+        | Command::ShowDetails(_)
         | Command::ShowPane(_)
         | Command::ReadFailed(..)
         | Command::Reset

@@ -236,6 +236,7 @@ impl App {
             }
             Command::WidenPanel(is_wide) => self.ui_mut().has_wide_panel = is_wide,
             Command::SetLayout(layout) => self.set_layout(layout),
+            Command::ShowDetails(is_shown) => self.show_details(is_shown),
             Command::ShowPane(pane) => self.ui_mut().pane = pane,
             Command::ToggleDialog(dialog) => {
                 self.ui_mut().dialog = if self.ui.dialog == dialog { Dialog::None } else { dialog }
@@ -320,24 +321,24 @@ impl App {
     }
 
     fn set_layout(&mut self, layout: Layout) {
+        self.ui_mut().layout = layout;
+        layout.save();
+    }
+
+    fn show_details(&mut self, shows_details: bool) {
         let has_log = Tab::Log.applies(&self.frame);
         let ui = self.ui_mut();
-        // A closer look at a replicated cluster starts with its log, unless the scenario or the
-        // user has chosen something else.
         let has_other_focus =
             ![Tab::default(), Tab::Log].contains(&ui.tab) || ui.selected != SelectedItem::System;
-        if layout.shows_details && !ui.shows_details() && has_log && !has_other_focus {
+        if !shows_details {
+            // An open panel or a selected event would keep the details open.
+            ui.pane = Pane::Stage;
+            ui.forget_event();
+        } else if has_log && !has_other_focus {
             ui.tab = Tab::Log;
             ui.pane = Pane::Panel;
         }
-        if ui.layout.shows_details && !layout.shows_details {
-            // The details pane or a selected event would keep the details open, so switch to the
-            // stage (the animated picture of the run).
-            ui.pane = Pane::Stage;
-            ui.forget_event();
-        }
-        ui.layout = layout;
-        layout.save();
+        self.set_layout(Layout { shows_details, ..self.ui.layout });
     }
 
     fn switch_language(&mut self) {

@@ -45,16 +45,16 @@ pub fn menu_dialog(scene: &Scene) -> Html {
     let auto_slowdown = Layout { auto_slowdown: !ui.layout.auto_slowdown, ..ui.layout };
     let cluster_first =
         Layout { prefers_cluster_view: !ui.layout.prefers_cluster_view, ..ui.layout };
-    let shows_details = Layout { shows_details: !ui.layout.shows_details, ..ui.layout };
-    let details_label = if ui.layout.shows_details { Text::LessDetail } else { Text::MoreDetail };
+    let shows_details = ui.shows_details();
+    let details_label = if shows_details { Text::LessDetail } else { Text::MoreDetail };
     html! {
         <Modal scene={scene.clone()} title={Text::Menu} name="menu-sheet">
             <div class="menu-columns">
                 // A phone has these controls only here, so they come first.
                 <ul class="menu">
                     if ui.mode.shows_run() { <li>{ speed_selector(scene, "menu-speed") }</li> }
-                    <li><button class="plain" data-testid="menu-closer" onclick={close_and_send(scene, Command::SetLayout(shows_details))}>
-                        { icon(if ui.layout.shows_details { "down" } else { "up" }) }<span>{ scene.translate(details_label) }</span></button></li>
+                    <li><button class="plain" data-testid="menu-closer" onclick={close_and_send(scene, Command::ShowDetails(!shows_details))}>
+                        { icon(if shows_details { "down" } else { "up" }) }<span>{ scene.translate(details_label) }</span></button></li>
                     { entry(scene, "share", "menu-share") }
                 </ul>
                 <div class="menu-places">{ header::site_map("../", ui.lang).into_yew_html() }{ related_links(scene) }</div>

@@ -5,7 +5,7 @@
 //! appear in the event list. The numbers in a sentence keep up with the picture.
 
 use crate::browser;
-use crate::state::{Command, Layout, Scene};
+use crate::state::{Command, Scene};
 use crate::widgets::icons::icon;
 use crate::widgets::next_suggestion::next_suggestion_button;
 use crate::widgets::script::editor_button;
@@ -128,16 +128,15 @@ impl Component for Caption {
         if scene.ui.presentation.is_some() {
             return html! { <><p data-testid="said">{ text }</p><p data-testid="said-more">{ detail }</p></> };
         }
-        let layout = scene.ui.layout;
-        let toggled_layout = Layout { shows_details: !layout.shows_details, ..layout };
-        let label = if layout.shows_details { Text::LessDetail } else { Text::MoreDetail };
+        let shows_details = scene.ui.shows_details();
+        let label = if shows_details { Text::LessDetail } else { Text::MoreDetail };
         html! {
             <div class="caption">
                 <p data-testid="narration"><strong>{ text }</strong>if !detail.is_empty() { { " " }<span>{ detail }</span> }</p>
                 if scene.ui.has_picture(&scene.frame) { { picture_buttons(scene) } }
                 if scene.ui.embed.is_none() && scene.ui.exercise.is_none() && scene.ui.mode.editor().is_none() {
-                    <button class="plain boxed" data-testid="closer" aria-pressed={layout.shows_details.to_string()} onclick={scene.command_callback(Command::SetLayout(toggled_layout))}>
-                        { scene.translate(label) }{ icon(if layout.shows_details { "down" } else { "up" }) }
+                    <button class="plain boxed" data-testid="closer" aria-pressed={shows_details.to_string()} onclick={scene.command_callback(Command::ShowDetails(!shows_details))}>
+                        { scene.translate(label) }{ icon(if shows_details { "down" } else { "up" }) }
                     </button>
                     if scene.frame.at_end() { { next_suggestion_button(scene) } }
                 }

@@ -100,6 +100,8 @@ pub enum Command {
     WidenPanel(bool),
     /// Changes the page layout.
     SetLayout(Layout),
+    /// Shows or hides the panels and the inspector. A replicated cluster starts with its log.
+    ShowDetails(bool),
     /// Switches panes on a screen that fits only one.
     ShowPane(Pane),
     /// Opens a dialog, or closes it if it is open.
