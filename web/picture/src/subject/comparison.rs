@@ -92,11 +92,16 @@ fn draw_strip(
     let values = key_metric
         .each_ref()
         .map(|metric| format!("{} {}", canvas.translate(metric.label), metric.value));
+    // A phone has room only for the value in a name such as "Time slice = 2 s".
+    let names = names.each_ref().map(|name| match name.rsplit_once(" = ") {
+        Some((_, value)) if canvas.is_narrow() => value.to_owned(),
+        _ => name.clone(),
+    });
     let column_width = |[first, second]: &[String; 2]| {
         text_width(style, first).max(text_width(style, second)) + 1.0
     };
     let value_width = column_width(&values).min(0.45 * area.width);
-    let name_width = column_width(names).min(0.35 * area.width);
+    let name_width = column_width(&names).min(0.35 * area.width);
     let amount_max = key_metric[0].amount.max(key_metric[1].amount).max(f64::MIN_POSITIVE);
     let [run_end, baseline_end] = final_frames.each_ref().map(schedule_end);
     let schedules_end = run_end.and(baseline_end).and(run_end.max(baseline_end));
