@@ -94,6 +94,13 @@ pub fn strip_parenthetical(name: &str) -> &str {
     start.map_or(name, |start| name[..start].trim_end())
 }
 
+/// Draws one line of text from the left edge of `area`, unless the area has no width.
+pub fn draw_label_in(svg: &mut SvgBuilder, area: Area, style: TextStyle, text: &str) {
+    if area.width > 0.0 {
+        draw_label(svg, (area.x, area.middle().1 + 0.35 * style.size), style, area.width, text);
+    }
+}
+
 /// Draws the first of `texts` that fits, if any, centred in `area`.
 pub fn draw_centred_label(svg: &mut SvgBuilder, area: Area, style: TextStyle, texts: &[&str]) {
     let fits =

@@ -27,11 +27,11 @@ pub(super) struct Chip {
     pub colour: Colour,
     /// The task class whose symbol is drawn where the name does not fit.
     symbol: u16,
-    look: Look,
+    appearance: Appearance,
 }
 
 #[derive(Clone, Copy, PartialEq)]
-enum Look {
+enum Appearance {
     Plain,
     /// The followed task, or a container that is ready.
     Solid,
@@ -57,15 +57,24 @@ impl Chip {
         test_id: &'static str,
     ) -> Self {
         let clients = canvas.frame.view.metrics.clients();
-        let (colour, look) = if clients.is_some_and(|it| it.abandoned.binary_search(&id).is_ok()) {
-            (Colour::StrongLine, Look::Abandoned)
-        } else if canvas.frame.followed_task == Some(id) {
-            (FOLLOWED, Look::Solid)
-        } else {
-            (class_colour(canvas, class), Look::Plain)
-        };
-        let state = (look == Look::Abandoned).then_some(Text::Abandoned);
-        Self { action: ClickAction::Task(id), test_id, name, state, colour, symbol: class.0, look }
+        let (colour, appearance) =
+            if clients.is_some_and(|it| it.abandoned.binary_search(&id).is_ok()) {
+                (Colour::StrongLine, Appearance::Abandoned)
+            } else if canvas.frame.followed_task == Some(id) {
+                (FOLLOWED, Appearance::Solid)
+            } else {
+                (class_colour(canvas, class), Appearance::Plain)
+            };
+        let state = (appearance == Appearance::Abandoned).then_some(Text::Abandoned);
+        Self {
+            action: ClickAction::Task(id),
+            test_id,
+            name,
+            state,
+            colour,
+            symbol: class.0,
+            appearance,
+        }
     }
 
     pub fn from_view(canvas: &Canvas, task: &TaskView, test_id: &'static str) -> Self {
@@ -78,15 +87,15 @@ impl Chip {
         for task in queue.tasks.iter().take(SLOTS_MAX) {
             let mut chip = Self::from_view(canvas, task, "slot");
             let wait_level = TaskChip::new(task, canvas.frame.view.now).wait_level;
-            if chip.look == Look::Plain && wait_level == TaskChip::WAITS_LONG {
-                chip.look = Look::Alarming;
+            if chip.appearance == Appearance::Plain && wait_level == TaskChip::WAITS_LONG {
+                chip.appearance = Appearance::Alarming;
                 chip.state = Some(Text::WaitsLong);
             }
             chips.push(chip);
         }
         for blocked in queue.blocked.iter().take(SLOTS_MAX - chips.len()) {
             let chip = Self::from_view(canvas, &blocked.task, "io");
-            chips.push(Self { look: Look::Dashed, state: Some(Text::DoingIo), ..chip });
+            chips.push(Self { appearance: Appearance::Dashed, state: Some(Text::DoingIo), ..chip });
         }
         chips
     }
@@ -99,11 +108,11 @@ impl Chip {
             state: Some(status_text(container.status)),
             colour: Colour::for_class(container.service.0),
             symbol: 0,
-            look: match container_css_class(container.status) {
-                "ready" => Look::Solid,
-                "started" | "completed" => Look::Plain,
-                "failing" => Look::Alarming,
-                _ => Look::Dashed,
+            appearance: match container_css_class(container.status) {
+                "ready" => Appearance::Solid,
+                "started" | "completed" => Appearance::Plain,
+                "failing" => Appearance::Alarming,
+                _ => Appearance::Dashed,
             },
         }
     }
@@ -121,22 +130,28 @@ impl Chip {
         let is_small = area.width <= SMALL;
         let solid = Style::fill(self.colour);
         let tinted = solid.fill_opacity(if is_small { 0.5 } else { 0.14 });
-        let style = match self.look {
-            Look::Solid => solid.with_outline(self.colour, 1.0),
-            Look::Plain => tinted.with_outline(self.colour, 1.0),
-            Look::Dashed => solid.fill_opacity(0.05).with_outline(self.colour, 1.0).dash("3 2"),
-            Look::Alarming => tinted.with_outline(Colour::Bad, 2.0),
-            Look::Abandoned => solid.fill_opacity(0.1).with_outline(self.colour, 1.0),
+        let style = match self.appearance {
+            Appearance::Solid => solid.with_outline(self.colour, 1.0),
+            Appearance::Plain => tinted.with_outline(self.colour, 1.0),
+            Appearance::Dashed => {
+                solid.fill_opacity(0.05).with_outline(self.colour, 1.0).dash("3 2")
+            }
+            Appearance::Alarming => tinted.with_outline(Colour::Bad, 2.0),
+            Appearance::Abandoned => solid.fill_opacity(0.1).with_outline(self.colour, 1.0),
         };
         if is_small {
             draw_class_symbol(svg, self.symbol, area.middle().into(), SMALL - 1.0, style);
         } else {
             svg.rect(area.inset(0.5, 0.5), RADIUS, style);
-            let ink = if self.look == Look::Solid { Colour::TextOnFill } else { Colour::Text };
+            let ink = if self.appearance == Appearance::Solid {
+                Colour::TextOnFill
+            } else {
+                Colour::Text
+            };
             let (x, y) = area.middle();
             draw_label(svg, (x, y + 4.2), name_style(ink).centred(), area.width - 2.0, &self.name);
         }
-        if self.look == Look::Abandoned {
+        if self.appearance == Appearance::Abandoned {
             let inner = area.inset(2.0, 2.0);
             svg.line(
                 [inner.x, inner.bottom(), inner.right(), inner.y],

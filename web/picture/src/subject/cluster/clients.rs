@@ -25,8 +25,8 @@ pub(super) fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let metrics = view.metrics.clients();
     let has_names = view.classes.len() > 1;
     let notes_height = LINE_HEIGHT * if metrics.is_some() { 5.0 } else { 2.0 };
-    let room = (((area.height - notes_height - 16.0) / PITCH) as usize).max(1);
-    let count = room.min(if has_names { view.classes.len() } else { UNNAMED_COUNT });
+    let max_count = (((area.height - notes_height - 16.0) / PITCH) as usize).max(1);
+    let count = max_count.min(if has_names { view.classes.len() } else { UNNAMED_COUNT });
     draw_wires(svg, area, count);
     for position in 0..count {
         let middle = (area.x + 20.0, area.y + PORT_OFFSET - 1.0 + PITCH * position as f64);
@@ -92,7 +92,8 @@ fn draw_requests(svg: &mut SvgBuilder, canvas: &Canvas, metrics: &ClientMetrics,
     ];
     for (text, colour, count) in counts {
         let style = if count > 0 { TextStyle::new(12.0, colour) } else { small_style() };
-        let line = format!("{count} {}", canvas.translate(text));
+        let line = canvas
+            .translate_with(Text::ClientsInState, &[&count.to_string(), canvas.translate(text)]);
         draw_label(svg, (area.x, area.y + 12.0), style, area.width, &line);
         area = area.split_top(LINE_HEIGHT, 0.0).1;
     }

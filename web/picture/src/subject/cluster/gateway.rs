@@ -3,7 +3,8 @@
 
 use super::chips::{Chip, SLOTS_MAX, Slots};
 use crate::drawing::{
-    GAP, draw_card_background, draw_label, draw_wrapped, small_style, text_width, title_style,
+    GAP, draw_card_background, draw_label, draw_label_in, draw_wrapped, small_style, text_width,
+    title_style,
 };
 use crate::layout::card::cut_off_label;
 use crate::numbers::format_rate;
@@ -17,7 +18,7 @@ use switchyard::queue::Queue;
 use switchyard::scenario::Binding;
 use switchyard::trace::Site;
 use switchyard::view::{BacklogState, BacklogTask, ContainerStatus};
-use switchyard_diagram::svg::{Area, Colour, SvgBuilder, TextStyle};
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 /// The height below which a card has a single line.
 const STRIP_HEIGHT_MAX: f64 = 76.0;
@@ -27,37 +28,38 @@ const POLICIES_HEIGHT: f64 = 3.0 * FACT_HEIGHT + 16.0;
 const FACT_HEIGHT: f64 = 58.0;
 
 /// Draws the gateway in `area`, with the central queue below or beside it.
-pub(super) fn draw(svg: &mut SvgBuilder, canvas: &Canvas, mut area: Area) {
+pub(super) fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let view = &canvas.frame.view;
     let has_backlog = !view.control.is_empty();
-    let max_height = if has_backlog { area.height } else { POLICIES_HEIGHT };
-    if view.binding == Binding::Late {
-        let (own, central) = if is_strip(area) {
-            area.split_left(0.42 * area.width, 6.0)
-        } else {
-            area.split_top((area.height / 2.0 - 4.0).min(max_height), 8.0)
-        };
-        svg.with_parent(test_group("central-queue"), |svg| {
-            draw_central_queue(svg, canvas, central)
-        });
-        area = own;
-    }
-    area.height = area.height.min(max_height);
+    let has_central_queue = view.binding == Binding::Late;
+    let max_height = if has_backlog { area.height } else { area.height.min(POLICIES_HEIGHT) };
+    let (gateway, central) = match (has_central_queue, is_strip(area)) {
+        (true, true) => area.split_left(0.42 * area.width, 0.0),
+        (true, false) => area.split_top(max_height.min(area.height / 2.0), 0.0),
+        (false, _) => area.split_top(max_height, 0.0),
+    };
     let cut_off = cut_off_label(canvas.frame, canvas.lang, Site::Gateway);
     let label = format!("{} {}", canvas.translate(Text::Gateway), cut_off.as_deref().unwrap_or(""));
-    svg.with_parent(
-        clickable(ClickAction::Gateway, label.trim_end()).with("data-testid", "gateway"),
-        |svg| {
-            draw_card_background(svg, area);
-            if !has_backlog {
-                draw_policies(svg, canvas, area);
-            }
-        },
-    );
+    let card = clickable(ClickAction::Gateway, label.trim_end()).with("data-testid", "gateway");
+    svg.with_parent(card, |svg| {
+        draw_card_background(svg, if has_central_queue { area } else { gateway });
+        if !has_backlog {
+            draw_policies(svg, canvas, gateway);
+        }
+    });
+    // Clicks on anything but a chip reach the card below.
+    let overlay = |test_id| test_group(test_id).with("pointer-events", "none");
     if has_backlog {
-        // Clicks on anything but a chip reach the card below.
-        let group = test_group("backlog").with("pointer-events", "none");
-        svg.with_parent(group, |svg| draw_backlog(svg, canvas, area, cut_off.as_deref()));
+        svg.with_parent(overlay("backlog"), |svg| {
+            draw_backlog(svg, canvas, gateway, cut_off.as_deref())
+        });
+    }
+    if has_central_queue {
+        svg.line(
+            [central.x, central.y, gateway.right(), gateway.bottom()],
+            Style::line(Colour::Line, 1.0),
+        );
+        svg.with_parent(overlay("central-queue"), |svg| draw_central_queue(svg, canvas, central));
     }
 }
 
@@ -79,7 +81,7 @@ fn draw_policies(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
             &[canvas.translate(Text::RingGatewayHeading), balancer],
         );
         let style = TextStyle::new(12.0, Colour::Text);
-        return draw_label(svg, (inner.x, area.middle().1 + 4.2), style, inner.width, &text);
+        return draw_label_in(svg, inner, style, &text);
     }
     let facts = [
         (Text::GatewayChoosesBy, balancer),
@@ -124,8 +126,8 @@ fn draw_backlog(svg: &mut SvgBuilder, canvas: &Canvas, area: Area, cut_off: Opti
     let slots = Slots::new(column, column.width, 24.0);
     let shown = slots.draw(svg, canvas, &chips, backlog.count);
     for (position, state) in chips[..shown].iter().filter_map(|chip| chip.state).enumerate() {
-        let at = (states.x, slots.area(position).middle().1 + 4.2);
-        draw_label(svg, at, small_style(), states.width + 6.0, canvas.translate(state));
+        let line = Area { x: states.x, width: states.width + 6.0, ..slots.area(position) };
+        draw_label_in(svg, line, small_style(), canvas.translate(state));
     }
 }
 
@@ -147,7 +149,6 @@ fn draw_central_queue(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let waiting = view.central.length + pending.clone().count();
     let mut chips = Chip::queue(canvas, &view.central);
     chips.extend(pending.take(SLOTS_MAX).map(Chip::container));
-    draw_card_background(svg, area);
     let list =
         draw_title(svg, area, canvas.translate(Text::CentralQueueTitle), waiting, Colour::Text);
     Slots::named(canvas, list, &chips).draw(

@@ -76,6 +76,7 @@ struct Table<'a> {
     /// The index after those that all logs have long agreed on, which are folded or left out.
     first_recent: u64,
     row_count: usize,
+    is_narrow: bool,
     /// The height of the header, and of the footer.
     margin: f64,
     /// The leader's commit index or, without a leader, the highest of any node.
@@ -122,9 +123,10 @@ impl<'a> Table<'a> {
             vocabulary: Vocabulary::from_view(&canvas.frame.view, canvas.lang),
             body,
             cells,
-            columns: columns::place(logs, &recent, cells, is_wide),
+            columns: columns::lay_out(logs, &recent, cells, is_wide),
             first_recent: recent[0].0,
             row_count,
+            is_narrow: !is_wide,
             margin,
             commit_index,
             is_raft,
@@ -141,7 +143,7 @@ impl<'a> Table<'a> {
     /// Draws the indexes, and highlights the newest entry about the followed task.
     fn draw_header(&self, svg: &mut SvgBuilder) {
         let canvas = self.canvas;
-        let (style, title) = if self.body.width < WIDE {
+        let (style, title) = if self.is_narrow {
             (strong_style(), canvas.translate(Text::LogsTitleShort))
         } else {
             (small_style(), self.vocabulary.index_word())

@@ -24,6 +24,7 @@ texts! {
     // The clients.
     ClientsSentOne: "{0} task sent", "已发 {0} 个任务";
     ClientsSent: "{0} tasks sent", "已发 {0} 个任务";
+    ClientsInState: "{0} {1}", "{1} {0}";
 
     // The gateway.
     BacklogTitle: "Backlog", "积压";

@@ -188,7 +188,7 @@ impl Cell {
         [table.vocabulary.fill(text, &[&range]), range]
     }
 
-    /// Draws the label of `entry` as near to the middle of `area` as its `free` part allows. The term
+    /// Draws the label of `entry` as near the middle of `area` as its `free` part allows. The term
     /// comes first if several are in sight and it fits.
     fn draw_entry(
         self,

@@ -30,7 +30,7 @@ pub(super) fn choose(logs: &Logs, commit_index: u64, count: usize) -> Vec<Column
 
 /// Divides `area` among the `recent` columns. If `shows_earlier` is set, a column for all earlier
 /// entries comes first.
-pub(super) fn place(
+pub(super) fn lay_out(
     logs: &Logs,
     recent: &[Column],
     mut area: Area,

@@ -6,6 +6,7 @@ use super::{Table, strong_style};
 use crate::drawing::{
     draw_centred_label, draw_label, draw_wrapped, small_style, text_width, title_style,
 };
+use crate::quorum::uses_lease_election;
 use crate::subject::canvas::test_group;
 use crate::text::Text;
 use switchyard::consensus::Role;
@@ -27,7 +28,7 @@ pub(super) fn draw_legend(svg: &mut SvgBuilder, table: &Table, area: Area) {
         inner.width,
         canvas.translate(Text::LogsTitle),
     );
-    let is_primary_backup = canvas.frame.view.protocol.is_some_and(|it| it.key == "primary_backup");
+    let is_primary_backup = uses_lease_election(&canvas.frame.view);
     let voters = voter_count(table);
     let rule = canvas.translate_with(
         if is_primary_backup { Text::LogsBackupRule } else { Text::LogsMajorityRule },

@@ -3,12 +3,12 @@
 use super::cell::{Cell, Marks};
 use super::{Table, format_range, strong_style};
 use crate::drawing::{
-    draw_centred_label, draw_cross, draw_crown, draw_label, small_style, text_width,
+    draw_centred_label, draw_cross, draw_crown, draw_label, draw_label_in, small_style, text_width,
 };
 use crate::layout::partitions::connected_components;
 use crate::subject::ClickAction;
 use crate::subject::canvas::test_group;
-use crate::subject::cluster::nodes::wears_crown;
+use crate::subject::cluster::nodes::{term_colour, wears_crown};
 use crate::subject::logs::model::Row;
 use crate::text::Text;
 use switchyard::consensus::Role;
@@ -21,7 +21,7 @@ struct Group<'a> {
     cells: Vec<Cell>,
     /// The side of a partition that the members are on.
     side: usize,
-    /// Whether the only member is selected or leads, so that its row is neither shared nor left out.
+    /// Whether the only member is selected or leads, so that it is neither shared nor left out.
     is_prominent: bool,
 }
 
@@ -40,7 +40,7 @@ pub(super) fn draw(svg: &mut SvgBuilder, table: &Table) {
     if !left_out.is_empty() {
         let area = row_area(groups.len());
         let text = table.canvas.translate_with(Text::LogsOtherNodes, &[&names(&left_out)]);
-        draw_label(svg, (area.x + 2.0, area.middle().1 + 4.2), small_style(), area.width, &text);
+        draw_label_in(svg, area.inset(2.0, 0.0), small_style(), &text);
     }
 }
 
@@ -92,7 +92,9 @@ impl Group<'_> {
                 Style::fill(Colour::Accent).fill_opacity(0.08).with_outline(Colour::Accent, 1.0);
             svg.rect(area.inset(-3.0, 0.0), 6.0, style);
         }
-        let peers = || self.members.iter().filter_map(|row| table.logs.peer(row));
+        let is_member = |id| self.members.iter().any(|row| row.node.id == id);
+        let known = table.logs.leader().map_or(&[][..], |leader| &leader.node.replica.peers);
+        let peers = || known.iter().filter(|peer| is_member(peer.id));
         let matched: Vec<u64> = peers().map(|peer| peer.match_index.0).collect();
         let next: Vec<u64> =
             peers().filter(|_| table.is_raft).map(|peer| peer.next_index.0).collect();
@@ -136,8 +138,7 @@ impl Group<'_> {
         if row.is_down() {
             draw_cross(svg, (x, y), 3.5, 1.8);
         } else if wears_crown(row.node) {
-            let colour =
-                Colour::for_term(table.vocabulary.term_ordinal(row.node.replica.current_term));
+            let colour = term_colour(&table.canvas.frame.view, row.node);
             let style = if row.node.stale { Style::line(colour, 1.2) } else { Style::fill(colour) };
             draw_crown(svg, (x, y), 14.0, style);
         }

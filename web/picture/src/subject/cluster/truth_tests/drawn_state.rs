@@ -69,7 +69,7 @@ fn check_row(row: &Element, columns: &[Column], frame: &Frame, node: &ControlVie
         check_cell(cell, *column, frame, node, &log)
             .map_err(|error| format!("{:?} in {column:?}: {error}", text(cell)))?;
     }
-    let leader = frame.leader().filter(|it| it.replica.current_term >= node.replica.current_term);
+    let leader = frame.leader();
     let Some(peer) = leader.and_then(|it| it.replica.peers.iter().find(|peer| peer.id == node.id))
     else {
         return Ok(());

@@ -2,8 +2,8 @@
 //! resources. A small card leaves out words first.
 
 use crate::drawing::{
-    FOLLOWED, draw_difference_mark, draw_label, draw_progress_bar, draw_with_emphasis, small_style,
-    text_width, title_style,
+    FOLLOWED, draw_difference_mark, draw_label_in, draw_progress_bar, draw_with_emphasis,
+    small_style, text_width, title_style,
 };
 use crate::layout::card::{cut_off_label, describe_worker, worker_condition};
 use crate::numbers::format_decimal;
@@ -65,7 +65,7 @@ pub(super) fn draw(
     svg.with_parent(group(canvas, worker), |svg| {
         card.draw_background(svg, area);
         let style = TextStyle { size: if parts.is_full { 14.0 } else { 12.0 }, ..title_style() };
-        draw_line(svg, parts.name, style, &worker.name);
+        draw_label_in(svg, parts.name, style, &worker.name);
         card.draw_status(svg, &parts);
         card.draw_meters(svg, parts.meters);
     });
@@ -202,7 +202,7 @@ impl Card<'_> {
         let area = parts.status;
         if let Some(trouble) = self.trouble {
             let style = TextStyle::new(12.0, self.trouble_colour()).bold();
-            return draw_line(svg, area, style, canvas.translate(trouble));
+            return draw_label_in(svg, area, style, canvas.translate(trouble));
         }
         let running = &self.worker.running;
         let followed = running.iter().find(|task| canvas.frame.followed_task == Some(task.id));
@@ -210,7 +210,7 @@ impl Card<'_> {
             let is_serving =
                 view.metrics.resilience.as_ref().is_some_and(|it| it.availability.is_some());
             if !self.has_containers {
-                draw_line(
+                draw_label_in(
                     svg,
                     area,
                     small_style(),
@@ -239,7 +239,7 @@ impl Card<'_> {
             );
         } else {
             let text = if text_width(strong, &names) <= area.width { &names } else { &task.name };
-            draw_line(svg, area, if followed.is_some() { strong } else { small_style() }, text);
+            draw_label_in(svg, area, if followed.is_some() { strong } else { small_style() }, text);
         }
     }
 
@@ -274,14 +274,14 @@ impl Card<'_> {
             return;
         }
         if self.has_containers {
-            let own;
-            (own, area) =
+            let containers;
+            (containers, area) =
                 area.split_left(area.width * if self.has_queue { 0.55 } else { 1.0 }, 6.0);
-            draw_containers(svg, self.canvas, self.worker, own);
+            draw_containers(svg, self.canvas, self.worker, containers);
         } else if self.has_queue && parts.is_full {
             let label;
             (label, area) = area.split_left(parts.name.width, 6.0);
-            draw_line(
+            draw_label_in(
                 svg,
                 Area { height: 22.0, ..label },
                 small_style(),
@@ -321,17 +321,10 @@ impl Card<'_> {
                     width += 38.0;
                 }
                 let (label, rest) = bar.split_left(width, 5.0);
-                draw_line(svg, label, style, &text);
+                draw_label_in(svg, label, style, &text);
                 bar = Area::centred_at(rest.middle(), rest.width, 4.0);
             }
             draw_progress_bar(svg, bar, Colour::MutedText, share);
         }
-    }
-}
-
-/// Draws one line of text from the left edge of `area`, unless the area has no width.
-fn draw_line(svg: &mut SvgBuilder, area: Area, style: TextStyle, text: &str) {
-    if area.width > 0.0 {
-        draw_label(svg, (area.x, area.middle().1 + 0.35 * style.size), style, area.width, text);
     }
 }
