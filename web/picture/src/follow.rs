@@ -132,7 +132,9 @@ pub(crate) fn current_step(frame: &Frame) -> Option<TaskStep> {
     Some(match (&event.kind, event.site) {
         (EventKind::TaskArrived { .. }, _) => match (receiver, entry_step(EntryKind::Submit)) {
             (Some(Site::Gateway), _) => TaskStep::Arriving,
-            (Some(Site::Control(node)), None) if frame.leader()?.id == node => TaskStep::Forwarded,
+            (Some(Site::Control(node)), None) if frame.leader().is_some_and(|it| it.id == node) => {
+                TaskStep::Forwarded
+            }
             (_, step) => step.unwrap_or(TaskStep::Held),
         },
         (&EventKind::TaskAssigned { node, .. }, _) => TaskStep::Ordered(node),

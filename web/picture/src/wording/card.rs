@@ -29,13 +29,7 @@ pub struct CardText {
 
 /// Returns the card of the control node `node`.
 pub fn node_card(frame: &Frame, lang: Lang, node: &ControlView) -> CardText {
-    let vocabulary = Vocabulary::from_view(&frame.view, lang);
     let replica = &node.replica;
-    let role = match node.health {
-        Health::Crashed => lang.translate(Text::Crashed),
-        Health::Paused => lang.translate(Text::Paused),
-        _ => vocabulary.role_label(node),
-    };
     let vote = (replica.voted_for.filter(|id| *id != node.id))
         .map(|id| lang.translate_with(Text::NodeCardVoted, &[&frame.replica_name(id)]));
     let state = match (node.health, node.election) {
@@ -46,10 +40,9 @@ pub fn node_card(frame: &Frame, lang: Lang, node: &ControlView) -> CardText {
         }
         _ => fill_text(lang, Text::NodeCardLog, &[&replica.commit_index, &replica.last_index]),
     };
-    let term = vocabulary.term_label(replica.current_term);
     CardText {
         title: node.name.clone(),
-        subtitle: vocabulary.fill(Text::RoleInTerm, &[role, &term]),
+        subtitle: describe_role(frame, lang, node),
         detail: lang.join_sentences([vote.unwrap_or_default(), state]),
         ..CardText::default()
     }
@@ -74,4 +67,15 @@ pub fn message_card(frame: &Frame, lang: Lang, message: &MessageView) -> CardTex
     let verdict = Verdict::from_prediction(frame, lang, message, &prediction);
     let [decision, detail] = verdict.sentences(frame, lang, message, &prediction);
     CardText { verdict: decision, is_accepted: verdict.is_accepted, detail, ..card }
+}
+
+/// Names the role of `node`, or its fault, and its term.
+pub(super) fn describe_role(frame: &Frame, lang: Lang, node: &ControlView) -> String {
+    let vocabulary = Vocabulary::from_view(&frame.view, lang);
+    let role = match node.health {
+        Health::Crashed => lang.translate(Text::Crashed),
+        Health::Paused => lang.translate(Text::Paused),
+        _ => vocabulary.role_label(node),
+    };
+    vocabulary.fill(Text::RoleInTerm, &[role, &vocabulary.term_label(node.replica.current_term)])
 }

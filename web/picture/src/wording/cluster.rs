@@ -1,6 +1,6 @@
 //! The description of the cluster picture for screen readers.
 
-use super::card::node_card;
+use super::card::describe_role;
 use super::status::{describe_cuts, describe_leadership, describe_worker_status};
 use super::{fill_text, narrate, task_summary};
 use crate::frame::Frame;
@@ -16,7 +16,7 @@ pub fn describe_cluster(frame: &Frame, lang: Lang) -> Vec<String> {
     }];
     sentences.extend(describe_cuts(frame, lang));
     for node in &view.control {
-        let role = node_card(frame, lang, node).subtitle;
+        let role = describe_role(frame, lang, node);
         let log = &node.replica;
         sentences.push(fill_text(
             lang,

@@ -101,7 +101,7 @@ fn describe_outcome(frame: &Frame, lang: Lang) -> String {
         Text::OutcomeLeadsMajority
     } else if is_first_leader {
         Text::OutcomeLeads
-    } else if view.tally.arrived == 0 || view.tally.rejected > 0 {
+    } else if view.tally.arrived == 0 || view.tally.rejected > 0 || view.broken.is_some() {
         Text::HeadlineNewLeader
     } else {
         Text::HeadlineNewLeaderNoLoss
@@ -129,7 +129,7 @@ fn describe_fault(lang: Lang, step: &Step) -> String {
         _ => (Text::PendingOtherFault, ""),
     };
     let fault = lang.translate_with(text, &[target_name(lang, target)]);
-    let seconds = format_trimmed(step.at.0 as f64 / 1e6, 2);
+    let seconds = format_trimmed(step.at.as_secs_f64(), 2);
     remove_cjk_spaces(&lang.translate_with(Text::PendingAt, &[&fault, &seconds]))
 }
 

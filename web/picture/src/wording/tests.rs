@@ -195,6 +195,8 @@ fn task_claims(frame: &Frame) -> Vec<Claim> {
         node.log.iter().any(|entry| entry.task == Some(id) && entry.what == kind)
     };
     let is_done = detail.as_ref().is_some_and(|it| it.status == TaskStatus::Completed);
+    // An earlier attempt may still be running when the task is assigned again.
+    let is_retry = detail.as_ref().is_some_and(|it| it.task.attempt > 1);
     let mut claims = vec![
         (format!("still holds {task}"), is_held),
         (format!("forwards {task}"), is_held),
@@ -217,7 +219,7 @@ fn task_claims(frame: &Frame) -> Vec<Claim> {
         let name = &worker.name;
         claims.extend([
             (format!("{name} runs {task}"), runs),
-            (format!("{task} goes to {name}"), is_assigned && !runs),
+            (format!("{task} goes to {name}"), is_assigned && (!runs || is_retry)),
             (format!("{name} has stopped"), !runs),
             (format!("{name} has finished"), !runs && !is_done),
         ]);

@@ -90,6 +90,7 @@ fn raft_verdict(frame: &Frame, lang: Lang, prediction: &Prediction) -> Option<Ve
             Why::BecameLeader { granted, .. } => {
                 Verdict::new(Text::WillLead, Some(true)).with(&granted).because(Text::BecauseVotes)
             }
+            Why::BecameCandidate { .. } => Verdict::new(Text::WillCampaign, Some(true)),
             Why::VoteCounted { .. } => Verdict::new(Text::WillCountAnswer, None),
             Why::AppendRejected { .. } => Verdict::new(Text::WillReject, Some(false)),
             Why::AppendAccepted { cut_after: Some(kept), .. } => {
@@ -157,6 +158,9 @@ fn reply_verdict(lang: Lang, message: &MessageView, prediction: &Prediction) -> 
         _ => None,
     });
     match (outcome, &prediction.reply) {
+        (Some((text, true)), _) if message.what == MessageKind::Order => {
+            Verdict::new(text, Some(true)).because(Text::BecauseNotFenced)
+        }
         (Some((text, is_accepted)), _) => Verdict::new(text, Some(is_accepted)),
         (_, Some(reply)) if reply.what == MessageKind::Redirect => {
             Verdict::new(Text::WillReject, Some(false)).because(Text::BecauseNotLeader)

@@ -39,7 +39,7 @@ texts! {
     DescribeControlNode: "{0}: {1}, last index {2}, commit index {3}.", "{0}：{1}，末条索引 {2}，提交索引 {3}。";
     DescribeGatewayBacklog: "Tasks held at the gateway: {0}.", "网关保留着 {0} 个任务。";
     StatusWireCut: "The wire between {0} and {1} is cut.", "{0} 与 {1} 之间的连线已切断。";
-    StatusMinorityCutOff: "The network is partitioned: {0} cannot reach a majority.", "网络分区：{0} 联系不上多数节点。";
+    StatusMinorityCutOff: "The network is partitioned, which cuts off {0}.", "网络分区：{0} 被隔开。";
     CaptionRivals: "{0} compete for votes in term {1}.", "{0} 在任期 {1} 争夺选票。";
     CaptionOneVoteEach: "Each node votes once, so at most one wins.", "每个节点只投一票，所以最多一个当选。";
     CaptionWillStepDown: "{0} will step down when it hears from {1}.", "{0} 收到 {1} 的消息就会退位。";
@@ -106,6 +106,7 @@ texts! {
     WillGrantVote: "{0} will grant its vote.", "{0} 会投赞成票。";
     WillRefuseVote: "{0} will refuse its vote.", "{0} 会拒绝投票。";
     WillLead: "{0} will take the lead.", "{0} 将成为领导者。";
+    WillCampaign: "{0} will start an election.", "{0} 将发起选举。";
     WillStepDown: "{0} will step down.", "{0} 将退位。";
     WillCountAnswer: "{0} will count this answer.", "{0} 会记下这个答复。";
     WillAccept: "{0} will accept it.", "{0} 会接受它。";
@@ -133,6 +134,7 @@ texts! {
     BecauseSenderCommitted: "It learns of the commit from {1}.", "它从 {1} 得知已经提交。";
     BecauseCommitted: "That entry is committed by then.", "那时这个条目已经提交。";
     BecauseTooFew: "That is not enough to commit it yet.", "这还不足以提交它。";
+    BecauseNotFenced: "It knows of nothing newer that overrules this order.", "据它所知，这条指令没有过期。";
     BecauseNotLeader: "It does not act as the leader.", "它不是在任的领导者。";
     BecauseHeartbeat: "This heartbeat shows that {1} still leads.", "这个心跳表明 {1} 仍是领导者。";
 
