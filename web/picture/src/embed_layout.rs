@@ -111,12 +111,14 @@ impl EmbedLayout {
             _ if self.main_only => {
                 topic.map_or(DEFAULT_MAIN_HEIGHT, |topic| Picture::of_kind(topic).main_height)
             }
+            // The playground has this height on a laptop screen.
             _ if self.headline => 488,
             ..PHONE_WIDTH_MAX => 600,
             // The host page has its own knob above the figure, and both must fit on a laptop
             // screen.
             _ if !self.knob && shows_cluster => 500,
             _ if !self.knob => 400,
+            // A wide picture of a topic has its parts in one row. The cluster has its logs below.
             1024.0.. if !shows_cluster => 440,
             _ => 540,
         }

@@ -31,7 +31,7 @@ use crate::wording::caption::StageCaption;
 use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::subject::PictureKind;
-use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle};
+use switchyard_diagram::svg::{Colour, Element, Style, SvgBuilder, TextStyle};
 use text_fit::{truncate, wrap};
 
 /// The kind of figure.
@@ -203,7 +203,7 @@ fn draw_frame(player: &mut Player, at: Time, request: &FigureOptions) -> String 
         FigureKind::Storyboard => storyboard::draw(&mut svg, player, lang, width, &events),
     };
     for element in svg.take_elements() {
-        svg.group_from(svg.element_count(), picture::strip_interactivity(element));
+        svg.group_from(svg.element_count(), strip_interactivity(element));
     }
     for line in broken_rules(&frame, lang).iter().flat_map(|text| wrap(text, 13.0, width - 48.0, 3))
     {
@@ -225,6 +225,13 @@ fn draw_frame(player: &mut Player, at: Time, request: &FigureOptions) -> String 
         Colour::Panel
     };
     svg.finish([width, (content_bottom + 16.0).ceil()], background, lang.tag(), &title, &alt_text)
+}
+
+/// Removes the attributes that only the live page reads. Labels are not allowed inside an image.
+fn strip_interactivity(mut element: Element) -> Element {
+    element.attributes.retain(|(name, _)| !name.starts_with("data-") && *name != "aria-label");
+    element.children = element.children.into_iter().map(strip_interactivity).collect();
+    element
 }
 
 /// Returns the title of the run's scenario, translated into `lang` if the scenario is built in.

@@ -120,6 +120,7 @@ impl ExportRequest {
     pub fn frames(self, times: Vec<Time>) -> Result<impl Iterator<Item = String>, String> {
         let mut player = Player::from_session(self.open_session()?.0);
         let request = self.into_figure_options()?;
+        // The player plays at the clip's speed, which decides whether messages have readable names.
         if let [first, second, ..] = times[..] {
             let frame_micros = MICROS_PER_SECOND / u64::from(CLIP_FRAME_RATE);
             player.set_speed(Speed::for_playback_time(second.since(first), frame_micros));

@@ -39,10 +39,3 @@ pub fn draw_fitted(svg: &mut SvgBuilder, picture: Picture, canvas: &Canvas, area
     let transform = format!("translate({x} {y}) scale({scale})");
     svg.group_from(first, Element::new("g").with("transform", transform));
 }
-
-/// Removes the attributes that only the live page reads. Labels are not allowed inside an image.
-pub fn strip_interactivity(mut element: Element) -> Element {
-    element.attributes.retain(|(name, _)| !name.starts_with("data-") && *name != "aria-label");
-    element.children = element.children.into_iter().map(strip_interactivity).collect();
-    element
-}

@@ -4,7 +4,7 @@
 
 use super::legend::{self, Legend, Symbol, add_legend_label, add_to_legend};
 use super::text_fit::truncate;
-use crate::drawing::draw_cross;
+use crate::drawing::{draw_cross, draw_crown};
 use crate::frame::Frame;
 use crate::layout::space_time::axes::{
     Participant, ParticipantRows, WINDOW_LENGTHS_US, Window, default_zoom_index,
@@ -310,10 +310,7 @@ impl SpaceTimeDiagram<'_> {
                 2.5,
                 Style::fill(class.map_or(Colour::Text, |class| Colour::for_class(class.0))),
             ),
-            EventEmphasis::Elected => {
-                let path_data = "M-6 4L-7 -4L-3 0L0 -6L3 0L7 -4L6 4Z";
-                svg.transformed(x, y, 1.0, |svg| svg.path(path_data, Style::fill(Colour::Text)));
-            }
+            EventEmphasis::Elected => draw_crown(svg, (x, y), 15.0, Style::fill(Colour::Text)),
             EventEmphasis::Fault => draw_cross(svg, (x, y), 4.5, 2.75),
             EventEmphasis::Recovery => {
                 svg.line([x, y - 5.0, x, y + 5.0], Style::line(Colour::Good, 2.75))

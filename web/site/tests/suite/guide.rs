@@ -172,7 +172,7 @@ fn documented_views_and_limits_match_the_code() {
         let supported: BTreeSet<_> = Tab::ALL
             .iter()
             .map(|tab| tab.key())
-            .chain(["subject", "main", "stage", "views", "operations", "messages"])
+            .chain(["subject", "main", "stage", "headline", "views", "operations", "messages"])
             .collect();
         assert_eq!(documented, supported, "{folder}");
         for number in ["`120`", "`4000`", "`200`"] {

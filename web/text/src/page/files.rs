@@ -115,7 +115,6 @@ texts! {
     DataShiviz: "Log for ShiViz", "ShiViz 日志";
     Storyboard: "Storyboard", "分镜";
     FigureOpenIn: "Open this run: {0}", "打开这次运行：{0}";
-    FigureCutLink: "cut", "断开";
     FigureLost: "lost", "丢失";
     FigureLostRun: "lost with its node", "随节点丢失";
     FigureSnapshot: "in the snapshot", "已在快照中";
