@@ -14,6 +14,8 @@ use yew::{Html, html};
 pub fn bar(scene: &Scene) -> Html {
     let is_shown = !scene.frame.unused_setting_notes.is_empty()
         && scene.ui.embed.is_none()
+        // A knob may turn a setting of a built-in scenario off on purpose.
+        && scene.ui.knob.as_ref().is_none_or(|knob| knob.builtin_index.is_none())
         && scene.ui.mode.shows_run()
         && scene.ui.overlay(&scene.frame).is_none();
     if is_shown {

@@ -32,25 +32,30 @@ pub const PICTURE: Picture = Picture {
     outcome_metrics: outcome,
 };
 
+/// The height at which the histogram in the metrics card still has visible bars.
+const CARD_HEIGHT_MIN: f64 = 128.0;
+
 fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let area = canvas.area;
     let recent = RecentPicks::from_frame(canvas.frame);
     let map = map::RegionMap::from_frame(canvas.frame);
     let fits_metrics_card = !canvas.is_short() && (map.is_none() || !canvas.is_narrow());
-    let main_area =
-        if area.width >= 900.0 || !canvas.is_narrow() && canvas.is_short() && map.is_none() {
-            let (main_area, side) = area.split_left((area.width * 0.69).round(), 2.0 * GAP);
-            metrics_card(svg, canvas, &recent, side);
-            main_area
-        } else if fits_metrics_card {
-            let (main_area, below) = area.split_top((area.height * 0.66).round(), GAP);
-            metrics_card(svg, canvas, &recent, below);
-            main_area
-        } else {
-            let (main_area, below) = area.split_top(area.height - 20.0, 4.0);
-            charts::draw_latency_summary(svg, canvas, below);
-            main_area
-        };
+    let main_area = if area.width >= 900.0
+        || !canvas.is_narrow() && canvas.is_short() && map.is_none()
+    {
+        let (main_area, side) = area.split_left((area.width * 0.69).round(), 2.0 * GAP);
+        metrics_card(svg, canvas, &recent, side);
+        main_area
+    } else if fits_metrics_card {
+        let (main_area, below) = area
+            .split_top((area.height * 0.66).min(area.height - GAP - CARD_HEIGHT_MIN).round(), GAP);
+        metrics_card(svg, canvas, &recent, below);
+        main_area
+    } else {
+        let (main_area, below) = area.split_top(area.height - 20.0, 4.0);
+        charts::draw_latency_summary(svg, canvas, below);
+        main_area
+    };
     match map {
         None => {
             let (balancer_outlet, rest) = header::draw(svg, canvas, &recent, main_area);

@@ -101,11 +101,11 @@ impl<'a> Canvas<'a> {
             points.retain(|(at, _)| *at <= end);
             Series::stepped(name, points, style)
         };
-        let [name, baseline_name] = &comparison.names;
+        let [name, baseline_name] = comparison.names_on(self);
         vec![
-            series(baseline_name.as_str(), baseline, baseline_style()),
+            series(baseline_name, baseline, baseline_style()),
             series(
-                if self.is_narrow() { "" } else { name.as_str() },
+                if self.is_narrow() { "" } else { name },
                 run,
                 Style::line(colour, 2.0).opacity(0.5),
             ),

@@ -52,6 +52,14 @@ impl Comparison {
         Self { names, results }
     }
 
+    /// Returns the names for `canvas`. A phone has room only for the value in "Time slice = 2 s".
+    pub(super) fn names_on(&self, canvas: &Canvas) -> [&str; 2] {
+        self.names.each_ref().map(|name| match name.rsplit_once(" = ") {
+            Some((_, value)) if canvas.is_narrow() => value,
+            _ => name.as_str(),
+        })
+    }
+
     pub(super) fn final_frames(&self) -> Option<&[Frame; 2]> {
         self.results.as_ref().map(|results| &results.final_frames)
     }
@@ -72,7 +80,7 @@ impl Picture {
         strip.y = (self.draw)(svg, &Canvas { area, ..*canvas }).max(area.height) + gap;
         if let Some(results) = &comparison.results {
             svg.with_parent(test_group("comparison"), |svg| {
-                draw_strip(svg, canvas, &comparison.names, results, strip)
+                draw_strip(svg, canvas, comparison.names_on(canvas), results, strip)
             });
         }
         strip.bottom()
@@ -83,7 +91,7 @@ impl Picture {
 fn draw_strip(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
-    names: &[String; 2],
+    names: [&str; 2],
     results: &Results,
     area: Area,
 ) {
@@ -92,16 +100,11 @@ fn draw_strip(
     let values = key_metric
         .each_ref()
         .map(|metric| format!("{} {}", canvas.translate(metric.label), metric.value));
-    // A phone has room only for the value in a name such as "Time slice = 2 s".
-    let names = names.each_ref().map(|name| match name.rsplit_once(" = ") {
-        Some((_, value)) if canvas.is_narrow() => value.to_owned(),
-        _ => name.clone(),
-    });
-    let column_width = |[first, second]: &[String; 2]| {
-        text_width(style, first).max(text_width(style, second)) + 1.0
-    };
-    let value_width = column_width(&values).min(0.45 * area.width);
-    let name_width = column_width(&names).min(0.35 * area.width);
+    let values = values.each_ref().map(String::as_str);
+    let column_width =
+        |[first, second]: [&str; 2]| text_width(style, first).max(text_width(style, second)) + 1.0;
+    let value_width = column_width(values).min(0.45 * area.width);
+    let name_width = column_width(names).min(0.35 * area.width);
     let amount_max = key_metric[0].amount.max(key_metric[1].amount).max(f64::MIN_POSITIVE);
     let [run_end, baseline_end] = final_frames.each_ref().map(schedule_end);
     let schedules_end = run_end.and(baseline_end).and(run_end.max(baseline_end));
@@ -109,7 +112,7 @@ fn draw_strip(
         let row = area.cell(index, [1, 2], 4.0);
         let (name, rest) = row.split_left(name_width, GAP);
         let (track, value) = rest.split_left(rest.width - value_width - GAP, GAP);
-        for (cell, text) in [(name, &names[index]), (value, &values[index])] {
+        for (cell, text) in [(name, names[index]), (value, values[index])] {
             let style = TextStyle::new(style.size, colour).bold();
             draw_label(svg, (cell.x, row.middle().1 + 4.0), style, cell.width, text);
         }

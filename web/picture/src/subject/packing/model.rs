@@ -198,6 +198,15 @@ fn topic(frame: &Frame, scenario: &Scenario) -> Topic {
         (Some(_), _) => Topic::Gangs,
         (None, "easy" | "conservative") => Topic::Backfilling,
         (None, "drf" | "max_min") => Topic::Tenants,
+        // Without backfilling, a run is drawn like the one that it is compared with.
+        (None, _)
+            if frame
+                .baseline
+                .as_ref()
+                .is_some_and(|run| topic(run, scenario) == Topic::Backfilling) =>
+        {
+            Topic::Backfilling
+        }
         (None, _) => Topic::Placement,
     }
 }
