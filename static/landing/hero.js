@@ -2,8 +2,8 @@
 (() => {
   "use strict";
   const prefersCalm = matchMedia("(prefers-reduced-motion: reduce)").matches;
-  /** The selectors of what was clicked. @type {Set<string>} */
-  const clicked = new Set();
+  /** The selectors of what was clicked. @type {string[]} */
+  const clicked = [];
   const findFigure = () => document.querySelector(".hero switchyard-figure");
 
   async function start() {
@@ -19,7 +19,7 @@
     const attribute = target.closest("button") ? "data-testid" : "data-touch";
     const value = target.closest(`[${attribute}]`)?.getAttribute(attribute);
     if (value) {
-      clicked.add(`[${attribute}="${value}"]`);
+      clicked.push(`[${attribute}="${value}"]`);
       document.querySelector(".stand-in .status span")?.removeAttribute("hidden");
     }
     void start();
@@ -30,7 +30,7 @@
     if (!prefersCalm) await Object(figure).play();
     // See loader/waiting.js.
     for (const selector of clicked) Object(frame?.contentWindow).switchyardClick(selector);
-    if (clicked.size) frame?.focus({ preventScroll: true });
+    if (clicked.length) frame?.focus({ preventScroll: true });
   }, { capture: true, once: true });
   if (!prefersCalm && !Object(navigator).connection?.saveData) addEventListener("load", start);
 })();

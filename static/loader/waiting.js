@@ -14,6 +14,8 @@ const PRESSED_MAX = 16;
 /** How long a button may take to become enabled, in milliseconds. */
 const ENABLING_MS = 5_000;
 
+/** The selectors of the kept clicks. */
+const clicked = new Set();
 let pressedCount = 0;
 /** @type {(value?: unknown) => void} */
 let beginReplay;
@@ -62,7 +64,7 @@ export async function showSubject(gallery) {
   for (const [index, [id, label]] of buttons.entries()) {
     const button = Object.assign(document.createElement("button"), { className: "lead-do", textContent: label });
     button.classList.toggle("secondary", index > 0);
-    button.addEventListener("click", () => keepClick(`[data-testid=${id}]`), { once: true });
+    button.addEventListener("click", () => keepClick(`[data-testid=${id}]`));
     actions.append(button);
   }
   // A run that opens paused at its very start has another button.
@@ -98,6 +100,9 @@ async function enabled(selector) {
 
 /** @param {string} selector of a button or of a part of the picture */
 function keepClick(selector) {
+  // Only tasks add up. An impatient second click on "Crash the leader" would restart it.
+  if (clicked.has(selector) && !selector.includes("send-task")) return;
+  clicked.add(selector);
   keep(async () => {
     await enabled(selector);
     part(selector)?.dispatchEvent(new MouseEvent("click", { bubbles: true }));

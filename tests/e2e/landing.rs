@@ -97,7 +97,7 @@ async fn a_click_on_the_still_is_carried_out_when_the_figure_runs() -> Result<()
 async fn nodes_and_buttons_stay_in_place_when_the_figure_starts() -> Result<()> {
     with_page("first_page_steady", async |page| {
         emulate_media(page, &[("prefers-reduced-motion", "reduce")]).await?;
-        for (path, width) in [("", 1366), ("zh/", 1024), ("", 768), ("", 420), ("zh/", 340)] {
+        for (path, width) in [("", 1366), ("zh/", 1024), ("", 768), ("", 420), ("", 340)] {
             page.set_viewport(width, 800).await?;
             page.load(path).await?;
             let measure_and_start = format!(

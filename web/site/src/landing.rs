@@ -12,7 +12,7 @@ use anyhow::{Context as _, Error, Result};
 use std::path::Path;
 use switchyard::race::{Race, combine_axes, parse_axis};
 use switchyard::{builtin, export};
-use switchyard_picture::text::Lang;
+use switchyard_picture::text::{Lang, Text};
 
 /// Writes `index.html` in English and `zh/index.html` into the site's folder.
 ///
@@ -37,10 +37,8 @@ pub fn build(out: &Path, featured: &FeaturedCards) -> Result<()> {
 
 fn body(lang: Lang, folder: &str, featured: &FeaturedCards) -> Result<String> {
     let gallery_link = format!(
-        "<a href=\"[[root]]scenarios/{folder}/index.html\">{} {} {}</a>",
-        lang.pick("All", "全部"),
-        builtin::SCENARIOS.len(),
-        lang.pick("scenarios", "个场景"),
+        "<a href=\"[[root]]scenarios/{folder}/index.html\">{}</a>",
+        lang.translate_with(Text::ChooserGallery, &[&builtin::SCENARIOS.len().to_string()]),
     );
     Ok(book::read_static(&format!("landing/{folder}.html"))?
         .replace("[[hero]]", &hero::html(lang)?)

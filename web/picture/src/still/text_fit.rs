@@ -2,7 +2,7 @@
 
 use switchyard_diagram::svg::Font;
 
-/// Returns the width of `text` at font `size`, assuming a wide typeface.
+/// Returns the width of `text` at font `size`.
 pub fn plain_text_width(text: &str, size: f64) -> f64 {
     Font::plain(size).width(text)
 }
