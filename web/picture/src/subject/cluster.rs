@@ -87,7 +87,7 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas, layout: &Layout) -> f64 {
     if let Some(area) = layout.gateway {
         svg.with_parent(part("gateway"), |svg| gateway::draw(svg, canvas, area));
     }
-    let routes = Routes { layout, ring: &ring, workers: workers.as_ref() };
+    let routes = Routes::new(layout, &ring, workers.as_ref());
     let test_id = if view.control.is_empty() { "control-plane" } else { "ring" };
     svg.with_parent(test_group(test_id), |svg| draw_control_plane(svg, canvas, &routes));
     if let Some(workers) = &workers {

@@ -186,7 +186,7 @@ fn task_wires_reach_any_leader_without_touching_another_node() {
             let ring = Ring::new(layout.ring, count);
             let workers =
                 workers::Layout::new(&frame.view, layout.workers.unwrap(), !layout.has_columns);
-            let routes = Routes { layout: &layout, ring: &ring, workers: Some(&workers) };
+            let routes = Routes::new(&layout, &ring, Some(&workers));
             for (index, centre) in ring.centres.iter().enumerate() {
                 for site in [Site::Gateway, Site::Worker(NodeId(2))] {
                     let track = routes.track(ReplicaId(index as u8), site).unwrap();

@@ -11,11 +11,13 @@ use super::wires::draw_arrow;
 use crate::drawing::{
     FOLLOWED, Point, TASK_FLOW, draw_cross, draw_with_emphasis, fit_label, small_style, text_width,
 };
+use crate::frame::Frame;
 use crate::layout::partitions::is_cut;
 use crate::subject::canvas::{Canvas, ClickAction, clickable};
 use crate::wording::message::{describe_message, message_label};
 use crate::wording::{message_name, site_name};
 use switchyard::clock::Time;
+use switchyard::consensus::Datum;
 use switchyard::trace::Site;
 use switchyard::view::MessageView;
 use switchyard_diagram::svg::{Area, Colour, Element, Style, SvgBuilder, TextStyle};
@@ -119,7 +121,9 @@ impl<'a> Flight<'a> {
         let priority = Priority::of(frame, message);
         let colour = match (message.from, message.to) {
             (Site::Control(sender), Site::Control(_)) => {
-                term_colour(&frame.view, frame.replica(sender)?)
+                // The sender may have moved on to a later term since.
+                let current = term_colour(&frame.view, frame.replica(sender)?);
+                carried_term(frame, message).map_or(current, Colour::for_term)
             }
             _ if priority == Priority::FollowedTask => FOLLOWED,
             _ => TASK_FLOW,
@@ -151,9 +155,9 @@ impl<'a> Flight<'a> {
         };
         let content = FittedText::new(&words.content, style, max_width - 12.0)
             .filter(|content| form == Form::Full && !content.text.is_empty());
-        let text_width = (title.width + verdict_width)
+        let inner_width = (title.width + verdict_width)
             .max(content.as_ref().map_or(0.0, |content| content.width));
-        let width = (text_width + if form == Form::Brief { 14.0 } else { 22.0 }).min(max_width);
+        let width = (inner_width + if form == Form::Brief { 14.0 } else { 22.0 }).min(max_width);
         let height = if content.is_some() { max_height } else { max_height.min(26.0) };
 
         let length = self.track.length();
@@ -265,6 +269,14 @@ impl<'a> Flight<'a> {
             emphasis,
         );
     }
+}
+
+/// Returns the Raft term that `message` carries.
+fn carried_term(frame: &Frame, message: &MessageView) -> Option<u64> {
+    frame.world().message_fields(message.id).iter().find_map(|field| match field {
+        ("term", Datum::Text(term)) => term.parse().ok(),
+        _ => None,
+    })
 }
 
 /// Draws a tick for a reply that grants its request, and a cross for one that refuses.

@@ -207,21 +207,23 @@ impl Disc<'_> {
     fn draw_texts(&self, svg: &mut SvgBuilder) {
         let Self { ring, node, vocabulary, .. } = *self;
         let ((x, y), radius) = (ring.centre(node.id), ring.radius);
-        let [name_colour, term_colour] = match node.replica.role {
+        let [name_colour, detail_colour] = match node.replica.role {
             _ if self.is_solid() => [Colour::TextOnTerm; 2],
             _ if is_down(node) => [Colour::MutedText; 2],
             Role::Follower => [Colour::Text, Colour::MutedText],
             _ => [Colour::Text; 2],
         };
         let has_term = radius >= 17.0;
-        let size =
-            (0.55 * radius).min(2.8 * radius / node.name.len() as f64).clamp(11.0, 18.0).round();
+        let size = (0.55 * radius)
+            .min(2.8 * radius / node.name.chars().count() as f64)
+            .clamp(11.0, 18.0)
+            .round();
         let style = TextStyle::new(size, name_colour).bold().centred();
         let baseline = if has_term { y - 1.0 } else { y + 4.0 };
         draw_label(svg, (x, baseline), style, (2.0 * radius - 4.0).max(24.0), &node.name);
         if has_term {
             let number = vocabulary.term_label(node.replica.current_term);
-            let style = TextStyle::new(if radius < 27.0 { 11.0 } else { 12.0 }, term_colour);
+            let style = TextStyle::new(if radius < 27.0 { 11.0 } else { 12.0 }, detail_colour);
             let named = vocabulary.fill(Text::RingTerm, &[&number]);
             let fit = |text| fit_label(style, 1.46 * radius, text);
             if let Some((text, size)) = fit(&named).or_else(|| fit(&number)) {

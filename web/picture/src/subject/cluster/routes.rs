@@ -12,6 +12,8 @@ use crate::drawing::{Point, TASK_FLOW};
 use crate::frame::Frame;
 use crate::layout::partitions::is_cut;
 use crate::subject::canvas::test_group;
+use std::cell::OnceCell;
+use switchyard::consensus::REPLICAS_MAX;
 use switchyard::ids::ReplicaId;
 use switchyard::trace::Site;
 use switchyard_diagram::svg::{Style, SvgBuilder};
@@ -25,16 +27,26 @@ const LOOSE_END: f64 = 16.0;
 pub struct Routes<'a> {
     pub layout: &'a Layout,
     pub ring: &'a Ring,
-    pub workers: Option<&'a workers::Layout<'a>>,
+    workers: Option<&'a workers::Layout<'a>>,
+    /// Each node's route to the gateway and to the workers, computed on first use.
+    cache: [[OnceCell<Vec<Point>>; 2]; REPLICAS_MAX],
 }
 
-impl Routes<'_> {
+impl<'a> Routes<'a> {
+    pub fn new(
+        layout: &'a Layout,
+        ring: &'a Ring,
+        workers: Option<&'a workers::Layout<'a>>,
+    ) -> Self {
+        Self { layout, ring, workers, cache: Default::default() }
+    }
+
     /// Returns the track from a control node to another site, or `None` if that site is not drawn.
     pub fn track(&self, node: ReplicaId, site: Site) -> Option<Track> {
         match site {
             Site::Control(peer) => (peer != node).then(|| self.ring.wire(node, peer)),
             Site::Gateway => self.layout.gateway.map(|_| self.gateway_track(node)),
-            Site::Worker(id) => Some(self.branch(&self.trunk(node), self.workers?.port(id))),
+            Site::Worker(id) => Some(self.branch(self.trunk(node), self.workers?.port(id))),
             Site::Client(_) => None,
         }
     }
@@ -101,21 +113,25 @@ impl Routes<'_> {
         let (before, fork) = (trunk[trunk.len() - 2], trunk[trunk.len() - 1]);
         let tail = [towards(fork, before, distance(fork, before).min(BUS_GAP)), fork];
         for (index, port) in ports.iter().enumerate() {
-            let track = self.branch(if index == 0 { &trunk[..] } else { &tail[..] }, *port);
+            let track = self.branch(if index == 0 { trunk } else { &tail[..] }, *port);
             draw_arrow(svg, &track, track.length(), TASK_FLOW);
         }
-        Some(Track::rounded(&trunk))
+        Some(Track::rounded(trunk))
     }
 
     fn gateway_track(&self, node: ReplicaId) -> Track {
         let area = self.ring.area;
-        Track::rounded(&self.route(node, self.orient((area.x, area.y)).0))
+        let [route, _] = &self.cache[node.index()];
+        let corners: &Vec<Point> =
+            route.get_or_init(|| self.route(node, self.orient((area.x, area.y)).0));
+        Track::rounded(corners)
     }
 
     /// Returns the corners of the part that the wires from `node` to all workers share.
-    fn trunk(&self, node: ReplicaId) -> Vec<Point> {
+    fn trunk(&self, node: ReplicaId) -> &[Point] {
         let area = self.ring.area;
-        self.route(node, self.orient((area.right(), area.bottom())).0 + 3.0)
+        let [_, route] = &self.cache[node.index()];
+        route.get_or_init(|| self.route(node, self.orient((area.right(), area.bottom())).0 + 3.0))
     }
 
     /// Returns the track along `trunk` and on to a worker's `port`.
