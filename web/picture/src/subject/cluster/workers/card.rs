@@ -6,7 +6,7 @@ use crate::drawing::{
     small_style, text_width, title_style,
 };
 use crate::layout::card::{cut_off_label, describe_worker, worker_condition};
-use crate::numbers::format_decimal;
+use crate::numbers::format_percent;
 use crate::subject::canvas::{clickable, test_group};
 use crate::subject::cluster::chips::{Chip, SLOTS_MAX, Slots};
 use crate::subject::cluster::wires::draw_cut_mark;
@@ -317,7 +317,7 @@ impl Card<'_> {
                 let mut text = self.canvas.translate(name).to_owned();
                 let mut width = text_width(style, &text);
                 if bar.width >= 140.0 {
-                    text = format!("{text} {} %", format_decimal(100.0 * share, 0));
+                    text = format!("{text} {} %", format_percent(share));
                     width += 38.0;
                 }
                 let (label, rest) = bar.split_left(width, 5.0);
