@@ -7,6 +7,7 @@ use super::paint::Canvas;
 use std::cmp::Reverse;
 use switchyard::ids::Seq;
 use switchyard::trace::Event;
+use switchyard_picture::subject::project_onto_segment;
 use web_sys::HtmlCanvasElement;
 use yew::Context;
 
@@ -57,7 +58,7 @@ impl SpaceTime {
         let lines = self.contents.lines.iter().map(|line| {
             let from = (canvas.x(&window, line.times.0), canvas.y(&self.rows, line.rows.0));
             let to = (canvas.x(&window, line.times.1), canvas.y(&self.rows, line.rows.1));
-            let (distance, fraction) = distance((x, y), from, to);
+            let (distance, fraction) = project_onto_segment((x, y), from, to);
             let seq = line.end.filter(|_| fraction > 0.5).unwrap_or(line.sent);
             (distance / LINE_HIT_DISTANCE, seq)
         });
@@ -112,29 +113,5 @@ impl SpaceTime {
             ArrowTarget::Up => (0..row).rev().find_map(nearest),
             ArrowTarget::Down => (row + 1..self.rows.participants.len()).find_map(nearest),
         }
-    }
-}
-
-/// Returns the distance from `point` to a line segment, and the position of the closest point as a
-/// fraction of the segment.
-fn distance(point: (f64, f64), from: (f64, f64), to: (f64, f64)) -> (f64, f64) {
-    let (dx, dy) = (to.0 - from.0, to.1 - from.1);
-    let length_squared = (dx * dx + dy * dy).max(1e-9);
-    let fraction =
-        (((point.0 - from.0) * dx + (point.1 - from.1) * dy) / length_squared).clamp(0.0, 1.0);
-    let nx = from.0 + dx * fraction - point.0;
-    let ny = from.1 + dy * fraction - point.1;
-    ((nx * nx + ny * ny).sqrt(), fraction)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn distance_is_measured_to_the_closest_point_of_the_segment() {
-        assert_eq!(distance((5.0, 3.0), (0.0, 0.0), (10.0, 0.0)), (3.0, 0.5));
-        assert_eq!(distance((13.0, 4.0), (0.0, 0.0), (10.0, 0.0)), (5.0, 1.0));
-        assert_eq!(distance((3.0, 4.0), (0.0, 0.0), (0.0, 0.0)), (5.0, 0.0));
     }
 }

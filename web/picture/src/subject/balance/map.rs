@@ -11,6 +11,7 @@ use crate::frame::Frame;
 use crate::numbers::{format_duration, format_percent};
 use crate::subject::Canvas;
 use crate::subject::canvas::keyed_group;
+use crate::subject::cluster::geometry::{distance, towards};
 use crate::text::Text;
 use std::f64::consts::TAU;
 use switchyard::clock::Duration;
@@ -108,9 +109,9 @@ impl<'a> RegionMap<'a> {
             for (to, &end) in points.iter().enumerate().filter(|(to, _)| *to != from) {
                 let share = self.share(recent, from, to);
                 let latency = self.latencies[from][to].map(format_duration);
-                let start = toward(points[from], end, radius + 2.0);
-                let end = toward(end, points[from], radius + 2.0);
-                let midpoint = toward(start, end, distance(start, end) / 2.0);
+                let start = towards(points[from], end, radius + 2.0);
+                let end = towards(end, points[from], radius + 2.0);
+                let midpoint = towards(start, end, distance(start, end) / 2.0);
                 if share > 0.0 {
                     let colour = region.colour();
                     draw_flow_arrow(
@@ -121,7 +122,7 @@ impl<'a> RegionMap<'a> {
                     );
                     occupied.extend((1..20).map(|n| {
                         Area::centred_at(
-                            toward(start, end, distance(start, end) * f64::from(n) / 20.0),
+                            towards(start, end, distance(start, end) * f64::from(n) / 20.0),
                             2.0,
                             2.0,
                         )
@@ -331,17 +332,8 @@ fn find_or_insert<'a, 'b>(
     regions.get_mut(index)
 }
 
-fn distance(a: Point, b: Point) -> f64 {
-    ((a.0 - b.0) * (a.0 - b.0) + (a.1 - b.1) * (a.1 - b.1)).sqrt()
-}
-
-fn toward(from: Point, to: Point, length: f64) -> Point {
-    let share = length / distance(from, to).max(1.0);
-    (from.0 + (to.0 - from.0) * share, from.1 + (to.1 - from.1) * share)
-}
-
 fn draw_flow_arrow(svg: &mut SvgBuilder, [from, to]: [Point; 2], thickness: f64, colour: Colour) {
-    let head_base = toward(to, from, (8.0 + thickness).min(distance(from, to)));
+    let head_base = towards(to, from, (8.0 + thickness).min(distance(from, to)));
     let dx = (to.0 - head_base.0) * 0.6;
     let dy = (to.1 - head_base.1) * 0.6;
     svg.line([from.0, from.1, head_base.0, head_base.1], Style::line(colour, thickness));

@@ -128,9 +128,16 @@ pub fn distance(a: Point, b: Point) -> f64 {
 
 /// Returns the distance between `point` and the segment from `a` to `b`.
 pub fn distance_to_segment(point: Point, a: Point, b: Point) -> f64 {
+    project_onto_segment(point, a, b).0
+}
+
+/// Returns the distance between `point` and the segment from `a` to `b`, and the position of the
+/// closest point as a fraction of the segment.
+pub fn project_onto_segment(point: Point, a: Point, b: Point) -> (f64, f64) {
     let (dx, dy) = (b.0 - a.0, b.1 - a.1);
     let projection = ((point.0 - a.0) * dx + (point.1 - a.1) * dy) / (dx * dx + dy * dy).max(1e-9);
-    distance(point, lerp(a, b, projection.clamp(0.0, 1.0)))
+    let fraction = projection.clamp(0.0, 1.0);
+    (distance(point, lerp(a, b, fraction)), fraction)
 }
 
 /// Returns the point at `length` pixels from `from` in the direction of `to`.
@@ -155,4 +162,16 @@ pub fn curve(from: Point, control: Point, to: Point) -> impl Iterator<Item = Poi
         let fraction = f64::from(step) / f64::from(CURVE_SEGMENTS);
         lerp(lerp(from, control, fraction), lerp(control, to, fraction), fraction)
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn distance_is_measured_to_the_closest_point_of_the_segment() {
+        assert_eq!(project_onto_segment((5.0, 3.0), (0.0, 0.0), (10.0, 0.0)), (3.0, 0.5));
+        assert_eq!(project_onto_segment((13.0, 4.0), (0.0, 0.0), (10.0, 0.0)), (5.0, 1.0));
+        assert_eq!(project_onto_segment((3.0, 4.0), (0.0, 0.0), (0.0, 0.0)), (5.0, 0.0));
+    }
 }
