@@ -80,29 +80,21 @@ async fn arrows_go_from_node_to_node_and_escape_comes_back() -> Result<()> {
             "arrows met {visited:?} of the ring"
         );
 
-        // The ring is a single tab stop, and so are the messages and the workers.
-        let tab_count = if page.text("message").await?.is_some() { 2 } else { 1 };
-        page.press(&vec![Key::Tab; tab_count]).await?;
+        // The arrows lead on to the workers, and Tab returns to the one that had the focus.
+        page.press(&[Key::End, Key::Right, Key::Home]).await?;
         page.expect_focus("worker-w1").await?;
-        page.press(&[Key::Right]).await?;
-        page.expect_focus("worker-w2").await?;
-        page.press(&[Key::End]).await?;
-        let last = page.snapshot().await?.workers.last().context("there are workers")?.name.clone();
-        page.expect_focus(&format!("worker-{last}")).await?;
-        for _ in 0..tab_count {
-            page.press_with_shift(Key::Tab).await?;
-        }
-        let back = page.focus().await?.context("a control node has the focus")?;
-        ensure!(back.id.starts_with("control-"), "{back:?}");
-        page.press(&vec![Key::Tab; tab_count]).await?;
-        page.expect_focus(&format!("worker-{last}")).await?;
+        page.press_with_shift(Key::Tab).await?;
+        let back = page.focus().await?.context("another group has the focus")?;
+        ensure!(back.id == "message" || back.id.starts_with("wire-"), "{back:?}");
+        page.press(&[Key::Tab]).await?;
+        page.expect_focus("worker-w1").await?;
 
         // Enter opens the inspector, and Escape returns the focus to the worker.
         page.press(&[Key::Enter]).await?;
-        page.expect_text("inspector", &[&last, "Crash"]).await?;
+        page.expect_text("inspector", &["w1", "Crash"]).await?;
         page.expect_focus("subject").await?;
         page.press(&[Key::Escape]).await?;
-        page.expect_focus(&format!("worker-{last}")).await?;
+        page.expect_focus("worker-w1").await?;
         ensure!(page.snapshot().await?.time == snapshot.time, "an arrow on a node moved the time");
         Ok(())
     })
@@ -144,7 +136,7 @@ async fn every_stop_of_the_tab_key_has_a_name_and_can_be_seen() -> Result<()> {
             visited.push(focus.id);
         }
         let count = |prefix: &str| visited.iter().filter(|id| id.starts_with(prefix)).count();
-        ensure!((count("control-"), count("worker-")) == (1, 1), "{visited:?}");
+        ensure!((count("control-"), count("wire-")) == (1, 1), "{visited:?}");
         for expected in [
             "skip",
             "scenario",
@@ -152,7 +144,6 @@ async fn every_stop_of_the_tab_key_has_a_name_and_can_be_seen() -> Result<()> {
             "share",
             "menu",
             "lead-do",
-            "gateway",
             "crash-leader",
             "scrubber",
             "play",

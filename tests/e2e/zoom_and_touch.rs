@@ -119,7 +119,7 @@ return found;"#;
 const FIND_SMALL_TARGETS_SCRIPT: &str = r#"
 const found = [];
 const over = document.querySelector("dialog");
-for (const one of (over ?? document).querySelectorAll("button, a[href], select, input, summary, [role=slider], [role=option], [data-member=nodes]")) {
+for (const one of (over ?? document).querySelectorAll("button, a[href], select, input, summary, [role=slider], [role=option], [data-part=nodes] [role=button]")) {
   if (one.closest(".gantt, .spacetime, .lanes, .log, .tree, .skip, .splitter, table")) continue;
   const style = getComputedStyle(one);
   if (style.visibility === "hidden" || style.pointerEvents === "none") continue;

@@ -2,13 +2,12 @@
 
 use crate::state::action::part_command;
 use crate::state::{SelectedItem, Ui, data_about_token};
-use switchyard::subject::PictureKind;
 use switchyard_diagram::svg::Element;
 use switchyard_picture::frame::Frame;
 use switchyard_picture::subject::ClickAction;
 
-/// The groups of the cluster picture, as values of `data-member`. Each is one tab stop.
-const GROUPS: [&str; 5] = ["nodes", "messages", "wires", "workers", "others"];
+/// The groups of a picture's parts, as values of `data-member`. Each is one tab stop.
+const GROUPS: [&str; 3] = ["nodes", "messages", "wires"];
 
 /// The part of each group that had the focus last, to which Tab returns.
 #[derive(Default)]
@@ -24,9 +23,8 @@ impl TabStops {
         ui: &Ui,
         focused: Option<ClickAction>,
     ) {
-        let kind = ui.picture_kind(frame);
         if let Some(part) = focused {
-            self.0[group_index(kind, part)] = focused;
+            self.0[group_index(part)] = focused;
         }
         let mut buttons = Vec::new();
         collect_buttons(elements, frame, ui, &mut buttons);
@@ -35,13 +33,13 @@ impl TabStops {
         // The stop is the part focused last, or else the selected one, the leader or the first.
         let mut stops = [(usize::MAX, 0); GROUPS.len()];
         for (index, (part, _)) in buttons.iter().enumerate() {
-            let group = group_index(kind, *part);
+            let group = group_index(*part);
             let preferred = [self.0[group], selected, leader];
             let rank = preferred.iter().take_while(|other| **other != Some(*part)).count();
             stops[group] = stops[group].min((rank, index));
         }
         for (index, (part, element)) in buttons.into_iter().enumerate() {
-            let group = group_index(kind, part);
+            let group = group_index(part);
             let mut add = |name, value: &str| element.attributes.push((name, value.to_owned()));
             add("role", "button");
             add("data-member", GROUPS[group]);
@@ -55,15 +53,12 @@ impl TabStops {
     }
 }
 
-/// Returns the index in [`GROUPS`] of the group of `part`. A topic's picture has only one group.
-fn group_index(kind: PictureKind, part: ClickAction) -> usize {
+/// Returns the index in [`GROUPS`] of the group of `part`. Tasks belong with their nodes.
+fn group_index(part: ClickAction) -> usize {
     match part {
-        _ if kind != PictureKind::Cluster => 0,
-        ClickAction::Replica(_) | ClickAction::Ledger => 0,
         ClickAction::Message(_) => 1,
         ClickAction::Wire(..) | ClickAction::Heal => 2,
-        ClickAction::Worker(_) => 3,
-        _ => 4,
+        _ => 0,
     }
 }
 

@@ -45,9 +45,14 @@ pub(super) fn on_key_down(event: &KeyboardEvent) {
     }
     let Some(direction) = FocusMove::from_key(&event.key()) else { return };
     let Some(focused) = enclosing(event, "[data-member]") else { return };
-    let Some(picture) = enclosing(event, ".picture") else { return };
+    // Home and End stay within the ring, the gateway or the workers.
+    let is_jump = matches!(direction, FocusMove::First | FocusMove::Last);
+    let Some(scope) = enclosing(event, if is_jump { "[data-part], .picture" } else { ".picture" })
+    else {
+        return;
+    };
     let group = focused.get_attribute("data-member").unwrap_or_default();
-    let members = find_all(&picture, &format!("[data-member={group}]"));
+    let members = find_all(&scope, &format!("[data-member={group}]"));
     // Wires cross and messages overlap, so they are visited in order, as if on a diagonal.
     let position = |(index, member): (usize, &Element)| match group.as_str() {
         "wires" | "messages" => (2.0 * index as f64, 2.0 * index as f64),
