@@ -108,7 +108,7 @@ pub(crate) fn followed_task(session: &Session, view: &View, is_sandbox: bool) ->
 }
 
 /// Returns the letter of the user's last input, if that input is a write.
-pub(crate) fn followed_write(frame: &Frame) -> Option<char> {
+pub fn followed_write(frame: &Frame) -> Option<char> {
     match frame.last_input()? {
         Input::Write(letter) => Some(letter),
         _ => None,

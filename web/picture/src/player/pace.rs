@@ -1,7 +1,7 @@
 //! The automatic speed of the sandbox and of a followed task: messages take long enough to be read,
 //! and waiting passes quickly.
 
-use crate::follow::{LINGER, TaskStep, current_step, is_followed, is_heartbeat};
+use crate::follow::{LINGER, TaskStep, current_step, followed_write, is_followed, is_heartbeat};
 use crate::frame::Frame;
 use crate::quorum::can_elect;
 use crate::speed::Speed;
@@ -35,10 +35,15 @@ impl Pace {
     /// wherever the speed is not automatic.
     pub fn for_frame(frame: &Frame, is_sandbox: bool) -> Option<Self> {
         let step = current_step(frame);
-        if !frame.is_speed_auto || step.is_none() && !is_sandbox {
+        // The leader appends a write a moment after the input, and only then is there a step.
+        let awaits_write =
+            followed_write(frame).zip(frame.leader()).is_some_and(|(letter, leader)| {
+                leader.log.iter().all(|entry| entry.letter != Some(letter))
+            });
+        if !frame.is_speed_auto || step.is_none() && !is_sandbox && !awaits_write {
             return None;
         }
-        let is_idle = step.is_none() && frame.effective_leader().is_some();
+        let is_idle = is_sandbox && step.is_none() && frame.effective_leader().is_some();
         let base_rate = match step {
             Some(TaskStep::Queued(_, length) | TaskStep::Running(_, length)) => {
                 rate_for(length, CAPTION_TIME)
@@ -62,7 +67,7 @@ impl Pace {
         Some(Self {
             rate: rates.fold(base_rate, Duration::min),
             task: frame.followed_task,
-            watches_consensus: is_sandbox || is_replicating,
+            watches_consensus: is_sandbox || is_replicating || awaits_write,
         })
     }
 

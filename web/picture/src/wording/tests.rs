@@ -114,7 +114,12 @@ fn a_finished_run_without_workers_follows_a_write() {
     send_task(&mut player);
     player.set_playing(true);
     let shown = play_until(&mut player, "“a” is committed");
-    assert!(shown.iter().any(|(text, _)| text.contains("will commit “a”")), "{shown:?}");
+    for step in ["“a” in its log", "will commit “a”"] {
+        assert!(
+            shown.iter().any(|(text, time)| text.contains(step) && *time > Duration::SECOND),
+            "{step}: {shown:?}"
+        );
+    }
 }
 
 #[test]

@@ -54,7 +54,7 @@ texts! {
     HeadlineCrashWorker: "Crash {0}", "让 {0} 宕机";
     HeadlineRace: "Compare policies", "比较策略";
     CaptionCrashed: "{0} has crashed.", "{0} 已宕机。";
-    CaptionCrashedLeader: "The others notice when they hear nothing from a leader. Running tasks go on, new ones wait.", "其余节点收不到领导者的消息就会发现。运行中的任务继续，新任务等待。";
+    CaptionCrashedLeader: "The others notice when no heartbeat comes. New tasks wait.", "其余节点收不到领导者的消息就会发现。新任务只能等待。";
     CaptionCrashedFollower: "A majority is left, so everything goes on.", "多数节点仍在，一切照常。";
     CaptionCampaigns: "{0} asks for votes.", "{0} 请求投票。";
     CaptionCampaignsAfterSilence: "{0} heard nothing from a leader for {1}, so it asks for votes.", "{0} 有 {1} 没有收到领导者的消息，于是请求投票。";
