@@ -120,7 +120,9 @@ impl Outcome {
             "refuse its vote" => granted == Some(false),
             "take the lead" => leads == [false, true],
             "step down" => leads == [true, false],
-            // The last pre-vote starts an election, whose tally may equal the earlier one.
+            "start an election" => {
+                after.role == Role::Candidate && before.current_term < after.current_term
+            }
             "count this answer" => {
                 (before.role, before.votes) != (after.role, after.votes) && !leads[1]
             }
