@@ -102,7 +102,7 @@ fn is_uncommitted_on(entry: &str, nodes: &str) -> String {
 fn is_drawn_on(entry: &str, cell_filter: &str, nodes: &str) -> String {
     format!(
         "[...document.querySelectorAll('[data-testid=log-cell]{cell_filter}')]
-            .filter((cell) => cell.querySelector('text')?.textContent === {entry:?})
+            .filter((cell) => [...cell.querySelectorAll('text')].some((text) => text.textContent === {entry:?}))
             .map((cell) => cell.closest('[data-nodes]').dataset.nodes).join(' ') === {nodes:?}"
     )
 }

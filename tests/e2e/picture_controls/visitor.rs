@@ -13,7 +13,7 @@ pub type Point = (f64, f64);
 /// A time at which the sandbox has a leader and no task is being replicated.
 pub const CALM_TIME: Time = Time(10_900_000);
 /// Maximum number of events to step through while waiting for a condition.
-const STEPS_MAX: u32 = 600;
+const STEPS_MAX: u32 = 100;
 
 /// Script that lets a rendering finish, which Yew spreads over a few timers on a busy machine.
 const AWAIT_RENDERING: &str =

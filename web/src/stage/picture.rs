@@ -23,7 +23,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, KeyboardEvent, MouseEvent, PointerEvent};
 use yew::{Component, Context, Html, NodeRef, html};
 
-const STYLESHEET: &str = concat!(include_str!("picture/style.css"), include_str!("card/style.css"));
+const STYLESHEET: &str = include_str!("picture/style.css");
 /// The distance from which a drag is a stroke instead of an unsteady click, in pixels.
 const STROKE_LENGTH_MIN: f64 = 24.0;
 /// Maximum number of points in a stroke. Later movements are ignored.
