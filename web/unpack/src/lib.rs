@@ -21,6 +21,8 @@ pub fn pack(content: &[u8]) -> io::Result<Vec<u8>> {
     options.lzma_options.dict_size = DICTIONARY;
     // Use no position bits, because wasm code is not aligned.
     options.lzma_options.pb = 0;
+    // An opcode predicts the next byte well, so use as much literal context as LZMA2 allows.
+    options.lzma_options.lc = 4;
     let mut writer = Lzma2Writer::new(Vec::new(), options);
     writer.write_all(content)?;
     writer.finish()
