@@ -172,7 +172,7 @@ async fn check_focus_indicators(page: &Page) -> Result<()> {
         ensure!(focus.seen, "the focus on {:?} is not visible", focus.name);
         visited.push(focus.name);
     }
-    for expected in ["step-back", "play", "step", "speed", "scrubber"] {
+    for expected in ["step-back", "play", "step", "speed-choice", "scrubber"] {
         ensure!(
             visited.iter().any(|name| name == expected),
             "tab does not lead to {expected}: {visited:?}"
