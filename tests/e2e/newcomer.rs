@@ -117,7 +117,7 @@ async fn a_sent_task_is_followed_to_its_worker() -> Result<()> {
 async fn the_first_action_offers_to_cancel_the_scripted_faults() -> Result<()> {
     with_page("the_first_action_offers_to_cancel", async |page| {
         for (answer, crashed) in [("cancel-script", 1), ("keep-script", 2)] {
-            page.open_at("playground", Time(19_000_000)).await?;
+            page.open_at("playground", Time(16_000_000)).await?;
             ensure!(page.text("takeover").await?.is_none(), "the offer precedes the action");
             page.click("lead-do").await?;
             page.expect_text("takeover", &["the leader crashes at 20"]).await?;
