@@ -96,7 +96,8 @@ async fn the_lock_fails_without_fencing_and_holds_with_it() -> Result<()> {
             Ok((count(page, "#headline .bad").await? == 1).then_some(()))
         })
         .await?;
-        page.click("theme").await?;
+        click(page, "menu").await?;
+        click(page, "theme").await?;
         click(page, "language").await?;
         page.expect_text("headline", &["。"]).await?;
         check_layout_and_accessibility(page, "the lock, dark and in Chinese").await?;

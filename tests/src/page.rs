@@ -68,17 +68,19 @@ const IN_MENU: [&str; 16] = [
 
 const SNAPSHOT_SCRIPT: &str = r#"
 const shown = (name) => document.querySelector(`[data-testid="${name}"]`);
-const titles = (card, what) => [...card.querySelectorAll(what)].map((element) => element.dataset.name);
+// In the picture, a worker's tasks follow the worker. A task's label starts with its name.
+const workers = [];
+for (const part of document.querySelectorAll('.picture :is([data-testid^="worker-"][data-health], [data-testid="run"], [data-testid="slot"])')) {
+  const { testid, health } = part.dataset;
+  if (health) workers.push({ name: testid.slice(7), health, running: [], waiting: [] });
+  else workers.at(-1)?.[testid === "run" ? "running" : "waiting"].push((part.ariaLabel ?? "").split(/[ ,:]/)[0]);
+}
 return {
   time: shown("time")?.dataset.time ?? "",
   playing: document.querySelector(".page")?.dataset.playing === "true",
   tally: Object.fromEntries([...document.querySelectorAll('[data-testid^="tally-"]')]
     .map((element) => [element.dataset.testid.slice(6), Number(element.textContent)])),
-  workers: [...document.querySelectorAll(".card")].map((card) => {
-    const name = card.querySelector('[data-testid^="worker-"]');
-    return { name: name.dataset.testid.slice(7), health: name.dataset.health,
-      running: titles(card, ".run"), waiting: titles(card, ".slots button") };
-  }),
+  workers,
 };"#;
 
 /// The element that has the keyboard focus.
