@@ -7,6 +7,7 @@ use crate::sqlite::{CorruptFile, Reader};
 use std::collections::BTreeMap;
 use switchyard::clock::Time;
 use switchyard::export::database::{APPLICATION_ID, MIGRATIONS, SweepDesign, Table};
+use switchyard::order::CollectOrdered as _;
 use switchyard::race::Estimate;
 use switchyard::scenario::from_text;
 
@@ -276,7 +277,7 @@ fn read_sweeps(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Sw
             },
         ))
     };
-    sweeps.into_iter().map(sweep).collect()
+    sweeps.into_iter().map(sweep).try_collect_ordered()
 }
 
 /// Reads the last `LISTED_MAX` rows of `table`, keyed by rowid, and adds the number of omitted rows

@@ -27,7 +27,8 @@ impl App {
         let Some((knob, chosen)) = comparison.knob() else { return };
         // Remember the current value's result, if it is known.
         if let [Some(outcome), _] = &comparison.outcomes {
-            knob_state.tried_outcomes.insert(chosen, outcome.clone());
+            knob_state.tried_outcomes.resize(knob.choices.len(), None);
+            knob_state.tried_outcomes[chosen] = Some(outcome.clone());
         }
         knob_state.choice = index;
         let Some(scenario) = knob_state.chosen_scenario(knob) else { return };

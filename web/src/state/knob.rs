@@ -2,7 +2,6 @@
 //! compare outcomes.
 
 use super::Ui;
-use std::collections::BTreeMap;
 use std::rc::Rc;
 use switchyard::scenario::{RunConfig, Scenario, ScenarioError};
 use switchyard_picture::frame::Frame;
@@ -20,7 +19,7 @@ pub struct KnobState {
     /// Index of the chosen value.
     pub choice: usize,
     /// The outcomes of the values that were tried before, by their indices.
-    pub tried_outcomes: BTreeMap<usize, Rc<FinalMetrics>>,
+    pub tried_outcomes: Vec<Option<Rc<FinalMetrics>>>,
 }
 
 // Compares scenarios by address, because one may have a million tasks and this runs on every frame.
@@ -37,8 +36,13 @@ impl KnobState {
             base_scenario: Rc::new(base_scenario),
             builtin_index,
             choice,
-            tried_outcomes: BTreeMap::new(),
+            tried_outcomes: Vec::new(),
         }
+    }
+
+    /// Returns the outcome of the value at `index`, if that was tried before.
+    pub fn tried_outcome(&self, index: usize) -> Option<&FinalMetrics> {
+        self.tried_outcomes.get(index)?.as_deref()
     }
 
     /// Returns the base scenario's knob with all its values.

@@ -10,6 +10,7 @@ use super::selection::{data_about_token, parse_data_about_token};
 use super::ui::{Banner, Ui};
 use switchyard::ids::Seq;
 use switchyard::link::RunLink;
+use switchyard::order::CollectOrdered as _;
 use switchyard::session::{ReplayDivergence, Session};
 use switchyard_picture::panel::{self, Tab};
 use switchyard_picture::player::Player;
@@ -55,8 +56,10 @@ pub fn link_of(session: &Session, ui: &Ui) -> RunLink {
             ui.mode.jobs().and_then(|jobs| Some(jobs.practice.as_ref()?.seed.to_string())),
         ),
     ];
-    link.view =
-        view_params.into_iter().filter_map(|(key, value)| Some((key.to_owned(), value?))).collect();
+    link.view = view_params
+        .into_iter()
+        .filter_map(|(key, value)| Some((key.to_owned(), value?)))
+        .collect_ordered();
     run_link
 }
 

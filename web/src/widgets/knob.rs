@@ -2,10 +2,9 @@
 //! segments for named alternatives.
 
 use crate::state::{Command, Scene, filter_callback};
-use std::rc::Rc;
 use switchyard_picture::frame::Frame;
 use switchyard_picture::numbers::format_decimal;
-use switchyard_picture::subject::{FinalMetrics, Knob};
+use switchyard_picture::subject::Knob;
 use switchyard_picture::text::Text;
 use web_sys::HtmlInputElement;
 use yew::{Html, InputEvent, TargetCast, html};
@@ -56,24 +55,20 @@ fn slider(scene: &Scene, knob: &Knob, chosen: usize) -> Html {
 }
 
 fn segments(scene: &Scene, knob: &Knob, chosen: usize) -> Html {
-    // The final metrics of the runs with the user's choice and with the scenario's own value.
-    let outcomes = &scene.knob_comparison.outcomes;
-    let mut tried =
-        scene.ui.knob.as_ref().map(|state| state.tried_outcomes.clone()).unwrap_or_default();
-    // At the scenario's own value, the baseline is not a value of the knob.
-    let run_count = if chosen == knob.chosen { 1 } else { 2 };
-    tried.extend(
-        [chosen, knob.chosen]
-            .into_iter()
-            .zip(&outcomes[..run_count])
-            .filter_map(|(index, outcome)| Some((index, outcome.clone()?))),
-    );
-    // Each segment shows the headline's metric, or else a metric that differs for some tried value.
-    let first_difference = |outcome: &Rc<FinalMetrics>| {
-        Some(outcome.differences(tried.get(&knob.chosen)?).first()?.label)
+    let [current, baseline] = &scene.knob_comparison.outcomes;
+    let outcome = |index: usize| {
+        let running = if index == chosen {
+            current.as_deref()
+        } else {
+            baseline.as_deref().filter(|_| index == knob.chosen)
+        };
+        running.or_else(|| scene.ui.knob.as_ref()?.tried_outcome(index))
     };
-    let metric = tried.get(&chosen).into_iter().chain(tried.values()).find_map(first_difference);
-    let value = |index| tried.get(&index)?.value(metric?);
+    // Each segment shows the headline's metric, or else a metric that differs for some tried value.
+    let first_difference =
+        |index| Some(outcome(index)?.differences(outcome(knob.chosen)?).first()?.label);
+    let metric = [chosen].into_iter().chain(0..knob.choices.len()).find_map(first_difference);
+    let value = |index| outcome(index)?.value(metric?);
     html! {
         <div class="knob named" role="radiogroup" aria-labelledby="knob-name" title={scene.translate(Text::KnobReruns)}>
             <span id="knob-name">{ &knob.label }if let Some(metric) = metric { <small>{ scene.translate(metric) }</small> }</span>

@@ -16,7 +16,7 @@ pub fn next_suggestion_button(scene: &Scene) -> Html {
     });
     let choice = knob.and_then(|(knob, selected_index)| {
         let was_tried = |index: &usize| {
-            scene.ui.knob.as_ref().is_some_and(|state| state.tried_outcomes.contains_key(index))
+            scene.ui.knob.as_ref().is_some_and(|state| state.tried_outcome(*index).is_some())
         };
         // Only the two ends of a slider are suggested.
         let step = if knob.is_numeric { knob.choices.len().max(2) - 1 } else { 1 };

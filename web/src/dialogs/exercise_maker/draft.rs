@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use switchyard::clock::Time;
 use switchyard::exercise::{Assignment, ExerciseFile, Goal, Judge, LocalisedText};
-use switchyard::scenario::{RunConfig, Scenario, Step};
+use switchyard::scenario::{RunConfig, Scenario, Step, from_text};
 use switchyard::script::Script;
 use switchyard::session::Session;
 use switchyard_picture::text::{Lang, Text};
@@ -57,10 +57,11 @@ impl CapturedRun {
         let scenario = session.scenario();
         let now = session.now();
         let end = scenario.until.map(|_| session.until());
+        // `to_value` would link a second serialiser for scenarios into the page.
+        let json = serde_json::to_string(session.config()).expect("scenarios have text keys");
         Self {
             title,
-            scenario: serde_json::to_value(session.config())
-                .expect("scenarios have text keys and finite numbers"),
+            scenario: from_text(&json).unwrap_or_default(),
             inputs: session.inputs().to_vec(),
             now,
             until: end.unwrap_or(Time(now.0.next_multiple_of(1_000_000) + EXTRA_RUN_US)),

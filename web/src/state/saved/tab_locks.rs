@@ -4,6 +4,7 @@
 
 use js_sys::{Array, Function, Promise, Reflect};
 use std::collections::BTreeSet;
+use switchyard::order::CollectOrdered as _;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
@@ -43,5 +44,5 @@ async fn locked_tab_ids() -> Result<BTreeSet<String>, JsValue> {
     let held: Array = Reflect::get(&snapshot, &"held".into())?.dyn_into()?;
     let names =
         held.iter().filter_map(|lock| Reflect::get(&lock, &"name".into()).ok()?.as_string());
-    Ok(names.filter_map(|name| name.strip_prefix(PREFIX).map(str::to_owned)).collect())
+    Ok(names.filter_map(|name| name.strip_prefix(PREFIX).map(str::to_owned)).collect_ordered())
 }
