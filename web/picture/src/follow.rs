@@ -11,7 +11,9 @@ use switchyard::ids::{NodeId, Seq, TaskId};
 use switchyard::scenario::Input;
 use switchyard::session::Session;
 use switchyard::trace::{Event, EventKind, MessageKind, Site, Trace};
-use switchyard::view::{ControlView, EntryKind, EntryView, Health, MessageView, View};
+use switchyard::view::{
+    ControlView, EntryKind, EntryView, Health, MAX_ITEMS_SHOWN, MessageView, View,
+};
 
 /// The sandbox follows one in this many tasks until the user acts.
 pub(crate) const FOLLOW_EVERY: u64 = 6;
@@ -132,6 +134,8 @@ pub(crate) fn current_step(frame: &Frame) -> Option<TaskStep> {
     Some(match (&event.kind, event.site) {
         (EventKind::TaskArrived { .. }, _) => match (receiver, entry_step(EntryKind::Submit)) {
             (Some(Site::Gateway), _) => TaskStep::Arriving,
+            // A client's lost submission is not in flight until it is sent again.
+            (None, _) if is_missing_from_backlog(frame, task) => TaskStep::Arriving,
             (Some(Site::Control(node)), None) if frame.leader().is_some_and(|it| it.id == node) => {
                 TaskStep::Forwarded
             }
@@ -215,6 +219,12 @@ fn worker_step(frame: &Frame, task: TaskId, node: NodeId, elapsed: Duration) -> 
 fn request_receiver(view: &View, task: TaskId) -> Option<Site> {
     let mut messages = view.messages.iter().filter(|it| it.task.is_some_and(|(id, _)| id == task));
     Some(messages.rfind(|it| matches!(it.what, MessageKind::Submit | MessageKind::Report))?.to)
+}
+
+/// Returns whether the gateway certainly does not hold `task`. A long backlog is not searched.
+fn is_missing_from_backlog(frame: &Frame, task: TaskId) -> bool {
+    let backlog = frame.world().gateway_backlog(MAX_ITEMS_SHOWN);
+    backlog.count == backlog.tasks.len() && backlog.tasks.iter().all(|held| held.id != task)
 }
 
 /// Returns whether a round of single-decree Paxos is in progress.

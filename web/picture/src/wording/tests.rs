@@ -139,6 +139,7 @@ fn pending_faults_are_named_until_they_are_cancelled() {
 
 #[test]
 fn captions_and_verdicts_are_true_under_random_actions() {
+    let mut failures = BTreeSet::new();
     let mut checked = BTreeSet::new();
     for seed in 0..quick_or_full(24, 200) {
         let protocol = PROTOCOLS.get(seed as usize % 12);
@@ -146,7 +147,7 @@ fn captions_and_verdicts_are_true_under_random_actions() {
         let mut rng = Rng::stream(seed, "actions");
         let mut check = |said: &str, claims: Vec<Claim>| {
             for (phrase, holds) in claims.iter().filter(|(phrase, _)| said.contains(phrase)) {
-                assert!(holds, "seed {seed}: {phrase:?} is false in {said:?}");
+                failures.extend((!holds).then(|| format!("seed {seed}: {said}")));
                 checked.insert(phrase.replace(char::is_numeric, ""));
             }
         };
@@ -166,6 +167,7 @@ fn captions_and_verdicts_are_true_under_random_actions() {
             player.seek(message.due + Duration::from_millis(rng.below(60)));
         }
     }
+    assert!(failures.is_empty(), "these sentences are false: {failures:#?}");
     assert!(checked.len() >= 18, "only these phrases occurred: {checked:?}");
 }
 
