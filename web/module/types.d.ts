@@ -3391,11 +3391,18 @@ export type Input =
   | { set_heal: HealPolicies }
   /** Changes the standby mode of spares, `policies.standby`. */
   | { set_standby: StandbyPolicy }
-  /** Pauses a worker for a given time, then resumes it. */
+  /**
+   * Pauses a worker for a given time, then resumes it. With `node: message/12`, delays the message
+   * that event 12 sent by that time.
+   */
   | { stall: Spell }
   /** Makes a worker show signs of failure for a given time, then crash. */
   | { warn: Spell }
-  /** Cancels all open requests of the named class. */
+  /**
+   * Cancels all open requests of the named class. `cut/n1<->n2` instead mends that link in both
+   * directions, and `script/faults` cancels the pending faults and repairs that are random or listed
+   * above this step.
+   */
   | { cancel: string }
   /**
    * Corrupts a log entry on a control node's disk (Raft only). The node reads it when it restarts.
@@ -6644,7 +6651,10 @@ export type Step =
     at: Time;
     set_standby: StandbyPolicy;
   }
-  /** Pauses a worker for a given time, then resumes it. */
+  /**
+   * Pauses a worker for a given time, then resumes it. With `node: message/12`, delays the message
+   * that event 12 sent by that time.
+   */
   | {
     /** Time of the step. */
     at: Time;
@@ -6656,7 +6666,11 @@ export type Step =
     at: Time;
     warn: Spell;
   }
-  /** Cancels all open requests of the named class. */
+  /**
+   * Cancels all open requests of the named class. `cut/n1<->n2` instead mends that link in both
+   * directions, and `script/faults` cancels the pending faults and repairs that are random or listed
+   * above this step.
+   */
   | {
     /** Time of the step. */
     at: Time;
