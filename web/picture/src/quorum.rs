@@ -1,7 +1,6 @@
 //! Quorum checks: whether control nodes can form a majority, read from a `View` (a snapshot of the
 //! simulation).
 
-use crate::layout::partitions::is_cut;
 use switchyard::consensus::{Invariant, ReplicaSet, profile};
 use switchyard::trace::Site;
 use switchyard::view::{ControlView, Health, View};
@@ -9,6 +8,11 @@ use switchyard::view::{ControlView, Health, View};
 /// Returns whether `node` is participating, that is, neither down nor paused.
 pub fn is_participating(node: &ControlView) -> bool {
     matches!(node.health, Health::Up | Health::Slow)
+}
+
+/// Returns whether the link is cut in the direction from one site to another.
+pub fn is_cut(view: &View, from: Site, to: Site) -> bool {
+    view.cuts.binary_search(&(from, to)).is_ok()
 }
 
 /// Returns whether two nodes are participating and can exchange messages in both directions.

@@ -1,12 +1,8 @@
-//! The cut links of the network, and the groups into which they divide the control nodes.
+//! The groups into which cut links divide the control nodes.
 
+use crate::quorum::is_cut;
 use switchyard::trace::Site;
 use switchyard::view::View;
-
-/// Returns whether the link is cut in the direction from one site to another.
-pub fn is_cut(view: &View, from: Site, to: Site) -> bool {
-    view.cuts.binary_search(&(from, to)).is_ok()
-}
 
 /// Returns, for each control node, the lowest index in its connected component. Two nodes are
 /// connected unless both directions between them are cut.

@@ -9,7 +9,7 @@ use switchyard::ids::ReplicaId;
 use switchyard::scenario::{All, Input, Intervention};
 use switchyard::trace::Site;
 use switchyard_picture::frame::Frame;
-use switchyard_picture::layout::partitions::is_cut;
+use switchyard_picture::quorum::is_cut;
 use switchyard_picture::subject::ClickAction;
 
 /// Returns the command for a click on `part`, or `None` if the part is disabled.

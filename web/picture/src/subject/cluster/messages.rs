@@ -12,7 +12,7 @@ use crate::drawing::{
     FOLLOWED, Point, TASK_FLOW, draw_cross, draw_with_emphasis, fit_label, small_style, text_width,
 };
 use crate::frame::Frame;
-use crate::layout::partitions::is_cut;
+use crate::quorum::is_cut;
 use crate::subject::canvas::{Canvas, ClickAction, clickable};
 use crate::wording::message::{describe_message, message_label};
 use crate::wording::{message_name, site_name};

@@ -87,15 +87,10 @@ impl Partition {
         for y in [bounds.bottom(), bounds.y + 20.0, middle_y] {
             middles.extend([(bounds.x + width / 2.0 + 8.0, y), (bounds.right(), y), (middle_x, y)]);
         }
-        let areas: Vec<_> = middles
-            .iter()
-            .map(|middle| obstacles.box_near(*middle, width, BUTTON_HEIGHT))
-            .collect();
-        // Covering a wire is better than having no button.
-        let found = obstacles
-            .claim(&areas)
-            .or_else(|| areas.iter().position(|area| obstacles.is_free(*area)));
-        let Some(area) = found.map(|index| areas[index]) else { return };
+        let mut areas =
+            middles.iter().map(|middle| obstacles.box_near(*middle, width, BUTTON_HEIGHT));
+        // Avoiding the wires too would move the button whenever the leader changes.
+        let Some(area) = areas.find(|area| obstacles.is_free(*area)) else { return };
         obstacles.boxes.push(area.inset(-2.0, -2.0));
         svg.with_parent(
             clickable(ClickAction::Heal, hidden_label).with("data-testid", "heal-partition"),

@@ -10,7 +10,7 @@ use super::wires::{draw_arrow, draw_cut_mark};
 use super::workers;
 use crate::drawing::{Point, TASK_FLOW};
 use crate::frame::Frame;
-use crate::layout::partitions::is_cut;
+use crate::quorum::is_cut;
 use crate::subject::canvas::test_group;
 use std::cell::OnceCell;
 use switchyard::consensus::REPLICAS_MAX;

@@ -8,7 +8,7 @@ use super::geometry::{Obstacles, Track, union};
 use super::nodes::is_down;
 use super::routes::Routes;
 use crate::frame::Frame;
-use crate::layout::partitions::is_cut;
+use crate::quorum::is_cut;
 use switchyard::ids::{NodeId, ReplicaId};
 use switchyard::trace::Site;
 use switchyard_diagram::svg::Area;

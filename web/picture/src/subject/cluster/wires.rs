@@ -7,7 +7,7 @@ use super::geometry::{Obstacles, Track, distance, towards};
 use super::partition::Partition;
 use super::ring::Ring;
 use crate::drawing::{Point, draw_centred_label, draw_cross, text_width};
-use crate::layout::partitions::is_cut;
+use crate::quorum::is_cut;
 use crate::subject::canvas::{Canvas, ClickAction, clickable, test_group};
 use crate::text::Text;
 use switchyard::consensus::Role;

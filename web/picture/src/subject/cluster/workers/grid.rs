@@ -10,7 +10,7 @@ use crate::drawing::{
 };
 use crate::layout::card::{describe_worker, workers_in_service};
 use crate::layout::heat_map::{LoadLevel, MapLayout, Tile};
-use crate::layout::partitions::is_cut;
+use crate::quorum::is_cut;
 use crate::subject::canvas::test_group;
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
