@@ -9,6 +9,8 @@ use crate::learn::figure;
 pub fn prepare_for_print(page: &str) -> String {
     let page = strip_elements(page, "div", "class=\"still narrow\"");
     let page = strip_elements(&page, "p", "class=\"open\"");
+    // The style sheet hides transcripts on paper, and each image has its own description.
+    let page = strip_elements(&page, "details", "class=\"transcript\"");
     let page = dedup_run_links(&page);
     // The disabled radio buttons still show which variant is printed.
     let page = page.replace("<fieldset class=\"knob\">", "<fieldset class=\"knob\" disabled>");
