@@ -180,14 +180,10 @@ impl Slots {
     pub fn named(canvas: &Canvas, area: Area, chips: &[Chip]) -> Self {
         // Slots suit the longest numbered name so far, so that they do not change with their chips.
         let digits = canvas.frame.view.tally.arrived.max(100).ilog10() + 1;
-        let mut width = 8.0 * f64::from(digits + 1);
-        for chip in chips {
-            let needed =
-                text_width(TextStyle { size: 11.0, ..name_style(Colour::Text) }, &chip.name) + 2.0;
-            if needed > width {
-                width = needed + 14.0;
-            }
-        }
+        let numbered_width = 8.0 * f64::from(digits + 1);
+        let style = TextStyle { size: 11.0, ..name_style(Colour::Text) };
+        let longest = chips.iter().map(|chip| text_width(style, &chip.name)).fold(0.0, f64::max);
+        let width = if longest + 2.0 > numbered_width { longest + 14.0 } else { numbered_width };
         let columns = ((area.width + GAP) / (width + GAP)).floor().max(1.0);
         Self::new(area, (area.width + GAP) / columns - GAP, area.height.min(22.0))
     }

@@ -12,7 +12,7 @@ use switchyard::consensus::Term;
 use switchyard::view::{EntryKind, EntryView};
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
-const RADIUS: f64 = 4.0;
+pub(super) const RADIUS: f64 = 4.0;
 const SMALL_FONT: Font = Font::plain(11.0);
 
 /// The content of a cell.

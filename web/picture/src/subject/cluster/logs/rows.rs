@@ -1,6 +1,6 @@
 //! The rows of the logs: their names, cells and marks, and the partitions between them.
 
-use super::cell::{Cell, Marks};
+use super::cell::{Cell, Marks, RADIUS};
 use super::{Table, format_range, strong_style};
 use crate::drawing::{
     draw_centred_label, draw_cross, draw_crown, draw_label, draw_label_in, small_style, text_width,
@@ -105,6 +105,13 @@ impl Group<'_> {
             let is_marked = |indexes: &[u64]| {
                 !is_earlier && indexes.iter().any(|it| (first..=last).contains(it))
             };
+            // The band behind the followed task would muddy the tint of its cell.
+            if let Cell::Entry { entry, .. } = cell
+                && entry.task.is_some()
+                && entry.task == table.canvas.frame.followed_task
+            {
+                svg.rect(area, RADIUS, Style::fill(Colour::Panel));
+            }
             let marks = Marks { has_match: is_marked(&matched), has_next: is_marked(&next) };
             svg.with_parent(test_group("log-cell"), |svg| {
                 cell.draw(svg, table, area, is_earlier, marks)
