@@ -74,7 +74,9 @@ async fn check_every_part(page: &Page, name: &str, script: &str) -> Result<()> {
         page.click("tab-stage").await?;
     }
     check("stage").await?;
-    for subject in ["control-n1", "worker-w1"] {
+    // A low picture has only the ring and the logs.
+    let is_low: bool = page.evaluate("return innerHeight < 480", Vec::new()).await?;
+    for subject in ["control-n1", if is_low { "control-n2" } else { "worker-w1" }] {
         page.click(subject).await?;
         check(subject).await?;
         page.press(&[Key::Escape]).await?;
