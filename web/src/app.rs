@@ -159,7 +159,7 @@ impl Component for App {
         let frame = player.frame();
         let embedded = ui.embed.is_some();
         let mut knob_comparison = KnobComparison::default();
-        knob_comparison.update(&frame, &ui);
+        knob_comparison.update(&frame, ui.knob.as_ref(), ui.base_builtin_key(), ui.lang);
         let app = Self {
             frame,
             knob_comparison,
@@ -313,7 +313,12 @@ impl App {
     fn refresh_frame(&mut self) {
         self.frame = self.player.frame();
         if self.ui.mode.shows_run() {
-            self.knob_comparison.update(&self.frame, &self.ui);
+            self.knob_comparison.update(
+                &self.frame,
+                self.ui.knob.as_ref(),
+                self.ui.base_builtin_key(),
+                self.ui.lang,
+            );
         }
         self.sync_builder_with_run();
         self.grade_active_exercise();

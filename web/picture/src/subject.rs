@@ -30,6 +30,7 @@ mod logs;
 
 mod outcome;
 mod comparison;
+mod comparison_strip;
 mod contrast;
 mod results;
 

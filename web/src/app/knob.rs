@@ -7,13 +7,14 @@ use crate::state::knob::KnobState;
 use switchyard::scenario::RunConfig;
 use switchyard_picture::library::OpenError;
 use switchyard_picture::player::Player;
+use switchyard_picture::subject::Contrast;
 use switchyard_picture::text::Text;
 
 /// Tells `player` which runs to simulate ahead: none, its own, or also the scenario's contrast.
 pub(super) fn set_up_lookahead(player: &mut Player, ui: &Ui) {
     player.set_lookahead_enabled(ui.precomputes_run());
-    if let Some(contrast) = ui.contrast() {
-        player.set_default_baseline(contrast);
+    if let Some(contrast) = ui.base_builtin_key().and_then(Contrast::for_builtin) {
+        player.set_default_baseline(|scenario| contrast.apply_to(scenario));
     }
 }
 

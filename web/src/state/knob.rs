@@ -1,12 +1,13 @@
 //! The state of a scenario's knob: a parameter that the user can switch between preset values to
 //! compare outcomes.
 
-use super::Ui;
 use std::rc::Rc;
 use switchyard::scenario::{RunConfig, Scenario, ScenarioError};
 use switchyard_picture::frame::Frame;
 use switchyard_picture::library;
-use switchyard_picture::subject::{Comparison, FinalMetrics, Knob, Picture, WrittenResults};
+use switchyard_picture::subject::{
+    Comparison, Contrast, FinalMetrics, Knob, Picture, WrittenResults,
+};
 use switchyard_picture::text::Lang;
 
 /// A knob setting chosen by the user. The available values always come from the original scenario.
@@ -108,9 +109,13 @@ impl PartialEq for KnobComparison {
 
 impl KnobComparison {
     /// Recomputes the cached values that `frame` has made stale.
-    pub fn update(&mut self, frame: &Frame, ui: &Ui) {
-        let state = ui.knob.as_ref();
-        let lang = ui.lang;
+    pub fn update(
+        &mut self,
+        frame: &Frame,
+        state: Option<&KnobState>,
+        builtin_key: Option<&str>,
+        lang: Lang,
+    ) {
         let mut is_stale = self.key.replace((frame.run_id, lang)) != self.key;
         if is_stale {
             let default_knob =
@@ -122,7 +127,7 @@ impl KnobComparison {
             .or(self.knob.as_ref().map(|knob| knob.chosen))
             .unwrap_or(0);
         let is_compared =
-            (state.is_some() || ui.builtin_index.is_some()) && frame.session().inputs().is_empty();
+            (state.is_some() || builtin_key.is_some()) && frame.session().inputs().is_empty();
         for (index, final_frame) in [&frame.final_frame, &frame.baseline].into_iter().enumerate() {
             let final_frame = final_frame.as_ref().filter(|_| is_compared);
             if self.final_frames[index].as_ref() != final_frame {
@@ -135,8 +140,9 @@ impl KnobComparison {
         let has_baseline =
             is_compared && (frame.is_looking_ahead || self.outcomes.iter().all(Option::is_some));
         if is_stale || has_baseline != self.comparison.is_some() {
-            self.comparison = has_baseline.then(|| self.compare(frame, ui)).flatten().map(Rc::new);
-            self.written_result = self.describe_result(ui).map(Rc::from);
+            self.comparison =
+                has_baseline.then(|| self.compare(frame, builtin_key, lang)).flatten().map(Rc::new);
+            self.written_result = self.describe_result(builtin_key, lang).map(Rc::from);
         }
     }
 
@@ -150,10 +156,10 @@ impl KnobComparison {
         Some((self.knob.as_ref()?, self.chosen))
     }
 
-    fn compare(&self, frame: &Frame, ui: &Ui) -> Option<Comparison> {
+    fn compare(&self, frame: &Frame, builtin_key: Option<&str>, lang: Lang) -> Option<Comparison> {
         let names = match self.turned_knob() {
             Some(knob) => [self.chosen, knob.chosen].map(|index| knob.setting_label(index)),
-            None => ui.contrast()?.names(frame.session().scenario(), ui.lang),
+            None => Contrast::for_builtin(builtin_key?)?.names(frame.session().scenario(), lang),
         };
         Some(match (self.final_frames.clone(), &self.outcomes) {
             ([Some(run), Some(baseline)], [Some(outcome), Some(baseline_outcome)]) => {
@@ -163,13 +169,9 @@ impl KnobComparison {
         })
     }
 
-    fn describe_result(&self, ui: &Ui) -> Option<String> {
+    fn describe_result(&self, builtin_key: Option<&str>, lang: Lang) -> Option<String> {
         let [run, baseline] = &self.final_frames;
         let original = if self.turned_knob().is_some() { baseline } else { run };
-        WrittenResults::for_builtin(ui.base_builtin_key()?)?.describe(
-            run.as_ref()?,
-            original.as_ref()?,
-            ui.lang,
-        )
+        WrittenResults::for_builtin(builtin_key?)?.describe(run.as_ref()?, original.as_ref()?, lang)
     }
 }

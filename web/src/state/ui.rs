@@ -22,7 +22,7 @@ use switchyard_picture::embed_layout::EmbedLayout;
 use switchyard_picture::frame::{Frame, StageSide};
 use switchyard_picture::library;
 use switchyard_picture::panel::Tab;
-use switchyard_picture::subject::{ClickAction, Contrast};
+use switchyard_picture::subject::ClickAction;
 use switchyard_picture::text::{Lang, Text, scenario_title};
 use switchyard_picture::theme::Theme;
 
@@ -232,11 +232,6 @@ impl Ui {
     /// Returns the index of the running built-in scenario, even if its knob has been changed.
     pub fn base_builtin_index(&self) -> Option<usize> {
         self.builtin_index.or(self.knob.as_ref().and_then(|knob| knob.builtin_index))
-    }
-
-    /// Returns the setting that the headline of the built-in scenario contrasts it with.
-    pub fn contrast(&self) -> Option<Contrast> {
-        Contrast::for_builtin(self.base_builtin_key()?)
     }
 
     /// Returns the key of the running built-in scenario, even if its knob has been changed.

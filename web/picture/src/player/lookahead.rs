@@ -6,9 +6,8 @@
 
 use super::{BATCH_STEPS, Player, fast_forward::NotableTimes};
 use crate::frame::Frame;
-use crate::subject::Contrast;
 use switchyard::clock::Time;
-use switchyard::scenario::{RunConfig, Step};
+use switchyard::scenario::{RunConfig, Scenario, Step};
 use switchyard::session::Deed;
 
 /// The number of steps after which the lookahead gives up. The end of a longer run stays unknown
@@ -101,13 +100,14 @@ impl Player {
         self.baseline = Some(Lookahead::new(origin, self.run_id, &[]));
     }
 
-    /// Compares the run with its `contrast`, if it is simulated ahead and has no other baseline.
-    pub fn set_default_baseline(&mut self, contrast: Contrast) {
+    /// Compares the run with the scenario that `vary` makes of its own, if it is simulated ahead
+    /// and has no other baseline.
+    pub fn set_default_baseline(&mut self, vary: impl FnOnce(&Scenario) -> Option<Scenario>) {
         if self.lookahead.is_none() || self.baseline.is_some() {
             return;
         }
         let config = self.session.borrow().config().clone();
-        if let Some(scenario) = contrast.apply_to(&config.scenario) {
+        if let Some(scenario) = vary(&config.scenario) {
             self.set_baseline(config.with_scenario(scenario));
         }
     }

@@ -101,7 +101,7 @@ impl<'a> Canvas<'a> {
             points.retain(|(at, _)| *at <= end);
             Series::stepped(name, points, style)
         };
-        let [name, baseline_name] = comparison.names_on(self);
+        let [name, baseline_name] = comparison.fitted_names(self.is_narrow());
         vec![
             series(baseline_name, baseline, baseline_style()),
             series(

@@ -66,7 +66,7 @@ impl Contrast {
     }
 
     /// Returns `scenario` with the contrasting setting, unless that is invalid for it.
-    pub(crate) fn apply_to(self, scenario: &Scenario) -> Option<Scenario> {
+    pub fn apply_to(self, scenario: &Scenario) -> Option<Scenario> {
         let (path, value) = match self {
             Self::Balancer(key) => ("policies.balance", key),
             Self::Discipline(key) => ("policies.queue", key),
@@ -88,7 +88,7 @@ mod tests {
         let contrast = Contrast::for_builtin(key).unwrap();
         let mut player = player(key);
         player.set_lookahead_enabled(true);
-        player.set_default_baseline(contrast);
+        player.set_default_baseline(|scenario| contrast.apply_to(scenario));
         let frame = player.frame_after_lookahead();
         let ends = [&frame.final_frame, &frame.baseline].map(|end| end.clone().expect(key));
         let outcomes = ends.each_ref().map(FinalMetrics::from_final_frame);
