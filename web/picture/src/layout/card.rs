@@ -1,7 +1,7 @@
 //! The states of workers, tasks and containers, as the cluster picture and the panels show them.
 
-use super::partitions::is_cut;
 use crate::frame::Frame;
+use crate::quorum::is_cut;
 use crate::text::{Lang, Text};
 use switchyard::clock::Time;
 use switchyard::ids::{ReplicaId, TaskId};
