@@ -344,7 +344,16 @@ async fn inspect_first_tile_by_keyboard(
     page.evaluate::<Option<bool>>(&focus, vec![]).await?;
     for (key, worker) in steps {
         page.press(&[*key]).await?;
-        page.expect_text("field-said", &[&format!("{worker}:"), "running"]).await?;
+        // A separate tile takes the focus, and a merged one is described under the grid.
+        let script = "return (document.activeElement.matches('[data-grid]')
+            ? document.querySelector('[data-testid=field-said]').textContent
+            : document.activeElement.ariaLabel) ?? ''";
+        let is_reached = async || {
+            let description: String = page.evaluate(script, vec![]).await?;
+            Ok((description.contains(&format!("{worker}:")) && description.contains("running"))
+                .then_some(()))
+        };
+        page.wait_for(worker, is_reached).await?;
     }
     page.press(&[Key::Enter]).await?;
     page.expect_text("inspector", &["w1"]).await?;
