@@ -33,9 +33,9 @@ pub fn has_canary(frame: &Frame) -> bool {
 
 /// Draws the mean and the 99th percentile of the latency in one line.
 pub fn draw_latency_summary(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
-    let task_metrics = &canvas.frame.view.metrics.all;
-    if task_metrics.tasks > 0 {
-        let [mean, tail] = latency_labels(canvas, canvas.frame);
+    let run = canvas.compared_runs().map_or(canvas.frame, |[run, _]| run);
+    if run.view.metrics.all.tasks > 0 {
+        let [mean, tail] = latency_labels(canvas, run);
         let text = format!(
             "{}: {mean}{}{tail}",
             canvas.translate(Text::BalanceLatency),
