@@ -166,7 +166,7 @@ fn draw_hint(svg: &mut SvgBuilder, canvas: &Canvas, ring: &Ring, obstacles: &mut
     let x = ring.area.right() - width - 12.0;
     let areas = [0.74, 0.98, 0.02]
         .map(|level| Area::new(x, ring.area.y + level * (ring.area.height - 32.0), width, 32.0));
-    if ring.centres.iter().all(|centre| centre.0 < x)
+    if ring.centres.iter().all(|centre| centre.0 - ring.radius < x)
         && let Some(index) = obstacles.claim(&areas)
         && canvas.interaction.shows_hint
     {
