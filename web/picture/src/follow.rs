@@ -112,7 +112,7 @@ pub(crate) fn followed_task(session: &Session, view: &View, is_sandbox: bool) ->
 /// Returns the letter of the user's last input, if that input is a write.
 pub fn followed_write(frame: &Frame) -> Option<char> {
     match frame.last_input()? {
-        Input::Write(letter) => Some(letter),
+        Input::Write(character) => Some(character),
         _ => None,
     }
 }
@@ -175,9 +175,9 @@ fn last_transition<'a>(trace: &'a Trace, view: &View, task: TaskId) -> Option<&'
 }
 
 fn write_step(frame: &Frame) -> Option<TaskStep> {
-    let letter = followed_write(frame)?;
+    let character = followed_write(frame)?;
     let leader = frame.effective_leader()?;
-    let entry = leader.log.last().filter(|entry| entry.letter == Some(letter))?;
+    let entry = leader.log.last().filter(|entry| entry.letter == Some(character))?;
     if entry.index > leader.replica.commit_index {
         return Some(replication_step(&frame.view, leader, entry));
     }

@@ -37,8 +37,8 @@ impl Pace {
         let step = current_step(frame);
         // The leader appends a write a moment after the input, and only then is there a step.
         let awaits_write =
-            followed_write(frame).zip(frame.leader()).is_some_and(|(letter, leader)| {
-                leader.log.iter().all(|entry| entry.letter != Some(letter))
+            followed_write(frame).zip(frame.leader()).is_some_and(|(character, leader)| {
+                leader.log.iter().all(|entry| entry.letter != Some(character))
             });
         if !frame.is_speed_auto || step.is_none() && !is_sandbox && !awaits_write {
             return None;

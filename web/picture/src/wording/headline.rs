@@ -61,7 +61,7 @@ fn describe_action(frame: &Frame, lang: Lang, input: &Input) -> Option<String> {
         (Input::Partition(groups), _) => describe_partition(lang, groups),
         (Input::Heal(_), _) => fill(Text::YouHealed, ""),
         (Input::Submit(_), _) => fill(Text::YouSent, &frame.task_name(frame.followed_task?)),
-        (Input::Write(letter), _) => fill(Text::YouWrote, &letter.to_string()),
+        (Input::Write(character), _) => fill(Text::YouWrote, &character.to_string()),
         _ => return None,
     })
 }

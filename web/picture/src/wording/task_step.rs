@@ -12,7 +12,7 @@ use switchyard::view::EntryKind;
 /// Returns the caption for `step` of the followed task or write.
 pub(super) fn step_caption(frame: &Frame, lang: Lang, step: TaskStep) -> StageCaption {
     let task = (frame.followed_task.map(|task| frame.task_name(task)))
-        .or_else(|| followed_write(frame).map(|letter| format!("“{letter}”")))
+        .or_else(|| followed_write(frame).map(|character| format!("“{character}”")))
         .unwrap_or_default();
     let leader = frame.leader().map_or("", |leader| &leader.name);
     let caption = |text, detail, [first, second]: [&str; 2]| {
