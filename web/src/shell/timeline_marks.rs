@@ -87,9 +87,9 @@ impl Labels {
     ) -> Html {
         let percent = self.window.percent(at);
         let x = percent / 100.0 * self.width;
-        let place = |row: &mut LabelRow| row.place_near(x, FONT.width(name));
-        let above = self.above.as_mut().and_then(place);
-        let offset = above.or_else(|| place(&mut self.below));
+        let place_in = |row: &mut LabelRow| row.place_near(x, FONT.width(name));
+        let above = self.above.as_mut().and_then(place_in);
+        let offset = above.or_else(|| place_in(&mut self.below));
         html! {
             <span class={classes!("moment", class, (at > self.now).then_some("coming"))} ~style={left_style(percent)} data-seek={at.0.to_string()} {onpointerover}>
                 { label(name, offset, above.is_some()) }

@@ -13,7 +13,7 @@ use yew::{Event, Html, html};
 /// stage (the animated picture of the run).
 pub fn top_bar(scene: &Scene) -> Html {
     let lang = scene.ui.lang;
-    let place = if scene.ui.mode.builder().is_some() { Place::Build } else { Place::Play };
+    let current = if scene.ui.mode.builder().is_some() { Place::Build } else { Place::Play };
     html! {
         <header class="top">
             <a class="skip" href="#stage" onclick={|event: yew::MouseEvent| {
@@ -23,7 +23,7 @@ pub fn top_bar(scene: &Scene) -> Html {
                 crate::stage::picture::focus_part_soon(None);
             }}>{ scene.translate(Text::SkipToStage) }</a>
             <h1 class="unseen">{ "Switchyard" }</h1>
-            { header::playground_navigation("../", lang, place).into_yew_html() }
+            { header::playground_navigation("../", lang, current).into_yew_html() }
             { chooser_button(scene) }
             { header::search_button(lang).into_yew_html() }
             <button class="plain" data-testid="share" title={scene.translate(Text::ShareHint)} aria-label={scene.translate(Text::Share)} onclick={scene.command_callback(Command::Share)}>
