@@ -100,7 +100,7 @@ pub struct Player {
 }
 
 impl Player {
-    /// Creates a player that is playing from the start of `scenario`, or from the sandbox's opening.
+    /// Creates a player that is playing from the start of `scenario` or the sandbox's opening.
     ///
     /// # Errors
     /// Returns an error that describes the first problem if the scenario is invalid.
@@ -324,7 +324,7 @@ impl Player {
         self.session.borrow_mut().apply_input(input)
     }
 
-    /// Rewinds a finished run to the election of its last leader, so that there is time for an input.
+    /// Rewinds a finished run to its last election, so that there is time for an input.
     pub fn rewind_if_over(&mut self) {
         if self.is_over() {
             let election =
