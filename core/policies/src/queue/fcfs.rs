@@ -54,6 +54,8 @@ impl QueueDiscipline for Fcfs {
         self.waiting.len()
     }
 
+    // Inlining spares `record_candidates` an indirect call for each waiting task.
+    #[inline(always)]
     fn any(&self, predicate: &mut dyn FnMut(&Item) -> bool) -> bool {
         self.waiting.iter().any(predicate)
     }

@@ -253,7 +253,7 @@ impl Sources {
 }
 
 impl World {
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline]
     pub(in crate::world) fn on_arrival(&mut self, source: u16, sink: &mut AnySink<'_>) {
         let index = source as usize;
         let setup = &self.setup.sources[index];

@@ -327,7 +327,7 @@ impl World {
         }
     }
 
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline]
     fn report_task_completed(
         &mut self,
         control: ReplicaId,

@@ -225,7 +225,7 @@ impl World {
 
     /// Handles the timer of a running task, which finishes, blocks for I/O, or reaches the end of
     /// its slice or context switch.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline]
     pub(in crate::world) fn on_task_timer(
         &mut self,
         node: NodeId,
