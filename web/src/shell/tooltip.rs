@@ -137,14 +137,8 @@ impl Component for Tooltip {
 
 /// Returns the CSS that positions the card next to the pointer and inside the window.
 fn position_style(x: f64, y: f64) -> String {
-    let size = |side: Result<wasm_bindgen::JsValue, _>| {
-        side.ok().and_then(|side| side.as_f64()).unwrap_or(1_000.0)
-    };
-    let window = browser::window();
-    let (width, height) = window.map_or((1_000.0, 800.0), |window| {
-        (size(window.inner_width()), size(window.inner_height()))
-    });
-    let left = (x + 14.0).min(width - CARD_WIDTH - 8.0).max(8.0) as u32;
+    let height = browser::window_height();
+    let left = (x + 14.0).min(browser::window_width() - CARD_WIDTH - 8.0).max(8.0) as u32;
     if y + CARD_HEIGHT + 24.0 > height {
         format!("left:{left}px;bottom:{}px", (height - y + 12.0).max(8.0) as u32)
     } else {

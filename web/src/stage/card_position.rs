@@ -1,10 +1,10 @@
 //! The position of the open card: near its part, clear of the logs, and over as few nodes as
 //! possible. On a phone the style sheet ignores it and shows a sheet.
 
-use super::hit_test::{GRID, NODES, bounds, distance_to, find_all, find_bounds, selector_of};
+use super::hit_test::{GRID, NODES, bounds, find_all, find_bounds, selector_of};
 use crate::browser;
 use switchyard_diagram::svg::{Area, svg_number};
-use switchyard_picture::subject::ClickAction;
+use switchyard_picture::subject::{ClickAction, distance_to_area};
 use wasm_bindgen::JsCast;
 use web_sys::{Document, HtmlElement};
 
@@ -96,7 +96,7 @@ impl Surroundings {
     fn cost(&self, card: Area) -> f64 {
         let covered =
             |areas: &[Area]| areas.iter().filter(|area| area.overlaps(card)).count() as f64;
-        distance_to(card, self.part.middle())
+        distance_to_area(self.part.middle(), card)
             + NODE_COST * covered(&self.nodes)
             + HIDING_COST * (covered(self.logs.as_slice()) + covered(&[self.part]))
     }

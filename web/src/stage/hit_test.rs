@@ -6,7 +6,7 @@ use switchyard::view::View;
 use switchyard_diagram::svg::Area;
 use switchyard_picture::drawing::Point;
 use switchyard_picture::layout::heat_map::MapLayout;
-use switchyard_picture::subject::{ClickAction, distance, distance_to_segment};
+use switchyard_picture::subject::{ClickAction, distance_to_area, distance_to_segment};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, MouseEvent, PointerEvent};
 
@@ -59,7 +59,7 @@ pub(super) fn pointed_part(
         // The second tap on a wire or on its scissors cuts it, even if a message is passing.
         let is_on_scissors = find_all(drawing, "[data-part=wire-tip] > :is(circle, rect)")
             .iter()
-            .any(|shape| distance_to(bounds(shape), point) < FINGER_REACH);
+            .any(|shape| distance_to_area(point, bounds(shape)) < FINGER_REACH);
         if is_on_scissors || hit.is_some() && hit == target {
             return target;
         }
@@ -69,7 +69,7 @@ pub(super) fn pointed_part(
         (false, false, true) => FINGER_REACH,
         _ => return hit,
     };
-    let gap = |message: &Element| Some(distance_to(bounds(message), point));
+    let gap = |message: &Element| Some(distance_to_area(point, bounds(message)));
     nearest(drawing, "[data-member=messages]", reach, &gap).or(hit)
 }
 
@@ -109,11 +109,6 @@ pub(super) fn bounds(element: &Element) -> Area {
 
 pub(super) fn position(event: &MouseEvent) -> Point {
     (f64::from(event.client_x()), f64::from(event.client_y()))
-}
-
-/// Returns the distance from a point to `area`, which is 0 inside it.
-pub(super) fn distance_to(area: Area, (x, y): Point) -> f64 {
-    distance((x, y), (x.max(area.x).min(area.right()), y.max(area.y).min(area.bottom())))
 }
 
 /// Returns the part that matches `selector` and has the smallest `gap` below `reach`.

@@ -17,7 +17,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 use switchyard_diagram::svg::{FONT_FAMILY, svg_number};
 use switchyard_picture::drawing::Point;
-use switchyard_picture::subject::{ClickAction, distance};
+use switchyard_picture::subject::{ClickAction, distance, distance_to_area};
 use switchyard_picture::text::Text;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, KeyboardEvent, MouseEvent, PointerEvent};
@@ -181,7 +181,7 @@ impl Container {
         self.path.clear();
         // Outside the ring, a finger scrolls the page.
         let may_draw = hit_test::find_bounds(drawing, "[data-ring]")
-            .is_some_and(|ring| !is_touch || hit_test::distance_to(ring, position(event)) == 0.0);
+            .is_some_and(|ring| !is_touch || distance_to_area(position(event), ring) == 0.0);
         if may_draw && picture_offers(&scene.frame, &scene.ui, "partition") {
             self.path.push(position(event));
         }

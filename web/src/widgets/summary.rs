@@ -2,10 +2,11 @@
 
 use crate::state::{Scene, SelectedItem};
 use switchyard::ids::TaskId;
-use switchyard::view::{ControlView, Health, TaskStatus, WorkerView};
+use switchyard::view::{TaskStatus, WorkerView};
 use switchyard_picture::frame::StageSide;
 use switchyard_picture::layout::card::health_names;
 use switchyard_picture::text::{Text, glossary_definition};
+use switchyard_picture::wording::card::describe_role;
 use switchyard_picture::wording::container::status_text;
 
 /// A short description of an item.
@@ -27,7 +28,7 @@ pub fn item_summary(scene: &Scene, item: SelectedItem) -> Option<Summary> {
         SelectedItem::Task(id) => (frame.task_name(id), task_state(scene, id)?),
         SelectedItem::Worker(id) => (frame.node_name(id), worker_state(scene, frame.worker(id)?)),
         SelectedItem::Replica(id) => {
-            (frame.replica_name(id), replica_state(scene, frame.replica(id)?))
+            (frame.replica_name(id), describe_role(frame, scene.ui.lang, frame.replica(id)?))
         }
         SelectedItem::Container(id) => {
             let status = frame.container(id).map(|container| text(status_text(container.status)));
@@ -61,13 +62,4 @@ fn worker_state(scene: &Scene, worker: &WorkerView) -> String {
     let [running, waiting] =
         [worker.running.len(), worker.queue.length].map(|count| count.to_string());
     scene.translate_with(Text::WorkerTooltip, &[health, &running, &waiting])
-}
-
-fn replica_state(scene: &Scene, node: &ControlView) -> String {
-    let vocabulary = scene.vocabulary();
-    let role = match node.health {
-        Health::Crashed => scene.translate(Text::Crashed),
-        _ => vocabulary.role_label(node),
-    };
-    vocabulary.fill(Text::RoleInTerm, &[role, &vocabulary.term_label(node.replica.current_term)])
 }

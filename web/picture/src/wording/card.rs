@@ -70,7 +70,7 @@ pub fn message_card(frame: &Frame, lang: Lang, message: &MessageView) -> CardTex
 }
 
 /// Names the role of `node`, or its fault, and its term.
-pub(super) fn describe_role(frame: &Frame, lang: Lang, node: &ControlView) -> String {
+pub fn describe_role(frame: &Frame, lang: Lang, node: &ControlView) -> String {
     let vocabulary = Vocabulary::from_view(&frame.view, lang);
     let role = match node.health {
         Health::Crashed => lang.translate(Text::Crashed),

@@ -96,7 +96,7 @@ impl Obstacles {
     pub fn is_free(&self, area: Area) -> bool {
         let is_inside = |corner| clamp_point(corner, self.bounds) == corner;
         let touches =
-            |centre: &Point| distance(clamp_point(*centre, area), *centre) < self.disc_radius;
+            |centre: &Point| distance_to_area(*centre, area) < self.disc_radius;
         is_inside((area.x, area.y))
             && is_inside((area.right(), area.bottom()))
             && !self.disc_centres.iter().any(touches)
@@ -148,6 +148,11 @@ pub fn towards(from: Point, to: Point, length: f64) -> Point {
 /// Returns the point of `area` that is closest to the given one.
 pub fn clamp_point((x, y): Point, area: Area) -> Point {
     (x.max(area.x).min(area.right()), y.max(area.y).min(area.bottom()))
+}
+
+/// Returns the distance from `point` to `area`, which is 0 inside it.
+pub fn distance_to_area(point: Point, area: Area) -> f64 {
+    distance(point, clamp_point(point, area))
 }
 
 /// Returns the smallest area that contains both areas.
