@@ -8,7 +8,7 @@ mod messages;
 mod selection;
 
 pub use messages::{Message, Phrase, format_selected, suggestion_suffix, with_bilingual_error};
-pub use selection::{keeps_chinese, select_language, selected_language, with_language};
+pub use selection::{select_language, selected_language, with_language};
 
 use serde::{Deserialize, Serialize};
 use std::fmt::Display;

@@ -25,9 +25,7 @@ use std::fmt::{self, Arguments, Display};
 #[macro_export]
 macro_rules! phrase {
     ($en:literal, $zh:literal $(,)?) => {
-        $crate::Phrase::new(
-            &const { [$en, if $crate::keeps_chinese(module_path!()) { $zh } else { $en }] },
-        )
+        $crate::Phrase::new(&[$en, $zh])
     };
 }
 
@@ -91,11 +89,7 @@ macro_rules! format_both {
         }
     };
     ($function:path, $en:literal, $zh:literal, [$($bound:ident)*]) => {
-        if const { $crate::keeps_chinese(module_path!()) } {
-            $function(format_args!($en $(, $bound)*), Some(format_args!($zh $(, $bound)*)))
-        } else {
-            $function(format_args!($en $(, $bound)*), None)
-        }
+        $function(format_args!($en $(, $bound)*), format_args!($zh $(, $bound)*))
     };
 }
 
@@ -146,7 +140,7 @@ impl Message {
     /// Formats each text with its own language selected. Use [`message!`] instead.
     #[cold]
     #[inline(never)]
-    pub fn new(english: Arguments<'_>, chinese: Option<Arguments<'_>>) -> Self {
+    pub fn new(english: Arguments<'_>, chinese: Arguments<'_>) -> Self {
         Self::from_fn(|| format_selected(english, chinese))
     }
 
@@ -201,8 +195,8 @@ pub fn suggestion_suffix(suggestion: Option<&str>) -> Message {
 /// Formats the text in the selected language. Use [`localise!`] instead.
 #[cold]
 #[inline(never)]
-pub fn format_selected(english: Arguments<'_>, chinese: Option<Arguments<'_>>) -> String {
-    fmt::format(selected_language().pick(None, chinese).unwrap_or(english))
+pub fn format_selected(english: Arguments<'_>, chinese: Arguments<'_>) -> String {
+    fmt::format(selected_language().pick(english, chinese))
 }
 
 impl Display for Phrase {

@@ -4,19 +4,6 @@
 use crate::Language;
 use std::cell::Cell;
 
-/// Returns whether the Chinese errors and notes of the Rust module at `path` are compiled in.
-///
-/// To stay small, the JavaScript library (the only program with the cfg flag `fast_wasm`) keeps
-/// only those of the table readers, whose notes accompany a homework.
-pub const fn keeps_chinese(path: &str) -> bool {
-    !cfg!(fast_wasm) || is_table_reader(path.as_bytes())
-}
-
-const fn is_table_reader(path: &[u8]) -> bool {
-    matches!(path.first_chunk(), Some(b"switchyard_import::table"))
-        || matches!(path.first_chunk(), Some(b"switchyard_playground::jobs::table"))
-}
-
 thread_local! {
     static SELECTED: Cell<Language> = const { Cell::new(Language::En) };
 }
