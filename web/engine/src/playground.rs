@@ -9,7 +9,7 @@ use switchyard::race::{self, Curves, Setting};
 use switchyard::scenario::{RunConfig, from_text};
 use switchyard_picture::library;
 use switchyard_picture::worker::{WorkerJob, WorkerMessage, WorkerRequest, file};
-use switchyard_text::{select_language, with_language};
+use switchyard_text::with_language;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 
@@ -46,9 +46,9 @@ fn reply(outcome: Result<WorkerMessage, String>) {
 async fn answer(message: Array) {
     let written = match serde_json::from_str(&message.get(0).as_string().unwrap_or_default()) {
         Ok(WorkerRequest::Cluster(question, language)) => {
-            select_language(language);
-            cluster::reply(question, message.iter().skip(1).map(JsCast::unchecked_into).collect())
-                .await
+            let attached = message.iter().skip(1).map(JsCast::unchecked_into).collect();
+            let files = cluster::read_attachments(attached).await;
+            with_language(language, || cluster::reply(question, files))
         }
         Ok(WorkerRequest::Open(name, columns, language)) => {
             let bytes = message.get(1).unchecked_into::<Uint8Array>().to_vec();

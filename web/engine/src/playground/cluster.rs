@@ -13,9 +13,9 @@ thread_local! {
 ///
 /// # Errors
 /// Returns an error if the question needs a cluster and none has been read yet.
-pub async fn reply(
+pub fn reply(
     question: ClusterQuestion,
-    attached: Vec<web_sys::File>,
+    attached: Result<Vec<File>, QueryFailure>,
 ) -> Result<String, String> {
     let answer = match question {
         ClusterQuestion::ReadExample => {
@@ -24,7 +24,7 @@ pub async fn reply(
         ClusterQuestion::ReadLink(link) => {
             cluster::from_link(&link).map_err(query_failure).and_then(|file| read(vec![file]))
         }
-        ClusterQuestion::ReadFiles => read_attachments(attached).await.and_then(read),
+        ClusterQuestion::ReadFiles => attached.and_then(read),
         question => LAST_SNAPSHOT.with_borrow(|cached| {
             let (files, snapshot) = cached.as_ref().ok_or("no cluster was read")?;
             Ok::<_, String>(answer(files, snapshot, &question).map_err(query_failure))
@@ -36,7 +36,10 @@ pub async fn reply(
 
 /// Reads the attached files. Stops once their total size exceeds `DUMP_LIMIT`, which
 /// [`Snapshot::read`] then reports as an error.
-async fn read_attachments(attached: Vec<web_sys::File>) -> Result<Vec<File>, QueryFailure> {
+///
+/// # Errors
+/// Returns an error if a file is too large or cannot be read.
+pub async fn read_attachments(attached: Vec<web_sys::File>) -> Result<Vec<File>, QueryFailure> {
     let mut files = Vec::new();
     let mut size = 0;
     for file in attached {
