@@ -3,18 +3,20 @@
 //! Each submodule is a section about one topic, and adds its constants to [`Text`]. A new section
 //! needs a `mod` line and a line in `SECTIONS`.
 //!
-//! The sections are joined at compile time into one table for each language, and a `Text` is a
-//! row number. A pointer to each pair of strings would make the download larger: it takes more
-//! bytes at every use, and alternating languages compress worse.
+//! A `Text` is a row number, and a section stores one string for each language, which is split into
+//! rows at its first use. A pointer to each text would make the download larger, because addresses
+//! compress badly.
 
 /// Defines a section, and a constant of [`Text`] for each line `Key: "English", "Chinese";`.
 macro_rules! texts {
     ($($key:ident: $english:literal, $chinese:literal;)*) => {
-        use crate::page::{Entry, Section, Text};
+        use crate::page::{Section, Text};
 
         pub(in crate::page) const SECTION: Section = Section {
             module: module_path!(),
-            entries: &[$(Entry { english: $english, chinese: $chinese }),*],
+            row_count: [$(Offset::$key),*].len(),
+            english: concat!($($english, '\0'),*),
+            chinese: concat!($($chinese, '\0'),*),
             #[cfg(test)]
             keys: &[$(stringify!($key)),*],
         };
@@ -85,6 +87,7 @@ mod tests;
 use crate::{Lang, pseudo_locale};
 use std::fmt;
 use std::num::NonZeroU16;
+use std::sync::LazyLock;
 use switchyard_text::Template;
 
 const SECTIONS: &[Section] = &[
@@ -139,20 +142,20 @@ pub struct Text {
 impl Text {
     /// Returns the English text.
     pub fn english(self) -> &'static str {
-        static TABLE: [&str; ROW_COUNT] = join_sections(Lang::En);
+        static TABLE: LazyLock<Vec<&str>> = LazyLock::new(|| rows(Lang::En));
         TABLE[self.row()]
     }
 
     /// Returns the Chinese text.
     pub fn chinese(self) -> &'static str {
-        static TABLE: [&str; ROW_COUNT] = join_sections(Lang::Zh);
+        static TABLE: LazyLock<Vec<&str>> = LazyLock::new(|| rows(Lang::Zh));
         TABLE[self.row()]
     }
 
     /// Returns all texts, in the order of their sections.
     #[cfg(test)]
     pub(crate) fn all() -> impl Iterator<Item = Self> {
-        (0..ROW_COUNT).map(Self::from_row)
+        (0..SECTIONS.iter().map(|section| section.row_count).sum()).map(Self::from_row)
     }
 
     const fn from_row(row: usize) -> Self {
@@ -183,15 +186,14 @@ impl fmt::Debug for Text {
 struct Section {
     /// The path of the submodule, which identifies the section.
     module: &'static str,
-    entries: &'static [Entry],
-    /// The names of the constants, in the order of `entries`.
+    row_count: usize,
+    /// The English texts, each followed by a NUL character.
+    english: &'static str,
+    /// The Chinese texts, in the same form.
+    chinese: &'static str,
+    /// The names of the constants, in the order of the texts.
     #[cfg(test)]
     keys: &'static [&'static str],
-}
-
-struct Entry {
-    english: &'static str,
-    chinese: &'static str,
 }
 
 impl Section {
@@ -201,7 +203,7 @@ impl Section {
         let mut index = 0;
         // `==` cannot compare strings at compile time.
         while !SECTIONS[index].module.eq_ignore_ascii_case(self.module) {
-            row += SECTIONS[index].entries.len();
+            row += SECTIONS[index].row_count;
             index += 1;
             assert!(index < SECTIONS.len(), "add this section to `SECTIONS`");
         }
@@ -209,27 +211,8 @@ impl Section {
     }
 }
 
-const ROW_COUNT: usize = {
-    let last = &SECTIONS[SECTIONS.len() - 1];
-    last.first_row() + last.entries.len()
-};
-
-/// Returns the strings of all sections in `lang`.
-const fn join_sections(lang: Lang) -> [&'static str; ROW_COUNT] {
-    let mut table = [""; ROW_COUNT];
-    let mut row = 0;
-    let mut sections = SECTIONS;
-    while let [section, later_sections @ ..] = sections {
-        let mut entries = section.entries;
-        while let [entry, later_entries @ ..] = entries {
-            table[row] = match lang {
-                Lang::En => entry.english,
-                Lang::Zh => entry.chinese,
-            };
-            row += 1;
-            entries = later_entries;
-        }
-        sections = later_sections;
-    }
-    table
+/// Returns the texts of all sections in `lang`.
+fn rows(lang: Lang) -> Vec<&'static str> {
+    let joined = SECTIONS.iter().map(|section| lang.pick(section.english, section.chinese));
+    joined.flat_map(|texts| texts.split_terminator('\0')).collect()
 }
