@@ -259,6 +259,7 @@ fn mending_a_link_leaves_the_other_cuts() {
     let mend = Intervention::MendLink("gateway", "n1");
     session.apply_input(mend.into()).unwrap();
     assert_eq!(session.view().cuts, cuts);
+    assert!(session.trace().iter().all(|event| event.kind != EventKind::NetworkHealed));
     assert!(session.check_input(&mend.into()).is_err());
     session.undo();
     assert_eq!(session.view().cuts.len(), 4);

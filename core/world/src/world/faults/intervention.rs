@@ -52,12 +52,11 @@ impl World {
 
     fn mend_link(&mut self, [first, second]: [Site; 2], sink: &mut AnySink<'_>) {
         self.timeline.periodic_timers -= self.network.mend(first, second);
-        let cause = self.timeline.emit(sink, Site::Gateway, None, EventKind::NetworkHealed);
-        // Readers of the trace take that event for the end of all cuts, so report those that remain.
-        let ways = self.network.cuts().len() as u32;
-        if ways > 0 {
-            self.timeline.emit(sink, Site::Gateway, cause, EventKind::NetworkCut { ways });
-        }
+        let kind = match self.network.cuts().len() as u32 {
+            0 => EventKind::NetworkHealed,
+            ways => EventKind::NetworkCut { ways },
+        };
+        self.timeline.emit(sink, Site::Gateway, None, kind);
         self.control_plane.update_availability(
             &self.network,
             &mut self.stats.counts,

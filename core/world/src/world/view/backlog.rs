@@ -7,8 +7,8 @@ use switchyard_base::ids::{ReplicaId, TaskId};
 use switchyard_trace::trace::Site;
 
 impl World {
-    /// Returns the gateway's backlog, listing at most `max_tasks` tasks. The backlog is empty unless
-    /// the control plane is replicated.
+    /// Returns the gateway's backlog, listing at most `max_tasks` tasks. The backlog is empty
+    /// unless the control plane is replicated.
     pub fn gateway_backlog(&self, max_tasks: usize) -> Backlog {
         let Some(plane) = &self.control_plane.replicated else { return Backlog::default() };
         let target = plane.gateway.leader;
