@@ -104,7 +104,12 @@ impl Input {
 
     fn is_repair(&self) -> bool {
         match self {
-            Self::Restart(_) | Self::Resume(_) | Self::Heal(_) | Self::FreeDisk(_) => true,
+            Self::Restart(_)
+            | Self::Resume(_)
+            | Self::Heal(_)
+            | Self::FreeDisk(_)
+            | Self::Deliver(_)
+            | Self::SpreadTimers(_) => true,
             Self::Slow(slow) => slow.factor >= Some(1.0) || slow.delay == Some(Duration::ZERO),
             Self::Drift { rate, .. } => *rate == 1.0,
             Self::SlowDisk { sync, .. } => sync.is_zero(),
@@ -117,7 +122,7 @@ impl Input {
 impl Scenario {
     /// Sorts the script by time. Cancelled steps are removed, because they would take effect again
     /// if they followed the step that cancels them.
-    pub fn sort_script(&mut self) {
+    pub fn prune_and_sort_script(&mut self) {
         let mut cancelled_after = Time::NEVER;
         self.script.reverse();
         self.script.retain(|step| {

@@ -250,7 +250,7 @@ pub fn scenario(key: &str) -> Option<Scenario> {
     config(key)?.as_scenario().cloned()
 }
 
-/// Returns the scenario that the web page opens with.
+/// Returns the first built-in scenario, `playground`.
 pub fn default_scenario() -> Scenario {
     let (key, _) = TITLES[0];
     scenario(key).expect("it is in the table")

@@ -397,7 +397,7 @@ impl Session {
     pub fn to_config(&self) -> RunConfig {
         let mut config = self.config().clone();
         config.scenario.script.extend_from_slice(self.inputs());
-        config.scenario.sort_script();
+        config.scenario.prune_and_sort_script();
         config
     }
 

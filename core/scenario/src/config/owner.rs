@@ -32,10 +32,11 @@ impl AddedScenarioKeys {
     /// Returns an error for the first entry that would apply to another source than its own.
     pub fn check_owners(&self, scenario: &Scenario) -> Result<(), Problem> {
         for (index, entry) in self.workload.iter().enumerate() {
+            // A program that moves or copies an entry to another index chooses its new owner.
             if let Some(snapshot) = &entry.owner.0
                 && !is_default(entry)
-                // A program that moves or copies the entry itself chooses its new owner.
-&& snapshot.index == index && is_displaced(&snapshot.sources, &scenario.workload, index)
+                && snapshot.index == index
+                && is_displaced(&snapshot.sources, &scenario.workload, index)
             {
                 let class = &snapshot.sources[snapshot.index].class;
                 let message = message!(

@@ -7,6 +7,7 @@ use std::fmt::{self, Write as _};
 use std::io::{self, Write};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{ClassId, NodeId, TaskId};
+use switchyard_base::order::CollectOrdered as _;
 use switchyard_trace::trace::{DecisionCandidate, Event, EventKind, Sink};
 use switchyard_world::world::World;
 
@@ -81,12 +82,12 @@ impl Table {
         let mut csv = csv::WriterBuilder::new().buffer_capacity(BUFFER_BYTES).from_writer(out);
         let mut cells = Cells::default();
         csv.write_record(HEADER).map_err(io_error)?;
-        let nodes: BTreeSet<_> = self.rows.iter().filter_map(|row| row.node).collect();
+        let nodes: BTreeSet<_> = self.rows.iter().filter_map(|row| row.node).collect_ordered();
         let nodes: BTreeMap<_, _> =
-            nodes.into_iter().map(|node| (node, world.node_name(node))).collect();
-        let classes: BTreeSet<_> = self.rows.iter().map(|row| row.class).collect();
+            nodes.into_iter().map(|node| (node, world.node_name(node))).collect_ordered();
+        let classes: BTreeSet<_> = self.rows.iter().map(|row| row.class).collect_ordered();
         let classes: BTreeMap<_, _> =
-            classes.into_iter().map(|class| (class, world.class_name(class))).collect();
+            classes.into_iter().map(|class| (class, world.class_name(class))).collect_ordered();
         for (index, row) in self.rows.iter().enumerate() {
             let node = row.node.and_then(|node| nodes.get(&node)).map_or("", String::as_str);
             let class = classes.get(&row.class).map_or("", String::as_str);
