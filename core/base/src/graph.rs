@@ -4,6 +4,7 @@
 //! the source. Randomly generated tasks have no dependencies and no vertex.
 
 use crate::hint::spelling_hint;
+use crate::order::CollectOrdered as _;
 use std::collections::BTreeMap;
 use switchyard_text::localise;
 
@@ -247,7 +248,7 @@ impl Graph {
 fn topological_order(predecessors: &[Vec<u32>], successors: &[Vec<u32>]) -> Vec<u32> {
     let mut in_degree: Vec<usize> = predecessors.iter().map(Vec::len).collect();
     let roots = (0..predecessors.len() as u32).filter(|vertex| in_degree[*vertex as usize] == 0);
-    let mut ready: std::collections::BTreeSet<u32> = roots.collect();
+    let mut ready: std::collections::BTreeSet<u32> = roots.collect_ordered();
     let mut order = Vec::with_capacity(predecessors.len());
     while let Some(vertex) = ready.pop_first() {
         order.push(vertex);

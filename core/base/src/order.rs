@@ -1,69 +1,19 @@
 //! Sorting, an ordered map and a queue, all designed for small compiled size.
 //!
-//! The standard sort is fast but large, and the wasm binary contains a copy for every element type
-//! and comparator. The functions here therefore sort indices, or integers that pack a key with an
-//! index, and then permute the elements.
+//! [`switchyard_sort`] explains why the standard sort is avoided. The functions here sort integers
+//! that pack a key with an index, and then permute the elements.
 
 mod ascending_map;
 mod slice_queue;
 
 pub use ascending_map::AscendingMap;
 pub use slice_queue::SliceQueue;
+pub use switchyard_sort::{CollectOrdered, Sort};
 
 use crate::clock::Time;
 use crate::ids::TaskId;
-use std::cmp::Ordering;
 use std::collections::BinaryHeap;
-
-/// A `collect` for ordered maps and sets that inserts item by item. Their own `collect` sorts
-/// first, which instantiates the standard sort at each call site.
-pub trait CollectOrdered: Iterator + Sized {
-    /// Collects the items by extending an empty collection.
-    fn collect_ordered<C: Default + Extend<Self::Item>>(self) -> C {
-        let mut collection = C::default();
-        collection.extend(self);
-        collection
-    }
-
-    /// Collects `Result` items, stopping at the first error.
-    fn try_collect_ordered<C: Default + Extend<T>, T, E>(self) -> Result<C, E>
-    where
-        Self: Iterator<Item = Result<T, E>>,
-    {
-        let mut collection = C::default();
-        for item in self {
-            collection.extend([item?]);
-        }
-        Ok(collection)
-    }
-}
-
-impl<I: Iterator> CollectOrdered for I {}
-
-/// The standard library's stable sorts, compiled once for all types.
-pub trait Sort<T> {
-    /// Sorts the items by `compare`.
-    fn order_by(&mut self, compare: impl Fn(&T, &T) -> Ordering);
-
-    /// Sorts the items by `key`.
-    fn order_by_key<K: Ord>(&mut self, key: impl Fn(&T) -> K) {
-        self.order_by(|a, b| key(a).cmp(&key(b)));
-    }
-}
-
-impl<T> Sort<T> for [T] {
-    fn order_by(&mut self, compare: impl Fn(&T, &T) -> Ordering) {
-        let sources = sorted_indices(self.len(), &|a, b| compare(&self[a], &self[b]));
-        permute(self, sources);
-    }
-}
-
-#[inline(never)]
-fn sorted_indices(count: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<u32> {
-    let mut indices: Vec<u32> = (0..count as u32).collect();
-    indices.sort_by(|a, b| compare(*a as usize, *b as usize));
-    indices
-}
+use switchyard_sort::permute;
 
 /// Sorts stably by a two-part key. This is faster than [`Sort`].
 pub fn sort_by_key<T>(items: &mut [T], key: impl Fn(&T) -> (u64, u32)) {
@@ -72,22 +22,6 @@ pub fn sort_by_key<T>(items: &mut [T], key: impl Fn(&T) -> (u64, u32)) {
         u128::from(first) << 64 | u128::from(second) << 32 | u128::from(index)
     });
     permute(items, permutation(keys.collect()));
-}
-
-/// Moves the item at index `sources[i]` to index `i`, for every `i`.
-fn permute<T>(items: &mut [T], mut sources: Vec<u32>) {
-    // Each cycle of the permutation is walked once; a finished index becomes its own source.
-    for start in 0..items.len() {
-        let mut index = start;
-        loop {
-            let source = std::mem::replace(&mut sources[index], index as u32) as usize;
-            if source == start {
-                break;
-            }
-            items.swap(index, source);
-            index = source;
-        }
-    }
 }
 
 /// Sorts `keys` and returns the original indices, which are packed in their low 32 bits.

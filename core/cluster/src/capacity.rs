@@ -15,6 +15,7 @@ use switchyard_algorithms::kube::{
     Cluster, NodeId, PodId, Scheduler, TemplateId, WhenUnsatisfiable,
 };
 use switchyard_base::order;
+use switchyard_base::order::CollectOrdered as _;
 
 /// Maximum count for pods whose placements do not affect each other.
 const INDEPENDENT_MAX: usize = 1_000_000;
@@ -269,7 +270,7 @@ fn stranded_resources(
         .filter_map(|verdict| {
             verdict.first_failure().map(|(filter, _)| filter.resource().unwrap_or("pods"))
         })
-        .collect();
+        .collect_ordered();
     resources
         .iter()
         .flat_map(|resource| {

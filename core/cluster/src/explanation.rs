@@ -16,6 +16,7 @@ use super::snapshot::{ClusterError, Snapshot};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_algorithms::kube::{NodeId, Reason, WhenUnsatisfiable};
+use switchyard_base::order::CollectOrdered as _;
 
 /// Maximum number of nodes for which each node gets its own bar.
 const SINGLE_BARS_MAX: usize = 12;
@@ -139,7 +140,7 @@ impl Snapshot {
             .flatten()
             .copied()
             .chain(requested)
-            .collect::<BTreeSet<_>>()
+            .collect_ordered::<BTreeSet<_>>()
             .into_iter()
             .collect();
         let remaining = |gate: FilterGate| {

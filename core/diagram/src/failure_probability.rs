@@ -7,6 +7,7 @@ use crate::frame::{self, Picture};
 use crate::svg::{Area, Colour, Font, Style};
 use crate::time_format::TimeFormat;
 use crate::{Caption, Drawing, FailureEstimate, Language, Options, Stop, TimeScale};
+use switchyard_sort::Sort as _;
 use switchyard_text::{translate, truncate_with_ellipsis};
 
 /// The number of points above which a curve is thinned out for drawing.
@@ -43,7 +44,7 @@ pub fn draw_failure_probability(
     let (language, time_format) =
         (options.language, TimeFormat { scale, decimals: 0, language: options.language });
     let mut curve: Vec<_> = curve.iter().filter(|estimate| estimate.samples > 0).cloned().collect();
-    curve.sort_by_key(|estimate| estimate.at);
+    curve.order_by_key(|estimate| estimate.at);
     let turning_point = point_of_no_return(&curve);
     let caption = build_caption(&curve, turning_point, time_format);
     let (Some(first), Some(last)) = (curve.first(), curve.last()) else {

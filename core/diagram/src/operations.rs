@@ -31,6 +31,7 @@ use row_layout::RowLayout;
 use scene::{ROW_FONT, Scene};
 use std::collections::BTreeSet;
 use switchyard_history::{Consistency, Value, Verdict};
+use switchyard_sort::{CollectOrdered as _, Sort as _};
 use switchyard_text::translate;
 
 /// A history with its consistency verdict and the data derived for drawing it.
@@ -102,7 +103,7 @@ impl<'h> JudgedHistory<'h> {
             })
         };
         let mentioned: BTreeSet<_> =
-            self.index.witnesses.iter().chain(&self.index.culprits).collect();
+            self.index.witnesses.iter().chain(&self.index.culprits).collect_ordered();
         mentioned.into_iter().filter_map(mark).collect()
     }
 
@@ -218,7 +219,7 @@ fn draw_bars(
     // rest.
     let mut sequence: Vec<_> = (0..scene.bars.len()).collect();
     if !judged.verdict.order.is_empty() {
-        sequence.sort_by_key(|&bar| {
+        sequence.order_by_key(|&bar| {
             let bar = &scene.bars[bar];
             (
                 bar.order_position.map_or(usize::MAX, |(number, _)| number),

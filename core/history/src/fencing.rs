@@ -8,6 +8,7 @@
 use crate::verdict::Finding;
 use crate::{Action, Error, History, Value, Verdict};
 use std::collections::BTreeMap;
+use switchyard_sort::Sort as _;
 
 /// Pairs of an operation's index and its token, by key and in the order of their calls.
 type Tokens<'h> = BTreeMap<&'h Value, Vec<(usize, i64)>>;
@@ -71,7 +72,7 @@ fn find_duplicate(grants: &[(usize, i64)]) -> Option<[(usize, i64); 2]> {
 fn find_decrease(history: &History, tokens: &[(usize, i64)]) -> Option<[(usize, i64); 2]> {
     let operations = &history.operations;
     let mut by_answer = tokens.to_vec();
-    by_answer.sort_by_key(|(index, _)| operations[*index].answered);
+    by_answer.order_by_key(|(index, _)| operations[*index].answered);
     let mut answered = by_answer.into_iter().peekable();
     let mut highest = None;
     tokens.iter().find_map(|&(index, token)| {

@@ -7,6 +7,7 @@ use crate::{Model, Value};
 use serde::Serialize;
 use std::collections::BTreeMap;
 use std::fmt;
+use switchyard_sort::CollectOrdered as _;
 
 /// A record of the operations that clients performed on objects of one kind.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -147,7 +148,7 @@ impl History {
             return self.model.canonical_state(self.initial_value(key));
         }
         let keys = self.operations.iter().flat_map(Operation::accesses).map(Access::key);
-        let keys: BTreeMap<_, _> = keys.map(|key| (key, self.initial_value(key))).collect();
+        let keys: BTreeMap<_, _> = keys.map(|key| (key, self.initial_value(key))).collect_ordered();
         Value::Map(keys.into_iter().map(|(key, value)| (key.clone(), value.clone())).collect())
     }
 

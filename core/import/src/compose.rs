@@ -38,6 +38,7 @@ use files::Files;
 use project::Project;
 use std::collections::BTreeSet;
 use switchyard_base::clock::Duration;
+use switchyard_base::order::CollectOrdered as _;
 use switchyard_base::yaml::{self, Node, Pair, ReadError, Value};
 use switchyard_scenario::{
     Condition, Expression, Image, Operator, RestartPolicy, Scenario, ScenarioError, ServiceKind,
@@ -165,7 +166,7 @@ fn read_services(node: &Node, files: &mut Files) -> Result<Vec<Service>, ReadErr
             || ["image", "build", "provider"].iter().any(|key| pair.node.get(key).is_some())
     };
     let pairs: Vec<&Pair> = map_entries(node)?.iter().filter(is_service).collect();
-    let names: BTreeSet<&str> = pairs.iter().map(|pair| pair.key.as_ref()).collect();
+    let names: BTreeSet<&str> = pairs.iter().map(|pair| pair.key.as_ref()).collect_ordered();
     let read = |pair: &&Pair| {
         read_service(pair, &names, files).map_err(|error| error.with_parent_key(&pair.key))
     };
@@ -179,7 +180,7 @@ fn read_services(node: &Node, files: &mut Files) -> Result<Vec<Service>, ReadErr
             .filter(|(_, condition)| **condition == Condition::Completed);
         completions.map(|(name, _)| name.clone()).collect::<Vec<_>>()
     };
-    let jobs: BTreeSet<String> = services.iter().flat_map(awaited).collect();
+    let jobs: BTreeSet<String> = services.iter().flat_map(awaited).collect_ordered();
     for Service { spec, .. } in &mut services {
         if jobs.contains(&spec.name) || spec.kind == ServiceKind::Job {
             spec.kind = ServiceKind::Job;

@@ -16,6 +16,7 @@ mod periodic;
 use super::table::{self, ColumnMap, ParsedTable, TableError, TableKind};
 use super::{Imported, ImportedConfig};
 use std::collections::BTreeSet;
+use switchyard_base::order::CollectOrdered as _;
 use switchyard_base::policy::Policy;
 use switchyard_scenario::{
     AddedScenarioKeys, NodeSpec, Policies, RunConfig, Scenario, ScenarioError, Source, TaskSpec,
@@ -155,7 +156,8 @@ fn nodes(tasks: &[TaskSpec]) -> Vec<NodeSpec> {
     let max_of = |amount: fn(&TaskSpec) -> Option<f64>, min: f64| {
         tasks.iter().filter_map(amount).fold(min, f64::max)
     };
-    let regions: BTreeSet<_> = tasks.iter().filter_map(|task| task.region.as_deref()).collect();
+    let regions: BTreeSet<_> =
+        tasks.iter().filter_map(|task| task.region.as_deref()).collect_ordered();
     let node = |region: Option<&str>| NodeSpec {
         cpu: max_of(|task| task.cpu, 1.0),
         memory: max_of(|task| task.memory, 0.0),

@@ -52,7 +52,7 @@ pub(super) fn generate_nodes(services: &[ServiceSpec], min_capacity: Capacity) -
         .map(str::to_owned)
         .into_iter()
         .zip([min_capacity.cpu, min_capacity.memory, min_capacity.disk])
-        .collect();
+        .collect_ordered();
     let sizes = sizes(services, &machines, &min_capacity);
     let mut nodes: Vec<NodeSpec> = Vec::new();
     for machine in machines {

@@ -281,7 +281,7 @@ fn no_workload_error(objects: &[Object]) -> ReadError {
         }
     }
     let kinds: BTreeSet<_> =
-        objects.iter().map(|object| truncate_for_message(&object.kind)).collect();
+        objects.iter().map(|object| truncate_for_message(&object.kind)).collect_ordered();
     const LISTED_KINDS_MAX: usize = 8;
     let kinds: Vec<_> = kinds.into_iter().take(LISTED_KINDS_MAX).collect();
     let found = if kinds.iter().any(|kind| kind == "Pod" || kind == "Job") {

@@ -96,8 +96,11 @@ fn runnable_jobs(mut jobs: Vec<Job>, ignored: &mut Vec<Message>) -> Vec<Job> {
         }
     };
     if jobs.iter().any(Job::is_partial_execution) {
-        let summarised: BTreeSet<i64> =
-            jobs.iter().filter(|job| !job.is_partial_execution()).map(|job| job.number).collect();
+        let summarised: BTreeSet<i64> = jobs
+            .iter()
+            .filter(|job| !job.is_partial_execution())
+            .map(|job| job.number)
+            .collect_ordered();
         let covered = remove_where(&mut jobs, |job| {
             job.is_partial_execution() && summarised.contains(&job.number)
         });
@@ -338,7 +341,7 @@ enum Classes {
 
 impl Classes {
     fn from_log(header: &[String], jobs: &[Job]) -> Self {
-        let queues: BTreeSet<i64> = jobs.iter().filter_map(|job| job.queue).collect();
+        let queues: BTreeSet<i64> = jobs.iter().filter_map(|job| job.queue).collect_ordered();
         if !(2..=8).contains(&queues.len()) {
             return Self::Sizes;
         }

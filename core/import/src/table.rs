@@ -41,6 +41,7 @@ use row::{AMOUNT_MAX, Row};
 use sheet::{Sheet, is_blank_or_divider};
 use slurm::RowKind;
 use std::collections::BTreeMap;
+use switchyard_base::order::CollectOrdered as _;
 use switchyard_scenario::{AddedScenarioKeys, LISTED_TASKS_MAX, ScenarioError, TaskSpec};
 use switchyard_text::{Message, Phrase, localise, message, phrase};
 
@@ -336,7 +337,7 @@ fn resolve_predecessors(tasks: &mut [TaskSpec], ids: &BTreeMap<String, String>) 
         return;
     }
     let names: std::collections::BTreeSet<String> =
-        tasks.iter().filter_map(|task| task.name.clone()).collect();
+        tasks.iter().filter_map(|task| task.name.clone()).collect_ordered();
     let resolve = |name: &str| {
         if names.contains(name) {
             name.to_owned()

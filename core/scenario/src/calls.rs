@@ -7,6 +7,7 @@ use serde::de::{self, value::MapAccessDeserializer};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::collections::BTreeMap;
 use std::fmt;
+use switchyard_base::order::CollectOrdered as _;
 use switchyard_text::{Message, message, phrase};
 
 /// Maximum number of tiers in a call chain.
@@ -129,7 +130,7 @@ impl CallGraph {
             .enumerate()
             .rev()
             .map(|(index, source)| (source.class.as_str(), index))
-            .collect();
+            .collect_ordered();
         let resolve = |call: &Call| match sources.get(call.class.as_str()) {
             None => Err(message!("there is no class {:?}", "没有类别“{}”", call.class)),
             Some(&index) if scenario.workload[index].service.is_none() => {

@@ -10,6 +10,7 @@ use super::scene::{Columns, Scene};
 use crate::time_format::TimeFormat;
 use crate::{Severity, TimeScale};
 use std::collections::BTreeMap;
+use switchyard_sort::{CollectOrdered as _, Sort as _};
 
 /// The minimum vertical distance between the ends of an arrow.
 const ARROW_HEIGHT_MIN: f64 = 12.0;
@@ -167,11 +168,13 @@ fn events(scene: &Scene) -> Vec<(i64, Event)> {
         .iter()
         .enumerate()
         .filter(|(_, message)| scene.visible_arrival_time(message) == Some(message.sent));
-    let chain_ends: BTreeMap<_, _> =
-        instantaneous_messages.clone().map(|(index, message)| (message.sent, index)).collect();
+    let chain_ends: BTreeMap<_, _> = instantaneous_messages
+        .clone()
+        .map(|(index, message)| (message.sent, index))
+        .collect_ordered();
     let last_arrivals: BTreeMap<_, _> = instantaneous_messages
         .map(|(index, message)| ((message.sent, message.to), index))
-        .collect();
+        .collect_ordered();
     let mut events = Vec::new();
     for (index, message) in scene.messages.iter().enumerate() {
         let is_in_chain = chain_ends.get(&message.sent).is_some_and(|end| index <= *end);
@@ -213,6 +216,6 @@ fn events(scene: &Scene) -> Vec<(i64, Event)> {
         },
     ));
     events.extend(scene.violation_time.map(|at| (at, Phase::Last, usize::MAX, Event::Violation)));
-    events.sort_unstable();
+    events.order_by(Ord::cmp);
     events.into_iter().map(|(time, _, _, event)| (time, event)).collect()
 }

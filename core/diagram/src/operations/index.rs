@@ -6,6 +6,7 @@ use crate::svg::Colour;
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_history::verdict::{Dependency, Finding, Obstacle};
 use switchyard_history::{Action, Consistency, History, Operation, Value, Verdict};
+use switchyard_sort::CollectOrdered as _;
 
 /// The maximum number of arrows in a picture.
 const LINKS_MAX: usize = 24;
@@ -54,7 +55,8 @@ impl HistoryIndex {
         verdict.findings.iter().for_each(|finding| index.add_finding(finding));
         index.witnesses.retain(|witness| !index.culprits.contains(witness));
         let first = index.culprits.first().map(|&culprit| &history.operations[culprit].key);
-        let keys: BTreeSet<_> = history.operations.iter().map(|operation| &operation.key).collect();
+        let keys: BTreeSet<_> =
+            history.operations.iter().map(|operation| &operation.key).collect_ordered();
         index.keys = first
             .into_iter()
             .chain(keys.into_iter().filter(|key| Some(*key) != first))

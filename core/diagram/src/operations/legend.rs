@@ -7,12 +7,14 @@ use super::scene::Scene;
 use crate::labels::key_name;
 use crate::window;
 use std::collections::BTreeSet;
+use switchyard_sort::CollectOrdered as _;
 use switchyard_text::translate;
 
 /// Explains each shape in `scene`, the shown part of a history that was checked for consistency.
 pub(super) fn shapes(judged: &JudgedHistory, scene: &Scene, layout: &RowLayout) -> Vec<String> {
     let language = judged.labels.language;
-    let kinds: BTreeSet<_> = scene.bars.iter().map(|bar| bars::kind(judged, scene, bar)).collect();
+    let kinds: BTreeSet<_> =
+        scene.bars.iter().map(|bar| bars::kind(judged, scene, bar)).collect_ordered();
     let explain = |kind| match kind {
         BarKind::Mutating => translate!(language, "Filled: changes the state.", "实心：改变状态。"),
         BarKind::ReadOnly => {

@@ -7,6 +7,7 @@ use super::scene::{Bar, ROW_FONT, Scene};
 use crate::canvas::Canvas;
 use crate::svg::{Area, Colour, Font, Style};
 use switchyard_history::{History, Model, Operation, Value, Verdict};
+use switchyard_sort::Sort as _;
 
 const NUMBER_FONT: Font = Font::bold(11.0);
 pub(super) const NUMBER_HEIGHT: f64 = 17.0;
@@ -58,7 +59,7 @@ pub(super) fn points(judged: &JudgedHistory, scene: &Scene) -> Vec<Point> {
     let mut placed: Vec<_> = scene.bars.iter().enumerate().filter_map(position_of).collect();
     placed
         .retain(|((_, at), _)| at.is_none_or(|at| (scene.window.0..=scene.window.1).contains(&at)));
-    placed.sort_unstable();
+    placed.order_by(Ord::cmp);
     let end = scene
         .violation_time
         .map_or(scene.axis.right, |violation_time| scene.axis.x(violation_time));

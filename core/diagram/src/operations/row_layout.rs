@@ -6,6 +6,7 @@ use super::bars::{self, LINE_HEIGHT};
 use super::order::{self, NUMBER_HEIGHT, Point};
 use super::scene::Scene;
 use switchyard_history::Action;
+use switchyard_sort::Sort as _;
 
 /// The number of bars up to which every bar gets a label, on it or above it.
 const FEW_BARS: usize = 12;
@@ -65,7 +66,7 @@ impl RowLayout {
                 lines.clear();
             }
         }
-        callouts.sort_unstable();
+        callouts.order_by(Ord::cmp);
         let callouts = callouts.into_iter().map(|(.., bar_index)| bar_index).collect();
         let top = if scene.violation_time.is_some() { 22.0 } else { 0.0 };
         let mut layout = Self {

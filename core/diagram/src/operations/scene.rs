@@ -7,6 +7,7 @@ use crate::svg::{Area, Font};
 use crate::window::WindowBudget;
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_history::{Consistency, Model, Operation, Value};
+use switchyard_sort::Sort as _;
 
 const BARS_MAX: usize = 400;
 const ROWS_MAX: usize = 60;
@@ -148,7 +149,7 @@ fn select_visible(judged: &JudgedHistory, in_window: &[usize]) -> (Vec<usize>, V
             visible.push(operation);
         }
     }
-    visible.sort_unstable();
+    visible.order_by(Ord::cmp);
     (rows.into_iter().collect(), visible)
 }
 
@@ -163,7 +164,7 @@ fn axis(judged: &JudgedHistory, shown: &[usize], window: (i64, i64), edges: (f64
     };
     let lower_quartile_width = |axis: &Axis| {
         let mut widths: Vec<_> = answered().map(|[from, to]| axis.x(to) - axis.x(from)).collect();
-        widths.sort_by(f64::total_cmp);
+        widths.order_by(f64::total_cmp);
         widths.get(widths.len() / 4).copied().unwrap_or(f64::MAX)
     };
     let intervals: Vec<_> = shown

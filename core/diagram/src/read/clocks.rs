@@ -10,6 +10,7 @@ use crate::{Mark, Message, Recording, Severity, Text, TimeScale, text};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use switchyard_history::{Error, SourcePosition};
+use switchyard_sort::{CollectOrdered as _, Sort as _};
 
 /// The maximum number of messages inferred for one receiving event.
 const SENDERS_MAX: usize = 16;
@@ -65,7 +66,7 @@ impl Log {
         let host = host_index(name.to_owned());
         let mut clock: Vec<_> =
             clock.into_iter().map(|(name, count)| (host_index(name), count)).collect();
-        clock.sort_unstable();
+        clock.order_by(Ord::cmp);
         if let Some(first) = self.by_count.insert((host, local_count), self.events.len()) {
             let name = sanitised(name);
             let line = self.events[first].position.line;
@@ -85,8 +86,11 @@ impl Log {
     /// event.
     pub fn into_recording(self) -> Result<Recording, Error> {
         let mut recording = Recording { scale: TimeScale::Steps, ..Recording::default() };
-        let names: BTreeMap<_, _> =
-            self.host_indices.iter().map(|(name, host_index)| (*host_index, name)).collect();
+        let names: BTreeMap<_, _> = self
+            .host_indices
+            .iter()
+            .map(|(name, host_index)| (*host_index, name))
+            .collect_ordered();
         let mut lanes = BTreeMap::new();
         for event in &self.events {
             lanes.entry(event.host).or_insert_with(|| {
@@ -95,7 +99,7 @@ impl Log {
             });
         }
         let mut order: Vec<_> = (0..self.events.len()).collect();
-        order.sort_by_key(|&index| self.events[index].clock_sum);
+        order.order_by_key(|&index| self.events[index].clock_sum);
         let mut times = vec![0; order.len()];
         for index in order {
             let event = &self.events[index];
@@ -135,8 +139,8 @@ impl Log {
                 }
             }));
         }
-        recording.marks.sort_by_key(|mark| mark.at);
-        recording.messages.sort_by_key(|message| message.sent);
+        recording.marks.order_by_key(|mark| mark.at);
+        recording.messages.order_by_key(|message| message.sent);
         recording.facts.push(text!(
             "Steps and messages follow from the vector clocks, which do not show a message that advances no clock entry.",
             "步骤和消息由向量时钟推出；没有带来新信息的消息不会在时钟中体现。"
@@ -156,7 +160,7 @@ impl Log {
             },
         );
         let mut newly_known: Vec<_> = newly_known.collect();
-        newly_known.sort_by_key(|(sender, ..)| Reverse(self.events[*sender].clock_sum));
+        newly_known.order_by_key(|(sender, ..)| Reverse(self.events[*sender].clock_sum));
         let mut senders: Vec<usize> = Vec::new();
         for (sender, host, count) in newly_known {
             if senders.len() < SENDERS_MAX

@@ -12,6 +12,7 @@ use serde_json::Value;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_history::Error;
+use switchyard_sort::{CollectOrdered as _, Sort as _};
 use switchyard_text::count_with_noun;
 
 // The numeric values of OTLP's enums.
@@ -146,7 +147,7 @@ pub(super) fn recording_from_spans(
     let end = |record: &SpanRecord| {
         record.end.map(|end| end.0).or(last).unwrap_or_default().max(record.start.0)
     };
-    records.sort_by_key(|(_, record)| (record.start.0, Reverse(end(record))));
+    records.order_by_key(|(_, record)| (record.start.0, Reverse(end(record))));
     let (_, first_record) = records
         .first()
         .ok_or_else(|| error_at(START_OF_FILE, "there is no span here: expected a trace"))?;
@@ -193,9 +194,9 @@ pub(super) fn recording_from_spans(
     }
     let records: Vec<_> = records.into_iter().map(|(_, record)| record).collect();
     recording.messages = messages(&records, &recording.spans);
-    recording.marks.sort_by_key(|mark| mark.at);
+    recording.marks.order_by_key(|mark| mark.at);
     let spans = records.len();
-    let traces = records.iter().map(|record| &record.trace).collect::<BTreeSet<_>>().len();
+    let traces = records.iter().map(|record| &record.trace).collect_ordered::<BTreeSet<_>>().len();
     let spans_text = count_with_noun(spans, "span");
     let traces_text = count_with_noun(traces, "trace");
     // Facts are the sentences that summarise a recording.
@@ -222,8 +223,9 @@ fn service_name(resource: &Value) -> String {
 /// is sent, even if the services' clocks disagree.
 fn messages(records: &[SpanRecord], spans: &[Span]) -> Vec<Message> {
     let pairs = || records.iter().zip(spans);
-    let by_id: BTreeMap<_, _> =
-        pairs().map(|(record, span)| ((&record.trace, &record.id), (record, span))).collect();
+    let by_id: BTreeMap<_, _> = pairs()
+        .map(|(record, span)| ((&record.trace, &record.id), (record, span)))
+        .collect_ordered();
     let mut messages = Vec::new();
     for (record, child) in pairs() {
         let parent = record
@@ -256,6 +258,6 @@ fn messages(records: &[SpanRecord], spans: &[Span]) -> Vec<Message> {
             });
         }
     }
-    messages.sort_by_key(|message| message.sent);
+    messages.order_by_key(|message| message.sent);
     messages
 }

@@ -14,6 +14,7 @@ use super::verbs::{self, Verb};
 use crate::history::NameInterner;
 use crate::{Error, History, Model, Operation, Outcome, Value};
 use cells::Cell;
+use switchyard_sort::Sort as _;
 
 /// The accepted names of each column, in the order of a table without a header. `result` requires a
 /// header, and `key` is optional with one.
@@ -81,7 +82,7 @@ pub(super) fn read(text: &str) -> Result<History, Error> {
     let mut clients = NameInterner::default();
     let mut operations: Vec<_> =
         rows.iter().map(|row| row.operation(&style, &mut clients)).collect::<Result<_, _>>()?;
-    operations.sort_by_key(|operation| (operation.called, operation.answered.unwrap_or(i64::MAX)));
+    operations.order_by_key(|operation| (operation.called, operation.answered.unwrap_or(i64::MAX)));
     check_clients(&operations, &clients.names)?;
     let decimals = style.decimals as u32;
     Ok(History {

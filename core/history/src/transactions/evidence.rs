@@ -9,6 +9,7 @@ use crate::verdict::Edge;
 use crate::{Access, History, Operation, Value};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
+use switchyard_sort::CollectOrdered as _;
 
 /// The observation that orders two writers of a key. The first is the edge's `from`, and the second
 /// its `to`.
@@ -44,7 +45,7 @@ impl<'h> WriteEvidence<'h> {
         }
         let first = &history.operations[edge.from];
         let second = &history.operations[edge.to];
-        let second_reads: BTreeSet<_> = reads_before_write(second, &edge.key).collect();
+        let second_reads: BTreeSet<_> = reads_before_write(second, &edge.key).collect_ordered();
         if written_values(first, &edge.key).any(|value| second_reads.contains(value)) {
             Self::Overwritten
         } else if reads_before_write(first, &edge.key).any(|value| second_reads.contains(value)) {
@@ -59,9 +60,9 @@ impl<'h> WriteEvidence<'h> {
     fn find_in_list(history: &'h History, edge: &Edge) -> Option<Self> {
         let (reader, list) = longest_read(history, &edge.key)?;
         let items = |writer: usize| written_values(&history.operations[writer], &edge.key);
-        let first_items: BTreeSet<_> = items(edge.from).collect();
+        let first_items: BTreeSet<_> = items(edge.from).collect_ordered();
         let first_index = list.iter().position(|item| first_items.contains(item))?;
-        let indices: BTreeMap<_, _> = list.iter().zip(0..).collect();
+        let indices: BTreeMap<_, _> = list.iter().zip(0..).collect_ordered();
         if items(edge.to).any(|item| indices.get(item) > Some(&first_index)) {
             return Some(Self::ListOrder { reader });
         }

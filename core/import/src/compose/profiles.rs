@@ -8,6 +8,7 @@
 use super::Service;
 use crate::tree::ImportNotes;
 use std::collections::BTreeSet;
+use switchyard_base::order::CollectOrdered as _;
 use switchyard_scenario::ServiceKind;
 use switchyard_text::message;
 
@@ -20,7 +21,7 @@ pub(super) fn apply_profiles(
 ) {
     // An empty list activates the profile named "", which files use for services that start unless
     // another profile is chosen.
-    let mut active: BTreeSet<&str> = active.split(',').map(str::trim).collect();
+    let mut active: BTreeSet<&str> = active.split(',').map(str::trim).collect_ordered();
     let starts = |service: &Service, active: &BTreeSet<&str>| {
         let is_active =
             |profile: &String| active.contains(profile.as_str()) || active.contains("*");
@@ -60,7 +61,7 @@ pub(super) fn apply_profiles(
         .zip(&started)
         .filter(|(_, started)| !**started)
         .map(|(service, _)| service.spec.name.clone())
-        .collect();
+        .collect_ordered();
     for (service, started) in services.iter_mut().zip(started) {
         if started {
             service.spec.depends_on.retain(|name, _| !inactive.contains(name));

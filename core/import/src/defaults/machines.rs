@@ -12,6 +12,7 @@
 use super::NODE_COUNT;
 use super::labels::{Labels, add_kubelet_labels, canonical_key, label_value_not_in};
 use std::collections::{BTreeMap, BTreeSet};
+use switchyard_base::order::CollectOrdered as _;
 use switchyard_scenario::{Expression, HOSTNAME, Match, Operator, ServiceSpec, Unsatisfied};
 
 /// The maximum number of machines generated for one service.
@@ -128,7 +129,7 @@ pub fn generate_machines(services: &[ServiceSpec]) -> Vec<Machine> {
         .flatten()
         .flatten()
         .map(|expression| expression.key.as_str())
-        .collect();
+        .collect_ordered();
     let domains = domains(services);
     for (index, machine) in machines.iter_mut().enumerate() {
         // Kubelet labels apply implicitly. Make them explicit if a service selects on them.
@@ -150,7 +151,8 @@ pub fn generate_machines(services: &[ServiceSpec]) -> Vec<Machine> {
 /// Returns the initial, unlabelled machines: those to which containers are already bound, or else
 /// enough for all containers.
 fn initial_machines(services: &[ServiceSpec]) -> Vec<Machine> {
-    let names: BTreeSet<&String> = services.iter().flat_map(|service| &service.placed_on).collect();
+    let names: BTreeSet<&String> =
+        services.iter().flat_map(|service| &service.placed_on).collect_ordered();
     if !names.is_empty() {
         let named = names.into_iter().filter(|name| !name.is_empty()).enumerate();
         return named.map(|(index, name)| Machine::new(index, Some(name.clone()))).collect();
@@ -185,7 +187,7 @@ fn add_labels_or_nodes(
     is_eligible: &mut impl FnMut(&Machine) -> bool,
 ) -> bool {
     let mut names: BTreeSet<_> =
-        machines.iter().map(|machine| machine.effective_labels[HOSTNAME].clone()).collect();
+        machines.iter().map(|machine| machine.effective_labels[HOSTNAME].clone()).collect_ordered();
     let mut has_match = false;
     for (index, machine) in
         machines.iter_mut().enumerate().filter(|(_, machine)| is_eligible(machine))

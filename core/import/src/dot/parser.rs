@@ -5,6 +5,7 @@ use super::Attributes;
 use super::lexer::{Lexer, Token};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::hint::truncate_for_message;
+use switchyard_base::order::CollectOrdered as _;
 use switchyard_base::yaml::{ReadError, SourcePosition};
 use switchyard_scenario::LISTED_TASKS_MAX;
 use switchyard_text::{Message, message, phrase};
@@ -69,7 +70,7 @@ fn without_vertices(mut graph: Graph, removed: &BTreeSet<usize>) -> Graph {
             .iter()
             .filter(|other| !removed.contains(other))
             .map(|other| new_index(*other))
-            .collect();
+            .collect_ordered();
     }
     graph
 }

@@ -16,6 +16,7 @@ use super::value::{text_at, value_at};
 use super::{Context, SCENARIO_LIST_LEN_MAX, job, workload};
 use crate::tree::{field, list_items, read_optional, read_string, read_u32};
 use std::collections::{BTreeMap, BTreeSet};
+use switchyard_base::order::CollectOrdered as _;
 use switchyard_base::yaml::{Node, ReadError, Value};
 use switchyard_scenario::{EvictionDelay, HOSTNAME, Match, Portion, ServiceKind, UpdateStrategy};
 use switchyard_text::message;
@@ -90,7 +91,7 @@ pub fn group_by_owner<'o, 'n, 'a>(
             controllers.insert(object.key().map_err(|error| object.locate_error(error))?, index);
         }
     }
-    let owner_keys: BTreeSet<&ObjectKey> = owners.iter().flatten().collect();
+    let owner_keys: BTreeSet<&ObjectKey> = owners.iter().flatten().collect_ordered();
     // Follow owner references as far as the file has them. No real chain is as long as the limit.
     let root = |first: usize| {
         (0..OWNER_DEPTH_MAX).fold(first, |index, _| {
@@ -400,8 +401,10 @@ pub fn orphan_services(
                 // The DaemonSet's template is unknown, so assume that no node needs another pod.
                 converted.next_pod.template.node_affinity.required = Some(Vec::new());
                 drop_node_names(&mut service.affinity.node.required);
-                let hosts: BTreeSet<_> =
-                    pods.iter().filter_map(|pod| Some(cx.hostname(pod.node.as_ref()?))).collect();
+                let hosts: BTreeSet<_> = pods
+                    .iter()
+                    .filter_map(|pod| Some(cx.hostname(pod.node.as_ref()?)))
+                    .collect_ordered();
                 if owner.kind == "Node" && hosts.len() <= SCENARIO_LIST_LEN_MAX {
                     service.affinity.node.required =
                         vec![vec![label_in(HOSTNAME, hosts.into_iter().collect())]];

@@ -3,6 +3,7 @@
 use crate::tree::{field, read_each, read_optional, read_required, read_string};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
+use switchyard_base::order::CollectOrdered as _;
 use switchyard_base::yaml::{Node, ReadError, Value};
 
 /// Replaces `${NAME}` and `${{NAME}}` in `document`, if it is a Template.
@@ -21,7 +22,7 @@ pub fn substitute(document: &mut Node) -> Result<(), ReadError> {
     let values: BTreeMap<String, String> = read_each(parameters, parameter)
         .map_err(|error| error.with_parent_key("parameters"))?
         .into_iter()
-        .collect();
+        .collect_ordered();
     substitute_values(document, &values);
     Ok(())
 }

@@ -14,7 +14,7 @@ use super::wait_queue::FENCING_PROPERTY;
 use super::{ConflictResolution, ConsistencyLevel, RecipeKind};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::clock::Duration;
-use switchyard_base::order::Sort as _;
+use switchyard_base::order::{CollectOrdered as _, Sort as _};
 use switchyard_diagram::{Recording, Text, TimeScale, ViolatedProperty, text};
 use switchyard_history::{
     Access, Action, Consistency, ConsistencyCheck, Operation, Value, WorkBudget, staleness,
@@ -134,7 +134,7 @@ impl Sim<'_> {
         let dropped: BTreeSet<_> = beyond
             .chain(&self.journal.replaced_writes)
             .map(|(key, value)| (key.as_str().into(), int_value(*value)))
-            .collect();
+            .collect_ordered();
         let is_dropped =
             |key: &Value, value: &Value| dropped.contains(&(key.clone(), value.clone()));
         let is_lost = |entry: &&Operation| match &entry.action {

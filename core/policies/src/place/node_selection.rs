@@ -74,7 +74,7 @@ pub(super) fn cheapest_plan(
 /// ones.
 fn canonicalize(bins: &[Node], assignment: &[usize]) -> Vec<usize> {
     let mut used: Vec<usize> = assignment.to_vec();
-    used.sort_unstable();
+    used.order_by(Ord::cmp);
     used.dedup();
     let canonical_node = |node: &usize| {
         let rank = used

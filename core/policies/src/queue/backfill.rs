@@ -26,6 +26,7 @@ use profile::{Amounts, fits};
 use std::collections::BTreeSet;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{NodeId, TaskId};
+use switchyard_base::order::CollectOrdered as _;
 use wait_list::{WaitList, WaitingTask};
 
 #[derive(Clone)]
@@ -172,8 +173,9 @@ impl Backfill {
         self.next = self.next.map(|(index, node)| (self.waiting.count_before(index), node));
         self.waiting.compact();
         let slots = self.waiting.iter().enumerate();
-        self.starts =
-            slots.filter_map(|(index, waiting)| Some((waiting.slot?.start, index))).collect();
+        self.starts = slots
+            .filter_map(|(index, waiting)| Some((waiting.slot?.start, index)))
+            .collect_ordered();
     }
 }
 

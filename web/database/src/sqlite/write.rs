@@ -6,6 +6,7 @@ use super::{
     APPLICATION_ID_OFFSET, CHANGE_COUNTER_OFFSET, FILE_HEADER_LEN, MAGIC, PAGE_COUNT_OFFSET,
     PAGE_SIZE_OFFSET, TreeKind, USER_VERSION_OFFSET, VERSION_VALID_FOR_OFFSET, page_header_len,
 };
+use switchyard::order::Sort as _;
 
 const PAGE_SIZE: usize = 4_096;
 /// The limit on the file's size. SQLite reserves the page at this offset for locking.
@@ -119,7 +120,7 @@ impl Writer {
                 left.iter().zip(right).take(key).map(|(left, right)| left.compare_keys(right));
             columns.find(|order| order.is_ne()).unwrap_or(std::cmp::Ordering::Equal)
         };
-        rows.sort_by(order);
+        rows.order_by(order);
         let latest =
             rows.chunk_by(|left, right| order(left, right).is_eq()).filter_map(<[_]>::last);
         self.write_tree(TreeKind::Index, latest.map(|row| record::encode(row)).collect(), false)

@@ -10,6 +10,7 @@ use crate::ledger::{ContainerCommand, ContainerRecord};
 use crate::view::ContainerStatus;
 use std::collections::BTreeSet;
 use switchyard_base::ids::{ContainerId, ServiceId};
+use switchyard_base::order::CollectOrdered as _;
 use switchyard_base::order::sort_by_key;
 use switchyard_scenario::ServiceKind;
 use switchyard_trace::trace::StopReason;
@@ -175,9 +176,9 @@ impl<'a> RolloutPlanner<'_, 'a> {
             self.changes.push(ContainerCommand::Fit { service, replicas: desired });
         }
         let version = self.census.containers.services()[self.service].version;
-        let wanted: BTreeSet<u16> = nodes.iter().map(|node| node.0 + 1).collect();
+        let wanted: BTreeSet<u16> = nodes.iter().map(|node| node.0 + 1).collect_ordered();
         let existing: BTreeSet<u16> =
-            self.containers().iter().map(|(_, record)| record.replica).collect();
+            self.containers().iter().map(|(_, record)| record.replica).collect_ordered();
         wanted.difference(&existing).for_each(|replica| self.create(*replica));
         let (retained, surplus): (Vec<_>, Vec<_>) = self
             .wanted_containers()
