@@ -2,8 +2,8 @@
 //! and messages, the workers, and the replicated logs.
 //!
 //! The layout gives each part an area. Within the ring's area, the nodes have fixed positions, and
-//! each later layer takes the space that the earlier ones leave: wires, the button that heals a
-//! partition, the nodes' labels, the hint, and the messages' labels.
+//! each later layer takes the space that the earlier ones leave: the button that heals a partition,
+//! the wires, the nodes' labels, the hint, and the messages' labels.
 
 pub(crate) mod geometry;
 mod layout;
@@ -38,7 +38,7 @@ use crate::text::Text;
 use crate::wording;
 use geometry::Obstacles;
 use layout::Layout;
-use partition::Partition;
+use partition::{HealButton, Partition};
 use ring::Ring;
 use routes::Routes;
 use switchyard::clock::Time;
@@ -87,28 +87,30 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas, layout: &Layout) -> f64 {
     if let Some(area) = layout.gateway {
         svg.with_parent(part("gateway"), |svg| gateway::draw(svg, canvas, area));
     }
-    let routes = Routes::new(layout, &ring, workers.as_ref());
-    let test_id = if view.control.is_empty() { "control-plane" } else { "ring" };
-    svg.with_parent(test_group(test_id), |svg| draw_control_plane(svg, canvas, &routes));
     if let Some(workers) = &workers {
         svg.with_parent(part("workers"), |svg| workers.draw(svg, canvas));
     }
     if let Some(area) = layout.logs {
         svg.with_parent(part("logs"), |svg| logs::draw(svg, canvas, area));
     }
+    // The control plane comes last, so that Tab leads from any node to the messages and wires.
+    let routes = Routes::new(layout, &ring, workers.as_ref());
+    let test_id = if view.control.is_empty() { "control-plane" } else { "ring" };
+    svg.with_parent(test_group(test_id), |svg| draw_control_plane(svg, canvas, &routes));
     canvas.area.height
 }
 
 /// Draws everything in the ring's area, from the bottom layer to the top.
 fn draw_control_plane(svg: &mut SvgBuilder, canvas: &Canvas, routes: &Routes) {
     let (view, ring) = (&canvas.frame.view, routes.ring);
-    let is_live = canvas.interaction.is_live;
     let partition = Partition::new(view, ring);
-    let wires = Wires { canvas, ring, partition: &partition };
+    let wires = Wires::new(canvas, ring, &partition);
     let mut obstacles = ring.obstacles();
     let leaders = view.control.iter().filter(|node| nodes::wears_crown(node));
     obstacles.boxes.extend(leaders.map(|node| ring.crown(node.id)));
-    if is_live && view.control.len() > 1 {
+    // The button ignores the task wires, so that it stays in place when the leader changes.
+    let heal_button = HealButton::place(canvas, &partition, &mut obstacles);
+    if canvas.interaction.is_live && view.control.len() > 1 {
         svg.with_parent(test_group("ring-area").with("data-ring", ""), |svg| {
             svg.rect(ring.area, 0.0, hit_area_style());
         });
@@ -118,16 +120,11 @@ fn draw_control_plane(svg: &mut SvgBuilder, canvas: &Canvas, routes: &Routes) {
         if routes.layout.has_columns {
             draw_ring_heading(svg, canvas, &mut obstacles);
         }
-        obstacles.lines = routes.draw(svg, canvas.frame);
+        obstacles.lines.extend(routes.draw(svg, canvas.frame));
         partition.draw(svg);
-    });
-    svg.with_parent(part("wires"), |svg| {
         wires.draw(svg);
-        if is_live && !view.cuts.is_empty() {
-            partition.draw_heal_button(svg, canvas, &mut obstacles);
-        }
     });
-    obstacles.lines.extend(partition.lines.iter().cloned().chain(ring.mesh()));
+    obstacles.lines.extend(partition.lines.iter().cloned());
     svg.with_parent(part("labels").with("pointer-events", "none"), |svg| {
         node_labels::draw(svg, canvas, ring, &mut obstacles);
         if view.control.len() > 1 {
@@ -143,6 +140,12 @@ fn draw_control_plane(svg: &mut SvgBuilder, canvas: &Canvas, routes: &Routes) {
     });
     svg.with_parent(part("messages"), |svg| {
         messages::draw(svg, canvas, routes, &partition, &obstacles)
+    });
+    svg.with_parent(part("wires"), |svg| {
+        wires.draw_buttons(svg);
+        if let Some(button) = heal_button {
+            button.draw(svg);
+        }
     });
     wires.draw_highlight(svg, &obstacles);
 }

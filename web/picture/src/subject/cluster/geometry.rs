@@ -6,6 +6,8 @@ use switchyard_diagram::svg::Area;
 
 /// The number of straight segments that approximate a curve.
 const CURVE_SEGMENTS: u8 = 12;
+/// The smallest distance between a line and the start or end of a text.
+const LINE_MARGIN: f64 = 4.0;
 
 /// A polyline with at least two points.
 #[derive(Clone, Debug)]
@@ -95,20 +97,22 @@ impl Obstacles {
     /// Returns whether `area` is within the bounds, and clear of all discs and boxes.
     pub fn is_free(&self, area: Area) -> bool {
         let is_inside = |corner| clamp_point(corner, self.bounds) == corner;
-        let touches =
-            |centre: &Point| distance_to_area(*centre, area) < self.disc_radius;
+        let touches = |centre: &Point| distance_to_area(*centre, area) < self.disc_radius;
         is_inside((area.x, area.y))
             && is_inside((area.right(), area.bottom()))
             && !self.disc_centres.iter().any(touches)
             && !self.boxes.iter().any(|other| other.overlaps(area))
     }
 
-    /// Takes the first of `candidates` that is free and has no line through it, and returns its
-    /// index.
+    /// Returns whether `area` is free, and no line runs through it or right beside it.
+    pub fn is_clear(&self, area: Area) -> bool {
+        let padded = area.inset(-LINE_MARGIN, 0.0);
+        self.is_free(area) && !self.lines.iter().any(|line| line.enters(padded))
+    }
+
+    /// Takes the first of `candidates` that is clear, and returns its index.
     pub fn claim(&mut self, candidates: &[Area]) -> Option<usize> {
-        let index = candidates.iter().position(|area| {
-            self.is_free(*area) && !self.lines.iter().any(|line| line.enters(*area))
-        })?;
+        let index = candidates.iter().position(|area| self.is_clear(*area))?;
         self.boxes.push(candidates[index]);
         Some(index)
     }

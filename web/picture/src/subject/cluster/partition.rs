@@ -8,7 +8,7 @@ use crate::subject::canvas::{Canvas, ClickAction, clickable, test_group};
 use crate::text::Text;
 use switchyard::ids::ReplicaId;
 use switchyard::view::View;
-use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle};
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 const BUTTON_HEIGHT: f64 = 28.0;
 /// The width of the ring's area from which the button's full label leaves space for the nodes'.
@@ -57,53 +57,70 @@ impl Partition {
             });
         }
     }
+}
 
-    /// Draws the button that mends all cuts: at the end of a dividing line if there is space, and
-    /// otherwise at the edge or in the middle of the ring's area.
-    pub fn draw_heal_button(
-        &self,
-        svg: &mut SvgBuilder,
+/// The button that mends all cuts.
+pub struct HealButton {
+    area: Area,
+    label: &'static str,
+    /// The start of the accessible name, to which the page appends the visible label.
+    hidden_label: &'static str,
+}
+
+impl HealButton {
+    /// Places the button if the user can heal anything: at the end of a dividing line if there is
+    /// space, and otherwise at the edge or in the middle of the ring's area.
+    pub fn place(
         canvas: &Canvas,
+        partition: &Partition,
         obstacles: &mut Obstacles,
-    ) {
-        let name = canvas.translate(if self.lines.is_empty() {
+    ) -> Option<Self> {
+        if !canvas.interaction.is_live || canvas.frame.view.cuts.is_empty() {
+            return None;
+        }
+        let lines = &partition.lines;
+        let name = canvas.translate(if lines.is_empty() {
             Text::HealAll
         } else {
             Text::RingHealPartition
         });
-        // The page appends the visible label to the accessible one.
         let (label, hidden_label) = if obstacles.bounds.width < FULL_LABEL_FROM_WIDTH {
             (canvas.translate(Text::RingHealShort), name)
         } else {
             (name, "")
         };
-        let style = TextStyle::new(13.0, Colour::Bad).bold();
-        let width = text_width(style, label) + 24.0;
+        let width = text_width(Self::text_style(), label) + 24.0;
         let bounds = obstacles.bounds;
         let (middle_x, middle_y) = bounds.middle();
-        let ends = self.lines.iter().flat_map(|line| [line.0[line.0.len() - 1], line.0[0]]);
+        let ends = lines.iter().flat_map(|line| [line.0[line.0.len() - 1], line.0[0]]);
         let mut middles: Vec<_> =
             ends.map(|(x, y)| (x + (width / 2.0 + 0.5).copysign(x - middle_x), y)).collect();
         for y in [bounds.bottom(), bounds.y + 20.0, middle_y] {
             middles.extend([(bounds.x + width / 2.0 + 8.0, y), (bounds.right(), y), (middle_x, y)]);
         }
-        let mut areas =
-            middles.iter().map(|middle| obstacles.box_near(*middle, width, BUTTON_HEIGHT));
-        // Avoiding the wires too would move the button whenever the leader changes.
-        let Some(area) = areas.find(|area| obstacles.is_free(*area)) else { return };
+        let areas: Vec<_> = middles
+            .iter()
+            .map(|middle| obstacles.box_near(*middle, width, BUTTON_HEIGHT))
+            .collect();
+        // A button that covers a wire is better than none.
+        let clear = areas.iter().find(|area| obstacles.is_clear(**area));
+        let area = *clear.or_else(|| areas.iter().find(|area| obstacles.is_free(**area)))?;
         obstacles.boxes.push(area.inset(-2.0, -2.0));
-        svg.with_parent(
-            clickable(ClickAction::Heal, hidden_label).with("data-testid", "heal-partition"),
-            |svg| {
-                svg.rect(area.inset(0.0, -8.0), 0.0, super::hit_area_style());
-                svg.rect(
-                    area,
-                    BUTTON_HEIGHT / 2.0,
-                    Style::fill(Colour::BadTint).with_outline(Colour::Bad, 1.5),
-                );
-                draw_centred_label(svg, area, style, &[label]);
-            },
-        );
+        Some(Self { area, label, hidden_label })
+    }
+
+    pub fn draw(&self, svg: &mut SvgBuilder) {
+        let group = clickable(ClickAction::Heal, self.hidden_label);
+        let style = Style::fill(Colour::BadTint).with_outline(Colour::Bad, 1.5);
+        svg.with_parent(group.with("data-testid", "heal-partition"), |svg| {
+            svg.rect(self.area.inset(0.0, -8.0), 0.0, super::hit_area_style());
+            svg.rect(self.area, BUTTON_HEIGHT / 2.0, style);
+            draw_centred_label(svg, self.area, Self::text_style(), &[self.label]);
+        });
+    }
+
+    fn text_style() -> TextStyle {
+        TextStyle::new(13.0, Colour::Bad).bold()
     }
 }
 

@@ -59,14 +59,6 @@ impl Ring {
         self.ellipse.x - self.radius - self.area.x >= LABEL_SPACE
     }
 
-    /// Returns lines between all pairs of nodes.
-    pub fn mesh(&self) -> impl Iterator<Item = Track> {
-        let nodes = self.centres.iter().enumerate();
-        nodes.flat_map(|(index, from)| {
-            self.centres[..index].iter().map(|to| Track(vec![*from, *to]))
-        })
-    }
-
     /// Returns whether there are too many nodes to label each one and to draw each wire.
     pub fn is_crowded(&self) -> bool {
         self.centres.len() > DETAILED_NODES_MAX
@@ -102,14 +94,14 @@ impl Ring {
         Track(vec![towards(from, to, self.radius), towards(to, from, self.radius)])
     }
 
-    /// Returns the ring's area, with only the discs taken.
+    /// Returns the ring's area, with the discs and the wires between them taken.
     pub fn obstacles(&self) -> Obstacles {
         Obstacles {
             bounds: self.area,
             disc_centres: self.centres.clone(),
             disc_radius: self.radius + 1.0,
             boxes: Vec::new(),
-            lines: Vec::new(),
+            lines: self.mesh().collect(),
         }
     }
 
@@ -122,6 +114,14 @@ impl Ring {
             let outline = format!("M{x} {y}a{rx} {ry} 0 0 0 {width} 0a{rx} {ry} 0 0 0 -{width} 0");
             svg.path(&outline, Style::fill(Colour::Panel).opacity(0.6));
         }
+    }
+
+    /// Returns lines between all pairs of nodes.
+    fn mesh(&self) -> impl Iterator<Item = Track> {
+        let nodes = self.centres.iter().enumerate();
+        nodes.flat_map(|(index, from)| {
+            self.centres[..index].iter().map(|to| Track(vec![*from, *to]))
+        })
     }
 
     fn with_radius(area: Area, count: usize, radius: f64) -> Self {

@@ -11,44 +11,98 @@ use crate::quorum::is_cut;
 use crate::subject::canvas::{Canvas, ClickAction, clickable, test_group};
 use crate::text::Text;
 use switchyard::consensus::Role;
-use switchyard::ids::ReplicaId;
 use switchyard::trace::Site;
 use switchyard::view::ControlView;
 use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle};
 
+/// The [`Wire::cuts`] of a wire that works in both directions.
+const INTACT: [bool; 2] = [false; 2];
 const CUT_MARK_RADIUS: f64 = 8.0;
 const SCISSORS_PATH: &str =
     "M-2 -2.5L7 5M-2 2.5L7 -5M-1.5 -4a2.7 2.7 0 1 0 0 .1M-1.5 4a2.7 2.7 0 1 0 0 .1";
 
 /// The wires of one frame.
 pub struct Wires<'a> {
-    pub canvas: &'a Canvas<'a>,
-    pub ring: &'a Ring,
-    pub partition: &'a Partition,
+    canvas: &'a Canvas<'a>,
+    ring: &'a Ring,
+    partition: &'a Partition,
+    wires: Vec<Wire<'a>>,
 }
 
-impl Wires<'_> {
-    pub fn draw(&self, svg: &mut SvgBuilder) {
-        let nodes = &self.canvas.frame.view.control;
-        // Without any wire in use, the faint mesh shows that the nodes are still connected.
-        let idle_opacity = if nodes.iter().any(uses_its_wires) { 0.0 } else { 0.3 };
-        let mut marks = Vec::new();
-        for (index, first) in nodes.iter().enumerate() {
-            for second in &nodes[index + 1..] {
-                self.draw_wire(svg, [first, second], idle_opacity, &mut marks);
+struct Wire<'a> {
+    ends: [&'a ControlView; 2],
+    track: Track,
+    /// Whether the wire is cut from its first end to its second, and the other way.
+    cuts: [bool; 2],
+    is_shown: bool,
+}
+
+impl<'a> Wires<'a> {
+    pub fn new(canvas: &'a Canvas<'a>, ring: &'a Ring, partition: &'a Partition) -> Self {
+        let view = &canvas.frame.view;
+        let mut wires = Vec::new();
+        for (index, a) in view.control.iter().enumerate() {
+            for b in &view.control[index + 1..] {
+                let (first, second) = (Site::Control(a.id), Site::Control(b.id));
+                let cuts = [is_cut(view, first, second), is_cut(view, second, first)];
+                // A dividing line already stands for the idle wires that it cuts.
+                let is_shown = uses_its_wires(a)
+                    || uses_its_wires(b)
+                    || cuts != INTACT && !partition.separates(a.id, b.id);
+                if is_shown || !ring.is_crowded() {
+                    wires.push(Wire { ends: [a, b], track: ring.wire(a.id, b.id), cuts, is_shown });
+                }
             }
+        }
+        Self { canvas, ring, partition, wires }
+    }
+
+    /// Draws the lines and the marks on their cuts.
+    pub fn draw(&self, svg: &mut SvgBuilder) {
+        // Without any wire in use, the faint mesh shows that the nodes are still connected.
+        let shows_mesh = !self.canvas.frame.view.control.iter().any(uses_its_wires);
+        for wire in self.wires.iter().filter(|wire| wire.is_shown || shows_mesh) {
+            let dash = if wire.cuts == INTACT { "" } else { "3 4" };
+            let opacity = if wire.is_shown { 1.0 } else { 0.3 };
+            let style = Style::line(Colour::NetworkLink, 1.2).dash(dash).opacity(opacity);
+            svg.polyline(&wire.track.0, style);
+        }
+        let mut marks = Vec::new();
+        for wire in self.wires.iter().filter(|wire| wire.is_shown && wire.cuts != INTACT) {
+            self.draw_cut(svg, &wire.track, wire.cuts, &mut marks);
+        }
+    }
+
+    /// Draws an invisible button for each wire. The buttons lie over the messages, so they take
+    /// only the focus, and the page finds the wire under the pointer from the nodes' positions.
+    pub fn draw_buttons(&self, svg: &mut SvgBuilder) {
+        for wire in &self.wires {
+            let [a, b] = wire.ends;
+            let (state, label) = match wire.cuts {
+                INTACT => ("none", Text::RingCutWireBetween),
+                [true, true] => ("both", Text::RingMendWireBetween),
+                _ => ("half", Text::RingMendWireBetween),
+            };
+            let label = self.canvas.translate_with(label, &[&a.name, &b.name]);
+            let group = clickable(wire.action(), &label)
+                .with("data-testid", format!("wire-{}-{}", a.name, b.name))
+                .with("data-cut", state)
+                .with("pointer-events", "none");
+            svg.with_parent(group, |svg| {
+                svg.polyline(&wire.track.0, Style::line(Colour::Panel, 8.0).opacity(0.0));
+            });
         }
     }
 
     /// Highlights the wire that the user points at, with scissors and a tip on what a click does.
     pub fn draw_highlight(&self, svg: &mut SvgBuilder, obstacles: &Obstacles) {
         let interaction = self.canvas.interaction;
-        let Some(ClickAction::Wire(a, b)) = interaction.hovered.or(interaction.selected) else {
+        let target = interaction.hovered.or(interaction.selected);
+        let Some(wire) = self.wires.iter().find(|wire| Some(wire.action()) == target) else {
             return;
         };
-        let wire = self.ring.wire(a, b);
-        let (x, y) = self.partition.cut_point(&wire);
-        let is_intact = self.cut_directions(a, b) == [false; 2];
+        let (x, y) = self.partition.cut_point(&wire.track);
+        let is_intact = wire.cuts == INTACT;
         let tip =
             self.canvas.translate(if is_intact { Text::RingCutWire } else { Text::RingMendWire });
         let style = TextStyle::new(12.0, Colour::Panel).bold();
@@ -57,8 +111,8 @@ impl Wires<'_> {
         svg.with_parent(
             test_group("wire-tip").with("data-part", "wire-tip").with("pointer-events", "none"),
             |svg| {
-                svg.polyline(&wire.0, Style::line(Colour::Accent, 9.0).opacity(0.14));
-                svg.polyline(&wire.0, Style::line(Colour::Accent, 2.0));
+                svg.polyline(&wire.track.0, Style::line(Colour::Accent, 9.0).opacity(0.14));
+                svg.polyline(&wire.track.0, Style::line(Colour::Accent, 2.0));
                 svg.circle(
                     x,
                     y,
@@ -71,49 +125,6 @@ impl Wires<'_> {
                 draw_centred_label(svg, tip_area, style, &[tip]);
             },
         );
-    }
-
-    fn draw_wire(
-        &self,
-        svg: &mut SvgBuilder,
-        [a, b]: [&ControlView; 2],
-        idle_opacity: f64,
-        marks: &mut Vec<Point>,
-    ) {
-        let cuts = self.cut_directions(a.id, b.id);
-        let is_intact = cuts == [false; 2];
-        // A dividing line already stands for the idle wires that it cuts.
-        let is_shown = uses_its_wires(a)
-            || uses_its_wires(b)
-            || !is_intact && !self.partition.separates(a.id, b.id);
-        if !is_shown && self.ring.is_crowded() {
-            return;
-        }
-        let (state, label) = match cuts {
-            [false, false] => ("none", Text::RingCutWireBetween),
-            [true, true] => ("both", Text::RingMendWireBetween),
-            _ => ("half", Text::RingMendWireBetween),
-        };
-        let label = self.canvas.translate_with(label, &[&a.name, &b.name]);
-        let group = clickable(ClickAction::Wire(a.id, b.id), &label)
-            .with("data-testid", format!("wire-{}-{}", a.name, b.name))
-            .with("data-cut", state);
-        let wire = self.ring.wire(a.id, b.id);
-        svg.with_parent(group, |svg| {
-            if self.canvas.interaction.is_live {
-                let width = if is_shown { 16.0 } else { 8.0 };
-                svg.polyline(&wire.0, Style::line(Colour::Panel, width).opacity(0.0));
-            }
-            let opacity = if is_shown { 1.0 } else { idle_opacity };
-            let style =
-                Style::line(Colour::NetworkLink, 1.2).dash(if is_intact { "" } else { "3 4" });
-            if opacity > 0.0 {
-                svg.polyline(&wire.0, style.opacity(opacity));
-            }
-            if is_shown && !is_intact {
-                self.draw_cut(svg, &wire, cuts, marks);
-            }
-        });
     }
 
     /// Draws a cross on a cut wire, and an arrowhead in a direction that still works. Cuts that are
@@ -140,11 +151,11 @@ impl Wires<'_> {
             draw_cut_mark(svg, point);
         }
     }
+}
 
-    /// Returns whether the wire is cut from `a` to `b`, and from `b` to `a`.
-    fn cut_directions(&self, a: ReplicaId, b: ReplicaId) -> [bool; 2] {
-        let (view, a, b) = (&self.canvas.frame.view, Site::Control(a), Site::Control(b));
-        [is_cut(view, a, b), is_cut(view, b, a)]
+impl Wire<'_> {
+    fn action(&self) -> ClickAction {
+        ClickAction::Wire(self.ends[0].id, self.ends[1].id)
     }
 }
 
