@@ -131,9 +131,9 @@ pub(super) fn baseline_style() -> Style {
 /// The effect of clicking a part of a picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ClickAction {
-    /// Opens the inspector of a worker, where it can be crashed or slowed.
+    /// Opens the card or the inspector of a worker, where it can be crashed or slowed.
     Worker(NodeId),
-    /// Opens the inspector of a control node.
+    /// Opens the card or the inspector of a control node.
     Replica(ReplicaId),
     /// Opens the inspector of a task.
     Task(TaskId),

@@ -167,8 +167,8 @@ fn draw_hint(svg: &mut SvgBuilder, canvas: &Canvas, ring: &Ring, obstacles: &mut
     let lines = [Text::RingHintClick, Text::RingHintDraw].map(|text| canvas.translate(text));
     let width = 22.0 + text_width(small_style(), lines[0]).max(text_width(small_style(), lines[1]));
     let x = ring.area.right() - width - 12.0;
-    let areas = [0.74, 0.98, 0.02]
-        .map(|level| Area::new(x, ring.area.y + level * (ring.area.height - 32.0), width, 32.0));
+    // No task wire passes through the upper corner, so the hint stays there whichever node leads.
+    let areas = [ring.area.y, ring.area.bottom() - 32.0].map(|y| Area::new(x, y, width, 32.0));
     if ring.centres.iter().all(|centre| centre.0 - ring.radius < x)
         && let Some(index) = obstacles.claim(&areas)
         && canvas.interaction.shows_hint

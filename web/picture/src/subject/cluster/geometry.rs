@@ -110,6 +110,11 @@ impl Obstacles {
         self.is_free(area) && !self.lines.iter().any(|line| line.enters(padded))
     }
 
+    /// Returns whether `point` is inside one of the boxes.
+    pub fn covers(&self, point: Point) -> bool {
+        self.boxes.iter().any(|area| clamp_point(point, *area) == point)
+    }
+
     /// Takes the first of `candidates` that is clear, and returns its index.
     pub fn claim(&mut self, candidates: &[Area]) -> Option<usize> {
         let index = candidates.iter().position(|area| self.is_clear(*area))?;

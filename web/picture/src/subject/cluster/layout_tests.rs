@@ -9,6 +9,7 @@ use crate::player::Player;
 use crate::subject::ClickAction;
 use crate::subject::test_support::{self, RenderedPicture};
 use crate::text::Lang;
+use switchyard::builtin;
 use switchyard::consensus::CONTROL_NODES_MAX;
 use switchyard::ids::{NodeId, ReplicaId};
 use switchyard::trace::Site;
@@ -139,6 +140,26 @@ fn texts_do_not_overlap_for_any_protocol_size_or_node_count() {
 }
 
 #[test]
+fn texts_of_built_in_scenarios_neither_overlap_nor_end_in_an_ellipsis() {
+    let mut errors = Vec::new();
+    for (key, _) in builtin::SCENARIOS.iter().step_by(quick_or_full(5, 1)) {
+        let mut player = player(key);
+        player.seek(Time(8_000_000));
+        let frame = player.frame();
+        for size in [LAPTOP, PHONE] {
+            for lang in [Lang::En, Lang::Zh] {
+                let drawn = RenderedPicture::draw(PICTURE, &live_canvas(&frame, lang, size));
+                let texts = drawn.texts.iter().map(|(text, ..)| text.clone());
+                let truncated = texts.filter(|text| text.ends_with('…') && text != "…");
+                let found = truncated.chain(drawn.layout_errors(size));
+                errors.extend(found.take(2).map(|error| format!("{key} in {size:?}: {error}")));
+            }
+        }
+    }
+    assert!(errors.is_empty(), "{}", errors.join("\n"));
+}
+
+#[test]
 fn labels_of_messages_glide_apart_and_last_until_arrival() {
     for size in [LAPTOP, PHONE] {
         let mut player = player("raft-sandbox");
@@ -210,6 +231,17 @@ fn task_wires_follow_the_leader() {
         for wire in ["gateway-wire", "worker-wires"] {
             let wires = find_all(&frame_after(5, step), LAPTOP, wire);
             assert_eq!(wires[0].attribute("data-node"), Some(expected), "{wire} after {step}");
+        }
+    }
+}
+
+#[test]
+fn task_wires_of_an_isolated_leader_are_dashed() {
+    for (step, expected) in [("isolate: n1", true), ("isolate: n2", false)] {
+        for wire in ["gateway-wire", "worker-wires"] {
+            let wires = find_all(&frame_after(5, step), LAPTOP, wire);
+            let is_dashed = wires[0].children[0].attribute("stroke-dasharray").is_some();
+            assert_eq!(is_dashed, expected, "{wire} after {step}");
         }
     }
 }

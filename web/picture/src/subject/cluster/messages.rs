@@ -61,7 +61,7 @@ pub fn draw(
         });
     });
     for flight in flights.iter().filter(|flight| flight.label.is_none()) {
-        svg.with_parent(flight.group(), |svg| flight.draw_dot(svg, partition));
+        svg.with_parent(flight.group(), |svg| flight.draw_dot(svg, partition, obstacles));
     }
     for (flight, label) in labelled() {
         svg.with_parent(flight.group(), |svg| flight.draw_label(svg, label));
@@ -199,7 +199,7 @@ impl<'a> Flight<'a> {
         }
     }
 
-    fn draw_dot(&self, svg: &mut SvgBuilder, partition: &Partition) {
+    fn draw_dot(&self, svg: &mut SvgBuilder, partition: &Partition, obstacles: &Obstacles) {
         let Self { canvas, message, colour, ref track, .. } = *self;
         // The margins keep the hit area off the discs.
         let mut offset = 7.0 + self.progress * (track.length() - 14.0);
@@ -216,6 +216,11 @@ impl<'a> Flight<'a> {
             svg.circle(x, y, 11.0, super::hit_area_style());
         }
         let radius = if self.priority == Priority::Background { 2.8 } else { 5.0 };
+        // Labels avoid only the leader's task wires, so a message of another node may pass behind
+        // one.
+        if !matches!(self.ends.far_end, Site::Control(_)) && obstacles.covers((x, y)) {
+            return;
+        }
         if message.lost {
             return draw_cross(svg, (x, y), radius, 1.8);
         }

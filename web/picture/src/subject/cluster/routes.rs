@@ -10,6 +10,7 @@ use super::wires::{draw_arrow, draw_cut_mark};
 use super::workers;
 use crate::drawing::{Point, TASK_FLOW};
 use crate::frame::Frame;
+use crate::layout::card::workers_in_service;
 use crate::quorum::is_cut;
 use crate::subject::canvas::test_group;
 use std::cell::OnceCell;
@@ -71,7 +72,7 @@ impl<'a> Routes<'a> {
         }
         if let Some(workers) = self.workers {
             svg.with_parent(group("worker-wires", leader), |svg| {
-                tracks.extend(self.draw_worker_wires(svg, &workers.ports(), leader));
+                tracks.extend(self.draw_worker_wires(svg, frame, &workers.ports(), leader));
             });
         }
         tracks
@@ -98,6 +99,7 @@ impl<'a> Routes<'a> {
     fn draw_worker_wires(
         &self,
         svg: &mut SvgBuilder,
+        frame: &Frame,
         ports: &[Point],
         leader: Option<ReplicaId>,
     ) -> Option<Track> {
@@ -108,13 +110,20 @@ impl<'a> Routes<'a> {
             }
             return None;
         };
+        let view = &frame.view;
+        let is_cut_off = workers_in_service(view)
+            .all(|worker| is_cut(view, Site::Control(leader), Site::Worker(worker.id)));
         let trunk = self.trunk(leader);
         // Drawing the whole trunk for each worker would thicken it.
         let (before, fork) = (trunk[trunk.len() - 2], trunk[trunk.len() - 1]);
         let tail = [towards(fork, before, distance(fork, before).min(BUS_GAP)), fork];
         for (index, port) in ports.iter().enumerate() {
             let track = self.branch(if index == 0 { trunk } else { &tail[..] }, *port);
-            draw_arrow(svg, &track, track.length(), TASK_FLOW);
+            if is_cut_off {
+                svg.polyline(&track.0, loose_style());
+            } else {
+                draw_arrow(svg, &track, track.length(), TASK_FLOW);
+            }
         }
         Some(Track::rounded(trunk))
     }
@@ -151,7 +160,13 @@ impl<'a> Routes<'a> {
         let (along, lane) = self.orient(centre);
         let mut turns = vec![(edge, lane)];
         if ring.centres.len() > 1 {
-            turns.extend([-1.0, 1.0].map(|side| (along, lane + side * (ring.radius + 22.0))));
+            let reach = ring.radius + 22.0;
+            for side in [-reach, reach] {
+                turns.push((along, lane + side));
+                if (edge - along).abs() > 1.5 * reach {
+                    turns.push((along + (0.8 * reach).copysign(edge - along), lane + 0.75 * side));
+                }
+            }
             for index in 0..ring.centres.len() {
                 let gap = self.orient(ring.gap_after(index));
                 // A turn in a gap next to the node would lead along the wire to its neighbour.
@@ -187,14 +202,20 @@ impl<'a> Routes<'a> {
             (radius + CLEARANCE - nearest).max(0.0)
         };
         let others = ring.centres.iter().filter(|centre| **centre != ring.centre(node));
-        let discs: f64 = others.map(|centre| intrusion(*centre, ring.radius)).sum();
+        let discs: f64 = others.clone().map(|centre| intrusion(*centre, ring.radius)).sum();
+        // A route that sets out along the wire to a peer would be mistaken for that wire.
+        let outset = towards(start, corner, LOOSE_END);
+        let closeness =
+            |peer: &Point| CLEARANCE - distance_to_segment(outset, ring.centre(node), *peer);
+        let wires = others.map(closeness).fold(0.0, f64::max);
         let crown = intrusion(ring.crown(node).middle(), 0.2 * ring.radius);
         // A lane must end on the gateway's card, clear of its corners.
         let card = self.layout.gateway.unwrap_or(ring.area).inset(10.0, 10.0);
         let lane = self.orient(end).1;
         let outside = (self.orient((card.x, card.y)).1 - lane)
             .max(lane - self.orient((card.right(), card.bottom())).1);
-        distance(start, corner) + distance(corner, end) + 100.0 * (discs + crown + outside.max(0.0))
+        let length = distance(start, corner) + distance(corner, end);
+        length + 12.0 * wires + 100.0 * (discs + crown + outside.max(0.0))
     }
 
     /// Converts a point to its positions along and across the direction of flow, or back.

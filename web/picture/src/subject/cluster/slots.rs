@@ -19,6 +19,8 @@ const STEP: f64 = 6.0;
 const STEPS_MAX: u8 = 40;
 /// The length at each end of a wire that stays free for an arrowhead.
 const ARROW_SPACE: f64 = 10.0;
+/// The radius of the smallest nodes that a [`Form::Full`] label does not dwarf.
+const FULL_FORM_FROM_RADIUS: f64 = 23.0;
 
 /// The form of a message's label.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -73,9 +75,11 @@ pub fn reserve(frame: &Frame, routes: &Routes, obstacles: &Obstacles, hub: Repli
     let sites = peers.chain([Site::Gateway, Site::Worker(NodeId(0))]);
     let mut wires: Vec<_> =
         sites.filter_map(|site| Some((site, routes.track(hub, site)?))).collect();
+    let is_spacious = routes.ring.radius >= FULL_FORM_FROM_RADIUS;
     for form in [Form::Full, Form::Name, Form::Brief] {
         // Only messages between control nodes have a content line.
-        let suits = |site: Site| form != Form::Full || matches!(site, Site::Control(_));
+        let suits =
+            |site: Site| form != Form::Full || is_spacious && matches!(site, Site::Control(_));
         wires.retain(|(site, track)| !(suits(*site) && star.add(*site, track, form)));
     }
     // The slots grow in turns, so that each gets a share of the free space.
