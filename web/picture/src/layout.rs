@@ -7,5 +7,6 @@ pub mod log;
 pub mod space_time;
 pub mod partitions;
 pub mod heat_map;
+pub mod map_zoom;
 pub mod layers; // Dependency graphs.
 pub mod protocols;

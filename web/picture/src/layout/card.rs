@@ -3,6 +3,7 @@
 use crate::frame::Frame;
 use crate::quorum::is_cut;
 use crate::text::{Lang, Text};
+use std::ops::Range;
 use switchyard::clock::Time;
 use switchyard::ids::{ReplicaId, TaskId};
 use switchyard::trace::Site;
@@ -55,17 +56,28 @@ pub fn workers_in_service(view: &View) -> impl Iterator<Item = &WorkerView> {
     view.workers.iter().filter(|worker| worker.health != Health::Removed)
 }
 
-/// Names the control nodes from which `site` is cut off in either direction, if there are any.
+/// Returns the workers in service whose positions are in `page`.
+pub fn workers_on_page<'a>(
+    view: &'a View,
+    page: &Range<usize>,
+) -> impl Iterator<Item = &'a WorkerView> + use<'a> {
+    workers_in_service(view).take(page.end).skip(page.start)
+}
+
+/// Names the control nodes from which `site` is cut off, if there are any.
 pub fn cut_off_label(frame: &Frame, lang: Lang, site: Site) -> Option<String> {
-    let view = &frame.view;
-    let is_cut_off = |id: &ReplicaId| {
-        let node = Site::Control(*id);
-        is_cut(view, site, node) || is_cut(view, node, site)
-    };
-    // An unreplicated control plane has the first ID.
-    let nodes = (0..view.control.len().max(1) as u8).map(ReplicaId);
-    let names: Vec<String> = nodes.filter(is_cut_off).map(|id| frame.replica_name(id)).collect();
+    let nodes = control_ids(&frame.view).filter(|id| is_cut_either_way(&frame.view, site, *id));
+    let names: Vec<String> = nodes.map(|id| frame.replica_name(id)).collect();
     (!names.is_empty()).then(|| lang.translate_with(Text::CutOffFromNodes, &[&names.join(" ")]))
+}
+
+/// Returns whether `site` is cut off from the newest leader or, without one, from every control
+/// node.
+pub fn is_cut_off(frame: &Frame, site: Site) -> bool {
+    match frame.leader() {
+        Some(leader) => is_cut_either_way(&frame.view, site, leader.id),
+        None => control_ids(&frame.view).all(|id| is_cut_either_way(&frame.view, site, id)),
+    }
 }
 
 /// Returns a key and a label for the condition of `worker`: its health or, failing that, the reason
@@ -73,17 +85,14 @@ pub fn cut_off_label(frame: &Frame, lang: Lang, site: Site) -> Option<String> {
 pub fn worker_condition(worker: &WorkerView, view: &View) -> (&'static str, Text) {
     let resilience = view.metrics.resilience.as_ref();
     match worker.health {
-        Health::Crashed => ("crashed", Text::Crashed),
-        Health::Removed => ("removed", Text::Removed),
-        Health::Paused => ("paused", Text::Paused),
+        Health::Crashed | Health::Removed | Health::Paused => health_names(worker.health),
         _ if resilience.is_some_and(|it| it.ejected.contains(&worker.id)) => {
             ("barred", Text::Ejected)
         }
         _ if resilience.is_some_and(|it| it.spares.contains(&worker.id)) => ("barred", Text::Spare),
-        Health::Slow => ("slow", Text::Slow),
         Health::Up if worker.suspected => ("suspected", Text::Suspected),
         Health::Up if worker.cordoned => ("cordoned", Text::Draining),
-        Health::Up => ("up", Text::Up),
+        Health::Up | Health::Slow => health_names(worker.health),
     }
 }
 
@@ -106,6 +115,15 @@ pub fn health_names(health: Health) -> (&'static str, Text) {
         Health::Slow => ("slow", Text::Slow),
         Health::Up => ("up", Text::Up),
     }
+}
+
+/// Returns the IDs of the control nodes. An unreplicated control plane has the first ID.
+fn control_ids(view: &View) -> impl Iterator<Item = ReplicaId> {
+    (0..view.control.len().max(1) as u8).map(ReplicaId)
+}
+
+fn is_cut_either_way(view: &View, site: Site, node: ReplicaId) -> bool {
+    is_cut(view, site, Site::Control(node)) || is_cut(view, Site::Control(node), site)
 }
 
 #[cfg(test)]

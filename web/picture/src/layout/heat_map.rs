@@ -1,7 +1,8 @@
 //! The layout of the worker heat map: the position and load level of each tile. All functions are
 //! pure.
 
-use super::card::workers_in_service;
+use super::card::workers_on_page;
+use std::ops::Range;
 use switchyard::ids::{NodeId, RegionId};
 use switchyard::view::{Health, View, WorkerView};
 use switchyard_diagram::svg::{Area, svg_number};
@@ -28,23 +29,26 @@ pub struct MapLayout {
 }
 
 impl MapLayout {
-    /// Lays out the workers of `view` in `area`.
-    pub fn from_view(view: &View, area: Area) -> Self {
-        let workers = workers_in_service(view)
+    /// Lays out a `page` of the workers in service in `area`.
+    pub fn from_view(view: &View, page: &Range<usize>, area: Area) -> Self {
+        let workers = workers_on_page(view, page)
             .map(|worker| (worker.id, worker.region, worker.region_name.as_str()));
         Self::new(workers, area)
     }
 
-    /// Formats the `area` of a map as the value of an attribute.
-    pub fn attribute(area: Area) -> String {
-        [area.x, area.y, area.width, area.height].map(svg_number).join(" ")
+    /// Formats the `page` and the `area` of a map as the value of an attribute.
+    pub fn attribute(page: &Range<usize>, area: Area) -> String {
+        [area.x, area.y, area.width, area.height, page.start as f64, page.end as f64]
+            .map(svg_number)
+            .join(" ")
     }
 
-    /// Lays out the workers of `view` in the area that [`Self::attribute`] has formatted.
+    /// Repeats the layout that [`Self::attribute`] has formatted.
     pub fn from_attribute(view: &View, value: &str) -> Option<Self> {
         let mut numbers = value.split(' ');
-        let mut next = || numbers.next()?.parse().ok();
-        Some(Self::from_view(view, Area::new(next()?, next()?, next()?, next()?)))
+        let mut next = || numbers.next()?.parse::<f64>().ok();
+        let area = Area::new(next()?, next()?, next()?, next()?);
+        Some(Self::from_view(view, &(next()? as usize..next()? as usize), area))
     }
 
     /// Lays out the workers with the largest tiles that fit. Workers are grouped by region, and

@@ -4,6 +4,7 @@
 use super::Comparison;
 use crate::chart::line::Series;
 use crate::frame::Frame;
+use crate::layout::map_zoom::{MapZoom, ZoomStep};
 use crate::text::{Lang, Text};
 use switchyard::clock::Time;
 use switchyard::consensus::ReplicaSet;
@@ -33,6 +34,8 @@ pub struct Interaction {
     pub hovered: Option<ClickAction>,
     /// The control nodes that are marked for a partition.
     pub marked: ReplicaSet,
+    /// The page of workers that the map of a large cluster shows.
+    pub zoom: MapZoom,
     /// Whether the picture explains how to interact with it.
     pub shows_hint: bool,
     /// Whether the picture responds to clicks, and so needs buttons and hit areas.
@@ -151,6 +154,8 @@ pub enum ClickAction {
     Wire(ReplicaId, ReplicaId),
     /// Mends all cut wires.
     Heal,
+    /// Zooms the map of workers, or turns its page.
+    Zoom(ZoomStep),
     /// Seeks to a time.
     Seek(Time),
 }
@@ -173,6 +178,7 @@ impl ClickAction {
                 Self::Wire(ReplicaId(first.parse().ok()?), ReplicaId(second.parse().ok()?))
             }
             "heal" => Self::Heal,
+            "zoom" => Self::Zoom(ZoomStep::ALL.into_iter().find(|step| step.key() == number)?),
             "seek" => Self::Seek(Time(number.parse().ok()?)),
             _ => return None,
         })
@@ -191,6 +197,7 @@ impl ClickAction {
             Self::Message(id) => format!("message-{}", id.0),
             Self::Wire(first, second) => format!("wire-{}-{}", first.0, second.0),
             Self::Heal => "heal".to_owned(),
+            Self::Zoom(step) => format!("zoom-{}", step.key()),
             Self::Seek(at) => format!("seek-{}", at.0),
         }
     }

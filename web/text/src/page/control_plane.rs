@@ -11,6 +11,11 @@ texts! {
     WorkerSomeWaiting: "some wait", "有等待";
     WorkerManyWaiting: "many wait", "大量等待";
     WorkerMapSummary: "{0} workers: {1} busy, {2} down", "{0} 个工作节点：{1} 个忙碌，{2} 个宕机";
+    WorkerMapPageSummary: "{0}–{1} of {2} ({3} busy, {4} down)", "第 {0}–{1} 个，共 {2} 个（{3} 个忙碌，{4} 个宕机）";
+    WorkerMapZoomIn: "Zoom in on the workers", "放大工作节点";
+    WorkerMapZoomOut: "Zoom out of the workers", "缩小工作节点";
+    WorkerMapPrevious: "Previous workers", "上一页工作节点";
+    WorkerMapNext: "Next workers", "下一页工作节点";
     ScaleTitle: "Size", "规模";
     ScaleWorkers: "{0} workers, the same load for each", "{0} 个工作节点，每个负载相同";
     MessageRateTitle: "Messages per second", "每秒消息数";

@@ -203,10 +203,11 @@ fn task_wires_reach_any_leader_without_touching_another_node() {
     for count in 1..=CONTROL_NODES_MAX as usize {
         let frame = frame_after(count, "heal: all");
         for size in [LAPTOP, PHONE] {
-            let layout = Layout::all_parts(&Canvas::exact(&frame, Lang::En, size));
+            let canvas = Canvas::exact(&frame, Lang::En, size);
+            let layout = Layout::all_parts(&canvas);
             let ring = Ring::new(layout.ring, count);
             let workers =
-                workers::Layout::new(&frame.view, layout.workers.unwrap(), !layout.has_columns);
+                workers::Layout::new(&canvas, layout.workers.unwrap(), !layout.has_columns);
             let routes = Routes::new(&layout, &ring, Some(&workers));
             for (index, centre) in ring.centres.iter().enumerate() {
                 for site in [Site::Gateway, Site::Worker(NodeId(2))] {

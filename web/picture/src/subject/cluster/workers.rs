@@ -1,13 +1,17 @@
-//! The workers: a card for each of a few, a line for each of up to twelve, and otherwise a grid of
-//! tiles.
+//! The workers: a card for each of a few, a line for each of up to twelve, and otherwise a map. The
+//! map is a grid of tiles, which become cards at the closest zoom.
 
 mod card;
 mod grid;
+mod zoom_buttons;
+#[cfg(test)]
+mod tests;
 
-use crate::layout::card::workers_in_service;
-use crate::layout::heat_map::MapLayout;
+use crate::drawing::draw_card_background;
+use crate::layout::card::{workers_in_service, workers_on_page};
 use crate::subject::Canvas;
 use crate::subject::canvas::test_group;
+use std::ops::Range;
 use switchyard::ids::NodeId;
 use switchyard::view::{View, WorkerView};
 use switchyard_diagram::svg::{Area, SvgBuilder};
@@ -44,35 +48,39 @@ pub(super) fn strip_height(view: &View) -> f64 {
 pub(super) struct Layout<'a> {
     area: Area,
     is_strip: bool,
-    /// Each worker with its card. Empty if the workers are drawn as a grid.
+    /// The number of workers in service.
+    count: usize,
+    /// The positions of the shown workers among those in service.
+    page: Range<usize>,
+    /// Each shown worker with its card. Empty if the workers are drawn as a grid.
     cards: Vec<(&'a WorkerView, Area)>,
-    grid: Option<MapLayout>,
+    zoom_buttons: Option<Area>,
 }
 
 impl<'a> Layout<'a> {
     /// Lays the workers out in `area`. Wires enter a strip from above, and a column from the left.
-    pub fn new(view: &'a View, area: Area, is_strip: bool) -> Self {
+    pub fn new(canvas: &Canvas<'a>, area: Area, is_strip: bool) -> Self {
+        let view = &canvas.frame.view;
         let count = workers_in_service(view).count();
-        if count > CARDS_MAX {
-            let grid = Some(MapLayout::from_view(view, grid::tiles_area(area)));
-            return Self { area, is_strip, cards: Vec::new(), grid };
+        let page = canvas.interaction.zoom.page(count);
+        let mut layout =
+            Self { area, is_strip, count, page, cards: Vec::new(), zoom_buttons: None };
+        if layout.is_map() && canvas.interaction.is_live {
+            let (map, buttons) = zoom_buttons::split(area, is_strip);
+            layout.area = map;
+            layout.zoom_buttons = Some(buttons);
         }
-        let max_columns = (area.width / if is_strip { 84.0 } else { 200.0 }) as usize;
-        let full_rows = ((area.height / 76.0) as usize).max(1);
-        let rows = count.div_ceil(count.div_ceil(full_rows).min(max_columns).max(1)).max(1);
-        let shape = [count.div_ceil(rows), rows];
-        let gap = (area.height / rows as f64 / 9.0).floor().clamp(2.0, 9.0);
-        let used =
-            Area { height: area.height.min(rows as f64 * (card::HEIGHT_MAX + gap) - gap), ..area };
-        let cards = workers_in_service(view)
-            .enumerate()
-            .map(|(index, worker)| (worker, used.cell(index, shape, gap)));
-        Self { area, is_strip, cards: cards.collect(), grid: None }
+        if layout.page.len() <= CARDS_MAX {
+            let inner = if layout.is_map() { layout.area.inset(4.0, 4.0) } else { area };
+            let areas = card::arrange(layout.page.len(), inner, is_strip);
+            layout.cards = workers_on_page(view, &layout.page).zip(areas).collect();
+        }
+        layout
     }
 
     /// Returns the points at which wires end.
     pub fn ports(&self) -> Vec<(f64, f64)> {
-        if self.grid.is_some() {
+        if self.is_map() {
             return vec![self.port_of(self.area)];
         }
         let is_at_edge =
@@ -87,20 +95,34 @@ impl<'a> Layout<'a> {
 
     /// Returns the end of the wire that serves a worker.
     pub fn port(&self, id: NodeId) -> (f64, f64) {
-        let card = self.cards.iter().find(|(worker, _)| worker.id == id);
+        let card = self.cards.iter().find(|(worker, _)| worker.id == id && !self.is_map());
         self.port_of(card.map_or(self.area, |(_, card)| *card))
     }
 
     pub fn draw(&self, svg: &mut SvgBuilder, canvas: &Canvas) {
-        if let Some(map) = &self.grid {
-            grid::draw(svg, canvas, map, self.area);
+        if !self.is_map() {
+            return card::draw_all(svg, canvas, &self.cards);
         }
-        let name_width = card::name_width(&self.cards);
-        for (worker, area) in &self.cards {
-            svg.with_parent(test_group("worker"), |svg| {
-                card::draw(svg, canvas, worker, *area, name_width)
-            });
+        if let Some(area) = self.zoom_buttons {
+            zoom_buttons::draw(svg, canvas, area, self.count);
         }
+        let map = test_group("field")
+            .with("data-zoomable", "")
+            .with("data-count", self.count.to_string())
+            .with("data-shown", self.page.len().to_string());
+        svg.with_parent(map, |svg| {
+            draw_card_background(svg, self.area);
+            if self.cards.is_empty() {
+                grid::draw(svg, canvas, &self.page, self.count, self.area);
+            } else {
+                card::draw_all(svg, canvas, &self.cards);
+            }
+        });
+    }
+
+    /// Returns whether the workers share one frame and one wire, and can be zoomed.
+    fn is_map(&self) -> bool {
+        self.count > CARDS_MAX
     }
 
     fn port_of(&self, card: Area) -> (f64, f64) {

@@ -5,7 +5,7 @@ use crate::drawing::{
     FOLLOWED, draw_difference_mark, draw_label_in, draw_progress_bar, draw_with_emphasis,
     small_style, text_width, title_style,
 };
-use crate::layout::card::{cut_off_label, describe_worker, worker_condition};
+use crate::layout::card::{cut_off_label, describe_worker, is_cut_off, worker_condition};
 use crate::numbers::format_percent;
 use crate::subject::canvas::{clickable, test_group};
 use crate::subject::cluster::chips::{Chip, SLOTS_MAX, Slots};
@@ -17,14 +17,29 @@ use switchyard::trace::Site;
 use switchyard::view::{Health, WorkerView};
 use switchyard_diagram::svg::{Area, Colour, Element, Style, SvgBuilder, TextStyle};
 
-pub(super) const HEIGHT_MAX: f64 = 124.0;
+const HEIGHT_MAX: f64 = 124.0;
 /// The maximum number of running tasks that have a progress bar.
 const BARS_MAX: usize = 12;
 const BAR_HEIGHT: f64 = 6.0;
 
-/// Returns the width of the longest name, so that the bars of all cards line up.
-pub(super) fn name_width(cards: &[(&WorkerView, Area)]) -> f64 {
-    cards.iter().map(|(worker, _)| text_width(title_style(), &worker.name)).fold(0.0, f64::max)
+/// Divides `area` among the cards of `count` workers.
+pub(super) fn arrange(count: usize, area: Area, is_strip: bool) -> impl Iterator<Item = Area> {
+    let max_columns = (area.width / if is_strip { 84.0 } else { 200.0 }) as usize;
+    let full_rows = ((area.height / 76.0) as usize).max(1);
+    let rows = count.div_ceil(count.div_ceil(full_rows).min(max_columns).max(1)).max(1);
+    let gap = (area.height / rows as f64 / 9.0).floor().clamp(2.0, 9.0);
+    let used = Area { height: area.height.min(rows as f64 * (HEIGHT_MAX + gap) - gap), ..area };
+    (0..count).map(move |index| used.cell(index, [count.div_ceil(rows), rows], gap))
+}
+
+/// Draws the card of each worker in its area.
+pub(super) fn draw_all(svg: &mut SvgBuilder, canvas: &Canvas, cards: &[(&WorkerView, Area)]) {
+    // All names get the same width, so that the bars line up.
+    let name_width =
+        cards.iter().map(|(worker, _)| text_width(title_style(), &worker.name)).fold(0.0, f64::max);
+    for (worker, area) in cards {
+        svg.with_parent(test_group("worker"), |svg| draw(svg, canvas, worker, *area, name_width));
+    }
 }
 
 /// Returns an empty group that selects `worker`.
@@ -46,13 +61,7 @@ pub(super) fn trouble(canvas: &Canvas, worker: &WorkerView) -> Option<Text> {
     (condition != Text::Up).then_some(condition)
 }
 
-pub(super) fn draw(
-    svg: &mut SvgBuilder,
-    canvas: &Canvas,
-    worker: &WorkerView,
-    area: Area,
-    name_width: f64,
-) {
+fn draw(svg: &mut SvgBuilder, canvas: &Canvas, worker: &WorkerView, area: Area, name_width: f64) {
     let view = &canvas.frame.view;
     let card = Card {
         canvas,
@@ -71,7 +80,7 @@ pub(super) fn draw(
     });
     card.draw_bars(svg, parts.bars);
     card.draw_contents(svg, &parts);
-    if cut_off_label(canvas.frame, canvas.lang, Site::Worker(worker.id)).is_some() {
+    if is_cut_off(canvas.frame, Site::Worker(worker.id)) {
         svg.with_parent(test_group("cut"), |svg| {
             svg.transformed(area.right() - 5.0, area.y + 4.0, 0.7, |svg| {
                 draw_cut_mark(svg, (0.0, 0.0))

@@ -1,20 +1,20 @@
 //! The grid of a large cluster: a tile for each worker, grouped by region and coloured by load.
 //!
-//! Beyond [`SEPARATE_TILES_MAX`] workers, the tiles of each colour are a single path, and the page
-//! finds the worker under the pointer with [`MapLayout`].
+//! Beyond [`SEPARATE_TILES_MAX`] workers, the tiles of each colour are a single path, and the
+//! browser finds the worker under the pointer with [`MapLayout`].
 
 use super::card;
 use crate::drawing::{
-    TASK_FLOW, draw_card_background, draw_centred_label, draw_cross, draw_difference_mark,
-    draw_label, small_style, text_width,
+    TASK_FLOW, draw_centred_label, draw_cross, draw_difference_mark, draw_label, small_style,
+    text_width,
 };
-use crate::layout::card::{describe_worker, workers_in_service};
+use crate::layout::card::{describe_worker, is_cut_off, workers_on_page};
 use crate::layout::heat_map::{LoadLevel, MapLayout, Tile};
-use crate::quorum::is_cut;
 use crate::subject::canvas::test_group;
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
 use std::fmt::Write as _;
+use std::ops::Range;
 use switchyard::trace::Site;
 use switchyard::view::{Health, WorkerView};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle, svg_number};
@@ -26,12 +26,55 @@ const FULL_QUEUE: usize = 6;
 const PADDING: f64 = 10.0;
 const LINE_HEIGHT: f64 = 17.0;
 
+/// Draws a `page` of the `total` workers in service.
+pub(super) fn draw(
+    svg: &mut SvgBuilder,
+    canvas: &Canvas,
+    page: &Range<usize>,
+    total: usize,
+    area: Area,
+) {
+    let workers: Vec<&WorkerView> = workers_on_page(&canvas.frame.view, page).collect();
+    let tiles = tiles_area(area);
+    let map = MapLayout::from_view(&canvas.frame.view, page, tiles);
+    svg.with_parent(test_group("field-key"), |svg| {
+        for (name, y) in &map.region_labels {
+            draw_label(svg, (tiles.x, *y), key_style(), tiles.width, name);
+        }
+        if has_legend(area) {
+            draw_legend(svg, canvas, Area { y: tiles.bottom() + 5.0, ..tiles });
+        }
+    });
+    svg.with_parent(test_group("field-said"), |svg| {
+        let text = summary(canvas, &workers, page, total);
+        draw_label(svg, (tiles.x, area.bottom() - 9.0), small_style(), tiles.width, &text);
+    });
+    if workers.len() <= SEPARATE_TILES_MAX {
+        for (worker, tile) in workers.iter().zip(&map.tiles) {
+            draw_tile(svg, canvas, worker, tile.square());
+        }
+    } else {
+        let label = canvas.translate_with(Text::WorkerMapLabel, &[&workers.len().to_string()]);
+        let group = test_group("field-map")
+            .with("data-grid", MapLayout::attribute(page, tiles))
+            .with("aria-label", label);
+        svg.with_parent(group, |svg| draw_merged_tiles(svg, canvas, &workers, &map.tiles, tiles));
+    }
+    for action in [canvas.interaction.selected, canvas.interaction.hovered] {
+        if let Some(ClickAction::Worker(id)) = action
+            && let Some(tile) = map.tile(id)
+        {
+            svg.rect(tile.square().inset(-1.5, -1.5), 3.0, Style::line(Colour::Accent, 2.0));
+        }
+    }
+}
+
 /// Returns the part of the grid's `card` that has the tiles. The rest has a summary and, in a high
 /// card, a legend.
-pub(super) fn tiles_area(card: Area) -> Area {
+fn tiles_area(card: Area) -> Area {
     let inner = card.inset(PADDING, PADDING);
     let lines = if has_legend(card) { 2.0 } else { 1.0 };
-    // Whole numbers survive the attribute from which the page repeats the layout.
+    // Whole numbers survive the attribute from which the layout is repeated.
     Area {
         width: inner.width.floor(),
         height: (inner.height - lines * LINE_HEIGHT).floor(),
@@ -39,53 +82,9 @@ pub(super) fn tiles_area(card: Area) -> Area {
     }
 }
 
-pub(super) fn draw(svg: &mut SvgBuilder, canvas: &Canvas, map: &MapLayout, area: Area) {
-    let workers: Vec<&WorkerView> = workers_in_service(&canvas.frame.view).collect();
-    let tiles = tiles_area(area);
-    let count = workers.len().to_string();
-    svg.with_parent(test_group("field").with("data-count", &count), |svg| {
-        draw_card_background(svg, area);
-        for (name, y) in &map.region_labels {
-            draw_label(
-                svg,
-                (tiles.x, *y),
-                TextStyle::new(11.0, Colour::MutedText),
-                tiles.width,
-                name,
-            );
-        }
-        if has_legend(area) {
-            draw_legend(svg, canvas, Area { y: tiles.bottom() + 5.0, ..tiles });
-        }
-        svg.with_parent(test_group("field-said"), |svg| {
-            draw_label(
-                svg,
-                (tiles.x, area.bottom() - 9.0),
-                small_style(),
-                tiles.width,
-                &summary(canvas, &workers),
-            );
-        });
-        if workers.len() <= SEPARATE_TILES_MAX {
-            for (worker, tile) in workers.iter().zip(&map.tiles) {
-                draw_tile(svg, canvas, worker, tile.square());
-            }
-        } else {
-            let group = test_group("field-map")
-                .with("data-grid", MapLayout::attribute(tiles))
-                .with("aria-label", canvas.translate_with(Text::WorkerMapLabel, &[&count]));
-            svg.with_parent(group, |svg| {
-                draw_merged_tiles(svg, canvas, &workers, &map.tiles, tiles)
-            });
-        }
-        for action in [canvas.interaction.selected, canvas.interaction.hovered] {
-            if let Some(ClickAction::Worker(id)) = action
-                && let Some(tile) = map.tile(id)
-            {
-                svg.rect(tile.square().inset(-1.5, -1.5), 3.0, Style::line(Colour::Accent, 2.0));
-            }
-        }
-    });
+/// Returns the style of the regions' names and the legend.
+fn key_style() -> TextStyle {
+    TextStyle::new(11.0, Colour::MutedText)
 }
 
 fn has_legend(card: Area) -> bool {
@@ -119,10 +118,8 @@ fn draw_tile(svg: &mut SvgBuilder, canvas: &Canvas, worker: &WorkerView, area: A
             svg.rect(area, radius, Style::fill(Colour::BadTint).with_outline(Colour::Bad, 1.0));
             draw_cross(svg, head.middle(), head.height / 5.0, 1.5);
         } else {
-            let is_cut_off =
-                |leader| is_cut(&canvas.frame.view, Site::Worker(worker.id), Site::Control(leader));
-            let has_trouble =
-                card::trouble(canvas, worker).is_some() || worker.leader.is_some_and(is_cut_off);
+            let has_trouble = card::trouble(canvas, worker).is_some()
+                || is_cut_off(canvas.frame, Site::Worker(worker.id));
             svg.rect(
                 area,
                 radius,
@@ -150,7 +147,10 @@ fn draw_tile(svg: &mut SvgBuilder, canvas: &Canvas, worker: &WorkerView, area: A
         }
     });
     if shows_containers {
-        card::draw_containers(svg, canvas, worker, body.inset(4.0, 1.0));
+        // The group keeps a new container from shifting the elements of all later tiles.
+        svg.with_parent(test_group("tile-containers"), |svg| {
+            card::draw_containers(svg, canvas, worker, body.inset(4.0, 1.0));
+        });
     }
 }
 
@@ -199,7 +199,7 @@ fn path_through(tiles: &[Tile], area: Area, is_included: &dyn Fn(usize) -> bool)
 }
 
 fn draw_legend(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
-    let style = TextStyle::new(11.0, Colour::MutedText);
+    let style = key_style();
     let mut x = area.x;
     for (level, text) in [
         (LoadLevel::Idle, Text::Idle),
@@ -216,8 +216,8 @@ fn draw_legend(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     }
 }
 
-/// Describes the worker that has the pointer or the focus, or else all `workers`.
-fn summary(canvas: &Canvas, workers: &[&WorkerView]) -> String {
+/// Describes the worker that has the pointer or the focus, or else the `workers` on the `page`.
+fn summary(canvas: &Canvas, workers: &[&WorkerView], page: &Range<usize>, total: usize) -> String {
     if let Some(ClickAction::Worker(id)) = canvas.interaction.hovered
         && let Some(worker) = canvas.frame.worker(id)
     {
@@ -226,7 +226,12 @@ fn summary(canvas: &Canvas, workers: &[&WorkerView]) -> String {
     let down = workers.iter().filter(|worker| worker.health == Health::Crashed).count();
     let idle =
         workers.iter().filter(|worker| LoadLevel::from_worker(worker) == LoadLevel::Idle).count();
-    let [all, busy, down] =
-        [workers.len(), workers.len() - idle - down, down].map(|it| it.to_string());
-    canvas.translate_with(Text::WorkerMapSummary, &[&all, &busy, &down])
+    let [first, last, all, busy, down] =
+        [page.start + 1, page.end, total, workers.len() - idle - down, down]
+            .map(|it| it.to_string());
+    if workers.len() == total {
+        canvas.translate_with(Text::WorkerMapSummary, &[&all, &busy, &down])
+    } else {
+        canvas.translate_with(Text::WorkerMapPageSummary, &[&first, &last, &all, &busy, &down])
+    }
 }
