@@ -18,7 +18,7 @@ use switchyard::queue::Queue;
 use switchyard::scenario::Binding;
 use switchyard::trace::Site;
 use switchyard::view::{BacklogState, BacklogTask, ContainerStatus};
-use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
+use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
 /// The height below which a card has a single line.
 const STRIP_HEIGHT_MAX: f64 = 76.0;
@@ -26,24 +26,32 @@ const STRIP_HEIGHT_MAX: f64 = 76.0;
 const POLICIES_HEIGHT: f64 = 3.0 * FACT_HEIGHT + 16.0;
 /// The height of a policy or a rate with its name.
 const FACT_HEIGHT: f64 = 58.0;
+const FOOTER_FONT: Font = Font::plain(11.0);
+const FOOTER_LINE_HEIGHT: f64 = 15.0;
 
 /// Draws the gateway in `area`, with the central queue below or beside it.
 pub(super) fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let view = &canvas.frame.view;
     let has_backlog = !view.control.is_empty();
     let has_central_queue = view.binding == Binding::Late;
-    let max_height = if has_backlog { area.height } else { area.height.min(POLICIES_HEIGHT) };
-    let (gateway, central) = match (has_central_queue, is_strip(area)) {
-        (true, true) => area.split_left(0.42 * area.width, 0.0),
-        (true, false) => area.split_top(max_height.min(area.height / 2.0), 0.0),
-        (false, _) => area.split_top(max_height, 0.0),
+    let queue_count = if has_central_queue { 2.0 } else { 1.0 };
+    let footer = has_backlog.then(|| PolicyFooter::new(canvas, area));
+    let footer = footer.filter(|it| it.area.y - area.y >= queue_count * STRIP_HEIGHT_MAX);
+    let body = footer.as_ref().map_or(area, |it| Area { height: it.area.y - area.y, ..area });
+    let max_height = if has_backlog { body.height } else { POLICIES_HEIGHT };
+    let (gateway, central) = if has_central_queue && is_strip(body) {
+        body.split_left(0.42 * body.width, 0.0)
+    } else {
+        body.split_top(max_height.min(body.height / queue_count), 0.0)
     };
     let cut_off = cut_off_label(canvas.frame, canvas.lang, Site::Gateway);
     let label = format!("{} {}", canvas.translate(Text::Gateway), cut_off.as_deref().unwrap_or(""));
     let card = clickable(ClickAction::Gateway, label.trim_end()).with("data-testid", "gateway");
     svg.with_parent(card, |svg| {
-        draw_card_background(svg, if has_central_queue { area } else { gateway });
-        if !has_backlog {
+        draw_card_background(svg, if has_backlog || has_central_queue { area } else { gateway });
+        if let Some(footer) = &footer {
+            footer.draw(svg);
+        } else if !has_backlog {
             draw_policies(svg, canvas, gateway);
         }
     });
@@ -63,17 +71,50 @@ pub(super) fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     }
 }
 
+/// The names of the policies, at the bottom of a card that has a backlog.
+struct PolicyFooter {
+    lines: Vec<String>,
+    area: Area,
+}
+
+impl PolicyFooter {
+    fn new(canvas: &Canvas, card: Area) -> Self {
+        let mut lines = Vec::new();
+        for name in policy_names(canvas) {
+            lines.append(&mut FOOTER_FONT.wrap(name, card.width - 2.0 * GAP, 2));
+        }
+        let height = FOOTER_LINE_HEIGHT * lines.len() as f64 + 10.0;
+        Self { lines, area: Area { y: card.bottom() - height, height, ..card } }
+    }
+
+    fn draw(&self, svg: &mut SvgBuilder) {
+        let Area { x, mut y, .. } = self.area;
+        svg.line([x, y, self.area.right(), y], Style::line(Colour::Line, 1.0));
+        for line in &self.lines {
+            y += FOOTER_LINE_HEIGHT;
+            svg.text(x + GAP, y + 1.0, TextStyle::new(FOOTER_FONT.size, Colour::MutedText), line);
+        }
+    }
+}
+
 fn is_strip(area: Area) -> bool {
     area.height < STRIP_HEIGHT_MAX
 }
 
-/// Draws the policy that chooses a worker, the queue policy and the throughput.
-fn draw_policies(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
+/// Returns the names of the policy that chooses a worker and of the queue policy.
+fn policy_names(canvas: &Canvas) -> [&'static str; 2] {
     let view = &canvas.frame.view;
     let balancer = match view.place_policy.key {
         "balancer" => policy_name_by_key::<Balance>(canvas.lang, view.balance_policy.key),
         key => policy_name_by_key::<Place>(canvas.lang, key),
     };
+    [balancer, policy_name_by_key::<Queue>(canvas.lang, view.queue_policy.key)]
+}
+
+/// Draws the policies and the throughput of a gateway without a backlog.
+fn draw_policies(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
+    let view = &canvas.frame.view;
+    let [balancer, queue] = policy_names(canvas);
     let inner = area.inset(GAP, 8.0);
     if is_strip(area) {
         let text = canvas.translate_with(
@@ -85,7 +126,7 @@ fn draw_policies(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     }
     let facts = [
         (Text::GatewayChoosesBy, balancer),
-        (Text::GatewayQueueOrder, policy_name_by_key::<Queue>(canvas.lang, view.queue_policy.key)),
+        (Text::GatewayQueueOrder, queue),
         (Text::Throughput, &format_rate(view.metrics.throughput)),
     ];
     let count = if view.classes.is_empty() { 2 } else { facts.len() };
@@ -115,7 +156,7 @@ fn draw_backlog(svg: &mut SvgBuilder, canvas: &Canvas, area: Area, cut_off: Opti
         Slots::named(canvas, list, &chips).draw(svg, canvas, &chips, backlog.count);
         return;
     }
-    if list.height >= 90.0 {
+    if list.height >= 70.0 {
         let style =
             TextStyle::new(12.0, if cut_off.is_some() { Colour::Bad } else { Colour::MutedText });
         let note = cut_off.unwrap_or(canvas.translate(Text::BacklogRule));
