@@ -382,7 +382,8 @@ async fn the_default_scenario_goes_to_five_thousand_workers() -> Result<()> {
         page.set_playing(false).await?;
         page.expect_text("scale", &["100 workers"]).await?;
 
-inspect_first_tile_by_keyboard(page, "worker-w1", &[(Key::Right, "w2"), (Key::Left, "w1")]).await?;
+        let steps = [(Key::Right, "w2"), (Key::Left, "w1")];
+        inspect_first_tile_by_keyboard(page, "worker-w1", &steps).await?;
 
         page.wait_for("the slider", async || {
             let script = format!(
@@ -399,9 +400,9 @@ inspect_first_tile_by_keyboard(page, "worker-w1", &[(Key::Right, "w2"), (Key::Le
         })
         .await?;
         page.set_playing(false).await?;
-let steps = [(Key::Right, "w1"), (Key::Right, "w2"), (Key::Left, "w1")];
-inspect_first_tile_by_keyboard(page, "field-map", &steps).await?;
-page.find("cost").await?;
+        let steps = [(Key::Right, "w1"), (Key::Right, "w2"), (Key::Left, "w1")];
+        inspect_first_tile_by_keyboard(page, "field-map", &steps).await?;
+        page.find("cost").await?;
         // The curve of messages by cluster size is measured only once its section is expanded.
         page.evaluate::<Option<bool>>(
             "document.querySelector('[data-testid=cost]').click()",

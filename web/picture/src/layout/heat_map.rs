@@ -74,7 +74,7 @@ impl MapLayout {
                 .map(|(.., indexes)| (indexes.len() as f64 / columns).ceil() * size + name_height)
                 .sum::<f64>()
         };
-        let mut size = 64.0;
+        let mut size = 96.0;
         while size > 1.0 && total_height(size) > height {
             size = if size > 8.0 { size - 1.0 } else { size - 0.25 };
         }

@@ -140,7 +140,7 @@ impl Cell {
             && (1..count).contains(&committed)
         {
             let width = (area.width - 4.0) * committed as f64 / count as f64;
-            svg.rect([area.x + 2.0, area.bottom() - 3.0, width, 3.0], 1.5, Style::fill(colour));
+            svg.rect([area.x + 2.0, area.bottom() - 2.0, width, 2.0], 1.0, Style::fill(colour));
         }
         if is_earlier {
             for (offset, width, opacity) in [(0.0, 2.0, 0.35), (4.0, 3.0, 0.65)] {

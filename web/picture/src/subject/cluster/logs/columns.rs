@@ -40,7 +40,7 @@ pub(super) fn lay_out(
     let earlier_count = recent[0].0 - 1;
     if shows_earlier && earlier_count > 0 {
         let has_snapshot = logs.rows.iter().any(|row| row.snapshot_index > 0);
-        let (earlier, rest) = area.split_left(if has_snapshot { 108.0 } else { 80.0 }, 0.0);
+        let (earlier, rest) = area.split_left(if has_snapshot { 108.0 } else { 88.0 }, 0.0);
         placed.push(((1, earlier_count), earlier));
         area = rest;
     }

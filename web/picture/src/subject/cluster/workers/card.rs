@@ -128,8 +128,8 @@ impl Card<'_> {
         let has_contents = self.has_queue || self.has_containers;
         let is_full = area.height >= 68.0 && area.width >= 150.0;
         let inner = area.inset(if is_full { 12.0 } else { 7.0 }, if is_full { 8.0 } else { 5.0 });
-        let name_width =
-            if is_full { name_width.max(38.0) } else { 0.87 * name_width }.min(0.5 * inner.width);
+        let name_width = if is_full { (name_width + 4.0).max(38.0) } else { 0.87 * name_width }
+            .min(0.5 * inner.width);
         let mut parts = Parts { is_full, ..Parts::default() };
         let mut activity;
         if area.height >= 46.0 {
@@ -173,7 +173,7 @@ impl Card<'_> {
             (parts.contents, parts.meters) =
                 parts.contents.split_top(parts.contents.height - 16.0, 3.0);
         } else if card.height >= 22.0 {
-            parts.meters = Area { y: card.bottom() - 4.0, height: 2.0, ..inner };
+            parts.meters = Area { y: card.bottom() - 5.0, height: 2.0, ..inner };
         }
     }
 
