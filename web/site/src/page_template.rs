@@ -117,11 +117,16 @@ impl Page<'_> {
 fn write_assets(out: &Path) -> Result<Vec<(&'static str, String)>> {
     fs::create_dir_all(out)?;
     let concat =
-        |files: [&str; 3]| files.map(book::read_static).into_iter().collect::<Result<String>>();
-    let styles = concat(["landing/landing.css", "landing/hero.css", "landing/gallery.css"])?;
+        |files: &[&str]| files.iter().copied().map(book::read_static).collect::<Result<String>>();
+    let styles = concat(&[
+        "styles/rows.css",
+        "landing/landing.css",
+        "landing/hero.css",
+        "landing/gallery.css",
+    ])?;
     let files = [
         ("landing.css", book::page_css("styles/cards.css")? + &styles),
-        ("landing.js", concat(["landing/landing.js", "landing/hero.js", "landing/filter.js"])?),
+        ("landing.js", concat(&["landing/landing.js", "landing/hero.js", "landing/filter.js"])?),
         ("early.js", book::read_static("book/early.js")?),
     ];
     book::write_all_hashed(out, &files)

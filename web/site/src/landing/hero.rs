@@ -12,7 +12,6 @@ use switchyard::clock::{Duration, Time};
 use switchyard::trace::MessageKind;
 use switchyard::view::MessageView;
 use switchyard_diagram::svg::{Colour, SvgBuilder};
-use switchyard_picture::embed_layout::PHONE_WIDTH_MAX;
 use switchyard_picture::follow::is_followed;
 use switchyard_picture::frame::Frame;
 use switchyard_picture::library::OPENING_KEY;
@@ -20,18 +19,22 @@ use switchyard_picture::player::Player;
 use switchyard_picture::subject::{Canvas, Picture};
 use switchyard_picture::text::{Lang, Text, scenario_headline};
 
-/// The minimum width of the window and the width of the figure in it, in ascending order.
-const WIDTHS: [(u32, u32); 9] = [
-    (0, 312),
-    (360, 352),
-    (388, 378),
-    (410, 400),
-    (590, 560),
-    (760, 720),
-    (1000, 952),
-    (1220, 1176),
-    (1340, 1286),
+/// The minimum width of the window and the width of the picture in it, in ascending order. The
+/// figure changes from the layout for phones at the same width as the window does.
+const WIDTHS: [(u32, u32); 10] = [
+    (0, 288),
+    (360, 328),
+    (388, 354),
+    (410, 376),
+    (540, 496),
+    (640, 592),
+    (760, 672),
+    (1000, 904),
+    (1220, 1128),
+    (1340, 1238),
 ];
+/// The height of the picture, in CSS pixels.
+const HEIGHT: f64 = 444.0;
 /// The step of the search for the first frame, which is shorter than the flight of any message.
 const SEARCH_STEP: Duration = Duration(10_000);
 
@@ -61,7 +64,7 @@ pub fn html(lang: Lang) -> Result<String> {
         html = html.replace(&format!("[[{name}]]"), &escape_xml(text));
     }
     let stills = WIDTHS.map(|(_, width)| {
-        let size = picture_size(width);
+        let size = [f64::from(width), HEIGHT];
         let mut canvas = Canvas::new(&frame, lang, size);
         canvas.interaction.shows_hint = true;
         let mut svg = SvgBuilder::with_palette(Colour::variable);
@@ -89,17 +92,12 @@ fn first_frame() -> Result<Frame> {
     }
 }
 
-/// Returns the size of the picture in an embed of this width. A browser test compares the two.
-fn picture_size(width: u32) -> [f64; 2] {
-    let (margin, height) = if f64::from(width) >= PHONE_WIDTH_MAX { (24, 444) } else { (12, 436) };
-    [width - 2 * margin, height].map(f64::from)
-}
-
-/// Returns the CSS that chooses the page's width and its still.
+/// Returns the CSS that chooses the picture's size and its still.
 fn width_rules() -> String {
-    let rule = |(position, (window, figure))| {
+    let rule = |(position, (window, width))| {
         format!(
-            "@media (min-width:{window}px){{body{{--column:{figure}px}}\
+            "@media (min-width:{window}px){{\
+             body{{--picture-width:{width}px;--picture-height:{HEIGHT}px}}\
              .stills>:nth-child(n){{display:none}}.stills>:nth-child({position}){{display:block}}}}"
         )
     };
