@@ -1,5 +1,6 @@
 // What the frame of the page shows until the program runs: the headline and the still of the scenario, and how far the download
 // is. What is pressed meanwhile is kept, and is pressed again for the program.
+import { fadePoster, showPoster, showThumbnail } from "./poster.js";
 
 const page = document.documentElement;
 const language = page.lang.startsWith("zh") ? "zh" : "en";
@@ -7,8 +8,6 @@ const words = {
   en: { loading: "Loading the simulator", kept: "What you pressed follows when it runs.", shared: "A shared run is about to open.", play: "Play" },
   zh: { loading: "正在加载模拟器", kept: "刚才的操作会在加载完成后执行。", shared: "即将打开分享的运行记录。", play: "播放" },
 }[language];
-/** The scenario that opens without an address. */
-const SANDBOX = "raft-sandbox";
 /** More is not kept. */
 const PRESSED_MAX = 16;
 /** How long a button may take to become enabled, in milliseconds. */
@@ -53,13 +52,31 @@ export async function showSubject(gallery) {
   const say = (/** @type {string} */ text) => lead?.append(Object.assign(document.createElement("p"), { textContent: text }));
   if (/^[a-z]\d+\./.test(fragment)) return say(words.shared);
   if (query.has("exercise") || query.has("write")) return;
-  const key = fragment.replace(/^scenario=/, "") || query.get("scenario") || SANDBOX;
   const folder = new URL(`${language}/`, gallery);
-  /** @type {Record<string, { headline: string, buttons: [string, string][] }>} */
-  const headlines = await (await fetch(new URL("headlines.json", folder))).json();
-  if (!Object.hasOwn(headlines, key)) return;
-  const { headline, buttons } = headlines[key];
+  // See web/site/src/gallery/headlines.rs.
+  const { opening, posterSizes, scenarios } = await (await fetch(new URL("headlines.json", folder))).json();
+  const key = fragment.replace(/^scenario=/, "") || query.get("scenario") || opening;
+  if (!Object.hasOwn(scenarios, key)) return;
+  const { headline, buttons, hasLinks } = scenarios[key];
   say(headline);
+  // A run that opens paused at its very start has another button.
+  if (key === opening || !matchMedia("(prefers-reduced-motion: reduce)").matches) lead?.append(actionButtons(buttons));
+  // The empty element reserves the line of the links above the headline.
+  if (hasLinks) lead?.append(document.createElement("switchyard-related"));
+  if (key === opening) showPoster(new URL("posters/", folder), posterSizes, keepClick);
+  else await showThumbnail(new URL(`play-${key}.svg`, folder));
+}
+
+/** Presses again what was kept, once the program has drawn its page. */
+export async function endWaiting() {
+  while (part(".waiting")) await nextFrame();
+  removeEventListener("keydown", onKey);
+  fadePoster();
+  beginReplay();
+}
+
+/** @param {[string, string][]} buttons the test ID and the label of each of the program's buttons */
+function actionButtons(buttons) {
   const actions = Object.assign(document.createElement("div"), { className: "lead-actions" });
   for (const [index, [id, label]] of buttons.entries()) {
     const button = Object.assign(document.createElement("button"), { className: "lead-do", textContent: label });
@@ -67,18 +84,7 @@ export async function showSubject(gallery) {
     button.addEventListener("click", () => keepClick(`[data-testid=${id}]`));
     actions.append(button);
   }
-  // A run that opens paused at its very start has another button.
-  if (key === SANDBOX || !matchMedia("(prefers-reduced-motion: reduce)").matches) lead?.append(actions);
-  const still = Object.assign(new Image(), { className: "poster", alt: "", src: new URL(`play-${key}.svg`, folder) });
-  await still.decode();
-  part(".waiting .stage")?.prepend(still);
-}
-
-/** Presses again what was kept, once the program has drawn its page. */
-export async function endWaiting() {
-  while (part(".waiting")) await nextFrame();
-  removeEventListener("keydown", onKey);
-  beginReplay();
+  return actions;
 }
 
 /** @param {KeyboardEvent} event */

@@ -7,7 +7,7 @@ use serde_json::json;
 
 use crate::accessibility::{axe_source, check_accessibility};
 use crate::harness::{Page, with_page, with_page_under};
-use crate::loading::{load_with_stalled_download, resume_download};
+use crate::loading::{centres, ensure_steady, load_with_stalled_download, resume_download};
 
 const HORIZONTAL_OVERFLOW: &str =
     "return document.documentElement.scrollWidth - document.documentElement.clientWidth";
@@ -15,10 +15,6 @@ const PATH: &str = "return location.pathname + location.hash";
 /// An expression for the document of the running figure.
 const FIGURE_DOCUMENT: &str =
     "document.querySelector('[running]')?.shadowRoot.querySelector('iframe').contentDocument";
-/// A function that returns the centres of the nodes and buttons in `root`, relative to `origin`.
-const CENTRES: &str = "((root, origin) => [...root.querySelectorAll('[data-touch^=replica][data-role] circle:first-of-type, [data-testid=send-task], [data-testid=lead-do]')]
-    .map((it) => it.getBoundingClientRect()).filter((box) => box.width)
-    .flatMap((box) => [box.x + box.width / 2 - origin.x, box.y + box.height / 2 - origin.y]))";
 
 async fn wait_in_figure(page: &Page, selector: &str) -> Result<()> {
     let script = format!("return !!{FIGURE_DOCUMENT}?.querySelector('{selector}') || null");
@@ -97,21 +93,16 @@ async fn a_click_on_the_still_is_carried_out_when_the_figure_runs() -> Result<()
 async fn nodes_and_buttons_stay_in_place_when_the_figure_starts() -> Result<()> {
     with_page("first_page_steady", async |page| {
         emulate_media(page, &[("prefers-reduced-motion", "reduce")]).await?;
-        for (path, width) in [("", 1366), ("zh/", 1024), ("", 768), ("", 420), ("", 340)] {
+        for (path, width) in [("", 1366), ("zh/", 1024), ("", 768), ("", 680), ("", 420), ("", 340)]
+        {
             page.set_viewport(width, 800).await?;
             page.load(path).await?;
-            let measure_and_start = format!(
-                "const figure = document.querySelector('switchyard-figure');
-                const centres = {CENTRES}(figure, figure.getBoundingClientRect());
-                return figure.start().then(() => centres)"
-            );
-            let still: Vec<f64> = page.evaluate(&measure_and_start, Vec::new()).await?;
+            let figure = "document.querySelector('switchyard-figure')";
+            let still = centres(page, figure, &format!("{figure}.getBoundingClientRect()")).await?;
+            page.evaluate::<()>(&format!("{figure}.start()"), Vec::new()).await?;
             wait_in_figure(page, "[data-role=leader]").await?;
-            let measure = format!("return {CENTRES}({FIGURE_DOCUMENT}, new DOMPoint())");
-            let live: Vec<f64> = page.evaluate(&measure, Vec::new()).await?;
-            let is_steady = still.len() == live.len()
-                && still.iter().zip(&live).all(|(a, b)| (a - b).abs() <= 1.0);
-            ensure!(is_steady, "{path:?} at {width} px: from {still:?} to {live:?}");
+            let live = centres(page, FIGURE_DOCUMENT, "new DOMPoint()").await?;
+            ensure_steady(&still, &live).with_context(|| format!("{path:?} at {width} px"))?;
         }
         Ok(())
     })

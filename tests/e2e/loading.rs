@@ -54,6 +54,32 @@ pub async fn resume_download(page: &Page) -> Result<()> {
     page.evaluate("release()", Vec::new()).await
 }
 
+/// Returns the coordinates of the centres of the nodes and buttons in `root`, relative to `origin`.
+/// Both arguments are JavaScript expressions.
+pub async fn centres(page: &Page, root: &str, origin: &str) -> Result<Vec<f64>> {
+    let script = format!(
+        "const origin = {origin};
+        return [...{root}.querySelectorAll('[data-touch^=replica][data-role] circle:first-of-type, [data-testid=send-task], [data-testid=lead-do]')]
+            .map((it) => it.getBoundingClientRect()).filter((box) => box.width)
+            .flatMap((box) => [box.x + box.width / 2 - origin.x, box.y + box.height / 2 - origin.y])"
+    );
+    page.evaluate(&script, Vec::new()).await
+}
+
+/// Checks that no coordinate has changed by more than a pixel.
+pub fn ensure_steady(still: &[f64], live: &[f64]) -> Result<()> {
+    ensure!(still.len() >= 10, "the still lacks its five nodes: {still:?}");
+    let is_steady =
+        still.len() == live.len() && still.iter().zip(live).all(|(a, b)| (a - b).abs() <= 1.0);
+    ensure!(is_steady, "parts move from {still:?} to {live:?}");
+    Ok(())
+}
+
+/// Waits for the still of the sandbox, which is shown while the module loads.
+async fn wait_for_poster(page: &Page) -> Result<()> {
+    page.wait_for_js("the poster", "!!one('.poster')?.shadowRoot.querySelector('svg')").await
+}
+
 async fn wait_for_crash(page: &Page) -> Result<()> {
     let crashed =
         async || Ok(control_nodes(page).await?.into_iter().find(|node| node.health == "crashed"));
@@ -69,9 +95,7 @@ async fn loading_screen_shows_headline_poster_and_progress_and_replays_a_click()
         // Progress counts decompressed bytes, and the compression ratio varies within the module.
         let is_partly_loaded = "return /(3|4)[0-9] %/.test(document.querySelector('.waiting .loading').textContent) || null";
         page.wait_for("about 40 %", async || page.evaluate::<Option<bool>>(is_partly_loaded, Vec::new()).await).await?;
-        // The poster is a static picture of the scenario, shown while the module loads.
-        let poster_width_script = "return document.querySelector('.poster[src$=\"en/play-raft-sandbox.svg\"]')?.naturalWidth";
-        page.wait_for("the still", async || page.evaluate::<Option<u32>>(poster_width_script, Vec::new()).await).await?;
+        wait_for_poster(page).await?;
         // The second button beside the headline crashes a control node.
         page.client.find(Locator::Css(".waiting .lead-do.secondary")).await?.click().await?;
         wait_for_text(page, ".waiting .loading", "follows when it runs").await?;
@@ -87,6 +111,28 @@ async fn loading_screen_shows_headline_poster_and_progress_and_replays_a_click()
         Ok(())
     })
     .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn the_picture_starts_where_its_poster_was_and_takes_its_click() -> Result<()> {
+    for (width, height) in [(1366, 650), (390, 664), (1920, 951)] {
+        with_page("loading_steady", async |page| {
+            page.set_viewport(width, height).await?;
+            load_with_stalled_download(page, "play/").await?;
+            wait_for_poster(page).await?;
+            let poster = "document.querySelector('.poster').shadowRoot";
+            let still = centres(page, poster, "new DOMPoint()").await?;
+            let click = format!("{poster}.querySelector('[data-role=leader]').dispatchEvent(new MouseEvent('click', {{ bubbles: true }}))");
+            page.evaluate::<()>(&click, Vec::new()).await?;
+            resume_download(page).await?;
+            wait_for_text(page, ".part-card", "leader").await?;
+            let live = centres(page, "document.querySelector('.picture')", "new DOMPoint()").await?;
+            ensure_steady(&still, &live).with_context(|| format!("at {width} px"))
+        })
+        .await?;
+    }
+    Ok(())
 }
 
 #[tokio::test]

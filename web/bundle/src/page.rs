@@ -53,7 +53,11 @@ pub fn write(
     let copy_hashed = |file: &str| write_hashed(file, read(file)?);
     let start = write_hashed(
         "start.js",
-        bundle_loader(root, &["unpack.js", "download.js", "waiting.js", "start.js"], unpacker)?,
+        bundle_loader(
+            root,
+            &["unpack.js", "download.js", "poster.js", "waiting.js", "start.js"],
+            unpacker,
+        )?,
     )?;
     let mut styles = String::new();
     let page = replace_marked(&read("index.html")?, |tag| {

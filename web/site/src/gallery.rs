@@ -9,11 +9,11 @@ mod headlines;
 mod related;
 mod thumbnail;
 
-use crate::LANGUAGES;
 use crate::book::language_folder;
 use crate::featured::FeaturedCards;
 use crate::learn::element::escape_xml;
 use crate::page_template::Page;
+use crate::{LANGUAGES, poster};
 use anyhow::Result;
 use card::Topic;
 use serde_json::{Value, json};
@@ -108,13 +108,11 @@ pub fn build(out: &Path, featured: &FeaturedCards) -> Result<()> {
         let related: BTreeMap<_, _> =
             cards.iter().map(|(address, card)| (address, &card.related)).collect();
         let out = out.join(SiteSection::Scenarios.folder()).join(folder);
+        poster::write_all(&out.join("posters"), lang)?;
         fs::write(out.join("featured.json"), featured.to_json(lang, &style).to_string())?;
         fs::write(out.join("search.json"), serde_json::to_vec(&search_entries)?)?;
         fs::write(out.join("related.json"), serde_json::to_vec(&related)?)?;
-        fs::write(
-            out.join("headlines.json"),
-            serde_json::to_vec(&headlines::by_scenario_key(lang)?)?,
-        )?;
+        fs::write(out.join("headlines.json"), headlines::to_json(lang)?.to_string())?;
     }
     thumbnail::write_all(&out.join(SiteSection::Scenarios.folder()), &style)
 }

@@ -9,6 +9,7 @@
 pub mod learn;
 pub mod stills; // static images of runs
 mod miniature;
+mod poster;
 pub mod featured;
 pub mod landing;
 pub mod gallery;

@@ -15,12 +15,10 @@ use switchyard_picture::subject::{Canvas, ClickAction, Interaction, Picture};
 use web_sys::{Document, Element};
 use yew::Callback;
 
-/// Maximum width and height at which a picture is laid out. In a larger container it is magnified.
-const SIZE_MAX: [f64; 2] = [1_400.0, 560.0];
-/// The counterpart of `SIZE_MAX` in presentation mode, which magnifies more for the back of a
-/// lecture hall.
+/// The counterpart of `Canvas::SIZE_MAX` in presentation mode, which magnifies more for the back of
+/// a lecture hall.
 const PRESENTED_SIZE_MAX: [f64; 2] = [940.0, 380.0];
-/// The counterpart of `SIZE_MAX` for the ring of a compared protocol.
+/// The counterpart of `Canvas::SIZE_MAX` for the ring of a compared protocol.
 const LANE_SIZE_MAX: [f64; 2] = [280.0, 220.0];
 /// Interval between updates of the screen reader description during playback, in milliseconds.
 const DESCRIPTION_INTERVAL_MS: f64 = 1_000.0;
@@ -124,15 +122,13 @@ impl Drawing {
     }
 
     fn picture_and_canvas<'a>(&self, frame: &'a Frame, ui: &Ui) -> (Picture, Canvas<'a>) {
-        let size_within = |[width, height]: [f64; 2]| {
-            let zoom = (self.bounds.width / width).min(self.bounds.height / height).max(1.0);
-            [self.bounds.width / zoom, self.bounds.height / zoom]
-        };
+        let size_within = |max| Canvas::size_within([self.bounds.width, self.bounds.height], max);
         if let StageSide::Protocol(_) = frame.side {
             return (Picture::RING_ONLY, Canvas::exact(frame, ui.lang, size_within(LANE_SIZE_MAX)));
         }
         let kind = ui.picture_kind(frame);
-        let size_max = if ui.presentation.is_some() { PRESENTED_SIZE_MAX } else { SIZE_MAX };
+        let size_max =
+            if ui.presentation.is_some() { PRESENTED_SIZE_MAX } else { Canvas::SIZE_MAX };
         let is_main_only = ui.embed.is_some_and(|embed| embed.main_only);
         let picture = Picture::of_kind(kind).main_only_if(is_main_only);
         (picture, Canvas::new(frame, ui.lang, size_within(size_max)))

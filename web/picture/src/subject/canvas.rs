@@ -45,6 +45,16 @@ pub struct Interaction {
 }
 
 impl<'a> Canvas<'a> {
+    /// The width and height beyond which the page magnifies a picture.
+    pub const SIZE_MAX: [f64; 2] = [1_400.0, 560.0];
+
+    /// Returns the size at which to lay out a picture that fills a container of this width and
+    /// height. The picture is magnified if the container exceeds `max` in both directions.
+    pub fn size_within([width, height]: [f64; 2], max: [f64; 2]) -> [f64; 2] {
+        let zoom = (width / max[0]).min(height / max[1]).max(1.0);
+        [width / zoom, height / zoom]
+    }
+
     /// Creates a canvas of this width and height, enlarged if necessary to fit the smallest layout.
     pub fn new(frame: &'a Frame, lang: Lang, [width, height]: [f64; 2]) -> Self {
         Self::exact(frame, lang, [width.max(288.0), height.max(220.0)])

@@ -1,6 +1,7 @@
 //! The headlines that the playground (the simulator's page) shows for built-in scenarios while its
 //! wasm module loads. `static/loader/waiting.js` reads them.
 
+use crate::poster;
 use anyhow::{Context as _, Error, Result};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -8,11 +9,12 @@ use switchyard::builtin::{self, TITLES};
 use switchyard::race::settings_from_protocols;
 use switchyard::subject::PictureKind;
 use switchyard::world::World;
-use switchyard_picture::library::OPENING_KEY;
+use switchyard_picture::library::{OPENING_KEY, builtin_index, is_introduction};
 use switchyard_picture::text::{Lang, Text, scenario_headline};
 
-/// Returns each scenario's headline by key, with the test IDs and labels of its buttons.
-pub fn by_scenario_key(lang: Lang) -> Result<BTreeMap<&'static str, Value>> {
+/// Returns the key of the opening scenario, the sizes of its posters, and each scenario's headline
+/// with the test IDs and labels of its buttons.
+pub fn to_json(lang: Lang) -> Result<Value> {
     let entry = |key: &'static str| {
         let config = builtin::config(key).with_context(|| format!("there is no scenario {key}"))?;
         let headline =
@@ -24,13 +26,14 @@ pub fn by_scenario_key(lang: Lang) -> Result<BTreeMap<&'static str, Value>> {
             && PictureKind::from_scenario(&config.scenario) == PictureKind::Cluster
             && settings_from_protocols(&config.scenario).is_empty();
         let mut buttons = Vec::new();
-        if key == OPENING_KEY {
-            buttons.push(["send-task", lang.translate(Text::SendTask)]);
-        }
         if shows_control_nodes {
+            buttons.push(["send-task", lang.translate(Text::SendTask)]);
             buttons.push(["lead-do", lang.translate(Text::CrashLeaderButton)]);
         }
-        Ok((key, json!({ "headline": headline, "buttons": buttons })))
+        let has_links = !builtin_index(key).is_some_and(is_introduction);
+        Ok((key, json!({ "headline": headline, "buttons": buttons, "hasLinks": has_links })))
     };
-    TITLES.iter().map(|(key, _)| entry(key)).collect()
+    let scenarios = TITLES.iter().map(|(key, _)| entry(key)).collect::<Result<BTreeMap<_, _>>>()?;
+    let sizes: Vec<_> = poster::sizes().collect();
+    Ok(json!({ "opening": OPENING_KEY, "posterSizes": sizes, "scenarios": scenarios }))
 }

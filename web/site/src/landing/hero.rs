@@ -3,20 +3,16 @@
 //! The picture's layout depends on its width, so a scaled still would jump when it comes alive.
 //! The page therefore takes one of a few fixed widths, and contains a still for each.
 
-use crate::book;
 use crate::learn::element::escape_xml;
-use crate::miniature::inline_svg;
-use anyhow::{Context as _, Error, Result, ensure};
-use switchyard::builtin;
+use crate::{book, poster};
+use anyhow::{Context as _, Result, ensure};
 use switchyard::clock::{Duration, Time};
 use switchyard::trace::MessageKind;
 use switchyard::view::MessageView;
-use switchyard_diagram::svg::{Colour, SvgBuilder};
 use switchyard_picture::follow::is_followed;
 use switchyard_picture::frame::Frame;
 use switchyard_picture::library::OPENING_KEY;
-use switchyard_picture::player::Player;
-use switchyard_picture::subject::{Canvas, Picture};
+use switchyard_picture::subject::Picture;
 use switchyard_picture::text::{Lang, Text, scenario_headline};
 
 /// The minimum width of the window and the width of the picture in it, in ascending order. The
@@ -63,21 +59,13 @@ pub fn html(lang: Lang) -> Result<String> {
     for (name, text) in texts {
         html = html.replace(&format!("[[{name}]]"), &escape_xml(text));
     }
-    let stills = WIDTHS.map(|(_, width)| {
-        let size = [f64::from(width), HEIGHT];
-        let mut canvas = Canvas::new(&frame, lang, size);
-        canvas.interaction.shows_hint = true;
-        let mut svg = SvgBuilder::with_palette(Colour::variable);
-        (picture.draw)(&mut svg, &canvas);
-        inline_svg(svg, size)
-    });
+    let stills = WIDTHS.map(|(_, width)| poster::draw(&frame, lang, [f64::from(width), HEIGHT]));
     Ok(html.replace("[[widths]]", &width_rules()).replace("[[stills]]", &stills.concat()))
 }
 
 /// Returns the first frame in which the entry of the followed task is halfway to a follower.
 fn first_frame() -> Result<Frame> {
-    let config = builtin::config(OPENING_KEY).context("a built-in scenario")?;
-    let mut player = Player::new(config).map_err(Error::msg)?;
+    let mut player = poster::open_sandbox()?;
     loop {
         let frame = player.frame();
         let carries_task = |message: &&MessageView| {

@@ -1,0 +1,66 @@
+//! Posters: the stills of the sandbox that stand in for its picture while the program loads.
+//!
+//! The picture's layout depends on its size. The playground therefore has posters of many sizes,
+//! and `static/loader/poster.js` stretches the closest one over the picture's area.
+
+use crate::miniature::inline_svg;
+use anyhow::{Context as _, Error, Result};
+use std::fs;
+use std::path::Path;
+use switchyard::builtin;
+use switchyard_diagram::svg::{Colour, SvgBuilder};
+use switchyard_picture::frame::Frame;
+use switchyard_picture::library::OPENING_KEY;
+use switchyard_picture::player::Player;
+use switchyard_picture::subject::{Canvas, Picture};
+use switchyard_picture::text::Lang;
+
+/// The widths of the picture on common screens, each with its usual heights, in CSS pixels.
+const SIZES: [(u32, &[u32]); 13] = [
+    (296, &[260, 340]),
+    (336, &[330, 410, 470]),
+    (366, &[330, 436, 510, 610]),
+    (398, &[460, 510, 560, 690]),
+    (560, &[340, 480, 620]),
+    (740, &[330, 430, 560, 740, 880]),
+    (976, &[400, 490, 560, 740, 1060]),
+    (1132, &[400, 470, 540, 620]),
+    (1232, &[380, 440, 514, 594, 700]),
+    (1318, &[400, 444, 490, 562]),
+    (1392, &[500, 545, 590, 640, 694]),
+    (1488, &[490, 530, 590, 660, 750]),
+    (1872, &[660, 705, 745, 800, 874]),
+];
+
+/// Returns the width and height of each of the playground's posters.
+pub fn sizes() -> impl Iterator<Item = [u32; 2]> {
+    SIZES
+        .into_iter()
+        .flat_map(|(width, heights)| heights.iter().map(move |height| [width, *height]))
+}
+
+/// Writes the playground's posters into `folder`.
+pub fn write_all(folder: &Path, lang: Lang) -> Result<()> {
+    fs::create_dir_all(folder)?;
+    let frame = open_sandbox()?.frame();
+    for size @ [width, height] in sizes() {
+        let svg = draw(&frame, lang, size.map(f64::from));
+        fs::write(folder.join(format!("{width}x{height}.svg")), svg)?;
+    }
+    Ok(())
+}
+
+/// Returns a player of the sandbox, at the time at which the playground opens.
+pub fn open_sandbox() -> Result<Player> {
+    Player::new(builtin::config(OPENING_KEY).context("a built-in scenario")?).map_err(Error::msg)
+}
+
+/// Returns the `<svg>` element of `frame`, as the program draws it in a container of this size.
+pub fn draw(frame: &Frame, lang: Lang, container: [f64; 2]) -> String {
+    let size = Canvas::size_within(container, Canvas::SIZE_MAX);
+    let mut canvas = Canvas::new(frame, lang, size);
+    canvas.interaction.shows_hint = true;
+    let mut svg = SvgBuilder::with_palette(Colour::variable);
+    (Picture::of_kind(frame.picture_kind).draw)(&mut svg, &canvas);
+    inline_svg(svg, size)
+}
