@@ -54,6 +54,8 @@ async function start() {
     idle = setTimeout(keepAll, IDLE);
   };
   visited([location.href]);
+  // The playground's chooser fetches its cards only when it is opened.
+  if (document.querySelector("#playground")) visited([new URL(`scenarios/${language()}/featured.json`, import.meta.url).href]);
   new PerformanceObserver((all) => visited(all.getEntries().map(({ name }) => name))).observe({ type: "resource", buffered: true });
   addEventListener("appinstalled", keepAll);
 }

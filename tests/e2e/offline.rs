@@ -120,12 +120,17 @@ async fn what_was_visited_works_without_a_network_and_little_else_is_fetched() -
         };
         page.open("").await?;
         wait_until_cached("play/index.html").await?;
+        wait_until_cached("scenarios/en/featured.json").await?;
         page.load("learn/en/queues.html").await?;
         wait_until_cached("learn/en/queues.html").await?;
         let counts = cached_versions(page).await?;
         ensure!(counts.len() == 1 && counts[0].0 < 50, "{counts:?} files are kept");
         drop(host);
         page.open("").await?;
+        page.click("scenario").await?;
+        page.wait_for_js("the chooser's pictures", "one('.picture-cards img')?.naturalWidth > 0").await?;
+        page.load("").await?;
+        page.wait_for_js("the landing page's figure", "!!one('switchyard-figure[running]')").await?;
         page.load("learn/en/queues.html").await?;
         ensure!(title(page).await? != "Offline");
         page.load("learn/en/once.html").await?;
@@ -201,6 +206,8 @@ async fn after_one_visit_playground_and_lessons_work_without_a_network() -> Resu
             figure.start().then(() => figure.state()).then(done, (error) => done(String(error)))";
         let state: Value = page.client.execute_async(figure, Vec::new()).await?;
         ensure!(state["playing"].is_boolean(), "a figure says {state}");
+        page.load("scenarios/en/").await?;
+        page.wait_for_js("a thumbnail", "one('.gallery img').naturalWidth > 0").await?;
         page.client.goto(&format!("{}lab/", page.address)).await?;
         let text: String = page.evaluate("return document.body.innerText", Vec::new()).await?;
         ensure!(text.contains("not saved yet"), "a page that was never visited says {text:?}");

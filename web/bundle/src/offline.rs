@@ -68,9 +68,8 @@ const UNCACHED: [&str; 9] = [
 
 fn is_uncached(name: &str) -> bool {
     // Stills (static pictures of scenarios) serve figures in third-party pages, and each has a copy
-    // of the font. The gallery is usable without its thumbnails.
-    let is_still = name.starts_with("embed/stills/")
-        || name.starts_with("scenarios/") && name.ends_with(".svg");
+    // of the font. Posters are shown only while the program is downloaded.
+    let is_still = name.starts_with("embed/stills/") || name.contains("/posters/");
     // Wasm programs are cached in decompressed form, not as their packed copies. The ES module is
     // cached because the teacher's tools load it.
     let is_optional = is_still || packed::is_packing_output(name);
