@@ -14,7 +14,8 @@ if (window === top && location.protocol !== "about:") {
       if (visit.playTask !== undefined && startTime > visit.running) visit.playTask = Math.max(visit.playTask, duration);
     }
   }).observe({ type: "longtask", buffered: true });
-  void painted(has(".poster, [data-testid=lead], .stand-in .caption, .still svg")).then((ms) => (visit.still = ms));
+  const hasStill = has(".poster img, [data-testid=lead], .stand-in .caption, .still svg");
+  void painted(() => hasStill() || document.querySelector(".poster")?.shadowRoot?.firstChild).then((ms) => (visit.still = ms));
   const started = painted(has("[data-testid=time], switchyard-figure[running]")).then((ms) => void (visit.running = ms));
 
   const useSandbox = async () => {

@@ -6,7 +6,8 @@
 
 use crate::harness::{Page, copy_site_under, with_page_at, workspace_root};
 use crate::line::SlowLink;
-use crate::{quantile, report_target};
+use crate::play::PLAY_TASK_MS_MAX;
+use crate::{LAPTOP_WINDOW, report_times};
 use anyhow::{Context, Result};
 use serde::Deserialize;
 use std::fs;
@@ -16,8 +17,10 @@ use tokio::time::sleep;
 use xtask::{files::list_files, server::Server, site};
 
 const ROUNDS: usize = 3;
-/// The paths of the pages. The first two open the sandbox.
-const PAGES: [&str; 4] = ["", "play/", "play/#metastable", "learn/en/queues.html"];
+/// The paths of the pages that open the sandbox.
+pub const SANDBOX_PAGES: [&str; 2] = ["", "play/"];
+/// The paths of another scenario and of a lesson.
+pub const OTHER_PAGES: [&str; 2] = ["play/#metastable", "learn/en/queues.html"];
 /// The simulated links, each with the time in milliseconds within which a first visit must be
 /// running.
 const LINKS: [(SlowLink, f64); 2] = [
@@ -27,7 +30,6 @@ const LINKS: [(SlowLink, f64); 2] = [
 const STILL_MS_MAX: f64 = 1_500.0;
 const REVISIT_MS_MAX: f64 = 1_000.0;
 const TASK_MS_MAX: f64 = 300.0;
-const PLAY_TASK_MS_MAX: f64 = 100.0;
 const CLICK_MS_MAX: f64 = 1_000.0;
 /// The time for which a run is watched, which also lets the service worker cache the page.
 const PLAY_TIME: Duration = Duration::from_secs(8);
@@ -46,8 +48,8 @@ struct VisitTimings {
     click: Option<f64>,
 }
 
-/// Runs the measurements and returns whether all targets are met.
-pub async fn measure_slow_links() -> Result<bool> {
+/// Measures visits to `pages` and returns whether all targets are met.
+pub async fn measure_slow_links(pages: [&str; 2]) -> Result<bool> {
     let folder = copy_site_under(&site::dist_dir(&workspace_root()?), "load", "")?;
     for file in list_files(&folder)? {
         fs::write(
@@ -62,13 +64,14 @@ pub async fn measure_slow_links() -> Result<bool> {
         .context("it has an address")?;
     let mut all_met = true;
     for ((link, running_ms_max), path) in
-        LINKS.iter().flat_map(|link| PAGES.map(|path| (link, path)))
+        LINKS.iter().flat_map(|link| pages.map(|path| (link, path)))
     {
         let mut rows = Vec::new();
         for _ in 0..ROUNDS {
             with_page_at("load", link.start_proxy(socket)?, async |page| {
                 page.simulate_first_visit().await?;
-                page.set_viewport(1366, 650).await?;
+                let (width, height) = LAPTOP_WINDOW;
+                page.set_viewport(width, height).await?;
                 page.add_init_script(include_str!("load.js")).await?;
                 let first = measure_visit(page, path).await?;
                 let revisit = measure_visit(page, path).await?;
@@ -106,14 +109,9 @@ fn report_visits(rows: &[[Option<f64>; 6]], running_ms_max: f64) -> bool {
     ];
     for (index, (label, max)) in targets.into_iter().enumerate() {
         let mut times: Vec<_> = rows.iter().filter_map(|row| row[index]).collect();
-        if times.is_empty() {
-            continue;
+        if !times.is_empty() {
+            all_met &= report_times(label, &mut times, max);
         }
-        let [min, median, worst] = [0.0, 0.5, 1.0].map(|q| quantile(&mut times, q));
-        all_met &= report_target(
-            median <= max,
-            &format!("{label} within {max} ms: {median:.0} ({min:.0} to {worst:.0})"),
-        );
     }
     all_met
 }

@@ -1,7 +1,8 @@
 //! Benchmarks the production web page in a browser without a GPU. It measures the script time per
 //! frame against plain JavaScript that paints as many shapes, and the seek time and memory for a
-//! simulated hour with more than a million events. [`load`] times visits over slow links.
-//! `cargo xtask bench --only paint` builds the page and runs this program.
+//! simulated hour with more than a million events. [`load`] times visits over slow links, and
+//! [`play`] the longest task during play. `cargo xtask bench --only paint` builds the page and runs
+//! this program. Arguments select some of the [`BLOCKS`].
 //!
 //! The page and the baseline script alternate, so that other load on the machine affects both, and
 //! their ratio is what matters. A frame of the page includes the simulation, the painting and, ten
@@ -10,10 +11,11 @@
 // A simulated slow network link.
 mod line;
 mod load;
+mod play;
 
 use anyhow::{Context, Result, ensure};
 use serde::Deserialize;
-use serde_json::{Value, json};
+use serde_json::json;
 use std::time::Duration;
 use switchyard::builtin;
 use switchyard::clock::Time;
@@ -23,6 +25,11 @@ use switchyard::session::Session;
 use switchyard_tests::harness::{self, Page, with_page};
 use tokio::time::sleep;
 
+/// The names of the measurements: visits to the sandbox, visits to other pages, tasks during play,
+/// frames of large clusters, and seeks.
+const BLOCKS: [&str; 5] = ["opening", "pages", "play", "frames", "seek"];
+/// The size of the window in which visits and play are measured.
+const LAPTOP_WINDOW: (u32, u32) = (1366, 650);
 /// The number of alternations between the page and the baseline script.
 const ROUNDS: usize = 5;
 /// The length of one measurement, which starts after the warm-up.
@@ -182,6 +189,15 @@ fn report_target(met: bool, label: &str) -> bool {
     met
 }
 
+/// Prints the median and range of `times`, and returns whether the median is at most `max` ms.
+fn report_times(label: &str, times: &mut [f64], max: f64) -> bool {
+    let [min, median, worst] = [0.0, 0.5, 1.0].map(|q| quantile(times, q));
+    report_target(
+        median <= max,
+        &format!("{label} within {max} ms: {median:.0} ({min:.0} to {worst:.0})"),
+    )
+}
+
 #[derive(Deserialize)]
 struct SeekTiming {
     /// The part of the time spent in scripts, in milliseconds.
@@ -257,14 +273,31 @@ async fn measure_seeking(page: &Page) -> Result<bool> {
 #[tokio::main]
 async fn main() -> Result<()> {
     harness::IS_BENCH.store(true, std::sync::atomic::Ordering::Relaxed);
-    let mut met = vec![load::measure_slow_links().await?];
+    let selected: Vec<String> = std::env::args().skip(1).collect();
+    for name in &selected {
+        ensure!(BLOCKS.contains(&name.as_str()), "there is no block {name:?}: expected {BLOCKS:?}");
+    }
+    let [opening, pages, play, frames, seek] =
+        BLOCKS.map(|block| selected.is_empty() || selected.iter().any(|name| name == block));
+    let mut met = Vec::new();
+    if opening {
+        met.push(load::measure_slow_links(load::SANDBOX_PAGES).await?);
+    }
+    if pages {
+        met.push(load::measure_slow_links(load::OTHER_PAGES).await?);
+    }
+    if play {
+        met.push(play::measure_longest_tasks().await?);
+    }
     with_page("paint", async |page| {
-        let meter = json!({ "source": include_str!("meter.js") });
-        page.devtools_command("Page.enable", Value::Object(Default::default())).await?;
-        page.devtools_command("Page.addScriptToEvaluateOnNewDocument", meter).await?;
-        met.push(compare_with_baseline(page, "svg", 1_000).await?);
-        met.push(compare_with_baseline(page, "canvas", 10_000).await?);
-        met.push(measure_seeking(page).await?);
+        page.add_init_script(include_str!("meter.js")).await?;
+        if frames {
+            met.push(compare_with_baseline(page, "svg", 1_000).await?);
+            met.push(compare_with_baseline(page, "canvas", 10_000).await?);
+        }
+        if seek {
+            met.push(measure_seeking(page).await?);
+        }
         Ok(())
     })
     .await?;
