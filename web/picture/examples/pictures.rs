@@ -12,7 +12,7 @@
 //! | `stage` | Draws the cluster picture, whatever the scenario's topic. |
 //! | `main` | Draws only the picture's main part. |
 //! | `alone` | Draws only the ring of control nodes. |
-//! | `live` | Adds the hint and the buttons that the page shows. |
+//! | `live` | Draws the picture as the playground does, with its hint and its buttons. |
 
 use std::{env, error::Error, fs, path::Path};
 use switchyard_diagram::svg::{Colour, ColourScheme, SvgBuilder, TextStyle};
@@ -48,6 +48,7 @@ fn main() -> Result<(), Box<dyn Error>> {
                 let (width, height) = size.split_once('x').ok_or("a size is WIDTHxHEIGHT")?;
                 let mut canvas = Canvas::exact(&frame, lang, [width.parse()?, height.parse()?]);
                 canvas.interaction.is_live = live;
+                canvas.interaction.keeps_workers = live;
                 canvas.interaction.shows_hint = live;
                 let file = Path::new(folder).join(format!("{size}-{key}{time_suffix}.svg"));
                 fs::write(file, render(picture, &canvas, colour_scheme, &title))?;

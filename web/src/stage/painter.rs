@@ -138,6 +138,7 @@ impl Drawing {
 fn interaction(frame: &Frame, ui: &Ui) -> Interaction {
     let passive = Interaction {
         selected: ui.selected.part(),
+        keeps_workers: ui.embed.is_none(),
         reduced_motion: browser::prefers_reduced_motion(),
         ..Interaction::default()
     };

@@ -40,6 +40,8 @@ pub struct Interaction {
     pub shows_hint: bool,
     /// Whether the picture responds to clicks, and so needs buttons and hit areas.
     pub is_live: bool,
+    /// Whether a low cluster picture shrinks its ring to keep the workers within reach.
+    pub keeps_workers: bool,
     /// Whether messages stand still instead of moving along their wires.
     pub reduced_motion: bool,
 }

@@ -70,6 +70,9 @@ impl Layout {
             && (!canvas.is_short() || view.control.len() <= 3 && area.height >= rows_height)
         {
             rows(logs_beside(canvas, 0.48))
+        } else if !canvas.is_narrow() && canvas.interaction.keeps_workers {
+            let (rest, logs) = logs_beside(canvas, 0.48);
+            Self { logs: Some(logs), ..Self::ring_above_workers(canvas, rest, RING_SIZE_MIN) }
         } else {
             Self::ring_and_logs(canvas)
         }
@@ -114,16 +117,20 @@ impl Layout {
         }
     }
 
-    fn rows(canvas: &Canvas, area: Area, [_, ring_height_min]: [f64; 2]) -> Self {
-        let view = &canvas.frame.view;
+    fn rows(canvas: &Canvas, area: Area, ring_size_min: [f64; 2]) -> Self {
         let (gateway, rest) = area.split_top(GATEWAY_STRIP_HEIGHT, 0.0);
-        let mut layout = Self { gateway: Some(gateway), ..Self::ring_only(rest) };
+        Self { gateway: Some(gateway), ..Self::ring_above_workers(canvas, rest, ring_size_min) }
+    }
+
+    fn ring_above_workers(canvas: &Canvas, area: Area, [_, ring_height_min]: [f64; 2]) -> Self {
+        let view = &canvas.frame.view;
+        let mut layout = Self::ring_only(area);
         if !view.workers.is_empty() {
-            let shared = rest.height - BUS_GAP;
+            let shared = area.height - BUS_GAP;
             let spare = if view.control.is_empty() { shared } else { 0.0 };
             let ring_height =
                 (shared - workers::strip_height(view).max(spare)).max(ring_height_min);
-            let (ring, workers) = rest.split_top(ring_height, BUS_GAP);
+            let (ring, workers) = area.split_top(ring_height, BUS_GAP);
             layout.ring = ring;
             layout.workers = Some(workers);
         }

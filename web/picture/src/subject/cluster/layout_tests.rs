@@ -160,6 +160,17 @@ fn texts_of_built_in_scenarios_neither_overlap_nor_end_in_an_ellipsis() {
 }
 
 #[test]
+fn a_low_picture_keeps_its_workers_only_on_request() {
+    let (frame, size) = (frame_after(5, "heal: all"), [696.0, 220.0]);
+    for keeps_workers in [false, true] {
+        let mut canvas = live_canvas(&frame, Lang::En, size);
+        canvas.interaction.keeps_workers = keeps_workers;
+        assert_eq!(Layout::all_parts(&canvas).workers.is_some(), keeps_workers);
+        assert_eq!(RenderedPicture::draw(PICTURE, &canvas).layout_errors(size), [""; 0]);
+    }
+}
+
+#[test]
 fn labels_of_messages_glide_apart_and_last_until_arrival() {
     for size in [LAPTOP, PHONE] {
         let mut player = player("raft-sandbox");

@@ -2,7 +2,7 @@
 //! most. A label that finds no space loses its lower lines.
 
 use super::geometry::Obstacles;
-use super::nodes::{is_down, rim_timer, term_colour};
+use super::nodes::{fit_term, is_down, named_term, rim_timer, term_colour};
 use super::ring::Ring;
 use crate::drawing::{Point, aligned_left, draw_cross, small_style, text_width};
 use crate::layout::card::health_names;
@@ -92,13 +92,18 @@ fn lines(canvas: &Canvas, vocabulary: Vocabulary, ring: &Ring, node: &ControlVie
         let (granted, all) = (votes.granted.len().to_string(), voter_count(votes).to_string());
         lines.push(Line::Detail(canvas.translate_with(text, &[&granted, &all])));
     } else {
-        lines.extend(detail(canvas, vocabulary, node).map(Line::Detail));
+        lines.extend(detail(canvas, vocabulary, ring, node).map(Line::Detail));
     }
     lines
 }
 
 /// Returns the most important fact about a healthy node, apart from its role.
-fn detail(canvas: &Canvas, vocabulary: Vocabulary, node: &ControlView) -> Option<String> {
+fn detail(
+    canvas: &Canvas,
+    vocabulary: Vocabulary,
+    ring: &Ring,
+    node: &ControlView,
+) -> Option<String> {
     let (view, replica) = (&canvas.frame.view, &node.replica);
     let newest_term = view.control.iter().map(|other| other.replica.current_term).max()?;
     let open_vote = replica.voted_for.filter(|id| *id != node.id && replica.leader.is_none());
@@ -115,9 +120,9 @@ fn detail(canvas: &Canvas, vocabulary: Vocabulary, node: &ControlView) -> Option
         canvas.translate(Text::RingWithoutMajority).to_owned()
     } else if let Some(candidate) = open_vote {
         canvas.translate_with(Text::RingVotedFor, &[&canvas.frame.replica_name(candidate)])
-    } else if replica.role == Role::Leader && node.details.is_some() && node.lease.is_none() {
-        // The protocol's own word for a term may be too long for the disc.
-        vocabulary.fill(Text::RingTerm, &[&vocabulary.term_label(replica.current_term)])
+    } else if replica.role == Role::Leader && node.lease.is_none() {
+        // The disc shows only a number if the protocol's word for a term does not fit.
+        Some(named_term(vocabulary, node)).filter(|term| fit_term(ring, term).is_none())?
     } else {
         let timer = rim_timer(node)?;
         let digits = if timer.due.since(timer.set) < Duration::SECOND { 2 } else { 1 };

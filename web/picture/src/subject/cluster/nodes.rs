@@ -6,7 +6,7 @@
 
 use super::geometry::Obstacles;
 use super::ring::Ring;
-use super::selection_style;
+use super::{hit_area_style, selection_style};
 use crate::drawing::{
     Point, draw_crown, draw_difference_mark, draw_label, fit_label, small_style, text_width,
 };
@@ -21,6 +21,9 @@ use switchyard::ids::ReplicaId;
 use switchyard::view::{ControlView, Health, TimerView, View};
 use switchyard_diagram::svg::{Area, Colour, Element, Style, SvgBuilder, TextStyle, svg_number};
 
+/// The radius of the smallest target that a finger hits reliably.
+const TOUCH_RADIUS: f64 = 22.0;
+
 /// Draws all control nodes.
 pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, ring: &Ring) {
     let view = &canvas.frame.view;
@@ -30,6 +33,10 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, ring: &Ring) {
         svg.with_parent(Element::new("g"), |svg| disc.draw_surroundings(svg));
         svg.with_parent(disc.group(), |svg| {
             disc.draw_body(svg);
+            if canvas.interaction.is_live && ring.radius < TOUCH_RADIUS {
+                let (x, y) = ring.centre(node.id);
+                svg.circle(x, y, TOUCH_RADIUS, hit_area_style());
+            }
             disc.draw_texts(svg);
             disc.draw_badge(svg);
         });
@@ -85,6 +92,17 @@ pub fn wears_crown(node: &ControlView) -> bool {
 pub fn rim_timer(node: &ControlView) -> Option<TimerView> {
     let election = node.election.filter(|_| node.replica.role != Role::Leader);
     node.lease.or(election).filter(|timer| timer.due != Time::NEVER && !is_down(node))
+}
+
+/// Returns the term of `node` in its protocol's words, such as "ballot 2.1".
+pub fn named_term(vocabulary: Vocabulary, node: &ControlView) -> String {
+    vocabulary.fill(Text::RingTerm, &[&vocabulary.term_label(node.replica.current_term)])
+}
+
+/// Returns `term` with the font size in which it fits into a disc, if it fits.
+pub fn fit_term<'a>(ring: &Ring, term: &'a str) -> Option<(&'a str, f64)> {
+    let size = if ring.radius < 27.0 { 11.0 } else { 12.0 };
+    fit_label(TextStyle::new(size, Colour::Text), 1.46 * ring.radius, term)
 }
 
 struct Disc<'a> {
@@ -222,12 +240,11 @@ impl Disc<'_> {
         let baseline = if has_term { y - 1.0 } else { y + 4.0 };
         draw_label(svg, (x, baseline), style, (2.0 * radius - 4.0).max(24.0), &node.name);
         if has_term {
+            let named = named_term(vocabulary, node);
             let number = vocabulary.term_label(node.replica.current_term);
-            let style = TextStyle::new(if radius < 27.0 { 11.0 } else { 12.0 }, detail_colour);
-            let named = vocabulary.fill(Text::RingTerm, &[&number]);
-            let fit = |text| fit_label(style, 1.46 * radius, text);
-            if let Some((text, size)) = fit(&named).or_else(|| fit(&number)) {
-                svg.text(x, y + 6.5 + 0.23 * radius, TextStyle { size, ..style }.centred(), text);
+            if let Some((text, size)) = fit_term(ring, &named).or_else(|| fit_term(ring, &number)) {
+                let style = TextStyle::new(size, detail_colour).centred();
+                svg.text(x, y + 6.5 + 0.23 * radius, style, text);
             }
         }
     }
