@@ -102,13 +102,22 @@ impl FeaturedCards {
     /// # Errors
     /// Returns an error if a run lacks the event that its picture is about.
     pub fn draw() -> Result<Self> {
-        Ok(Self { english: draw_cards(Lang::En)?, chinese: draw_cards(Lang::Zh)? })
+        let mut cards = Self { english: Vec::new(), chinese: Vec::new() };
+        for featured in &FEATURED {
+            let mut run = run_builtin(featured.key)?;
+            cards.english.push(featured.card(&mut run, Lang::En)?);
+            cards.chinese.push(featured.card(&mut run, Lang::Zh)?);
+        }
+        Ok(cards)
     }
 
     /// Returns the cards for the playground's chooser, which shows each picture as an image with
     /// the colours of the element `style`.
     pub fn to_json(&self, lang: Lang, style: &str) -> Value {
-        let entry = |Card { key, question, title, picture }: &Card| json!({ "key": key, "question": question, "title": title, "picture": standalone(picture, style) });
+        let entry = |Card { key, question, title, picture }: &Card| {
+            let picture = standalone(picture, style);
+            json!({ "key": key, "question": question, "title": title, "picture": picture })
+        };
         self.cards(lang).map(entry).collect()
     }
 
@@ -130,14 +139,15 @@ impl FeaturedCards {
     }
 }
 
-fn draw_cards(lang: Lang) -> Result<Vec<Card>> {
-    let card = |Featured { key, question: [english, chinese], draw }| {
-        let mut run = run_builtin(key)?;
+impl Featured {
+    fn card(&self, run: &mut Session, lang: Lang) -> Result<Card> {
+        let Self { key, question: [english, chinese], draw } = *self;
+        // An earlier drawing may have rewound the run.
+        run.seek(run.until());
         let title = scenario_title(lang, key).unwrap_or(&run.scenario().title).to_owned();
-        let picture = miniature(|svg| draw(svg, &mut run, lang)).context(key)?;
+        let picture = miniature(|svg| draw(svg, run, lang)).context(key)?;
         Ok(Card { key, question: lang.pick(english, chinese), title, picture })
-    };
-    FEATURED.into_iter().map(card).collect()
+    }
 }
 
 #[cfg(test)]
@@ -146,8 +156,7 @@ mod tests {
 
     #[test]
     fn cards_show_the_results_of_their_runs() {
-        let html: String =
-            draw_cards(Lang::En).unwrap().into_iter().map(|card| card.picture).collect();
+        let html = FeaturedCards::draw().unwrap().section_html(Lang::En, "");
         for fact in [
             "is on 3 of 5",
             "n5 can replace it",
