@@ -80,13 +80,14 @@ pub fn web_shop(svg: &mut SvgBuilder, lang: Lang) -> Result<()> {
 
 /// Draws a course page with a cluster, and the grades of three attempts at its exercise.
 pub fn graded_exercise(svg: &mut SvgBuilder, lang: Lang) -> Result<()> {
-    const MOVES: &str = "[{at: 1s, timeout: n2}, {at: 1s, timeout: n3}, {at: 1s, timeout: n4}]";
+    const MOVES: &str = "[{at: 1s, timeout: n2}, {at: 1s, timeout: n3}]";
     let (page, grades) = CONTENT.split_left(124.0, 14.0);
     draw_course_page(svg, page, lang)?;
     let assignment = load_assignment("election")?;
     let moves: Vec<Step> = from_text(MOVES).map_err(|error| anyhow!("{error}"))?;
     let goals = assignment.file().goals().count();
-    let row = |index| grades.cell(index, [1, moves.len() + 1], 0.0);
+    let attempts = moves.len() + 1;
+    let row = |index| grades.cell(index, [1, attempts + 1], 0.0);
     draw_row_text(
         svg,
         grades.x,
@@ -94,9 +95,9 @@ pub fn graded_exercise(svg: &mut SvgBuilder, lang: Lang) -> Result<()> {
         bold(Colour::Text),
         lang.pick("Goals reached", "达成的目标"),
     );
-    // Each attempt makes one move more than the one before.
-    for attempt in 1..=moves.len() {
-        let grade = assignment.grade(&moves[..attempt]).map_err(|error| anyhow!("{error}"))?;
+    // The first attempt makes no move, and each later one makes one more.
+    for attempt in 1..=attempts {
+        let grade = assignment.grade(&moves[..attempt - 1]).map_err(|error| anyhow!("{error}"))?;
         let reached = grade.reached.len() + grade.end.iter().filter(|holds| **holds).count();
         let is_solved = grade.is_solved(assignment.exercise());
         let (mark, colour) = if is_solved { ("✓", Colour::Good) } else { ("✗", Colour::Bad) };
