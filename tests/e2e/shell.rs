@@ -1,6 +1,6 @@
 //! Tests of what surrounds the picture: the header, the scenario chooser and the playback bar.
 
-use crate::harness::with_page;
+use crate::harness::{Page, with_page};
 use crate::resilience::expect_accessible;
 use anyhow::{Result, ensure};
 use fantoccini::{Locator, key::Key};
@@ -107,28 +107,28 @@ async fn the_timeline_has_times_terms_and_the_result_where_the_work_ends() -> Re
 }
 
 #[tokio::test]
-async fn the_speed_selector_follows_the_keys_and_returns_to_auto() -> Result<()> {
-    with_page("speed_selector", async |page| {
+async fn the_speed_slider_takes_one_click_follows_the_keys_and_returns_to_auto() -> Result<()> {
+    with_page("speed_slider", async |page| {
         page.simulate_first_visit().await?;
         page.open_at("stride", Time::ZERO).await?;
-        let expect_choice = async |speed: &str| {
-            page.wait_for_js(
-                speed,
-                &format!("one('[data-testid=speed-choice]').value === '{speed}'"),
-            )
-            .await
-        };
-        page.select_option("speed-choice", "5×").await?;
-        page.expect_text("speed", &["5×"]).await?;
-        page.click("step").await?;
-        for (key, speed) in [("+", "10×"), ("-", "5×")] {
-            page.type_text(key).await?;
-            expect_choice(speed).await?;
-        }
+        expect_chosen_speed(page, "auto").await?;
+        page.click("speed-choice").await?;
+        page.expect_text("speed", &["10×"]).await?;
+        page.type_text("-").await?;
+        expect_chosen_speed(page, "5×").await?;
+
         page.set_viewport(390, 664).await?;
-        page.click("menu").await?;
-        page.select_option("menu-speed", "auto").await?;
-        expect_choice("auto").await
+        page.click_all(&["menu", "menu-speed"]).await?;
+        for speed in ["5×", "2×", "1×", "auto", "1/2×"] {
+            page.press(&[Key::Left]).await?;
+            expect_chosen_speed(page, speed).await?;
+        }
+        Ok(())
     })
     .await
+}
+
+async fn expect_chosen_speed(page: &Page, speed: &str) -> Result<()> {
+    let is_chosen = format!("one('[data-testid=speed-choice]').ariaValueText === '{speed}'");
+    page.wait_for_js(speed, &is_chosen).await
 }

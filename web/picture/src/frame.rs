@@ -71,6 +71,8 @@ pub struct FrameData {
     pub chosen_speed: Speed,
     /// Whether the player chooses the speed, because the user has not.
     pub is_speed_auto: bool,
+    /// Whether the user can leave the choice of speed to the player.
+    pub has_auto_speed: bool,
     /// Whether the computer cannot keep up with `speed`.
     pub cannot_keep_up: bool,
     /// The time up to which the current branch has been simulated.

@@ -263,11 +263,10 @@ impl Player {
         self.is_speed_chosen = false;
     }
 
-    /// Returns whether the player chooses the speed. The sandbox is unreadable at a constant speed,
-    /// so it is paced even where slow motion is off.
-    fn is_speed_auto(&self) -> bool {
-        !self.is_speed_chosen
-            && (self.slow_motion.enabled || is_sandbox(self.session.borrow().scenario()))
+    /// Returns whether the player can choose the speed. The sandbox is unreadable at a constant
+    /// speed, so it is paced even where slow motion is off.
+    fn has_auto_speed(&self) -> bool {
+        self.slow_motion.enabled || is_sandbox(self.session.borrow().scenario())
     }
 
     /// Returns the speed if the user chose it, or if it differs from the scenario's initial speed.
@@ -397,7 +396,8 @@ impl Player {
             picture_kind: self.picture_kind,
             unused_setting_notes: self.notes.get(self.run_id, &session),
             followed_task: followed_task(&session, &view, is_sandbox(session.scenario())),
-            is_speed_auto: self.is_speed_auto(),
+            is_speed_auto: !self.is_speed_chosen && self.has_auto_speed(),
+            has_auto_speed: self.has_auto_speed(),
             playing: self.playing,
             speed: self.current_speed_and_end().0,
             chosen_speed: self.speed,

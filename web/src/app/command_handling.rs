@@ -155,10 +155,7 @@ impl App {
             Command::ExplainEvent(seq) => self.explain_event(seq),
             Command::VisitCause(seq) => self.seek_to_event(seq),
             Command::SetSpeed(speed) => self.player.set_speed(speed),
-            Command::AutoSpeed => {
-                self.set_layout(Layout { auto_slowdown: true, ..self.ui.layout });
-                self.player.set_auto_speed();
-            }
+            Command::AutoSpeed => self.player.set_auto_speed(),
             Command::ApplyInput(input) => self.apply_input(cx, input),
             Command::SendTask => self.send_task(cx),
             Command::KeepScript => self.ui_mut().takeover = Takeover::Declined,

@@ -5,7 +5,7 @@ use crate::state::{Command, Dialog, Layout, Scene};
 use crate::widgets::dialog::Modal;
 use crate::widgets::headline::related_links;
 use crate::widgets::icons::icon;
-use crate::widgets::speed::speed_selector;
+use crate::widgets::speed::speed_slider;
 use switchyard_picture::actions::{self, shortcut_label};
 use switchyard_picture::text::Text;
 use switchyard_places::header;
@@ -52,7 +52,7 @@ pub fn menu_dialog(scene: &Scene) -> Html {
             <div class="menu-columns">
                 // A phone has these controls only here, so they come first.
                 <ul class="menu">
-                    if ui.mode.shows_run() { <li>{ speed_selector(scene, "menu-speed") }</li> }
+                    if ui.mode.shows_run() { <li>{ speed_slider(scene, "menu-speed") }</li> }
                     <li><button class="plain" data-testid="menu-closer" onclick={close_and_send(scene, Command::ShowDetails(!shows_details))}>
                         { icon(if shows_details { "down" } else { "up" }) }<span>{ scene.translate(details_label) }</span></button></li>
                     { entry(scene, "share", "menu-share") }

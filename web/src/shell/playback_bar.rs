@@ -8,7 +8,7 @@ use crate::dialogs::branches::{branch_selector, branch_tree};
 use crate::state::action::ActionContext;
 use crate::state::{Command, Dialog, Scene};
 use crate::widgets::icons::icon;
-use crate::widgets::speed::speed_selector;
+use crate::widgets::speed::speed_slider;
 use switchyard::clock::Time;
 use switchyard_picture::actions;
 use switchyard_picture::chart::gantt::Window;
@@ -27,7 +27,7 @@ pub fn playback_bar(scene: &Scene, [overlay, trailing]: [Html; 2]) -> Html {
             <div class="buttons">
                 { for ["step-back", "play", "step"].iter().map(|key| button(scene, key)) }
             </div>
-            { speed_selector(scene, "speed-choice") }
+            { speed_slider(scene, "speed-choice") }
             <div class="course">{ timeline(scene, timeline_width(scene, has_breakpoints)) }{ branch_tree(scene) }{ overlay }</div>
             { trailing }
             { branch_selector(scene) }

@@ -1,31 +1,37 @@
-//! The selector of the playback speed, for the playback bar and the menu.
+//! The slider of the playback speed, for the playback bar and the menus.
 
-use super::icons::icon;
-use crate::browser;
-use crate::state::{Command, Scene, filter_callback};
+use crate::state::{Command, Scene};
 use switchyard_picture::speed::Speed;
 use switchyard_picture::text::Text;
-use yew::{Event, Html, html};
+use web_sys::HtmlInputElement;
+use yew::{Html, InputEvent, TargetCast, html};
 
-/// Renders the choice between the automatic speed and the fixed ones.
-pub fn speed_selector(scene: &Scene, test_id: &'static str) -> Html {
-    let chosen = (!scene.frame.is_speed_auto).then_some(scene.frame.chosen_speed);
-    let onchange = filter_callback(&scene.emit, |event: Event| {
-        let speed = Speed::from_label(&browser::selected_value(&event)?);
-        Some(speed.map_or(Command::AutoSpeed, Command::SetSpeed))
+/// Renders a slider over the fixed speeds and, if the player has one, the automatic speed.
+pub fn speed_slider(scene: &Scene, test_id: &'static str) -> Html {
+    let frame = &scene.frame;
+    let has_auto = frame.has_auto_speed;
+    let chosen = (!frame.is_speed_auto).then_some(frame.chosen_speed);
+    let last = Speed::FASTEST_INDEX + usize::from(has_auto);
+    let stop = (0..last).find(|&stop| speed_at(stop, has_auto) == chosen).unwrap_or(last);
+    let oninput = scene.emit.reform(move |event: InputEvent| {
+        let stop = event.target_unchecked_into::<HtmlInputElement>().value_as_number() as usize;
+        speed_at(stop, has_auto).map_or(Command::AutoSpeed, Command::SetSpeed)
     });
-    let option = |speed: Option<Speed>| {
-        let label = speed.map_or_else(|| scene.translate(Text::SpeedAuto).to_owned(), Speed::label);
-        let selected = speed == chosen;
-        // An option that the user has picked ignores its attribute, so the key replaces it.
-        html! { <option key={format!("{label}{selected}")} value={label.clone()} {selected}>{ label.as_str() }</option> }
-    };
-    let fixed = (0..=Speed::FASTEST_INDEX).map(|index| Some(Speed::from_index(index)));
+    let label = chosen.map_or_else(|| scene.translate(Text::SpeedAuto).to_owned(), Speed::label);
     html! {
-        <label class="speed">
-            <span>{ scene.translate(Text::Speed) }</span>
-            <select data-testid={test_id} {onchange}>{ for std::iter::once(None).chain(fixed).map(option) }</select>
-            { icon("down") }
+        <label class="speed" ~style={format!("--notch:{}/{last}", Speed::default().index())}>
+            { scene.translate(Text::Speed) }<b aria-hidden="true">{ label.as_str() }</b>
+            <input type="range" max={last.to_string()} value={stop.to_string()} aria-valuetext={label.clone()} data-testid={test_id} {oninput} />
         </label>
     }
+}
+
+/// Returns the speed at a stop of the slider, or `None` for the automatic speed. That stop is just
+/// below 1×, so that a small move away from it neither freezes the run nor races through it.
+fn speed_at(stop: usize, has_auto: bool) -> Option<Speed> {
+    let auto_stop = Speed::default().index();
+    if !has_auto || stop < auto_stop {
+        return Some(Speed::from_index(stop));
+    }
+    (stop > auto_stop).then(|| Speed::from_index(stop - 1))
 }
