@@ -128,6 +128,30 @@ async fn the_speed_slider_takes_one_click_follows_the_keys_and_returns_to_auto()
     .await
 }
 
+#[tokio::test]
+async fn a_narrow_figure_has_the_other_playback_controls_in_a_menu() -> Result<()> {
+    with_page("figure_menu", async |page| {
+        page.set_viewport(320, 560).await?;
+        page.client.goto(&format!("{}embed/?scenario=leader-crash&at=3s", page.address)).await?;
+        page.expect_text("time", &["0:03.000"]).await?;
+        for (button, time) in [("start", "0:00.000"), ("end", "0:03.000")] {
+            page.click(button).await?;
+            page.expect_text("time", &[time]).await?;
+        }
+        page.click("menu").await?;
+        expect_accessible(page, "a figure's menu").await?;
+        // This figure keeps a constant speed, so no stop lies between 1× and 1/2×.
+        page.find("menu-speed").await?.send_keys(&Key::Left).await?;
+        expect_chosen_speed(page, "1/2×").await?;
+        page.click_all(&["menu-branches", "fork"]).await?;
+        page.find("twig-0").await?;
+        page.press(&[Key::Escape]).await?;
+        page.click("open-stops").await?;
+        page.wait_for_js("the breakpoints", "one('dialog .stop-form')").await
+    })
+    .await
+}
+
 async fn expect_chosen_speed(page: &Page, speed: &str) -> Result<()> {
     let is_chosen = format!("one('[data-testid=speed-choice]').ariaValueText === '{speed}'");
     page.wait_for_js(speed, &is_chosen).await

@@ -26,19 +26,31 @@ const GROUPS: [&[(&str, &str)]; 4] = [
         ("saved", "saved"),
     ],
     &[("present", "present"), ("export", "export"), ("embed", "embed"), ("make", "make")],
-    &[
-        ("start", "start"),
-        ("end", "end"),
-        ("undo", "undo"),
-        ("redo", "redo"),
-        ("branch-list", "menu-branches"),
-        ("stops", "open-stops"),
-    ],
+    PLAYBACK_GROUP,
     &[("palette", "open-palette"), ("help", "help"), ("language", "language")],
 ];
 
-/// Renders the menu.
+/// The entries that move through the run and its branches.
+const PLAYBACK_GROUP: &[(&str, &str)] = &[
+    ("start", "start"),
+    ("end", "end"),
+    ("undo", "undo"),
+    ("redo", "redo"),
+    ("branch-list", "menu-branches"),
+    ("stops", "open-stops"),
+];
+
+/// Renders the menu. That of an embedded figure has only the playback controls.
 pub fn menu_dialog(scene: &Scene) -> Html {
+    let contents = if scene.ui.embed.is_some() {
+        html! { <>{ speed_slider(scene, "menu-speed") }{ group(scene, PLAYBACK_GROUP) }</> }
+    } else {
+        playground_menu(scene)
+    };
+    html! { <Modal scene={scene.clone()} title={Text::Menu} name="menu-sheet">{ contents }</Modal> }
+}
+
+fn playground_menu(scene: &Scene) -> Html {
     let ui = &scene.ui;
     let theme = scene.translate_with(Text::Theme, &[scene.translate(ui.theme.label())]);
     // Each of these is the current layout with one display setting toggled.
@@ -48,27 +60,25 @@ pub fn menu_dialog(scene: &Scene) -> Html {
     let shows_details = ui.shows_details();
     let details_label = if shows_details { Text::LessDetail } else { Text::MoreDetail };
     html! {
-        <Modal scene={scene.clone()} title={Text::Menu} name="menu-sheet">
-            <div class="menu-columns">
-                // A phone has these controls only here, so they come first.
-                <ul class="menu">
-                    if ui.mode.shows_run() { <li>{ speed_slider(scene, "menu-speed") }</li> }
-                    <li><button class="plain" data-testid="menu-closer" onclick={close_and_send(scene, Command::ShowDetails(!shows_details))}>
-                        { icon(if shows_details { "down" } else { "up" }) }<span>{ scene.translate(details_label) }</span></button></li>
-                    { entry(scene, "share", "menu-share") }
-                </ul>
-                <div class="menu-places">{ header::site_map("../", ui.lang).into_yew_html() }{ related_links(scene) }</div>
-                { for GROUPS.iter().map(|group| html! { <ul class="menu">{ for group.iter().map(|(key, test_id)| entry(scene, key, test_id)) }</ul> }) }
-                <ul class="menu">
-                    <li><button class="plain" data-testid="theme" onclick={close_and_send(scene, Command::SetTheme(ui.theme.next()))}>
-                        { icon("theme") }<span>{ theme }</span></button></li>
-                    <li><button class="plain" data-testid="ease" aria-pressed={ui.layout.auto_slowdown.to_string()} onclick={close_and_send(scene, Command::SetLayout(auto_slowdown))}>
-                        { icon("slower") }<span>{ scene.translate(Text::SlowDownForElections) }</span>{ if ui.layout.auto_slowdown { "✓" } else { "" } }</button></li>
-                    <li><button class="plain" data-testid="cluster-first" aria-pressed={ui.layout.prefers_cluster_view.to_string()} onclick={close_and_send(scene, Command::SetLayout(cluster_first))}>
-                        { icon("protocols") }<span>{ scene.translate(Text::StartWithWholeCluster) }</span>{ if ui.layout.prefers_cluster_view { "✓" } else { "" } }</button></li>
-                </ul>
-            </div>
-        </Modal>
+        <div class="menu-columns">
+            // A phone has these controls only here, so they come first.
+            <ul class="menu">
+                if ui.mode.shows_run() { <li>{ speed_slider(scene, "menu-speed") }</li> }
+                <li><button class="plain" data-testid="menu-closer" onclick={close_and_send(scene, Command::ShowDetails(!shows_details))}>
+                    { icon(if shows_details { "down" } else { "up" }) }<span>{ scene.translate(details_label) }</span></button></li>
+                { entry(scene, "share", "menu-share") }
+            </ul>
+            <div class="menu-places">{ header::site_map("../", ui.lang).into_yew_html() }{ related_links(scene) }</div>
+            { for GROUPS.iter().map(|entries| group(scene, entries)) }
+            <ul class="menu">
+                <li><button class="plain" data-testid="theme" onclick={close_and_send(scene, Command::SetTheme(ui.theme.next()))}>
+                    { icon("theme") }<span>{ theme }</span></button></li>
+                <li><button class="plain" data-testid="ease" aria-pressed={ui.layout.auto_slowdown.to_string()} onclick={close_and_send(scene, Command::SetLayout(auto_slowdown))}>
+                    { icon("slower") }<span>{ scene.translate(Text::SlowDownForElections) }</span>{ if ui.layout.auto_slowdown { "✓" } else { "" } }</button></li>
+                <li><button class="plain" data-testid="cluster-first" aria-pressed={ui.layout.prefers_cluster_view.to_string()} onclick={close_and_send(scene, Command::SetLayout(cluster_first))}>
+                    { icon("protocols") }<span>{ scene.translate(Text::StartWithWholeCluster) }</span>{ if ui.layout.prefers_cluster_view { "✓" } else { "" } }</button></li>
+            </ul>
+        </div>
     }
 }
 
@@ -80,6 +90,10 @@ pub(super) fn close_and_send(scene: &Scene, command: Command) -> Callback<yew::M
         emit.emit(Command::CloseDialog);
         emit.emit(command.clone());
     })
+}
+
+fn group(scene: &Scene, entries: &[(&'static str, &'static str)]) -> Html {
+    html! { <ul class="menu">{ for entries.iter().map(|(key, test_id)| entry(scene, key, test_id)) }</ul> }
 }
 
 fn entry(scene: &Scene, key: &'static str, test_id: &'static str) -> Html {

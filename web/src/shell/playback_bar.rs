@@ -5,6 +5,7 @@
 use super::timeline::timeline;
 use crate::browser;
 use crate::dialogs::branches::{branch_selector, branch_tree};
+use crate::dialogs::menu::menu_button;
 use crate::state::action::ActionContext;
 use crate::state::{Command, Dialog, Scene};
 use crate::widgets::icons::icon;
@@ -33,6 +34,8 @@ pub fn playback_bar(scene: &Scene, [overlay, trailing]: [Html; 2]) -> Html {
             { branch_selector(scene) }
             if has_breakpoints { { breakpoints_button(scene) } }
             { clock(scene) }
+            // An embedded figure has no header to hold this button.
+            if scene.ui.embed.is_some() { { menu_button(scene) } }
         </footer>
     }
 }
@@ -67,7 +70,8 @@ fn timeline_width(scene: &Scene, has_breakpoints: bool) -> f64 {
         let fault_menu = if scene.ui.mode.builder().is_some() { 104.0 } else { 0.0 };
         420.0 + branches + breakpoints + fault_menu
     };
-    (window - controls).max(60.0)
+    let menu = if scene.ui.embed.is_some() { 36.0 } else { 0.0 };
+    (window - controls - menu).max(48.0)
 }
 
 /// Renders the clock, which [`paint_playhead`] fills in, above the speed at which it runs.
