@@ -55,6 +55,10 @@ async fn the_chooser_has_twelve_pictures_a_search_and_the_gallery() -> Result<()
         page.type_text("<b>?").await?;
         page.expect_text("scenario-count", &["0 scenarios"]).await?;
         page.fill("scenario-words", "Stride").await?;
+        page.press(&[Key::Down]).await?;
+        page.expect_focus("choose-stride").await?;
+        page.press(&[Key::Up]).await?;
+        page.expect_focus("scenario-words").await?;
         page.press(&[Key::Enter]).await?;
         page.expect_text("scenario", &["Stride"]).await?;
         page.expect_focus("scenario").await?;

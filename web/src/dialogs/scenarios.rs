@@ -54,24 +54,28 @@ impl Component for ScenarioChooser {
         let first = found.first().map(|(key, _)| *key);
         let emit = scene.emit.clone();
         let onkeydown = move |event: KeyboardEvent| {
-            // Enter that ends a composition belongs to the input method.
-            if let Some(key) = first.filter(|_| event.key() == "Enter" && !event.is_composing()) {
+            // During a composition, the keys belong to the input method.
+            if event.is_composing() {
+                return;
+            }
+            if let Some(key) = first.filter(|_| event.key() == "Enter") {
                 choose(&emit, &event, key);
             }
+            move_focus(&event, 0);
         };
         let hint = scene.translate(Text::ChooserHint);
         html! {
             <Modal scene={scene.clone()} title={Text::ChooserTitle} name="scenarios">
                 <div class="scenario-search">
                     // A phone's keyboard would cover the cards.
-                    <input type="text" aria-label={hint} placeholder={hint} autocomplete="off" maxlength="200"
+                    <input type="text" id={row_id(0)} aria-label={hint} placeholder={hint} autocomplete="off" maxlength="200"
                         autofocus={!browser::is_touch_device()} data-testid="scenario-words" {oninput} {onkeydown} />
                     { other_choices(scene) }
                 </div>
                 <p class="soft" role="status" data-testid="scenario-count">{ count }</p>
                 <div class="scenario-list" onclick={on_link_click(scene)}>
                     <switchyard-featured lang={lang.tag()} hidden={is_searching} />
-                    <ul class="scenario-results">{ for found.iter().map(|(key, title)| result(lang, key, title)) }</ul>
+                    <ul class="scenario-results">{ for found.iter().zip(1..).map(|((key, title), row)| result(lang, key, title, row)) }</ul>
                 </div>
             </Modal>
         }
@@ -96,12 +100,29 @@ fn other_choices(scene: &Scene) -> Html {
     }
 }
 
-fn result(lang: Lang, key: &'static str, title: &'static str) -> Html {
+fn result(lang: Lang, key: &'static str, title: &'static str, row: usize) -> Html {
+    let onkeydown = move |event: KeyboardEvent| move_focus(&event, row);
     html! {
-        <li><a href={format!("#{key}")} data-testid={format!("choose-{key}")}>
+        <li><a href={format!("#{key}")} id={row_id(row)} data-testid={format!("choose-{key}")} {onkeydown}>
             <strong>{ title }</strong><span>{ scenario_headline(lang, key).unwrap_or_default() }</span>
         </a></li>
     }
+}
+
+/// Returns the element id of the search field, which is row 0, or of a result below it.
+fn row_id(row: usize) -> String {
+    format!("scenario-row-{row}")
+}
+
+/// Moves the focus from `row` to its neighbour if `event` is the up or down arrow.
+fn move_focus(event: &KeyboardEvent, row: usize) {
+    let neighbour = match event.key().as_str() {
+        "ArrowDown" => row + 1,
+        "ArrowUp" => row.saturating_sub(1),
+        _ => return,
+    };
+    event.prevent_default();
+    browser::focus(&row_id(neighbour));
 }
 
 /// Returns the click handler of cards and results. Following such a link would not restart the
@@ -131,8 +152,8 @@ fn titles(lang: Lang) -> impl Iterator<Item = (&'static str, &'static str)> {
     library::builtins().map(move |(key, title)| (key, scenario_title(lang, key).unwrap_or(title)))
 }
 
-/// Returns the key and title of each scenario that has all words of the lower-case `query`. Matches
-/// in the title or key come before those in the group or headline.
+/// Returns the key and title of each scenario that has all words of the lower-case `query`. An
+/// exact key comes first, then matches in the title or key, then those in the group or headline.
 fn search(lang: Lang, query: &str) -> Vec<(&'static str, &'static str)> {
     let mut by_name = Vec::new();
     let mut by_topic = Vec::new();
@@ -141,7 +162,9 @@ fn search(lang: Lang, query: &str) -> Vec<(&'static str, &'static str)> {
             |text: &str| rank(query, text, key).is_some_and(|rank| rank < SUBSEQUENCE_RANK);
         let group = lang.translate(scenario_group(key));
         let headline = scenario_headline(lang, key).unwrap_or_default();
-        if matches(title) {
+        if key == query {
+            by_name.insert(0, (key, title));
+        } else if matches(title) {
             by_name.push((key, title));
         } else if matches(&[key, title, group, headline].join(" ")) {
             by_topic.push((key, title));
@@ -164,6 +187,13 @@ mod tests {
         assert_eq!(keys(Lang::En, "gangs block"), ["gang-deadlock"]);
         assert_eq!(keys(Lang::Zh, "gang-deadlock"), ["gang-deadlock"]);
         assert!(keys(Lang::Zh, "共识").contains(&"split-vote"));
+    }
+
+    #[test]
+    fn every_key_finds_its_own_scenario_first() {
+        for (key, _) in library::builtins() {
+            assert_eq!(keys(Lang::En, key)[0], key);
+        }
     }
 
     #[test]
