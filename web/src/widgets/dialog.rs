@@ -1,7 +1,7 @@
 //! A native modal dialog, which traps the focus and closes on Escape.
 
 use super::icons::icon;
-use crate::state::{Command, Scene};
+use crate::state::{Command, Dialog, Scene};
 use switchyard_picture::text::Text;
 use web_sys::HtmlDialogElement;
 use yew::{Children, Event, Html, Properties, component, html, use_effect_with, use_node_ref};
@@ -46,8 +46,10 @@ pub fn Modal(props: &Props) -> Html {
             emit.emit(Command::CloseDialog);
         }
     };
+    // A click outside closes only the dialogs in which it cannot lose the user's work.
+    let closedby = matches!(scene.ui.dialog, Dialog::Menu | Dialog::Scenarios).then_some("any");
     html! {
-        <dialog ref={dialog} class="leaf" aria-label={scene.translate(*title)} data-testid={*name} {oncancel}>
+        <dialog ref={dialog} class="leaf" aria-label={scene.translate(*title)} data-testid={*name} {closedby} {oncancel}>
             <header>
                 <h2>{ scene.translate(*title) }</h2>
                 <button class="round" aria-label={scene.translate(Text::Close)} title={scene.translate(Text::Close)} onclick={close}>{ icon("close") }</button>
