@@ -25,7 +25,11 @@ addEventListener("click", ({ target }) => {
   if (target.closest(".top .find")) void search().then((module) => module.open());
 });
 addEventListener("keydown", (event) => {
-  if (event.key === "Escape") closeMenu();
+  if (event.key === "Escape") {
+    // The focus would be lost with the link that has it.
+    document.querySelector(".site-menu:focus-within")?.querySelector("summary")?.focus();
+    closeMenu();
+  }
   // The playground has these keys for its filter and its palette, which lists the same results.
   if (document.querySelector("#playground, [data-embed]")) return;
   const typing = event.target instanceof Element && event.target.closest("input, textarea, select, [contenteditable]");
