@@ -28,6 +28,8 @@ const COLUMNS_WIDTH_MIN: f64 = 850.0;
 const CLIENTS_FROM_WIDTH: f64 = 1_050.0;
 /// The smallest width at which the logs fit beside all the columns.
 const SINGLE_ROW_WIDTH_MIN: f64 = 960.0;
+/// The share of the width that the logs get beside the stacked parts.
+const LOGS_SHARE_BESIDE_ROWS: f64 = 0.48;
 
 /// The areas of the parts. A part without an area is not drawn.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -52,6 +54,7 @@ impl Layout {
         if view.workers.is_empty() && view.classes.is_empty() {
             return Self::ring_and_logs(canvas);
         }
+        let keeps_workers = canvas.interaction.keeps_workers;
         let rows_height =
             GATEWAY_STRIP_HEIGHT + RING_SIZE_MIN[1] + BUS_GAP + WORKER_STRIP_HEIGHT_MIN;
         let columns =
@@ -66,12 +69,14 @@ impl Layout {
             columns(logs_beside(canvas, 0.31))
         } else if let Some(areas) = logs_below(canvas, rows_height) {
             rows(areas)
-        } else if !canvas.is_narrow()
-            && (!canvas.is_short() || view.control.len() <= 3 && area.height >= rows_height)
+        } else if canvas.is_narrow() {
+            Self::ring_and_logs(canvas)
+        } else if area.height >= rows_height
+            && (keeps_workers || !canvas.is_short() || view.control.len() <= 3)
         {
-            rows(logs_beside(canvas, 0.48))
-        } else if !canvas.is_narrow() && canvas.interaction.keeps_workers {
-            let (rest, logs) = logs_beside(canvas, 0.48);
+            rows(logs_beside(canvas, LOGS_SHARE_BESIDE_ROWS))
+        } else if keeps_workers {
+            let (rest, logs) = logs_beside(canvas, LOGS_SHARE_BESIDE_ROWS);
             Self { logs: Some(logs), ..Self::ring_above_workers(canvas, rest, RING_SIZE_MIN) }
         } else {
             Self::ring_and_logs(canvas)
