@@ -144,7 +144,7 @@ impl Model {
         let events = || recent_events::events_since(frame, &trace, from);
         let period = Period::new(from, to);
         for tier in &mut model.tiers {
-            tier.set_periods(period, events());
+            tier.set_periods(period, frame.view.now, events());
         }
         let mut counter = RateCounter { world: &world, trace: &trace, period, retries: vec![] };
         for event in events() {
@@ -245,7 +245,12 @@ impl Tier {
 
     /// Shortens the periods to the time since the last abrupt change. Otherwise a stopped server
     /// would seem to answer, and an open breaker to let calls pass, for a whole window.
-    fn set_periods<'a>(&mut self, window: Period, events: impl Iterator<Item = &'a Event>) {
+    fn set_periods<'a>(
+        &mut self,
+        window: Period,
+        now: Time,
+        events: impl Iterator<Item = &'a Event>,
+    ) {
         self.input_period = window;
         self.output_period = window;
         for event in events {
@@ -257,14 +262,14 @@ impl Tier {
                     | EventKind::NodeRestarted { node }
                     | EventKind::NodeSlowed { node, .. },
                     _,
-                ) if self.nodes == [*node] => self.output_period = window.since(event.at),
+                ) if self.nodes.contains(node) => self.output_period = window.since(event.at, now),
                 (_, Site::Client(class))
                     if self.clients == 1
                         && self.classes == [class]
                         && recent_events::new_circuit(event).is_some() =>
                 {
                     self.has_breaker_changed = true;
-                    self.input_period = window.since(event.at);
+                    self.input_period = window.since(event.at, now);
                 }
                 _ => {}
             }

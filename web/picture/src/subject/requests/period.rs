@@ -8,6 +8,8 @@ use switchyard::trace::Trace;
 /// The interval, in microseconds, at which rates are updated. Updating them continuously would make
 /// them unreadable.
 const UPDATE_INTERVAL: u64 = MICROS_PER_SECOND / 4;
+/// The shortest period, in microseconds, so that one event cannot make a huge rate.
+const LENGTH_MIN: u64 = UPDATE_INTERVAL / 5;
 
 /// A period in which events are counted. It includes its start and excludes its end.
 #[derive(Clone, Copy, Default)]
@@ -22,9 +24,10 @@ impl Period {
     }
 
     /// Returns the part of this period from `start` on. If that is shorter than an update interval,
-    /// returns the interval that begins at `start`, so that one event cannot make a huge rate.
-    pub fn since(self, start: Time) -> Self {
-        Self { from: start, to: self.to.max(start + Duration(UPDATE_INTERVAL)) }
+    /// it is extended towards `now`.
+    pub fn since(self, start: Time, now: Time) -> Self {
+        let elapsed = now.since(start).0.clamp(LENGTH_MIN, UPDATE_INTERVAL);
+        Self { from: start, to: self.to.max(start + Duration(elapsed - elapsed % LENGTH_MIN)) }
     }
 
     /// Returns the amount that an event at time `at` adds to a rate per second.

@@ -125,6 +125,22 @@ fn a_paused_server_answers_nothing_while_requests_still_come() {
 }
 
 #[test]
+fn the_rate_of_several_servers_follows_each_pause() {
+    let mut player = player(
+        "version: 1
+until: 10s
+nodes: [{count: 2}]
+workload: [{arrivals: {poisson: {rate: 300}}, service: {fixed: 10ms}}]
+policies: {binding: early, balance: round_robin, client: {timeout: 5s}}
+script: [{at: 3s, pause: w1}, {at: 4s, pause: w2}]",
+    );
+    for (millis, expected) in [(2_900, 200.0), (3_100, 100.0), (3_600, 100.0), (4_100, 0.0)] {
+        let served = Model::from_frame(&frame_at(&mut player, millis), Lang::En).tiers[0].served;
+        assert!((served - expected).abs() <= 0.1 * expected, "{served} /s at {millis} ms");
+    }
+}
+
+#[test]
 fn an_open_breaker_lets_nothing_pass() {
     let mut player = player("circuit-breaker");
     let model = Model::from_frame(&frame_at(&mut player, 6_100), Lang::En);
