@@ -42,7 +42,9 @@ async fn a_headline_that_claims_a_difference_opens_with_both_runs() -> Result<()
     with_page("opens_compared", async |page| {
         page.simulate_first_visit().await?;
         page.open_at("mapreduce", Time::ZERO).await?;
-        page.expect_text("comparison", &["with backup copies", "without backup copies"]).await?;
+        page.expect_text("picture", &["With backup copies", "Without backup copies"]).await?;
+        page.expect_text("baseline", &["map: 0 of 64 done"]).await?;
+        page.wait_for_js("a passive baseline", "!one('.baseline [data-touch]')").await?;
         page.click("end").await?;
         page.expect_text("lead", &["the job ends after 206"]).await?;
         page.click("next").await?;
@@ -50,6 +52,23 @@ async fn a_headline_that_claims_a_difference_opens_with_both_runs() -> Result<()
         page.click("end").await?;
         page.click("next").await?;
         page.expect_text("lead", &["Hedged requests"]).await.map(drop)
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn an_embed_shows_both_runs_only_with_its_headline() -> Result<()> {
+    with_page("embed_compared", async |page| {
+        page.open("").await?;
+        let embed = page.client.current_url().await?.join("../embed/")?;
+        let address = |views| format!("{embed}?scenario=convoy-sjf&at=7s&views={views}");
+        page.client.goto(&address("headline,subject")).await?;
+        page.expect_text("picture", &["done at 3 s", "whole run: mean wait 17 s"]).await?;
+        page.expect_text("baseline", &["7 s done"]).await?;
+        page.client.goto(&address("subject")).await?;
+        page.expect_text("picture", &["done at 3 s"]).await?;
+        page.wait_for_js("a single run", "!one('.baseline')").await
     })
     .await
 }

@@ -107,7 +107,7 @@ pub struct FrameData {
     pub is_looking_ahead: bool,
     /// The last frame of this run, once it has been simulated ahead.
     pub final_frame: Option<Frame>,
-    /// The last frame of the run that this one is compared with, as long as they differ in only
+    /// The run that this one is compared with, at the same time, as long as they differ in only
     /// one setting.
     pub baseline: Option<Frame>,
     pub(crate) session: Rc<RefCell<Session>>,
@@ -285,10 +285,11 @@ impl Frame {
         self.view.classes.get(id.index()).map_or_else(|| id.to_string(), translated_name)
     }
 
-    /// Returns whether the playhead is at the end of the run, and of all compared protocols and
-    /// race competitors.
+    /// Returns whether the playhead is at the end of the run, and of its baseline, all compared
+    /// protocols and all race competitors.
     pub fn at_end(&self) -> bool {
         self.view.over
+            && self.baseline.iter().all(|run| run.view.over || self.view.until == Time::NEVER)
             && self.protocol_frames.iter().all(|frame| frame.view.over)
             && self
                 .race_lanes

@@ -9,6 +9,7 @@
 //! in lockstep with it.
 
 mod lookahead;
+mod baseline;
 mod cues;
 mod slow_motion;
 mod fast_forward;
@@ -93,8 +94,8 @@ pub struct Player {
     link_fingerprints: Option<seeking::LinkFingerprints>,
     /// A copy of this run that is simulated ahead to its end.
     lookahead: Option<Lookahead>,
-    /// A run that differs in one setting, simulated ahead for comparison.
-    baseline: Option<Lookahead>,
+    /// The player of a run that differs in one setting, for comparison.
+    baseline: Option<Box<Self>>,
     /// The ID of the run that [`Self::load_variant`] last started with a changed setting.
     variant_run_id: Option<u32>,
 }
@@ -206,6 +207,7 @@ impl Player {
     /// Returns whether a seek is still in progress or any lane has not reached the main run's time.
     pub fn is_catching_up(&self) -> bool {
         self.seek_target.is_some()
+            || self.active_baseline().is_some_and(Self::is_catching_up)
             || self.all_lanes().any(|lanes| !lanes.are_at(self.session.borrow().now()))
     }
 
@@ -216,7 +218,9 @@ impl Player {
     /// Advances the run and its lanes towards their target time until `is_out_of_time` returns
     /// true. Returns whether they all arrived.
     pub fn catch_up(&mut self, mut is_out_of_time: impl FnMut() -> bool) -> bool {
-        if self.seek_target.is_some_and(|to| !self.continue_seek(to, &mut is_out_of_time)) {
+        if self.seek_target.is_some_and(|to| !self.continue_seek(to, &mut is_out_of_time))
+            || !self.catch_up_baseline(&mut is_out_of_time)
+        {
             return false;
         }
         let now = self.session.borrow().now();
@@ -234,12 +238,12 @@ impl Player {
         self.target_cue = None;
     }
 
-    /// Returns whether the run and all its lanes have finished. If a script error ended the run,
-    /// the lanes are ignored, because they cannot advance past it.
+    /// Returns whether the run, its lanes and its baseline have finished. If a script error ended
+    /// the run, the others are ignored, because they cannot advance past it.
     fn is_over(&self) -> bool {
         let session = self.session.borrow();
         session.is_over()
-            && (self.all_lanes().all(LaneSessions::are_over)
+            && (self.all_lanes().all(LaneSessions::are_over) && !self.is_baseline_running()
                 || session.world().script_fault().is_some())
     }
 
@@ -351,6 +355,7 @@ impl Player {
 
     /// Builds the frame that all panels show for the current time.
     pub fn frame(&mut self) -> Frame {
+        let baseline = self.baseline_frame();
         if self.protocols.is_some() || self.session.borrow().scenario().compare.is_some() {
             self.sync_protocols();
         }
@@ -378,8 +383,6 @@ impl Player {
         );
         let simulated_until = session.simulated_until();
         let final_frame = self.lookahead.as_ref().and_then(Lookahead::frame);
-        let is_comparable = self.lookahead.is_some() && session.inputs().is_empty();
-        let baseline = self.baseline.as_ref().filter(|_| is_comparable).and_then(Lookahead::frame);
         let timeline_end = match view.until {
             Time::NEVER if view.over => simulated_until.max(Time(1)),
             Time::NEVER => final_frame.as_ref().map_or_else(

@@ -30,12 +30,13 @@ mod logs;
 
 mod outcome;
 mod comparison;
-mod comparison_strip;
 mod contrast;
 mod results;
 
 pub use canvas::{Canvas, ClickAction, Interaction};
-pub use cluster::geometry::{distance, distance_to_area, distance_to_segment, project_onto_segment};
+pub use cluster::geometry::{
+    distance, distance_to_area, distance_to_segment, project_onto_segment,
+};
 pub use comparison::Comparison;
 pub use contrast::Contrast;
 pub use knob::{Knob, KnobChoice};

@@ -114,14 +114,7 @@ fn open_exercise(ui: &mut Ui, key: &str) -> Option<Player> {
 
 /// Applies the UI state of a shared link and returns its player. The user's language, theme and
 /// layout are kept.
-fn apply_loaded_link(ui: &mut Ui, mut loaded: LoadedLink) -> Player {
-    // The knob is the picture's adjustable parameter. Results are compared with the scenario before
-    // it was moved.
-    if let Some(knob) = &loaded.ui.knob
-        && !knob.base_scenario.eq_ignoring_description(loaded.player.session().borrow().scenario())
-    {
-        loaded.player.set_baseline((*knob.base_scenario).clone().into());
-    }
+fn apply_loaded_link(ui: &mut Ui, loaded: LoadedLink) -> Player {
     let banner = loaded.banner(ui.lang);
     let (builtin_index, scaled_workers) = identify_builtin(&loaded.player);
     let exercise = ActiveExercise::from_config(

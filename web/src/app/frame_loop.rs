@@ -78,7 +78,7 @@ impl App {
         // Use the larger budget when nothing is being drawn (paused), or when a comparison or the
         // scenario builder needs the result.
         let is_awaited = !self.player.is_playing()
-            || self.knob_comparison.comparison.is_some()
+            || self.knob_comparison.turned_knob().is_some()
             || self.ui.mode.builder().is_some();
         let budget_ms = if is_awaited { COMPUTE_AHEAD_MS } else { SIMULATION_BUDGET_MS };
         self.player.advance_lookahead(|| browser::now_ms() - start_ms > budget_ms)

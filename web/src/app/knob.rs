@@ -10,12 +10,17 @@ use switchyard_picture::player::Player;
 use switchyard_picture::subject::Contrast;
 use switchyard_picture::text::Text;
 
-/// Tells `player` which runs to simulate ahead: none, its own, or also the scenario's contrast.
+/// Tells `player` which runs to simulate ahead: none, its own, or also a baseline.
 pub(super) fn set_up_lookahead(player: &mut Player, ui: &Ui) {
     player.set_lookahead_enabled(ui.precomputes_run());
-    if let Some(contrast) = ui.base_builtin_key().and_then(Contrast::for_builtin) {
-        player.set_default_baseline(|scenario| contrast.apply_to(scenario));
-    }
+    player.set_default_baseline(|scenario| {
+        // A link may open a built-in scenario with its knob already turned.
+        let knob = ui.knob.as_ref().filter(|knob| knob.builtin_index.is_some());
+        match knob.map(|knob| &*knob.base_scenario) {
+            Some(base) if !base.eq_ignoring_description(scenario) => Some(base.clone()),
+            _ => Contrast::for_builtin(ui.base_builtin_key()?)?.apply_to(scenario),
+        }
+    });
 }
 
 impl App {

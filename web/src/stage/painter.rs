@@ -96,11 +96,14 @@ impl Drawing {
     fn paint(&mut self, document: &Document, frame: &Frame, ui: &Ui, knob: &KnobComparison) {
         let (picture, mut canvas) = self.picture_and_canvas(frame, ui);
         canvas.interaction = interaction(frame, ui);
-        canvas.comparison =
+        let comparison =
             knob.comparison.as_deref().filter(|_| ui.picture_kind(frame) != PictureKind::Cluster);
         // Colours are written as CSS variables, so that they follow the theme.
         let mut svg = SvgBuilder::with_palette(Colour::variable);
-        let height = picture.draw_with_comparison(&mut svg, &canvas).max(canvas.area.height);
+        let height = canvas.area.height.max(match comparison {
+            Some(comparison) => comparison.draw(&mut svg, picture, &canvas),
+            None => (picture.draw)(&mut svg, &canvas),
+        });
         let view_box = format!("0 0 {} {}", svg_number(canvas.area.width), svg_number(height));
         if self.svg.get_attribute("viewBox").as_ref() != Some(&view_box) {
             // The call fails only for a malformed attribute name.
@@ -113,7 +116,9 @@ impl Drawing {
             reconcile_children(document, &self.svg, std::mem::take(&mut self.content), elements);
         if !frame.playing || browser::now_ms() - self.described_ms > DESCRIPTION_INTERVAL_MS {
             self.described_ms = browser::now_ms();
-            let text = (picture.describe)(frame, ui.lang).join(" ");
+            let mut sentences = (picture.describe)(frame, ui.lang);
+            sentences.extend(comparison.and_then(|it| it.describe(picture, &canvas)));
+            let text = sentences.join(" ");
             let stale = document
                 .get_element_by_id(&frame.side.element_id("description"))
                 .filter(|element| element.text_content().as_ref() != Some(&text));

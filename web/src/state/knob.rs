@@ -128,8 +128,8 @@ impl KnobComparison {
             .unwrap_or(0);
         let is_compared =
             (state.is_some() || builtin_key.is_some()) && frame.session().inputs().is_empty();
-        for (index, final_frame) in [&frame.final_frame, &frame.baseline].into_iter().enumerate() {
-            let final_frame = final_frame.as_ref().filter(|_| is_compared);
+        for (index, run) in [Some(frame), frame.baseline.as_ref()].into_iter().enumerate() {
+            let final_frame = run.and_then(|run| run.final_frame.as_ref()).filter(|_| is_compared);
             if self.final_frames[index].as_ref() != final_frame {
                 self.final_frames[index] = final_frame.cloned();
                 self.outcomes[index] = final_frame
@@ -137,8 +137,7 @@ impl KnobComparison {
                 is_stale = true;
             }
         }
-        let has_baseline =
-            is_compared && (frame.is_looking_ahead || self.outcomes.iter().all(Option::is_some));
+        let has_baseline = frame.baseline.is_some();
         if is_stale || has_baseline != self.comparison.is_some() {
             self.comparison =
                 has_baseline.then(|| self.compare(frame, builtin_key, lang)).flatten().map(Rc::new);
@@ -161,12 +160,11 @@ impl KnobComparison {
             Some(knob) => [self.chosen, knob.chosen].map(|index| knob.setting_label(index)),
             None => Contrast::for_builtin(builtin_key?)?.names(frame.session().scenario(), lang),
         };
-        Some(match (self.final_frames.clone(), &self.outcomes) {
-            ([Some(run), Some(baseline)], [Some(outcome), Some(baseline_outcome)]) => {
-                Comparison::new(names, [run, baseline], [outcome, baseline_outcome])
-            }
-            _ => Comparison::pending(names),
-        })
+        let results = match &self.outcomes {
+            [Some(run), Some(baseline)] => run.key_results(baseline, lang),
+            _ => Default::default(),
+        };
+        Some(Comparison { names, results })
     }
 
     fn describe_result(&self, builtin_key: Option<&str>, lang: Lang) -> Option<String> {

@@ -213,10 +213,11 @@ impl Ui {
     }
 
     /// Returns whether the run is computed ahead of playback. Timeline marks and the result would
-    /// spoil the question posed by a figure, exercise or lecture.
+    /// spoil the question posed by an exercise, a lecture or a figure without the headline.
     pub fn precomputes_run(&self) -> bool {
-        let may_pose_question =
-            self.embed.is_some() || self.exercise.is_some() || self.presentation.is_some();
+        let may_pose_question = self.embed.is_some_and(|embed| !embed.headline)
+            || self.exercise.is_some()
+            || self.presentation.is_some();
         let is_hidden = !self.mode.shows_run();
         !(may_pose_question
             || is_hidden

@@ -40,7 +40,7 @@ fn sentence(scene: &Scene, message: String) -> Html {
 fn result_sentences(scene: &Scene) -> Option<[String; 2]> {
     let state = &scene.knob_comparison;
     let lang = scene.ui.lang;
-    let is_due = scene.ui.knob.is_some() || scene.frame.at_end();
+    let is_due = scene.ui.knob.is_some() || scene.frame.view.over;
     if let Some(result) = state.written_result.as_ref().filter(|_| is_due) {
         let headline = first_sentence(lang, result);
         return Some([headline.to_owned(), result[headline.len()..].to_owned()]);
@@ -52,6 +52,8 @@ fn result_sentences(scene: &Scene) -> Option<[String; 2]> {
         [Some(current), Some(baseline)] => {
             current.comparison_sentences(baseline, lang, [setting, baseline_setting])
         }
+        // The lookahead gives up on a very long run.
+        _ if !scene.frame.is_looking_ahead => return None,
         _ => [
             scene.translate_with(Text::KnobComparing, &[setting]),
             scene.translate_with(Text::KnobComparedWithBaseline, &[baseline_setting]),

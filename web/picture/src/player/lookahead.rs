@@ -7,8 +7,7 @@
 use super::{BATCH_STEPS, Player, fast_forward::NotableTimes};
 use crate::frame::Frame;
 use switchyard::clock::Time;
-use switchyard::scenario::{RunConfig, Scenario, Step};
-use switchyard::session::Deed;
+use switchyard::scenario::{RunConfig, Step};
 
 /// The number of steps after which the lookahead gives up. The end of a longer run stays unknown
 /// until it is played.
@@ -80,8 +79,9 @@ impl Player {
 
     /// Returns whether the lookahead has work left.
     pub fn is_looking_ahead(&self) -> bool {
-        self.lookahead.is_some()
-            && self.lookahead.iter().chain(&self.baseline).any(|run| run.player.is_some())
+        self.lookahead.as_ref().is_some_and(|run| {
+            run.player.is_some() || self.baseline.as_deref().is_some_and(Self::is_looking_ahead)
+        })
     }
 
     /// Simulates ahead until `is_out_of_time` returns true. Returns whether this call finished the
@@ -91,59 +91,16 @@ impl Player {
             && self
                 .lookahead
                 .iter_mut()
-                .chain(&mut self.baseline)
+                .chain(self.baseline.as_mut().and_then(|player| player.lookahead.as_mut()))
                 .all(|run| run.advance(&mut is_out_of_time))
     }
 
-    /// Compares the run with `origin`, from which it differs in one setting.
-    pub fn set_baseline(&mut self, origin: RunConfig) {
-        self.baseline = Some(Lookahead::new(origin, self.run_id, &[]));
-    }
-
-    /// Compares the run with the scenario that `vary` makes of its own, if it is simulated ahead
-    /// and has no other baseline.
-    pub fn set_default_baseline(&mut self, vary: impl FnOnce(&Scenario) -> Option<Scenario>) {
-        if self.lookahead.is_none() || self.baseline.is_some() {
-            return;
+    /// Takes over `lookahead` if it has simulated this run to its end.
+    pub(super) fn adopt_lookahead(&mut self, lookahead: Option<Lookahead>) {
+        let is_this_run = |end: Frame| end.session().config() == self.session.borrow().config();
+        if let Some(run) = lookahead.filter(|run| run.frame().is_some_and(is_this_run)) {
+            self.lookahead = Some(Lookahead { run_id: self.run_id, ..run });
         }
-        let config = self.session.borrow().config().clone();
-        if let Some(scenario) = vary(&config.scenario) {
-            self.set_baseline(config.with_scenario(scenario));
-        }
-    }
-
-    /// Starts `config`, which is `origin` with one setting changed, and compares the two. A
-    /// finished lookahead of `origin` is reused.
-    ///
-    /// # Errors
-    /// Returns an error if `config` is invalid, like [`Player::load`].
-    pub fn load_variant(&mut self, config: RunConfig, origin: RunConfig) -> Result<(), String> {
-        // `Deed::Edited` is the undoable action of changing the scenario.
-        let follows_variant = self.variant_run_id == Some(self.run_id)
-            && self.session.borrow().next_undo_action() == Some(&Deed::Edited);
-        let computed = [self.baseline.take(), self.lookahead.take()];
-        let is_varied = config != origin;
-        if let Err(problem) = self.load(config) {
-            [self.baseline, self.lookahead] = computed;
-            return Err(problem);
-        }
-        self.variant_run_id = Some(self.run_id);
-        // Consecutive changes, as from dragging a slider, form a single undo step.
-        if follows_variant {
-            self.session.borrow_mut().merge_last_action();
-        }
-        let is_origin = |frame: Frame| *frame.session().config() == origin;
-        let origin_run =
-            computed.into_iter().flatten().find(|run| run.frame().is_some_and(is_origin));
-        match (origin_run, is_varied) {
-            (Some(origin_run), true) => self.baseline = Some(origin_run),
-            (Some(origin_run), false) => {
-                self.lookahead = Some(Lookahead { run_id: self.run_id, ..origin_run })
-            }
-            (None, true) => self.set_baseline(origin),
-            (None, false) => {}
-        }
-        Ok(())
     }
 
     /// Returns the frame after the lookahead has finished, however long that takes.
@@ -182,52 +139,5 @@ mod tests {
         assert!(fingerprints[1] == fingerprints[2]);
         player.set_lookahead_enabled(false);
         assert!(player.frame().final_frame.is_none());
-    }
-
-    #[test]
-    fn one_undo_reverts_consecutive_variants() {
-        let origin = builtin::scenario("convoy-fcfs").unwrap();
-        let mut player = Player::new(origin.clone()).unwrap();
-        for queue in ["sjf", "srtf", "lifo"] {
-            let variant = origin.with(&[("policies.queue", queue)]).unwrap();
-            player.load_variant(variant.into(), origin.clone().into()).unwrap();
-        }
-        assert!(player.undo_or_redo(false).is_some());
-        assert!(*player.frame().session().scenario() == origin);
-    }
-
-    #[test]
-    fn first_variant_after_a_reload_can_be_undone() {
-        let origin = builtin::scenario("convoy-fcfs").unwrap();
-        let [reloaded, variant] =
-            ["sjf", "lifo"].map(|queue| origin.with(&[("policies.queue", queue)]).unwrap());
-        let mut player = Player::new(reloaded.clone()).unwrap();
-        player.set_baseline(origin.clone().into());
-        player.load_variant(variant.into(), origin.into()).unwrap();
-        assert!(player.undo_or_redo(false).is_some());
-        assert!(*player.frame().session().scenario() == reloaded);
-    }
-
-    #[test]
-    fn a_run_that_is_changed_by_hand_has_no_baseline() {
-        let origin = builtin::scenario("convoy-fcfs").unwrap();
-        let mut player = Player::new(origin.clone()).unwrap();
-        player
-            .load_variant(
-                origin.with(&[("policies.queue", "sjf")]).unwrap().into(),
-                origin.clone().into(),
-            )
-            .unwrap();
-        assert_eq!(
-            *player.frame_after_lookahead().baseline.as_ref().unwrap().session().scenario(),
-            origin
-        );
-        assert!(player.load_variant(RunConfig::default(), origin.into()).is_err());
-        assert!(
-            player.frame_after_lookahead().baseline.is_some(),
-            "a value that is refused leaves the comparison"
-        );
-        player.apply_input(Input::Pause(player.view().workers[0].name.clone())).unwrap();
-        assert!(player.frame_after_lookahead().baseline.is_none());
     }
 }

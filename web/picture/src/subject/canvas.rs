@@ -1,7 +1,6 @@
 //! The canvas of a picture: its inputs, its drawing surface, and its animated and interactive
 //! groups.
 
-use super::Comparison;
 use crate::chart::line::Series;
 use crate::frame::Frame;
 use crate::layout::map_zoom::{MapZoom, ZoomStep};
@@ -10,6 +9,9 @@ use switchyard::clock::Time;
 use switchyard::consensus::ReplicaSet;
 use switchyard::ids::{ContainerId, NodeId, ReplicaId, Seq, ServiceId, TaskId};
 use switchyard_diagram::svg::{Area, Colour, Element, Style, SvgBuilder, svg_number};
+
+/// The width and height of the smallest layout.
+pub(super) const SIZE_MIN: [f64; 2] = [288.0, 220.0];
 
 /// The inputs for drawing a picture.
 pub struct Canvas<'a> {
@@ -21,8 +23,8 @@ pub struct Canvas<'a> {
     pub area: Area,
     /// The user's selection and preferences.
     pub interaction: Interaction,
-    /// The comparison that the headline makes, if any.
-    pub comparison: Option<&'a Comparison>,
+    /// The run that is drawn next to this one, at the same time. Their charts share their scales.
+    pub other_run: Option<&'a Frame>,
 }
 
 /// The state of the user's interaction with a picture. The default suits a still image.
@@ -59,13 +61,13 @@ impl<'a> Canvas<'a> {
 
     /// Creates a canvas of this width and height, enlarged if necessary to fit the smallest layout.
     pub fn new(frame: &'a Frame, lang: Lang, [width, height]: [f64; 2]) -> Self {
-        Self::exact(frame, lang, [width.max(288.0), height.max(220.0)])
+        Self::exact(frame, lang, [width.max(SIZE_MIN[0]), height.max(SIZE_MIN[1])])
     }
 
     /// Creates a canvas of exactly this width and height.
     pub fn exact(frame: &'a Frame, lang: Lang, [width, height]: [f64; 2]) -> Self {
         let area = Area::new(0.0, 0.0, width, height);
-        Self { frame, lang, area, interaction: Interaction::default(), comparison: None }
+        Self { frame, lang, area, interaction: Interaction::default(), other_run: None }
     }
 
     /// Returns whether the part with this click action is selected.
@@ -86,45 +88,26 @@ impl<'a> Canvas<'a> {
 
     /// Returns the end of the time axis.
     pub(super) fn axis_end(&self) -> Time {
-        let view = &self.frame.view;
-        match (view.until, self.compared_runs()) {
-            (Time::NEVER, Some([run, baseline])) => run.view.now.max(baseline.view.now),
-            (Time::NEVER, None) => crate::ticks::timeline_end(view.now),
-            (until, _) => until,
+        match self.frame.view.until {
+            Time::NEVER => crate::ticks::timeline_end(
+                self.runs().map(|run| run.view.now).fold(Time::ZERO, Time::max),
+            ),
+            until => until,
         }
     }
 
-    /// Returns the last frames of this run and of the baseline that it is compared with.
-    pub(super) fn compared_runs(&self) -> Option<&'a [Frame; 2]> {
-        self.comparison?.final_frames()
+    /// Returns the drawn run and, in a comparison, the other one.
+    pub(super) fn runs(&self) -> impl Iterator<Item = &'a Frame> + use<'a> {
+        std::iter::once(self.frame).chain(self.other_run)
     }
 
-    /// Returns the whole baseline in grey and the whole of this run in a pale `colour`, both up to
-    /// `end`, or nothing without a comparison. They belong first among a chart's series.
+    /// Returns the series with which a chart begins: the other run in grey, if there is one.
     pub(super) fn compared_series(
         &self,
-        end: Time,
-        colour: Colour,
         points: &dyn Fn(&Frame) -> Vec<(Time, f64)>,
     ) -> Vec<Series<'a>> {
-        let (Some(comparison), Some([run, baseline])) = (self.comparison, self.compared_runs())
-        else {
-            return Vec::new();
-        };
-        let series = |name, frame, style| {
-            let mut points = points(frame);
-            points.retain(|(at, _)| *at <= end);
-            Series::stepped(name, points, style)
-        };
-        let [name, baseline_name] = comparison.fitted_names(self.is_narrow());
-        vec![
-            series(baseline_name, baseline, baseline_style()),
-            series(
-                if self.is_narrow() { "" } else { name },
-                run,
-                Style::line(colour, 2.0).opacity(0.5),
-            ),
-        ]
+        let Some(run) = self.other_run else { return Vec::new() };
+        vec![Series::stepped(self.translate(Text::OtherRun), points(run), baseline_style())]
     }
 
     pub(super) fn translate(&self, text: Text) -> &'static str {
@@ -137,7 +120,7 @@ impl<'a> Canvas<'a> {
     }
 }
 
-/// Returns the line style for the baseline run: wide and pale, so that it shows even under a line
+/// Returns the line style for the other run: wide and pale, so that it shows even under a line
 /// with the same values.
 pub(super) fn baseline_style() -> Style {
     Style::line(Colour::MutedText, 4.0).opacity(0.45)

@@ -1,50 +1,99 @@
-//! The comparison of two whole runs.
-//!
-//! A headline's numbers are those of whole runs. Both runs are therefore drawn to their ends,
-//! wherever the playhead is.
+//! The comparison of a run with its baseline: the same picture of each, at the same time.
 
-use super::FinalMetrics;
-use super::metric_reader::Metric;
-use crate::frame::Frame;
+use super::canvas::{SIZE_MIN, test_group};
+use super::{Canvas, Interaction, Picture};
+use crate::drawing::{GAP, draw_label, small_style, text_width};
+use crate::text::Text;
+use switchyard_diagram::svg::{Colour, Element, Style, SvgBuilder, TextStyle};
 
-/// The run that is played and its baseline, which differ in one setting. Pairs are in that order.
+/// The height of the line that names a run.
+const HEADING_HEIGHT: f64 = 24.0;
+/// The space between the two pictures.
+const SPACING: f64 = 16.0;
+/// The colours of the headings of the run that is played and of its baseline.
+const COLOURS: [Colour; 2] = [Colour::Accent, Colour::MutedText];
+
+/// The headings of the run that is played and of its baseline. Pairs are in that order.
 pub struct Comparison {
     /// The names of the two settings.
     pub names: [String; 2],
-    pub(super) results: Option<Results>,
-}
-
-pub(super) struct Results {
-    pub final_frames: [Frame; 2],
-    pub key_metric: [Metric; 2],
+    /// The key metric of each whole run. Both are empty until the ends are known.
+    pub results: [String; 2],
 }
 
 impl Comparison {
-    /// Creates a comparison whose runs are still being simulated.
-    pub fn pending(names: [String; 2]) -> Self {
-        Self { names, results: None }
+    /// Draws `picture` for the canvas's frame and for its baseline, if it has one, and returns the
+    /// height. The two are side by side if they fit, and otherwise stacked.
+    pub fn draw(&self, svg: &mut SvgBuilder, picture: Picture, canvas: &Canvas) -> f64 {
+        let Some(baseline) = &canvas.frame.baseline else { return (picture.draw)(svg, canvas) };
+        let is_stacked = canvas.area.width < 2.0 * SIZE_MIN[0] + SPACING;
+        let runs = [canvas.frame, baseline];
+        let mut bottom = 0.0_f64;
+        for (index, frame) in runs.into_iter().enumerate() {
+            let is_baseline = index == 1;
+            let cell = canvas.area.cell(index, if is_stacked { [1, 2] } else { [2, 1] }, SPACING);
+            let top = if is_stacked && is_baseline { bottom + SPACING } else { 0.0 };
+            let half = Canvas {
+                other_run: Some(runs[1 - index]),
+                interaction: if is_baseline { Interaction::default() } else { canvas.interaction },
+                ..Canvas::new(frame, canvas.lang, [cell.width, cell.height - HEADING_HEIGHT])
+            };
+            svg.transformed(cell.x, top + HEADING_HEIGHT, 1.0, |svg| {
+                self.draw_heading(svg, index, cell.width);
+                let height = if is_baseline {
+                    draw_passive(svg, picture, &half)
+                } else {
+                    (picture.draw)(svg, &half)
+                };
+                bottom = bottom.max(top + HEADING_HEIGHT + height.max(half.area.height));
+            });
+        }
+        bottom
     }
 
-    /// Creates the comparison of two finished runs.
-    pub fn new(
-        names: [String; 2],
-        final_frames: [Frame; 2],
-        [run, baseline]: [&FinalMetrics; 2],
-    ) -> Self {
-        let results =
-            run.key_metric(baseline).map(|key_metric| Results { final_frames, key_metric });
-        Self { names, results }
+    /// Describes the state of the baseline in a sentence for a screen reader.
+    pub fn describe(&self, picture: Picture, canvas: &Canvas) -> Option<String> {
+        let caption = (picture.caption)(canvas.frame.baseline.as_ref()?, canvas.lang);
+        Some(canvas.translate_with(Text::BaselineDescription, &[&self.names[1], &caption.text]))
     }
 
-    /// Returns the names. A narrow canvas has room only for the value in "Time slice = 2 s".
-    pub(super) fn fitted_names(&self, is_narrow: bool) -> [&str; 2] {
-        self.names.each_ref().map(|name| match name.rsplit_once(" = ") {
-            Some((_, value)) if is_narrow => value,
-            _ => name.as_str(),
-        })
+    /// Draws the name of run `index` above the origin, and its result if there is room left.
+    fn draw_heading(&self, svg: &mut SvgBuilder, index: usize, width: f64) {
+        let style = TextStyle::new(13.0, COLOURS[index]).bold();
+        let y = 12.0 - HEADING_HEIGHT;
+        let name = &self.names[index];
+        // A long name keeps only the value in "Time slice = 2 s".
+        let value = name.rsplit_once(" = ").filter(|_| text_width(style, name) > width);
+        draw_label(svg, (0.0, y), style, width, value.map_or(name.as_str(), |(_, value)| value));
+        svg.line([0.0, y + 6.0, width, y + 6.0], Style::line(COLOURS[index], 1.5));
+        let results_fit = self.names.iter().zip(&self.results).all(|(name, result)| {
+            text_width(style, name) + GAP + text_width(small_style(), result) <= width
+        });
+        if results_fit {
+            svg.text(width, y, small_style().right_aligned(), &self.results[index]);
+        }
     }
+}
 
-    pub(super) fn final_frames(&self) -> Option<&[Frame; 2]> {
-        self.results.as_ref().map(|results| &results.final_frames)
-    }
+/// Draws a picture whose parts cannot be clicked, because inspectors show only the played run.
+/// Returns its height.
+fn draw_passive(svg: &mut SvgBuilder, picture: Picture, canvas: &Canvas) -> f64 {
+    let mut scratch = SvgBuilder::with_palette(Colour::variable);
+    let height = (picture.draw)(&mut scratch, canvas);
+    let mut group = test_group("baseline").with("class", "baseline");
+    group.children = scratch.take_elements();
+    group.children.iter_mut().for_each(make_passive);
+    svg.with_parent(group, |_| {});
+    height
+}
+
+/// Removes the click actions in `element`, and keeps its keys apart from those of the played run.
+fn make_passive(element: &mut Element) {
+    element.attributes.retain_mut(|(name, value)| {
+        if matches!(*name, "data-key" | "data-testid") {
+            value.insert_str(0, "baseline-");
+        }
+        !matches!(*name, "data-touch" | "aria-label")
+    });
+    element.children.iter_mut().for_each(make_passive);
 }

@@ -80,51 +80,76 @@ impl Contrast {
 mod tests {
     use super::*;
     use crate::frame::Frame;
-    use crate::subject::test_support::{DESKTOP_SIZE, RenderedPicture, player};
-    use crate::subject::{Canvas, Comparison, FinalMetrics, Picture};
+    use crate::player::Player;
+    use crate::subject::test_support::{DESKTOP_SIZE, RenderedPicture, outcomes, player};
+    use crate::subject::{Canvas, Comparison, Picture};
+    use switchyard::clock::Time;
 
-    /// Returns the first frame of the scenario `key`, and the comparison with its contrast.
-    fn opening(key: &str) -> (Frame, Comparison) {
+    /// The canvas sizes on a laptop, in an embed and on a phone.
+    const SIZES: [[f64; 2]; 3] = [[1318.0, 400.0], [696.0, 260.0], [366.0, 504.0]];
+
+    fn open(key: &str) -> (Player, Comparison) {
         let contrast = Contrast::for_builtin(key).unwrap();
         let mut player = player(key);
         player.set_lookahead_enabled(true);
         player.set_default_baseline(|scenario| contrast.apply_to(scenario));
-        let frame = player.frame_after_lookahead();
-        let ends = [&frame.final_frame, &frame.baseline].map(|end| end.clone().expect(key));
-        let outcomes = ends.each_ref().map(FinalMetrics::from_final_frame);
-        let names = contrast.names(frame.session().scenario(), Lang::En);
-        (frame, Comparison::new(names, ends, outcomes.each_ref()))
+        let names = contrast.names(player.frame().session().scenario(), Lang::En);
+        (player, Comparison { names, results: Default::default() })
     }
 
     fn draw(frame: &Frame, comparison: &Comparison, size: [f64; 2]) -> RenderedPicture {
-        let canvas = Canvas { comparison: Some(comparison), ..Canvas::new(frame, Lang::En, size) };
-        RenderedPicture::draw(Picture::of_kind(frame.picture_kind), &canvas)
+        let canvas = Canvas::new(frame, Lang::En, size);
+        let picture = Picture::of_kind(frame.picture_kind);
+        RenderedPicture::record(|svg| comparison.draw(svg, picture, &canvas))
     }
 
     #[test]
-    fn each_contrast_supports_its_headline_and_is_drawn_in_the_first_frame() {
+    fn both_runs_are_drawn_in_the_first_frame() {
+        for (key, _) in CONTRASTS {
+            let (mut player, comparison) = open(key);
+            for size in SIZES {
+                let drawn = draw(&player.frame(), &comparison, size);
+                assert!(!drawn.items_with_prefix("baseline-").is_empty(), "{key}, {size:?}");
+                assert_eq!(drawn.layout_errors(size), [""; 0], "{key}, {size:?}");
+            }
+        }
+    }
+
+    #[test]
+    fn each_result_supports_its_headline_and_moves_nothing() {
         let shows_a_drawback = ["slow-node", "sessions-ring", "sessions-maglev", "metastable"];
         for (key, _) in CONTRASTS {
-            let (frame, comparison) = opening(key);
-            let [run, baseline] = comparison
-                .final_frames()
-                .expect(key)
-                .each_ref()
-                .map(FinalMetrics::from_final_frame);
+            let (mut player, mut comparison) = open(key);
+            player.seek(Time(10_000_000));
+            let before = draw(&player.frame(), &comparison, DESKTOP_SIZE);
+            let frame = player.frame_after_lookahead();
+            let [run, baseline] = outcomes(&frame);
             let [own, other] = run.key_metric(&baseline).unwrap();
             assert_ne!(own.value, other.value, "{key}");
             assert_eq!(own.amount > other.amount, shows_a_drawback.contains(&key), "{key}");
-            let texts = draw(&frame, &comparison, DESKTOP_SIZE).texts;
-            assert!(texts.iter().any(|(text, ..)| *text == comparison.names[1]), "{key}");
-            for size in [[1318.0, 400.0], [366.0, 380.0]] {
+            comparison.results = run.key_results(&baseline, Lang::En);
+            let mut after = draw(&frame, &comparison, DESKTOP_SIZE);
+            after.texts.retain(|(text, ..)| !comparison.results.contains(text));
+            assert_eq!((after.items, after.texts), (before.items, before.texts), "{key}");
+            for size in SIZES {
                 assert_eq!(draw(&frame, &comparison, size).layout_errors(size), [""; 0], "{key}");
             }
         }
     }
 
     #[test]
-    fn a_compared_histogram_covers_the_whole_run() {
-        let (frame, comparison) = opening("slow-node");
-        assert_eq!(draw(&frame, &comparison, DESKTOP_SIZE).texts_of("mean"), ["mean 4.38 s"]);
+    fn compared_histograms_cover_the_same_period() {
+        let (mut player, comparison) = open("two-choices");
+        let original = player.frame().session().scenario().clone();
+        let random = original.with(&[("policies.balance", "random")]).unwrap();
+        let at = Time(7_000_000);
+        player.seek(at);
+        let drawn = draw(&player.frame(), &comparison, DESKTOP_SIZE);
+        for (key, scenario) in [("mean", original), ("baseline-mean", random)] {
+            let mut alone = Player::new(scenario).unwrap();
+            alone.seek(at);
+            let alone = RenderedPicture::render(&alone.frame(), Lang::En, DESKTOP_SIZE);
+            assert_eq!(drawn.texts_of(key), [alone.texts_of("mean")[0]]);
+        }
     }
 }

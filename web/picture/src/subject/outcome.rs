@@ -49,13 +49,20 @@ impl FinalMetrics {
         self.metric(label).map(|metric| metric.value.as_str())
     }
 
-    /// Returns the metric of the headline, for this run and then for `earlier`.
-    pub(super) fn key_metric(&self, earlier: &Self) -> Option<[Metric; 2]> {
+    /// Words the metric of the headline, for this run and then for `earlier`.
+    pub fn key_results(&self, earlier: &Self, lang: Lang) -> [String; 2] {
+        let Some(metrics) = self.key_metric(earlier) else { return Default::default() };
+        metrics.map(|Metric { label, value, .. }| {
+            lang.translate_with(Text::WholeRunMetric, &[lang.translate(*label), value.as_str()])
+        })
+    }
+
+    pub(super) fn key_metric<'a>(&'a self, earlier: &'a Self) -> Option<[&'a Metric; 2]> {
         let label = match self.differences(earlier).first() {
             Some(change) => change.label,
             None => self.unchanged_metric(earlier).label,
         };
-        Some([self.metric(label)?.clone(), earlier.metric(label)?.clone()])
+        Some([self.metric(label)?, earlier.metric(label)?])
     }
 
     fn metric(&self, label: Text) -> Option<&Metric> {
@@ -138,7 +145,7 @@ pub(super) fn non_breaking(value: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::subject::test_support::player;
+    use crate::subject::test_support::{outcomes, player};
 
     /// Returns the comparison after choosing `label` on the knob (the adjustable setting) of the
     /// built-in scenario `key`.
@@ -150,8 +157,7 @@ mod tests {
         player.load_variant(choice.apply_to(&original).unwrap().into(), original.into()).unwrap();
         // The lookahead simulates the run to its end.
         let frame = player.frame_after_lookahead();
-        let [current, earlier] = [&frame.final_frame, &frame.baseline]
-            .map(|end| FinalMetrics::from_final_frame(end.as_ref().unwrap()));
+        let [current, earlier] = outcomes(&frame);
         current
             .comparison_sentences(&earlier, Lang::En, [label, &knob.choices[knob.chosen].label])
             .map(|sentence| sentence.replace('\u{a0}', " "))

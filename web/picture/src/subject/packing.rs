@@ -37,7 +37,8 @@ const TALL_HEIGHT_MIN: f64 = 440.0;
 
 fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let session = canvas.frame.session();
-    let model = Model::new(canvas.frame, &session, canvas.lang);
+    let mut model = Model::new(canvas.frame, &session, canvas.lang);
+    model.other_run = canvas.other_run;
     if model.topic == Topic::GangHoldAndWait {
         gangs::draw(svg, &model, canvas)
     } else if canvas.is_narrow() {

@@ -22,7 +22,6 @@ use super::{Canvas, Picture};
 use crate::drawing::{GAP, draw_label, heading_style, small_style, text_width};
 use crate::text::Text;
 use model::{Model, format_per_second};
-use switchyard::subject::PictureKind;
 use switchyard_diagram::svg::{Area, SvgBuilder, TextStyle};
 
 pub const PICTURE: Picture = Picture {
@@ -42,19 +41,6 @@ const MAIN_HEIGHT: f64 = 220.0;
 const ROW_HEIGHT_MIN: f64 = 66.0;
 /// The minimum height of a pipeline with its policy cards and its retry path.
 const SINGLE_ROW_HEIGHT_MIN: f64 = 190.0;
-
-/// Returns whether `canvas` gets this picture with the goodput chart, which compares two runs well
-/// enough by itself. Hedging changes latencies, which that chart does not show.
-pub(super) fn compares_goodput(canvas: &Canvas) -> bool {
-    let frame = canvas.frame;
-    frame.picture_kind == PictureKind::Requests
-        && !canvas.is_short()
-        && frame
-            .world()
-            .clients()
-            .next()
-            .is_some_and(|group| group.retry_schedule().hedge.is_none())
-}
 
 fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let model = Model::from_frame(canvas.frame, canvas.lang);

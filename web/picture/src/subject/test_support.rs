@@ -1,7 +1,7 @@
 //! Test support: the invariants of every picture (a topic-specific SVG drawing of a run), and a
 //! parsed drawing.
 
-use super::{Canvas, Picture};
+use super::{Canvas, FinalMetrics, Picture};
 use crate::frame::Frame;
 use crate::player::Player;
 use crate::text::Lang;
@@ -43,10 +43,14 @@ impl RenderedPicture {
     }
 
     pub fn draw(picture: Picture, canvas: &Canvas) -> Self {
+        Self::record(|svg| (picture.draw)(svg, canvas))
+    }
+
+    /// Parses the output of `draw`, which returns its height.
+    pub fn record(draw: impl FnOnce(&mut SvgBuilder) -> f64) -> Self {
         // Colours are written as CSS variables.
         let mut svg = SvgBuilder::with_palette(Colour::variable);
-        let mut drawn =
-            Self { height: picture.draw_with_comparison(&mut svg, canvas), ..Self::default() };
+        let mut drawn = Self { height: draw(&mut svg), ..Self::default() };
         svg.take_elements().iter().for_each(|element| drawn.read(element, (0.0, 0.0), ""));
         drawn
     }
@@ -134,6 +138,12 @@ pub fn player(scenario: &str) -> Player {
         builtin::scenario(scenario).map_or_else(|| RunConfig::parse(scenario).unwrap(), Into::into),
     )
     .unwrap()
+}
+
+/// Returns the metrics of the whole run of `frame` and of its baseline.
+pub fn outcomes(frame: &Frame) -> [FinalMetrics; 2] {
+    [frame, frame.baseline.as_ref().unwrap()]
+        .map(|run| FinalMetrics::from_final_frame(run.final_frame.as_ref().unwrap()))
 }
 
 /// Calls `visit` with the run's last frame, and then rewinds through `count` earlier frames, ending

@@ -10,7 +10,7 @@ use crate::ticks;
 use switchyard::clock::Time;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder};
 
-/// Draws the number of waiting tasks over the whole run, on top of the compared runs, if any.
+/// Draws the number of waiting tasks so far, on top of the run that it is compared with, if any.
 /// Returns the chart's scale.
 pub fn draw_chart(svg: &mut SvgBuilder, canvas: &Canvas, title: Text, area: Area) -> Scale {
     let points = |frame: &Frame| -> Vec<_> {
@@ -23,7 +23,7 @@ pub fn draw_chart(svg: &mut SvgBuilder, canvas: &Canvas, title: Text, area: Area
     };
     let end = canvas.axis_end();
     let current = Series::stepped("", points(canvas.frame), Style::line(Colour::Indigo, 1.5));
-    let mut lines = canvas.compared_series(end, Colour::Indigo, &points);
+    let mut lines = canvas.compared_series(&points);
     lines.push(current);
     let top = ticks::axis_max(Series::peak(&lines, 2.0));
     LineChart::new(canvas.translate(title), &lines, (Time::ZERO, end), top, |count| {

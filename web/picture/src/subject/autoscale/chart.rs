@@ -49,7 +49,7 @@ pub fn draw(
     } else {
         node_lines(model, elastic)
     };
-    let mut lines = canvas.compared_series(model.axis_end(), Colour::Indigo, &|run| {
+    let mut lines = canvas.compared_series(&|run| {
         let line = if model.scaler.is_some() { READY } else { NODES };
         run.view
             .metrics

@@ -13,7 +13,7 @@ use crate::text::Text;
 use std::fmt::Write as _;
 use switchyard::balance::Balance;
 use switchyard::policy::Family as _;
-use switchyard::scenario::Binding;
+use switchyard::scenario::{Binding, Input, Step};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle, svg_number};
 
 /// The maximum number of histogram bars. The simulator has two buckets per doubling of the latency.
@@ -33,9 +33,8 @@ pub fn has_canary(frame: &Frame) -> bool {
 
 /// Draws the mean and the 99th percentile of the latency in one line.
 pub fn draw_latency_summary(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
-    let run = canvas.compared_runs().map_or(canvas.frame, |[run, _]| run);
-    if run.view.metrics.all.tasks > 0 {
-        let [mean, tail] = latency_labels(canvas, run);
+    if canvas.frame.view.metrics.all.tasks > 0 {
+        let [mean, tail] = latency_labels(canvas);
         let text = format!(
             "{}: {mean}{}{tail}",
             canvas.translate(Text::BalanceLatency),
@@ -51,8 +50,8 @@ pub fn draw_latency_summary(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     }
 }
 
-fn latency_labels(canvas: &Canvas, run: &Frame) -> [String; 2] {
-    let stat = run.view.metrics.all.turnaround;
+fn latency_labels(canvas: &Canvas) -> [String; 2] {
+    let stat = canvas.frame.view.metrics.all.turnaround;
     [(Text::BalanceMean, stat.mean), (Text::BalanceTail, stat.p99)]
         .map(|(text, it)| canvas.translate_with(text, &[&format_seconds(it)]))
 }
@@ -72,14 +71,12 @@ pub fn draw_title_row(
     area.split_top(20.0, 0.0).1
 }
 
-/// Draws the histogram of the latencies so far. In a comparison it covers the whole run, as the
-/// baseline's outline does. The first bar includes all shorter latencies.
+/// Draws the histogram of the latencies so far, and the outline of the other run's over the same
+/// period. The first bar includes all shorter latencies.
 pub fn draw_latency_histogram(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
-    let (run, baseline_run, text) = match canvas.compared_runs() {
-        Some([run, baseline]) => (run, Some(baseline), Text::BalanceLatencyWithBaseline),
-        None => (canvas.frame, None, Text::BalanceLatencyNote),
-    };
-    let metrics = &run.view.metrics;
+    let text =
+        canvas.other_run.map_or(Text::BalanceLatencyNote, |_| Text::BalanceLatencyWithBaseline);
+    let metrics = &canvas.frame.view.metrics;
     let note = canvas.translate_with(text, &[&metrics.all.tasks.to_string()]);
     let area =
         draw_title_row(svg, area, name_style(), canvas.translate(Text::BalanceLatency), &note);
@@ -95,7 +92,7 @@ pub fn draw_latency_histogram(svg: &mut SvgBuilder, canvas: &Canvas, area: Area)
             canvas.translate(Text::BalanceNoneDone),
         );
     };
-    let baseline = baseline_run.map_or(&[][..], |it| &it.view.metrics.series.latency.bars);
+    let baseline = canvas.other_run.map_or(&[][..], |it| &it.view.metrics.series.latency.bars);
     let end_bucket = bucket(
         baseline
             .last()
@@ -103,8 +100,9 @@ pub fn draw_latency_histogram(svg: &mut SvgBuilder, canvas: &Canvas, area: Area)
     )
     .round()
         + 1.0;
-    let first_bucket = (bucket(first_upper_bound).round() - 1.0)
-        .clamp(end_bucket - BARS_MAX, end_bucket - BARS_MIN);
+    let lowest = baseline.first().map_or(first_upper_bound, |bar| bar.0.min(first_upper_bound));
+    let first_bucket =
+        (bucket(lowest).round() - 1.0).clamp(end_bucket - BARS_MAX, end_bucket - BARS_MIN);
     // Use fractions rather than counts, because the runs may finish different numbers of tasks.
     let [shares, baseline] = [bars, baseline].map(|bars: &[_]| {
         let mut shares = vec![0.0; (end_bucket - first_bucket) as usize];
@@ -138,7 +136,7 @@ pub fn draw_latency_histogram(svg: &mut SvgBuilder, canvas: &Canvas, area: Area)
             );
         }
     }
-    if baseline_run.is_some() {
+    if canvas.other_run.is_some() {
         svg.path(&outline, baseline_style());
     }
     svg.line(
@@ -162,7 +160,7 @@ pub fn draw_latency_histogram(svg: &mut SvgBuilder, canvas: &Canvas, area: Area)
         }
     }
     let stat = metrics.all.turnaround;
-    let [mean, tail] = latency_labels(canvas, run);
+    let [mean, tail] = latency_labels(canvas);
     for (key, value, text, colour, y) in
         [("tail", stat.p99, tail, Colour::Bad, 12.0), ("mean", stat.mean, mean, Colour::Text, 28.0)]
     {
@@ -190,9 +188,11 @@ pub fn draw_decision_history(
     area: Area,
 ) {
     let frame = canvas.frame;
-    let has_slow_worker = canvas.compared_runs().is_some_and(|[run, _]| {
-        run.timeline.marks().iter().any(|mark| mark.label == Text::MarkSpeed)
-    });
+    let has_slow_worker = canvas.other_run.is_some()
+        && matches!(
+            frame.session().scenario().script[..],
+            [Step { input: Input::Slow(_), .. }, ..]
+        );
     if frame.view.binding == Binding::Late || has_slow_worker {
         let scale = waiting_chart::draw_chart(svg, canvas, Text::BalanceWaiting, area);
         scale.draw_vertical_line(svg, frame.view.now, Style::line(Colour::Accent, 1.5));

@@ -130,8 +130,11 @@ pub fn draw(
         height: columns_area.height - draw_column_labels(svg, canvas, &workers, columns_area),
         ..columns_area
     };
-    let shape =
-        ColumnLayout::new(frame, Area { width: cell(0).width, ..body }, pick.map(|pick| pick.task));
+    let shape = ColumnLayout::new(
+        canvas,
+        Area { width: cell(0).width, ..body },
+        pick.map(|pick| pick.task),
+    );
     let mut occupied = Vec::new();
     for (index, worker) in workers.iter().enumerate() {
         let x = cell(index).middle().0;
@@ -351,12 +354,12 @@ fn notes(canvas: &Canvas, worker: &WorkerView) -> Vec<(Colour, [String; 2])> {
 }
 
 impl ColumnLayout {
-    fn new(frame: &Frame, column: Area, marked: Option<TaskId>) -> Self {
+    fn new(canvas: &Canvas, column: Area, marked: Option<TaskId>) -> Self {
         let width = (column.width * 0.8).min(column.width - 5.0).min(84.0);
         let worker_height = (column.height * 0.3).min(width.max(24.0)).min(64.0);
         let queue_bottom = column.height - worker_height;
-        let longest =
-            frame.view.workers.iter().map(|worker| worker.queue.length).max().unwrap_or(0);
+        let workers = canvas.runs().flat_map(|run| &run.view.workers);
+        let longest = workers.map(|worker| worker.queue.length).max().unwrap_or(0);
         // The scale changes in round steps, so that the blocks do not jitter.
         let step = ticks::axis_max(longest.max(5) as f64) / 5.0;
         let task_height = ((queue_bottom - LINE_HEIGHT - 3.0).max(1.0)

@@ -14,6 +14,7 @@ use crate::numbers::format_trimmed;
 use crate::subject::canvas::{Canvas, keyed_group};
 use crate::subject::gantt_helpers::{
     RecentBars, axis_ticks, draw_metric_line, draw_time_labels, duration_label, seconds_label,
+    shared_window,
 };
 use crate::text::Text;
 use switchyard::clock::{Duration, Time};
@@ -54,8 +55,12 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &JobModel, area: Area)
         .min(0.32 * body.width);
     draw_label(svg, (body.x, body.bottom() + 16.0), small_style(), left - 10.0, &omitted_label);
     let recent = RecentBars::collect(canvas.frame, shown.len(), BARS_MAX);
-    let scale =
-        Scale::new(body.split_left(left, 0.0).1, recent.window(canvas.frame, expected_end(model)));
+    let other_window = canvas.other_run.map(|run| {
+        let end = expected_end(&JobModel::new(run, canvas.lang));
+        RecentBars::collect(run, shown.len(), BARS_MAX).window(run, end)
+    });
+    let window = shared_window(recent.window(canvas.frame, expected_end(model)), other_window);
+    let scale = Scale::new(body.split_left(left, 0.0).1, window);
     let lane = |node: usize, lane: usize| {
         let y = body.y + pitch * (offsets[node] + lane).min(offsets[node + 1] - 1) as f64;
         Area { y, height: pitch, ..scale.area }.inset(0.0, (0.07 * pitch).max((pitch - 44.0) / 2.0))

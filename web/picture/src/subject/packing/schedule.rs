@@ -12,6 +12,7 @@ use crate::drawing::{
 };
 use crate::frame::StageSide;
 use crate::numbers::format_trimmed;
+use crate::subject::gantt_helpers::shared_window;
 use crate::text::Text;
 use crate::ticks;
 use switchyard::clock::{Duration, Time};
@@ -70,9 +71,14 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
         inner.width - left_margin,
         inner.height - top_margin - 19.0,
     );
+    let other_window = model.other_run.map(|run| {
+        let session = run.session();
+        let other = Model::new(run, &session, model.lang);
+        time_window(&other, &self::bars(&other), plot.width)
+    });
     let scale = Scale {
         area: plot,
-        span: time_window(model, &bars, plot.width),
+        span: shared_window(time_window(model, &bars, plot.width), other_window),
         range: (0.0, total_processors.max(EPSILON)),
     };
     draw_axes(svg, model, scale, left_margin);

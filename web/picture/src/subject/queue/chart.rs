@@ -12,7 +12,7 @@ use crate::drawing::{
 use crate::numbers::format_trimmed;
 use crate::subject::canvas::{Canvas, keyed_group};
 use crate::subject::gantt_helpers::{
-    axis_ticks, draw_metric_line, draw_time_labels, duration_label,
+    axis_ticks, draw_metric_line, draw_time_labels, duration_label, shared_window,
 };
 use crate::subject::waiting_chart;
 use crate::text::Text;
@@ -76,7 +76,9 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
         inner.width - names_width - side_width - 8.0,
         strip_height,
     );
-    let scale = Scale::new(strip, time_window(model, strip.width));
+    let other_window =
+        canvas.other_run.map(|run| time_window(&Model::from_frame(run, canvas.lang), strip.width));
+    let scale = Scale::new(strip, shared_window(time_window(model, strip.width), other_window));
     svg.text(inner.x, strip.middle().1 + 5.0, TextStyle::new(13.0, Colour::Text).bold(), "CPU");
     draw_gantt_chart(svg, model, scale, levels);
     let now_style = Style::line(Colour::Accent, 1.5);

@@ -9,6 +9,7 @@ use crate::drawing::{
     GAP, draw_card_background, draw_centred_label, draw_label, heading_style, small_style,
     text_width,
 };
+use crate::frame::Frame;
 use crate::numbers::{format_duration, format_seconds, format_trimmed};
 use crate::subject::Canvas;
 use crate::subject::canvas::keyed_group;
@@ -19,7 +20,7 @@ use std::fmt::Write as _;
 use switchyard::clock::{Duration, MICROS_PER_SECOND, Time};
 use switchyard::ids::ClassId;
 use switchyard::trace::{EventKind, ResilienceEvent, Site};
-use switchyard::view::{AlarmView, Trend};
+use switchyard::view::AlarmView;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle, svg_number};
 
 /// The maximum number of responses in the latency scatter plot.
@@ -54,7 +55,10 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     // A tier holds the clients at one depth of the call chain. The first is the outermost.
     let Some(tier) = model.tiers.first() else { return };
     // Hedging targets tail latency, so show the latencies instead of the goodput.
-    if tier.hedge.is_some() && !has_second_chart(canvas) {
+    let hedges = |run: &Frame| {
+        run.world().clients().next().is_some_and(|group| group.retry_schedule().hedge.is_some())
+    };
+    if canvas.runs().any(hedges) && !has_second_chart(canvas) {
         return draw_latencies(svg, canvas, &tier.classes, tier.hedge, chart_area);
     }
     draw_goodput(svg, canvas, chart_area);
@@ -86,25 +90,18 @@ fn steps(values: &[f32], bucket: Duration, min_step_micros: u64, factor: f64) ->
 }
 
 fn draw_goodput(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
-    let Some(trend) = canvas.frame.view.metrics.clients().map(|metrics| &metrics.trend) else {
-        return;
-    };
     let span = (Time::ZERO, canvas.axis_end());
     let min_step_micros =
         (span.1.0 / 128).max(if span.1.0 > 20 * MICROS_PER_SECOND { MICROS_PER_SECOND } else { 0 });
-    let rate = |trend: &Trend, line: usize| {
+    let rate = |run: &Frame, line: usize| {
+        let Some(clients) = run.view.metrics.clients() else { return Vec::new() };
+        let trend = &clients.trend;
         steps(&trend.lines[line], trend.width, min_step_micros, 1.0 / trend.width.as_secs_f64())
     };
     let [requested, sent, answered] =
-        [REQUESTED_LINE, SENT_LINE, ANSWERED_LINE].map(|line| rate(trend, line));
-    let mut lines = canvas.compared_series(span.1, Colour::Good, &|frame| {
-        frame
-            .view
-            .metrics
-            .clients()
-            .map(|metrics| rate(&metrics.trend, ANSWERED_LINE))
-            .unwrap_or_default()
-    });
+        [REQUESTED_LINE, SENT_LINE, ANSWERED_LINE].map(|line| rate(canvas.frame, line));
+    let other_peak = Series::peak(&canvas.compared_series(&|run| rate(run, SENT_LINE)), 1.0);
+    let mut lines = canvas.compared_series(&|run| rate(run, ANSWERED_LINE));
     let line = |name, points, style| Series::stepped(canvas.translate(name), points, style);
     let fill = Some(Style::fill(Colour::Good).fill_opacity(0.14));
     lines.extend([
@@ -114,19 +111,18 @@ fn draw_goodput(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     ]);
     let title =
         canvas.translate(if canvas.is_narrow() { Text::PerSecond } else { Text::RequestsChart });
+    let top = axis_max(Series::peak(&lines, other_peak));
     let scale =
-        LineChart::new(title, &lines, span, axis_max(&lines), |value| format_trimmed(value, 1))
-            .draw(svg, area);
+        LineChart::new(title, &lines, span, top, |value| format_trimmed(value, 1)).draw(svg, area);
     draw_faults(svg, canvas, scale);
     draw_now_line(svg, canvas, scale);
 }
 
 /// Returns the maximum of the y axis, rounded more finely than to 1, 2 or 5 so that the peak is in
 /// the upper half.
-fn axis_max(lines: &[Series]) -> f64 {
-    let max = Series::peak(lines, 1.0);
-    let step = ticks::axis_max(max / 5.0);
-    (max / step).ceil() * step
+fn axis_max(peak: f64) -> f64 {
+    let step = ticks::axis_max(peak / 5.0);
+    (peak / step).ceil() * step
 }
 
 fn draw_now_line(svg: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
@@ -155,6 +151,25 @@ fn draw_faults(svg: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
     }
 }
 
+/// Returns the time and the latency of each recent answer, and whether it took several attempts.
+fn recent_answers(frame: &Frame, classes: &[ClassId]) -> Vec<(Time, f64, bool)> {
+    let trace = frame.trace();
+    let events = recent_events::events_since(frame, &trace, Time::ZERO).rev().filter_map(|event| {
+        match (&event.kind, event.site) {
+            (EventKind::Resilience(incident), Site::Client(class)) if classes.contains(&class) => {
+                match **incident {
+                    ResilienceEvent::RequestAnswered { attempts, latency, .. } => {
+                        Some((event.at, latency.as_secs_f64(), attempts > 1))
+                    }
+                    _ => None,
+                }
+            }
+            _ => None,
+        }
+    });
+    events.take(ANSWERS_MAX).collect()
+}
+
 /// Draws a scatter plot of latencies: a dot for each request answered at the first attempt, and a
 /// larger diamond for each that took more.
 fn draw_latencies(
@@ -164,25 +179,10 @@ fn draw_latencies(
     hedge: Option<Duration>,
     area: Area,
 ) {
-    let trace = canvas.frame.trace();
-    let events =
-        recent_events::events_since(canvas.frame, &trace, Time::ZERO).rev().filter_map(|event| {
-            match (&event.kind, event.site) {
-                (EventKind::Resilience(incident), Site::Client(class))
-                    if classes.contains(&class) =>
-                {
-                    match **incident {
-                        ResilienceEvent::RequestAnswered { attempts, latency, .. } => {
-                            Some((event.at, latency.as_secs_f64(), attempts > 1))
-                        }
-                        _ => None,
-                    }
-                }
-                _ => None,
-            }
-        });
-    let answers: Vec<_> = events.take(ANSWERS_MAX).collect();
-    let top = ticks::axis_max(answers.iter().map(|(_, latency, _)| *latency).fold(0.01, f64::max));
+    let answers = recent_answers(canvas.frame, classes);
+    let others = canvas.other_run.map(|run| recent_answers(run, classes)).unwrap_or_default();
+    let latencies = answers.iter().chain(&others).map(|(_, latency, _)| *latency);
+    let top = ticks::axis_max(latencies.fold(0.01, f64::max));
     let line =
         |name, colour| Series::new(canvas.translate(name), Vec::new(), Style::line(colour, 4.0));
     let retry_label = if hedge.is_some() { Text::RequestsHedges } else { Text::RequestsRetries };

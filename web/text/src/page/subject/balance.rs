@@ -21,7 +21,7 @@ texts! {
     BalancePercent: "{0} %", "{0}%";
     BalanceCanary: "canary: {0}", "灰度：{0}";
     BalanceLatency: "Latency", "延迟";
-    BalanceLatencyWithBaseline: "whole run; grey: the other run", "整次运行；灰线为对照";
+    BalanceLatencyWithBaseline: "so far; grey: other run", "截至目前；灰线为对照";
     BalanceLatencyNote: "tasks done: {0}; log scale", "已完成 {0} 个，对数坐标";
     BalanceNoneDone: "No task is done yet.", "还没有任务完成。";
     BalanceMean: "mean {0}", "均值 {0}";

@@ -16,8 +16,11 @@ texts! {
     KnobComparedWithBaseline: "Whole run, same seed, against “{0}”.", "同一种子，与“{0}”的整次运行相比。";
     SecondMetricChanged: "Whole run against “{0}”; {1} instead of {2}.", "与“{0}”的整次运行相比；{1}，原来是 {2}。";
     PolicyChangedByUser: "{0}, with a policy that you changed.", "{0}，其中的策略已由你改动。";
-    ContrastWith: "with {0}", "有{0}";
-    ContrastWithout: "without {0}", "无{0}";
+    WholeRunMetric: "whole run: {0} {1}", "整次运行：{0} {1}";
+    OtherRun: "other run", "对照";
+    BaselineDescription: "For comparison, “{0}”: {1}", "对照“{0}”：{1}";
+    ContrastWith: "With {0}", "有{0}";
+    ContrastWithout: "Without {0}", "无{0}";
     ContrastBreaker: "a breaker", "熔断器";
     ContrastCopies: "backup copies", "备份任务";
     MetricUndone: "work left undone", "未完成的工作";
