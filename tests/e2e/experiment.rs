@@ -49,7 +49,6 @@ async fn a_headline_that_claims_a_difference_opens_with_both_runs() -> Result<()
         page.expect_text("lead", &["the job ends after 206"]).await?;
         page.click("next").await?;
         page.expect_text("lead", &["Without copies, the job takes 362"]).await?;
-        page.click("end").await?;
         page.click("next").await?;
         page.expect_text("lead", &["Hedged requests"]).await.map(drop)
     })
