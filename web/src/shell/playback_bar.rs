@@ -60,18 +60,24 @@ pub fn paint_playhead(document: &Document, now: Time, timeline_end: Time) {
 /// Estimates the timeline's width in CSS pixels from that of the controls beside it, because
 /// measuring would force a layout. The estimate errs on the low side, where labels stay apart.
 fn timeline_width(scene: &Scene, has_breakpoints: bool) -> f64 {
+    // These widths follow `transport.css`, and include the gaps.
+    const PHONE_CONTROLS: f64 = 218.0;
+    const DESKTOP_CONTROLS: f64 = 420.0;
+    const TIMELINE_MIN: f64 = 48.0;
+    const BRANCH_SELECTOR_WINDOW_MIN: f64 = 1024.0;
+
     let window = browser::window_width();
     let controls = if window < browser::PHONE_WIDTH_LIMIT_PX {
-        218.0
+        PHONE_CONTROLS
     } else {
-        let branch_tools = if window < 1024.0 { 104.0 } else { 256.0 };
+        let branch_tools = if window < BRANCH_SELECTOR_WINDOW_MIN { 104.0 } else { 256.0 };
         let branches = if scene.frame.branches.len() > 1 { branch_tools } else { 0.0 };
         let breakpoints = if has_breakpoints { 56.0 } else { 0.0 };
         let fault_menu = if scene.ui.mode.builder().is_some() { 104.0 } else { 0.0 };
-        420.0 + branches + breakpoints + fault_menu
+        DESKTOP_CONTROLS + branches + breakpoints + fault_menu
     };
     let menu = if scene.ui.embed.is_some() { 36.0 } else { 0.0 };
-    (window - controls - menu).max(48.0)
+    (window - controls - menu).max(TIMELINE_MIN)
 }
 
 /// Renders the clock, which [`paint_playhead`] fills in, above the speed at which it runs.
