@@ -1,6 +1,6 @@
 //! The chips (small boxes) that stand for tasks and containers, and the slots that hold them.
 
-use crate::drawing::{FOLLOWED, TASK_FLOW, draw_class_symbol, draw_label, text_width};
+use crate::drawing::{FOLLOWED, TASK_FLOW, draw_class_symbol, draw_label, fit_label, text_width};
 use crate::layout::card::{TaskChip, container_css_class};
 use crate::subject::canvas::clickable;
 use crate::subject::{Canvas, ClickAction};
@@ -127,9 +127,10 @@ impl Chip {
     }
 
     fn draw(&self, svg: &mut SvgBuilder, area: Area) {
-        let is_small = area.width <= SMALL;
+        let is_symbol = area.width <= SMALL
+            || fit_label(name_style(Colour::Text), area.width - 2.0, &self.name).is_none();
         let solid = Style::fill(self.colour);
-        let tinted = solid.fill_opacity(if is_small { 0.5 } else { 0.14 });
+        let tinted = solid.fill_opacity(if is_symbol { 0.5 } else { 0.14 });
         let style = match self.appearance {
             Appearance::Solid => solid.with_outline(self.colour, 1.0),
             Appearance::Plain => tinted.with_outline(self.colour, 1.0),
@@ -139,7 +140,7 @@ impl Chip {
             Appearance::Alarming => tinted.with_outline(Colour::Bad, 2.0),
             Appearance::Abandoned => solid.fill_opacity(0.1).with_outline(self.colour, 1.0),
         };
-        if is_small {
+        if is_symbol {
             draw_class_symbol(svg, self.symbol, area.middle().into(), SMALL - 1.0, style);
         } else {
             svg.rect(area.inset(0.5, 0.5), RADIUS, style);

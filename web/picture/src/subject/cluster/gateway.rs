@@ -3,8 +3,8 @@
 
 use super::chips::{Chip, SLOTS_MAX, Slots};
 use crate::drawing::{
-    GAP, draw_card_background, draw_label, draw_label_in, draw_wrapped, small_style, text_width,
-    title_style,
+    GAP, draw_card_background, draw_label, draw_label_in, draw_wrapped, fit_label, small_style,
+    text_width, title_style,
 };
 use crate::layout::card::cut_off_label;
 use crate::numbers::format_rate;
@@ -117,12 +117,11 @@ fn draw_policies(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let [balancer, queue] = policy_names(canvas);
     let inner = area.inset(GAP, 8.0);
     if is_strip(area) {
-        let text = canvas.translate_with(
-            Text::LogsNodeStatus,
-            &[canvas.translate(Text::RingGatewayHeading), balancer],
-        );
+        let name = canvas.translate(Text::RingGatewayHeading);
+        let text = canvas.translate_with(Text::LogsNodeStatus, &[name, balancer]);
         let style = TextStyle::new(12.0, Colour::Text);
-        return draw_label_in(svg, inner, style, &text);
+        let fitting = fit_label(style, inner.width, &text).map_or(name, |(text, _)| text);
+        return draw_label_in(svg, inner, style, fitting);
     }
     let facts = [
         (Text::GatewayChoosesBy, balancer),
