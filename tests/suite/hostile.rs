@@ -197,7 +197,7 @@ fn attributes_give_a_clear_error_or_a_valid_state() {
             |key: &str| pairs.iter().find(|(name, _)| *name == key).map(|(_, value)| value.clone());
         let options = match EmbedOptions::read(value) {
             Ok(options) => options,
-            Err(error) => return check_refusal(&error),
+            Err(error) => return check_refusal(error.english()),
         };
         // A figure shows the stage (the animated diagram of the cluster), a panel, or both.
         prop_assert!(options.layout.stage || options.layout.panel.is_some());
@@ -211,7 +211,7 @@ fn attributes_give_a_clear_error_or_a_valid_state() {
                 prop_assert_eq!(player.session().borrow().scenario().check(), Ok(()));
                 Ok(Outcome::Valid)
             }
-            Err(error) => check_refusal(&error),
+            Err(error) => check_refusal(error.english()),
         }
     });
 }

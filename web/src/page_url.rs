@@ -6,6 +6,7 @@ use js_sys::Object;
 use switchyard_picture::embed::EmbedOptions;
 use switchyard_picture::library;
 use switchyard_picture::text::Lang;
+use switchyard_text::Message;
 use wasm_bindgen::JsValue;
 use web_sys::{Location, Url, UrlSearchParams};
 
@@ -191,7 +192,7 @@ pub fn is_embedded() -> bool {
 ///
 /// # Errors
 /// Returns an error if a parameter is invalid. The message describes the first such parameter.
-pub fn embed_options() -> Result<EmbedOptions, String> {
+pub fn embed_options() -> Result<EmbedOptions, Message> {
     let location = browser::window().map(|window| window.location());
     let text = |part: Option<String>| part.unwrap_or_default();
     let params =

@@ -22,7 +22,7 @@ use switchyard::link::{self, RunLink};
 use switchyard::scenario::RunConfig;
 use switchyard::subject::PictureKind;
 use switchyard::{builtin, hint};
-use switchyard_text::localise;
+use switchyard_text::{Message, message, suggestion_suffix, with_bilingual_error};
 
 /// The maximum length of a parameter's value, in bytes.
 pub const VALUE_BYTES_MAX: usize = 200_000;
@@ -58,9 +58,9 @@ impl EmbedOptions {
     ///
     /// # Errors
     /// Returns an error that describes the first invalid parameter.
-    pub fn read(value: impl Fn(&str) -> Option<String>) -> Result<Self, String> {
+    pub fn read(value: impl Fn(&str) -> Option<String>) -> Result<Self, Message> {
         let value = |key: &str| match value(key) {
-            Some(text) if text.len() > VALUE_BYTES_MAX => Err(localise!(
+            Some(text) if text.len() > VALUE_BYTES_MAX => Err(message!(
                 "{key} has more than {VALUE_BYTES_MAX} bytes",
                 "{key} 超过 {VALUE_BYTES_MAX} 字节"
             )),
@@ -70,7 +70,7 @@ impl EmbedOptions {
             None => Ok(default),
             Some("" | "true" | "1" | "yes") => Ok(true),
             Some("false" | "0" | "no" | "none") => Ok(false),
-            Some(other) => Err(localise!(
+            Some(other) => Err(message!(
                 "{key} is {:?}: expected true or false",
                 "{key} 为“{}”：应为 true 或 false",
                 hint::truncate_for_message(other)
@@ -80,7 +80,7 @@ impl EmbedOptions {
             None => Ok(None),
             Some(text) => match allowed.iter().position(|candidate| *candidate == text) {
                 Some(index) => Ok(Some(index)),
-                None => Err(localise!(
+                None => Err(message!(
                     "{key} is {:?}: expected one of {}",
                     "{key} 为“{}”：可用的有 {}",
                     hint::truncate_for_message(&text),
@@ -91,58 +91,17 @@ impl EmbedOptions {
         // The knob adjusts one parameter of the scenario. `transport` asks for the playback
         // controls only.
         let shows_knob = value("controls")?.as_deref() != Some("transport");
-        let mut embed = EmbedLayout {
-            stage: false,
-            controls: !shows_knob || flag("controls", true)?,
-            knob: shows_knob,
-            ..EmbedLayout::WHOLE_CLUSTER
-        };
-        // The stage is the animated drawing of the run. It shows the whole cluster, the scenario's
-        // topic-specific picture (`subject`), or only that picture's main part (`main`).
-        for view in value("views")?
-            .as_deref()
-            .unwrap_or("stage")
-            .split([',', ' '])
-            .filter(|view| !view.is_empty())
-        {
-            let tab = Tab::from_key(view);
-            match tab {
-                Some(tab) if embed.panel.is_none() => embed.panel = Some(tab),
-                Some(_) => {
-                    return Err(localise!(
-                        "views has more than one panel: {}",
-                        "views 中有多个面板：{}",
-                        hint::truncate_for_message(view)
-                    ));
-                }
-                None if view == "stage" => embed.stage = true,
-                None if view == "headline" => {
-                    embed.stage = true;
-                    // An exercise has its own task and buttons.
-                    embed.headline = value("exercise")?.is_none();
-                }
-                None if view == "subject" || view == "main" => {
-                    embed.stage = true;
-                    embed.starts_with_picture = true;
-                    embed.main_only = view == "main";
-                }
-                None => {
-                    let tabs = Tab::ALL.map(Tab::key).join(", ");
-                    return Err(localise!(
-                        "views names {:?}: expected subject, main, stage, headline, {tabs}",
-                        "views 中有“{}”：应为 subject、main、stage、headline、{tabs}",
-                        hint::truncate_for_message(view)
-                    ));
-                }
-            }
-        }
-        if !embed.stage && embed.panel.is_none() {
-            return Err(localise!("views is empty", "views 是空的"));
-        }
+        let controls = !shows_knob || flag("controls", true)?;
+        let views = parse_views(value("views")?.as_deref().unwrap_or("stage"))?;
+        let exercise = value("exercise")?;
+        // An exercise has its own task and buttons.
+        let headline = views.headline && exercise.is_none();
         let at = match value("at")? {
             None => None,
             Some(text) => {
-                let at = text.parse::<Duration>().map_err(|error| format!("at: {error}"))?;
+                let at = text
+                    .parse::<Duration>()
+                    .map_err(|error| message!("at: {error}", "at：{error}"))?;
                 Some(Time(at.0))
             }
         };
@@ -151,9 +110,9 @@ impl EmbedOptions {
         let lang = one_of("language", &["en", "zh", "zh-CN"])?
             .map(|index| [Lang::En, Lang::Zh, Lang::Zh][index]);
         Ok(Self {
-            layout: embed,
+            layout: EmbedLayout { headline, controls, knob: shows_knob, ..views },
             scenario: value("scenario")?.unwrap_or_default(),
-            exercise: value("exercise")?,
+            exercise,
             student: value("student")?,
             at,
             autoplay: flag("autoplay", false)?,
@@ -227,32 +186,12 @@ impl EmbedOptions {
     ///
     /// # Errors
     /// Returns an error if the link, exercise or scenario is invalid.
-    pub fn open(&self) -> Result<(Player, ViewRequest), String> {
+    pub fn open(&self) -> Result<(Player, ViewRequest), Message> {
         let (mut player, view_request) = if link::is_link(&self.scenario) {
             let opened = share::open_link(&self.scenario)?;
             (opened.player, opened.view_request)
         } else {
-            let assignment = self.exercise.as_deref().map(Assignment::parse).transpose()?;
-            let (config, at) = match assignment.map(|assignment| {
-                assignment.for_student(self.student.as_deref().unwrap_or_default())
-            }) {
-                Some(assignment) => (assignment.config(), Some(assignment.file().at)),
-                None => (self.config()?, None),
-            };
-            let player = match self.at.or(at) {
-                None => {
-                    // Seeking includes the events at the opening time, so a paused figure is not empty.
-                    let mut player = Player::new(config)?;
-                    player.seek(player.target_time());
-                    player
-                }
-                Some(at) => {
-                    let mut run_link = RunLink::from_config(config);
-                    run_link.link.at = at;
-                    Player::open(run_link)?
-                }
-            };
-            (player, ViewRequest::default())
+            (self.open_scenario()?, ViewRequest::default())
         };
         if self.exercise.is_some() {
             player.speed_up_for_exercise();
@@ -271,22 +210,83 @@ impl EmbedOptions {
             || self.config().is_ok_and(|config| config.scenario.has_script())
     }
 
-    fn config(&self) -> Result<RunConfig, String> {
+    /// Opens the scenario, or that of the exercise, at its starting time.
+    fn open_scenario(&self) -> Result<Player, Message> {
+        let (config, exercise_start) = match &self.exercise {
+            Some(text) => {
+                let assignment = with_bilingual_error(|| Assignment::parse(text))?
+                    .for_student(self.student.as_deref().unwrap_or_default());
+                (assignment.config(), Some(assignment.file().at))
+            }
+            None => (self.config()?, None),
+        };
+        if let Some(at) = self.at.or(exercise_start) {
+            let mut run_link = RunLink::from_config(config);
+            run_link.link.at = at;
+            return Player::open(run_link).map_err(Message::verbatim);
+        }
+        let mut player = Player::new(config).map_err(Message::verbatim)?;
+        // Seeking includes the events at the opening time, so a paused figure is not empty.
+        player.seek(player.target_time());
+        Ok(player)
+    }
+
+    fn config(&self) -> Result<RunConfig, Message> {
         let text = self.scenario.trim();
         let key = if text.is_empty() { builtin::TITLES[0].0 } else { text };
         if key.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-') {
             let keys: Vec<_> = builtin::TITLES.iter().map(|(key, _)| *key).collect();
-            let suggestion = hint::spelling_hint(key, &keys);
+            let suggestion = suggestion_suffix(hint::nearest_word(key, &keys));
             return builtin::config(key).ok_or_else(|| {
-                localise!(
+                message!(
                     "there is no built-in scenario {:?}{suggestion}",
                     "没有内置场景“{}”{suggestion}",
                     hint::truncate_for_message(key)
                 )
             });
         }
-        RunConfig::parse(text).map_err(|error| error.to_string())
+        with_bilingual_error(|| RunConfig::parse(text))
     }
+}
+
+/// Parses the `views` parameter. The stage shows the whole cluster, the scenario's topic-specific
+/// picture (`subject`), or only that picture's main part (`main`).
+fn parse_views(views: &str) -> Result<EmbedLayout, Message> {
+    let mut layout = EmbedLayout { stage: false, ..EmbedLayout::WHOLE_CLUSTER };
+    for view in views.split([',', ' ']).filter(|view| !view.is_empty()) {
+        match Tab::from_key(view) {
+            Some(tab) if layout.panel.is_none() => layout.panel = Some(tab),
+            Some(_) => {
+                return Err(message!(
+                    "views has more than one panel: {}",
+                    "views 中有多个面板：{}",
+                    hint::truncate_for_message(view)
+                ));
+            }
+            None if view == "stage" => layout.stage = true,
+            None if view == "headline" => {
+                layout.stage = true;
+                layout.headline = true;
+            }
+            None if view == "subject" || view == "main" => {
+                layout.stage = true;
+                layout.starts_with_picture = true;
+                layout.main_only = view == "main";
+            }
+            None => {
+                let tabs = Tab::ALL.map(Tab::key).join(", ");
+                return Err(message!(
+                    "views names {:?}: expected subject, main, stage, headline, {tabs}",
+                    "views 中有“{}”：应为 subject、main、stage、headline、{tabs}",
+                    hint::truncate_for_message(view)
+                ));
+            }
+        }
+    }
+    if !layout.stage && layout.panel.is_none() {
+        return Err(message!("views is empty", "views 是空的"));
+    }
+    Ok(layout)
 }
 
 #[cfg(test)]
@@ -294,7 +294,7 @@ mod tests {
     use super::*;
     use crate::still::FigureKind;
 
-    fn read(pairs: &[(&str, &str)]) -> Result<EmbedOptions, String> {
+    fn read(pairs: &[(&str, &str)]) -> Result<EmbedOptions, Message> {
         EmbedOptions::read(|key| {
             pairs.iter().find(|pair| pair.0 == key).map(|pair| pair.1.to_owned())
         })
@@ -367,11 +367,29 @@ mod tests {
         }
     }
 
+    fn error_of(pairs: &[(&str, &str)]) -> Message {
+        read(pairs).and_then(|options| options.open().map(drop)).unwrap_err()
+    }
+
+    #[test]
+    fn errors_are_in_both_languages() {
+        for (pair, english, chinese) in [
+            (("views", ""), "is empty", "是空的"),
+            (("at", "soon"), "is not a time", "不是时间"),
+            (("scenario", "leader-crush"), "did you mean", "是否应为"),
+            (("scenario", "version: 1\nnodes: 3\n"), "line 2", "第 2 行"),
+            (("scenario", "v2.9.abc"), "cut", "链接"),
+            (("exercise", "none"), "no exercise", "没有练习"),
+        ] {
+            let error = error_of(&[pair]);
+            assert!(error.english().contains(english), "{error:?}");
+            assert!(error.get(Lang::Zh).contains(chinese), "{error:?}");
+        }
+    }
+
     #[test]
     fn invalid_options_have_helpful_errors() {
-        let error_for = |pairs: &[(&str, &str)]| {
-            read(pairs).and_then(|options| options.open().map(drop)).unwrap_err()
-        };
+        let error_for = |pairs: &[(&str, &str)]| error_of(pairs).to_string();
         assert_eq!(
             error_for(&[("views", "stage,stag")]),
             "views names \"stag\": expected subject, main, stage, headline, resilience, services, graph, log, terms, lanes, queues, gantt, metrics, events"
@@ -386,8 +404,6 @@ mod tests {
             "controls is \"maybe\": expected true or false"
         );
         assert!(error_for(&[("scenario", "leader-crush")]).contains("leader-crash"));
-        assert!(error_for(&[("scenario", "version: 1\nnodes: 3\n")]).contains("line 2"));
-        assert!(error_for(&[("scenario", "v2.9.abc")]).contains("cut"));
         assert!(error_for(&[("at", "soon")]).starts_with("at: "));
     }
 }

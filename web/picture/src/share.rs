@@ -8,6 +8,7 @@ use crate::speed::Speed;
 use std::collections::BTreeMap;
 use switchyard::link::RunLink;
 use switchyard::session::ReplayDivergence;
+use switchyard_text::{Message, with_bilingual_error};
 
 /// The maximum length of a URL fragment put in the address bar. Longer links are impractical to
 /// share.
@@ -67,20 +68,20 @@ pub struct ViewRequest {
 ///
 /// # Errors
 /// Returns an error message if the link, its scenario or its race is invalid.
-pub fn open_link(fragment: &str) -> Result<OpenedLink, String> {
-    let mut run_link = RunLink::decode(fragment).map_err(|error| error.to_string())?;
+pub fn open_link(fragment: &str) -> Result<OpenedLink, Message> {
+    let mut run_link = with_bilingual_error(|| RunLink::decode(fragment))?;
     let link = &mut run_link.link;
     let params = std::mem::take(&mut link.view);
     let lanes = std::mem::take(&mut link.lanes);
     // The scenario settings that each lane overrides, other than its policies.
     let mut overrides = std::mem::take(&mut link.lane_sets).into_iter();
-    let mut player = Player::open(run_link)?;
+    let mut player = Player::open(run_link).map_err(Message::verbatim)?;
     player.set_playing(false);
     let choice = |policies| LaneChoice::new(policies, overrides.next().unwrap_or_default());
     let lanes: Option<Vec<_>> =
         (!lanes.is_empty()).then(|| lanes.into_iter().map(choice).collect());
     if let Some(lanes) = &lanes {
-        player.begin_race(lanes).map_err(|error| error.to_string())?;
+        with_bilingual_error(|| player.begin_race(lanes))?;
     }
     for condition in
         params.iter().filter(|(key, _)| key.starts_with(STOP)).map(|(_, condition)| condition)

@@ -21,7 +21,7 @@ use switchyard_picture::embed::host_messages::{HostCommand, event_lines};
 use switchyard_picture::player::Player;
 use switchyard_picture::share::ViewRequest;
 use switchyard_picture::text::{Lang, Text};
-use switchyard_text::{with_bilingual_error, with_language};
+use switchyard_text::with_language;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, MessageEvent};
 use yew::{Context, Html, MouseEvent, TargetCast, html};
@@ -44,7 +44,8 @@ pub fn initial_player(ui: &mut Ui) -> Option<(Player, Embedding)> {
 }
 
 fn start_player(ui: &mut Ui) -> (Player, Embedding) {
-    let opened = with_bilingual_error(|| {
+    // An error of the replay itself has only the selected language, and the host needs English.
+    let opened = with_language(Lang::En, || {
         let options =
             EmbedOptions { student: Some(page_url::student_id()), ..page_url::embed_options()? };
         options.open().map(|opened| (opened, options))
