@@ -17,10 +17,8 @@ const texts = [...document.querySelectorAll('.said p, .picture text, .clock, .pa
   .filter((element) => element.textContent.trim() && element.checkVisibility());
 for (const text of texts) {
   const { left, top, right, bottom } = box(text);
-  // The names of nodes must be as large as the captions. The picture's other text is detail.
-  const isDetail = text.matches('text:not([data-role] text:first-of-type)');
   const size = parseFloat(getComputedStyle(text).fontSize) * (text.getScreenCTM?.().a ?? 1);
-  if (size < (isDetail ? 1.05 : 1.55) * unit) bad.push(`small: ${text.textContent}`);
+  if (size < 1.55 * unit) bad.push(`small: ${text.textContent}`);
   if (left < 0 || top < 0 || right > innerWidth + 1 || bottom > innerHeight + 1) bad.push(`outside: ${text.textContent}`);
   for (const node of document.querySelectorAll('[data-role]')) {
     if (!node.contains(text) && meet(box(text), box(node.querySelector('circle')))) bad.push(`${node.dataset.testid} covers ${text.textContent}`);
@@ -28,6 +26,7 @@ for (const text of texts) {
 }
 const ring = document.querySelector('[data-ring]');
 if (box(ring).width < 30 * unit) bad.push(`the ring is ${box(ring).width} px wide`);
+if (!document.querySelector('[data-testid=worker-w1]')) bad.push('the workers are missing');
 return bad;";
 
 async fn wait_for_presentation_mode(page: &Page, expected: bool) -> Result<()> {

@@ -20,6 +20,10 @@ use yew::Callback;
 const PRESENTED_SIZE_MAX: [f64; 2] = [940.0, 380.0];
 /// The counterpart of `Canvas::SIZE_MAX` for the ring of a compared protocol.
 const LANE_SIZE_MAX: [f64; 2] = [280.0, 220.0];
+/// The counterparts of `PRESENTED_SIZE_MAX` for the cluster and for one of three protocols. Their
+/// smallest text becomes 20 pixels high on a screen of 1280 × 720.
+const PRESENTED_CLUSTER_SIZE_MAX: [f64; 2] = [682.0, 290.0];
+const PRESENTED_LANE_SIZE_MAX: [f64; 2] = [204.0, 160.0];
 /// Interval between updates of the screen reader description during playback, in milliseconds.
 const DESCRIPTION_INTERVAL_MS: f64 = 1_000.0;
 
@@ -128,8 +132,10 @@ impl Drawing {
 
     fn picture_and_canvas<'a>(&self, frame: &'a Frame, ui: &Ui) -> (Picture, Canvas<'a>) {
         let size_within = |max| Canvas::size_within([self.bounds.width, self.bounds.height], max);
+        let is_presented = ui.presentation.is_some();
         if let StageSide::Protocol(_) = frame.side {
-            return (Picture::RING_ONLY, Canvas::exact(frame, ui.lang, size_within(LANE_SIZE_MAX)));
+            let size_max = if is_presented { PRESENTED_LANE_SIZE_MAX } else { LANE_SIZE_MAX };
+            return (Picture::RING_ONLY, Canvas::exact(frame, ui.lang, size_within(size_max)));
         }
         let kind = ui.picture_kind(frame);
         let size_max =
