@@ -138,8 +138,11 @@ impl Drawing {
             return (Picture::RING_ONLY, Canvas::exact(frame, ui.lang, size_within(size_max)));
         }
         let kind = ui.picture_kind(frame);
-        let size_max =
-            if ui.presentation.is_some() { PRESENTED_SIZE_MAX } else { Canvas::SIZE_MAX };
+        let size_max = match kind {
+            _ if !is_presented => Canvas::SIZE_MAX,
+            PictureKind::Cluster => PRESENTED_CLUSTER_SIZE_MAX,
+            _ => PRESENTED_SIZE_MAX,
+        };
         let is_main_only = ui.embed.is_some_and(|embed| embed.main_only);
         let picture = Picture::of_kind(kind).main_only_if(is_main_only);
         (picture, Canvas::new(frame, ui.lang, size_within(size_max)))
