@@ -304,7 +304,7 @@ return [...document.querySelectorAll(".future-column")].map((column) => ({
 async fn w1_difference_marks(page: &Page) -> Result<Vec<bool>> {
     let script = "
         return [...document.querySelectorAll('[data-testid=worker-w1]')]
-            .map((worker) => 'differs' in worker.dataset && worker.getAttribute('aria-label').includes('differs'));";
+            .map((worker) => !!worker.querySelector('[stroke*=class-5][stroke-dasharray]') && worker.getAttribute('aria-label').includes('differs'));";
     page.evaluate(script, vec![]).await
 }
 

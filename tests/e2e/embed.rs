@@ -280,6 +280,21 @@ async fn a_small_figure_keeps_ring_logs_buttons_and_play_in_sight() -> Result<()
     .await
 }
 
+#[tokio::test]
+#[ignore = "with --all"]
+async fn an_error_reaches_the_host_in_english_and_the_reader_in_chinese() -> Result<()> {
+    with_page("an_error_in_two_languages", async |page| {
+        let figure = figure_element_html(page, "scenario=leader-crush language=zh autoplay");
+        let host = ThirdPartySite::serve("misspelt", "", &figure)?;
+        page.client.goto(&host.server.address()).await?;
+        page.wait_for_js("the error", "heard.error?.[0].message.includes('did you mean')").await?;
+        enter_figure(page).await?;
+        page.expect_text("banner", &["没有内置场景", "是否应为"]).await?;
+        Ok(page.client.enter_parent_frame().await?)
+    })
+    .await
+}
+
 async fn enter_figure(page: &Page) -> Result<()> {
     let frame =
         "return document.querySelector('switchyard-figure').shadowRoot.querySelector('iframe')";

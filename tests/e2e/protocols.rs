@@ -35,11 +35,10 @@ async fn one_click_crashes_three_leaders_and_the_protocols_recover_differently()
         page.expect_text("lead", &["Not yet: Zab"]).await?;
         page.expect_text("lead", &["All answer again", "Zab only after"]).await?;
         page.set_playing(false).await?;
-        for (lane, [term, phase]) in
+        for (lane, election) in
             [["term 2", "votes"], ["ballot 2.", "promises"], ["epoch 2", "histories"]].iter().enumerate()
         {
-            page.expect_text("protocols", &[term]).await?;
-            page.expect_text(&format!("protocol-{lane}"), &[phase]).await?;
+            page.expect_text(&format!("protocol-{lane}"), election).await?;
         }
         ensure!(count(page, "[data-role=leader][data-health=up]").await? == 3);
         let messages = row(page, "Messages per command").await?;

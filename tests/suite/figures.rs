@@ -175,7 +175,9 @@ fn check_picture_renders(scenario: Scenario) {
         for (size, lang) in [([1_300.0, 540.0], Lang::En), ([330.0, 230.0], Lang::Zh)] {
             let mut builder = SvgBuilder::new(ColourScheme::Light);
             (picture.draw)(&mut builder, &Canvas::new(&frame, lang, size));
-            (cluster.draw)(&mut builder, &Canvas::new(&frame, lang, size));
+            if frame.picture_kind != PictureKind::Cluster {
+                (cluster.draw)(&mut builder, &Canvas::new(&frame, lang, size));
+            }
             let description =
                 (picture.caption)(&frame, lang).text + &(picture.describe)(&frame, lang).concat();
             assert!(
