@@ -51,7 +51,6 @@ impl EmbedLayout {
         let parts = [
             ("headline", self.headline),
             ("stage", self.stage),
-            ("subject", self.stage && self.starts_with_picture),
             ("panel", self.panel.is_some()),
             ("controls", self.controls),
         ];
@@ -85,7 +84,7 @@ impl EmbedLayout {
     }
 
     /// Returns the preferred height for the given `width`, in CSS pixels. `topic` is the scenario's
-    /// topic, if already known. The rows match `static/styles/embed.css`.
+    /// topic, if already known. The rows match `static/styles/rows.css`.
     pub fn height(self, width: f64, topic: Option<PictureKind>) -> u32 {
         let is_phone = width < PHONE_WIDTH_MAX;
         let panel = if self.panel.is_some() { 264 } else { 0 };

@@ -93,8 +93,8 @@ impl FigureKind {
         }
     }
 
-    /// Returns the picture that fills a figure of this kind, if there is one. The stage of a run that
-    /// compares consensus protocols is a table instead.
+    /// Returns the picture that fills a figure of this kind, if there is one. The stage of a run
+    /// that compares consensus protocols is a table instead.
     fn picture(self, frame: &Frame) -> Option<Picture> {
         match self {
             Self::Stage if frame.protocol_frames.is_empty() => {
@@ -108,7 +108,8 @@ impl FigureKind {
 
 /// The widths that a figure can have, in CSS pixels.
 pub const WIDTH_RANGE: std::ops::RangeInclusive<u32> = 480..=3_000;
-/// The minimum width of a [`Picture`], which adapts to phones and can be narrower than other figures.
+/// The minimum width of a [`Picture`], which adapts to phones and can be narrower than other
+/// figures.
 const PICTURE_WIDTH_MIN: u32 = 360;
 /// The maximum number of frames in a storyboard.
 pub const STORYBOARD_FRAMES_MAX: usize = 24;
