@@ -29,6 +29,8 @@ pub const VALUE_BYTES_MAX: usize = 200_000;
 
 /// The height of the screen that an exercise shares with its figure, in CSS pixels.
 const EXERCISE_SCREEN_HEIGHT: u32 = 600;
+/// The height of the row that the timeline of an exercise has to itself on a phone, in CSS pixels.
+const TIMELINE_ROW_HEIGHT: u32 = 44;
 
 /// The options of an embedded figure, as given in its URL.
 #[derive(Clone, Debug, PartialEq)]
@@ -166,7 +168,9 @@ impl EmbedOptions {
         match self.exercise {
             None => self.layout.height(width, topic),
             Some(_) if width < PHONE_WIDTH_MAX => {
-                self.layout.height(width, topic) + exercise_height.unwrap_or(420)
+                self.layout.height(width, topic)
+                    + TIMELINE_ROW_HEIGHT
+                    + exercise_height.unwrap_or(420)
             }
             Some(_) => {
                 EXERCISE_SCREEN_HEIGHT
