@@ -110,14 +110,23 @@ pub(crate) fn followed_task(session: &Session, view: &View, is_sandbox: bool) ->
 }
 
 /// Returns the letter of the user's last input, if that input is a write.
-pub fn followed_write(frame: &Frame) -> Option<char> {
+pub(crate) fn followed_write(frame: &Frame) -> Option<char> {
     match frame.last_input()? {
         Input::Write(character) => Some(character),
         _ => None,
     }
 }
 
-/// Returns the current step of the followed task or write, if there is one.
+/// Returns whether the user has just sent a write, which has no step until the leader appends it.
+pub(crate) fn has_fresh_write(frame: &Frame) -> bool {
+    let now = frame.view.now;
+    let session = frame.session();
+    let past = session.inputs().iter().rev().skip_while(|step| step.at > now);
+    past.take_while(|step| now.since(step.at) < LINGER)
+        .any(|step| matches!(step.input, Input::Write(_)))
+}
+
+/// Computes [`Frame::followed_step`].
 pub(crate) fn current_step(frame: &Frame) -> Option<TaskStep> {
     let Some(task) = frame.followed_task else { return write_step(frame) };
     let trace = frame.trace();

@@ -5,12 +5,13 @@
 //! render again.
 
 use crate::cue::Cues;
+use crate::follow::{TaskStep, current_step};
 use crate::quorum::{is_participating, reaches_majority, uses_lease_election};
 use crate::race::LaneSnapshot;
 use crate::speed::Speed;
 use crate::text::{Lang, class_name};
 use crate::timeline::Timeline;
-use std::cell::{Ref, RefCell};
+use std::cell::{OnceCell, Ref, RefCell};
 use std::ops::Deref;
 use std::rc::Rc;
 use switchyard::clock::Time;
@@ -62,6 +63,8 @@ pub struct FrameData {
     pub view: View,
     /// The task that the caption follows and the picture highlights.
     pub followed_task: Option<TaskId>,
+    /// The result of [`Frame::followed_step`], once it has been computed.
+    pub(crate) step_cache: OnceCell<Option<TaskStep>>,
     /// Whether playback is running.
     pub playing: bool,
     /// The effective playback speed.
@@ -122,6 +125,7 @@ impl FrameData {
             timeline,
             unused_setting_notes: Rc::clone(&self.unused_setting_notes),
             followed_task: None,
+            step_cache: OnceCell::new(),
             undo_redo: [None, None],
             stop_conditions: Vec::new(),
             compared: None,
@@ -195,6 +199,16 @@ impl Frame {
         let step =
             past.rfind(|step| step.input.intervention() != Some(Intervention::CancelFaults))?;
         (self.side == StageSide::Current).then(|| step.input.clone())
+    }
+
+    /// Returns whether a task or a write is being followed.
+    pub fn is_following(&self) -> bool {
+        self.followed_step().is_some()
+    }
+
+    /// Returns the current step of the followed task or write, if there is one.
+    pub(crate) fn followed_step(&self) -> Option<TaskStep> {
+        *self.step_cache.get_or_init(|| current_step(self))
     }
 
     /// Returns the worker with this `id`.

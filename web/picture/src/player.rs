@@ -34,7 +34,7 @@ use pace::Pace;
 use protocols::ProtocolLanes;
 use sandbox::is_sandbox;
 use slow_motion::SlowMotion;
-use std::cell::RefCell;
+use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 use switchyard::clock::{Duration, Time};
 use switchyard::ids::Seq;
@@ -401,6 +401,7 @@ impl Player {
             followed_task: followed_task(&session, &view, is_sandbox(session.scenario())),
             is_speed_auto: !self.is_speed_chosen && self.has_auto_speed(),
             has_auto_speed: self.has_auto_speed(),
+            step_cache: OnceCell::new(),
             playing: self.playing,
             speed: self.current_speed_and_end().0,
             chosen_speed: self.speed,

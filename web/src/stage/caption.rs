@@ -10,7 +10,6 @@ use crate::widgets::icons::icon;
 use crate::widgets::next_suggestion::next_suggestion_button;
 use crate::widgets::script::editor_button;
 use switchyard::subject::PictureKind;
-use switchyard_picture::follow::followed_write;
 use switchyard_picture::script::role_for_picture;
 use switchyard_picture::subject::Picture;
 use switchyard_picture::text::Text;
@@ -100,7 +99,7 @@ impl Component for Caption {
         // The player gives each step of a followed task its time, and an action needs an answer.
         let is_paced = scene.frame.is_speed_auto
             && !scene.ui.shows_picture(&scene.frame)
-            && (scene.frame.followed_task.is_some() || followed_write(&scene.frame).is_some());
+            && scene.frame.is_following();
         let keeps_current = scene.frame.playing
             && !is_paced
             && scene.frame.undo_redo == old.frame.undo_redo

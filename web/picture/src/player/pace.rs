@@ -1,7 +1,7 @@
 //! The automatic speed of the sandbox and of a followed task: messages take long enough to be read,
 //! and waiting passes quickly.
 
-use crate::follow::{LINGER, TaskStep, current_step, followed_write, is_followed, is_heartbeat};
+use crate::follow::{LINGER, TaskStep, has_fresh_write, is_followed, is_heartbeat};
 use crate::frame::Frame;
 use crate::quorum::can_elect;
 use crate::speed::Speed;
@@ -34,12 +34,8 @@ impl Pace {
     /// Returns the pace for `frame`, or `None` outside the sandbox if nothing is followed, and
     /// wherever the speed is not automatic.
     pub fn for_frame(frame: &Frame, is_sandbox: bool) -> Option<Self> {
-        let step = current_step(frame);
-        // The leader appends a write a moment after the input, and only then is there a step.
-        let awaits_write =
-            followed_write(frame).zip(frame.leader()).is_some_and(|(character, leader)| {
-                leader.log.iter().all(|entry| entry.letter != Some(character))
-            });
+        let step = frame.followed_step();
+        let awaits_write = step.is_none() && has_fresh_write(frame);
         if !frame.is_speed_auto || step.is_none() && !is_sandbox && !awaits_write {
             return None;
         }

@@ -9,7 +9,7 @@ use super::end_summary::end_caption;
 use super::status::{self, describe_crash_effect, describe_cuts, describe_leadership};
 use super::task_step::step_caption;
 use super::{caption_duration, describe_disk_faults, event_headline, narrate, task_summary};
-use crate::follow::{TaskStep, current_step};
+use crate::follow::TaskStep;
 use crate::frame::Frame;
 use crate::numbers::format_duration;
 use crate::quorum::{are_connected, is_participating, reaches_majority};
@@ -79,7 +79,7 @@ fn worker_caption(frame: &Frame, lang: Lang) -> StageCaption {
 /// Returns the caption for the followed task. An election that can succeed takes precedence,
 /// until its winner serves.
 fn followed_caption(frame: &Frame, lang: Lang) -> Option<StageCaption> {
-    let step = current_step(frame)?;
+    let step = frame.followed_step()?;
     let view = &frame.view;
     let is_electing = match frame.effective_leader() {
         Some(leader) => !leader.serving,

@@ -145,9 +145,9 @@ fn captions_and_verdicts_are_true_under_random_actions() {
         let protocol = PROTOCOLS.get(seed as usize % 12);
         let mut player = protocol.map_or_else(|| sandbox(seed), |key| cluster(key, seed));
         let mut rng = Rng::stream(seed, "actions");
-        let mut check = |said: &str, claims: Vec<Claim>| {
-            for (phrase, holds) in claims.iter().filter(|(phrase, _)| said.contains(phrase)) {
-                failures.extend((!holds).then(|| format!("seed {seed}: {said}")));
+        let mut check = |sentence: &str, claims: Vec<Claim>| {
+            for (phrase, holds) in claims.iter().filter(|(phrase, _)| sentence.contains(phrase)) {
+                failures.extend((!holds).then(|| format!("seed {seed}: {sentence}")));
                 checked.insert(phrase.replace(char::is_numeric, ""));
             }
         };
