@@ -32,7 +32,6 @@ use lookahead::Lookahead;
 use notes::NotesCache;
 use pace::Pace;
 use protocols::ProtocolLanes;
-use sandbox::is_sandbox;
 use slow_motion::SlowMotion;
 use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
@@ -55,6 +54,8 @@ pub struct Player {
     run_id: u32,
     /// The kind of picture for the scenario. It is cached, because determining it reads every task.
     picture_kind: PictureKind,
+    /// Whether the scenario is the sandbox. It is cached, because determining it parses a file.
+    is_sandbox: bool,
     /// The cached warnings about scenario settings that have no effect.
     notes: NotesCache,
     playing: bool,
@@ -106,15 +107,17 @@ impl Player {
     /// # Errors
     /// Returns an error that describes the first problem if the scenario is invalid.
     pub fn new(scenario: impl Into<RunConfig>) -> Result<Self, String> {
-        let mut session =
+        let session =
             Session::from_config(scenario.into()).map_err(|problem| problem.to_string())?;
-        sandbox::seek_opening(&mut session);
-        Ok(Self::from_session(session))
+        let mut player = Self::from_session(session);
+        player.seek_opening();
+        Ok(player)
     }
 
     /// Creates a player that is playing `session`.
     pub fn from_session(session: Session) -> Self {
-        let speed = initial_speed(session.scenario());
+        let is_sandbox = sandbox::is_sandbox(session.scenario());
+        let speed = initial_speed(session.scenario(), is_sandbox);
         let timeline = Timeline::new(session.revision());
         let picture_kind = PictureKind::from_scenario(session.scenario());
         let session = Rc::new(RefCell::new(session));
@@ -122,6 +125,7 @@ impl Player {
             session,
             run_id: 0,
             picture_kind,
+            is_sandbox,
             notes: NotesCache::default(),
             playing: true,
             speed,
@@ -155,11 +159,9 @@ impl Player {
     /// run is then unchanged.
     pub fn load(&mut self, scenario: impl Into<RunConfig>) -> Result<(), String> {
         let config = scenario.into();
-        let speed = initial_speed(&config.scenario);
         self.session.borrow_mut().replace_config(config).map_err(|problem| problem.to_string())?;
-        sandbox::seek_opening(&mut self.session.borrow_mut());
         self.reset_after_load();
-        self.speed = speed;
+        self.seek_opening();
         self.playing = true;
         Ok(())
     }
@@ -263,20 +265,21 @@ impl Player {
 
     /// Leaves the choice of speed to the player again.
     pub fn set_auto_speed(&mut self) {
-        self.speed = initial_speed(self.session.borrow().scenario());
+        self.speed = initial_speed(self.session.borrow().scenario(), self.is_sandbox);
         self.is_speed_chosen = false;
     }
 
     /// Returns whether the player can choose the speed. The sandbox is unreadable at a constant
     /// speed, so it is paced even where slow motion is off.
     fn has_auto_speed(&self) -> bool {
-        self.slow_motion.enabled || is_sandbox(self.session.borrow().scenario())
+        self.slow_motion.enabled || self.is_sandbox
     }
 
     /// Returns the speed if the user chose it, or if it differs from the scenario's initial speed.
     pub fn speed_override(&self) -> Option<Speed> {
         Some(self.speed).filter(|speed| {
-            self.is_speed_chosen || *speed != initial_speed(self.session.borrow().scenario())
+            self.is_speed_chosen
+                || *speed != initial_speed(self.session.borrow().scenario(), self.is_sandbox)
         })
     }
 
@@ -368,7 +371,7 @@ impl Player {
         match &self.protocols {
             Some(protocols) => self.slow_motion.observe_lanes(&protocols.lanes.snapshots()),
             // The sandbox has its own pace.
-            None if is_sandbox(session.scenario()) => self.slow_motion.stop(),
+            None if self.is_sandbox => self.slow_motion.stop(),
             None => self.slow_motion.observe(&view, &self.timeline),
         }
         let compared_state = session.compared_branch().and_then(|branch| {
@@ -398,7 +401,7 @@ impl Player {
             run_id: self.run_id,
             picture_kind: self.picture_kind,
             unused_setting_notes: self.notes.get(self.run_id, &session),
-            followed_task: followed_task(&session, &view, is_sandbox(session.scenario())),
+            followed_task: followed_task(&session, &view, self.is_sandbox),
             is_speed_auto: !self.is_speed_chosen && self.has_auto_speed(),
             has_auto_speed: self.has_auto_speed(),
             step_cache: OnceCell::new(),
@@ -441,7 +444,7 @@ impl Player {
         let protocol_frames =
             self.protocols.as_ref().map_or_else(Vec::new, |protocols| protocols.frames(&data));
         let mut frame = Frame(Rc::new(FrameData { compared, protocol_frames, ..data }));
-        self.pace = Pace::for_frame(&frame, is_sandbox(session.scenario()));
+        self.pace = Pace::for_frame(&frame, self.is_sandbox);
         if let Some((pace, data)) = self.pace.zip(Rc::get_mut(&mut frame.0)) {
             data.speed = data.speed.min(pace.speed());
         }
@@ -451,8 +454,8 @@ impl Player {
 
 /// Returns the initial speed for `scenario`. Long runs start fast, and runs that only show a
 /// protocol's messages start slowly.
-fn initial_speed(scenario: &Scenario) -> Speed {
-    if is_sandbox(scenario) {
+fn initial_speed(scenario: &Scenario, is_sandbox: bool) -> Speed {
+    if is_sandbox {
         return Speed::default();
     }
     let is_protocol_demo = scenario.compare.is_some()

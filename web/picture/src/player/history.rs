@@ -1,7 +1,7 @@
 //! The history of the player, which plays back a run: undo and redo, branches (alternative
 //! histories), stop conditions, and jumps to events.
 
-use super::{BATCH_STEPS, Player, STOP_CONDITIONS_MAX, initial_speed};
+use super::{BATCH_STEPS, Player, STOP_CONDITIONS_MAX, sandbox};
 use crate::speed::TimeRemainder;
 use switchyard::clock::Time;
 use switchyard::ids::Seq;
@@ -22,7 +22,8 @@ impl Player {
         self.race_lanes = None;
         self.lookahead = None;
         self.baseline = None;
-        self.is_speed_chosen = false;
+        self.is_sandbox = sandbox::is_sandbox(self.session.borrow().scenario());
+        self.set_auto_speed();
         self.stop_hit = None;
         self.seek_target = None;
         // A share link's event hashes apply only to its own run.
@@ -52,7 +53,6 @@ impl Player {
             self.carry = TimeRemainder::default();
         }
         if self.session.borrow().run_id() != previous_run {
-            self.speed = initial_speed(self.session.borrow().scenario());
             self.reset_after_load();
         }
         action
