@@ -5,6 +5,7 @@
 //! is followed until it is committed.
 
 use crate::frame::Frame;
+use crate::quorum::is_single_decree_paxos;
 use switchyard::clock::Duration;
 use switchyard::consensus::{DecisionKind, MessagePurpose};
 use switchyard::ids::{NodeId, Seq, TaskId};
@@ -239,7 +240,7 @@ fn is_missing_from_backlog(frame: &Frame, task: TaskId) -> bool {
 /// Returns whether a round of single-decree Paxos is in progress.
 fn is_proposing(frame: &Frame) -> bool {
     let view = &frame.view;
-    view.protocol.is_some_and(|protocol| protocol.key == "paxos")
+    is_single_decree_paxos(view)
         && (view.control.iter().any(|node| node.unsynced > 0)
             || view
                 .messages

@@ -42,6 +42,11 @@ pub fn uses_lease_election(view: &View) -> bool {
         .is_some_and(|profile| profile.promises.contains(&Invariant::OneLease))
 }
 
+/// Returns whether the protocol is single-decree Paxos, whose leader is the holder of a lock.
+pub fn is_single_decree_paxos(view: &View) -> bool {
+    view.protocol.is_some_and(|protocol| protocol.key == "paxos")
+}
+
 /// Returns whether any node could win an election.
 pub fn can_elect(view: &View) -> bool {
     view.control.iter().any(|node| reaches_majority(view, node)) || uses_lease_election(view)

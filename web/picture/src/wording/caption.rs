@@ -12,7 +12,7 @@ use super::{caption_duration, describe_disk_faults, event_headline, narrate, tas
 use crate::follow::TaskStep;
 use crate::frame::Frame;
 use crate::numbers::format_duration;
-use crate::quorum::{are_connected, is_participating, reaches_majority};
+use crate::quorum::{are_connected, is_participating, reaches_majority, uses_lease_election};
 use crate::text::{Lang, Text};
 use crate::timeline::{MarkKind, affected_worker, timeline_mark_kind};
 use switchyard::clock::{Duration, Time};
@@ -251,6 +251,12 @@ pub fn election_caption(frame: &Frame, lang: Lang) -> Option<StageCaption> {
             }
             _ => candidate_caption(frame, lang, node, event),
         },
+        _ if !reaches_majority(&frame.view, node) && !uses_lease_election(&frame.view) => {
+            StageCaption {
+                text: event_headline(frame, lang, event),
+                detail: lang.translate(Text::CaptionCannotSucceed).to_owned(),
+            }
+        }
         _ => {
             // An event has a milestone if it is a consensus decision with a protocol-independent
             // meaning.

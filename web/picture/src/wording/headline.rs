@@ -8,7 +8,7 @@ use crate::numbers::format_trimmed;
 use crate::quorum::{can_elect, uses_lease_election};
 use crate::text::{Lang, Text};
 use switchyard::ids::Seq;
-use switchyard::scenario::{Input, Intervention, Step};
+use switchyard::scenario::{FOLLOWER, Input, Intervention, LEADER, OTHERS, Step};
 use switchyard::trace::EventKind;
 use switchyard::view::Health;
 use switchyard_text::remove_cjk_spaces;
@@ -68,7 +68,7 @@ fn describe_action(frame: &Frame, lang: Lang, input: &Input) -> Option<String> {
 
 fn describe_partition(lang: Lang, groups: &[Vec<String>]) -> String {
     const NAMES_MAX: usize = 3;
-    let has_only_names = groups.iter().flatten().all(|name| name != "others");
+    let has_only_names = groups.iter().flatten().all(|name| name != OTHERS);
     match groups {
         [first, second] if has_only_names && first.len() == 1 && second.len() == 1 => {
             lang.translate_with(Text::YouCutWire, &[&first[0], &second[0]])
@@ -83,7 +83,7 @@ fn describe_partition(lang: Lang, groups: &[Vec<String>]) -> String {
 
 fn describe_outcome(frame: &Frame, lang: Lang) -> String {
     let view = &frame.view;
-    let has_minority = !uses_lease_election(view) && !minority_names(view).is_empty();
+    let has_minority = !minority_names(view).is_empty();
     let Some(leader) = frame.effective_leader() else {
         let text = match can_elect(view) {
             false => Text::OutcomeNoMajority,
@@ -97,6 +97,8 @@ fn describe_outcome(frame: &Frame, lang: Lang) -> String {
         matches!(frame.last_input(), Some(Input::Submit(_))) && frame.followed_task.is_some();
     let text = if is_sending {
         Text::OutcomeFollowTask
+    } else if uses_lease_election(view) {
+        Text::StatusHoldsLease
     } else if has_minority {
         Text::OutcomeLeadsMajority
     } else if is_first_leader {
@@ -136,8 +138,8 @@ fn describe_fault(lang: Lang, step: &Step) -> String {
 /// Returns the words for the target of an input, which may select a node by its role.
 fn target_name(lang: Lang, target: &str) -> &str {
     match target {
-        "leader" => lang.translate(Text::TargetLeader),
-        "follower" => lang.translate(Text::TargetFollower),
+        LEADER => lang.translate(Text::TargetLeader),
+        FOLLOWER => lang.translate(Text::TargetFollower),
         name => name,
     }
 }

@@ -6,7 +6,9 @@
 use super::vocabulary::Vocabulary;
 use super::{describe_violation, fill_text, invariant_text, site_name};
 use crate::frame::Frame;
-use crate::quorum::{can_elect, is_participating, reaches_majority, uses_lease_election};
+use crate::quorum::{
+    can_elect, is_participating, is_single_decree_paxos, reaches_majority, uses_lease_election,
+};
 use crate::text::{Lang, Text};
 use switchyard::consensus::Role;
 use switchyard::view::{ControlView, Health, View};
@@ -33,6 +35,8 @@ pub fn describe_leadership(frame: &Frame, lang: Lang) -> String {
         _ if leader.stale => Text::ControlStatusDeposed,
         _ if frame.effective_leader().is_none() => Text::ControlStatusMinority,
         Some(_) => Text::ControlStatusLeadsTwo,
+        None if uses_lease_election(&frame.view) => Text::StatusHoldsLease,
+        None if is_single_decree_paxos(&frame.view) => Text::StatusHoldsLock,
         None => Text::ControlStatusLeads,
     };
     vocabulary.fill(
@@ -50,6 +54,9 @@ pub fn describe_crash_effect(frame: &Frame, lang: Lang) -> String {
     let text = match frame.effective_leader() {
         Some(_) if uses_lease_election(&frame.view) => Text::CaptionCrashedOther,
         Some(_) => Text::CaptionCrashedFollower,
+        None if frame.leader().is_none() && uses_lease_election(&frame.view) => {
+            Text::CaptionAwaitsLease
+        }
         None if frame.leader().is_none() && can_elect(&frame.view) => Text::CaptionCrashedLeader,
         None => return describe_leadership(frame, lang),
     };
@@ -66,13 +73,17 @@ pub(super) fn describe_cuts(frame: &Frame, lang: Lang) -> Option<String> {
             let [from, to] = [from, to].map(|site| site_name(frame, lang, site));
             lang.translate_with(Text::StatusWireCut, &[&from, &to])
         }
+        _ if !can_elect(view) => lang.translate(Text::StatusNoMajoritySide).to_owned(),
         _ if minority.is_empty() => fill_text(lang, Text::ControlStatusCut, &[&view.cuts.len()]),
         _ => lang.translate_with(Text::StatusMinorityCutOff, &[&lang.join_with_and(&minority)]),
     })
 }
 
-/// Returns the names of the running control nodes that reach no majority.
+/// Returns the names of the running control nodes that need a majority and reach none.
 pub(super) fn minority_names(view: &View) -> Vec<String> {
+    if uses_lease_election(view) {
+        return Vec::new();
+    }
     let running = view.control.iter().filter(|node| is_participating(node));
     running.filter(|node| !reaches_majority(view, node)).map(|node| node.name.clone()).collect()
 }

@@ -21,6 +21,7 @@ pub(super) fn step_caption(frame: &Frame, lang: Lang, step: TaskStep) -> StageCa
     };
     let plain = |text, detail| caption(text, detail, ["", ""]);
     let at_worker = |text, detail, node| caption(text, detail, [&frame.node_name(node), ""]);
+    let has_backups = uses_lease_election(&frame.view);
     match step {
         TaskStep::Arriving => plain(Text::FollowArriving, Text::FollowArrivingWhy),
         TaskStep::Forwarded => plain(Text::FollowForwarded, Text::FollowForwardedWhy),
@@ -37,10 +38,12 @@ pub(super) fn step_caption(frame: &Frame, lang: Lang, step: TaskStep) -> StageCa
             (EntryKind::Finish, _) => plain(Text::FollowFinishing, Text::FollowFinishingWhy),
             _ => {
                 let index = entry.index.to_string();
-                caption(Text::FollowAppended, Text::FollowAppendedWhy, [&index, ""])
+                let detail =
+                    if has_backups { Text::FollowCopiedToBackups } else { Text::FollowAppendedWhy };
+                caption(Text::FollowAppended, detail, [&index, ""])
             }
         },
-        TaskStep::Confirming if uses_lease_election(&frame.view) => {
+        TaskStep::Confirming if has_backups => {
             plain(Text::FollowConfirming, Text::FollowAllBackups)
         }
         TaskStep::Confirming => {

@@ -138,6 +138,26 @@ fn pending_faults_are_named_until_they_are_cancelled() {
 }
 
 #[test]
+fn a_split_into_single_nodes_is_explained_in_every_protocol() {
+    for protocol in PROTOCOLS {
+        let mut player = cluster(protocol, 1);
+        let groups = player.view().control.into_iter().map(|node| vec![node.name]).collect();
+        player.apply_input(Input::Partition(groups)).unwrap();
+        let frame = player.frame();
+        if protocol == "primary_backup" {
+            let headline = cluster_headline(&frame, Lang::En).unwrap();
+            assert!(headline.ends_with("while its lease lasts."), "{headline}");
+            continue;
+        }
+        let text = caption(&frame, Lang::En).text;
+        assert!(text.ends_with("no side has a majority."), "{protocol}: {text}");
+        player.seek(frame.view.now + Duration::SECOND);
+        let detail = caption(&player.frame(), Lang::En).detail;
+        assert!(detail.contains("cannot"), "{protocol}: {detail}");
+    }
+}
+
+#[test]
 fn captions_and_verdicts_are_true_under_random_actions() {
     let mut failures = BTreeSet::new();
     let mut checked = BTreeSet::new();

@@ -40,10 +40,15 @@ texts! {
     DescribeGatewayBacklog: "Tasks held at the gateway: {0}.", "网关保留着 {0} 个任务。";
     StatusWireCut: "The wire between {0} and {1} is cut.", "{0} 与 {1} 之间的连线已切断。";
     StatusMinorityCutOff: "The network is partitioned, which cuts off {0}.", "网络分区：{0} 被隔开。";
+    StatusNoMajoritySide: "The network is partitioned, and no side has a majority.", "网络分区：哪一侧都凑不齐多数派。";
+    StatusHoldsLease: "{0} is the primary while its lease lasts.", "租约到期之前，{0} 是主节点。";
+    StatusHoldsLock: "{0} leads, because it holds lock {1}.", "{0} 持有锁 {1}，因此是领导者。";
+    CaptionAwaitsLease: "Only the view service can name a new primary, once the lease ends.", "要等租约到期，才能由视图服务指定新的主节点。";
+    CaptionCannotSucceed: "It reaches no majority, so this cannot succeed.", "它联系不上多数节点，因此不会成功。";
     CaptionRivals: "{0} compete for votes in term {1}.", "{0} 在任期 {1} 争夺选票。";
-    CaptionOneVoteEach: "Each node votes once, so at most one wins.", "每个节点只投一票，所以最多一个当选。";
+    CaptionOneVoteEach: "Each node votes once per term, so at most one wins.", "每个节点在一个任期只投一票，所以最多一个当选。";
     CaptionWillStepDown: "{0} will step down when it hears from {1}.", "{0} 收到 {1} 的消息就会退位。";
-    CaptionHigherTerm: "{1} leads the later term {3}.", "{1} 的任期 {3} 更新。";
+    CaptionHigherTerm: "{1} leads the later term {3}.", "{1} 的任期 {3} 更大。";
     CaptionWillStepDownAndReplace: "{0} will step down and replace its entries from {2} on.", "{0} 将退位，它从索引 {2} 起的条目会被替换。";
     CaptionWillReplace: "{0} will replace its entries from {2} on.", "{0} 从索引 {2} 起的条目将被替换。";
     CaptionLogsDiffer: "They differ from {1}’s, and were never committed.", "它们与 {1} 的不同，而且从未提交。";
@@ -51,17 +56,18 @@ texts! {
     // The followed task. `{0}` is the task and `{1}` the leader.
     SendTask: "Send a task", "发送任务";
     FollowArriving: "A client sends {0} to the gateway.", "客户端把 {0} 发给网关。";
-    FollowArrivingWhy: "It is held there until it is committed.", "提交之前，网关会一直保留它。";
+    FollowArrivingWhy: "The gateway keeps it until it is committed.", "提交之前，网关会一直保留它。";
     FollowForwarded: "The gateway forwards {0} to {1}.", "网关把 {0} 转发给 {1}。";
     FollowForwardedWhy: "Only the leader adds entries to the log.", "只有领导者能向日志添加条目。";
     FollowProposing: "{0} waits for a round of Paxos.", "{0} 在等待一轮 Paxos。";
-    FollowProposingWhy: "Every decree needs both Prepare and Accept.", "每个决议都要经过 Prepare 和 Accept。";
+    FollowProposingWhy: "Each round has two phases, Prepare and Accept.", "每一轮都有 Prepare 和 Accept 两个阶段。";
     FollowHeld: "The gateway still holds {0}.", "网关仍保留着 {0}。";
     FollowHeldWhy: "It retries until a leader confirms the commit.", "它会不断重试，直到领导者确认已提交。";
     FollowStalled: "{0} has to wait.", "{0} 只能等待。";
     FollowAppended: "{1} has {0} in its log as entry {2}.", "{1} 把 {0} 记为日志条目 {2}。";
     FollowAppendedWhy: "It sends a copy to the other nodes.", "它把这个条目复制给其他节点。";
-    FollowConfirming: "{1} will commit {0} when the replies arrive.", "应答一到，{1} 就会提交 {0}。";
+    FollowCopiedToBackups: "It sends a copy to each backup.", "它把这个条目复制给每个备份节点。";
+    FollowConfirming: "{1} will commit {0} when enough replies arrive.", "收到足够的应答后，{1} 就会提交 {0}。";
     FollowMajority: "It then knows that {2} of {3} nodes have it.", "那时它才知道 {3} 个节点中已有 {2} 个保存。";
     FollowAllBackups: "It waits for every backup.", "它要等所有备份节点确认。";
     FollowUnassigned: "{0} is committed, and waits for a worker.", "{0} 已提交，等待分配工作节点。";
@@ -73,7 +79,7 @@ texts! {
     FollowQueued: "{0} waits in the queue of {2}.", "{0} 在 {2} 的队列中等待。";
     FollowQueuedWhy: "The worker is still busy.", "这个工作节点还在忙。";
     FollowRunning: "{2} runs {0}.", "{2} 正在运行 {0}。";
-    FollowRunningWhy: "A worker needs no leader to finish what it has.", "运行手头的任务不需要领导者。";
+    FollowRunningWhy: "A worker needs no leader to finish a task.", "运行手头的任务不需要领导者。";
     FollowInterrupted: "{2} has stopped working on {0}.", "{2} 中断了 {0}。";
     FollowInterruptedWhy: "The log still has the task, so it is not lost.", "日志里仍有这个任务，它不会丢失。";
     FollowReporting: "{2} has finished {0}.", "{2} 运行完了 {0}。";
@@ -81,7 +87,7 @@ texts! {
     FollowFinishing: "{1} replicates “{0} done”.", "{1} 正在复制“{0} 完成”。";
     FollowFinishingWhy: "The result counts once that entry is committed.", "这个条目提交之后，结果才算数。";
     FollowDone: "{0} is done after {2}.", "{0} 已完成，用时 {2}。";
-    FollowDoneWhy: "The log has its arrival, its worker and its end.", "它的登记、分配和完成都记在日志里。";
+    FollowDoneWhy: "The log records its submission, assignment and completion.", "它的登记、分配和完成都记在日志里。";
     FollowRejected: "{0} was rejected.", "{0} 被拒绝。";
     FollowRejectedWhy: "It will not run.", "它不会再运行。";
     FollowWritten: "{0} is committed as entry {2}.", "{0} 已提交为条目 {2}。";

@@ -66,7 +66,7 @@ texts! {
     CaptionLeads: "{0} leads: {1} voted for it.", "{0} 成为领导者：{1} 投票给它。";
     CaptionNodeLeads: "{0} leads.", "{0} 成为领导者。";
     CaptionWon: "{0} voted for it.", "{0} 投票给它。";
-    CaptionMajority: "With its own, that is {0} of {1} votes.", "加上它自己的一票，共 {1} 票中的 {0} 票。";
+    CaptionMajority: "With its own, that is {0} of {1} votes.", "加上它自己的一票，{1} 票中得到 {0} 票。";
     CaptionCounts: "Tasks: {0} arrived, {1} done, {2} running, {3} waiting.", "共到达 {0} 个任务：完成 {1} 个，运行 {2} 个，等待 {3} 个。";
     ListComma: ", ", "、";
     RunAgain: "The run begins again, under this policy.", "已用此策略从头重新运行。";
