@@ -119,8 +119,11 @@ async fn the_first_action_offers_to_cancel_the_scripted_faults() -> Result<()> {
         for (answer, crashed) in [("cancel-script", 1), ("keep-script", 2)] {
             page.open_at("playground", Time(16_000_000)).await?;
             ensure!(page.text("takeover").await?.is_none(), "the offer precedes the action");
+            let stage_bounds = async || anyhow::Ok(page.find("stage").await?.rectangle().await?);
+            let bounds = stage_bounds().await?;
             page.click("lead-do").await?;
             page.expect_text("takeover", &["the leader crashes at 20"]).await?;
+            ensure!(stage_bounds().await? == bounds, "the offer moves the picture");
             page.click(answer).await?;
             page.set_playing(true).await?;
             page.wait_for("the time of the scripted crash", async || {

@@ -1,4 +1,4 @@
-//! An offer: a notice with one action at the foot of the page. It does not block the page.
+//! An offer: a notice with one action. It neither blocks the page nor moves any part of it.
 
 use crate::state::offer::{Offer, SaveCommand, Takeover};
 use crate::state::{Command, Mode, Scene};

@@ -8,13 +8,13 @@ use crate::numbers::format_trimmed;
 use crate::quorum::{can_elect, uses_lease_election};
 use crate::text::{Lang, Text};
 use switchyard::ids::Seq;
-use switchyard::scenario::{FOLLOWER, Input, Intervention, LEADER, OTHERS, Step};
+use switchyard::scenario::{FOLLOWER, Input, Intervention, LEADER, OTHER_CONTROL_NODES, Step};
 use switchyard::trace::EventKind;
 use switchyard::view::Health;
 use switchyard_text::remove_cjk_spaces;
 
 /// The maximum number of pending faults that are named.
-const FAULTS_NAMED_MAX: usize = 3;
+const FAULTS_NAMED_MAX: usize = 2;
 
 /// Returns the user's last action and the state of the control plane since. Returns `None` while
 /// there is neither an action nor a crash to report.
@@ -68,7 +68,7 @@ fn describe_action(frame: &Frame, lang: Lang, input: &Input) -> Option<String> {
 
 fn describe_partition(lang: Lang, groups: &[Vec<String>]) -> String {
     const NAMES_MAX: usize = 3;
-    let has_only_names = groups.iter().flatten().all(|name| name != OTHERS);
+    let has_only_names = groups.iter().flatten().all(|name| name != OTHER_CONTROL_NODES);
     match groups {
         [first, second] if has_only_names && first.len() == 1 && second.len() == 1 => {
             lang.translate_with(Text::YouCutWire, &[&first[0], &second[0]])

@@ -167,7 +167,7 @@ texts! {
     OutcomeLeads: "{0} leads, and the cluster carries on.", "{0} 是领导者，集群照常运行。";
 
     // The scripted faults that are still to come when the user takes over.
-    PendingFaults: "Still to come in the script: {0}.", "脚本还安排了故障：{0}。";
+    PendingFaults: "Still in the script: {0}.", "脚本还安排了故障：{0}。";
     PendingAt: "{0} at {1}\u{a0}s", "第\u{a0}{1}\u{a0}秒 {0}";
     PendingMore: "and {0} more", "另有 {0} 个";
     PendingNetworkFault: "a network fault", "网络故障";
