@@ -76,7 +76,7 @@ pub(super) fn carried_entries(
         1 => (format!("{first}: {}", entry_label(frame, lang, &entries[0])), first.to_string()),
         // The list may be truncated.
         VIEW_LOG_TERMS_MAX => {
-            (fill_text(lang, Text::MessageEntriesFrom, &[&first]), format!("{first}…"))
+            (fill_text(lang, Text::MessageEntriesFrom, &[&first]), format!("{first}+"))
         }
         _ => (fill_text(lang, Text::MessageEntries, &[&first, &last]), format!("{first}–{last}")),
     })

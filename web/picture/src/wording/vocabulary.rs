@@ -116,6 +116,9 @@ impl Vocabulary {
     /// replica `node`.
     pub fn role_label(self, node: &ControlView) -> &'static str {
         match &node.details {
+            Some(details) if node.stale && details.part == "primary" => {
+                self.lang.translate(Text::StalePrimary)
+            }
             _ if node.stale => self.lang.translate(Text::StaleLeader),
             Some(details) => translate_protocol_phrase(self.lang, details.part),
             None => self.lang.translate(role_text(

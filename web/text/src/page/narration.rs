@@ -32,6 +32,7 @@ texts! {
     EntryMoveShard: "move shard", "迁移分片";
 
     // The state of control nodes and of the network.
+    StalePrimary: "stale primary", "过期主节点";
     NodeCardVoted: "Voted for {0}.", "已投票给 {0}。";
     NodeCardTimeout: "Timeout in {0}.", "{0} 后超时。";
     NodeCardOnDisk: "Entries on disk: {0}.", "磁盘上有 {0} 个条目。";
