@@ -48,14 +48,15 @@ fn start_player(ui: &mut Ui) -> (Player, Embedding) {
     let opened = with_language(Lang::En, || {
         let options =
             EmbedOptions { student: Some(page_url::student_id()), ..page_url::embed_options()? };
+        ui.lang = options.lang.unwrap_or(ui.lang);
         options.open().map(|opened| (opened, options))
     });
     let ((player, view), options) = match opened {
         Ok(opened) => opened,
         Err(detail) => {
             host_messages::post(&[("event", "error".into()), ("message", detail.english().into())]);
-            ui.banner =
-                Some(Banner::error(ui.lang.translate(Text::EmbedFailed).to_owned(), detail.into()));
+            let title = ui.lang.translate(Text::EmbedFailed).to_owned();
+            ui.banner = Some(Banner::error(title, detail.get(ui.lang).to_owned()));
             let defaults =
                 EmbedOptions::read(|_| None).expect("an address without parameters is a good one");
             (defaults.open().expect("a test begins every built-in scenario"), defaults)
@@ -70,7 +71,7 @@ fn start_player(ui: &mut Ui) -> (Player, Embedding) {
     (player, Embedding { options: Some(options), ..Embedding::default() })
 }
 
-/// Replaces the UI state with `view`, using the language and theme from `options`.
+/// Replaces the UI state with `view`, keeping the language and using the theme from `options`.
 fn apply_view(ui: &mut Ui, view: ViewRequest, player: &Player, options: &EmbedOptions) {
     let requested_ui = share::ui_for(view, player);
     // `scaled_workers` is the worker count of the default scenario, which the user can resize.
@@ -78,7 +79,7 @@ fn apply_view(ui: &mut Ui, view: ViewRequest, player: &Player, options: &EmbedOp
     *ui = Ui {
         builtin_index,
         scaled_workers,
-        lang: options.lang.unwrap_or(ui.lang),
+        lang: ui.lang,
         theme: options.theme.unwrap_or(ui.theme),
         banner: ui.banner.take(),
         exercise: options
