@@ -111,11 +111,10 @@ fn cue_caption(scene: &Scene) -> StageCaption {
     }
     let trace = frame.trace();
     let cue = frame.cues.as_ref().and_then(|cues| cues.latest_at(frame.view.now));
+    let is_past_cue = frame.view.now > cue.map_or(Time::ZERO, |cue| cue.at);
     // Events that lead up to the answer appear below the question.
     let ask = |text: String| {
-        let since = cue.map_or(Time::ZERO, |cue| cue.at);
-        let detail =
-            if frame.view.now > since { leadership_changes(frame, lang) } else { String::new() };
+        let detail = if is_past_cue { leadership_changes(frame, lang) } else { String::new() };
         StageCaption { text, detail }
     };
     let name = |seq: Seq| {
@@ -165,6 +164,10 @@ fn cue_caption(scene: &Scene) -> StageCaption {
                 .get(*seq)
                 .map_or_else(String::new, |event| wording::event_headline(frame, lang, event));
             StageCaption { text: lang.translate_with(Text::AnswerBreakpoint, &[condition]), detail }
+        }
+        // An answer gives way to the steps of a followed task once the run goes on.
+        Some(CueTopic::Event(_)) if is_past_cue && frame.followed_task.is_some() => {
+            caption(frame, lang)
         }
         Some(CueTopic::Event(seq)) => trace
             .get(*seq)
