@@ -66,8 +66,8 @@ texts! {
     FollowHeldWhy: "It retries until a leader confirms the commit.", "它会不断重试，直到领导者确认已提交。";
     FollowStalled: "{0} has to wait.", "{0} 只能等待。";
     FollowAppended: "{1} has {0} in its log as entry {2}.", "{1} 把 {0} 记为日志条目 {2}。";
-    FollowAppendedWhy: "It sends a copy to the other nodes.", "它把这个条目复制给其他节点。";
-    FollowCopiedToBackups: "It sends a copy to each backup.", "它把这个条目复制给每个备份节点。";
+    FollowAppendedWhy: "The other nodes get a copy next.", "接下来它要把这个条目复制给其他节点。";
+    FollowCopiedToBackups: "Each backup gets a copy next.", "接下来它要把这个条目复制给每个备份节点。";
     FollowConfirming: "{1} will commit {0} when enough replies arrive.", "收到足够的应答后，{1} 就会提交 {0}。";
     FollowMajority: "It then knows that {2} of {3} nodes have it.", "那时它才知道 {3} 个节点中已有 {2} 个保存。";
     FollowAllBackups: "It waits for every backup.", "它要等所有备份节点确认。";
