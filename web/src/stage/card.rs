@@ -6,6 +6,7 @@ use crate::state::picture::PictureRequest;
 use crate::state::{Command, Scene, SelectedItem};
 use crate::widgets::icons::icon;
 use crate::widgets::summary::item_summary;
+use std::cell::OnceCell;
 use switchyard::clock::Duration;
 use switchyard::consensus::Role;
 use switchyard::scenario::{Input, Intervention};
@@ -40,9 +41,27 @@ const DELAY: Button = Button { key: "delay", label: Text::CardDelay, input_kind:
 const PARTITION: Button =
     Button { key: "partition", label: Text::PartitionThese, input_kind: "partition" };
 
+/// The text of the open message's card. It is kept between renderings, because its prediction
+/// clones the world.
+#[derive(Default)]
+pub(super) struct MessageText(OnceCell<CardText>);
+
+impl MessageText {
+    /// Forgets the text unless `old` and `new` show the same card in the same state of the run.
+    pub(super) fn invalidate(&mut self, old: &Scene, new: &Scene) {
+        let inputs = |Scene { frame, ui, .. }: &Scene| {
+            let history = (frame.run_id, frame.branch, frame.revision);
+            (history, frame.view.next, frame.view.now, ui.picture.card, ui.lang)
+        };
+        if inputs(old) != inputs(new) {
+            self.0.take();
+        }
+    }
+}
+
 /// Renders the open card, or else the offer to partition the marked nodes.
-pub(super) fn card(scene: &Scene) -> Html {
-    let Some((text, buttons)) = contents(scene) else { return Html::default() };
+pub(super) fn card(scene: &Scene, message_text: &MessageText) -> Html {
+    let Some((text, buttons)) = contents(scene, message_text) else { return Html::default() };
     let part = scene.ui.picture.card;
     let field = |(name, value): (&'static str, String)| html! { <div><dt>{ name }</dt><dd>{ value }</dd></div> };
     let is_message = matches!(part, Some(ClickAction::Message(_)));
@@ -70,7 +89,7 @@ pub(super) fn marked_nodes(scene: &Scene) -> Option<String> {
 }
 
 /// Returns the card's text and its buttons.
-fn contents(scene: &Scene) -> Option<(CardText, Html)> {
+fn contents(scene: &Scene, message_text: &MessageText) -> Option<(CardText, Html)> {
     let Scene { frame, ui, .. } = scene;
     Some(match ui.picture.card {
         None => {
@@ -79,7 +98,8 @@ fn contents(scene: &Scene) -> Option<(CardText, Html)> {
         }
         Some(ClickAction::Message(id)) => {
             let message = frame.view.messages.iter().find(|message| message.id == id)?;
-            (message_card(frame, ui.lang, message), message_buttons(scene, message))
+            let text = message_text.0.get_or_init(|| message_card(frame, ui.lang, message));
+            (text.clone(), message_buttons(scene, message))
         }
         Some(ClickAction::Replica(id)) => {
             let node = frame.replica(id)?;

@@ -1,7 +1,7 @@
 //! The container of a picture, which turns clicks, taps and strokes into commands. Yew renders the
 //! container, and the [painter](super::painter) draws into it.
 
-use super::card::{card, marked_nodes};
+use super::card::{MessageText, card, marked_nodes};
 use super::hit_test::{self, GRID, enclosing, event_part, is_touch, pointed_part, position};
 use super::keys::{activate, on_key_down};
 use super::stroke::separated_nodes;
@@ -66,6 +66,7 @@ struct Container {
     path: Vec<Point>,
     /// Whether `path` is being recorded, which stops a finger from scrolling the page.
     is_drawing: Rc<Cell<bool>>,
+    message_text: MessageText,
     listeners: Vec<EventListener>,
 }
 
@@ -107,6 +108,11 @@ impl Component for Container {
         self.path.len() != point_count
     }
 
+    fn changed(&mut self, cx: &Context<Self>, old: &Scene) -> bool {
+        self.message_text.invalidate(old, cx.props());
+        true
+    }
+
     fn view(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let side = scene.frame.side;
@@ -125,7 +131,7 @@ impl Component for Container {
                     if self.path.len() > 1 {
                         <svg class="stroke" aria-hidden="true"><polyline points={self.path.iter().map(point).collect::<String>()} /></svg>
                     } else {
-                        { card(scene) }
+                        { card(scene, &self.message_text) }
                     }
                 }
             </div>
