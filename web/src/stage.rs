@@ -13,6 +13,7 @@ pub mod painter;
 pub mod picture;
 mod roving_focus;
 mod stroke;
+mod zoom_gesture;
 
 use crate::boards::{batch, elastic, resilience};
 use crate::state::Scene;

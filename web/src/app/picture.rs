@@ -4,7 +4,7 @@ use super::App;
 use crate::browser;
 use crate::stage::picture::focus_part_soon;
 use crate::state::SelectedItem;
-use crate::state::picture::PictureRequest;
+use crate::state::picture::{PictureRequest, worker_of};
 use switchyard::consensus::ReplicaSet;
 use switchyard::ids::Seq;
 use switchyard_picture::subject::ClickAction;
@@ -25,6 +25,11 @@ impl App {
                 self.close_card();
             }
             PictureRequest::Target(part) => self.ui_mut().picture.target = part,
+            PictureRequest::Zoom(step, towards) => {
+                let towards = towards.or(self.ui.action_subject().part().and_then(worker_of));
+                self.ui_mut().picture.zoom =
+                    self.ui.picture.zoom.after(step, &self.frame.view, towards);
+            }
             PictureRequest::ToggleMark(id) => {
                 let state = &mut self.ui_mut().picture;
                 let marked = state.marked;

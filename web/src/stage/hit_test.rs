@@ -1,7 +1,8 @@
 //! The parts of a drawn picture and their positions in the window.
 
 use crate::state::Scene;
-use switchyard::ids::ReplicaId;
+use crate::state::picture::worker_of;
+use switchyard::ids::{NodeId, ReplicaId};
 use switchyard::view::View;
 use switchyard_diagram::svg::Area;
 use switchyard_picture::drawing::Point;
@@ -14,12 +15,18 @@ use web_sys::{Element, Event, MouseEvent, PointerEvent};
 pub(super) const NODES: &str = "[data-part=nodes] [data-touch]";
 /// The selector of a grid whose workers are too many to have an element each.
 pub(super) const GRID: &str = "[data-grid]";
+/// The selector of the workers that have an element each.
+pub(super) const WORKERS: &str = "[data-touch^=worker]";
+/// The selector of the map of many workers, with its buttons.
+pub(super) const ZOOMABLE: &str = "[data-zoomable]";
 /// The distance by which a press may miss a moving message, in pixels.
 const MOVING_REACH: f64 = 20.0;
 /// The distance by which a finger may miss the scissors or a paused message, in pixels.
 const FINGER_REACH: f64 = 12.0;
 /// The distance by which a finger may miss a wire, which is half of a touch target.
-const WIRE_REACH: f64 = 22.0;
+const FINGER_WIRE_REACH: f64 = 22.0;
+/// The distance by which the mouse may miss a wire, in pixels.
+const MOUSE_WIRE_REACH: f64 = 7.0;
 
 /// Returns the selector of the element that shows `part`.
 pub(super) fn selector_of(part: ClickAction) -> String {
@@ -50,12 +57,14 @@ pub(super) fn pointed_part(
 ) -> Option<ClickAction> {
     let point = position(event);
     let target = scene.ui.picture.target;
-    let mut hit = event_part(event).or_else(|| grid_worker(drawing, event, &scene.frame.view));
-    let is_exact = !matches!(hit, None | Some(ClickAction::Wire(..)));
+    let exact = event_part(event).or_else(|| {
+        enclosing(event, GRID)?;
+        grid_worker(drawing, &scene.frame.view, point).map(ClickAction::Worker)
+    });
+    // Wires receive no pointer events, because the tab order puts them on top of the messages.
+    let wire_reach = if is_touch(event) { FINGER_WIRE_REACH } else { MOUSE_WIRE_REACH };
+    let hit = exact.or_else(|| nearest_wire(drawing, point, wire_reach));
     if is_touch(event) {
-        if !is_exact {
-            hit = nearest_wire(drawing, point);
-        }
         // The second tap on a wire or on its scissors cuts it, even if a message is passing.
         let is_on_scissors = find_all(drawing, "[data-part=wire-tip] > :is(circle, rect)")
             .iter()
@@ -64,13 +73,18 @@ pub(super) fn pointed_part(
             return target;
         }
     }
-    let reach = match (is_exact, scene.frame.playing, is_touch(event)) {
-        (false, true, _) => MOVING_REACH,
-        (false, false, true) => FINGER_REACH,
+    let reach = match exact {
+        None if scene.frame.playing => MOVING_REACH,
+        None if is_touch(event) => FINGER_REACH,
         _ => return hit,
     };
-    let gap = |message: &Element| Some(distance_to_area(point, bounds(message)));
-    nearest(drawing, "[data-member=messages]", reach, &gap).or(hit)
+    nearest_box(drawing, "[data-member=messages]", point, reach).or(hit)
+}
+
+/// Returns the worker in `drawing` that is at `point` or nearest to it.
+pub(super) fn nearest_worker(drawing: &Element, view: &View, point: Point) -> Option<NodeId> {
+    let part = nearest_box(drawing, WORKERS, point, f64::INFINITY);
+    part.and_then(worker_of).or_else(|| grid_worker(drawing, view, point))
 }
 
 pub(super) fn is_touch(event: &PointerEvent) -> bool {
@@ -127,19 +141,23 @@ fn nearest(
     best.1
 }
 
-fn nearest_wire(drawing: &Element, point: Point) -> Option<ClickAction> {
-    let centre =
-        |id| find_bounds(drawing, &selector_of(ClickAction::Replica(id))).map(Area::middle);
+fn nearest_box(drawing: &Element, selector: &str, point: Point, reach: f64) -> Option<ClickAction> {
+    nearest(drawing, selector, reach, &|element| Some(distance_to_area(point, bounds(element))))
+}
+
+fn nearest_wire(drawing: &Element, point: Point, reach: f64) -> Option<ClickAction> {
+    let centres = node_centres(drawing);
+    let centre = |id| Some(centres.iter().find(|(node, _)| *node == id)?.1);
     let gap = |wire: &Element| match part_of(wire)? {
         ClickAction::Wire(from, to) => Some(distance_to_segment(point, centre(from)?, centre(to)?)),
         _ => None,
     };
-    nearest(drawing, "[data-member=wires]", WIRE_REACH, &gap)
+    nearest(drawing, "[data-member=wires]", reach, &gap)
 }
 
-/// Returns the worker whose tile of a [`GRID`] the pointer is on.
-fn grid_worker(drawing: &Element, event: &MouseEvent, view: &View) -> Option<ClickAction> {
-    let layout = grid_layout(&enclosing(event, GRID)?, view)?;
+/// Returns the worker whose tile of a [`GRID`] contains a point of the window.
+fn grid_worker(drawing: &Element, view: &View, (x, y): Point) -> Option<NodeId> {
+    let layout = grid_layout(&drawing.query_selector(GRID).ok()??, view)?;
     let view_box = drawing.get_attribute("viewBox")?;
     let mut size = view_box.split(' ').skip(2).filter_map(|number| number.parse::<f64>().ok());
     let (width, height) = size.next().zip(size.next())?;
@@ -147,6 +165,5 @@ fn grid_worker(drawing: &Element, event: &MouseEvent, view: &View) -> Option<Cli
     let shown = bounds(drawing);
     let scale = (shown.width / width).min(shown.height / height);
     let origin = Area::centred_at(shown.middle(), width * scale, height * scale);
-    let (x, y) = position(event);
-    layout.worker_at((x - origin.x) / scale, (y - origin.y) / scale).map(ClickAction::Worker)
+    layout.worker_at((x - origin.x) / scale, (y - origin.y) / scale)
 }

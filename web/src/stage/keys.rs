@@ -1,12 +1,14 @@
 //! Keyboard input on a picture.
 
-use super::hit_test::{GRID, NODES, enclosing, event_part, grid_layout};
+use super::hit_test::{GRID, NODES, ZOOMABLE, enclosing, event_part, grid_layout};
+use super::picture::focus_part_soon;
 use super::roving_focus;
 use crate::browser;
 use crate::state::action::{part_command, picture_offers};
-use crate::state::picture::PictureRequest;
+use crate::state::picture::{PictureRequest, worker_of};
 use crate::state::{Command, Scene};
 use crate::widgets::focus_move::FocusMove;
+use switchyard_picture::layout::map_zoom::ZoomStep;
 use switchyard_picture::subject::ClickAction;
 use web_sys::KeyboardEvent;
 
@@ -14,6 +16,12 @@ use web_sys::KeyboardEvent;
 pub(super) fn on_key_down(scene: &Scene, event: &KeyboardEvent) {
     let state = scene.ui.picture;
     let part = if enclosing(event, GRID).is_some() { state.target } else { event_part(event) };
+    if let Some(step) = zoom_step(event) {
+        scene.send(Command::Picture(PictureRequest::Zoom(step, part.and_then(worker_of))));
+        // The focused tile or grid may be replaced.
+        focus_part_soon(part.or(Some(ClickAction::Zoom(step))));
+        return event.prevent_default();
+    }
     match (event.key().as_str(), part) {
         ("Enter", Some(ClickAction::Replica(id)))
             if event.shift_key() && picture_offers(&scene.frame, &scene.ui, "partition") =>
@@ -48,6 +56,19 @@ pub(super) fn activate(scene: &Scene, part: ClickAction) {
     }
 }
 
+/// Returns the step that a key makes on the map of many workers.
+fn zoom_step(event: &KeyboardEvent) -> Option<ZoomStep> {
+    // With a modifier, these keys zoom the page or switch the browser's tab.
+    enclosing(event, ZOOMABLE).filter(|_| !event.ctrl_key() && !event.meta_key())?;
+    Some(match event.key().as_str() {
+        "+" | "=" => ZoomStep::In,
+        "-" => ZoomStep::Out,
+        "PageUp" => ZoomStep::Previous,
+        "PageDown" => ZoomStep::Next,
+        _ => return None,
+    })
+}
+
 /// Returns the worker to which an arrow key leads in a grid.
 fn grid_neighbour(scene: &Scene, event: &KeyboardEvent) -> Option<ClickAction> {
     let (columns, rows) = match FocusMove::from_key(&event.key())? {
@@ -57,10 +78,7 @@ fn grid_neighbour(scene: &Scene, event: &KeyboardEvent) -> Option<ClickAction> {
         FocusMove::Down => (0, 1),
         FocusMove::First | FocusMove::Last => return None,
     };
-    let current = match scene.ui.picture.target.or(scene.ui.action_subject().part()) {
-        Some(ClickAction::Worker(id)) => Some(id),
-        _ => None,
-    };
+    let current = scene.ui.picture.target.or(scene.ui.action_subject().part()).and_then(worker_of);
     let layout = grid_layout(&enclosing(event, GRID)?, &scene.frame.view)?;
     layout.neighbour(current, columns, rows).map(ClickAction::Worker)
 }

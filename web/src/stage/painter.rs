@@ -153,6 +153,7 @@ fn interaction(frame: &Frame, ui: &Ui) -> Interaction {
     let passive = Interaction {
         selected: ui.selected.part(),
         keeps_workers: ui.embed.is_none(),
+        zoom: ui.picture.zoom,
         reduced_motion: browser::prefers_reduced_motion(),
         ..Interaction::default()
     };

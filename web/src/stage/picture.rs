@@ -2,9 +2,12 @@
 //! container, and the [painter](super::painter) draws into it.
 
 use super::card::{MessageText, card, marked_nodes};
-use super::hit_test::{self, GRID, enclosing, event_part, is_touch, pointed_part, position};
+use super::hit_test::{
+    self, GRID, WORKERS, ZOOMABLE, enclosing, event_part, is_touch, pointed_part, position,
+};
 use super::keys::{activate, on_key_down};
 use super::stroke::separated_nodes;
+use super::zoom_gesture::{ZoomGesture, is_zooming_wheel};
 use crate::browser;
 use crate::state::action::{partition_input, picture_offers};
 use crate::state::picture::PictureRequest;
@@ -28,6 +31,18 @@ const STYLESHEET: &str = include_str!("picture/style.css");
 const STROKE_LENGTH_MIN: f64 = 24.0;
 /// Maximum number of points in a stroke. Later movements are ignored.
 const STROKE_POINTS_MAX: usize = 2_000;
+/// The events on the drawing that the container handles.
+const EVENTS: [&str; 9] = [
+    "pointerdown",
+    "pointermove",
+    "pointerup",
+    "pointercancel",
+    "pointerleave",
+    "click",
+    "mousedown",
+    "touchmove",
+    "wheel",
+];
 
 /// Renders the container of the picture of `scene.frame`.
 pub fn picture(scene: &Scene) -> Html {
@@ -37,10 +52,11 @@ pub fn picture(scene: &Scene) -> Html {
 /// Moves the focus to `part` after the pending render, or to the nodes if the part is not drawn.
 pub fn focus_part_soon(part: Option<ClickAction>) {
     let focus = move || {
-        let grid = matches!(part, Some(ClickAction::Worker(_))).then_some(GRID);
+        let is_worker = matches!(part, Some(ClickAction::Worker(_)));
+        let [grid, workers] = [GRID, WORKERS].map(|selector| is_worker.then_some(selector));
         let selector = part.map(hit_test::selector_of);
         let nodes = Some("[data-member=nodes][tabindex='0']");
-        let mut selectors = [selector.as_deref(), grid, nodes].into_iter().flatten();
+        let mut selectors = [selector.as_deref(), grid, workers, nodes].into_iter().flatten();
         if let Some(found) = selectors.find(|selector| browser::query_element(selector).is_some()) {
             browser::focus_first(found);
         }
@@ -64,8 +80,9 @@ struct Container {
     press: Option<Press>,
     /// The path of a press that may partition the ring. It is a stroke from its second point on.
     path: Vec<Point>,
-    /// Whether `path` is being recorded, which stops a finger from scrolling the page.
-    is_drawing: Rc<Cell<bool>>,
+    zoom_gesture: ZoomGesture,
+    /// Whether fingers are drawing or pinching, and so must not scroll the page.
+    blocks_scrolling: Rc<Cell<bool>>,
     message_text: MessageText,
     listeners: Vec<EventListener>,
 }
@@ -94,6 +111,8 @@ impl Component for Container {
                 self.path.clear();
                 set_target(scene, None);
             }
+            // A clicked part does not take the focus, so Space and the arrows control playback.
+            ("mousedown", _) => browser::focus_page(),
             ("click", _) => self.on_click(scene, event.unchecked_ref()),
             // The request also repaints, which makes the focused part the tab stop of its group.
             ("focusin" | "focusout", _) => {
@@ -104,7 +123,11 @@ impl Component for Container {
             }
             _ => {}
         }
-        self.is_drawing.set(!self.path.is_empty());
+        if let Some(request) = self.zoom_gesture.follow(&drawing, &scene.frame.view, &event) {
+            self.ignore_click();
+            scene.send(Command::Picture(request));
+        }
+        self.blocks_scrolling.set(!self.path.is_empty() || self.zoom_gesture.is_pinching());
         self.path.len() != point_count
     }
 
@@ -140,36 +163,25 @@ impl Component for Container {
 
     fn rendered(&mut self, cx: &Context<Self>, is_first_render: bool) {
         let Some(drawing) = self.drawing.get().filter(|_| is_first_render) else { return };
-        for name in
-            ["pointerdown", "pointermove", "pointerup", "pointercancel", "pointerleave", "click"]
-        {
-            let link = cx.link().clone();
-            let forward = move |event: &Event| link.send_message(event.clone());
-            self.listeners.push(EventListener::new(&drawing, name, forward));
-        }
         let options = EventListenerOptions::enable_prevent_default();
-        let is_drawing = Rc::clone(&self.is_drawing);
-        // Not every browser applies `touch-action` to the elements inside an SVG.
-        self.listeners.push(EventListener::new_with_options(
-            &drawing,
-            "touchmove",
-            options,
-            move |event| {
-                if is_drawing.get() && event.cancelable() {
+        for name in EVENTS {
+            let link = cx.link().clone();
+            let blocks_scrolling = Rc::clone(&self.blocks_scrolling);
+            // The default must be prevented here, because Yew may deliver the message too late.
+            let forward = move |event: &Event| {
+                let prevents_default = match name {
+                    "mousedown" => true,
+                    // Not every browser applies `touch-action` to the elements inside an SVG.
+                    "touchmove" => blocks_scrolling.get(),
+                    _ => is_zooming_wheel(event),
+                };
+                if prevents_default && event.cancelable() {
                     event.prevent_default();
                 }
-            },
-        ));
-        // A clicked part does not take the focus, so Space and the arrows still control playback.
-        self.listeners.push(EventListener::new_with_options(
-            &drawing,
-            "mousedown",
-            options,
-            |event| {
-                event.prevent_default();
-                browser::focus_page();
-            },
-        ));
+                link.send_message(event.clone());
+            };
+            self.listeners.push(EventListener::new_with_options(&drawing, name, options, forward));
+        }
     }
 }
 
@@ -186,8 +198,9 @@ impl Container {
         self.press = Some(Press { part, is_touch, is_handled: caught.is_some() });
         self.path.clear();
         // Outside the ring, a finger scrolls the page.
-        let may_draw = hit_test::find_bounds(drawing, "[data-ring]")
-            .is_some_and(|ring| !is_touch || distance_to_area(position(event), ring) == 0.0);
+        let may_draw = enclosing(event, ZOOMABLE).is_none()
+            && hit_test::find_bounds(drawing, "[data-ring]")
+                .is_some_and(|ring| !is_touch || distance_to_area(position(event), ring) == 0.0);
         if may_draw && picture_offers(&scene.frame, &scene.ui, "partition") {
             self.path.push(position(event));
         }
@@ -208,9 +221,7 @@ impl Container {
                 // If the browser refuses the capture, the stroke ends at the edge of the picture.
                 let _ = drawing.set_pointer_capture(event.pointer_id());
                 self.path.push(point);
-                if let Some(press) = &mut self.press {
-                    press.is_handled = true;
-                }
+                self.ignore_click();
                 set_target(scene, None);
             }
             2..STROKE_POINTS_MAX => self.path.push(point),
@@ -225,6 +236,12 @@ impl Container {
                 Some(side) => Command::ApplyInput(partition_input(&scene.frame, side)),
                 None => Command::ShowToast(scene.translate(Text::StrokeMissed)),
             });
+        }
+    }
+
+    fn ignore_click(&mut self) {
+        if let Some(press) = &mut self.press {
+            press.is_handled = true;
         }
     }
 

@@ -3,7 +3,7 @@
 //! An arrow key moves to the nearest member in its direction, and Home and End to the first and
 //! last. The members of a group have the same value of `data-member`.
 
-use super::hit_test::{bounds, enclosing, find_all};
+use super::hit_test::{bounds, enclosing, find_all, part_of};
 use crate::widgets::focus_move::FocusMove;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, KeyboardEvent};
@@ -52,7 +52,12 @@ pub(super) fn on_key_down(event: &KeyboardEvent) {
         return;
     };
     let group = focused.get_attribute("data-member").unwrap_or_default();
-    let members = find_all(&scope, &format!("[data-member={group}]"));
+    let mut members = find_all(&scope, &format!("[data-member={group}]"));
+    if is_jump {
+        // The last worker is followed by its tasks, so a jump keeps to one kind of part.
+        let kind = |member: &Element| part_of(member).as_ref().map(std::mem::discriminant);
+        members.retain(|member| kind(member) == kind(&focused));
+    }
     // Wires cross and messages overlap, so they are visited in order, as if on a diagonal.
     let position = |(index, member): (usize, &Element)| match group.as_str() {
         "wires" | "messages" => (2.0 * index as f64, 2.0 * index as f64),

@@ -2,7 +2,8 @@
 
 use super::selection::SelectedItem;
 use switchyard::consensus::ReplicaSet;
-use switchyard::ids::ReplicaId;
+use switchyard::ids::{NodeId, ReplicaId};
+use switchyard_picture::layout::map_zoom::{MapZoom, ZoomStep};
 use switchyard_picture::subject::ClickAction;
 
 /// The state of the interaction. A part of the picture is identified by its [`ClickAction`].
@@ -16,6 +17,8 @@ pub struct PictureState {
     pub target: Option<ClickAction>,
     /// The control nodes that are marked for a partition.
     pub marked: ReplicaSet,
+    /// The workers that the map of a large cluster shows.
+    pub zoom: MapZoom,
     /// Whether the interaction paused playback, which then continues when it ends.
     pub has_paused: bool,
 }
@@ -44,6 +47,16 @@ pub enum PictureRequest {
     Target(Option<ClickAction>),
     /// Marks a control node for a partition, or removes its mark.
     ToggleMark(ReplicaId),
+    /// Zooms the map towards the given worker or else the selected one, or turns its page.
+    Zoom(ZoomStep, Option<NodeId>),
+}
+
+/// Returns the worker that `part` shows.
+pub fn worker_of(part: ClickAction) -> Option<NodeId> {
+    match part {
+        ClickAction::Worker(id) => Some(id),
+        _ => None,
+    }
 }
 
 impl SelectedItem {

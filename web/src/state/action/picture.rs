@@ -22,6 +22,7 @@ pub fn part_command(frame: &Frame, ui: &Ui, part: ClickAction) -> Option<Command
         ClickAction::Wire(first, second) => {
             wire_input(frame, ui, first, second).map(Command::ApplyInput)
         }
+        ClickAction::Zoom(step) => Some(Command::Picture(PictureRequest::Zoom(step, None))),
         ClickAction::Heal => {
             picture_offers(frame, ui, "heal").then_some(Command::ApplyInput(Input::Heal(All::All)))
         }
