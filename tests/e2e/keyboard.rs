@@ -83,18 +83,21 @@ async fn arrows_go_from_node_to_node_and_escape_comes_back() -> Result<()> {
         // The arrows lead on to the workers, and Tab returns to the one that had the focus.
         page.press(&[Key::End, Key::Right, Key::Home]).await?;
         page.expect_focus("worker-w1").await?;
-        page.press_with_shift(Key::Tab).await?;
-        let back = page.focus().await?.context("another group has the focus")?;
-        ensure!(back.id == "message" || back.id.starts_with("wire-"), "{back:?}");
+        page.press(&[Key::End]).await?;
+        let last = &snapshot.workers.last().context("there are workers")?.name;
+        page.expect_focus(&format!("worker-{last}")).await?;
         page.press(&[Key::Tab]).await?;
-        page.expect_focus("worker-w1").await?;
+        let next = page.focus().await?.context("another group has the focus")?;
+        ensure!(next.id == "message" || next.id.starts_with("wire-"), "{next:?}");
+        page.press_with_shift(Key::Tab).await?;
+        page.expect_focus(&format!("worker-{last}")).await?;
 
         // Enter opens the inspector, and Escape returns the focus to the worker.
         page.press(&[Key::Enter]).await?;
-        page.expect_text("inspector", &["w1", "Crash"]).await?;
+        page.expect_text("inspector", &[last, "Crash"]).await?;
         page.expect_focus("subject").await?;
         page.press(&[Key::Escape]).await?;
-        page.expect_focus("worker-w1").await?;
+        page.expect_focus(&format!("worker-{last}")).await?;
         ensure!(page.snapshot().await?.time == snapshot.time, "an arrow on a node moved the time");
         Ok(())
     })

@@ -1,6 +1,8 @@
 //! The cluster picture as the control of a run, by mouse, touch and keyboard.
 
 mod experiments;
+mod map_zoom;
+mod steadiness;
 mod visitor;
 
 use crate::accessibility::{axe_source, check_accessibility};
@@ -13,7 +15,8 @@ use visitor::{CALM_TIME, Device, Visitor, by_id};
 
 const VOTE_REQUEST: &str = "[data-name=RequestVote]";
 
-/// The limits are the numbers of actions that the same tasks take in RaftScope.
+/// The limits are the numbers of actions that the same tasks take in RaftScope. Dropping a message
+/// takes two there, the first of which opens it. RaftScope has no partitions.
 #[tokio::test]
 async fn common_tasks_take_no_more_clicks_than_in_raftscope() -> Result<()> {
     with_page("common_tasks_by_mouse", async |page| {
@@ -49,11 +52,14 @@ async fn common_tasks_take_no_more_clicks_than_in_raftscope() -> Result<()> {
         page.set_playing(false).await?;
         ensure!(matches!(visitor.inputs(6).await?[5], Input::Submit(_)));
 
-        visitor.locate(&by_id("speed-choice")).await?;
-        page.select_option("speed-choice", "2×").await?;
-        page.expect_text("speed", &["2×"]).await?;
-        ensure!(page.click_timeline(0.2).await?.seconds() < CALM_TIME.0 as f64 / 1e6);
-        visitor.expect_none(&by_id("rift")).await
+        visitor.press(&by_id("speed-choice")).await?;
+        page.expect_text("speed", &["10×"]).await?;
+        visitor.finish_task("changing the speed", 1)?;
+
+        visitor.press(&by_id("scrubber")).await?;
+        visitor.expect_none(&by_id("rift")).await?;
+        ensure!(page.snapshot().await?.seconds() < CALM_TIME.0 as f64 / 1e6);
+        visitor.finish_task("rewinding", 1)
     })
     .await
 }
@@ -106,8 +112,9 @@ async fn keys_alone_drop_partition_and_mend() -> Result<()> {
         page.press(&[Key::Enter]).await?;
         page.expect_focus("control-n2").await?;
 
-        page.press_with_shift(Key::Tab).await?;
-        page.press(&[Key::Home, Key::Right]).await?;
+        page.press(&[Key::Tab]).await?;
+        page.expect_focus("message").await?;
+        page.press(&[Key::Tab, Key::Home, Key::Right]).await?;
         page.expect_focus("wire-n1-n3").await?;
         page.press(&[Key::Enter]).await?;
         let mend = Intervention::MendLink("n1", "n3").into();

@@ -19,13 +19,18 @@ const STEPS_MAX: u32 = 100;
 const AWAIT_RENDERING: &str =
     "for (let turn = 0; turn < 4; turn++) await new Promise((done) => setTimeout(done, 5));";
 
-/// Script that returns a point on a diagonal of an element at which nothing covers it.
+/// Script that returns a point on a diagonal of an element at which nothing covers it. A wire
+/// receives no pointer events, so its point is one on its line that has no other part.
 const LOCATE: &str = "
 for (const element of document.querySelectorAll(arguments[0])) {
   const box = element.getBoundingClientRect();
   for (const along of [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9]) for (const down of [along, 1 - along]) {
     const point = [Math.round(box.x + along * box.width), Math.round(box.y + down * box.height)];
     if (element.contains(document.elementFromPoint(...point))) return point;
+    if (!element.dataset.cut) continue;
+    const line = element.firstElementChild;
+    const { x, y } = line.getPointAtLength(along * line.getTotalLength()).matrixTransform(line.getScreenCTM());
+    if (!document.elementFromPoint(x, y).closest('[data-touch], #card')) return [x, y];
   }
 }
 return null;";
@@ -61,11 +66,16 @@ pub fn by_id(id: &str) -> String {
 }
 
 impl<'a> Visitor<'a> {
+    /// Prepares a first visit with `device`.
+    pub async fn new(page: &'a Page, device: Device) -> Result<Self> {
+        device.emulate(page).await?;
+        Ok(Self { page, device, action_count: Cell::new(0) })
+    }
+
     /// Opens the sandbox as on a first visit, paused at [`CALM_TIME`].
     pub async fn open_sandbox(page: &'a Page, device: Device) -> Result<Self> {
-        device.emulate(page).await?;
+        let visitor = Self::new(page, device).await?;
         page.open_at("raft-sandbox", CALM_TIME).await?;
-        let visitor = Self { page, device, action_count: Cell::new(0) };
         visitor.expect("[data-testid=control-n1][data-role=leader]").await?;
         Ok(visitor)
     }
