@@ -42,13 +42,7 @@ pub(super) fn move_card(document: &Document, part: ClickAction) -> Option<()> {
         logs: find_bounds(&picture, "[data-part=logs]"),
     };
     let area = surroundings.best_area(bounds(&card));
-    let (side, tail_length) = if area.x >= part.right() {
-        ("left", area.x - part.right())
-    } else if area.right() <= part.x {
-        ("right", part.x - area.right())
-    } else {
-        ("none", 0.0)
-    };
+    let (side, tail_length) = surroundings.tail(area).unwrap_or(("none", 0.0));
     let tail_y = part.middle().1 - area.y;
     for (name, pixels) in
         [("--x", area.x), ("--y", area.y), ("--tail-y", tail_y), ("--tail-length", tail_length)]
@@ -79,6 +73,19 @@ impl Surroundings {
         consider(centred.x, self.part.bottom() + GAP, STACKING_COST);
         consider(centred.x, self.part.y - GAP - card.height, STACKING_COST);
         best.1
+    }
+
+    /// Returns the side of `card` that has the line to the part, and the line's length. Returns
+    /// `None` if the card is not beside the part, or if the line would strike through a node.
+    fn tail(&self, card: Area) -> Option<(&'static str, f64)> {
+        let (side, start, end) = if card.x > self.part.x {
+            ("left", self.part.right(), card.x)
+        } else {
+            ("right", card.right(), self.part.x)
+        };
+        let line = Area::new(start, self.part.middle().1, end - start, 1.0);
+        let is_blocked = self.nodes.iter().any(|node| *node != self.part && node.overlaps(line));
+        (start <= end && !is_blocked).then_some((side, line.width))
     }
 
     /// Moves `card` into the window, and off the logs that are below or to the right of the part.
