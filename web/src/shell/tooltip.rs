@@ -15,7 +15,7 @@ use switchyard::trace::{Event, Site};
 use switchyard::view::Health;
 use switchyard_picture::frame::StageSide;
 use switchyard_picture::numbers::format_time;
-use switchyard_picture::text::glossary_definition;
+use switchyard_picture::text::{Text, glossary_definition};
 use switchyard_picture::wording;
 use switchyard_picture::wording::decision;
 use switchyard_picture::wording::vocabulary::role_text;
@@ -30,7 +30,7 @@ const SEARCHED_EVENTS_MAX: usize = 6_000;
 /// Approximate width of the card, in pixels.
 const CARD_WIDTH: f64 = 320.0;
 /// Approximate height of the card, in pixels.
-const CARD_HEIGHT: f64 = 110.0;
+const CARD_HEIGHT: f64 = 150.0;
 
 /// A message to the [`Tooltip`] component.
 pub enum Msg {
@@ -172,6 +172,13 @@ fn card_of(scene: &Scene, token: &str) -> Option<Card> {
     {
         let role = role_text(node.replica.role, node.replica.membership.learners.contains(id));
         lines.extend(glossary_definition(scene.ui.lang, role).map(str::to_owned));
+    }
+    if let SelectedItem::Replica(_) = subject
+        && let Some(definition) = glossary_definition(scene.ui.lang, Text::CompareTerm)
+    {
+        let vocabulary = scene.vocabulary();
+        let word = vocabulary.translate(Text::CompareTerm);
+        lines.push(format!("{word} · {}", vocabulary.substitute_term_word(definition)));
     }
     lines.retain(|line| !line.is_empty());
     Some(Card { title, lines })
