@@ -56,7 +56,8 @@ async fn common_tasks_take_no_more_clicks_than_in_raftscope() -> Result<()> {
         page.expect_text("speed", &["10×"]).await?;
         visitor.finish_task("changing the speed", 1)?;
 
-        visitor.press(&by_id("scrubber")).await?;
+        let (x, y, width, height) = page.find("scrubber").await?.rectangle().await?;
+        visitor.drag(&[(x + 0.2 * width, y + height / 2.0)]).await?;
         visitor.expect_none(&by_id("rift")).await?;
         ensure!(page.snapshot().await?.seconds() < CALM_TIME.0 as f64 / 1e6);
         visitor.finish_task("rewinding", 1)

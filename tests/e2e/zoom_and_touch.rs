@@ -74,9 +74,7 @@ async fn check_every_part(page: &Page, name: &str, script: &str) -> Result<()> {
         page.click("tab-stage").await?;
     }
     check("stage").await?;
-    // A low picture has only the ring and the logs.
-    let is_low: bool = page.evaluate("return innerHeight < 480", Vec::new()).await?;
-    for subject in ["control-n1", if is_low { "control-n2" } else { "worker-w1" }] {
+    for subject in ["control-n1", "worker-w1"] {
         page.click(subject).await?;
         check(subject).await?;
         page.press(&[Key::Escape]).await?;
@@ -121,7 +119,7 @@ return found;"#;
 const FIND_SMALL_TARGETS_SCRIPT: &str = r#"
 const found = [];
 const over = document.querySelector("dialog");
-for (const one of (over ?? document).querySelectorAll("button, a[href], select, input, summary, [role=slider], [role=option], [data-part=nodes] [role=button]")) {
+for (const one of (over ?? document).querySelectorAll("button, a[href], select, input, summary, [role=slider], [role=option], [data-part=nodes] [role=button], [data-touch^=worker], [data-touch=gateway]")) {
   if (one.closest(".gantt, .spacetime, .lanes, .log, .tree, .skip, .splitter, table")) continue;
   const style = getComputedStyle(one);
   if (style.visibility === "hidden" || style.pointerEvents === "none") continue;
