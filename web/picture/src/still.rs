@@ -277,8 +277,7 @@ fn summary_sentence(frame: &Frame, request: &FigureOptions) -> String {
         return (Picture::of_kind(frame.picture_kind).caption)(frame, lang).text;
     }
     let StageCaption { text, detail } = wording::caption::caption(frame, lang);
-    let space = if lang == Lang::Zh || detail.is_empty() { "" } else { " " };
-    format!("{text}{space}{detail}")
+    lang.join_sentences(vec![text, detail])
 }
 
 /// Draws the title, summary sentence and link below a figure. Returns the y of the last line.
@@ -347,6 +346,17 @@ mod tests {
     fn a_figure_names_messages_however_short_their_flight() {
         let svg = draw(&mut player("first-election"), Time(162_000), &FigureOptions::default());
         assert!(svg.contains(">RequestVote<"), "{svg}");
+    }
+
+    #[test]
+    fn the_transcript_of_the_cluster_describes_each_worker() {
+        let mut player = player("leader-crash");
+        let svg = draw(&mut player, Time(3_000_000), &FigureOptions::default());
+        let view = player.view();
+        for worker in &view.workers {
+            let description = crate::layout::card::describe_worker(worker, &view, Lang::En);
+            assert!(svg.contains(&description), "{description}");
+        }
     }
 
     #[test]

@@ -406,7 +406,7 @@ pub fn conditions_text(run: &Frame, lang: Lang) -> String {
                 .join(lang.translate(Text::ListComma))],
         ),
     );
-    sentences.join(if lang == Lang::Zh { "" } else { " " })
+    lang.join_sentences(sentences)
 }
 
 #[cfg(test)]

@@ -3,12 +3,14 @@
 use super::{FigureKind, FigureOptions, charts, protocols, storyboard};
 use crate::chart::gantt::visible_spans;
 use crate::frame::Frame;
+use crate::layout::card::describe_worker;
 use crate::numbers::format_time;
 use crate::player::Player;
 use crate::text::{Lang, Text};
 use crate::wording;
 use switchyard::ids::Seq;
 use switchyard::trace::EventKind;
+use switchyard::view::Health;
 
 /// The maximum number of items of one kind that are listed.
 const ITEMS_MAX: usize = 24;
@@ -26,12 +28,15 @@ pub fn transcript(
     // The protocol rules that the scenario breaks on purpose.
     sentences.extend(super::broken_rules(frame, lang));
     match request.kind {
-        FigureKind::Stage | FigureKind::TopicPicture => {
-            sentences.extend(match request.kind.picture(frame) {
-                Some(picture) => (picture.describe)(frame, lang),
-                None => protocols::describe(&frame.protocol_frames, lang),
-            })
-        }
+        FigureKind::Stage | FigureKind::TopicPicture => match request.kind.picture(frame) {
+            Some(picture) => {
+                sentences.extend((picture.describe)(frame, lang));
+                if request.kind == FigureKind::Stage {
+                    sentences.extend(describe_workers_and_messages(frame, lang));
+                }
+            }
+            None => sentences.extend(protocols::describe(&frame.protocol_frames, lang)),
+        },
         // The space-time diagram.
         FigureKind::Lanes => sentences.extend(describe_latest_events(frame, lang)),
         FigureKind::Gantt => sentences.extend(describe_bars(frame, lang)),
@@ -57,7 +62,20 @@ pub fn transcript(
             format!("{text}{full_stop}")
         }
     };
-    sentences.iter().map(sentence).collect::<Vec<_>>().join(if lang == Lang::Zh { "" } else { " " })
+    lang.join_sentences(sentences.iter().map(sentence))
+}
+
+/// Describes the workers and the messages in flight, which have their own labels only on the page.
+fn describe_workers_and_messages(frame: &Frame, lang: Lang) -> Vec<String> {
+    let view = &frame.view;
+    let trace = frame.trace();
+    let workers = view.workers.iter().filter(|worker| worker.health != Health::Removed);
+    let sent = view.messages.iter().filter_map(|message| trace.get(message.id));
+    workers
+        .take(ITEMS_MAX)
+        .map(|worker| describe_worker(worker, view, lang))
+        .chain(sent.take(ITEMS_MAX).map(|event| wording::sentence(frame, lang, event)))
+        .collect()
 }
 
 /// Describes the latest events, except the sending and delivery of messages, which the diagram
