@@ -67,8 +67,9 @@ fn draw_ring_only(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 
 fn draw(svg: &mut SvgBuilder, canvas: &Canvas, layout: &Layout) -> f64 {
     let view = &canvas.frame.view;
-    let ring = Ring::new(layout.ring, view.control.len());
-    let workers = layout.workers.map(|area| workers::Layout::new(canvas, area, !layout.has_columns));
+    let ring = layout.arrange_ring(view.control.len());
+    let workers =
+        layout.workers.map(|area| workers::Layout::new(canvas, area, !layout.has_columns));
     if layout.has_columns {
         let columns = [
             (layout.clients, Text::RingClientsHeading),

@@ -1,6 +1,7 @@
 //! The areas of the cluster picture's parts. They depend only on the size of the canvas and the
 //! numbers of nodes, so nothing moves while a run plays.
 
+use super::ring::Ring;
 use super::{logs, workers};
 use crate::drawing::GAP;
 use crate::subject::Canvas;
@@ -10,6 +11,8 @@ use switchyard_diagram::svg::Area;
 pub const HEADING_HEIGHT: f64 = 24.0;
 /// The space between the ring's area and the workers, in which their wires branch.
 pub const BUS_GAP: f64 = 18.0;
+/// The distance by which the ring is off centre, so that a node's card fits before the workers.
+const CARD_SHIFT: f64 = 54.0;
 const CLIENTS_WIDTH: f64 = 88.0;
 const GATEWAY_WIDTH: f64 = 164.0;
 const GATEWAY_STRIP_HEIGHT: f64 = 36.0;
@@ -99,6 +102,12 @@ impl Layout {
 
     pub fn ring_only(ring: Area) -> Self {
         Self { ring, ..Self::default() }
+    }
+
+    /// Arranges `count` control nodes in the ring's area.
+    pub fn arrange_ring(&self, count: usize) -> Ring {
+        let ring = Ring::new(self.ring, count);
+        if self.has_columns { ring.shifted_left(CARD_SHIFT) } else { ring }
     }
 
     fn columns(canvas: &Canvas, area: Area, [ring_width_min, _]: [f64; 2]) -> Self {

@@ -216,7 +216,7 @@ fn task_wires_reach_any_leader_without_touching_another_node() {
         for size in [LAPTOP, PHONE] {
             let canvas = Canvas::exact(&frame, Lang::En, size);
             let layout = Layout::all_parts(&canvas);
-            let ring = Ring::new(layout.ring, count);
+            let ring = layout.arrange_ring(count);
             let workers =
                 workers::Layout::new(&canvas, layout.workers.unwrap(), !layout.has_columns);
             let routes = Routes::new(&layout, &ring, Some(&workers));
@@ -271,7 +271,7 @@ fn dividing_lines_cross_every_cut_wire_and_no_node() {
         let frame = frame_after(count, &format!("partition: [{groups}]"));
         for size in [LAPTOP, PHONE] {
             let ring =
-                Ring::new(Layout::all_parts(&Canvas::exact(&frame, Lang::En, size)).ring, count);
+                Layout::all_parts(&Canvas::exact(&frame, Lang::En, size)).arrange_ring(count);
             let lines = Partition::new(&frame.view, &ring).lines;
             assert_eq!(lines.len(), line_count, "{groups}");
             for cut in &frame.view.cuts {

@@ -54,9 +54,19 @@ impl Ring {
         Self::with_radius(area, count, radius.floor().max(RADIUS_MIN))
     }
 
+    /// Moves the ring to the left by `shift_max`, or as far as its labels allow.
+    pub fn shifted_left(mut self, shift_max: f64) -> Self {
+        let shift = (self.left_margin() - LABEL_SPACE - 1.0).floor().min(shift_max).max(0.0);
+        self.ellipse.x -= shift;
+        for centre in &mut self.centres {
+            centre.0 -= shift;
+        }
+        self
+    }
+
     /// Returns whether there is space for a label with a detail on each side of the ring.
     pub fn has_label_space(&self) -> bool {
-        self.ellipse.x - self.radius - self.area.x >= LABEL_SPACE
+        self.left_margin() >= LABEL_SPACE
     }
 
     /// Returns whether there are too many nodes to label each one and to draw each wire.
@@ -114,6 +124,10 @@ impl Ring {
             let outline = format!("M{x} {y}a{rx} {ry} 0 0 0 {width} 0a{rx} {ry} 0 0 0 -{width} 0");
             svg.path(&outline, Style::fill(Colour::Panel).opacity(0.6));
         }
+    }
+
+    fn left_margin(&self) -> f64 {
+        self.ellipse.x - self.radius - self.area.x
     }
 
     /// Returns lines between all pairs of nodes.
