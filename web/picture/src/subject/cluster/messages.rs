@@ -109,6 +109,12 @@ impl<'a> Flight<'a> {
     fn new(canvas: &'a Canvas<'a>, routes: &Routes, message: &'a MessageView) -> Option<Self> {
         let frame = canvas.frame;
         let ends = Ends::of(message)?;
+        let priority = Priority::of(frame, message);
+        // A picture without the gateway shows its reads and writes, but not its stream of tasks.
+        let is_stream = message.task.is_some() || priority == Priority::Background;
+        if ends.far_end == Site::Gateway && routes.layout.gateway.is_none() && is_stream {
+            return None;
+        }
         let track = routes.track(ends.hub, ends.far_end)?;
         let track = if message.from == ends.far_end { track.reversed() } else { track };
         let stands_still = canvas.interaction.reduced_motion || message.due == Time::NEVER;
@@ -118,7 +124,6 @@ impl<'a> Flight<'a> {
         } else {
             super::progress(message.sent, message.due, frame.view.now)
         };
-        let priority = Priority::of(frame, message);
         let colour = match (message.from, message.to) {
             (Site::Control(sender), Site::Control(_)) => {
                 // The sender may have moved on to a later term since.

@@ -43,10 +43,11 @@ impl<'a> Routes<'a> {
     }
 
     /// Returns the track from a control node to another site, or `None` if that site is not drawn.
+    /// The track to a gateway that is not drawn ends at the edge of the ring's area.
     pub fn track(&self, node: ReplicaId, site: Site) -> Option<Track> {
         match site {
             Site::Control(peer) => (peer != node).then(|| self.ring.wire(node, peer)),
-            Site::Gateway => self.layout.gateway.map(|_| self.gateway_track(node)),
+            Site::Gateway => Some(self.gateway_track(node)),
             Site::Worker(id) => Some(self.branch(self.trunk(node), self.workers?.port(id))),
             Site::Client(_) => None,
         }
