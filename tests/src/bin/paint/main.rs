@@ -1,8 +1,9 @@
 //! Benchmarks the production web page in a browser without a GPU. It measures the script time per
-//! frame against plain JavaScript that paints as many shapes, and the seek time and memory for a
-//! simulated hour with more than a million events. [`load`] times visits over slow links, and
-//! [`play`] the longest task during play. `cargo xtask bench --only paint` builds the page and runs
-//! this program. Arguments select some of the [`BLOCKS`].
+//! frame against plain JavaScript that paints every node and message (the page draws only a bounded
+//! number of messages), and the seek time and memory for a simulated hour with more than a million
+//! events. [`load`] times visits over slow links, and [`play`] the longest task during play.
+//! `cargo xtask bench --only paint` builds the page and runs this program. Arguments to the program
+//! select some of the [`BLOCKS`].
 //!
 //! The page and the baseline script alternate, so that other load on the machine affects both, and
 //! their ratio is what matters. A frame of the page includes the simulation, the painting and, ten

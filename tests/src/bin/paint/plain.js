@@ -1,4 +1,4 @@
-// The yardstick: the same number of marks on an empty page, by the shortest plain script that does it.
+// The yardstick: a mark for each node and message on an empty page, by the shortest plain script that does it.
 // Arguments: "svg" or "canvas", the number of nodes, the number of messages, the size of the stage.
 const [kind, nodes, messages, width, height] = arguments;
 document.body.style.margin = 0;
