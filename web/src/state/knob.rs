@@ -164,7 +164,10 @@ impl KnobComparison {
             [Some(run), Some(baseline)] => run.key_results(baseline, lang),
             _ => Default::default(),
         };
-        Some(Comparison { names, results })
+        let values = self
+            .turned_knob()
+            .map(|knob| [self.chosen, knob.chosen].map(|index| knob.choices[index].label.clone()));
+        Some(Comparison { names, values, results })
     }
 
     fn describe_result(&self, builtin_key: Option<&str>, lang: Lang) -> Option<String> {

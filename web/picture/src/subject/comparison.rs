@@ -17,6 +17,8 @@ const COLOURS: [Colour; 2] = [Colour::Accent, Colour::MutedText];
 pub struct Comparison {
     /// The names of the two settings.
     pub names: [String; 2],
+    /// The knob's two values, which replace names that are too long.
+    pub values: Option<[String; 2]>,
     /// The key metric of each whole run. Both are empty until the ends are known.
     pub results: [String; 2],
 }
@@ -61,12 +63,11 @@ impl Comparison {
     fn draw_heading(&self, svg: &mut SvgBuilder, index: usize, width: f64) {
         let style = TextStyle::new(13.0, COLOURS[index]).bold();
         let y = 12.0 - HEADING_HEIGHT;
-        let name = &self.names[index];
-        // A long name keeps only the value in "Time slice = 2 s".
-        let value = name.rsplit_once(" = ").filter(|_| text_width(style, name) > width);
-        draw_label(svg, (0.0, y), style, width, value.map_or(name.as_str(), |(_, value)| value));
+        let are_too_long = self.names.iter().any(|name| text_width(style, name) > width);
+        let names = self.values.as_ref().filter(|_| are_too_long).unwrap_or(&self.names);
+        draw_label(svg, (0.0, y), style, width, &names[index]);
         svg.line([0.0, y + 6.0, width, y + 6.0], Style::line(COLOURS[index], 1.5));
-        let results_fit = self.names.iter().zip(&self.results).all(|(name, result)| {
+        let results_fit = names.iter().zip(&self.results).all(|(name, result)| {
             text_width(style, name) + GAP + text_width(small_style(), result) <= width
         });
         if results_fit {

@@ -94,7 +94,7 @@ mod tests {
         player.set_lookahead_enabled(true);
         player.set_default_baseline(|scenario| contrast.apply_to(scenario));
         let names = contrast.names(player.frame().session().scenario(), Lang::En);
-        (player, Comparison { names, results: Default::default() })
+        (player, Comparison { names, values: None, results: Default::default() })
     }
 
     fn draw(frame: &Frame, comparison: &Comparison, size: [f64; 2]) -> RenderedPicture {
