@@ -3,14 +3,13 @@
 use super::{FigureKind, FigureOptions, charts, protocols, storyboard};
 use crate::chart::gantt::visible_spans;
 use crate::frame::Frame;
-use crate::layout::card::describe_worker;
+use crate::layout::card::{describe_worker, workers_in_service};
 use crate::numbers::format_time;
 use crate::player::Player;
 use crate::text::{Lang, Text};
 use crate::wording;
 use switchyard::ids::Seq;
 use switchyard::trace::EventKind;
-use switchyard::view::Health;
 
 /// The maximum number of items of one kind that are listed.
 const ITEMS_MAX: usize = 24;
@@ -69,9 +68,8 @@ pub fn transcript(
 fn describe_workers_and_messages(frame: &Frame, lang: Lang) -> Vec<String> {
     let view = &frame.view;
     let trace = frame.trace();
-    let workers = view.workers.iter().filter(|worker| worker.health != Health::Removed);
     let sent = view.messages.iter().filter_map(|message| trace.get(message.id));
-    workers
+    workers_in_service(view)
         .take(ITEMS_MAX)
         .map(|worker| describe_worker(worker, view, lang))
         .chain(sent.take(ITEMS_MAX).map(|event| wording::sentence(frame, lang, event)))
