@@ -81,7 +81,7 @@ pub fn open_link(fragment: &str) -> Result<OpenedLink, Message> {
     let lanes: Option<Vec<_>> =
         (!lanes.is_empty()).then(|| lanes.into_iter().map(choice).collect());
     if let Some(lanes) = &lanes {
-        with_bilingual_error(|| player.begin_race(lanes))?;
+        player.begin_race(lanes).map_err(|error| Message::verbatim(error.to_string()))?;
     }
     for condition in
         params.iter().filter(|(key, _)| key.starts_with(STOP)).map(|(_, condition)| condition)

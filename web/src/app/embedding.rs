@@ -44,7 +44,7 @@ pub fn initial_player(ui: &mut Ui) -> Option<(Player, Embedding)> {
 }
 
 fn start_player(ui: &mut Ui) -> (Player, Embedding) {
-    // An error of the replay itself has only the selected language, and the host needs English.
+    // An error of a replay or a race has only the selected language, and the host needs English.
     let opened = with_language(Lang::En, || {
         let options =
             EmbedOptions { student: Some(page_url::student_id()), ..page_url::embed_options()? };
