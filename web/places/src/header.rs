@@ -6,15 +6,15 @@ use switchyard_diagram::Language;
 
 /// Returns the logo, the links to the four places, and those to the sections of the current place.
 pub fn navigation(root: &str, language: Language, current: Option<SiteSection>) -> HtmlNode {
-    let place = current.map(Place::of);
-    let sections = place.map(|place| {
+    let entry = current.map(Place::of);
+    let sections = entry.map(|entry| {
         HtmlNode::new(
             "div",
             &[("class", "sections")],
-            section_links(root, language, place, current),
+            section_links(root, language, entry, current),
         )
     });
-    navigation_with(root, language, place, sections)
+    navigation_with(root, language, entry, sections)
 }
 
 /// Returns the [`navigation`] without sections, whose room the playground's chooser takes.
@@ -24,13 +24,13 @@ pub fn playground_navigation(root: &str, language: Language, current: Place) -> 
 
 /// Returns the links of a menu: a row for each place, with its sections.
 pub fn site_map(root: &str, language: Language) -> HtmlNode {
-    let row = |place| {
-        let mut links = vec![place_link(root, language, place, false)];
-        links.append(&mut section_links(root, language, place, None));
+    let row = |entry| {
+        let mut links = vec![place_link(root, language, entry, false)];
+        links.append(&mut section_links(root, language, entry, None));
         // The builder is not a section, and its row would look like a heading without links.
-        if place == Place::Build {
+        if entry == Place::Build {
             let name = language.pick("System builder", "系统搭建器");
-            links.push(link(root, &place.relative_url(language), name, "false"));
+            links.push(link(root, &entry.relative_url(language), name, "false"));
         }
         HtmlNode::new("div", &[], links)
     };
@@ -75,29 +75,29 @@ fn navigation_with(
         &[("class", "logo"), ("href", &home)],
         vec![logo(), HtmlNode::with_text("span", &[], "Switchyard")],
     );
-    let places = Place::ALL.map(|place| place_link(root, language, place, Some(place) == current));
+    let places = Place::ALL.map(|entry| place_link(root, language, entry, Some(entry) == current));
     let mut children = vec![logo, HtmlNode::new("div", &[], places.into())];
     children.extend(sections);
     let label = language.pick("Site", "网站导航");
     HtmlNode::new("nav", &[("class", "places"), ("aria-label", label)], children)
 }
 
-fn place_link(root: &str, language: Language, place: Place, is_current: bool) -> HtmlNode {
+fn place_link(root: &str, language: Language, entry: Place, is_current: bool) -> HtmlNode {
     let current = if is_current { "true" } else { "false" };
-    link(root, &place.relative_url(language), place.name(language), current)
+    link(root, &entry.relative_url(language), entry.name(language), current)
 }
 
 fn section_links(
     root: &str,
     language: Language,
-    place: Place,
+    entry: Place,
     current: Option<SiteSection>,
 ) -> Vec<HtmlNode> {
     let section_link = |section: SiteSection| {
         let current = if Some(section) == current { "page" } else { "false" };
         link(root, &section.relative_url(language), section.name(language), current)
     };
-    place.sections().map(section_link).collect()
+    entry.sections().map(section_link).collect()
 }
 
 fn link(root: &str, url: &str, name: &'static str, aria_current: &str) -> HtmlNode {
