@@ -13,9 +13,9 @@ async fn policies_and_parameters_change_while_the_run_goes_on() -> Result<()> {
         page.open_default().await?;
         page.set_speed("+", "5×").await?;
         page.select_option("balance-policy", "random").await?;
-        page.wait_for_event("The policy is now Random").await?;
+        page.expect_text("gateway", &["Random"]).await?;
         page.select_option("queue-policy", "round_robin").await?;
-        page.wait_for_event("The policy is now Round robin").await?;
+        page.expect_text("gateway", &["Random", "Round robin"]).await?;
         ensure!(page.snapshot().await?.playing, "a change of policy stopped time");
 
         // Round robin preempts a task after the quantum, whatever its length.
