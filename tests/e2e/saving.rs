@@ -138,7 +138,7 @@ async fn crashed_tab_offers_to_restore_its_run() -> Result<()> {
         // Crash the tab, and ignore the driver's error about it.
         let _ = page.client.goto("chrome://crash").await;
         page.client.switch_to_window(spare_window.clone()).await?;
-        page.open_default().await?;
+        page.open("").await?;
         page.expect_text("offer", &["Continue where you left", &shown.time]).await?;
         page.click("take-offer").await?;
         wait_for_snapshot(page, &shown, &hash).await?;
@@ -148,20 +148,20 @@ async fn crashed_tab_offers_to_restore_its_run() -> Result<()> {
         // once.
         let third = page.client.new_window(true).await?.handle;
         page.client.switch_to_window(third.clone()).await?;
-        page.open_default().await?;
+        page.open("").await?;
         open_saved_runs(page).await?;
         page.expect_text("saved-none", &["Nothing is saved yet"]).await?;
         ensure!(page.text("left-list").await?.is_none(), "a tab that is there counts as gone");
         page.client.switch_to_window(spare_window).await?;
         page.client.close_window().await?;
         page.client.switch_to_window(third).await?;
-        page.open_default().await?;
+        page.open("").await?;
         page.find("offer").await?;
         page.type_text("k").await?;
         page.wait_for("no offer", async || Ok(page.text("offer").await?.is_none().then_some(())))
             .await?;
         wait_for_declined_recovery(page).await?;
-        page.open_default().await?;
+        page.open("").await?;
         open_saved_runs(page).await?;
         page.expect_text("left-list", &[&shown.time]).await?;
         ensure!(page.text("offer").await?.is_none(), "it is offered twice");
