@@ -10,7 +10,8 @@ use crate::subject::canvas::test_group;
 use crate::text::Text;
 use crate::wording::incident::circuit_text;
 use switchyard::guard::Circuit;
-use switchyard::view::{ClientMetrics, TierMetrics};
+use switchyard::ids::ClassId;
+use switchyard::view::{ClientMetrics, TierMetrics, View};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 /// The vertical distance between two clients.
@@ -24,11 +25,10 @@ pub(super) fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let view = &canvas.frame.view;
     let metrics = view.metrics.clients();
     let has_names = view.classes.len() > 1;
-    let notes_height = LINE_HEIGHT * if metrics.is_some() { 5.0 } else { 2.0 };
-    let max_count = (((area.height - notes_height - 16.0) / PITCH) as usize).max(1);
-    let count = max_count.min(if has_names { view.classes.len() } else { UNNAMED_COUNT });
-    draw_wires(svg, area, count);
+    let count = computer_count(view, area);
     for position in 0..count {
+        let wire = wire(area, position);
+        draw_arrow(svg, &wire, wire.length(), TASK_FLOW);
         let middle = (area.x + 20.0, area.y + PORT_OFFSET - 1.0 + PITCH * position as f64);
         let screen = Area::centred_at(middle, 32.0, 22.0);
         let base = screen.bottom() + 4.0;
@@ -49,8 +49,12 @@ pub(super) fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
         };
         draw_label(svg, (area.x, base + 14.0), small_style(), area.width - 20.0, &name);
     }
-    let notes =
-        Area::new(area.x, area.y + PITCH * count as f64 + 16.0, area.width - 4.0, notes_height);
+    let notes = Area::new(
+        area.x,
+        area.y + PITCH * count as f64 + 16.0,
+        area.width - 4.0,
+        notes_height(view),
+    );
     if let Some(metrics) = metrics {
         svg.with_parent(test_group("patience"), |svg| draw_requests(svg, canvas, metrics, notes));
     } else if !view.classes.is_empty() {
@@ -63,17 +67,29 @@ pub(super) fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     }
 }
 
-fn draw_wires(svg: &mut SvgBuilder, area: Area, count: usize) {
+/// Returns the track from the gateway to the computer of a task class.
+pub(super) fn track(view: &View, area: Area, class: ClassId) -> Track {
+    wire(area, usize::from(class.0).min(computer_count(view, area) - 1)).reversed()
+}
+
+fn computer_count(view: &View, area: Area) -> usize {
+    let max_count = (((area.height - notes_height(view) - 16.0) / PITCH) as usize).max(1);
+    max_count.min(if view.classes.len() > 1 { view.classes.len() } else { UNNAMED_COUNT })
+}
+
+fn notes_height(view: &View) -> f64 {
+    LINE_HEIGHT * if view.metrics.clients().is_some() { 5.0 } else { 2.0 }
+}
+
+/// Returns the wire from the computer at `position` to the gateway.
+fn wire(area: Area, position: usize) -> Track {
     let port = (area.right(), area.y + PORT_OFFSET);
     let bus = port.0 - 18.0;
-    for position in 0..count {
-        let start = (area.x + 36.0, port.1 + PITCH * position as f64);
-        let track = if position == 0 {
-            Track(vec![start, port])
-        } else {
-            Track::rounded(&[start, (bus, start.1), (bus, port.1), port])
-        };
-        draw_arrow(svg, &track, track.length(), TASK_FLOW);
+    let start = (area.x + 36.0, port.1 + PITCH * position as f64);
+    if position == 0 {
+        Track(vec![start, port])
+    } else {
+        Track::rounded(&[start, (bus, start.1), (bus, port.1), port])
     }
 }
 

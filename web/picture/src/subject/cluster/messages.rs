@@ -1,6 +1,7 @@
 //! The messages in flight. A labelled message is an arrow that grows along its wire. The others are
 //! dots: solid for a request, hollow for a reply, small for a heartbeat, and a cross if lost.
 
+use super::clients;
 use super::geometry::{Obstacles, Track, distance};
 use super::naming::{Ends, Naming, Priority, is_reply};
 use super::nodes::term_colour;
@@ -115,7 +116,10 @@ impl<'a> Flight<'a> {
         if ends.far_end == Site::Gateway && routes.layout.gateway.is_none() && is_stream {
             return None;
         }
-        let track = routes.track(ends.hub, ends.far_end)?;
+        let track = match ends.far_end {
+            Site::Client(class) => clients::track(&frame.view, routes.layout.clients?, class),
+            site => routes.track(ends.hub?, site)?,
+        };
         let track = if message.from == ends.far_end { track.reversed() } else { track };
         let stands_still = canvas.interaction.reduced_motion || message.due == Time::NEVER;
         // Messages that stand still in opposite directions must not hide each other.

@@ -54,12 +54,13 @@ impl Priority {
 #[derive(Clone, Copy)]
 pub struct Ends {
     /// The control node to whose star the wire belongs. A request and its reply have the same hub.
-    pub hub: ReplicaId,
+    /// The wire between the gateway and a client has none.
+    pub hub: Option<ReplicaId>,
     pub far_end: Site,
 }
 
 impl Ends {
-    /// Returns the ends of a message that is to or from a control node.
+    /// Returns the ends of a message that is to or from a control node or a client.
     pub fn of(message: &MessageView) -> Option<Self> {
         let (near, far) = if is_reply(message.what) {
             (message.to, message.from)
@@ -68,7 +69,10 @@ impl Ends {
         };
         match (near, far) {
             (Site::Control(hub), far_end) | (far_end, Site::Control(hub)) => {
-                Some(Self { hub, far_end })
+                Some(Self { hub: Some(hub), far_end })
+            }
+            (far_end @ Site::Client(_), _) | (_, far_end @ Site::Client(_)) => {
+                Some(Self { hub: None, far_end })
             }
             _ => None,
         }
@@ -99,9 +103,10 @@ impl<'a> Naming<'a> {
             return None;
         }
         let frame = self.frame;
-        let star = self.stars.get_mut(ends.hub.index())?;
-        let star = star
-            .get_or_insert_with(|| slots::reserve(frame, self.routes, self.obstacles, ends.hub));
+        let hub = ends.hub?;
+        let star = self.stars.get_mut(hub.index())?;
+        let star =
+            star.get_or_insert_with(|| slots::reserve(frame, self.routes, self.obstacles, hub));
         let slot = star.iter().find(|slot| slot.serves(ends.far_end))?;
         if self.requested.contains(&slot.area) {
             return None;
@@ -140,11 +145,12 @@ fn rank_in_broadcast(frame: &Frame, message: &MessageView, ends: Ends, star: &[S
     let flight = message.due.since(message.sent).0;
     let lookback = if is_reply(message.what) { flight.saturating_mul(3) } else { flight };
     let from = Time(message.sent.0.saturating_sub(lookback));
-    let hub = Site::Control(ends.hub);
+    let hub = ends.hub.map(Site::Control);
     let trace = frame.trace();
     let recent = trace.until(message.id).rev().take(BROADCAST_EVENTS_MAX);
     let mut peers = ReplicaSet::default();
-    for event in recent.take_while(|event| event.at >= from).filter(|event| event.site == hub) {
+    for event in recent.take_while(|event| event.at >= from).filter(|event| Some(event.site) == hub)
+    {
         if let EventKind::MessageSent { to: to @ Site::Control(peer), what, .. } = event.kind
             && to < ends.far_end
             && what.purpose() != Some(MessagePurpose::Beat)
