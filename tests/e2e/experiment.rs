@@ -62,7 +62,7 @@ async fn an_embed_shows_both_runs_only_with_its_headline() -> Result<()> {
         page.open("").await?;
         let embed = page.client.current_url().await?.join("../embed/")?;
         let address = |views| format!("{embed}?scenario=convoy-sjf&at=7s&views={views}");
-        page.client.goto(&address("headline,subject")).await?;
+        page.client.goto(&address("headline")).await?;
         page.expect_text("picture", &["done at 3 s", "whole run: mean wait 17 s"]).await?;
         page.expect_text("baseline", &["7 s done"]).await?;
         page.client.goto(&address("subject")).await?;

@@ -268,10 +268,7 @@ fn parse_views(views: &str) -> Result<EmbedLayout, Message> {
                 ));
             }
             None if view == "stage" => layout.stage = true,
-            None if view == "headline" => {
-                layout.stage = true;
-                layout.headline = true;
-            }
+            None if view == "headline" => layout.headline = true,
             None if view == "subject" || view == "main" => {
                 layout.stage = true;
                 layout.starts_with_picture = true;
@@ -286,6 +283,11 @@ fn parse_views(views: &str) -> Result<EmbedLayout, Message> {
                 ));
             }
         }
+    }
+    // The headline is about the scenario's own picture, which also draws the run that it compares.
+    if layout.headline && !layout.stage {
+        layout.stage = true;
+        layout.starts_with_picture = true;
     }
     if !layout.stage && layout.panel.is_none() {
         return Err(message!("views is empty", "views 是空的"));
@@ -342,12 +344,13 @@ mod tests {
     }
 
     #[test]
-    fn the_headline_implies_the_stage_and_yields_to_an_exercise() {
+    fn the_headline_implies_the_picture_and_yields_to_an_exercise() {
         let options = read(&[("views", "headline")]).unwrap();
-        assert_eq!(options.layout, EmbedLayout { headline: true, ..EmbedLayout::WHOLE_CLUSTER });
-        assert_eq!(options.query(), "views=headline%2Cstage");
+        let picture = EmbedLayout { starts_with_picture: true, ..EmbedLayout::WHOLE_CLUSTER };
+        assert_eq!(options.layout, EmbedLayout { headline: true, ..picture });
+        assert_eq!(options.query(), "views=headline%2Csubject");
         let exercise = read(&[("views", "headline"), ("exercise", "election")]).unwrap();
-        assert_eq!(exercise.layout, EmbedLayout::WHOLE_CLUSTER);
+        assert_eq!(exercise.layout, picture);
     }
 
     #[test]

@@ -29,8 +29,8 @@ const SECONDS_MAX: u64 = 1_000 * MICROS_PER_SECOND;
 
 /// Returns the ends of the time axis that a run shares with the `other` run of a comparison. The
 /// axis starts where both have bars.
-pub fn shared_window(own: (Time, Time), other: Option<(Time, Time)>) -> (Time, Time) {
-    other.map_or(own, |other| (own.0.max(other.0), own.1.max(other.1)))
+pub fn shared_window(window: (Time, Time), other: Option<(Time, Time)>) -> (Time, Time) {
+    other.map_or(window, |other| (window.0.max(other.0), window.1.max(other.1)))
 }
 
 /// The latest Gantt bars of a run, as of the playhead.
