@@ -165,7 +165,7 @@ async fn landing_page_redirects_old_links_and_follows_the_chosen_language() -> R
             page.evaluate::<String>("return document.documentElement.lang", Vec::new()).await?
                 == "en"
         );
-        page.client.execute("document.querySelector('#featured a').click()", Vec::new()).await?;
+        page.client.execute("document.querySelector('#featured li a').click()", Vec::new()).await?;
         wait_for_path("/switchyard/play/").await
     })
     .await
