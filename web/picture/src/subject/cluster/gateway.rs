@@ -162,7 +162,7 @@ fn draw_backlog(svg: &mut SvgBuilder, canvas: &Canvas, area: Area, cut_off: Opti
         draw_label(svg, (list.x, list.bottom() - 4.0), style, list.width, note);
         list.height -= 22.0;
     }
-    let (column, states) = list.split_left(44.0, 8.0);
+    let (column, states) = list.split_left(47.0, 5.0);
     let slots = Slots::new(column, column.width, 24.0);
     let shown = slots.draw(svg, canvas, &chips, backlog.count);
     for (position, state) in chips[..shown].iter().filter_map(|chip| chip.state).enumerate() {

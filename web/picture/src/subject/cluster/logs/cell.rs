@@ -111,6 +111,7 @@ impl Cell {
             }
             Self::Snapshot | Self::Folded { .. } => {
                 let [long, short] = self.summaries(table, is_earlier);
+                let area = if marks.has_match || marks.has_next { free } else { area };
                 draw_centred_label(svg, area, TextStyle::new(12.0, self.ink()), &[&long, &short]);
             }
         }

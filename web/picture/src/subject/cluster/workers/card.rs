@@ -153,7 +153,7 @@ impl Card<'_> {
         } else if self.trouble.is_some() || !has_tasks {
             parts.status = activity;
         } else if activity.width >= 70.0 {
-            (parts.status, parts.bars) = activity.split_left((0.4 * activity.width).max(32.0), 2.0);
+            (parts.status, parts.bars) = activity.split_left((0.4 * activity.width).max(44.0), 2.0);
         } else {
             parts.bars = activity;
         }
