@@ -55,5 +55,6 @@ export function fadePoster() {
 function distortion([width, height]) {
   const across = Math.log(poster.clientWidth / width);
   const down = Math.log(poster.clientHeight / height);
-  return Math.hypot(across, down, across - down);
+  // A change of shape moves the nodes further than a change of scale.
+  return Math.hypot(across, down, 2 * (across - down));
 }
