@@ -12,6 +12,10 @@ use web_sys::{Document, HtmlElement};
 const GAP: f64 = 10.0;
 /// The cost of covering a node, as an equivalent distance from the part in pixels.
 const NODE_COST: f64 = 400.0;
+/// The selector of the other parts that a card avoids if it can.
+const SIDE_PARTS: &str = "[data-part=gateway], [data-part=workers], [data-touch=heal]";
+/// The cost of covering one of the [`SIDE_PARTS`].
+const SIDE_PART_COST: f64 = 120.0;
 /// The cost of covering the logs or the card's own part, which outweighs all nodes.
 const HIDING_COST: f64 = 10_000.0;
 /// The cost of standing above or below the part instead of beside it.
@@ -23,6 +27,7 @@ struct Surroundings {
     picture: Area,
     part: Area,
     nodes: Vec<Area>,
+    side_parts: Vec<Area>,
     logs: Option<Area>,
 }
 
@@ -34,11 +39,13 @@ pub(super) fn move_card(document: &Document, part: ClickAction) -> Option<()> {
     let part = find_bounds(&picture, &selector_of(part))
         .or_else(|| find_bounds(&picture, GRID))
         .unwrap_or_else(|| Area::centred_at(bounds(&picture).middle(), 0.0, 0.0));
+    let all_bounds = |selector| find_all(&picture, selector).iter().map(bounds).collect();
     let surroundings = Surroundings {
         window: Area::new(0.0, 0.0, browser::window_width(), browser::window_height()),
         picture: bounds(&picture),
         part,
-        nodes: find_all(&picture, NODES).iter().map(bounds).collect(),
+        nodes: all_bounds(NODES),
+        side_parts: all_bounds(SIDE_PARTS),
         logs: find_bounds(&picture, "[data-part=logs]"),
     };
     let area = surroundings.best_area(bounds(&card));
@@ -105,6 +112,7 @@ impl Surroundings {
             |areas: &[Area]| areas.iter().filter(|area| area.overlaps(card)).count() as f64;
         distance_to_area(self.part.middle(), card)
             + NODE_COST * covered(&self.nodes)
+            + SIDE_PART_COST * covered(&self.side_parts)
             + HIDING_COST * (covered(self.logs.as_slice()) + covered(&[self.part]))
     }
 }
