@@ -6,8 +6,6 @@ use switchyard_diagram::svg::Area;
 
 /// The number of straight segments that approximate a curve.
 const CURVE_SEGMENTS: u8 = 12;
-/// The smallest distance between a line and the start or end of a text.
-const LINE_MARGIN: f64 = 4.0;
 
 /// A polyline with at least two points.
 #[derive(Clone, Debug)]
@@ -104,10 +102,9 @@ impl Obstacles {
             && !self.boxes.iter().any(|other| other.overlaps(area))
     }
 
-    /// Returns whether `area` is free, and no line runs through it or right beside it.
+    /// Returns whether `area` is free, and no line runs through it.
     pub fn is_clear(&self, area: Area) -> bool {
-        let padded = area.inset(-LINE_MARGIN, 0.0);
-        self.is_free(area) && !self.lines.iter().any(|line| line.enters(padded))
+        self.is_free(area) && !self.lines.iter().any(|line| line.enters(area))
     }
 
     /// Returns whether `point` is inside one of the boxes.

@@ -55,6 +55,7 @@ pub fn draw(
             flight.label = slot.and_then(|(form, offsets)| flight.fit_into_slot(form, offsets));
         }
     }
+    draw_missing_wires(svg, canvas.frame, routes, &flights);
     let labelled = || flights.iter().filter_map(|flight| Some((flight, flight.label.as_ref()?)));
     svg.with_parent(Element::new("g").with("pointer-events", "none"), |svg| {
         labelled().for_each(|(flight, label)| {
@@ -67,6 +68,24 @@ pub fn draw(
     for (flight, label) in labelled() {
         svg.with_parent(flight.group(), |svg| flight.draw_label(svg, label));
     }
+}
+
+/// Draws a faint wire under each message to or from the gateway or a worker that has no task wire,
+/// such as a request that goes to a follower.
+fn draw_missing_wires(svg: &mut SvgBuilder, frame: &Frame, routes: &Routes, flights: &[Flight]) {
+    let leader = frame.leader().map(|leader| leader.id);
+    let lacks_wire = |flight: &&Flight| match flight.ends.far_end {
+        Site::Control(_) | Site::Client(_) => false,
+        Site::Gateway if routes.layout.gateway.is_none() => true,
+        _ => !frame.view.control.is_empty() && flight.ends.hub != leader,
+    };
+    // The group has the opacity, so that wires do not darken where they coincide.
+    let group = Element::new("g").with("opacity", "0.2").with("pointer-events", "none");
+    svg.with_parent(group, |svg| {
+        for flight in flights.iter().filter(lacks_wire) {
+            svg.polyline(&flight.track.0, Style::line(TASK_FLOW, 1.2));
+        }
+    });
 }
 
 /// A message on its track.
@@ -233,7 +252,8 @@ impl<'a> Flight<'a> {
         if message.lost {
             return draw_cross(svg, (x, y), radius, 1.8);
         }
-        let fill = if is_reply(message.what) { Colour::Panel } else { colour };
+        let is_hollow = is_reply(message.what) || message.granted.is_some();
+        let fill = if is_hollow { Colour::Panel } else { colour };
         let verdict = message.granted.filter(|_| self.priority != Priority::Background);
         svg.circle(
             x,
