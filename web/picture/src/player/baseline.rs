@@ -148,9 +148,15 @@ mod tests {
     #[test]
     fn playback_goes_on_until_the_slower_run_has_ended() {
         let (mut player, _) = compared_player();
-        player.seek(Time(200_000_000));
-        while player.is_playing() {
-            assert!(!player.frame().at_end());
+        player.slow_motion.enabled = true;
+        player.frame_after_lookahead();
+        player.seek(Time(210_000_000));
+        // Fast-forward brings the remaining 152 s down to less than 30 s.
+        for _ in 0..300 {
+            assert_eq!(player.frame().at_end(), !player.is_playing());
+            if !player.is_playing() {
+                break;
+            }
             player.advance(Duration::from_millis(100), || false);
         }
         let frame = player.frame();

@@ -95,7 +95,9 @@ impl Player {
             && !self.is_speed_chosen
             && slowed == self.speed
             && session.inputs().is_empty();
-        let final_frame = self
+        // Once this run is over, playback goes on only for the highlights of its baseline.
+        let watched = self.active_baseline().filter(|_| session.is_over()).unwrap_or(self);
+        let final_frame = watched
             .lookahead
             .as_ref()
             .and_then(|ahead| ahead.final_frame.as_ref())
