@@ -109,8 +109,8 @@ fn draw_goodput(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
         line(Text::Attempts, sent, Style::line(Colour::Orange, 1.3)),
         Series { fill, ..line(Text::RequestsInTime, answered, Style::line(Colour::Good, 2.5)) },
     ]);
-    let title =
-        canvas.translate(if canvas.is_narrow() { Text::PerSecond } else { Text::RequestsChart });
+    let is_crowded = canvas.is_narrow() || canvas.other_run.is_some();
+    let title = canvas.translate(if is_crowded { Text::PerSecond } else { Text::RequestsChart });
     let top = axis_max(Series::peak(&lines, other_peak));
     let scale =
         LineChart::new(title, &lines, span, top, |value| format_trimmed(value, 1)).draw(svg, area);
@@ -180,17 +180,23 @@ fn draw_latencies(
     area: Area,
 ) {
     let answers = recent_answers(canvas.frame, classes);
-    let others = canvas.other_run.map(|run| recent_answers(run, classes)).unwrap_or_default();
-    let latencies = answers.iter().chain(&others).map(|(_, latency, _)| *latency);
-    let top = ticks::axis_max(latencies.fold(0.01, f64::max));
+    let peak = |answers: &[(Time, f64, bool)]| answers.iter().map(|it| it.1).fold(0.01, f64::max);
+    let this_peak = peak(&answers);
+    let other_peak = canvas.other_run.map_or(this_peak, |run| peak(&recent_answers(run, classes)));
+    // An outlier of the slower run would flatten both plots, so it is drawn at the upper edge.
+    let top = ticks::axis_max(this_peak.min(other_peak));
     let line =
         |name, colour| Series::new(canvas.translate(name), Vec::new(), Style::line(colour, 4.0));
     let retry_label = if hedge.is_some() { Text::RequestsHedges } else { Text::RequestsRetries };
     let lines =
         [line(Text::RequestsFirstAttempts, Colour::Indigo), line(retry_label, Colour::Orange)];
     let title = canvas.translate(Text::RequestsAnswerChart);
-    let scale = LineChart::new(title, &lines, (Time::ZERO, canvas.axis_end()), top, format_seconds)
-        .draw(svg, area);
+    let mut chart =
+        LineChart::new(title, &lines, (Time::ZERO, canvas.axis_end()), top, format_seconds);
+    if let Some((_, label)) = chart.y_ticks.last_mut().filter(|_| canvas.other_run.is_some()) {
+        label.insert_str(0, "≥ ");
+    }
+    let scale = chart.draw(svg, area);
     let mut paths = [String::new(), String::new()];
     for (at, latency, is_retried) in answers {
         let shape = if is_retried { "m0 -4l4 4l-4 4l-4 -4z" } else { "m-1 -1h2v2h-2z" };
