@@ -102,6 +102,8 @@ impl Component for Caption {
             && scene.frame.is_following();
         let keeps_current = scene.frame.playing
             && !is_paced
+            // The first frame describes a run in which nothing has arrived yet.
+            && old.frame.view.now.0 > 0
             && scene.frame.undo_redo == old.frame.undo_redo
             && is_same_context
             && !has_new_mark(scene, old)
