@@ -102,9 +102,13 @@ fn styled_button(
     (label, command): (String, Option<Command>),
 ) -> Html {
     let disabled = command.is_none();
-    let is_minor = matches!(command, Some(Command::Play(true) | Command::Race(_))).then_some("");
+    let is_minor = match &command {
+        // In a comparison, the knob is the main way to try another policy.
+        Some(Command::ApplyInput(input)) => input.sets_policy() && scene.frame.baseline.is_some(),
+        command => matches!(command, Some(Command::Play(true) | Command::Race(_))),
+    };
     let onclick = command.map_or_else(Callback::noop, |command| scene.command_callback(command));
-    html! { <button {class} data-testid={test_id} data-minor={is_minor} aria-disabled={disabled.to_string()} {onclick}>{ label }</button> }
+    html! { <button {class} data-testid={test_id} data-minor={is_minor.then_some("")} aria-disabled={disabled.to_string()} {onclick}>{ label }</button> }
 }
 
 /// Returns the label and command for starting a race (a side-by-side comparison of policies), which
