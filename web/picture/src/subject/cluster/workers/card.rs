@@ -3,7 +3,7 @@
 
 use crate::drawing::{
     FOLLOWED, draw_difference_mark, draw_label_in, draw_progress_bar, draw_with_emphasis,
-    small_style, text_width, title_style,
+    fit_label, small_style, text_width, title_style,
 };
 use crate::layout::card::{cut_off_label, describe_worker, is_cut_off, worker_condition};
 use crate::numbers::format_percent;
@@ -248,7 +248,10 @@ impl Card<'_> {
             );
         } else {
             let text = if text_width(strong, &names) <= area.width { &names } else { &task.name };
-            draw_label_in(svg, area, if followed.is_some() { strong } else { small_style() }, text);
+            let style = if followed.is_some() { strong } else { small_style() };
+            let fits = fit_label(style, area.width, text).is_some();
+            let text = if fits { text.as_str() } else { canvas.translate(Text::WorkerBusy) };
+            draw_label_in(svg, area, style, text);
         }
     }
 
