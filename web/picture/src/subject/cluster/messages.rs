@@ -244,8 +244,7 @@ impl<'a> Flight<'a> {
             svg.circle(x, y, 11.0, super::hit_area_style());
         }
         let radius = if self.priority == Priority::Background { 2.8 } else { 5.0 };
-        // Labels avoid only the leader's task wires, so a message of another node may pass behind
-        // one.
+        // Labels do not avoid the followers' task wires, so a message may pass behind one.
         if !matches!(self.ends.far_end, Site::Control(_)) && obstacles.covers((x, y)) {
             return;
         }

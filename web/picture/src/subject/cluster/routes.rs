@@ -53,7 +53,7 @@ impl<'a> Routes<'a> {
         }
     }
 
-    /// Draws the wires to and from the leader, and returns the parts that cross the ring's area.
+    /// Draws the wires to and from the leader, and returns the tracks that labels must avoid.
     pub fn draw(&self, svg: &mut SvgBuilder, frame: &Frame) -> Vec<Track> {
         let view = &frame.view;
         let ledger = view.control.is_empty().then_some(ReplicaId(0));
@@ -75,6 +75,12 @@ impl<'a> Routes<'a> {
             svg.with_parent(group("worker-wires", leader), |svg| {
                 tracks.extend(self.draw_worker_wires(svg, frame, &workers.ports(), leader));
             });
+        }
+        if self.layout.has_columns {
+            // Messages keep travelling to and from a node that has just crashed.
+            for node in view.control.iter().filter(|node| super::nodes::is_down(node)) {
+                tracks.extend([self.gateway_track(node.id), Track::rounded(self.trunk(node.id))]);
+            }
         }
         tracks
     }
