@@ -2,6 +2,7 @@
 //! queue, in which tasks and containers wait under late binding.
 
 use super::chips::{Chip, SLOTS_MAX, Slots};
+use super::{TOUCH_TARGET, hit_area_style};
 use crate::drawing::{
     GAP, draw_card_background, draw_label, draw_label_in, draw_wrapped, fit_label, small_style,
     text_width, title_style,
@@ -48,6 +49,9 @@ pub(super) fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let label = format!("{} {}", canvas.translate(Text::Gateway), cut_off.as_deref().unwrap_or(""));
     let card = clickable(ClickAction::Gateway, label.trim_end()).with("data-testid", "gateway");
     svg.with_parent(card, |svg| {
+        if canvas.interaction.is_live && area.height < TOUCH_TARGET {
+            svg.rect(Area { height: TOUCH_TARGET, ..area }, 0.0, hit_area_style());
+        }
         draw_card_background(svg, if has_backlog || has_central_queue { area } else { gateway });
         if let Some(footer) = &footer {
             footer.draw(svg);

@@ -141,7 +141,7 @@ impl Layout {
         let mut layout = Self::ring_only(area);
         if !view.workers.is_empty() {
             let shared = area.height - BUS_GAP;
-            let spare = if view.control.is_empty() { shared } else { 0.0 };
+            let spare = if view.control.is_empty() { shared } else { 0.22 * shared };
             let ring_height =
                 (shared - workers::strip_height(view).max(spare)).max(ring_height_min);
             let (ring, workers) = area.split_top(ring_height, BUS_GAP);

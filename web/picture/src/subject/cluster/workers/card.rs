@@ -24,7 +24,9 @@ const BAR_HEIGHT: f64 = 6.0;
 
 /// Divides `area` among the cards of `count` workers.
 pub(super) fn arrange(count: usize, area: Area, is_strip: bool) -> impl Iterator<Item = Area> {
-    let max_columns = (area.width / if is_strip { 84.0 } else { 200.0 }) as usize;
+    // Many cards in a low strip become narrower, so that they stay high enough for a finger.
+    let strip_width_min = if count > 6 && area.height < 76.0 { 72.0 } else { 84.0 };
+    let max_columns = (area.width / if is_strip { strip_width_min } else { 200.0 }) as usize;
     let full_rows = ((area.height / 76.0) as usize).max(1);
     let rows = count.div_ceil(count.div_ceil(full_rows).min(max_columns).max(1)).max(1);
     let gap = (area.height / rows as f64 / 9.0).floor().clamp(2.0, 9.0);

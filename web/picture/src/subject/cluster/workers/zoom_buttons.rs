@@ -2,22 +2,19 @@
 
 use crate::layout::map_zoom::ZoomStep;
 use crate::subject::canvas::clickable;
-use crate::subject::cluster::hit_area_style;
 use crate::subject::cluster::layout::HEADING_HEIGHT;
+use crate::subject::cluster::{TOUCH_TARGET, hit_area_style};
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder};
-
-/// The width of a button's touch target.
-const WIDTH: f64 = 44.0;
 
 /// Returns the part of the workers' `area` that is left for the map, and the area of the buttons.
 /// The buttons are at the end of a strip, or beside the heading of a column.
 pub(super) fn split(area: Area, is_strip: bool) -> (Area, Area) {
     if is_strip {
-        return area.split_left(area.width - 2.0 * WIDTH, 0.0);
+        return area.split_left(area.width - 2.0 * TOUCH_TARGET, 0.0);
     }
-    let width = (4.0 * WIDTH).min(0.65 * area.width);
+    let width = (4.0 * TOUCH_TARGET).min(0.65 * area.width);
     (area, Area::new(area.right() - width, area.y - HEADING_HEIGHT, width, HEADING_HEIGHT))
 }
 
