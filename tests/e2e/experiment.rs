@@ -64,7 +64,7 @@ async fn an_embed_shows_both_runs_only_with_its_headline() -> Result<()> {
         let address = |views| format!("{embed}?scenario=convoy-sjf&at=7s&views={views}");
         page.client.goto(&address("headline")).await?;
         page.expect_text("picture", &["done at 3 s", "whole run: mean wait 17 s"]).await?;
-        page.expect_text("baseline", &["7 s done"]).await?;
+        page.expect_text("baseline", &["P1 · 17 s left"]).await?;
         page.client.goto(&address("subject")).await?;
         page.expect_text("picture", &["done at 3 s"]).await?;
         page.wait_for_js("a single run", "!one('.baseline')").await
