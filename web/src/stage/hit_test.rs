@@ -18,7 +18,7 @@ pub(super) const GRID: &str = "[data-grid]";
 /// The selector of the workers that have an element each.
 pub(super) const WORKERS: &str = "[data-touch^=worker]";
 /// The selector of the map of many workers, with its buttons.
-pub(super) const ZOOMABLE: &str = "[data-zoomable]";
+pub(super) const ZOOMABLE: &str = "[data-zoomable], [data-touch^=zoom]";
 /// The distance by which a press may miss a moving message, in pixels.
 const MOVING_REACH: f64 = 20.0;
 /// The distance by which a finger may miss the scissors or a paused message, in pixels.
