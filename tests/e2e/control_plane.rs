@@ -149,11 +149,10 @@ async fn messages_can_be_dropped_and_held_while_paused() -> Result<()> {
 #[tokio::test]
 async fn partition_is_drawn_across_the_circle_of_control_nodes_until_it_heals() -> Result<()> {
     with_page("a_partition_is_a_rift", async |page| {
-        page.open_at("partition", Time::ZERO).await?;
-        page.click_timeline(0.3).await?;
+        page.open_at("partition", Time(4_070_000)).await?;
         page.wait_for("one rift", async || Ok((count(page, "rift").await? == 1).then_some(())))
             .await?;
-        ensure!(count(page, "cut").await? == 4, "four workers do not reach two control nodes");
+        ensure!(count(page, "cut").await? == 4, "four workers do not reach the old leader");
         page.click_timeline(0.6).await?;
         page.wait_for("no rift", async || Ok((count(page, "rift").await? == 0).then_some(())))
             .await?;

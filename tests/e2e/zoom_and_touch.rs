@@ -113,9 +113,9 @@ const stage = document.querySelector(".page")?.dataset.pane === "stage" && docum
 if (stage && stage.clientHeight < 130) found.push(`the stage is ${stage.clientHeight} px high`);
 return found;"#;
 
-/// Script that lists touch targets under 44 by 44 pixels, measuring the enclosing label
-/// where there is one. Chart marks are exempt, because their size represents data and adjacent
-/// lists offer the same items.
+/// Script that lists touch targets under 44 by 44 pixels, measuring the enclosing label where there
+/// is one. Chart marks are exempt, because their size represents data and adjacent lists offer the
+/// same items. In a low window eight workers are one-line rows, with the 24 pixels of WCAG AA.
 const FIND_SMALL_TARGETS_SCRIPT: &str = r#"
 const found = [];
 const over = document.querySelector("dialog");
@@ -126,7 +126,8 @@ for (const one of (over ?? document).querySelectorAll("button, a[href], select, 
   const whole = one.matches("input") ? one.closest("label, .field") ?? one : one;
   const box = whole.getBoundingClientRect();
   if (box.width === 0) continue;
-  if (box.width < 43.5 || box.height < 43.5)
+  const isWorkerRow = one.matches("[data-touch^=worker]") && innerHeight < 800;
+  if (box.width < 43.5 || box.height < (isWorkerRow ? 24 : 43.5))
     found.push(`${one.dataset.testid ?? one.className} ${one.textContent.trim().slice(0, 30)}: ${box.width.toFixed(1)} by ${box.height.toFixed(1)}`);
 }
 return found;"#;
