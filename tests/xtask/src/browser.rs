@@ -89,6 +89,12 @@ impl Browser {
 
     /// Starts the driver on a free port.
     pub fn start_driver(&self) -> Result<Driver> {
+        // The driver picks a port that is free for IPv6, and exits if it is taken for IPv4.
+        let retry = |_| self.spawn_driver();
+        self.spawn_driver().or_else(retry).or_else(retry)
+    }
+
+    fn spawn_driver(&self) -> Result<Driver> {
         let mut process = Command::new(&self.driver)
             .args(["--port=0", "--log-level=SEVERE"])
             .stdin(Stdio::null())
