@@ -81,8 +81,8 @@ struct Container {
     /// The path of a press that may partition the ring. It is a stroke from its second point on.
     path: Vec<Point>,
     zoom_gesture: ZoomGesture,
-    /// Whether fingers are drawing or pinching, and so must not scroll the page.
-    blocks_scrolling: Rc<Cell<bool>>,
+    /// Whether `path` is being recorded, which stops a finger from scrolling the page.
+    is_drawing: Rc<Cell<bool>>,
     message_text: MessageText,
     listeners: Vec<EventListener>,
 }
@@ -127,7 +127,7 @@ impl Component for Container {
             self.ignore_click();
             scene.send(Command::Picture(request));
         }
-        self.blocks_scrolling.set(!self.path.is_empty() || self.zoom_gesture.is_pinching());
+        self.is_drawing.set(!self.path.is_empty());
         self.path.len() != point_count
     }
 
@@ -166,13 +166,13 @@ impl Component for Container {
         let options = EventListenerOptions::enable_prevent_default();
         for name in EVENTS {
             let link = cx.link().clone();
-            let blocks_scrolling = Rc::clone(&self.blocks_scrolling);
+            let is_drawing = Rc::clone(&self.is_drawing);
             // The default must be prevented here, because Yew may deliver the message too late.
             let forward = move |event: &Event| {
                 let prevents_default = match name {
                     "mousedown" => true,
                     // Not every browser applies `touch-action` to the elements inside an SVG.
-                    "touchmove" => blocks_scrolling.get(),
+                    "touchmove" => is_drawing.get(),
                     _ => is_zooming_wheel(event),
                 };
                 if prevents_default && event.cancelable() {

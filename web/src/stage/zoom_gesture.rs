@@ -45,10 +45,6 @@ pub(super) fn is_zooming_wheel(event: &Event) -> bool {
 }
 
 impl ZoomGesture {
-    pub(super) fn is_pinching(&self) -> bool {
-        self.contacts.iter().all(Option::is_some)
-    }
-
     /// Follows an `event` on `drawing`, and returns the request for the step that it completes.
     pub(super) fn follow(
         &mut self,
