@@ -5,14 +5,14 @@ use crate::harness::with_page;
 use anyhow::{Result, ensure};
 
 /// Script that collects in `jumps` whatever moves. The browser reports no layout shifts inside an
-/// SVG, so the picture's fixed parts are measured in every frame. The timeline grows and the
-/// caption's words reflow by design.
+/// SVG, so the picture's fixed parts are measured in every frame. The timeline grows by design,
+/// and a new caption, speed or label is aligned afresh within its fixed box.
 const WATCH_JUMPS: &str = "
 globalThis.jumps = new Set();
 new PerformanceObserver((list) => {
   for (const { node } of list.getEntries().flatMap((shift) => shift.sources)) {
-    if (node?.parentElement?.closest('[data-testid=scrubber], [data-testid=narration]')) continue;
-    jumps.add(node?.outerHTML?.slice(0, 120) ?? String(node?.textContent));
+    const mayMove = node?.closest?.('[data-testid=scrubber] *, [data-testid=narration], .time *');
+    if (node instanceof Element && !mayMove) jumps.add(node.outerHTML.slice(0, 120));
   }
 }).observe({ type: 'layout-shift' });
 const centre = (id) => {
