@@ -138,6 +138,8 @@ async fn crashed_tab_offers_to_restore_its_run() -> Result<()> {
         // Crash the tab, and ignore the driver's error about it.
         let _ = page.client.goto("chrome://crash").await;
         page.client.switch_to_window(spare_window.clone()).await?;
+        // Each tab has its own viewport, whose size decides how many queued tasks are drawn.
+        page.set_viewport(1440, 900).await?;
         page.open("").await?;
         page.expect_text("offer", &["Continue where you left", &shown.time]).await?;
         page.click("take-offer").await?;
@@ -148,6 +150,7 @@ async fn crashed_tab_offers_to_restore_its_run() -> Result<()> {
         // once.
         let third = page.client.new_window(true).await?.handle;
         page.client.switch_to_window(third.clone()).await?;
+        page.set_viewport(1440, 900).await?;
         page.open("").await?;
         open_saved_runs(page).await?;
         page.expect_text("saved-none", &["Nothing is saved yet"]).await?;

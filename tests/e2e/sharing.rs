@@ -58,9 +58,10 @@ async fn truncated_link_is_reported_and_leaves_the_run_unchanged() -> Result<()>
         let fragment = url.fragment().context("the address carries the run")?;
         let half = format!("#{}", &fragment[..fragment.len() / 2]);
 
-        // On a fresh load, the page falls back to the default scenario.
+        // On a fresh load, the page falls back to the sandbox, whose automatic speed is slow.
         page.open(&half).await?;
         page.expect_text("banner", &["could not be opened", "cut"]).await?;
+        page.set_speed("+", "5×").await?;
         wait_for_task_completions(page).await?;
         page.click("dismiss").await?;
 
