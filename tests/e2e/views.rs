@@ -133,7 +133,7 @@ async fn hovering_over_a_task_shows_an_explanation() -> Result<()> {
             const box = found.getBoundingClientRect();
             const at = { bubbles: true, pointerType: 'mouse', clientX: box.x + 3, clientY: box.y + 3 };
             found.dispatchEvent(new PointerEvent(arguments[0], at));
-            return found.dataset.name;";
+            return found.ariaLabel;";
         let name: String = page.evaluate(script, vec![json!("pointerover")]).await?;
         page.expect_text("peek", &[&name, "assigned to", "Priority"]).await?;
         page.evaluate::<String>(script, vec![json!("pointerdown")]).await?;
