@@ -29,6 +29,8 @@ const COLUMNS_HEIGHT_MIN: f64 = 190.0;
 const COLUMNS_WIDTH_MIN: f64 = 850.0;
 /// The smallest width that also has the clients.
 const CLIENTS_FROM_WIDTH: f64 = 1_050.0;
+/// The counterpart of `CLIENTS_FROM_WIDTH` for an unreplicated control plane.
+const LEDGER_CLIENTS_FROM_WIDTH: f64 = 860.0;
 /// The smallest width at which the logs fit beside all the columns.
 const SINGLE_ROW_WIDTH_MIN: f64 = 960.0;
 /// The share of the width that the logs get beside the stacked parts.
@@ -113,7 +115,9 @@ impl Layout {
     fn columns(canvas: &Canvas, area: Area, [ring_width_min, _]: [f64; 2]) -> Self {
         let view = &canvas.frame.view;
         let under_heading = |column: Area| column.split_top(HEADING_HEIGHT, 0.0).1;
-        let has_clients = area.width >= CLIENTS_FROM_WIDTH && !view.classes.is_empty();
+        let clients_from_width =
+            if view.control.is_empty() { LEDGER_CLIENTS_FROM_WIDTH } else { CLIENTS_FROM_WIDTH };
+        let has_clients = area.width >= clients_from_width && !view.classes.is_empty();
         let (clients, rest) = area.split_left(if has_clients { CLIENTS_WIDTH } else { 0.0 }, 0.0);
         let (gateway, rest) = rest.split_left(GATEWAY_WIDTH, 0.0);
         let shared = rest.width - BUS_GAP;
