@@ -231,11 +231,13 @@ impl EmbedDialog {
     }
 
     fn picture(&self, scene: &Scene) -> Html {
+        // The site's stills are not cached for offline use.
+        let is_online = crate::browser::window().is_some_and(|window| window.navigator().on_line());
         match (&self.error, &self.svg) {
             (Some(error), _) => {
                 html! { <p class="bad" role="alert">{ scene.translate_with(Text::ExportFailed, &[error]) }</p> }
             }
-            (None, Some(_)) if self.location() == PictureLocation::Site => {
+            (None, Some(_)) if is_online && self.location() == PictureLocation::Site => {
                 html! { <img src={self.picture_url()} alt={self.title.clone()} /> }
             }
             (None, Some(svg)) => html! { <img src={data_url(svg)} alt={self.title.clone()} /> },
