@@ -346,7 +346,7 @@ async fn inspect_first_tile_by_keyboard(
         page.press(&[*key]).await?;
         // A separate tile takes the focus, and a merged one is described under the grid.
         let script = "return (document.activeElement.matches('[data-grid]')
-            ? document.querySelector('[data-testid=field-said]').textContent
+            ? document.querySelector('[data-testid=field-summary]').textContent
             : document.activeElement.ariaLabel) ?? ''";
         let is_reached = async || {
             let description: String = page.evaluate(script, vec![]).await?;

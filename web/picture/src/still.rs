@@ -277,7 +277,7 @@ fn summary_sentence(frame: &Frame, request: &FigureOptions) -> String {
         return (Picture::of_kind(frame.picture_kind).caption)(frame, lang).text;
     }
     let StageCaption { text, detail } = wording::caption::caption(frame, lang);
-    lang.join_sentences(vec![text, detail])
+    lang.join_sentences([text, detail])
 }
 
 /// Draws the title, summary sentence and link below a figure. Returns the y of the last line.

@@ -122,7 +122,7 @@ impl Drawing {
             self.described_ms = browser::now_ms();
             let mut sentences = (picture.describe)(frame, ui.lang);
             sentences.extend(comparison.and_then(|it| it.describe(picture, &canvas)));
-            let text = sentences.join(" ");
+            let text = ui.lang.join_sentences(sentences);
             let stale = document
                 .get_element_by_id(&frame.side.element_id("description"))
                 .filter(|element| element.text_content().as_ref() != Some(&text));

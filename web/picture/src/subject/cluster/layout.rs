@@ -35,6 +35,8 @@ const LEDGER_CLIENTS_FROM_WIDTH: f64 = 860.0;
 const SINGLE_ROW_WIDTH_MIN: f64 = 960.0;
 /// The share of the width that the logs get beside the stacked parts.
 const LOGS_SHARE_BESIDE_ROWS: f64 = 0.48;
+/// The share of the height that a strip of workers gets at least, if the ring above it allows.
+const WORKER_STRIP_SHARE_MIN: f64 = 0.22;
 
 /// The areas of the parts. A part without an area is not drawn.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -145,7 +147,8 @@ impl Layout {
         let mut layout = Self::ring_only(area);
         if !view.workers.is_empty() {
             let shared = area.height - BUS_GAP;
-            let spare = if view.control.is_empty() { shared } else { 0.22 * shared };
+            let spare =
+                if view.control.is_empty() { shared } else { WORKER_STRIP_SHARE_MIN * shared };
             let ring_height =
                 (shared - workers::strip_height(view).max(spare)).max(ring_height_min);
             let (ring, workers) = area.split_top(ring_height, BUS_GAP);

@@ -6,7 +6,7 @@
 
 use super::geometry::Obstacles;
 use super::ring::Ring;
-use super::{hit_area_style, selection_style};
+use super::{TOUCH_TARGET, hit_area_style, selection_style};
 use crate::drawing::{
     Point, draw_crown, draw_difference_mark, draw_label, fit_label, small_style, text_width,
 };
@@ -22,7 +22,7 @@ use switchyard::view::{ControlView, Health, TimerView, View};
 use switchyard_diagram::svg::{Area, Colour, Element, Style, SvgBuilder, TextStyle, svg_number};
 
 /// The radius of the smallest target that a finger hits reliably.
-const TOUCH_RADIUS: f64 = 22.0;
+const TOUCH_RADIUS: f64 = TOUCH_TARGET / 2.0;
 
 /// Draws all control nodes.
 pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, ring: &Ring) {

@@ -45,7 +45,7 @@ pub(super) fn draw(
             draw_legend(svg, canvas, Area { y: tiles.bottom() + 5.0, ..tiles });
         }
     });
-    svg.with_parent(test_group("field-said"), |svg| {
+    svg.with_parent(test_group("field-summary"), |svg| {
         let text = summary(canvas, &workers, page, total);
         draw_label(svg, (tiles.x, area.bottom() - 9.0), small_style(), tiles.width, &text);
     });
