@@ -505,6 +505,10 @@ impl App {
         if follow_build_link(Rc::make_mut(&mut self.ui), &self.last_fragment) {
             return;
         }
+        // An address opens the templates, so another address closes them.
+        if self.ui.dialog == Dialog::Templates {
+            self.ui_mut().dialog = Dialog::None;
+        }
         let fragment = page_url::fragment();
         // A pending write would overwrite the new fragment with older state.
         self.address_timer = None;
