@@ -166,8 +166,7 @@ async fn closing_a_dialog_restores_the_focus() -> Result<()> {
     with_page("a_sheet_gives_the_focus_back", async |page: &Page| {
         page.open_without_faults().await?;
         page.press(&[Key::Tab, Key::Enter]).await?;
-        let node = page.focus().await?.context("a node has the focus")?;
-        ensure!(node.id.starts_with("control-"), "{node:?}");
+        let node = page.expect_focus("control-n1").await?;
         for (key, dialog_id) in [
             ("?", "help-sheet"),
             ("b", "stops-sheet"),
