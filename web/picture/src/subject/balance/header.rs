@@ -29,8 +29,9 @@ pub fn draw(
     let box_height = if area.height < 400.0 { 44.0 } else { 68.0 };
     let (band, rest) =
         area.split_top(if is_late_binding { area.height * 0.4 } else { box_height }, 0.0);
-    let box_width =
-        (area.width * if area.width < 400.0 && !is_late_binding { 0.46 } else { 0.3 }).min(250.0);
+    // In a narrow picture the box takes a larger share, so that long names of policies fit.
+    let min_width = if is_late_binding { 0.0 } else { (0.46 * area.width).min(184.0) };
+    let box_width = (0.3 * area.width).clamp(min_width, 250.0);
     let x = if is_late_binding {
         band.right() - box_width - 1.0
     } else {

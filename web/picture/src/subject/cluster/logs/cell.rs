@@ -111,7 +111,9 @@ impl Cell {
             }
             Self::Snapshot | Self::Folded { .. } => {
                 let [long, short] = self.summaries(table, is_earlier);
-                let area = if marks.has_match || marks.has_next { free } else { area };
+                // A label without a short form needs the whole cell.
+                let avoids_marks = (marks.has_match || marks.has_next) && !short.is_empty();
+                let area = if avoids_marks { free } else { area };
                 draw_centred_label(svg, area, TextStyle::new(12.0, self.ink()), &[&long, &short]);
             }
         }
