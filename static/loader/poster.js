@@ -23,12 +23,10 @@ export function showPoster(folder, sizes, onClick) {
     const name = sizes.reduce((best, size) => (distortion(size) < distortion(best) ? size : best)).join("x");
     if (name === wanted || !waitingStage()) return;
     wanted = name;
-    const response = await fetch(new URL(`${name}.svg`, folder));
-    const svg = await response.text();
-    if (!response.ok || name !== wanted) return;
-    root.innerHTML = svg;
-    const stretched = { width: "100%", height: "100%", overflow: "visible", preserveAspectRatio: "none" };
-    for (const [attribute, value] of Object.entries(stretched)) root.firstElementChild?.setAttribute(attribute, value);
+    const { size, elements } = await (await fetch(new URL(`${name}.json`, folder))).json();
+    if (name !== wanted) return;
+    const attributes = { viewBox: `0 0 ${size.join(" ")}`, width: "100%", height: "100%", overflow: "visible", preserveAspectRatio: "none", "aria-hidden": "true" };
+    root.replaceChildren(createShape(["svg", Object.entries(attributes), "", elements]));
   };
   // The page works without a poster.
   new ResizeObserver(() => update().catch(() => {})).observe(poster);
@@ -57,4 +55,14 @@ function distortion([width, height]) {
   const down = Math.log(poster.clientHeight / height);
   // A change of shape moves the nodes further than a change of scale.
   return Math.hypot(across, down, 2 * (across - down));
+}
+
+/** @typedef {[name: string, attributes: [string, string][], text: string, children: Shape[]]} Shape */
+
+/** Creates an SVG element with its descendants. @param {Shape} shape @returns {SVGElement} */
+function createShape([name, attributes, text, children]) {
+  const element = document.createElementNS("http://www.w3.org/2000/svg", name);
+  for (const [attribute, value] of attributes) element.setAttribute(attribute, value);
+  element.append(text, ...children.map(createShape));
+  return element;
 }

@@ -5,10 +5,11 @@
 
 use crate::miniature::inline_svg;
 use anyhow::{Context as _, Error, Result};
+use serde_json::{Value, json};
 use std::fs;
 use std::path::Path;
 use switchyard::builtin;
-use switchyard_diagram::svg::{Colour, SvgBuilder};
+use switchyard_diagram::svg::{Colour, Element, SvgBuilder};
 use switchyard_picture::frame::Frame;
 use switchyard_picture::library::OPENING_KEY;
 use switchyard_picture::player::Player;
@@ -48,8 +49,9 @@ pub fn write_all(folder: &Path, lang: Lang) -> Result<()> {
     fs::create_dir_all(folder)?;
     let frame = open_sandbox()?.frame();
     for size @ [width, height] in sizes() {
-        let svg = draw(&frame, lang, size.map(f64::from));
-        fs::write(folder.join(format!("{width}x{height}.svg")), svg)?;
+        let (mut svg, canvas_size) = draw_shapes(&frame, lang, size.map(f64::from));
+        let poster = json!({ "size": canvas_size, "elements": to_json(&svg.take_elements()) });
+        fs::write(folder.join(format!("{width}x{height}.json")), poster.to_string())?;
     }
     Ok(())
 }
@@ -61,10 +63,24 @@ pub fn open_sandbox() -> Result<Player> {
 
 /// Returns the `<svg>` element of `frame`, as the program draws it in a container of this size.
 pub fn draw(frame: &Frame, lang: Lang, container: [f64; 2]) -> String {
+    let (svg, size) = draw_shapes(frame, lang, container);
+    inline_svg(svg, size)
+}
+
+/// Returns the shapes of `frame` and the size of their canvas.
+fn draw_shapes(frame: &Frame, lang: Lang, container: [f64; 2]) -> (SvgBuilder, [f64; 2]) {
     let size = Canvas::size_within(container, Canvas::SIZE_MAX);
     let mut canvas = Canvas::new(frame, lang, size);
     canvas.interaction.shows_hint = true;
     let mut svg = SvgBuilder::with_palette(Colour::variable);
     (Picture::of_kind(frame.picture_kind).draw)(&mut svg, &canvas);
-    inline_svg(svg, size)
+    (svg, size)
+}
+
+/// Converts `elements` to data, because the page never parses a string as markup.
+fn to_json(elements: &[Element]) -> Value {
+    let entry = |element: &Element| {
+        json!([element.name, element.attributes, element.text, to_json(&element.children)])
+    };
+    elements.iter().map(entry).collect()
 }
