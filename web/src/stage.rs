@@ -7,6 +7,7 @@ pub mod caption;
 mod accessibility;
 mod card;
 mod card_position;
+pub mod focus;
 mod hit_test;
 mod keys;
 pub mod painter;

@@ -4,7 +4,7 @@
 //! run and need no place in a link. In a run without workers the user sends a write instead, which
 //! is followed until it is committed.
 
-use crate::frame::Frame;
+use crate::frame::{Frame, TaskStep};
 use crate::quorum::is_single_decree_paxos;
 use switchyard::clock::Duration;
 use switchyard::consensus::{DecisionKind, MessagePurpose};
@@ -25,43 +25,6 @@ pub(crate) const LINGER: Duration = Duration::from_millis(300);
 const EVENT_WINDOW: usize = 10_000;
 /// The maximum number of events from a reply back to the delivery that caused it.
 const CAUSES_MAX: usize = 6;
-
-/// A step on the way of the followed task.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum TaskStep {
-    /// The task travels from its client to the gateway.
-    Arriving,
-    /// The task travels from the gateway to the leader.
-    Forwarded,
-    /// The gateway looks for the leader, or waits to send the task again.
-    Held,
-    /// The task's next entry cannot be committed, because no leader reaches a majority.
-    Stalled,
-    /// The leader sends this entry about the task to the other nodes.
-    Replicating(EntryView),
-    /// The task waits for a round of single-decree Paxos, whose logs hold only chosen entries.
-    Proposing,
-    /// A majority has the task's first entry, and the leader waits for the replies.
-    Confirming,
-    /// The task is committed and has no worker.
-    Unassigned,
-    /// The assignment to this worker is committed, and the worker does not have the task yet.
-    Ordered(NodeId),
-    /// The task waits in this worker's queue, for about this long in all.
-    Queued(NodeId, Duration),
-    /// The task runs on this worker, for about this long in all.
-    Running(NodeId, Duration),
-    /// The task's worker has stopped or lost it.
-    Interrupted(NodeId),
-    /// This worker has finished the task, and the leader has no entry for that yet.
-    Reporting(NodeId),
-    /// The task was completed this long after its arrival.
-    Done(Duration),
-    /// The task was rejected.
-    Rejected,
-    /// The write in this entry is committed.
-    Written(EntryView),
-}
 
 /// Returns whether `message` carries the followed task or write, or acknowledges an entry about it.
 pub fn is_followed(frame: &Frame, message: &MessageView) -> bool {
@@ -127,8 +90,20 @@ pub(crate) fn has_fresh_write(frame: &Frame) -> bool {
         .any(|step| matches!(step.input, Input::Write(_)))
 }
 
+impl Frame {
+    /// Returns whether a task or a write is being followed.
+    pub fn is_following(&self) -> bool {
+        self.followed_step().is_some()
+    }
+
+    /// Returns the current step of the followed task or write, if there is one.
+    pub(crate) fn followed_step(&self) -> Option<TaskStep> {
+        *self.step_cache.get_or_init(|| current_step(self))
+    }
+}
+
 /// Computes [`Frame::followed_step`].
-pub(crate) fn current_step(frame: &Frame) -> Option<TaskStep> {
+fn current_step(frame: &Frame) -> Option<TaskStep> {
     let Some(task) = frame.followed_task else { return write_step(frame) };
     let trace = frame.trace();
     let event = last_transition(&trace, &frame.view, task)?;

@@ -4,8 +4,11 @@
 //! Frames are compared by identity, so a component that receives the frame it already has does not
 //! render again.
 
+mod task_step;
+
+pub(crate) use task_step::TaskStep;
+
 use crate::cue::Cues;
-use crate::follow::{TaskStep, current_step};
 use crate::quorum::{is_participating, reaches_majority, uses_lease_election};
 use crate::race::LaneSnapshot;
 use crate::speed::Speed;
@@ -199,16 +202,6 @@ impl Frame {
         let step =
             past.rfind(|step| step.input.intervention() != Some(Intervention::CancelFaults))?;
         (self.side == StageSide::Current).then(|| step.input.clone())
-    }
-
-    /// Returns whether a task or a write is being followed.
-    pub fn is_following(&self) -> bool {
-        self.followed_step().is_some()
-    }
-
-    /// Returns the current step of the followed task or write, if there is one.
-    pub(crate) fn followed_step(&self) -> Option<TaskStep> {
-        *self.step_cache.get_or_init(|| current_step(self))
     }
 
     /// Returns the worker with this `id`.

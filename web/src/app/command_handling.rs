@@ -3,7 +3,7 @@
 use super::breadcrumb::describe_command;
 use super::builtin::identify_builtin;
 use super::{App, Msg, script};
-use crate::stage::picture::focus_part_soon;
+use crate::stage::focus::focus_part_soon;
 use crate::state::builder::BuildRequest;
 use crate::state::cluster::ClusterDump;
 use crate::state::exercise::ActiveExercise;

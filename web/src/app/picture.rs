@@ -2,7 +2,7 @@
 
 use super::App;
 use crate::browser;
-use crate::stage::picture::focus_part_soon;
+use crate::stage::focus::focus_part_soon;
 use crate::state::SelectedItem;
 use crate::state::picture::{PictureRequest, worker_of};
 use switchyard::consensus::ReplicaSet;

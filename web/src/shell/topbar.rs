@@ -20,7 +20,7 @@ pub fn top_bar(scene: &Scene) -> Html {
                 // The URL fragment encodes the run, so move the focus without following the link.
                 event.prevent_default();
                 browser::focus("stage");
-                crate::stage::picture::focus_part_soon(None);
+                crate::stage::focus::focus_part_soon(None);
             }}>{ scene.translate(Text::SkipToStage) }</a>
             <h1 class="unseen">{ "Switchyard" }</h1>
             { header::playground_navigation("../", lang, current).into_yew_html() }

@@ -1,7 +1,7 @@
 //! Keyboard input on a picture.
 
+use super::focus::focus_part_soon;
 use super::hit_test::{GRID, NODES, ZOOMABLE, enclosing, event_part, grid_layout};
-use super::picture::focus_part_soon;
 use super::roving_focus;
 use crate::browser;
 use crate::state::action::{part_command, picture_offers};

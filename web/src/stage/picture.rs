@@ -3,7 +3,7 @@
 
 use super::card::{MessageText, card, marked_nodes};
 use super::hit_test::{
-    self, GRID, WORKERS, ZOOMABLE, enclosing, event_part, is_touch, pointed_part, position,
+    self, GRID, ZOOMABLE, enclosing, event_part, is_touch, pointed_part, position,
 };
 use super::keys::{activate, on_key_down};
 use super::stroke::separated_nodes;
@@ -15,7 +15,6 @@ use crate::state::{Command, Scene, SelectedItem};
 use crate::widgets::stylesheet::Stylesheet;
 use crate::widgets::summary::item_summary;
 use gloo_events::{EventListener, EventListenerOptions};
-use gloo_timers::callback::Timeout;
 use std::cell::Cell;
 use std::rc::Rc;
 use switchyard_diagram::svg::{FONT_FAMILY, svg_number};
@@ -47,21 +46,6 @@ const EVENTS: [&str; 9] = [
 /// Renders the container of the picture of `scene.frame`.
 pub fn picture(scene: &Scene) -> Html {
     html! { <Container ..scene.clone() /> }
-}
-
-/// Moves the focus to `part` after the pending render, or to the nodes if the part is not drawn.
-pub fn focus_part_soon(part: Option<ClickAction>) {
-    let focus = move || {
-        let is_worker = matches!(part, Some(ClickAction::Worker(_)));
-        let [grid, workers] = [GRID, WORKERS].map(|selector| is_worker.then_some(selector));
-        let selector = part.map(hit_test::selector_of);
-        let nodes = Some("[data-member=nodes][tabindex='0']");
-        let mut selectors = [selector.as_deref(), grid, workers, nodes].into_iter().flatten();
-        if let Some(found) = selectors.find(|selector| browser::query_element(selector).is_some()) {
-            browser::focus_first(found);
-        }
-    };
-    Timeout::new(0, focus).forget();
 }
 
 /// A press of the mouse button or a finger.

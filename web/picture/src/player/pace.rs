@@ -1,8 +1,8 @@
 //! The automatic speed of the sandbox and of a followed task: messages take long enough to be read,
 //! and waiting passes quickly.
 
-use crate::follow::{LINGER, TaskStep, has_fresh_write, is_followed, is_heartbeat};
-use crate::frame::Frame;
+use crate::follow::{LINGER, has_fresh_write, is_followed, is_heartbeat};
+use crate::frame::{Frame, TaskStep};
 use crate::quorum::can_elect;
 use crate::speed::Speed;
 use switchyard::clock::{Duration, Time};

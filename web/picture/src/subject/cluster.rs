@@ -60,6 +60,8 @@ pub(super) const RING_ONLY: Picture =
 
 /// The width and height of a comfortable target for a finger.
 const TOUCH_TARGET: f64 = 44.0;
+/// The height of the row of headings above the columns.
+const HEADING_HEIGHT: f64 = 24.0;
 const HEADING_BASELINE: f64 = 15.0;
 const POINTER_PATH: &str = "M1 6v15l4 -3.5l3 6l2.5 -1.2l-3 -5.8h5.5z";
 

@@ -2,8 +2,8 @@
 
 use super::StageCaption;
 use super::status::describe_leadership;
-use crate::follow::{TaskStep, followed_write};
-use crate::frame::Frame;
+use crate::follow::followed_write;
+use crate::frame::{Frame, TaskStep};
 use crate::numbers::format_duration;
 use crate::quorum::uses_lease_election;
 use crate::text::{Lang, Text};

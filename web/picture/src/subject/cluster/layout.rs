@@ -2,13 +2,11 @@
 //! numbers of nodes, so nothing moves while a run plays.
 
 use super::ring::Ring;
-use super::{logs, workers};
+use super::{HEADING_HEIGHT, logs, workers};
 use crate::drawing::GAP;
 use crate::subject::Canvas;
 use switchyard_diagram::svg::Area;
 
-/// The height of the row of headings above the columns.
-pub const HEADING_HEIGHT: f64 = 24.0;
 /// The space between the ring's area and the workers, in which their wires branch.
 pub const BUS_GAP: f64 = 18.0;
 /// The distance by which the ring is off centre, so that a node's card fits before the workers.

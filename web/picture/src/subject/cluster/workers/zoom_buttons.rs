@@ -2,8 +2,7 @@
 
 use crate::layout::map_zoom::ZoomStep;
 use crate::subject::canvas::clickable;
-use crate::subject::cluster::layout::HEADING_HEIGHT;
-use crate::subject::cluster::{TOUCH_TARGET, hit_area_style};
+use crate::subject::cluster::{HEADING_HEIGHT, TOUCH_TARGET, hit_area_style};
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder};

@@ -1,0 +1,21 @@
+//! Moves the keyboard focus to a part of the picture.
+
+use super::hit_test::{self, GRID, WORKERS};
+use crate::browser;
+use gloo_timers::callback::Timeout;
+use switchyard_picture::subject::ClickAction;
+
+/// Moves the focus to `part` after the pending render, or to the nodes if the part is not drawn.
+pub fn focus_part_soon(part: Option<ClickAction>) {
+    let focus = move || {
+        let is_worker = matches!(part, Some(ClickAction::Worker(_)));
+        let [grid, workers] = [GRID, WORKERS].map(|selector| is_worker.then_some(selector));
+        let selector = part.map(hit_test::selector_of);
+        let nodes = Some("[data-member=nodes][tabindex='0']");
+        let mut selectors = [selector.as_deref(), grid, workers, nodes].into_iter().flatten();
+        if let Some(found) = selectors.find(|selector| browser::query_element(selector).is_some()) {
+            browser::focus_first(found);
+        }
+    };
+    Timeout::new(0, focus).forget();
+}
