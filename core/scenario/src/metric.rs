@@ -176,7 +176,29 @@ const AUTOSCALER_METRICS: &[&str] = &[
     "cpu.upper",
 ];
 /// Metrics of the clients of one class, with the prefix `layers.NAME.`.
-const LAYER_METRICS: &[&str] = &["requests", "attempts", "answered", "failed", "amplification"];
+const LAYER_METRICS: &[&str] = &[
+    "requests",
+    "attempts",
+    "answered",
+    "failed",
+    "amplification",
+    "goodput",
+    "error_rate",
+    "degraded",
+    "degraded_share",
+];
+/// Further metrics of one class, grouped by prefix. A full name is `layers.NAME.prefix.metric`.
+const LAYER_METRIC_GROUPS: [(&str, &[&str]); 8] = [
+    ("latency", STATISTICS),
+    ("cache", &["hit_ratio", "hits", "misses"]),
+    ("backlog", &["length", "mean", "peak", "age", "mean_age", "peak_age"]),
+    ("cpu", USAGE_METRICS),
+    ("threads", USAGE_METRICS),
+    ("connections", USAGE_METRICS),
+    ("connection_wait", STATISTICS),
+    ("calls", &["sent", "received", "lost", "in_flight"]),
+];
+const USAGE_METRICS: &[&str] = &["utilisation", "busy", "mean_busy", "capacity"];
 /// Metrics of one worker, with the prefix `workers.NAME.`.
 const WORKER_METRICS: &[&str] = &["utilisation", "finished"];
 /// Metrics of one service, with the prefix `services.NAME.`.
@@ -229,8 +251,12 @@ impl Scenario {
             ["failures", reason] => {
                 check_one_of(METRIC_NOUN, reason, Failure::ALL.map(|(_, key)| key).to_vec())
             }
-            ["layers", class, metric] => check_one_of(CLASS_NOUN, class, self.classes())
-                .and(check_one_of(METRIC_NOUN, metric, LAYER_METRICS.to_vec())),
+            ["layers", class, ref rest @ ..] => {
+                check_one_of(CLASS_NOUN, class, self.classes())?;
+                check_layer_metric(rest)
+            }
+            // `RESILIENCE_METRICS` lists only the metrics that a view holds.
+            ["clients", "degraded" | "degraded_share"] => Ok(()),
             ["alarms", alarm, "fired"] => check_one_of(
                 phrase!("alarm", "告警"),
                 alarm,
@@ -370,6 +396,21 @@ fn check_summary(rest: &[&str]) -> Result<(), String> {
             "点号后应为指标，如 turnaround.mean"
         )),
     }
+}
+
+/// Checks the segments that follow `layers.NAME`.
+fn check_layer_metric(segments: &[&str]) -> Result<(), String> {
+    let reasons = Failure::ALL.map(|(_, key)| key);
+    let groups = [&LAYER_METRIC_GROUPS[..], &[("failures", &reasons[..])]].concat();
+    let full_name = |group: &str, metric: &str| format!("{group}.{metric}");
+    // An error lists the metrics of the group that was named, or else one metric of each group.
+    let names: Vec<_> = match groups.iter().find(|(group, _)| segments.first() == Some(group)) {
+        Some((group, metrics)) => metrics.iter().map(|metric| full_name(group, metric)).collect(),
+        None => (LAYER_METRICS.iter().map(|metric| (*metric).to_owned()))
+            .chain(groups.iter().map(|(group, metrics)| full_name(group, metrics[0])))
+            .collect(),
+    };
+    check_one_of(METRIC_NOUN, &segments.join("."), names.iter().map(String::as_str).collect())
 }
 
 fn check_one_of(kind: Phrase, word: &str, candidates: Vec<&str>) -> Result<(), String> {

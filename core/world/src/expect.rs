@@ -279,6 +279,8 @@ mod tests {
             ("classes.web.wait.p99", 0.25, 2.0, "p99 waiting time (web): 250 ms, expected 2 s"),
             ("workers.w1.utilisation", 0.5, 0.5, "utilisation (w1): 50 %, expected 50 %"),
             ("failures.timeout", 2.0, 2.0, "requests failed (timeout): 2, expected 2"),
+            ("layers.db.failures.shed", 2.0, 2.0, "requests failed (db, shed): 2, expected 2"),
+            ("layers.db.backlog.mean", 2.0, 2.0, "mean backlog (db): 2, expected 2"),
             ("makespan", 1.2501, 1.25, "makespan: 1.2501 s, expected 1.25 s"),
             ("two leaders", 0.0, 1.0, "two leaders: false, expected true"),
             ("all.wait.max above 1", 1.0, 1.0, "all.wait.max above 1: true, expected true"),

@@ -11,21 +11,24 @@ mod stopwatch;
 mod gauge;
 mod tail_latency;
 mod histogram;
+mod distribution;
+mod backlog;
 mod trend;
 
 // `Flow`, `Tails` and `Meters` are the older names of `TaskFlow`, `TailLatencies` and `CpuMeters`.
 pub use flow::{Flow, TaskFlow};
-pub(crate) use gauge::Gauge;
-pub(crate) use stopwatch::Stopwatch;
 pub use tail_latency::{TailLatencies, Tails};
 pub use trend::TrendBuilder;
 pub use usage::{CpuMeters, Meters, Usage};
 
-use crate::view::{Stat, TaskSummary};
+pub(crate) use backlog::BacklogMeter;
+pub(crate) use distribution::Distribution;
+pub(crate) use gauge::Gauge;
+pub(crate) use stopwatch::Stopwatch;
+
+use crate::view::TaskSummary;
 use histogram::Histogram;
 use switchyard_base::clock::Duration;
-use switchyard_base::order::nearest_rank;
-use switchyard_base::order::sort;
 
 // An older name, kept for compatibility.
 pub use self::TrendBuilder as Gatherer;
@@ -263,15 +266,8 @@ impl ClassStats {
     }
 
     fn summarise(&self, with_overdue: DeadlineStats) -> TaskSummary {
-        let sums = self.with_recent_sums();
-        let [response, wait, turnaround, slowdown] =
-            [RESPONSE, WAIT, TURNAROUND, SLOWDOWN].map(|field_index| self.stat(&sums, field_index));
-        let total = sums.sums[SLOWDOWN] as f64;
-        let fairness = if sums.slowdown_squares > 0.0 {
-            total * total / (self.tasks as f64 * sums.slowdown_squares)
-        } else {
-            0.0
-        };
+        let [response, wait, turnaround, slowdown] = [RESPONSE, WAIT, TURNAROUND, SLOWDOWN]
+            .map(|field_index| self.distribution(field_index).stat().unwrap_or_default());
         let DeadlineStats { count: tasks_with_deadline, late, .. } = self.deadlines;
         TaskSummary {
             tasks: self.tasks,
@@ -279,7 +275,7 @@ impl ClassStats {
             wait,
             turnaround,
             slowdown,
-            fairness,
+            fairness: self.fairness(),
             due: tasks_with_deadline,
             late,
             max_lateness: with_overdue.lateness_max.unwrap_or(0) as f64 / 1e6,
@@ -290,76 +286,36 @@ impl ClassStats {
         }
     }
 
-    /// Records the latency of a request or a write in the turnaround field.
-    pub(crate) fn record_latency(&mut self, latency: Duration) {
-        self.record(TaskSample::new(latency, Duration::ZERO, Duration::ZERO, latency), 1, None);
-    }
-
-    /// Returns the [`Self::statistic`] called `name` of the recorded latencies.
-    pub(crate) fn latency(&self, name: &str, infinite_count: u64) -> Option<f64> {
-        self.statistic("turnaround", name, infinite_count)
-    }
-
-    /// Returns the statistics of the recorded latencies, or `None` if there are none.
-    pub(crate) fn latency_stat(&self) -> Option<Stat> {
-        (self.tasks > 0).then(|| self.stat(&self.with_recent_sums(), TURNAROUND))
-    }
-
-    /// Returns a statistic such as `p999` of a field such as `wait`, counting `infinite_count`
-    /// additional samples as infinite. Returns `None` if there are no samples, or if `field` or
-    /// `name` is unknown.
-    pub(crate) fn statistic(&self, field: &str, name: &str, infinite_count: u64) -> Option<f64> {
+    /// Returns a statistic such as `p999` of a field such as `wait`. Returns `None` if there are no
+    /// samples, or if `field` or `name` is unknown.
+    pub(crate) fn statistic(&self, field: &str, name: &str) -> Option<f64> {
         let field_index = ["response", "wait", "turnaround", "slowdown"]
             .iter()
             .position(|candidate| *candidate == field)?;
-        let sums = self.with_recent_sums();
-        let count = Some(self.tasks + infinite_count).filter(|count| *count > 0)?;
-        let rank = match name {
-            "mean" | "max" => count,
-            "p999" => (count * 999).div_ceil(1_000),
-            _ => nearest_rank(count, name.strip_prefix('p')?.parse().ok()?),
-        };
-        Some(match name {
-            _ if rank > self.tasks => f64::INFINITY,
-            "mean" => self.stat(&sums, field_index).mean,
-            _ => self.rank_lookup(&sums, field_index)(rank),
-        })
+        self.distribution(field_index).statistic(name, 0)
     }
 
-    /// Returns a copy whose sums and maxima also cover the recent samples.
-    fn with_recent_sums(&self) -> Self {
-        let mut sums = self.clone();
-        sums.recent = Vec::new();
-        self.recent.iter().for_each(|sample| sums.add(sample));
-        sums
+    fn distribution(&self, field_index: usize) -> Distribution {
+        let mut distribution = Distribution::from_histogram(
+            self.histograms[field_index].clone(),
+            self.sums[field_index],
+            self.max[field_index],
+            unit_of(field_index),
+        );
+        self.recent.iter().for_each(|sample| distribution.add(sample.fields()[field_index]));
+        distribution
     }
 
-    fn stat(&self, sums: &Self, field_index: usize) -> Stat {
-        if self.tasks == 0 {
-            return Stat::default();
-        }
-        let value_at_rank = self.rank_lookup(sums, field_index);
-        let [p50, p90, p95, p99] =
-            [50, 90, 95, 99].map(|percent| value_at_rank(nearest_rank(self.tasks, percent)));
-        let mean = sums.sums[field_index] as f64 / self.tasks as f64 / unit_of(field_index);
-        Stat { mean, p50, p90, p95, p99, max: sums.max[field_index] as f64 / unit_of(field_index) }
-    }
-
-    /// Returns a function that maps a rank, counted from 1, to the field's value at that rank.
-    fn rank_lookup(&self, sums: &Self, field_index: usize) -> impl Fn(u64) -> f64 + use<> {
-        let mut recent: Vec<u128> =
-            self.recent.iter().map(|sample| sample.fields()[field_index].into()).collect();
-        let mut histogram = self.histograms[field_index].clone();
-        let max = sums.max[field_index];
-        if histogram.total == 0 {
-            sort(&mut recent);
+    /// Returns Jain's index of the slowdowns, or 0 if there are none.
+    fn fairness(&self) -> f64 {
+        let mut all =
+            Self { sums: self.sums, slowdown_squares: self.slowdown_squares, ..Self::default() };
+        self.recent.iter().for_each(|sample| all.add(sample));
+        let total = all.sums[SLOWDOWN] as f64;
+        if all.slowdown_squares > 0.0 {
+            total * total / (self.tasks as f64 * all.slowdown_squares)
         } else {
-            histogram.extend(recent.drain(..).map(|value| value as u64), max);
-        }
-        move |rank| {
-            let exact = recent.get(rank as usize - 1).map(|value| *value as u64);
-            exact.unwrap_or_else(|| histogram.value_at_rank(rank).min(max)) as f64
-                / unit_of(field_index)
+            0.0
         }
     }
 }
@@ -384,6 +340,7 @@ pub use self::jain_index as jain;
 #[cfg(test)]
 mod tests {
     use super::*;
+    use switchyard_base::order::nearest_rank;
     use switchyard_base::rng::Rng;
 
     #[test]

@@ -12,6 +12,7 @@ mod elastic;
 mod funnel;
 mod gang;
 mod job_task;
+mod layer;
 mod prediction;
 mod probe;
 mod resilience;
@@ -37,6 +38,7 @@ pub use elastic::{
 pub use funnel::{FunnelNode, FunnelStage, FunnelView};
 pub use gang::GangView;
 pub use job_task::JobTask;
+pub use layer::{BacklogMetrics, CacheMetrics, CallCounts, LayerView, ResourceUsage};
 pub use prediction::{Delivery, Prediction};
 pub use probe::{Failover, ProbeFigures, ProbeMetrics};
 pub use resilience::{

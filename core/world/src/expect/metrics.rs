@@ -86,6 +86,12 @@ impl Metric {
         if pattern == key {
             return Some(label);
         }
+        if let Some((before, between)) =
+            pattern.strip_suffix("REASON").and_then(|pattern| pattern.split_once("NAME"))
+        {
+            let (name, reason) = key.strip_prefix(before)?.rsplit_once(between)?;
+            return Some(format!("{label} ({name}, {reason})"));
+        }
         let (before, after) = match pattern.strip_prefix("all") {
             Some(after) => ("classes.", after),
             None => pattern.split_once("NAME").or_else(|| pattern.split_once("REASON"))?,
@@ -180,6 +186,8 @@ pub const METRICS: &[Metric] = &[
     metric("clients.wasted", "wasted work", Share),
     metric("clients.outage", "total outage", Seconds),
     metric("clients.calm", "time since the last outage", Seconds),
+    metric("clients.degraded", "degraded answers", Count),
+    metric("clients.degraded_share", "share of degraded answers", Share),
     metric("clients.latency.STAT", "latency", Seconds),
     metric("requests.latency.STAT", "latency of all requests", Seconds),
     metric("layers.NAME.requests", "requests", Count),
@@ -187,6 +195,38 @@ pub const METRICS: &[Metric] = &[
     metric("layers.NAME.failed", "requests failed", Count),
     metric("layers.NAME.attempts", "attempts", Count),
     metric("layers.NAME.amplification", "attempts per request", Number),
+    metric("layers.NAME.failures.REASON", "requests failed", Count),
+    metric("layers.NAME.latency.STAT", "latency", Seconds),
+    metric("layers.NAME.connection_wait.STAT", "wait for a connection", Seconds),
+    metric("layers.NAME.goodput", "goodput", PerSecond),
+    metric("layers.NAME.error_rate", "error rate", Share),
+    metric("layers.NAME.degraded", "degraded answers", Count),
+    metric("layers.NAME.degraded_share", "share of degraded answers", Share),
+    metric("layers.NAME.cache.hits", "cache hits", Count),
+    metric("layers.NAME.cache.misses", "cache misses", Count),
+    metric("layers.NAME.cache.hit_ratio", "hit ratio", Share),
+    metric("layers.NAME.backlog.length", "backlog", Count),
+    metric("layers.NAME.backlog.mean", "mean backlog", Number),
+    metric("layers.NAME.backlog.peak", "peak backlog", Count),
+    metric("layers.NAME.backlog.age", "age of the backlog", Seconds),
+    metric("layers.NAME.backlog.mean_age", "mean time in the backlog", Seconds),
+    metric("layers.NAME.backlog.peak_age", "peak age of the backlog", Seconds),
+    metric("layers.NAME.cpu.busy", "busy cores", Number),
+    metric("layers.NAME.cpu.capacity", "cores", Number),
+    metric("layers.NAME.cpu.mean_busy", "mean busy cores", Number),
+    metric("layers.NAME.cpu.utilisation", "CPU utilisation", Share),
+    metric("layers.NAME.threads.busy", "busy threads", Number),
+    metric("layers.NAME.threads.capacity", "threads", Number),
+    metric("layers.NAME.threads.mean_busy", "mean busy threads", Number),
+    metric("layers.NAME.threads.utilisation", "thread utilisation", Share),
+    metric("layers.NAME.connections.busy", "busy connections", Count),
+    metric("layers.NAME.connections.capacity", "connections", Count),
+    metric("layers.NAME.connections.mean_busy", "mean busy connections", Number),
+    metric("layers.NAME.connections.utilisation", "connection utilisation", Share),
+    metric("layers.NAME.calls.sent", "calls sent", Count),
+    metric("layers.NAME.calls.received", "calls received", Count),
+    metric("layers.NAME.calls.lost", "calls lost", Count),
+    metric("layers.NAME.calls.in_flight", "calls in flight", Count),
     metric("failures.REASON", "requests failed", Count),
     metric("detector.detected", "failures detected", Count),
     metric("detector.false_alarms", "false alarms", Count),

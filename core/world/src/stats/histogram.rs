@@ -20,6 +20,16 @@ impl Histogram {
         values.for_each(|value| counts[Self::bucket(value)] += 1);
     }
 
+    /// Counts one value.
+    #[inline]
+    pub fn add(&mut self, value: u64) {
+        self.extend(std::iter::once(value), value);
+    }
+
+    pub fn size_bytes(&self) -> usize {
+        size_of_val(&self.counts[..])
+    }
+
     pub fn merge(&mut self, other: &Self) {
         if self.counts.len() < other.counts.len() {
             self.counts.resize(other.counts.len(), 0);

@@ -5,7 +5,7 @@
 //! recovers within its term has no successor, so neither is a failover. The measurement emits no
 //! event and draws no random number.
 
-use crate::stats::ClassStats;
+use crate::stats::Distribution;
 use crate::world::control::plane::ControlPlane;
 use crate::world::statistics::Counts;
 use switchyard_base::clock::Time;
@@ -20,21 +20,21 @@ pub(super) struct Failovers {
     /// The time at which `leader` failed, or `None` while it works.
     pub failed_at: Option<Time>,
     /// The durations of finished failovers, kept in the latency statistics type of task classes.
-    completed: ClassStats,
+    completed: Distribution,
 }
 
 impl Failovers {
     /// Returns the number of failovers that have ended with a successor.
     pub fn count(&self) -> u64 {
-        self.completed.completed_count()
+        self.completed.count()
     }
 
     /// Returns the durations of all failovers. An unfinished one counts until `now`, because the
     /// statistics would otherwise hide the worst case.
-    pub fn durations(&self, now: Time) -> ClassStats {
+    pub fn durations(&self, now: Time) -> Distribution {
         let mut durations = self.completed.clone();
         if let Some(failed_at) = self.failed_at {
-            durations.record_latency(now.since(failed_at));
+            durations.record(now.since(failed_at));
         }
         durations
     }
@@ -50,7 +50,7 @@ impl Failovers {
             return current;
         }
         if let Some(failed_at) = self.failed_at.take() {
-            self.completed.record_latency(now.since(failed_at));
+            self.completed.record(now.since(failed_at));
         }
         *self.leader.insert(latest)
     }

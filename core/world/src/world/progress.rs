@@ -68,11 +68,10 @@ impl World {
             // The times that a primary resumed serving in the same view.
             renewals: self.stats.counts.leadership_renewals,
             failovers: plane.map_or(0, |plane| plane.failovers.count()),
-            failover: plane
-                .and_then(|plane| plane.failovers.durations(self.timeline.now).latency_stat()),
+            failover: plane.and_then(|plane| plane.failovers.durations(self.timeline.now).stat()),
             leader_failed_at: plane.and_then(|plane| plane.failovers.failed_at),
             // The probe is a client that measures the control plane.
-            write_latency: plane.and_then(|plane| plane.probe.as_ref()?.latencies.latency_stat()),
+            write_latency: plane.and_then(|plane| plane.probe.as_ref()?.latencies.stat()),
             reads: plane.map_or(0, |plane| plane.read_indices.len() as u64),
         }
     }

@@ -59,12 +59,49 @@ const NAMES: &[(&str, &str, &str, bool)] = &[
     ("attempts", "attempts", "尝试次数", false),
     ("amplification", "attempts per request", "每请求尝试数", false),
     ("answered", "requests answered in time", "按时答复的请求", false),
+    ("error_rate", "error rate", "错误率", false),
+    ("degraded", "degraded answers", "降级的答复", false),
+    ("degraded_share", "share of degraded answers", "降级答复的占比", false),
+    ("cache.hits", "cache hits", "缓存命中次数", false),
+    ("cache.misses", "cache misses", "缓存未命中次数", false),
+    ("cache.hit_ratio", "hit ratio", "缓存命中率", false),
+    ("backlog.length", "backlog", "积压量", false),
+    ("backlog.mean", "mean backlog", "平均积压量", false),
+    ("backlog.peak", "peak backlog", "积压量峰值", false),
+    ("backlog.age", "age of the backlog", "当前积压时长", true),
+    ("backlog.mean_age", "mean time in the backlog", "平均积压时长", true),
+    ("backlog.peak_age", "peak age of the backlog", "最长积压时长", true),
+    ("cpu.busy", "busy cores", "在用核数", false),
+    ("cpu.capacity", "cores", "总核数", false),
+    ("cpu.mean_busy", "mean busy cores", "平均在用核数", false),
+    ("cpu.utilisation", "CPU utilisation", "CPU 利用率", false),
+    ("threads.busy", "busy threads", "在用线程数", false),
+    ("threads.capacity", "threads", "总线程数", false),
+    ("threads.mean_busy", "mean busy threads", "平均在用线程数", false),
+    ("threads.utilisation", "thread utilisation", "线程利用率", false),
+    ("connections.busy", "busy connections", "在用连接数", false),
+    ("connections.capacity", "connections", "总连接数", false),
+    ("connections.mean_busy", "mean busy connections", "平均在用连接数", false),
+    ("connections.utilisation", "connection utilisation", "连接池利用率", false),
+    ("calls.sent", "calls sent", "发出的调用", false),
+    ("calls.received", "calls received", "收到的调用", false),
+    ("calls.lost", "calls lost", "丢失的调用", false),
+    ("calls.in_flight", "calls in flight", "在途的调用", false),
+    ("connection_wait", "wait for a connection", "连接等待时间", true),
+    ("requests", "requests", "请求数", false),
     ("fired", "times fired", "触发次数", false),
     ("failures.breaker_open", "refused by the open breaker", "被熔断器拒绝", false),
     ("failures.unreachable", "no server reached", "连不上服务器", false),
     ("failures.timeout", "timed out", "超时", false),
     ("failures.shed", "shed", "被丢弃", false),
     ("failures.rate_limited", "over the rate limit", "被限流", false),
+    ("failures.budget_spent", "over the retry budget", "重试预算耗尽", false),
+    ("failures.concurrency_limit", "over the concurrency limit", "超出并发上限", false),
+    ("failures.ejected", "all servers ejected", "服务器均已摘除", false),
+    ("failures.deadline", "past the deadline", "超过截止时间", false),
+    ("failures.error", "answered with an error", "返回错误", false),
+    ("failures.downstream", "failed in a call", "下游调用失败", false),
+    ("failures.cancelled", "cancelled", "被取消", false),
     ("failures.quarantined", "quarantined", "被隔离", false),
     ("detector.false_alarms", "false alarms", "误报", false),
     ("detector.time_to_detect", "time to detect", "检测用时", true),
@@ -144,14 +181,17 @@ fn parse_metric(metric: &str) -> Option<(&'static MetricName, Option<&'static Tr
     if let Some(entry) = lookup(metric) {
         return Some((entry, None, ""));
     }
+    if let Some((class, name)) =
+        metric.strip_prefix("layers.").and_then(|rest| rest.split_once('.'))
+        && let Some(entry) = lookup(&format!("clients.{name}")).or_else(|| lookup(name))
+    {
+        return Some((entry, None, class));
+    }
     let (prefix, last) = metric.rsplit_once('.')?;
     let (entry, stat, owner) = match STATS.iter().find(|(key, ..)| *key == last) {
         Some(stat) => {
             let (owner, name) = prefix.rsplit_once('.')?;
             (lookup(name)?, Some(stat), owner)
-        }
-        None if prefix.starts_with("layers.") && last == "failed" => {
-            (lookup("clients.failed")?, None, prefix)
         }
         None => (lookup(last)?, None, prefix),
     };
@@ -206,6 +246,7 @@ pub fn bounds_text(metric: &str, bounds: Bounds, lang: Lang) -> String {
 mod tests {
     use super::*;
     use switchyard::builtin;
+    use switchyard::expect::METRICS;
     use switchyard::predicate::Predicate;
     use switchyard::scenario::RUN_METRICS;
 
@@ -217,6 +258,15 @@ mod tests {
             let named =
                 metric_name(metric, Lang::Zh).is_some() && metric_name(metric, Lang::En).is_some();
             assert!(named || Predicate::parse(metric).is_ok(), "{metric} has no name");
+        }
+    }
+
+    #[test]
+    fn every_metric_of_a_layer_is_named_after_its_class() {
+        for metric in METRICS.iter().filter(|metric| metric.key.starts_with("layers.")) {
+            let key = metric.key.replace("NAME", "db").replace("STAT", "p99");
+            let name = metric_name(&key.replace("REASON", "downstream"), Lang::Zh);
+            assert!(name.is_some_and(|name| name.starts_with("db：")), "{key}");
         }
     }
 

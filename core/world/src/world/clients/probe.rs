@@ -2,7 +2,7 @@
 //! the control plane.
 
 use crate::ledger::Command;
-use crate::stats::{ClassStats, Mean};
+use crate::stats::{Distribution, Mean};
 use crate::view::{Failover, ProbeMetrics};
 use crate::world::control::plane::ControlPlane;
 use crate::world::network::message::MessageBody;
@@ -46,7 +46,7 @@ pub(in crate::world) struct Probe {
     late_latency: Mean,
     /// The latencies of answered writes that were sent after the warm-up, including the client's
     /// network delay.
-    pub latencies: ClassStats,
+    pub latencies: Distribution,
     warm_up_end: Time,
     outages: Outages,
     /// The log index and term of each acknowledged write, in ascending order.
@@ -89,7 +89,7 @@ impl Probe {
         let commit_latency = now.since(sent + one_way_latency + one_way_latency);
         self.answered += 1;
         if sent >= self.warm_up_end {
-            self.latencies.record_latency(now.since(sent));
+            self.latencies.record(now.since(sent));
         }
         if self.answered == 1 {
             self.costs = Costs::default();

@@ -4,7 +4,7 @@ use super::ClientPool;
 use super::client_groups::{ClientGroup, ClientId, ClientState};
 use super::outage::Outages;
 use super::requests::{Request, RequestSpec};
-use crate::stats::{ClassStats, TrendBuilder};
+use crate::stats::{Distribution, TrendBuilder};
 use crate::view::{ClientMetrics, ClientView, FailureCount, MAX_ITEMS_SHOWN, TierMetrics};
 use crate::world::World;
 use crate::world::extensions::Extensions;
@@ -42,7 +42,7 @@ pub(super) struct ClientStats {
     /// The work spent on the answers to requests.
     useful: Duration,
     /// Latencies of the answered requests that began after the warm-up.
-    latencies: ClassStats,
+    latencies: Distribution,
     /// Number of failed requests that began after the warm-up.
     unanswered: u64,
     failures: [FailureCount; Failure::ALL.len()],
@@ -56,7 +56,7 @@ impl Default for ClientStats {
             counters: Counters::default(),
             wasted: Duration::ZERO,
             useful: Duration::ZERO,
-            latencies: ClassStats::default(),
+            latencies: Distribution::default(),
             unanswered: 0,
             failures: Failure::ALL.map(|(reason, _)| FailureCount {
                 reason,
@@ -105,7 +105,7 @@ impl ClientStats {
     /// Records a request's latency. `None` means that the request failed.
     pub fn record_latency(&mut self, latency: Option<Duration>) {
         match latency {
-            Some(latency) => self.latencies.record_latency(latency),
+            Some(latency) => self.latencies.record(latency),
             None => self.unanswered += 1,
         }
     }
@@ -116,7 +116,7 @@ impl World {
         let tally = &clients.stats;
         let Counters { requests, attempts, answered, failed, .. } = tally.counters;
         let (outages, newly_stalled) = self.outages_until(clients, self.timeline.now);
-        let successes = tally.latencies.completed_count();
+        let successes = tally.latencies.count();
         let ended = successes + tally.unanswered;
         let counted = ended + self.count_unserved(clients, ended, &newly_stalled);
         // Clients that have hung since the warm-up have begun no request that could be counted.
@@ -145,7 +145,7 @@ impl World {
             success,
             amplification: ratio(attempts, requests),
             wasted: ratio(tally.wasted.0, (tally.wasted + tally.useful).0),
-            latency: tally.latencies.summary().turnaround,
+            latency: tally.latencies.stat().unwrap_or_default(),
             outage: outages.seconds as f64,
             // The time since the last outage ended.
             calm: self.timeline.now.since(outages.healthy_since).as_secs_f64(),
@@ -203,7 +203,7 @@ impl ClientPool {
 impl Extensions {
     /// Returns a statistic of the latency of answered requests.
     pub fn answered_latency(&self, statistic: &str) -> Option<f64> {
-        self.clients()?.stats.latencies.latency(statistic, 0)
+        self.clients()?.stats.latencies.statistic(statistic, 0)
     }
 
     /// Returns a statistic of the latency of all requests. A failed request counts as infinitely
@@ -212,8 +212,8 @@ impl Extensions {
         let clients = self.clients()?;
         let mut latencies = clients.stats.latencies.clone();
         let open = clients.requests.values().filter(|request| request.is_measured(setup));
-        open.for_each(|request| latencies.record_latency(now.since(request.began)));
-        latencies.latency(statistic, clients.stats.unanswered)
+        open.for_each(|request| latencies.record(now.since(request.began)));
+        latencies.statistic(statistic, clients.stats.unanswered)
     }
 }
 

@@ -144,17 +144,16 @@ impl World {
                 .control_plane
                 .replicated
                 .as_ref()
-                .and_then(|plane| plane.probe.as_ref()?.latencies.latency(statistic, 0)),
-            ("control", "failover") => self
-                .control_plane
-                .failovers()
-                .and_then(|failovers| failovers.durations(self.timeline.now).latency(statistic, 0)),
+                .and_then(|plane| plane.probe.as_ref()?.latencies.statistic(statistic, 0)),
+            ("control", "failover") => self.control_plane.failovers().and_then(|failovers| {
+                failovers.durations(self.timeline.now).statistic(statistic, 0)
+            }),
             _ if statistic != "p999" => return None,
             ("clients", "latency") => self.extensions.answered_latency(statistic),
-            ("all", field) => self.stats.all_classes().statistic(field, statistic, 0),
+            ("all", field) => self.stats.all_classes().statistic(field, statistic),
             (class, field) => self.stats.by_class
                 [self.setup.class_by_name(class.strip_prefix("classes.")?)?.index()]
-            .statistic(field, statistic, 0),
+            .statistic(field, statistic),
         })
     }
 

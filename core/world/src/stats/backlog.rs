@@ -1,0 +1,61 @@
+//! The length and age of a backlog over time.
+
+use super::{Gauge, Mean};
+use crate::view::BacklogMetrics;
+use switchyard_base::clock::{Duration, Time};
+
+/// A meter of tasks that have arrived and not started. Its methods take the time `from` which to
+/// measure, which is the end of the warm-up.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct BacklogMeter {
+    length: Gauge,
+    /// The greatest earlier length that lasted for some time. A task that starts at the instant of
+    /// its arrival therefore does not count.
+    peak: u32,
+    /// The ages at which tasks left.
+    ages: Mean,
+    peak_age: Duration,
+}
+
+impl BacklogMeter {
+    pub fn enter(&mut self, now: Time, from: Time) {
+        self.set_length(self.length.count + 1, now, from);
+    }
+
+    pub fn leave(&mut self, arrival: Time, now: Time, from: Time) {
+        self.set_length(self.length.count - 1, now, from);
+        if now >= from {
+            self.ages.record(now.since(arrival));
+            self.peak_age = self.peak_age.max(now.since(arrival));
+        }
+    }
+
+    /// Returns the metrics at `now`, when the oldest task in the backlog has this `age`.
+    pub fn metrics(&self, age: Duration, now: Time, from: Time) -> BacklogMetrics {
+        let current = BacklogMetrics {
+            length: self.length.count.into(),
+            age: age.as_secs_f64(),
+            ..BacklogMetrics::default()
+        };
+        if now < from {
+            return current;
+        }
+        BacklogMetrics {
+            mean: self.length.integral(now) / now.since(from).0.max(1) as f64,
+            peak: self.peak.max(self.length.count).into(),
+            mean_age: (!self.ages.is_empty()).then(|| self.ages.mean()),
+            peak_age: self.peak_age.max(age).as_secs_f64(),
+            ..current
+        }
+    }
+
+    #[inline]
+    fn set_length(&mut self, length: u32, now: Time, from: Time) {
+        if now.max(from) > self.length.since {
+            self.peak = self.peak.max(self.length.count);
+            self.length.set(now.max(from), length);
+        } else {
+            self.length.count = length;
+        }
+    }
+}
