@@ -15,6 +15,8 @@ const LAYERS_MAX: usize = 32;
 /// Maximum number of calls that one request can cause, excluding retries. Without a limit, tiers
 /// that each call the next twice would cause billions.
 const FAN_OUT_MAX: usize = 1_000;
+/// Maximum number of threads of a replica, or of connections in a pool.
+pub(crate) const POOL_SIZE_MAX: f64 = 100_000.0;
 
 /// Call to another class, which may be written as its name alone.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -24,8 +26,7 @@ const FAN_OUT_MAX: usize = 1_000;
 pub struct Call {
     /// Class that is called.
     pub class: String,
-    /// Probability that a task makes the call, from 0 to 1, such as the miss rate of a cache.
-    /// Default 1.
+    /// Probability that a task makes the call, from 0 to 1. Default 1.
     #[serde(
         default = "one",
         skip_serializing_if = "is_one",
@@ -37,17 +38,41 @@ pub struct Call {
     /// Default false.
     #[serde(default, skip_serializing_if = "is_default")]
     pub parallel: bool,
+    /// Size of each calling replica's connection pool for this call. Further calls wait in order of
+    /// arrival, and the wait counts towards their timeout. Default: no limit.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub connections: Option<u32>,
+    /// Whether the caller goes on if the call fails; its answer then counts as degraded. Default
+    /// false.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub optional: bool,
+    /// Cache class that is called earlier in the list. This call is made only if that call missed
+    /// or failed, and its success stores the key in that cache. Default: none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub on_miss: Option<String>,
+    /// Whether the caller goes on without waiting for the result. Default false.
+    #[serde(default, rename = "async", skip_serializing_if = "is_default")]
+    pub is_async: bool,
 }
 
 impl Call {
     /// Creates a sequential call to `class` that every task makes.
     pub fn to(class: &str) -> Self {
-        Self { class: class.to_owned(), probability: 1.0, parallel: false }
+        Self {
+            class: class.to_owned(),
+            probability: 1.0,
+            parallel: false,
+            connections: None,
+            optional: false,
+            on_miss: None,
+            is_async: false,
+        }
     }
 
     /// Checks the call's own keys. The path of a problem is relative to the call.
     pub(crate) fn check(&self) -> CheckResult {
-        check_range("probability", self.probability, 0.0, 1.0)
+        check_range("probability", self.probability, 0.0, 1.0)?;
+        check_range("connections", self.connections.unwrap_or(1).into(), 1.0, POOL_SIZE_MAX)
     }
 
     /// Splits `calls` into stages, each of which holds the calls that start together.
@@ -103,8 +128,37 @@ impl AddedScenarioKeys {
     }
 }
 
-/// Calls that begin together: the index of each called source, and the probability.
-pub type CallStage = Vec<(usize, f64)>;
+impl Scenario {
+    /// Returns the index of the first source of each class, which receives the calls to the class.
+    pub(crate) fn first_sources(&self) -> BTreeMap<&str, usize> {
+        let sources = self.workload.iter().enumerate().rev();
+        sources.map(|(index, source)| (source.class.as_str(), index)).collect_ordered()
+    }
+}
+
+/// A [`Call`] whose names are replaced by indices.
+#[derive(Clone, Copy, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct ResolvedCall {
+    /// The index of the called source.
+    pub callee: usize,
+    /// The probability that a request makes the call.
+    pub probability: f64,
+    /// The position in the caller's list of calls.
+    pub position: usize,
+    /// The size of each calling replica's connection pool.
+    pub connections: Option<u32>,
+    /// Whether the caller goes on if the call fails.
+    pub is_optional: bool,
+    /// Whether the caller goes on without waiting.
+    pub is_async: bool,
+    /// The position of the call to a cache that must have missed. Invariant: that call is
+    /// synchronous and in an earlier stage.
+    pub on_miss: Option<usize>,
+}
+
+/// Calls that begin together.
+pub type CallStage = Vec<ResolvedCall>;
 
 /// The graph of calls between workload sources. Invariant: it has no cycle.
 #[derive(Clone, Debug, Default)]
@@ -123,30 +177,10 @@ impl CallGraph {
     /// # Errors
     /// Returns an error if a class cannot be called, or the calls form a cycle or exceed a limit.
     pub fn new(scenario: &Scenario, additions: &AddedScenarioKeys) -> Result<Self, Problem> {
-        // A call goes to the first source of its class.
-        let sources: BTreeMap<_, _> = scenario
-            .workload
-            .iter()
-            .enumerate()
-            .rev()
-            .map(|(index, source)| (source.class.as_str(), index))
-            .collect_ordered();
-        let resolve = |call: &Call| match sources.get(call.class.as_str()) {
-            None => Err(message!("there is no class {:?}", "没有类别“{}”", call.class)),
-            Some(&index) if scenario.workload[index].service.is_none() => {
-                Err(message!("a class that is called needs a service", "被调用的类别需要 service"))
-            }
-            Some(&index) => Ok((index, call.probability)),
-        };
+        let sources = scenario.first_sources();
         let mut graph = Self { depths: vec![0; scenario.workload.len()], ..Self::default() };
-        for index in 0..scenario.workload.len() {
-            let calls = additions.calls(scenario, index);
-            let stages = Call::stages(&calls).map(|stage| stage.iter().map(resolve).collect());
-            graph.stages.push(
-                stages
-                    .collect::<Result<_, Message>>()
-                    .map_err(|message| problem(index, message))?,
-            );
+        for caller in 0..scenario.workload.len() {
+            graph.stages.push(resolve_stages(scenario, additions, &sources, caller)?);
         }
         graph.sort(scenario)?;
         graph.check_size().map(|()| graph)
@@ -154,18 +188,18 @@ impl CallGraph {
 
     /// Returns the index and call probability of each source that `source` calls.
     pub fn callees(&self, source: usize) -> impl Iterator<Item = (usize, f64)> {
-        self.stages[source].iter().flatten().copied()
+        self.stages[source].iter().flatten().map(|call| (call.callee, call.probability))
     }
 
     /// Finds `order` and `depths` by Kahn's algorithm.
     fn sort(&mut self, scenario: &Scenario) -> Result<(), Problem> {
         let mut caller_counts = vec![0_usize; self.stages.len()];
-        self.stages.iter().flatten().flatten().for_each(|(callee, _)| caller_counts[*callee] += 1);
+        self.stages.iter().flatten().flatten().for_each(|call| caller_counts[call.callee] += 1);
         let mut ready: Vec<_> =
             (0..caller_counts.len()).rev().filter(|source| caller_counts[*source] == 0).collect();
         while let Some(source) = ready.pop() {
             self.order.push(source);
-            for &(callee, _) in self.stages[source].iter().flatten().rev() {
+            for &ResolvedCall { callee, .. } in self.stages[source].iter().flatten().rev() {
                 self.depths[callee] = self.depths[callee].max(self.depths[source] + 1);
                 caller_counts[callee] -= 1;
                 ready.extend((caller_counts[callee] == 0).then_some(callee));
@@ -220,6 +254,81 @@ impl CallGraph {
             }
         }
         Ok(())
+    }
+}
+
+/// Resolves the calls of the source at index `caller`. `sources` is [`Scenario::first_sources`].
+fn resolve_stages(
+    scenario: &Scenario,
+    additions: &AddedScenarioKeys,
+    sources: &BTreeMap<&str, usize>,
+    caller: usize,
+) -> Result<Vec<CallStage>, Problem> {
+    let calls = additions.calls(scenario, caller);
+    let mut stages = Vec::new();
+    // The position of the latest finished call to each cache.
+    let mut lookups = BTreeMap::new();
+    let mut position = 0;
+    for written in Call::stages(&calls) {
+        let mut stage = CallStage::new();
+        for call in written {
+            let callee = find_source(sources, &call.class).map_err(|text| problem(caller, text))?;
+            if scenario.workload[callee].service.is_none() {
+                let text =
+                    message!("a class that is called needs a service", "被调用的类别需要 service");
+                return Err(problem(caller, text));
+            }
+            let on_miss = call.on_miss.as_deref().map(|cache| {
+                lookups.get(cache).copied().ok_or_else(|| {
+                    let path = format!("workload.{caller}.calls.{position}.on_miss");
+                    Problem::new(path, explain_missing_lookup(additions, sources, cache))
+                })
+            });
+            stage.push(ResolvedCall {
+                callee,
+                probability: call.probability,
+                position,
+                connections: call.connections,
+                is_optional: call.optional,
+                is_async: call.is_async,
+                on_miss: on_miss.transpose()?,
+            });
+            position += 1;
+        }
+        for call in &stage {
+            if !call.is_async && additions.source(call.callee).cache.is_some() {
+                lookups.insert(scenario.workload[call.callee].class.as_str(), call.position);
+            }
+        }
+        stages.push(stage);
+    }
+    Ok(stages)
+}
+
+/// Returns the index of the first source of `class`. `sources` is [`Scenario::first_sources`].
+pub(crate) fn find_source(sources: &BTreeMap<&str, usize>, class: &str) -> Result<usize, Message> {
+    sources
+        .get(class)
+        .copied()
+        .ok_or_else(|| message!("there is no class {class:?}", "没有类别“{class}”"))
+}
+
+fn explain_missing_lookup(
+    additions: &AddedScenarioKeys,
+    sources: &BTreeMap<&str, usize>,
+    cache: &str,
+) -> Message {
+    match find_source(sources, cache) {
+        Err(message) => message,
+        Ok(index) if additions.source(index).cache.is_none() => message!(
+            "class {cache:?} never misses, because it has no cache: set workload.{index}.cache",
+            "类别“{cache}”没有缓存，也就不会未命中：请设置 workload.{index}.cache"
+        ),
+        Ok(_) => message!(
+            "this call needs the answer of {cache:?}: call that class earlier in the list, neither \
+             async nor in parallel with this call",
+            "这次调用需要“{cache}”的应答：请在列表中先调用该类别，且不能异步，也不能与这次调用并行"
+        ),
     }
 }
 

@@ -290,6 +290,11 @@ pub struct Data {
 }
 
 impl Scenario {
+    /// Returns the autoscalers of services.
+    pub(crate) fn scalers(&self) -> &[HorizontalScaling] {
+        self.autoscale.as_ref().map_or(&[], |autoscale| &autoscale.services)
+    }
+
     /// Returns whether the scenario has autoscalers or sharded data.
     pub fn is_elastic(&self) -> bool {
         self.autoscale.is_some() || self.data.is_some()

@@ -1,15 +1,16 @@
-//! Interventions: the forms of `stall` and `cancel` whose target is a message, a cut link or the
-//! script. A prefix tells the kind of target, as it does in `client/web`.
+//! Interventions: the forms of `stall` and `cancel` whose target is a message, a cut link, a cache
+//! or the script. A prefix tells the kind of target, as it does in `client/web`.
 
 use super::{Input, Scenario, Step, TimedCondition};
 use switchyard_base::clock::{Duration, Time};
 
 const MESSAGE_PREFIX: &str = "message/";
+const CACHE_PREFIX: &str = "cache/";
 const CUT_PREFIX: &str = "cut/";
 const LINK_SEPARATOR: &str = "<->";
 const SCRIPTED_FAULTS: &str = "script/faults";
 
-/// An action on a message, a link or the script, which converts into an [`Input`].
+/// An action on a message, a link, a cache or the script, which converts into an [`Input`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Intervention<'a> {
@@ -25,6 +26,9 @@ pub enum Intervention<'a> {
     /// Cancels the pending faults and repairs that are random or listed earlier in the script;
     /// written `cancel: script/faults`.
     CancelFaults,
+    /// Empties the caches of a class, or else those on the named or selected workers; written
+    /// `flush: sessions`.
+    FlushCache(&'a str),
 }
 
 impl From<Intervention<'_>> for Input {
@@ -38,6 +42,7 @@ impl From<Intervention<'_>> for Input {
                 Self::Cancel(format!("{CUT_PREFIX}{first}{LINK_SEPARATOR}{second}"))
             }
             Intervention::CancelFaults => Self::Cancel(SCRIPTED_FAULTS.to_owned()),
+            Intervention::FlushCache(target) => Self::Cancel(format!("{CACHE_PREFIX}{target}")),
         }
     }
 }
@@ -51,6 +56,9 @@ impl Input {
                 Some(Intervention::DelayMessage { message, by: *length })
             }
             Self::Cancel(target) if target == SCRIPTED_FAULTS => Some(Intervention::CancelFaults),
+            Self::Cancel(target) if let Some(name) = target.strip_prefix(CACHE_PREFIX) => {
+                Some(Intervention::FlushCache(name))
+            }
             Self::Cancel(target) => {
                 let (first, second) =
                     target.strip_prefix(CUT_PREFIX)?.split_once(LINK_SEPARATOR)?;
@@ -69,8 +77,11 @@ impl Input {
         }
     }
 
-    /// Returns whether this input disturbs a node, its clock, its disk or the network.
+    /// Returns whether this input disturbs a node, its clock, its disk, a cache or the network.
     pub fn is_fault(&self) -> bool {
+        if matches!(self.intervention(), Some(Intervention::FlushCache(_))) {
+            return true;
+        }
         !self.is_repair()
             && matches!(
                 self,

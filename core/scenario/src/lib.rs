@@ -42,6 +42,7 @@ mod service;
 mod shared;
 mod step_serde;
 mod steps;
+mod tiers;
 mod write;
 
 pub use batch::{
@@ -52,7 +53,7 @@ pub use batch::{
 pub use bursts::Bursts;
 pub use calls::Call;
 #[doc(hidden)]
-pub use calls::{CallGraph, CallStage};
+pub use calls::{CallGraph, CallStage, ResolvedCall};
 #[doc(hidden)]
 pub use check::ResilienceContext;
 // The short constants, such as `NODES`, are older names of the `…_MAX` limits.
@@ -97,7 +98,7 @@ pub use resilience::{AlarmMetric, AlarmRule, Client, Errors, Redundancy, TimedCo
 #[cfg(feature = "schema")]
 pub use schema::schema;
 #[doc(hidden)]
-pub use selector::{NodeGroup, Selector};
+pub use selector::{NodeGroup, NodeIndex, Selector};
 #[doc(hidden)]
 pub use service::is_default;
 pub use service::{
@@ -110,6 +111,9 @@ pub use service::{
 pub use shared::Shared;
 pub use switchyard_base::dist::{Arrivals, Distribution, Keys, ServiceTime};
 pub use switchyard_trace::trace::{ChecksumPolicy, Checksums};
+pub use tiers::{CacheSpec, OnCrash};
+#[doc(hidden)]
+pub use tiers::{TierSetup, Tiers};
 #[doc(hidden)]
 pub use write::{to_inline_yaml, to_yaml};
 
@@ -422,8 +426,8 @@ pub struct Source {
     /// needs no `arrivals`. Default: none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub calls: Option<String>,
-    /// Workers that may run the source's tasks, each by its name, its group, its region or a label;
-    /// needs early binding. Default: all workers.
+    /// Workers that may run the source's tasks, each by its name, its group, its region or a label.
+    /// Default: all workers.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub nodes: Vec<String>,
     /// Timeout of one attempt, for this source. Default: `policies.client.timeout`.

@@ -147,6 +147,14 @@ impl JsonSchema for Step {
             .get_mut("oneOf")
             .and_then(Value::as_array_mut)
             .expect("an enum has its variants");
+        inputs.push(json!({
+            "description": "Empties the caches of a class, or else those on a worker, a group, a \
+                            region or the workers with a label.",
+            "type": "object",
+            "properties": {"flush": {"type": "string"}},
+            "required": ["flush"],
+            "additionalProperties": false,
+        }));
         for input in inputs {
             input["properties"]["at"] = at.clone();
             input["required"].as_array_mut().expect("a variant requires its key").push(json!("at"));

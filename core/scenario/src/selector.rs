@@ -8,7 +8,6 @@ use super::{
     OTHER_CONTROL_NODES, REGION, SINGLE_CONTROL_NODE, Scenario, Slow, TimedCondition,
 };
 use std::collections::{BTreeMap, BTreeSet};
-use switchyard_base::order::CollectOrdered as _;
 
 /// Pairs of a short alias and the Kubernetes label key that it stands for, as in
 /// `switchyard cluster`.
@@ -83,12 +82,7 @@ impl<'a> Selector<'a> {
     /// Returns whether the selector matches worker `name` of `spec`, including the labels implied
     /// by its name and region.
     pub fn matches_node(self, name: &str, spec: &NodeSpec) -> bool {
-        self.matches_with(&NodeGroup::from_spec(spec), &|key| match (spec.labels.get(key), key) {
-            (Some(value), _) => Some(value),
-            (None, HOSTNAME) => Some(name),
-            (None, REGION) => spec.region.as_deref(),
-            (None, _) => None,
-        })
+        self.matches_with(&NodeGroup::from_spec(spec), &|key| label_of(name, spec, key))
     }
 
     /// Returns whether the selector matches a control node in `region`.
@@ -102,15 +96,7 @@ impl<'a> Selector<'a> {
         value_of: &dyn Fn(&str) -> Option<&'b str>,
     ) -> bool {
         match self {
-            Self::Label(key, value) => {
-                let long = || {
-                    LABEL_ALIASES
-                        .iter()
-                        .find(|(short, _)| *short == key)
-                        .and_then(|(_, long)| value_of(long))
-                };
-                value_of(key).or_else(long) == Some(value)
-            }
+            Self::Label(key, value) => value_or_alias(key, value_of) == Some(value),
             Self::Name(name) => group.is_named(name) || value_of(REGION) == Some(name),
         }
     }
@@ -127,23 +113,100 @@ impl Scenario {
         names: &[String],
         texts: &'t [String],
     ) -> Result<BTreeSet<usize>, &'t String> {
-        // Each text that is not the name of a worker costs a pass over the workers.
-        let mut unresolved: BTreeSet<&String> = texts.iter().collect_ordered();
-        let mut selected: BTreeSet<usize> =
-            (0..names.len()).filter(|index| unresolved.remove(&names[*index])).collect_ordered();
-        for text in texts.iter().filter(|text| unresolved.remove(text)) {
-            let selector = Selector::parse(text).ok_or(text)?;
-            let specs =
-                self.nodes.iter().flat_map(|spec| std::iter::repeat_n(spec, spec.count.into()));
-            let mut found = specs
-                .enumerate()
-                .filter(|(index, spec)| selector.matches_node(&names[*index], spec))
-                .peekable();
-            found.peek().ok_or(text)?;
-            selected.extend(found.map(|(index, _)| index));
+        self.index_nodes(names).select_all(texts)
+    }
+
+    /// Returns an index of the initial workers.
+    #[doc(hidden)]
+    pub fn node_index(&self) -> NodeIndex {
+        self.index_nodes(&self.node_names())
+    }
+
+    fn index_nodes(&self, names: &[String]) -> NodeIndex {
+        let specs = self.nodes.iter().flat_map(|spec| std::iter::repeat_n(spec, spec.count.into()));
+        let mut index = NodeIndex::default();
+        names.iter().zip(specs).for_each(|(name, spec)| index.push(name, spec));
+        index
+    }
+}
+
+/// An index from names and selectors to workers, which are numbered in the order of their addition.
+#[derive(Clone, Debug, Default)]
+pub struct NodeIndex {
+    by_name: BTreeMap<String, Vec<u16>>,
+    by_key: BTreeMap<String, Vec<u16>>,
+    count: u16,
+}
+
+impl NodeIndex {
+    /// Returns the canonical spelling of the selector `text`, or `None` for a reserved word.
+    pub fn key(text: &str) -> Option<String> {
+        Some(match Selector::parse(text)? {
+            Selector::Label(key, value) => format!("{key}={value}"),
+            Selector::Name(name) => name.to_owned(),
+        })
+    }
+
+    /// Returns the [`Self::key`] of every selector that matches worker `name` of `spec`.
+    pub fn keys_of(name: &str, spec: &NodeSpec) -> Vec<String> {
+        let value_of = |key: &str| label_of(name, spec, key);
+        let implied = [HOSTNAME, REGION].into_iter().chain(LABEL_ALIASES.map(|(short, _)| short));
+        let implied = implied.filter(|key| !spec.labels.contains_key(*key));
+        let mut keys = Vec::new();
+        for key in implied.chain(spec.labels.keys().map(String::as_str)) {
+            keys.extend(value_or_alias(key, &value_of).map(|value| format!("{key}={value}")));
+        }
+        let group = NodeGroup::from_spec(spec);
+        keys.extend(value_of(REGION).filter(|region| !group.is_named(region)).map(str::to_owned));
+        keys.extend(group.name);
+        keys.extend(group.alias);
+        keys
+    }
+
+    /// Adds the next worker.
+    pub fn push(&mut self, name: &str, spec: &NodeSpec) {
+        self.by_name.entry(name.to_owned()).or_default().push(self.count);
+        for key in Self::keys_of(name, spec) {
+            self.by_key.entry(key).or_default().push(self.count);
+        }
+        self.count = self.count.saturating_add(1);
+    }
+
+    /// Returns the workers that the name or selector `text` refers to, in ascending order.
+    pub fn select(&self, text: &str) -> &[u16] {
+        let found = self.by_name.get(text).or_else(|| self.by_key.get(&Self::key(text)?));
+        found.map_or(&[], Vec::as_slice)
+    }
+
+    /// Returns the workers that any of `texts` refers to.
+    ///
+    /// # Errors
+    /// Returns the first of `texts` that matches no worker, if there is one.
+    pub fn select_all<'t>(&self, texts: &'t [String]) -> Result<BTreeSet<usize>, &'t String> {
+        let mut seen = BTreeSet::new();
+        let mut selected = BTreeSet::new();
+        for text in texts.iter().filter(|text| seen.insert(*text)) {
+            let workers = self.select(text);
+            workers.first().ok_or(text)?;
+            selected.extend(workers.iter().map(|worker| usize::from(*worker)));
         }
         Ok(selected)
     }
+}
+
+/// Returns the value of a label of worker `name`, including those implied by its name and region.
+fn label_of<'a>(name: &'a str, spec: &'a NodeSpec, key: &str) -> Option<&'a str> {
+    match (spec.labels.get(key), key) {
+        (Some(value), _) => Some(value),
+        (None, HOSTNAME) => Some(name),
+        (None, REGION) => spec.region.as_deref(),
+        (None, _) => None,
+    }
+}
+
+/// Returns the value of the label `key`, or else that of the label for which `key` is an alias.
+fn value_or_alias<'a>(key: &str, value_of: &dyn Fn(&str) -> Option<&'a str>) -> Option<&'a str> {
+    value_of(key).or_else(|| value_of(LABEL_ALIASES.iter().find(|(short, _)| *short == key)?.1))
 }
 
 impl Input {

@@ -4,8 +4,8 @@
 #![allow(clippy::disallowed_names, reason = "`way` is a released field")]
 
 use super::{
-    All, Client, ControlReadMode, DirectedLink, Errors, Impair, Input, MembershipMethod, NodeSpec,
-    Rollout, Slow, Step, Submit, TimedCondition,
+    All, Client, ControlReadMode, DirectedLink, Errors, Impair, Input, Intervention,
+    MembershipMethod, NodeSpec, Rollout, Slow, Step, Submit, TimedCondition,
 };
 use serde::de::{self, Deserialize, Deserializer};
 use serde::ser::{Serialize, SerializeMap, Serializer};
@@ -35,11 +35,13 @@ macro_rules! inputs {
         struct Fields {
             at: Time,
             $($key: Option<payload!(type $Variant $payload)>,)+
+            flush: Option<String>,
         }
 
         impl Fields {
             fn into_inputs(self) -> impl Iterator<Item = Input> {
-                [$(self.$key.map(payload!(read $Variant $payload))),+].into_iter().flatten()
+                let flush = self.flush.map(|target| Intervention::FlushCache(&target).into());
+                [$(self.$key.map(payload!(read $Variant $payload)),)+ flush].into_iter().flatten()
             }
         }
 
@@ -169,7 +171,10 @@ impl Serialize for Step {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let mut map = serializer.serialize_map(Some(2))?;
         map.serialize_entry("at", &self.at)?;
-        write_input(&self.input, &mut map)?;
+        match self.input.intervention() {
+            Some(Intervention::FlushCache(target)) => map.serialize_entry("flush", target)?,
+            _ => write_input(&self.input, &mut map)?,
+        }
         map.end()
     }
 }

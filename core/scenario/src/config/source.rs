@@ -4,8 +4,16 @@
 use super::owner::Owner;
 use crate::check::CheckResult;
 use crate::check::common::{check_distribution, distribution_problem};
-use crate::{Call, Distribution, Problem, ServiceTime, Source, TaskAdditions, is_default};
+use crate::{
+    Binding, CacheSpec, Call, Distribution, OnCrash, Problem, ServiceTime, Source, TaskAdditions,
+    is_default,
+};
 use serde::{Deserialize, Serialize};
+use switchyard_base::policy::Stack;
+use switchyard_policies::admit::Admit;
+use switchyard_policies::balance::BalancePolicy;
+use switchyard_policies::guard::Guard;
+use switchyard_policies::queue::QueuePolicy;
 use switchyard_text::phrase;
 
 /// The keys that [`crate::Source`] has no field for.
@@ -28,14 +36,54 @@ pub struct SourceAdditions {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "schema", schemars(schema_with = "crate::schema::service"))]
     pub service: Option<ServiceTime>,
-    /// Name of the service whose containers run the tasks of the class; needs early binding.
-    /// Default: the service that `autoscale` names for the class, or none.
+    /// Name of the service whose containers run the tasks of the class. Default: the service that
+    /// `autoscale` names for the class, or none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub served_by: Option<String>,
     /// Patience: the time after which a client withdraws an attempt that has not started, which
     /// counts as a timeout. Default: no limit.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub patience: Option<Distribution>,
+    /// Maximum number of requests in progress on each replica. A request holds its thread until it
+    /// is answered, and the working threads share the replica's cores. Default: a request takes
+    /// whole cores while it works.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub threads: Option<u32>,
+    /// Load balancer that picks a replica of this tier. Default: `policies.balance`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub balance: Option<BalancePolicy>,
+    /// Queue discipline of this tier. Default: `policies.queue`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub queue: Option<QueuePolicy>,
+    /// Maximum number of waiting requests per queue of this tier. Default: `policies.queue_limit`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub queue_limit: Option<u32>,
+    /// Binding of this tier: `late` gives it one shared queue, from which a replica takes a request
+    /// when it has a free thread or core. Default: `policies.binding`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub binding: Option<Binding>,
+    /// Class whose tier also serves this class, with the same replicas, threads and queues.
+    /// Default: the class has its own tier.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub tier: Option<String>,
+    /// Admission control for the requests of this class; `[]` means none. Default:
+    /// `policies.admit`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub admit: Option<Stack<Admit>>,
+    /// Guards of the clients and callers of this class; `[]` means none. Default: `policies.guard`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub guard: Option<Stack<Guard>>,
+    /// Outcome of a client's request whose replica crashes. Default `rerun`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub on_crash: Option<OnCrash>,
+    /// Cache on each replica: a hit is answered at once, and a miss makes the class's `calls`.
+    /// Default: no cache.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub cache: Option<CacheSpec>,
+    /// Whether a retry of a request of this class avoids the replica that just failed. Default
+    /// false.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub avoid_failed: bool,
     /// The additions of each task, indexed like `Source::tasks`. Trailing tasks without additions
     /// are omitted.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -55,19 +103,64 @@ impl SourceAdditions {
         if let Some(time) = &self.service {
             source.service = Some(Distribution::Fixed(time.mean()));
         }
-        if self.patience.is_some() && !source.has_clients() {
+        if self.needs_clients() && !source.has_clients() {
             source.clients = Some(1);
+        }
+    }
+
+    fn needs_clients(&self) -> bool {
+        self.patience.is_some() || !self.calls.is_empty() || self.has_tier_keys()
+    }
+
+    /// Returns the first key that is set among those that the classes of a tier share.
+    pub(crate) fn first_shared_key(&self) -> Option<&'static str> {
+        let keys = [
+            ("threads", self.threads.is_some()),
+            ("balance", self.balance.is_some()),
+            ("queue", self.queue.is_some()),
+            ("queue_limit", self.queue_limit.is_some()),
+            ("binding", self.binding.is_some()),
+            ("tier", self.tier.is_some()),
+        ];
+        keys.iter().find(|(_, is_set)| *is_set).map(|(key, _)| *key)
+    }
+
+    /// Returns whether any key describes the class as a tier of a service.
+    pub(crate) fn has_tier_keys(&self) -> bool {
+        self.first_shared_key().is_some()
+            || self.admit.is_some()
+            || self.guard.is_some()
+            || self.on_crash.is_some()
+            || self.cache.is_some()
+            || self.avoid_failed
+    }
+
+    /// Returns only the tier keys, taking the unset ones from `first`, the class's first source.
+    pub(crate) fn tier_keys_or(&self, first: &Self) -> Self {
+        Self {
+            threads: self.threads.or(first.threads),
+            balance: self.balance.as_ref().or(first.balance.as_ref()).cloned(),
+            queue: self.queue.as_ref().or(first.queue.as_ref()).cloned(),
+            queue_limit: self.queue_limit.or(first.queue_limit),
+            binding: self.binding.or(first.binding),
+            tier: self.tier.as_ref().or(first.tier.as_ref()).cloned(),
+            admit: self.admit.as_ref().or(first.admit.as_ref()).cloned(),
+            guard: self.guard.as_ref().or(first.guard.as_ref()).cloned(),
+            on_crash: self.on_crash.or(first.on_crash),
+            cache: self.cache.or(first.cache),
+            avoid_failed: self.avoid_failed || first.avoid_failed,
+            ..Self::default()
         }
     }
 
     /// Checks the keys that concern only `source`. The path of a problem is relative to the source.
     pub(crate) fn check(&self, source: &Source) -> CheckResult {
-        if !source.has_clients() && (self.patience.is_some() || !self.calls.is_empty()) {
+        if !source.has_clients() && self.needs_clients() {
             return Err(Problem::new(
                 "",
                 phrase!(
-                    "calls and patience need clients: join the parts with RunConfig::new",
-                    "calls 和 patience 需要客户端：请用 RunConfig::new 组合这两部分"
+                    "calls, patience and tiers need clients: join the parts with RunConfig::new",
+                    "calls、patience 和服务层的设置需要客户端：请用 RunConfig::new 组合这两部分"
                 ),
             ));
         }

@@ -12,14 +12,19 @@ use switchyard_base::dist::{ArrivalSampler, KeySampler, Sampler};
 use switchyard_base::graph::Graph;
 use switchyard_base::ids::{ClassId, RegionId, Resources, ServiceId, TenantId};
 use switchyard_base::order::sort_by_key;
+use switchyard_base::policy::Stack;
+use switchyard_policies::admit::Admit;
+use switchyard_policies::guard::Guard;
 use switchyard_policies::internals::{EARTH_RADIUS_KM, central_angle};
 use switchyard_policies::place::TaskGraphInfo;
 use switchyard_policies::predict::TaskFeatures;
 use switchyard_scenario::{
-    AddedScenarioKeys, Arrivals, Batch, DeclaredAttributes, IoBurst, Policies, Scenario, Source,
-    TaskSpec,
+    AddedScenarioKeys, Arrivals, Batch, CacheSpec, DeclaredAttributes, IoBurst, OnCrash, Policies,
+    Scenario, Source, TaskSpec, Tiers,
 };
 use switchyard_text::localise;
+
+pub(in crate::world) use switchyard_scenario::TierSetup;
 
 pub(in crate::world) struct Setup {
     /// The time at which the run ends.
@@ -47,6 +52,9 @@ pub(in crate::world) struct Setup {
     /// Latitude and longitude of each region.
     coordinates: Vec<Option<[f64; 2]>>,
     pub sources: Vec<SourceSetup>,
+    pub tiers: Vec<TierSetup>,
+    /// Whether any class calls another.
+    pub has_calls: bool,
     /// The I/O bursts of each task that lists some.
     pub bursts: Vec<Vec<IoBurst>>,
     pub services: Vec<ServiceSetup>,
@@ -80,6 +88,19 @@ pub(in crate::world) struct SourceSetup {
     /// The explicitly listed tasks, in order of arrival.
     pub listed_tasks: Vec<ListedTask>,
     pub attributes: TaskAttributes,
+    /// The index of the source's tier in `Setup::tiers`.
+    pub tier: usize,
+    /// Whether a request keeps its cores until its calls are answered.
+    pub holds_worker: bool,
+    /// Whether an outermost request fails when its replica crashes, instead of running again.
+    pub fails_on_crash: bool,
+    /// Whether a retry avoids the replica that just failed.
+    pub avoids_failed: bool,
+    pub cache: Option<CacheSpec>,
+    /// The admission rules that replace those of the run.
+    pub admit: Option<Stack<Admit>>,
+    /// The guards that replace those of the run.
+    pub guard: Option<Stack<Guard>>,
 }
 
 /// The parameters with which a source generates random tasks.
@@ -123,12 +144,13 @@ pub(in crate::world) struct TaskAttributes {
 
 impl Setup {
     pub fn new(scenario: &Scenario, additions: &AddedScenarioKeys) -> Result<Self, String> {
+        let tiers = Tiers::new(scenario, additions).map_err(|problem| problem.message)?;
         let mut setup = Self {
             until: scenario.until.unwrap_or(Time::NEVER),
             warm_up_end: Time::ZERO + additions.warm_up,
             seed: scenario.seed,
             script_steps: scenario.script.len(),
-            policies: scenario.policies.clone(),
+            policies: Policies { binding: tiers.binding, ..scenario.policies.clone() },
             classes: Vec::new(),
             tenants: vec![String::new()],
             tenant_ids: BTreeMap::new(),
@@ -138,6 +160,8 @@ impl Setup {
             region_latencies: Vec::new(),
             coordinates: Vec::new(),
             sources: Vec::new(),
+            tiers: Vec::new(),
+            has_calls: scenario.workload.iter().any(|source| source.calls.is_some()),
             bursts: Vec::new(),
             services: ServiceSetup::from_scenario(scenario)?,
             graph: scenario.dependency_graph().map_err(|(.., message)| message)?,
@@ -159,9 +183,10 @@ impl Setup {
         };
         setup.read_regions(scenario);
         for source in &scenario.workload {
-            let source = setup.add_source(source, additions)?;
+            let source = setup.add_source(source, additions, &tiers)?;
             setup.sources.push(source);
         }
+        setup.tiers = tiers.tiers;
         if let Some(batch) = &scenario.batch {
             setup.add_classes(batch);
         }
@@ -179,10 +204,23 @@ impl Setup {
             let fetch = |vertex| setup.transfer_time(setup.listed_task(vertex).1.output);
             setup.vertex_fetch_time = (0..setup.vertices.len()).map(fetch).collect();
         }
-        pass_names_to_script(&mut setup.policies.queue, &setup.classes, &setup.tenants);
-        pass_names_to_script(&mut setup.policies.balance, &setup.classes, &setup.tenants);
-        pass_names_to_script(&mut setup.policies.place, &setup.classes, &setup.tenants);
+        setup.pass_names_to_scripts();
         Ok(setup)
+    }
+
+    fn pass_names_to_scripts(&mut self) {
+        let Self { policies, tiers, classes, tenants, .. } = self;
+        pass_names_to_script(&mut policies.queue, classes, tenants);
+        pass_names_to_script(&mut policies.balance, classes, tenants);
+        pass_names_to_script(&mut policies.place, classes, tenants);
+        for tier in tiers {
+            if let Some(queue) = &mut tier.queue {
+                pass_names_to_script(queue, classes, tenants);
+            }
+            if let Some(balance) = &mut tier.balance {
+                pass_names_to_script(balance, classes, tenants);
+            }
+        }
     }
 
     /// Returns the mean latency between the regions that are furthest apart.
@@ -322,6 +360,7 @@ impl Setup {
         &mut self,
         source: &Source,
         additions: &AddedScenarioKeys,
+        tiers: &Tiers,
     ) -> Result<SourceSetup, String> {
         let class = ClassId(intern(&mut self.classes, &source.class));
         for class_name in source.tasks.iter().filter_map(|task| task.class.as_ref()) {
@@ -403,7 +442,21 @@ impl Setup {
         });
         let mut listed_tasks: Vec<_> = listed_tasks.collect();
         sort_by_key(&mut listed_tasks, |task| (task.arrival.0, 0));
-        Ok(SourceSetup { class, generator, service, listed_tasks, attributes })
+        let keys = &tiers.keys[self.sources.len()];
+        Ok(SourceSetup {
+            class,
+            generator,
+            service,
+            listed_tasks,
+            attributes,
+            tier: tiers.tier_of[self.sources.len()],
+            holds_worker: added.holds_worker,
+            fails_on_crash: keys.on_crash == Some(OnCrash::Fail),
+            avoids_failed: keys.avoid_failed,
+            cache: keys.cache,
+            admit: keys.admit.clone(),
+            guard: keys.guard.clone(),
+        })
     }
 
     pub fn class_by_name(&self, name: &str) -> Option<ClassId> {

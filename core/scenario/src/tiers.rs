@@ -1,0 +1,259 @@
+//! Tiers: the replicas, threads and queues that serve one or more workload sources.
+//!
+//! A source has its own tier, unless it joins another by the key `tier`, by the same service, or by
+//! the same class and nodes.
+
+use crate::calls::find_source;
+use crate::check::CheckResult;
+use crate::{AddedScenarioKeys, Binding, Input, Problem, Scenario, SourceAdditions, is_default};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+use switchyard_base::clock::Duration;
+use switchyard_base::ids::ServiceId;
+use switchyard_base::order::CollectOrdered as _;
+use switchyard_policies::balance::BalancePolicy;
+use switchyard_policies::queue::QueuePolicy;
+use switchyard_text::message;
+
+/// Cache on each replica of a class, which evicts the least recently used key.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct CacheSpec {
+    /// Maximum number of keys on one replica.
+    pub capacity: u32,
+    /// Time to live: an entry expires this long after it was stored. Default: entries never expire.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub ttl: Option<Duration>,
+    /// Whether concurrent misses of one key on one replica share one set of the class's `calls`.
+    /// Default false.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub coalesce: bool,
+}
+
+impl CacheSpec {
+    /// Creates a cache of `capacity` keys, without expiry or coalescing.
+    pub fn new(capacity: u32) -> Self {
+        Self { capacity, ttl: None, coalesce: false }
+    }
+}
+
+/// Outcome of a client's request whose replica crashes.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum OnCrash {
+    /// The scheduler runs the request again, as it does any lost task.
+    #[default]
+    Rerun,
+    /// The request fails with an error, as it does when a connection is reset.
+    Fail,
+}
+
+/// The settings that the sources of one tier share. A policy is `None` if the tier follows the
+/// scenario's `policies`.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct TierSetup {
+    /// The indices of the sources, in ascending order. Invariant: there is at least one.
+    pub sources: Vec<u16>,
+    /// The names or selectors of the workers. An empty list means all workers.
+    pub nodes: Vec<String>,
+    /// The service whose containers are the replicas.
+    pub service: Option<ServiceId>,
+    /// The maximum number of requests in progress on each replica.
+    pub threads: Option<u32>,
+    /// The balancer that picks a replica.
+    pub balance: Option<BalancePolicy>,
+    /// The queue discipline.
+    pub queue: Option<QueuePolicy>,
+    /// The maximum number of waiting requests per queue.
+    pub queue_limit: Option<u32>,
+    /// Whether all replicas take their requests from one queue.
+    pub has_shared_queue: bool,
+    binding: Option<Binding>,
+}
+
+/// The tiers of a scenario.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct Tiers {
+    /// The tiers, in the order of their first sources.
+    pub tiers: Vec<TierSetup>,
+    /// The index of each source's tier.
+    pub tier_of: Vec<usize>,
+    /// The tier keys of each source, including those that it takes from its class.
+    pub keys: Vec<SourceAdditions>,
+    /// The binding of the dispatcher, which is early if shared queues replace its central queue.
+    pub binding: Binding,
+}
+
+impl Tiers {
+    /// Groups the sources of `scenario` into tiers.
+    ///
+    /// # Errors
+    /// Returns an error if `tier` names no suitable class, or the sources of a tier contradict each
+    /// other.
+    pub fn new(scenario: &Scenario, additions: &AddedScenarioKeys) -> Result<Self, Problem> {
+        let mut builder = Builder {
+            scenario,
+            additions,
+            first_sources: scenario.first_sources(),
+            services: service_indices(scenario, additions),
+            families: vec![Vec::new(); scenario.workload.len() + scenario.services.len()],
+            result: Self { binding: scenario.policies.binding, ..Self::default() },
+        };
+        for index in 0..scenario.workload.len() {
+            builder.add(index).map_err(|problem| problem.within(index).within("workload"))?;
+        }
+        let mut result = builder.result;
+        let is_tiered = !builder.services.is_empty()
+            || scenario
+                .workload
+                .iter()
+                .any(|source| source.calls.is_some() || !source.nodes.is_empty())
+            || additions.workload.iter().any(SourceAdditions::has_tier_keys);
+        if is_tiered {
+            for tier in &mut result.tiers {
+                tier.has_shared_queue = tier.binding.unwrap_or(result.binding) == Binding::Late;
+            }
+            if !scenario.needs_central_queue() {
+                result.binding = Binding::Early;
+            }
+        }
+        Ok(result)
+    }
+
+    /// Returns the tier of the source at index `source`.
+    pub fn of_source(&self, source: usize) -> &TierSetup {
+        &self.tiers[self.tier_of[source]]
+    }
+}
+
+impl Scenario {
+    /// Returns whether a placement policy, backfilling or batch jobs need all tasks to wait in the
+    /// dispatcher's central queue.
+    pub(crate) fn needs_central_queue(&self) -> bool {
+        let binding = self.policies.binding;
+        let needs_queue = |input: &Input| match input {
+            Input::SetPlace(policy) => policy.index() != 0,
+            Input::SetQueue(policy) => binding.queue_chooses_nodes(policy.key()),
+            _ => false,
+        };
+        binding == Binding::Late
+            && (self.batch.is_some()
+                || self.policies.inputs().any(|input| needs_queue(&input))
+                || self.steps().any(|(_, input)| needs_queue(input)))
+    }
+}
+
+/// Returns the index of the service of each class that `served_by` or an autoscaler gives one.
+fn service_indices<'a>(
+    scenario: &'a Scenario,
+    additions: &'a AddedScenarioKeys,
+) -> BTreeMap<&'a str, usize> {
+    let scaled = scenario.scalers().iter().map(|scaler| (&scaler.service, &scaler.class));
+    let with_index = |(name, class): (&String, &'a String)| {
+        Some((class.as_str(), scenario.services.iter().position(|service| service.name == *name)?))
+    };
+    additions.served_classes(scenario).chain(scaled).filter_map(with_index).collect_ordered()
+}
+
+struct Builder<'a> {
+    scenario: &'a Scenario,
+    additions: &'a AddedScenarioKeys,
+    first_sources: BTreeMap<&'a str, usize>,
+    services: BTreeMap<&'a str, usize>,
+    /// The tiers that differ only in their nodes: those of each class at the index of its first
+    /// source, followed by those of each service.
+    families: Vec<Vec<usize>>,
+    result: Tiers,
+}
+
+impl Builder<'_> {
+    /// Adds the source at `index` to its tier. The path of a problem is relative to the source.
+    fn add(&mut self, index: usize) -> CheckResult {
+        let workload = &self.scenario.workload;
+        let first = self.first_sources[workload[index].class.as_str()];
+        let keys = self.additions.source(index).tier_keys_or(self.additions.source(first));
+        let host = keys.tier.as_deref().map(|class| self.find_host(index, class)).transpose()?;
+        let nodes = &workload[host.unwrap_or(index)].nodes;
+        let service = self.service_of(host.unwrap_or(index));
+        let family = service.map_or(host.unwrap_or(first), |service| workload.len() + service);
+        let family = &mut self.families[family];
+        let tiers = &mut self.result.tiers;
+        let existing = family.iter().copied().find(|tier| tiers[*tier].nodes == *nodes);
+        if let (None, Some(&other), true) = (existing, family.first(), index == first) {
+            return Err(contradiction("nodes", tiers[other].sources[0].into()));
+        }
+        let number = existing.unwrap_or(tiers.len());
+        if existing.is_none() {
+            family.push(number);
+            let service = service.map(|service| ServiceId(service as u16));
+            tiers.push(TierSetup { nodes: nodes.clone(), service, ..TierSetup::default() });
+        }
+        tiers[number].join(index, &keys)?;
+        self.result.tier_of.push(number);
+        self.result.keys.push(keys);
+        Ok(())
+    }
+
+    /// Returns the first source of `class`, whose tier the source at `index` joins.
+    fn find_host(&self, index: usize, class: &str) -> Result<usize, Problem> {
+        let workload = &self.scenario.workload;
+        let host =
+            find_source(&self.first_sources, class).map_err(|text| Problem::new("tier", text))?;
+        let nodes = &workload[index].nodes;
+        if self.additions.source(host).tier.as_ref().is_some_and(|other| other != class) {
+            let message = message!(
+                "class {class:?} has no tier of its own: name a class that does not set tier",
+                "类别“{class}”没有自己的层：请改为一个没有设置 tier 的类别"
+            );
+            Err(Problem::new("tier", message))
+        } else if !nodes.is_empty() && *nodes != workload[host].nodes {
+            Err(contradiction("nodes", host))
+        } else if self.service_of(index).is_some_and(|own| Some(own) != self.service_of(host)) {
+            Err(contradiction("served_by", host))
+        } else {
+            Ok(host)
+        }
+    }
+
+    fn service_of(&self, source: usize) -> Option<usize> {
+        self.services.get(self.scenario.workload[source].class.as_str()).copied()
+    }
+}
+
+impl TierSetup {
+    fn join(&mut self, source: usize, keys: &SourceAdditions) -> CheckResult {
+        self.sources.push(source as u16);
+        let agreements = [
+            ("threads", merge(&mut self.threads, keys.threads.as_ref())),
+            ("balance", merge(&mut self.balance, keys.balance.as_ref())),
+            ("queue", merge(&mut self.queue, keys.queue.as_ref())),
+            ("queue_limit", merge(&mut self.queue_limit, keys.queue_limit.as_ref())),
+            ("binding", merge(&mut self.binding, keys.binding.as_ref())),
+        ];
+        match agreements.iter().find(|(_, agrees)| !agrees) {
+            Some((key, _)) => Err(contradiction(key, self.sources[0].into())),
+            None => Ok(()),
+        }
+    }
+}
+
+/// Stores `value` in `shared` if that is unset, and returns whether the two agree.
+fn merge<T: Clone + PartialEq>(shared: &mut Option<T>, value: Option<&T>) -> bool {
+    value.is_none_or(|value| *shared.get_or_insert_with(|| value.clone()) == *value)
+}
+
+/// Returns the problem of a `key` that differs from that of the tier of the source `other`.
+fn contradiction(key: &str, other: usize) -> Problem {
+    let message = message!(
+        "this source shares a tier with workload.{other}, and the tier has another value for \
+         {key}: use the same value",
+        "这个任务来源与 workload.{other} 同属一层，而该层的 {key} 另有取值：请使用相同的值"
+    );
+    Problem::new(key, message)
+}
