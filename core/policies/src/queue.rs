@@ -20,6 +20,10 @@ mod lottery;
 mod tickets;
 pub(crate) mod mlfq;
 pub(crate) mod task_heap;
+mod task_deque;
+mod task_index;
+#[doc(hidden)]
+pub mod task_vec;
 mod top_k;
 // A priority queue for keys that change with time.
 mod kinetic;
@@ -50,6 +54,8 @@ mod growth;
 pub use self::{EnqueueReason as Entrance, RemainingWork as Left};
 #[cfg(test)]
 mod machine_harness;
+#[cfg(test)]
+mod removal_tests;
 #[cfg(test)]
 mod worker_harness;
 
@@ -268,6 +274,17 @@ pub trait QueueDiscipline: Send {
     /// Returns whether no task is waiting.
     fn is_empty(&self) -> bool {
         self.len() == 0
+    }
+
+    /// Returns `task`, if it is waiting. The default takes linear time; the built-in disciplines
+    /// index a long queue when it is first searched.
+    fn find(&mut self, task: TaskId) -> Option<Item> {
+        let mut found = None;
+        self.any(&mut |item| {
+            found = (item.task == task).then_some(*item);
+            found.is_some()
+        });
+        found
     }
 
     /// Calls `visit` on every waiting task, in the order of [`Self::any`].

@@ -205,6 +205,11 @@ impl QueueDiscipline for Backfill {
         Some(Item { mark: 0, ..item })
     }
 
+    fn find(&mut self, task: TaskId) -> Option<Item> {
+        let index = self.waiting.index_of(task)?;
+        self.waiting.get(index).map(|waiting| waiting.item)
+    }
+
     fn remove(&mut self, task: TaskId) -> Option<Item> {
         let index = self.waiting.index_of(task)?;
         self.next = None;

@@ -119,6 +119,10 @@ impl QueueDiscipline for Cfs {
         Some(Item { unspent: self.time_slice(&item), ..item })
     }
 
+    fn find(&mut self, task: TaskId) -> Option<Item> {
+        self.waiting.find(task)
+    }
+
     fn remove(&mut self, task: TaskId) -> Option<Item> {
         let item = self.waiting.remove(task)?;
         self.total_weight -= u64::from(item.weight.max(1));

@@ -3,8 +3,8 @@
 //! Silberschatz, Galvin and Gagne, *Operating System Concepts*, chapter 5. The algorithm is
 //! modelled in full.
 
+use super::task_deque::TaskDeque;
 use super::{EnqueueReason, Item, QueueDiscipline, top_k};
-use std::collections::VecDeque;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::TaskId;
 use switchyard_base::policy::{Entry, ScoreUnit};
@@ -21,7 +21,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
 
 #[derive(Clone, Default)]
 struct Fcfs {
-    waiting: VecDeque<Item>,
+    waiting: TaskDeque,
     /// Invariant: tasks queued at or after this time are sorted by key (the time at which they were
     /// queued), arrival and ID. Before it, a requeued task may be behind younger tasks that were
     /// queued at the same instant.
@@ -45,9 +45,12 @@ impl QueueDiscipline for Fcfs {
         self.waiting.pop_front()
     }
 
+    fn find(&mut self, task: TaskId) -> Option<Item> {
+        self.waiting.find(task)
+    }
+
     fn remove(&mut self, task: TaskId) -> Option<Item> {
-        let index = self.waiting.iter().position(|item| item.task == task)?;
-        self.waiting.remove(index)
+        self.waiting.remove(task)
     }
 
     fn len(&self) -> usize {
@@ -65,10 +68,12 @@ impl QueueDiscipline for Fcfs {
         // belong further forward.
         let disordered = self
             .waiting
-            .get(count.saturating_sub(1))
+            .iter()
+            .nth(count.saturating_sub(1))
             .filter(|last| last.queued < self.ordered_from);
-        let end = disordered
-            .map_or(count, |last| self.waiting.partition_point(|item| item.queued <= last.queued));
+        let end = disordered.map_or(count, |last| {
+            self.waiting.iter().take_while(|item| item.queued <= last.queued).count()
+        });
         top_k::smallest_by_key(count, &|item| self.key(now, item), &|predicate| {
             self.waiting.iter().take(end).any(predicate)
         })

@@ -91,6 +91,10 @@ impl QueueDiscipline for Hrrn {
         self.waiting.pop(now)
     }
 
+    fn find(&mut self, task: TaskId) -> Option<Item> {
+        self.waiting.find(task)
+    }
+
     fn remove(&mut self, task: TaskId) -> Option<Item> {
         self.waiting.remove(task)
     }

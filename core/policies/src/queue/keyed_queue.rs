@@ -58,6 +58,10 @@ impl QueueDiscipline for KeyedQueue {
         self.waiting.pop()
     }
 
+    fn find(&mut self, task: TaskId) -> Option<Item> {
+        self.waiting.find(task)
+    }
+
     fn remove(&mut self, task: TaskId) -> Option<Item> {
         self.waiting.remove(task)
     }

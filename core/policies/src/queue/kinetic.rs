@@ -6,6 +6,7 @@
 //! its path to the final. Both take logarithmic time on average.
 
 use super::Item;
+use super::task_vec::TaskVec;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::TaskId;
 
@@ -19,7 +20,7 @@ pub(super) trait KineticOrder: Clone + Send {
 #[derive(Clone)]
 pub(super) struct KineticTournament<O> {
     pub order: O,
-    waiting: Vec<Item>,
+    waiting: TaskVec<Item>,
     /// The tournament tree. The final is at index 0, and match p is between the winners of 2p + 1
     /// and 2p + 2. First-round matches are between neighbours in `waiting`. Invariant: no result
     /// expires later than those that it depends on.
@@ -38,7 +39,7 @@ const UNPLAYED: Match = Match { winner: 0, until: Time::ZERO };
 
 impl<O: KineticOrder> KineticTournament<O> {
     pub fn new(order: O) -> Self {
-        Self { order, waiting: Vec::new(), matches: Vec::new() }
+        Self { order, waiting: TaskVec::default(), matches: Vec::new() }
     }
 
     pub fn push(&mut self, item: Item) {
@@ -58,9 +59,12 @@ impl<O: KineticOrder> KineticTournament<O> {
         self.winner(now).map(|index| self.take(index))
     }
 
-    /// Removes `task`. This takes linear time.
+    pub fn find(&mut self, task: TaskId) -> Option<Item> {
+        self.waiting.find(task)
+    }
+
     pub fn remove(&mut self, task: TaskId) -> Option<Item> {
-        let index = self.waiting.iter().position(|item| item.task == task)?;
+        let index = self.waiting.position(task)?;
         Some(self.take(index))
     }
 

@@ -119,6 +119,10 @@ impl QueueDiscipline for LeastLaxity {
         Some(Item { mark: RUNNING, ..self.waiting.pop(now)? })
     }
 
+    fn find(&mut self, task: TaskId) -> Option<Item> {
+        self.waiting.find(task)
+    }
+
     fn remove(&mut self, task: TaskId) -> Option<Item> {
         self.waiting.remove(task)
     }

@@ -7,7 +7,7 @@
 //! before it meanwhile.
 
 use super::Item;
-use std::collections::VecDeque;
+use super::task_deque::TaskDeque;
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::TaskId;
 
@@ -70,7 +70,7 @@ pub(super) struct Levels {
 #[derive(Clone, Default)]
 struct Level {
     /// Invariant: sorted by the turn in each task's mark.
-    waiting: VecDeque<Item>,
+    waiting: TaskDeque,
     /// Lower bound of the level's turns. Invariant: every turn assigned since a boost last emptied
     /// the level lies in `head + 1..=tail`.
     head: i64,
@@ -111,11 +111,12 @@ impl Levels {
         let Level { waiting, head, tail } = &mut self.levels[level];
         *head = (*head).min(turn - 1);
         *tail = (*tail).max(turn);
-        let index = waiting
-            .iter()
-            .position(|other| LevelPosition::from_item(other).turn > turn)
-            .unwrap_or(waiting.len());
-        waiting.insert(index, item);
+        let mut ahead = Vec::new();
+        while waiting.front().is_some_and(|other| LevelPosition::from_item(other).turn <= turn) {
+            ahead.extend(waiting.pop_front());
+        }
+        waiting.push_front(item);
+        ahead.into_iter().rev().for_each(|other| waiting.push_front(other));
     }
 
     pub fn first(&self) -> Option<&Item> {
@@ -126,11 +127,12 @@ impl Levels {
         self.levels.iter_mut().find_map(|level| level.waiting.pop_front())
     }
 
+    pub fn find(&mut self, task: TaskId) -> Option<Item> {
+        self.levels.iter_mut().find_map(|level| level.waiting.find(task))
+    }
+
     pub fn remove(&mut self, task: TaskId) -> Option<Item> {
-        self.levels.iter_mut().find_map(|level| {
-            let index = level.waiting.iter().position(|item| item.task == task)?;
-            level.waiting.remove(index)
-        })
+        self.levels.iter_mut().find_map(|level| level.waiting.remove(task))
     }
 
     pub fn len(&self) -> usize {
@@ -139,7 +141,7 @@ impl Levels {
 
     /// Returns the tasks in the order in which they would run.
     pub fn iter(&self) -> impl Iterator<Item = &Item> {
-        self.levels.iter().flat_map(|level| &level.waiting)
+        self.levels.iter().flat_map(|level| level.waiting.iter())
     }
 
     /// Moves all tasks to the end of the highest level, the lowest level first, and gives each a
@@ -148,14 +150,16 @@ impl Levels {
     pub fn boost_all(&mut self) -> Vec<i64> {
         let mut shifts = vec![0; self.levels.len()];
         let mut highest = std::mem::take(&mut self.levels[0]);
-        for item in &mut highest.waiting {
-            *item = boosted_item(item, 0);
+        for item in std::mem::take(&mut highest.waiting).iter() {
+            highest.waiting.push_back(boosted_item(item, 0));
         }
         for (level, shift) in self.levels.iter_mut().zip(&mut shifts).skip(1).rev() {
             let Level { waiting, head, tail } = std::mem::take(level);
             *shift = highest.tail - head;
             highest.tail += tail - head;
-            highest.waiting.extend(waiting.iter().map(|item| boosted_item(item, *shift)));
+            for item in waiting.iter() {
+                highest.waiting.push_back(boosted_item(item, *shift));
+            }
         }
         self.levels[0] = highest;
         shifts

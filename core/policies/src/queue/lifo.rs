@@ -4,8 +4,8 @@
 //! left, and the newest can still be answered in time. With `above`, the queue is first come, first
 //! served while no more than that many tasks wait: adaptive LIFO.
 
+use super::task_deque::{End, TaskDeque};
 use super::{EnqueueReason, Item, QueueDiscipline};
-use std::collections::VecDeque;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::TaskId;
 use switchyard_base::policy::{Entry, Param, ScoreUnit};
@@ -26,7 +26,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     build: |values| {
         Box::new(Lifo {
             fifo_length_max: values.by_key(ENTRY.params).count("above") as usize,
-            waiting: VecDeque::new(),
+            waiting: TaskDeque::default(),
         })
     },
 };
@@ -34,7 +34,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
 #[derive(Clone)]
 struct Lifo {
     fifo_length_max: usize,
-    waiting: VecDeque<Item>,
+    waiting: TaskDeque,
 }
 
 impl Lifo {
@@ -56,8 +56,12 @@ impl QueueDiscipline for Lifo {
         if self.is_reversed() { self.waiting.pop_back() } else { self.waiting.pop_front() }
     }
 
+    fn find(&mut self, task: TaskId) -> Option<Item> {
+        self.waiting.find(task)
+    }
+
     fn remove(&mut self, task: TaskId) -> Option<Item> {
-        self.waiting.remove(self.waiting.iter().rposition(|item| item.task == task)?)
+        self.waiting.remove_nearest(End::Back, task)
     }
 
     fn len(&self) -> usize {
@@ -66,7 +70,7 @@ impl QueueDiscipline for Lifo {
 
     fn any(&self, predicate: &mut dyn FnMut(&Item) -> bool) -> bool {
         if self.is_reversed() {
-            self.waiting.iter().rev().any(predicate)
+            self.waiting.iter_from_back().any(predicate)
         } else {
             self.waiting.iter().any(predicate)
         }

@@ -113,6 +113,10 @@ impl QueueDiscipline for Lottery {
         self.remove(task)
     }
 
+    fn find(&mut self, task: TaskId) -> Option<Item> {
+        self.waiting.get(&task).copied()
+    }
+
     fn remove(&mut self, task: TaskId) -> Option<Item> {
         let item = self.waiting.remove(&task)?;
         self.tickets.remove(task, tickets(&item));

@@ -256,6 +256,12 @@ impl QueueDiscipline for Mlfq {
         })
     }
 
+    fn find(&mut self, task: TaskId) -> Option<Item> {
+        self.waiting
+            .find(task)
+            .or_else(|| self.sjf_levels.iter_mut().find_map(|(_, tasks)| tasks.find(task)))
+    }
+
     fn remove(&mut self, task: TaskId) -> Option<Item> {
         self.waiting
             .remove(task)

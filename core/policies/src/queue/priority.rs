@@ -166,6 +166,13 @@ impl QueueDiscipline for Priority {
         }
     }
 
+    fn find(&mut self, task: TaskId) -> Option<Item> {
+        match &mut self.waiting {
+            Waiting::Fixed(waiting) => waiting.find(task),
+            Waiting::Aging(waiting) => waiting.find(task),
+        }
+    }
+
     fn remove(&mut self, task: TaskId) -> Option<Item> {
         match &mut self.waiting {
             Waiting::Fixed(waiting) => waiting.remove(task),

@@ -10,8 +10,8 @@
 //! each task is therefore dispatched on arrival to the node that the balancer picks, and never
 //! migrates to a less loaded node.
 
+use super::task_deque::TaskDeque;
 use super::{EnqueueReason, Item, QueueDiscipline};
-use std::collections::VecDeque;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::TaskId;
 use switchyard_base::policy::{Entry, ScoreUnit};
@@ -29,7 +29,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
 #[derive(Clone, Default)]
 struct ProcessorSharing {
     /// The tasks that are waiting for memory or disk.
-    waiting: VecDeque<Item>,
+    waiting: TaskDeque,
 }
 
 impl QueueDiscipline for ProcessorSharing {
@@ -45,9 +45,12 @@ impl QueueDiscipline for ProcessorSharing {
         self.waiting.pop_front()
     }
 
+    fn find(&mut self, task: TaskId) -> Option<Item> {
+        self.waiting.find(task)
+    }
+
     fn remove(&mut self, task: TaskId) -> Option<Item> {
-        let index = self.waiting.iter().position(|item| item.task == task)?;
-        self.waiting.remove(index)
+        self.waiting.remove(task)
     }
 
     fn len(&self) -> usize {

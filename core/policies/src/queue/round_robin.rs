@@ -8,8 +8,8 @@
 //! *Operating Systems: Three Easy Pieces* after it. Quanta of different lengths for different tasks
 //! are left out.
 
+use super::task_deque::TaskDeque;
 use super::{EnqueueReason, Item, QueueDiscipline};
-use std::collections::VecDeque;
 use switchyard_base::clock::{Duration, LONGEST_MICROS, Time};
 use switchyard_base::ids::TaskId;
 use switchyard_base::policy::{Entry, Param, ParamKind, ScoreUnit};
@@ -48,7 +48,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     build: |values| {
         let values = values.by_key(ENTRY.params);
         Box::new(RoundRobin {
-            waiting: VecDeque::new(),
+            waiting: TaskDeque::default(),
             quantum: values.duration("quantum"),
             context_switch: values.duration("context_switch"),
             arrival_first: values.flag("arrival_first"),
@@ -58,7 +58,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
 
 #[derive(Clone)]
 struct RoundRobin {
-    waiting: VecDeque<Item>,
+    waiting: TaskDeque,
     quantum: Duration,
     context_switch: Duration,
     arrival_first: bool,
@@ -77,9 +77,12 @@ impl QueueDiscipline for RoundRobin {
         self.waiting.pop_front()
     }
 
+    fn find(&mut self, task: TaskId) -> Option<Item> {
+        self.waiting.find(task)
+    }
+
     fn remove(&mut self, task: TaskId) -> Option<Item> {
-        let index = self.waiting.iter().position(|item| item.task == task)?;
-        self.waiting.remove(index)
+        self.waiting.remove(task)
     }
 
     fn len(&self) -> usize {

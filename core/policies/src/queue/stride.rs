@@ -99,6 +99,10 @@ impl QueueDiscipline for Stride {
         Some(item)
     }
 
+    fn find(&mut self, task: TaskId) -> Option<Item> {
+        self.waiting.find(task)
+    }
+
     fn remove(&mut self, task: TaskId) -> Option<Item> {
         self.waiting.remove(task)
     }

@@ -1,21 +1,23 @@
 //! Waiting tasks in the order of a key that does not change while they wait.
 //!
 //! The smallest key is first. Ties go to the smaller `tie` value, which is the arrival time for
-//! most disciplines, then to the lower ID. Push and pop on the binary heap take logarithmic time.
-//! Removing a particular task takes linear time. Only the heap's growth allocates.
+//! most disciplines, then to the lower ID. Adding or removing any task takes logarithmic time.
+//!
+//! The first few entries of the binary heap appear in the trace as a decision's candidates, so its
+//! layout affects fingerprints. The layout is that of the standard library's `BinaryHeap`.
 
 use super::Item;
+use super::task_vec::{TaskEntry, TaskVec};
 use std::cmp::Ordering;
-use std::collections::BinaryHeap;
 use switchyard_base::ids::TaskId;
 
 #[derive(Clone)]
 pub(crate) struct TaskHeap<K = i64> {
-    heap: BinaryHeap<HeapEntry<K>>,
+    heap: TaskVec<HeapEntry<K>>,
 }
 
 /// A waiting task with its sort key and tie-breaker.
-#[derive(Clone)]
+#[derive(Clone, Copy)]
 pub(crate) struct HeapEntry<K = i64> {
     pub(crate) key: K,
     pub(crate) tie: i64,
@@ -24,13 +26,15 @@ pub(crate) struct HeapEntry<K = i64> {
 
 impl<K: Ord + Copy> Default for TaskHeap<K> {
     fn default() -> Self {
-        Self { heap: BinaryHeap::new() }
+        Self { heap: TaskVec::default() }
     }
 }
 
 impl<K: Ord + Copy> TaskHeap<K> {
     pub(crate) fn push(&mut self, key: K, tie: i64, item: Item) {
-        self.heap.push(HeapEntry { key, tie, item });
+        let entry = HeapEntry { key, tie, item };
+        self.heap.push(entry);
+        self.sift_up(self.heap.len() - 1, entry);
     }
 
     /// Adds `item` under `key`, breaking ties by arrival time.
@@ -39,18 +43,32 @@ impl<K: Ord + Copy> TaskHeap<K> {
     }
 
     pub(crate) fn first(&self) -> Option<&Item> {
-        self.heap.peek().map(|waiting| &waiting.item)
+        self.heap.first().map(|waiting| &waiting.item)
     }
 
     pub(crate) fn pop(&mut self) -> Option<Item> {
-        self.heap.pop().map(|waiting| waiting.item)
+        let last = self.heap.pop()?;
+        let Some(&first) = self.first() else { return Some(last.item) };
+        // The last entry usually belongs near the bottom, so sinking the gap first compares less.
+        let mut gap = 0;
+        while let Some(child) = self.greater_child(gap) {
+            self.heap.copy(child, gap);
+            gap = child;
+        }
+        self.sift_up(gap, last);
+        Some(first)
+    }
+
+    pub(crate) fn find(&mut self, task: TaskId) -> Option<Item> {
+        self.heap.find(task).map(|waiting| waiting.item)
     }
 
     pub(crate) fn remove(&mut self, task: TaskId) -> Option<Item> {
-        let index = self.heap.iter().position(|waiting| waiting.item.task == task)?;
-        let mut entries = std::mem::take(&mut self.heap).into_vec();
-        let removed = entries.swap_remove(index);
-        self.heap = entries.into();
+        let index = self.heap.position(task)?;
+        let removed = self.heap.swap_remove(index);
+        // Only the path from the gap to the root can be out of order.
+        std::iter::successors(Some(index), |index| parent(*index))
+            .for_each(|index| self.sift_down(index));
         Some(removed.item)
     }
 
@@ -62,10 +80,48 @@ impl<K: Ord + Copy> TaskHeap<K> {
     pub(crate) fn iter(&self) -> impl Iterator<Item = &HeapEntry<K>> {
         self.heap.iter()
     }
+
+    /// Stores `entry` in `gap`, or as far above it as it belongs.
+    #[inline]
+    fn sift_up(&mut self, mut gap: usize, entry: HeapEntry<K>) {
+        while let Some(parent) = parent(gap).filter(|parent| entry > self.heap[*parent]) {
+            self.heap.copy(parent, gap);
+            gap = parent;
+        }
+        self.heap.set(gap, entry);
+    }
+
+    fn sift_down(&mut self, mut index: usize) {
+        while let Some(child) =
+            self.greater_child(index).filter(|child| self.heap[*child] > self.heap[index])
+        {
+            self.heap.swap(index, child);
+            index = child;
+        }
+    }
+
+    #[inline]
+    fn greater_child(&self, index: usize) -> Option<usize> {
+        let left = 2 * index + 1;
+        let entry = self.heap.get(left)?;
+        Some(left + usize::from(self.heap.get(left + 1).is_some_and(|right| entry <= right)))
+    }
+}
+
+/// Returns the index of the parent of `index` in a binary heap.
+#[inline]
+pub(super) fn parent(index: usize) -> Option<usize> {
+    Some(index.checked_sub(1)? / 2)
+}
+
+impl<K: Copy> TaskEntry for HeapEntry<K> {
+    fn task(&self) -> TaskId {
+        self.item.task
+    }
 }
 
 impl<K: Ord + Copy> Ord for HeapEntry<K> {
-    /// Compares in reverse, because `BinaryHeap` is a max-heap.
+    /// Compares in reverse, because the heap puts its greatest entry first.
     fn cmp(&self, other: &Self) -> Ordering {
         (other.key, other.tie, other.item.task).cmp(&(self.key, self.tie, self.item.task))
     }

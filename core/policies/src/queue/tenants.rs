@@ -8,8 +8,8 @@
 
 mod reclaim;
 
+use super::task_deque::TaskDeque;
 use super::{Cluster, EnqueueReason, Item, Machine, PlacedTask, QueueDiscipline};
-use std::collections::VecDeque;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::TaskId;
 use switchyard_base::order::Sort as _;
@@ -65,7 +65,7 @@ pub(super) struct TenantQueues {
 
 #[derive(Clone, Default)]
 struct Tenant {
-    queue: VecDeque<Item>,
+    queue: TaskDeque,
     held: Amounts,
     /// Weight of the tenant's most recently arrived task; 0 until one is known.
     weight: u32,
@@ -165,15 +165,15 @@ impl QueueDiscipline for TenantQueues {
         Some(item)
     }
 
+    fn find(&mut self, task: TaskId) -> Option<Item> {
+        self.tenants.iter_mut().find_map(|tenant| tenant.queue.find(task))
+    }
+
     fn remove(&mut self, task: TaskId) -> Option<Item> {
         self.next = None;
-        for tenant in &mut self.tenants {
-            if let Some(index) = tenant.queue.iter().position(|item| item.task == task) {
-                self.waiting_count -= 1;
-                return tenant.queue.remove(index);
-            }
-        }
-        None
+        let item = self.tenants.iter_mut().find_map(|tenant| tenant.queue.remove(task))?;
+        self.waiting_count -= 1;
+        Some(item)
     }
 
     fn len(&self) -> usize {
@@ -181,7 +181,7 @@ impl QueueDiscipline for TenantQueues {
     }
 
     fn any(&self, predicate: &mut dyn FnMut(&Item) -> bool) -> bool {
-        self.tenants.iter().flat_map(|tenant| &tenant.queue).any(predicate)
+        self.tenants.iter().flat_map(|tenant| tenant.queue.iter()).any(predicate)
     }
 
     /// Returns the share of the task's tenant in thousandths, as of the last [`Self::watch`].

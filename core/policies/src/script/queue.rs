@@ -176,6 +176,10 @@ impl QueueDiscipline for ScriptedQueue {
         self.waiting.pop().inspect(|item| self.on_leave(item))
     }
 
+    fn find(&mut self, task: TaskId) -> Option<Item> {
+        self.waiting.find(task)
+    }
+
     fn remove(&mut self, task: TaskId) -> Option<Item> {
         self.waiting.remove(task).inspect(|item| self.on_leave(item))
     }

@@ -6,6 +6,7 @@
 use super::plan::ReservedSlot;
 use super::profile::Amounts;
 use crate::queue::Item;
+use crate::queue::task_index::TaskIndex;
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::{Resources, TaskId};
 
@@ -57,6 +58,7 @@ pub(super) struct WaitList {
     /// Invariant: every entry before this index is empty.
     first: usize,
     count: usize,
+    by_task: TaskIndex,
     /// The segment tree, with the root at 0 and the children of p at 2p + 1 and 2p + 2. Its leaves
     /// correspond to `entries`.
     tree: Vec<MinRequest>,
@@ -80,7 +82,17 @@ impl WaitList {
     }
 
     /// Returns the index of `task`.
-    pub fn index_of(&self, task: TaskId) -> Option<usize> {
+    pub fn index_of(&mut self, task: TaskId) -> Option<usize> {
+        if self.by_task.activate_for(self.count) {
+            for (index, entry) in self.entries.iter().enumerate() {
+                if let Some(waiting) = entry {
+                    self.by_task.insert(waiting.item.task, index);
+                }
+            }
+        }
+        if self.by_task.is_active() {
+            return self.by_task.position(task, 0);
+        }
         let is_match =
             |index: &usize| self.get(*index).is_some_and(|waiting| waiting.item.task == task);
         (self.first..self.entries.len()).find(is_match)
@@ -104,6 +116,7 @@ impl WaitList {
     pub fn compact(&mut self) {
         self.entries.retain(Option::is_some);
         self.first = 0;
+        self.by_task = TaskIndex::default();
         let width = (self.entries.len() * 3 / 2).next_power_of_two().max(16);
         self.tree = vec![EMPTY_MIN; 2 * width - 1];
         for index in 0..self.entries.len() {
@@ -115,6 +128,7 @@ impl WaitList {
     }
 
     pub fn push(&mut self, waiting: WaitingTask) {
+        self.by_task.insert(waiting.item.task, self.entries.len());
         self.entries.push(Some(Box::new(waiting)));
         self.count += 1;
         self.update_tree(self.entries.len() - 1);
@@ -123,6 +137,7 @@ impl WaitList {
     pub fn take(&mut self, index: usize) -> Option<WaitingTask> {
         let waiting = self.entries.get_mut(index)?.take()?;
         self.count -= 1;
+        self.by_task.remove(waiting.item.task, index);
         self.update_tree(index);
         while self.entries.get(self.first).is_some_and(Option::is_none) {
             self.first += 1;

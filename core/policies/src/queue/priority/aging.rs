@@ -7,12 +7,12 @@
 //!
 //! A binary heap by the priorities before aging defines the order in which tasks are listed. The
 //! first few appear in the trace as a decision's candidates, so the heap's layout affects every
-//! trace fingerprint. The layout is that of [`TaskHeap`](crate::queue::task_heap::TaskHeap), with
-//! an index that makes any removal cheap.
+//! trace fingerprint. The layout is that of [`TaskHeap`](crate::queue::task_heap::TaskHeap).
 
 use super::search_tree::SearchTree;
 use crate::queue::Item;
-use crate::queue::task_heap::HeapEntry;
+use crate::queue::task_heap::{HeapEntry, parent};
+use crate::queue::task_vec::{TaskEntry, TaskVec};
 use std::collections::BTreeMap;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::TaskId;
@@ -27,7 +27,7 @@ pub(super) struct AgingQueue {
     /// tie-breaker, then ID.
     tree: SearchTree<(i128, i64, TaskId)>,
     /// Tasks with their keys in `tree`.
-    heap: Vec<(HeapEntry, u128)>,
+    heap: TaskVec<(HeapEntry, u128)>,
     /// Invariant: maps each key to its index in `heap`.
     positions: BTreeMap<u128, usize>,
     /// The number of pushes so far, which makes each key in `tree` unique.
@@ -43,7 +43,14 @@ fn key(phase: u64, count: u64) -> u128 {
 impl AgingQueue {
     pub fn new(interval: Duration, step: i64) -> Self {
         let tree = SearchTree::new(key(interval.0 - 1, u64::MAX));
-        Self { interval, step, tree, heap: Vec::new(), positions: BTreeMap::new(), pushes: 0 }
+        Self {
+            interval,
+            step,
+            tree,
+            heap: TaskVec::default(),
+            positions: BTreeMap::new(),
+            pushes: 0,
+        }
     }
 
     /// Returns how far aging has lowered a waiting task's priority number.
@@ -77,9 +84,12 @@ impl AgingQueue {
         self.take(self.index_of_first(now)?)
     }
 
-    /// Removes `task`. This takes linear time.
+    pub fn find(&mut self, task: TaskId) -> Option<Item> {
+        self.heap.find(task).map(|(waiting, _)| waiting.item)
+    }
+
     pub fn remove(&mut self, task: TaskId) -> Option<Item> {
-        let index = self.iter().position(|waiting| waiting.item.task == task)?;
+        let index = self.heap.position(task)?;
         self.take(index)
     }
 
@@ -134,8 +144,11 @@ impl AgingQueue {
     }
 }
 
-fn parent(index: usize) -> Option<usize> {
-    Some(index.checked_sub(1)? / 2)
+impl TaskEntry for (HeapEntry, u128) {
+    fn task(&self) -> TaskId {
+        let (entry, _) = self;
+        entry.task()
+    }
 }
 
 #[cfg(test)]
