@@ -19,8 +19,6 @@ use web_sys::{Element, Event, HtmlElement, HtmlSelectElement, Response};
 
 /// Minimum window width for two panels side by side, in CSS pixels.
 pub const WIDE_WINDOW_PX: f64 = 1_200.0;
-/// Window width below which the phone layout applies, in CSS pixels.
-pub const PHONE_WIDTH_LIMIT_PX: f64 = 640.0;
 /// Upper limit of a JavaScript `Date`, in milliseconds since 1970.
 const DATE_LIMIT_MS: u64 = 8_640_000_000_000_000;
 

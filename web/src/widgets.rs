@@ -12,6 +12,7 @@ pub mod draft_input;
 pub mod dialog;
 pub mod glossary;
 pub mod summary;
+pub mod width;
 // The control for a scenario's adjustable parameter.
 pub mod knob;
 // The suggestion of what to try when a run ends.

@@ -2,8 +2,7 @@
 //! speed, the timeline with its playhead, branches (alternative continuations of the run) and the
 //! clock.
 
-use super::timeline::timeline;
-use crate::browser;
+use super::timeline::Timeline;
 use crate::dialogs::branches::{branch_selector, branch_tree};
 use crate::dialogs::menu::menu_button;
 use crate::state::action::ActionContext;
@@ -29,7 +28,7 @@ pub fn playback_bar(scene: &Scene, [overlay, trailing]: [Html; 2]) -> Html {
                 { for ["step-back", "play", "step"].iter().map(|key| button(scene, key)) }
             </div>
             { speed_slider(scene, "speed-choice") }
-            <div class="course">{ timeline(scene, timeline_width(scene, has_breakpoints)) }{ branch_tree(scene) }{ overlay }</div>
+            <div class="course"><Timeline ..scene.clone() />{ branch_tree(scene) }{ overlay }</div>
             { trailing }
             { branch_selector(scene) }
             if has_breakpoints { { breakpoints_button(scene) } }
@@ -55,29 +54,6 @@ pub fn paint_playhead(document: &Document, now: Time, timeline_end: Time) {
         let _ = clock.set_attribute("data-time", &exact);
         clock.set_text_content(Some(&format_clock(now)));
     }
-}
-
-/// Estimates the timeline's width in CSS pixels from that of the controls beside it, because
-/// measuring would force a layout. The estimate errs on the low side, where labels stay apart.
-fn timeline_width(scene: &Scene, has_breakpoints: bool) -> f64 {
-    // These widths follow `transport.css`, and include the gaps.
-    const PHONE_CONTROLS: f64 = 218.0;
-    const DESKTOP_CONTROLS: f64 = 420.0;
-    const TIMELINE_MIN: f64 = 48.0;
-    const BRANCH_SELECTOR_WINDOW_MIN: f64 = 1024.0;
-
-    let window = browser::window_width();
-    let controls = if window < browser::PHONE_WIDTH_LIMIT_PX {
-        PHONE_CONTROLS
-    } else {
-        let branch_tools = if window < BRANCH_SELECTOR_WINDOW_MIN { 104.0 } else { 256.0 };
-        let branches = if scene.frame.branches.len() > 1 { branch_tools } else { 0.0 };
-        let breakpoints = if has_breakpoints { 56.0 } else { 0.0 };
-        let fault_menu = if scene.ui.mode.builder().is_some() { 104.0 } else { 0.0 };
-        DESKTOP_CONTROLS + branches + breakpoints + fault_menu
-    };
-    let menu = if scene.ui.embed.is_some() { 36.0 } else { 0.0 };
-    (window - controls - menu).max(TIMELINE_MIN)
 }
 
 /// Renders the clock, which [`paint_playhead`] fills in, above the speed at which it runs.

@@ -6,13 +6,14 @@ use crate::dialogs::branches::seek_to_pointer_callback;
 use crate::state::Scene;
 use crate::state::action::ActionContext;
 use crate::widgets::plot::left_style;
+use crate::widgets::width::use_width;
 use switchyard::clock::Time;
 use switchyard_picture::actions::{ACTIONS, ActionGroup};
 use switchyard_picture::chart::gantt::Window;
 use switchyard_picture::numbers::{format_decimal, format_time};
 use switchyard_picture::text::Text;
 use switchyard_picture::theme::term_css_class;
-use yew::{Callback, Html, KeyboardEvent, classes, html};
+use yew::{Callback, Html, KeyboardEvent, classes, component, html};
 
 /// Number of columns in the event density graph.
 const COLUMNS: usize = 200;
@@ -21,8 +22,10 @@ const LEADERS_MAX: usize = 200;
 /// The room that a term's name needs in its band beyond its own width, in CSS pixels.
 const BAND_PADDING: f64 = 12.0;
 
-/// Renders the timeline, with the labels that fit into `width` CSS pixels.
-pub fn timeline(scene: &Scene, width: f64) -> Html {
+/// Renders the timeline, with the labels that fit into its width.
+#[component]
+pub fn Timeline(scene: &Scene) -> Html {
+    let (node, width) = use_width();
     let frame = &scene.frame;
     let timeline_end = frame.timeline_end;
     let window = Window { from: Time::ZERO, to: timeline_end };
@@ -30,7 +33,7 @@ pub fn timeline(scene: &Scene, width: f64) -> Html {
     let seek = seek_to_pointer_callback(scene, ".timeline", timeline_end);
     let onkeydown = slider_keys(scene);
     html! {
-        <div class="timeline" role="slider" tabindex="0" data-testid="scrubber" aria-label={scene.translate(Text::Scrubber)}
+        <div ref={node} class="timeline" role="slider" tabindex="0" data-testid="scrubber" aria-label={scene.translate(Text::Scrubber)}
             aria-valuemin="0" aria-valuemax={(timeline_end.0 / 1_000).to_string()} aria-valuenow={(frame.view.now.0 / 1_000).to_string()}
             aria-valuetext={format_time(frame.view.now)} onpointerdown={seek.clone()} onpointermove={seek} {onkeydown}>
             <div class="rail"><div class="known" ~style={width_style(window.percent(frame.simulated_until))}></div></div>

@@ -2,19 +2,16 @@
 //! which can be dragged and resized.
 
 use super::controls::{Form, SelectOption};
-use crate::browser;
 use crate::state::builder::{BuildRequest, BuilderState, SystemPart};
 use crate::state::{Command, Scene};
+use crate::widgets::width::use_width;
 use switchyard::clock::{Duration, Time};
 use switchyard_diagram::svg::Font;
 use switchyard_picture::builder::{Edit, Fault, FaultKind};
 use switchyard_picture::numbers::{format_decimal, format_time};
 use switchyard_picture::text::Text;
 use web_sys::Element;
-use yew::{
-    Callback, Html, KeyboardEvent, PointerEvent, TargetCast, component, html, use_effect_with,
-    use_node_ref, use_state, use_state_eq,
-};
+use yew::{Callback, Html, KeyboardEvent, PointerEvent, TargetCast, component, html, use_state};
 
 /// The font used to estimate the width of a bar's label, with a margin for wide typefaces.
 const FONT: Font = Font { size: 12.5, bold: true };
@@ -156,23 +153,11 @@ struct Drag {
 #[component]
 pub fn FaultBars(scene: &Scene) -> Html {
     let drag = use_state(|| None::<Drag>);
-    // Measure the width only after a resize, because reading an element's size forces a layout.
-    let node = use_node_ref();
-    let width = use_state_eq(|| 0);
-    use_effect_with((node.clone(), width.setter()), |(node, width)| {
-        let element = node.cast::<Element>();
-        let width = width.clone();
-        let watch = |element: Element| {
-            browser::ResizeWatcher::new(&element.clone(), move || width.set(element.client_width()))
-        };
-        let watcher = element.and_then(watch);
-        move || drop(watcher)
-    });
+    let (node, width) = use_width();
     let Some(state) = scene.ui.mode.builder() else { return html! {} };
     let form = Form { scene, system: &state.system };
     let faults = &state.system.faults;
     let end = scene.frame.timeline_end;
-    let width = f64::from(*width).max(1.0);
     let step = snap_step(end) as i64;
     let dragged = move |fault: &Fault, active_drag: Drag| {
         let offset = (f64::from(active_drag.to_px - active_drag.from_px) / width * end.0 as f64
