@@ -7,9 +7,17 @@ use crate::subject::{DEFAULT_MAIN_HEIGHT, Picture};
 use switchyard::subject::PictureKind;
 
 /// The height of the line of links below a figure, in CSS pixels.
-pub const FOOTER_HEIGHT: u32 = 44;
+pub const FOOTER_HEIGHT: u32 = row_heights("--footer-row: ")[0];
+/// The height of a picture below a headline, in CSS pixels, as in the playground on a laptop.
+pub const HEADLINE_PICTURE_HEIGHT: u32 = 444;
 /// The width below which a figure has the layout for phones, in CSS pixels.
 pub const PHONE_WIDTH_MAX: f64 = 640.0;
+
+const HEADLINE_ROW: [u32; 2] = row_heights("--headline-row: ");
+const CAPTION_ROW: [u32; 2] = row_heights("--caption-row: ");
+const ACTIONS_ROW: [u32; 2] = row_heights("--actions-row: ");
+const PANEL_ROW: [u32; 2] = row_heights("--panel-row: ");
+const TRANSPORT_ROW: [u32; 2] = row_heights("--transport: ");
 
 /// The parts that an embedded figure shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -84,20 +92,14 @@ impl EmbedLayout {
     }
 
     /// Returns the preferred height for the given `width`, in CSS pixels. `topic` is the scenario's
-    /// topic, if already known. The rows match `static/styles/rows.css`.
+    /// topic, if already known.
     pub fn height(self, width: f64, topic: Option<PictureKind>) -> u32 {
-        let is_phone = width < PHONE_WIDTH_MAX;
-        let panel = if self.panel.is_some() { 264 } else { 0 };
-        let controls = match (self.controls, is_phone) {
-            (false, _) => 0,
-            (true, true) => 46,
-            (true, false) => 54,
-        };
-        let headline_or_footer = match (self.headline, is_phone) {
-            (false, _) => FOOTER_HEIGHT,
-            // The buttons have a row of their own.
-            (true, true) => 90,
-            (true, false) => 60,
+        let panel = if self.panel.is_some() { height_at(PANEL_ROW, width) } else { 0 };
+        let controls = if self.controls { height_at(TRANSPORT_ROW, width) } else { 0 };
+        let headline_or_footer = if self.headline {
+            height_at(HEADLINE_ROW, width) + height_at(ACTIONS_ROW, width)
+        } else {
+            FOOTER_HEIGHT
         };
         self.stage_height(width, topic) + panel + controls + headline_or_footer
     }
@@ -110,8 +112,7 @@ impl EmbedLayout {
             _ if self.main_only => {
                 topic.map_or(DEFAULT_MAIN_HEIGHT, |topic| Picture::of_kind(topic).main_height)
             }
-            // The playground has this height on a laptop screen.
-            _ if self.headline => 488,
+            _ if self.headline => HEADLINE_PICTURE_HEIGHT + height_at(CAPTION_ROW, width),
             ..PHONE_WIDTH_MAX => 600,
             // The host page has its own knob above the figure, and both must fit on a laptop
             // screen.
@@ -122,4 +123,31 @@ impl EmbedLayout {
             _ => 540,
         }
     }
+}
+
+/// Returns the one of a row's two heights that applies in a figure of this `width`.
+fn height_at([wide, phone]: [u32; 2], width: f64) -> u32 {
+    if width < PHONE_WIDTH_MAX { phone } else { wide }
+}
+
+/// Returns the first and the last number that follow `declaration` in the style sheet of the rows:
+/// a row's height in a wide window and on a phone.
+const fn row_heights(declaration: &str) -> [u32; 2] {
+    let mut rest = include_str!("../../../static/styles/rows.css").as_bytes();
+    let mut heights = None;
+    while let Some((start, mut value)) = rest.split_at_checked(declaration.len()) {
+        // Slices have no `==` in a constant.
+        if start.eq_ignore_ascii_case(declaration.as_bytes()) {
+            let mut height = 0;
+            while let [digit @ b'0'..=b'9', next @ ..] = value {
+                height = 10 * height + (*digit - b'0') as u32;
+                value = next;
+            }
+            assert!(matches!(value, [b'p', b'x', ..]), "a row's height is in whole pixels");
+            heights =
+                Some(if let Some([wide, _]) = heights { [wide, height] } else { [height; 2] });
+        }
+        rest = rest.split_at(1).1;
+    }
+    heights.expect("rows.css declares the row")
 }

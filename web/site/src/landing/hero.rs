@@ -9,6 +9,7 @@ use anyhow::{Context as _, Result, ensure};
 use switchyard::clock::{Duration, Time};
 use switchyard::trace::MessageKind;
 use switchyard::view::MessageView;
+use switchyard_picture::embed_layout::HEADLINE_PICTURE_HEIGHT;
 use switchyard_picture::follow::is_followed;
 use switchyard_picture::frame::Frame;
 use switchyard_picture::library::OPENING_KEY;
@@ -29,8 +30,6 @@ const WIDTHS: [(u32, u32); 10] = [
     (1220, 1128),
     (1340, 1238),
 ];
-/// The height of the picture, in CSS pixels.
-const HEIGHT: f64 = 444.0;
 /// The step of the search for the first frame, which is shorter than the flight of any message.
 const SEARCH_STEP: Duration = Duration(10_000);
 
@@ -59,7 +58,9 @@ pub fn html(lang: Lang) -> Result<String> {
     for (name, text) in texts {
         html = html.replace(&format!("[[{name}]]"), &escape_xml(text));
     }
-    let stills = WIDTHS.map(|(_, width)| poster::draw(&frame, lang, [f64::from(width), HEIGHT]));
+    let stills = WIDTHS.map(|(_, width)| {
+        poster::draw(&frame, lang, [width, HEADLINE_PICTURE_HEIGHT].map(f64::from))
+    });
     Ok(html.replace("[[widths]]", &width_rules()).replace("[[stills]]", &stills.concat()))
 }
 
@@ -85,7 +86,7 @@ fn width_rules() -> String {
     let rule = |(position, (window, width))| {
         format!(
             "@media (min-width:{window}px){{\
-             body{{--picture-width:{width}px;--picture-height:{HEIGHT}px}}\
+             body{{--picture-width:{width}px;--picture-height:{HEADLINE_PICTURE_HEIGHT}px}}\
              .stills>:nth-child(n){{display:none}}.stills>:nth-child({position}){{display:block}}}}"
         )
     };
