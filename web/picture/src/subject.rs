@@ -47,6 +47,7 @@ pub use ring::ring_items;
 use crate::frame::Frame;
 use crate::text::Lang;
 use crate::wording::caption::StageCaption;
+use comparison::RunPair;
 use metric_reader::{Metric, MetricReader};
 use switchyard::scenario::Scenario;
 use switchyard::subject::PictureKind;
@@ -63,6 +64,9 @@ pub struct Picture {
     /// Draws the picture and returns its height. The height exceeds the canvas only if the picture
     /// would otherwise be illegible.
     pub draw: fn(&mut SvgBuilder, &Canvas) -> f64,
+    /// Replaces `draw` in a comparison, for a picture that needs the models of both runs to draw
+    /// either.
+    draw_pair: Option<fn(&mut SvgBuilder, &RunPair) -> f64>,
     /// Draws only the picture's main part, with which a lesson begins, and returns its height.
     pub draw_main_part: fn(&mut SvgBuilder, &Canvas) -> f64,
     /// The display height for the main part alone, in CSS pixels.
@@ -90,7 +94,11 @@ impl Picture {
     /// Returns this picture, reduced to its main part if `is_main_only` is set.
     #[must_use]
     pub fn main_only_if(self, is_main_only: bool) -> Self {
-        if is_main_only { Self { draw: self.draw_main_part, ..self } } else { self }
+        if is_main_only {
+            Self { draw: self.draw_main_part, draw_pair: None, ..self }
+        } else {
+            self
+        }
     }
 
     /// Returns the picture for a topic. The cluster picture can draw any scenario.

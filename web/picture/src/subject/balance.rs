@@ -23,6 +23,7 @@ use switchyard_diagram::svg::{Area, SvgBuilder};
 
 pub const PICTURE: Picture = Picture {
     draw,
+    draw_pair: None,
     draw_main_part,
     main_height: super::DEFAULT_MAIN_HEIGHT,
     caption: captions::caption,

@@ -47,6 +47,7 @@ use wires::Wires;
 
 pub(super) const PICTURE: Picture = Picture {
     draw: |svg, canvas| draw(svg, canvas, &Layout::all_parts(canvas)),
+    draw_pair: None,
     draw_main_part: |svg, canvas| draw(svg, canvas, &Layout::ring_and_logs(canvas)),
     main_height: DEFAULT_MAIN_HEIGHT,
     caption: wording::caption::caption,

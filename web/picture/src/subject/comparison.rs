@@ -30,27 +30,18 @@ impl Comparison {
         let Some(baseline) = &canvas.frame.baseline else { return (picture.draw)(svg, canvas) };
         let is_stacked = canvas.area.width < 2.0 * SIZE_MIN[0] + SPACING;
         let runs = [canvas.frame, baseline];
-        let mut bottom = 0.0_f64;
-        for (index, frame) in runs.into_iter().enumerate() {
-            let is_baseline = index == 1;
-            let cell = canvas.area.cell(index, if is_stacked { [1, 2] } else { [2, 1] }, SPACING);
-            let top = if is_stacked && is_baseline { bottom + SPACING } else { 0.0 };
-            let half = Canvas {
-                other_run: Some(runs[1 - index]),
-                interaction: if is_baseline { Interaction::default() } else { canvas.interaction },
-                ..Canvas::new(frame, canvas.lang, [cell.width, cell.height - HEADING_HEIGHT])
-            };
-            svg.transformed(cell.x, top + HEADING_HEIGHT, 1.0, |svg| {
-                self.draw_heading(svg, index, cell.width);
-                let height = if is_baseline {
-                    draw_passive(svg, picture, &half)
-                } else {
-                    (picture.draw)(svg, &half)
-                };
-                bottom = bottom.max(top + HEADING_HEIGHT + height.max(half.area.height));
-            });
+        let cell = canvas.area.cell(0, if is_stacked { [1, 2] } else { [2, 1] }, SPACING);
+        let half = |index: usize, interaction| Canvas {
+            other_run: Some(runs[1 - index]),
+            interaction,
+            ..Canvas::new(runs[index], canvas.lang, [cell.width, cell.height - HEADING_HEIGHT])
+        };
+        let canvases = [half(0, canvas.interaction), half(1, Interaction::default())];
+        let pair = RunPair { canvases, headings: self, is_stacked };
+        match picture.draw_pair {
+            Some(draw_pair) => draw_pair(svg, &pair),
+            None => pair.draw(svg, &|svg, canvas, _| (picture.draw)(svg, canvas)),
         }
-        bottom
     }
 
     /// Describes the state of the baseline in a sentence for a screen reader.
@@ -76,11 +67,46 @@ impl Comparison {
     }
 }
 
+/// The layout of the two runs of a comparison.
+pub(super) struct RunPair<'a> {
+    /// The canvases of the two runs, which have the same size.
+    pub canvases: [Canvas<'a>; 2],
+    headings: &'a Comparison,
+    is_stacked: bool,
+}
+
+impl RunPair<'_> {
+    /// Draws each run below its heading, and returns the total height. `draw_run` receives a run's
+    /// canvas and index, and returns the height of its picture.
+    pub fn draw(
+        &self,
+        svg: &mut SvgBuilder,
+        draw_run: &dyn Fn(&mut SvgBuilder, &Canvas, usize) -> f64,
+    ) -> f64 {
+        let mut bottom = 0.0_f64;
+        for (index, canvas) in self.canvases.iter().enumerate() {
+            let is_baseline = index == 1;
+            let (left, top) = match (is_baseline, self.is_stacked) {
+                (false, _) => (0.0, 0.0),
+                (true, false) => (canvas.area.width + SPACING, 0.0),
+                (true, true) => (0.0, bottom + SPACING),
+            };
+            let draw = |svg: &mut SvgBuilder| draw_run(svg, canvas, index);
+            svg.transformed(left, top + HEADING_HEIGHT, 1.0, |svg| {
+                self.headings.draw_heading(svg, index, canvas.area.width);
+                let height = if is_baseline { draw_passive(svg, draw) } else { draw(svg) };
+                bottom = bottom.max(top + HEADING_HEIGHT + height.max(canvas.area.height));
+            });
+        }
+        bottom
+    }
+}
+
 /// Draws a picture whose parts cannot be clicked, because inspectors show only the played run.
 /// Returns its height.
-fn draw_passive(svg: &mut SvgBuilder, picture: Picture, canvas: &Canvas) -> f64 {
+fn draw_passive(svg: &mut SvgBuilder, draw: impl FnOnce(&mut SvgBuilder) -> f64) -> f64 {
     let mut scratch = SvgBuilder::with_palette(Colour::variable);
-    let height = (picture.draw)(&mut scratch, canvas);
+    let height = draw(&mut scratch);
     let mut group = test_group("baseline").with("class", "baseline");
     group.children = scratch.take_elements();
     group.children.iter_mut().for_each(make_passive);

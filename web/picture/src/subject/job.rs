@@ -13,14 +13,17 @@ mod knob;
 #[cfg(test)]
 mod tests;
 
+use super::comparison::RunPair;
 use super::metric_reader::{Metric, MetricReader};
 use super::{Canvas, Picture};
 use crate::drawing::GAP;
+use chart::Chart;
 use model::{JobModel, JobStructure};
 use switchyard_diagram::svg::{Area, SvgBuilder};
 
 pub const PICTURE: Picture = Picture {
     draw,
+    draw_pair: Some(draw_pair),
     draw_main_part,
     main_height: super::DEFAULT_MAIN_HEIGHT,
     caption: captions::caption,
@@ -31,7 +34,17 @@ pub const PICTURE: Picture = Picture {
 };
 
 fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
-    let model = JobModel::new(canvas.frame, canvas.lang);
+    draw_run(svg, canvas, &Chart::new(canvas), None)
+}
+
+fn draw_pair(svg: &mut SvgBuilder, pair: &RunPair) -> f64 {
+    let charts = pair.canvases.each_ref().map(Chart::new);
+    pair.draw(svg, &|svg, canvas, run| draw_run(svg, canvas, &charts[run], Some(&charts[1 - run])))
+}
+
+/// Draws one run, on a time axis that it shares with the `other` run of a comparison.
+fn draw_run(svg: &mut SvgBuilder, canvas: &Canvas, chart: &Chart, other: Option<&Chart>) -> f64 {
+    let model = &chart.model;
     let area = canvas.area;
     let structure_share = match model.structure {
         JobStructure::Graph(_) => 0.52,
@@ -46,8 +59,8 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
             area.split_top(structure_share * area.height, if narrow { 6.0 } else { GAP })
         }
     };
-    draw_structure(svg, &model, structure_area);
-    chart::draw(svg, canvas, &model, chart_area);
+    draw_structure(svg, model, structure_area);
+    chart::draw(svg, chart, other, chart_area);
     area.height
 }
 

@@ -19,6 +19,7 @@ use switchyard::scenario::{ChecksumPolicy, Input, Scenario};
 
 pub const PICTURE: Picture = Picture {
     draw: table::draw,
+    draw_pair: None,
     draw_main_part: table::draw,
     main_height: super::DEFAULT_MAIN_HEIGHT,
     caption: captions::caption,

@@ -25,6 +25,7 @@ use switchyard_diagram::svg::SvgBuilder;
 
 pub const PICTURE: Picture = Picture {
     draw,
+    draw_pair: None,
     draw_main_part: main,
     main_height: super::DEFAULT_MAIN_HEIGHT,
     caption: captions::caption,

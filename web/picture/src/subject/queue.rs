@@ -13,6 +13,7 @@ mod knob;
 #[cfg(test)]
 mod tests;
 
+use super::comparison::RunPair;
 use super::metric_reader::{Metric, MetricReader};
 use super::{Canvas, Picture};
 use crate::drawing::GAP;
@@ -22,6 +23,7 @@ use switchyard_diagram::svg::SvgBuilder;
 
 pub const PICTURE: Picture = Picture {
     draw,
+    draw_pair: Some(draw_pair),
     draw_main_part: main,
     main_height: super::SINGLE_ROW_MAIN_HEIGHT,
     caption: captions::caption,
@@ -32,11 +34,20 @@ pub const PICTURE: Picture = Picture {
 };
 
 fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
-    let model = Model::from_frame(canvas.frame, canvas.lang);
+    draw_run(svg, canvas, &Model::from_frame(canvas.frame, canvas.lang), None)
+}
+
+fn draw_pair(svg: &mut SvgBuilder, pair: &RunPair) -> f64 {
+    let models = pair.canvases.each_ref().map(|it| Model::from_frame(it.frame, it.lang));
+    pair.draw(svg, &|svg, canvas, run| draw_run(svg, canvas, &models[run], Some(&models[1 - run])))
+}
+
+/// Draws one run, on a time axis that it shares with the `other` run of a comparison.
+fn draw_run(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, other: Option<&Model>) -> f64 {
     let gap = if canvas.is_short() || canvas.is_narrow() { 6.0 } else { GAP };
-    let (above, below) = canvas.area.split_top(ready_queue::height(canvas, &model), gap);
-    ready_queue::draw(svg, canvas, &model, above);
-    chart::draw(svg, canvas, &model, below);
+    let (above, below) = canvas.area.split_top(ready_queue::height(canvas, model), gap);
+    ready_queue::draw(svg, canvas, model, above);
+    chart::draw(svg, canvas, model, other, below);
     canvas.area.height
 }
 

@@ -26,6 +26,7 @@ use switchyard_diagram::svg::{Area, SvgBuilder, TextStyle};
 
 pub const PICTURE: Picture = Picture {
     draw,
+    draw_pair: None,
     draw_main_part: main,
     main_height: super::SINGLE_ROW_MAIN_HEIGHT,
     caption: captions::caption,

@@ -17,6 +17,7 @@ use crate::subject::gantt_helpers::{
     shared_window,
 };
 use crate::text::Text;
+use std::cell::OnceCell;
 use switchyard::clock::{Duration, Time};
 use switchyard::view::{Health, Outcome, Span, TaskPhase, WorkerView};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
@@ -31,16 +32,46 @@ const LANE_HEIGHT_MIN: f64 = 3.5;
 const SIDEBAR_WIDTH: f64 = 260.0;
 const STRAGGLER_HEIGHT: f64 = 68.0;
 
-pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &JobModel, area: Area) {
+/// A run's model with its lanes, which both charts of a comparison read.
+pub struct Chart<'a> {
+    pub model: JobModel<'a>,
+    lanes: OnceCell<Lanes>,
+}
+
+struct Lanes {
+    /// The result of [`lane_offsets`].
+    offsets: Vec<usize>,
+    recent: RecentBars,
+    /// The ends of the time axis that the run has on its own.
+    window: (Time, Time),
+}
+
+impl<'a> Chart<'a> {
+    pub fn new(canvas: &Canvas<'a>) -> Self {
+        Self { model: JobModel::new(canvas.frame, canvas.lang), lanes: OnceCell::new() }
+    }
+
+    /// Returns the lanes that fit into `height`, which is the same for both charts of a comparison.
+    fn lanes(&self, height: f64) -> &Lanes {
+        self.lanes.get_or_init(|| {
+            let frame = self.model.frame;
+            let max_lanes = ((height / LANE_HEIGHT_MIN) as usize).clamp(NODE_LANES_MAX, LANES_MAX);
+            let offsets = lane_offsets(&frame.view.workers, max_lanes);
+            let recent = RecentBars::collect(frame, offsets.len() - 1, BARS_MAX);
+            let window = recent.window(frame, expected_end(&self.model));
+            Lanes { offsets, recent, window }
+        })
+    }
+}
+
+pub fn draw(svg: &mut SvgBuilder, chart: &Chart, other: Option<&Chart>, area: Area) {
+    let model = &chart.model;
     let inner = draw_card_background(svg, area);
     let inner =
         draw_metrics(svg, model, if area.height < 260.0 { area.inset(10.0, 7.0) } else { inner });
-    let workers = &canvas.frame.view.workers;
+    let workers = &model.frame.view.workers;
     let body = inner.split_top(inner.height - 18.0, 0.0).0;
-    let offsets = lane_offsets(
-        workers,
-        ((body.height / LANE_HEIGHT_MIN) as usize).clamp(NODE_LANES_MAX, LANES_MAX),
-    );
+    let Lanes { offsets, recent, window } = chart.lanes(body.height);
     let shown = &workers[..offsets.len() - 1];
     let pitch = body.height / offsets[offsets.len() - 1].max(1) as f64;
     let names: Vec<_> = shown.iter().map(node_label).collect();
@@ -54,12 +85,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &JobModel, area: Area)
         .fold(min_label_width, f64::max)
         .min(0.32 * body.width);
     draw_label(svg, (body.x, body.bottom() + 16.0), small_style(), left - 10.0, &omitted_label);
-    let recent = RecentBars::collect(canvas.frame, shown.len(), BARS_MAX);
-    let other_window = canvas.other_run.map(|run| {
-        let end = expected_end(&JobModel::new(run, canvas.lang));
-        RecentBars::collect(run, shown.len(), BARS_MAX).window(run, end)
-    });
-    let window = shared_window(recent.window(canvas.frame, expected_end(model)), other_window);
+    let window = shared_window(*window, other.map(|other| other.lanes(body.height).window));
     let scale = Scale::new(body.split_left(left, 0.0).1, window);
     let lane = |node: usize, lane: usize| {
         let y = body.y + pitch * (offsets[node] + lane).min(offsets[node + 1] - 1) as f64;
@@ -80,7 +106,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &JobModel, area: Area)
             if bottom - top >= 10.0 { name } else { "" },
         );
     }
-    draw_bars(svg, model, &recent, scale, lane);
+    draw_bars(svg, model, recent, scale, lane);
     svg.line(
         [scale.x(recent.now), body.y - 3.0, scale.x(recent.now), body.bottom()],
         Style::line(Colour::Accent, 1.5),

@@ -38,8 +38,6 @@ pub enum Topic {
 
 pub struct Model<'a> {
     pub frame: &'a Frame,
-    /// The run whose schedule shares its time axis with this one's.
-    pub other_run: Option<&'a Frame>,
     pub session: &'a Session,
     pub world: &'a World,
     pub lang: Lang,
@@ -83,7 +81,7 @@ impl<'a> Model<'a> {
         let nodes = workers.iter().filter(|node| node.health != Health::Removed).collect();
         let topic = topic(frame, session.scenario());
         let has_memory = asks_for_memory(session.scenario());
-        Self { frame, other_run: None, session, world, lang, topic, nodes, gangs, has_memory, free }
+        Self { frame, session, world, lang, topic, nodes, gangs, has_memory, free }
     }
 
     /// Returns whether the schedule (a chart over time) is more informative than the bins (one per

@@ -15,6 +15,7 @@ use crate::numbers::format_trimmed;
 use crate::subject::gantt_helpers::shared_window;
 use crate::text::Text;
 use crate::ticks;
+use std::cell::OnceCell;
 use switchyard::clock::{Duration, Time};
 use switchyard::ids::TaskId;
 use switchyard::order::Sort as _;
@@ -42,15 +43,33 @@ pub struct Bar {
     was_preempted: bool,
 }
 
+/// A run's model with its bars, which both schedules of a comparison read.
+pub struct Schedule<'a> {
+    pub model: Model<'a>,
+    /// The bars are laid out on demand, because a small picture has no schedule.
+    bars: OnceCell<Vec<Bar>>,
+}
+
+impl<'a> Schedule<'a> {
+    pub fn new(model: Model<'a>) -> Self {
+        Self { model, bars: OnceCell::new() }
+    }
+
+    fn bars(&self) -> &[Bar] {
+        self.bars.get_or_init(|| bars(&self.model))
+    }
+}
+
 /// Returns whether there are workers, and few enough for each to get a legible row.
 pub fn is_readable(model: &Model) -> bool {
     (1..=12).contains(&model.frame.view.workers.len())
 }
 
-pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
+pub fn draw(svg: &mut SvgBuilder, schedule: &Schedule, other: Option<&Schedule>, area: Area) {
+    let model = &schedule.model;
     let inner = draw_card_background(svg, area).inset(-4.0, -4.0);
     let now = model.frame.view.now;
-    let bars = bars(model);
+    let bars = schedule.bars();
     let workers = &model.frame.view.workers;
     let total_processors: f64 = workers.iter().map(|node| node.capacity[CPU]).sum();
     let widest = workers
@@ -71,14 +90,10 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
         inner.width - left_margin,
         inner.height - top_margin - 19.0,
     );
-    let other_window = model.other_run.map(|run| {
-        let session = run.session();
-        let other = Model::new(run, &session, model.lang);
-        time_window(&other, &self::bars(&other), plot.width)
-    });
+    let other_window = other.map(|other| time_window(&other.model, other.bars(), plot.width));
     let scale = Scale {
         area: plot,
-        span: shared_window(time_window(model, &bars, plot.width), other_window),
+        span: shared_window(time_window(model, bars, plot.width), other_window),
         range: (0.0, total_processors.max(EPSILON)),
     };
     draw_axes(svg, model, scale, left_margin);

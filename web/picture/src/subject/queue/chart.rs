@@ -28,7 +28,13 @@ const ROW_HEIGHT_MIN: f64 = 13.0;
 /// The minimum average width of a bar, in pixels, when the workload is a stream of tasks.
 const MEAN_BAR_WIDTH_MIN: f64 = 22.0;
 
-pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
+pub fn draw(
+    svg: &mut SvgBuilder,
+    canvas: &Canvas,
+    model: &Model,
+    other: Option<&Model>,
+    area: Area,
+) {
     let inner = draw_card_background(svg, area);
     let inner = draw_metric(
         svg,
@@ -76,8 +82,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
         inner.width - names_width - side_width - 8.0,
         strip_height,
     );
-    let other_window =
-        canvas.other_run.map(|run| time_window(&Model::from_frame(run, canvas.lang), strip.width));
+    let other_window = other.map(|other| time_window(other, strip.width));
     let scale = Scale::new(strip, shared_window(time_window(model, strip.width), other_window));
     svg.text(inner.x, strip.middle().1 + 5.0, TextStyle::new(13.0, Colour::Text).bold(), "CPU");
     draw_gantt_chart(svg, model, scale, levels);
