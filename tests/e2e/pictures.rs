@@ -25,9 +25,9 @@ const CASES: [(&str, u64); 10] = [
 ];
 
 /// Returns the screen-reader description of the scenario's picture at time `at`, computed natively.
-fn description(scenario: Scenario, at: Time) -> Result<String> {
-    let picture = Picture::for_scenario(&scenario);
-    let mut player = Player::new(scenario).map_err(anyhow::Error::msg)?;
+fn description(config: RunConfig, at: Time) -> Result<String> {
+    let picture = Picture::for_scenario(&config.scenario);
+    let mut player = Player::new(config).map_err(anyhow::Error::msg)?;
     player.seek(at);
     Ok((picture.describe)(&player.frame(), Lang::En).join(" "))
 }
@@ -47,23 +47,19 @@ async fn each_knob_runs_the_same_seed_again() -> Result<()> {
         page.simulate_first_visit().await?;
         page.open_default().await?;
         for (key, millis) in CASES {
-            let scenario = builtin::scenario(key).context("it is built in")?;
+            let config = builtin::config(key).context("it is built in")?;
             let at = Time(millis * 1_000);
-            let link = link::encode(&scenario, &[], at, None);
+            let link = link::encode(&config.scenario, &[], at, None);
             page.evaluate::<String>("return location.hash = arguments[0]", vec![json!(link)])
                 .await?;
-            wait_for_picture(page, PictureKind::from_scenario(&scenario).key()).await?;
-            let before = description(scenario.clone(), at)?;
+            wait_for_picture(page, PictureKind::from_scenario(&config.scenario).key()).await?;
+            let before = description(config.clone(), at)?;
             page.expect_text("description", &[&before]).await?;
-            let knob = (Picture::for_scenario(&scenario).knob)(&scenario, Lang::En)
+            let knob = (Picture::for_scenario(&config.scenario).knob)(&config, Lang::En)
                 .context("it has a knob")?;
             let mut ends = Vec::new();
             for (index, press) in [(0, Key::Home), (knob.choices.len() - 1, Key::End)] {
-                ends.push((
-                    index,
-                    press,
-                    description(knob.choices[index].apply_to(&scenario)?, at)?,
-                ));
+                ends.push((index, press, description(knob.choices[index].apply_to(&config)?, at)?));
             }
             let (index, press, after) = ends
                 .into_iter()
@@ -94,8 +90,8 @@ async fn a_knob_keeps_the_focus_from_its_first_value_to_its_last() -> Result<()>
         page.simulate_first_visit().await?;
         for key in ["feedback", "metastable"] {
             page.open(&format!("#{key}")).await?;
-            let scenario = builtin::scenario(key).context("it is built in")?;
-            let knob = (Picture::for_scenario(&scenario).knob)(&scenario, Lang::En)
+            let config = builtin::config(key).context("it is built in")?;
+            let knob = (Picture::for_scenario(&config.scenario).knob)(&config, Lang::En)
                 .context("it has a knob")?;
             page.expect_text("knob-value", &[&knob.choices[knob.chosen].label]).await?;
             let focus =

@@ -156,7 +156,7 @@ fn text_lies_within_the_figure() {
 
 /// Draws a scenario's picture with its caption and description, before and after user inputs, and
 /// for a sample of the values of its adjustable parameter (`knob`).
-fn check_picture_renders(scenario: Scenario) {
+fn check_picture_renders(config: RunConfig) {
     const INPUTS: [&str; 8] = [
         "add_node: {cpu: 3}",
         "crash: NODE",
@@ -167,7 +167,7 @@ fn check_picture_renders(scenario: Scenario) {
         "remove_node: NODE",
         "crash: leader",
     ];
-    let picture = Picture::for_scenario(&scenario);
+    let picture = Picture::for_scenario(&config.scenario);
     // Every run can be shown as the whole cluster, too.
     let cluster = Picture::of_kind(PictureKind::Cluster);
     let check_render = |player: &mut Player| {
@@ -188,17 +188,17 @@ fn check_picture_renders(scenario: Scenario) {
             );
         }
     };
-    let choices = (picture.knob)(&scenario, Lang::En).map(|knob| knob.choices).unwrap_or_default();
+    let choices = (picture.knob)(&config, Lang::En).map(|knob| knob.choices).unwrap_or_default();
     for variant in choices
         .iter()
         .step_by(choices.len() / 10 * 2 + 1)
-        .filter_map(|choice| choice.apply_to(&scenario).ok())
+        .filter_map(|choice| choice.apply_to(&config).ok())
     {
         let mut player = Player::new(variant).expect("it was checked");
         player.seek(Time(700_000));
         check_render(&mut player);
     }
-    let mut player = Player::new(scenario).expect("it runs");
+    let mut player = Player::new(config).expect("it runs");
     for (second, input) in (1..).zip(INPUTS) {
         let node =
             player.view().workers.first().map_or_else(String::new, |worker| worker.name.clone());
@@ -216,9 +216,9 @@ fn check_picture_renders(scenario: Scenario) {
 fn pictures_survive_random_scenarios_and_user_inputs() {
     // Reuse the random scenarios of the soak test for progress (liveness).
     let generated = (0..quick_or_full(40, 1_000))
-        .map(|seed| (format!("seed {seed}"), progress::scenario(seed)));
+        .map(|seed| (format!("seed {seed}"), progress::scenario(seed).into()));
     let keys = builtin::SCENARIOS.iter().map(|(key, _)| *key).step_by(quick_or_full(4, 1));
-    let built_in = keys.filter_map(|key| Some((key.to_owned(), builtin::scenario(key)?)));
+    let built_in = keys.filter_map(|key| Some((key.to_owned(), builtin::config(key)?)));
     let fails = |(name, scenario)| {
         catch_unwind(AssertUnwindSafe(|| check_picture_renders(scenario))).is_err().then_some(name)
     };

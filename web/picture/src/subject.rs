@@ -49,7 +49,7 @@ use crate::text::Lang;
 use crate::wording::caption::StageCaption;
 use comparison::RunPair;
 use metric_reader::{Metric, MetricReader};
-use switchyard::scenario::Scenario;
+use switchyard::scenario::{RunConfig, Scenario};
 use switchyard::subject::PictureKind;
 use switchyard_diagram::svg::SvgBuilder;
 
@@ -77,7 +77,7 @@ pub struct Picture {
     /// Describes the picture in sentences for a screen reader.
     pub describe: fn(&Frame, Lang) -> Vec<String>,
     /// Returns the control for the scenario's most important setting.
-    pub knob: fn(&Scenario, Lang) -> Option<Knob>,
+    pub knob: fn(&RunConfig, Lang) -> Option<Knob>,
     /// Selects the metrics by which two finished runs are compared, the most relevant first.
     outcome_metrics: fn(&MetricReader) -> Vec<Option<Metric>>,
 }

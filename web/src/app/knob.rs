@@ -3,7 +3,7 @@
 
 use super::App;
 use crate::state::Ui;
-use crate::state::knob::KnobState;
+use crate::state::knob::{KnobState, is_same_run};
 use switchyard::scenario::RunConfig;
 use switchyard_picture::library::OpenError;
 use switchyard_picture::player::Player;
@@ -13,12 +13,12 @@ use switchyard_picture::text::Text;
 /// Tells `player` which runs to simulate ahead: none, its own, or also a baseline.
 pub(super) fn set_up_lookahead(player: &mut Player, ui: &Ui) {
     player.set_lookahead_enabled(ui.precomputes_run());
-    player.set_default_baseline(|scenario| {
+    player.set_default_baseline(|config| {
         // A link may open a built-in scenario with its knob already turned.
         let knob = ui.knob.as_ref().filter(|knob| knob.builtin_index.is_some());
-        match knob.map(|knob| &*knob.base_scenario) {
-            Some(base) if !base.eq_ignoring_description(scenario) => Some(base.clone()),
-            _ => Contrast::for_builtin(ui.base_builtin_key()?)?.apply_to(scenario),
+        match knob.map(|knob| &*knob.base_config) {
+            Some(base) if !is_same_run(base, config) => Some(base.clone()),
+            _ => Contrast::for_builtin(ui.base_builtin_key()?)?.apply_to(config),
         }
     });
 }
@@ -28,7 +28,7 @@ impl App {
         let frame = self.frame.clone();
         let comparison = self.knob_comparison.clone();
         let initial_state =
-            || KnobState::new(frame.session().scenario().clone(), self.ui.builtin_index, 0);
+            || KnobState::new(frame.session().config().clone(), self.ui.builtin_index, 0);
         let mut knob_state = self.ui.knob.clone().unwrap_or_else(initial_state);
         let Some((knob, chosen)) = comparison.knob() else { return };
         // Remember the current value's result, if it is known.
@@ -37,17 +37,16 @@ impl App {
             knob_state.tried_outcomes[chosen] = Some(outcome.clone());
         }
         knob_state.choice = index;
-        let Some(scenario) = knob_state.chosen_scenario(knob) else { return };
+        let Some(config) = knob_state.chosen_config(knob) else { return };
         let at = (!frame.playing).then(|| self.player.target_time());
-        let loaded = scenario.map_err(OpenError::from).and_then(|mut scenario| {
+        let loaded = config.map_err(OpenError::from).and_then(|mut config| {
             if index != knob.chosen {
                 // The original summary describes the original value.
                 let text_args = [&self.ui.title(&frame), &knob.label, &knob.choices[index].label];
-                scenario.summary =
+                config.scenario.summary =
                     self.ui.lang.translate_with(Text::KnobChanged, &text_args.map(String::as_str));
             }
-            let [config, baseline] = [scenario, (*knob_state.base_scenario).clone()]
-                .map(|scenario| frame.session().config().with_scenario(scenario));
+            let baseline = (*knob_state.base_config).clone();
             Ok(self.rerun_from_start(config, Some((knob_state, baseline)))?)
         });
         match (loaded, at) {

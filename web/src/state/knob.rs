@@ -2,7 +2,7 @@
 //! compare outcomes.
 
 use std::rc::Rc;
-use switchyard::scenario::{RunConfig, Scenario, ScenarioError};
+use switchyard::scenario::{RunConfig, ScenarioError};
 use switchyard_picture::frame::Frame;
 use switchyard_picture::library;
 use switchyard_picture::subject::{
@@ -14,8 +14,8 @@ use switchyard_picture::text::Lang;
 #[derive(Clone, Debug)]
 pub struct KnobState {
     /// The scenario as it was written.
-    pub base_scenario: Rc<Scenario>,
-    /// Index of `base_scenario` among the built-in scenarios.
+    pub base_config: Rc<RunConfig>,
+    /// Index of `base_config` among the built-in scenarios.
     pub builtin_index: Option<usize>,
     /// Index of the chosen value.
     pub choice: usize,
@@ -26,15 +26,15 @@ pub struct KnobState {
 // Compares scenarios by address, because one may have a million tasks and this runs on every frame.
 impl PartialEq for KnobState {
     fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.base_scenario, &other.base_scenario) && self.choice == other.choice
+        Rc::ptr_eq(&self.base_config, &other.base_config) && self.choice == other.choice
     }
 }
 
 impl KnobState {
     /// Creates the state with value `choice` selected and no earlier outcomes.
-    pub fn new(base_scenario: Scenario, builtin_index: Option<usize>, choice: usize) -> Self {
+    pub fn new(base_config: RunConfig, builtin_index: Option<usize>, choice: usize) -> Self {
         Self {
-            base_scenario: Rc::new(base_scenario),
+            base_config: Rc::new(base_config),
             builtin_index,
             choice,
             tried_outcomes: Vec::new(),
@@ -48,12 +48,12 @@ impl KnobState {
 
     /// Returns the base scenario's knob with all its values.
     pub fn knob(&self, lang: Lang) -> Option<Knob> {
-        (Picture::for_scenario(&self.base_scenario).knob)(&self.base_scenario, lang)
+        (Picture::for_scenario(&self.base_config.scenario).knob)(&self.base_config, lang)
     }
 
     /// Returns the base scenario with the chosen value applied.
-    pub fn chosen_scenario(&self, knob: &Knob) -> Option<Result<Scenario, ScenarioError>> {
-        Some(knob.choices.get(self.choice)?.apply_to(&self.base_scenario))
+    pub fn chosen_config(&self, knob: &Knob) -> Option<Result<RunConfig, ScenarioError>> {
+        Some(knob.choices.get(self.choice)?.apply_to(&self.base_config))
     }
 
     /// Returns the token for a link, such as `metastable/1`. Returns `None` for a custom scenario,
@@ -67,16 +67,14 @@ impl KnobState {
     pub fn from_link_token(token: &str, config: &RunConfig) -> Option<Self> {
         let (key, choice) = token.split_once('/')?;
         let index = library::builtin_index(key)?;
-        // The `additions` are the scenario keys added after the first release.
-        let base =
-            library::builtin_config(index).filter(|base| base.additions == config.additions)?;
-        let state = Self::new(base.scenario, Some(index), choice.parse().ok()?);
-        state
-            .chosen_scenario(&state.knob(Lang::En)?)?
-            .ok()?
-            .eq_ignoring_description(&config.scenario)
-            .then_some(state)
+        let state = Self::new(library::builtin_config(index)?, Some(index), choice.parse().ok()?);
+        is_same_run(&state.chosen_config(&state.knob(Lang::En)?)?.ok()?, config).then_some(state)
     }
+}
+
+/// Returns whether two configurations differ at most in their titles and summaries.
+pub fn is_same_run(a: &RunConfig, b: &RunConfig) -> bool {
+    a.additions == b.additions && a.scenario.eq_ignoring_description(&b.scenario)
 }
 
 /// A run's knob and the run's outcomes under different values of it, computed once and shared by
@@ -119,7 +117,7 @@ impl KnobComparison {
         let mut is_stale = self.key.replace((frame.run_id, lang)) != self.key;
         if is_stale {
             let default_knob =
-                || (Picture::of_kind(frame.picture_kind).knob)(frame.session().scenario(), lang);
+                || (Picture::of_kind(frame.picture_kind).knob)(frame.session().config(), lang);
             self.knob = state.map_or_else(default_knob, |state| state.knob(lang)).map(Rc::new);
         }
         self.chosen = state

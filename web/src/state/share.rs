@@ -197,9 +197,9 @@ mod tests {
     #[test]
     fn a_link_keeps_the_knob_if_that_leads_to_its_run() {
         let index = library::builtins().position(|(key, _)| key == "metastable");
-        let knob = KnobState::new(library::builtin(index.unwrap()).unwrap(), index, 1);
+        let knob = KnobState::new(library::builtin_config(index.unwrap()).unwrap(), index, 1);
         let player =
-            Player::new(knob.chosen_scenario(&knob.knob(Lang::En).unwrap()).unwrap().unwrap())
+            Player::new(knob.chosen_config(&knob.knob(Lang::En).unwrap()).unwrap().unwrap())
                 .unwrap();
         for (choice, expected) in [(1, Some("metastable/1")), (2, None), (99, None)] {
             let ui = Ui { knob: Some(KnobState { choice, ..knob.clone() }), ..Ui::default() };

@@ -4,19 +4,18 @@
 use super::Player;
 use crate::frame::Frame;
 use switchyard::clock::Time;
-use switchyard::scenario::{RunConfig, Scenario};
+use switchyard::scenario::RunConfig;
 use switchyard::session::Deed;
 
 impl Player {
     /// Compares the run with the scenario that `vary` makes of its own, if it is simulated ahead
     /// and has no other baseline.
-    pub fn set_default_baseline(&mut self, vary: impl FnOnce(&Scenario) -> Option<Scenario>) {
+    pub fn set_default_baseline(&mut self, vary: impl FnOnce(&RunConfig) -> Option<RunConfig>) {
         if self.lookahead.is_none() || self.baseline.is_some() {
             return;
         }
         let session = self.session.borrow();
-        self.baseline = vary(session.scenario())
-            .and_then(|scenario| start_baseline(session.config().with_scenario(scenario)));
+        self.baseline = vary(session.config()).and_then(start_baseline);
     }
 
     /// Starts `config`, which is `origin` with one setting changed, and compares the two. What has
@@ -120,7 +119,7 @@ mod tests {
     use super::*;
     use switchyard::builtin;
     use switchyard::clock::Duration;
-    use switchyard::scenario::Input;
+    use switchyard::scenario::{Input, Scenario};
 
     /// Returns a player that compares `mapreduce` with a run without copies, and that scenario.
     fn compared_player() -> (Player, Scenario) {
@@ -128,7 +127,7 @@ mod tests {
         let slower = scenario.with(&[("batch.speculate", "false")]).unwrap();
         let mut player = Player::new(scenario).unwrap();
         player.set_lookahead_enabled(true);
-        player.set_default_baseline(|_| Some(slower.clone()));
+        player.set_default_baseline(|_| Some(slower.clone().into()));
         (player, slower)
     }
 

@@ -30,7 +30,7 @@ pub const PICTURE: Picture = Picture {
     caption: captions::caption,
     describe: captions::describe,
     // The one scenario setting that the user can adjust from the picture.
-    knob: knob::for_scenario,
+    knob: |config, lang| knob::for_scenario(&config.scenario, lang),
     outcome_metrics: outcome,
 };
 

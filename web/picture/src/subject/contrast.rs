@@ -5,7 +5,7 @@ use super::KnobChoice;
 use crate::text::{Lang, Text, policy_name_by_key};
 use switchyard::balance::Balance;
 use switchyard::queue::Queue;
-use switchyard::scenario::Scenario;
+use switchyard::scenario::{RunConfig, Scenario};
 
 /// The setting that a scenario's headline contrasts the scenario with.
 #[derive(Clone, Copy)]
@@ -65,14 +65,14 @@ impl Contrast {
         }
     }
 
-    /// Returns `scenario` with the contrasting setting, unless that is invalid for it.
-    pub fn apply_to(self, scenario: &Scenario) -> Option<Scenario> {
+    /// Returns `config` with the contrasting setting, unless that is invalid for it.
+    pub fn apply_to(self, config: &RunConfig) -> Option<RunConfig> {
         let (path, value) = match self {
             Self::Balancer(key) => ("policies.balance", key),
             Self::Discipline(key) => ("policies.queue", key),
             Self::Without { setting, .. } => setting,
         };
-        KnobChoice::new("", path, value).apply_to(scenario).ok()
+        KnobChoice::new("", path, value).apply_to(config).ok()
     }
 }
 
@@ -92,7 +92,7 @@ mod tests {
         let contrast = Contrast::for_builtin(key).unwrap();
         let mut player = player(key);
         player.set_lookahead_enabled(true);
-        player.set_default_baseline(|scenario| contrast.apply_to(scenario));
+        player.set_default_baseline(|config| contrast.apply_to(config));
         let names = contrast.names(player.frame().session().scenario(), Lang::En);
         (player, Comparison { names, values: None, results: Default::default() })
     }

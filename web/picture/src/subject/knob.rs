@@ -3,7 +3,7 @@
 
 use crate::drawing::strip_parenthetical;
 use crate::ticks;
-use switchyard::scenario::{Scenario, ScenarioError};
+use switchyard::scenario::{RunConfig, ScenarioError};
 
 /// The label length that fits in two lines of a segmented button, in bytes. A Chinese character
 /// takes three.
@@ -48,21 +48,21 @@ impl KnobChoice {
         }
     }
 
-    /// Returns `scenario` with this value applied. Its expected results (`expect`) and policies to
+    /// Returns `config` with this value applied. Its expected results (`expect`) and policies to
     /// compare (`lanes`) referred to the old value, so they are removed.
     ///
     /// # Errors
-    /// Returns an error if the value is invalid for `scenario`.
-    pub fn apply_to(&self, scenario: &Scenario) -> Result<Scenario, ScenarioError> {
+    /// Returns an error if the value is invalid for `config`.
+    pub fn apply_to(&self, config: &RunConfig) -> Result<RunConfig, ScenarioError> {
         if self.overrides.is_empty() {
-            return Ok(scenario.clone());
+            return Ok(config.clone());
         }
         let overrides: Vec<_> =
             self.overrides.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
-        let mut scenario = scenario.clone();
-        scenario.expect.clear();
-        scenario.lanes.clear();
-        scenario.into_overridden(&overrides)
+        let mut config = config.clone();
+        config.scenario.expect.clear();
+        config.scenario.lanes.clear();
+        config.into_overridden(&overrides)
     }
 }
 

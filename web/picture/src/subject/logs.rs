@@ -24,7 +24,7 @@ pub const PICTURE: Picture = Picture {
     main_height: super::DEFAULT_MAIN_HEIGHT,
     caption: captions::caption,
     describe: captions::describe,
-    knob,
+    knob: |config, lang| knob(&config.scenario, lang),
     // The metrics by which two finished runs are compared.
     outcome_metrics: control_plane_outcome,
 };

@@ -151,10 +151,10 @@ mod tests {
     /// built-in scenario `key`.
     fn sentences_after_choosing(key: &str, label: &str) -> [String; 2] {
         let mut player = player(key);
-        let original = player.frame().session().scenario().clone();
-        let knob = (Picture::for_scenario(&original).knob)(&original, Lang::En).unwrap();
+        let original = player.frame().session().config().clone();
+        let knob = (Picture::for_scenario(&original.scenario).knob)(&original, Lang::En).unwrap();
         let choice = knob.choices.iter().find(|choice| choice.label == label).unwrap();
-        player.load_variant(choice.apply_to(&original).unwrap().into(), original.into()).unwrap();
+        player.load_variant(choice.apply_to(&original).unwrap(), original).unwrap();
         // The lookahead simulates the run to its end.
         let frame = player.frame_after_lookahead();
         let [current, earlier] = outcomes(&frame);

@@ -30,7 +30,7 @@ pub const PICTURE: Picture = Picture {
     main_height: super::DEFAULT_MAIN_HEIGHT,
     caption: captions::caption,
     describe: captions::describe,
-    knob,
+    knob: |config, lang| knob(&config.scenario, lang),
     outcome_metrics: outcome,
 };
 

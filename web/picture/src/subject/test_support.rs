@@ -134,10 +134,8 @@ impl RenderedPicture {
 
 /// Creates a player from the key of a built-in scenario or from scenario text.
 pub fn player(scenario: &str) -> Player {
-    Player::new(
-        builtin::scenario(scenario).map_or_else(|| RunConfig::parse(scenario).unwrap(), Into::into),
-    )
-    .unwrap()
+    Player::new(builtin::config(scenario).unwrap_or_else(|| RunConfig::parse(scenario).unwrap()))
+        .unwrap()
 }
 
 /// Returns the metrics of the whole run of `frame` and of its baseline.
@@ -163,8 +161,8 @@ pub fn for_each_frame(player: &mut Player, count: u64, mut visit: impl FnMut(&Fr
 /// and for `others`.
 pub fn assert_picture_invariants(kind: PictureKind, others: &[&str]) {
     let keys = builtin::SCENARIOS.iter().map(|(key, _)| *key);
-    let keys =
-        keys.filter(|key| PictureKind::from_scenario(&builtin::scenario(key).unwrap()) == kind);
+    let keys = keys
+        .filter(|key| PictureKind::from_scenario(&builtin::config(key).unwrap().scenario) == kind);
     let mut errors = Vec::new();
     for key in keys.chain(others.iter().copied()) {
         let mut player = player(key);
@@ -233,13 +231,13 @@ fn knob_errors(frame: &Frame, kind: PictureKind) -> Vec<String> {
         "{}",
         session.scenario().title
     );
-    let Some(knob) = (picture(frame).knob)(session.scenario(), Lang::En) else {
+    let Some(knob) = (picture(frame).knob)(session.config(), Lang::En) else {
         return vec!["no knob".to_owned()];
     };
     assert!((2..=if knob.is_numeric { 80 } else { 9 }).contains(&knob.choices.len()));
     assert!(knob.choices[knob.chosen].overrides.is_empty(), "{knob:?}");
-    let fault = |choice: &super::KnobChoice| match choice.apply_to(session.scenario()) {
-        Ok(changed) => (PictureKind::from_scenario(&changed) != kind)
+    let fault = |choice: &super::KnobChoice| match choice.apply_to(session.config()) {
+        Ok(changed) => (PictureKind::from_scenario(&changed.scenario) != kind)
             .then(|| format!("{} changes the subject", choice.label)),
         Err(error) => Some(format!("{}: {error}", choice.label)),
     };

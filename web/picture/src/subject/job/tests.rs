@@ -112,14 +112,14 @@ fn picture_is_the_same_after_rewinding() {
 fn the_knob_changes_the_makespan() {
     // The knob is the one parameter that a viewer of the picture can adjust.
     for key in ["mapreduce", "graph-heft", "bags-balancer", "longest-first", "three-nodes-fcfs"] {
-        let scenario = builtin::scenario(key).unwrap();
+        let config = builtin::config(key).unwrap();
         let result = |choice: &crate::subject::KnobChoice| {
-            let mut player = Player::new(choice.apply_to(&scenario).unwrap()).unwrap();
+            let mut player = Player::new(choice.apply_to(&config).unwrap()).unwrap();
             player.seek(Time::NEVER);
             caption_text(&player.frame())
         };
         let results: Vec<_> =
-            (PICTURE.knob)(&scenario, Lang::En).unwrap().choices.iter().map(result).collect();
+            (PICTURE.knob)(&config, Lang::En).unwrap().choices.iter().map(result).collect();
         assert!(results.iter().any(|result| *result != results[0]), "{key}: {results:?}");
     }
 }

@@ -146,9 +146,9 @@ fn the_knob_changes_what_happens() {
         ("figure-8", 1, 200, "Safety violated"),
         ("snapshot", 18, 9_100, "n3 has restarted"),
     ] {
-        let scenario = builtin::scenario(key).unwrap();
+        let config = builtin::config(key).unwrap();
         let changed =
-            knob(&scenario, Lang::En).unwrap().choices[choice].apply_to(&scenario).unwrap();
+            (PICTURE.knob)(&config, Lang::En).unwrap().choices[choice].apply_to(&config).unwrap();
         let mut player = Player::new(changed).unwrap();
         player.seek(Time(millis * 1_000));
         let changed = caption_text(&player.frame());

@@ -168,14 +168,14 @@ fn the_knob_changes_the_result() {
         "rate-monotonic",
         "true-lengths",
     ] {
-        let scenario = builtin::scenario(key).unwrap();
+        let config = builtin::config(key).unwrap();
         let result = |choice: &crate::subject::KnobChoice| {
-            let mut player = Player::new(choice.apply_to(&scenario).unwrap()).unwrap();
+            let mut player = Player::new(choice.apply_to(&config).unwrap()).unwrap();
             player.seek(Time::NEVER);
             caption_text(&player.frame())
         };
         let results: Vec<_> =
-            (PICTURE.knob)(&scenario, Lang::En).unwrap().choices.iter().map(result).collect();
+            (PICTURE.knob)(&config, Lang::En).unwrap().choices.iter().map(result).collect();
         assert!(results.iter().any(|result| *result != results[0]), "{key}: {results:?}");
     }
 }

@@ -7,7 +7,7 @@ use crate::text::{Lang, Text, param_name, policy_name};
 use switchyard::clock::Duration;
 use switchyard::policy::{Family, Policy, Value};
 use switchyard::retry::{Retry, RetryPolicy};
-use switchyard::scenario::Scenario;
+use switchyard::scenario::{RunConfig, Scenario};
 
 /// The key, main parameter and preset values of each policy. Durations are in seconds.
 const MAIN_PARAMS: [(&str, &str, &[f64]); 19] = [
@@ -34,7 +34,8 @@ const MAIN_PARAMS: [(&str, &str, &[f64]); 19] = [
 /// The backoff policies that the jitter knob offers. The first has no jitter.
 const JITTERS: [&str; 4] = ["exponential", "full_jitter", "equal_jitter", "decorrelated_jitter"];
 
-pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
+pub fn knob(config: &RunConfig, lang: Lang) -> Option<Knob> {
+    let scenario = &config.scenario;
     let policies = &scenario.policies;
     let retry = policies.retry.as_ref().filter(|policy| policy.key() != "none");
     let has_call_chain = scenario.workload.iter().any(|source| source.calls.is_some());

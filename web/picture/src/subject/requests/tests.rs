@@ -208,18 +208,18 @@ fn work_on_discarded_tasks_counts_as_served() {
 /// A knob is the picture's control that varies one setting of the scenario.
 #[test]
 fn each_knob_changes_the_result() {
-    let scenarios =
-        builtin::SCENARIOS.iter().map(|(key, _)| (*key, builtin::scenario(key).unwrap()));
+    let scenarios = builtin::SCENARIOS.iter().map(|(key, _)| (*key, builtin::config(key).unwrap()));
     // `retry-storm` has no fault, so the choice of protection makes no difference there.
-    for (key, scenario) in scenarios.filter(|(key, scenario)| {
-        PictureKind::from_scenario(scenario) == PictureKind::Requests && *key != "retry-storm"
+    for (key, config) in scenarios.filter(|(key, config)| {
+        PictureKind::from_scenario(&config.scenario) == PictureKind::Requests
+            && *key != "retry-storm"
     }) {
         let result = |choice: &crate::subject::KnobChoice| {
-            let mut player = Player::new(choice.apply_to(&scenario).unwrap()).unwrap();
+            let mut player = Player::new(choice.apply_to(&config).unwrap()).unwrap();
             player.seek(Time::NEVER);
             (PICTURE.caption)(&player.frame(), Lang::En)
         };
-        let knob = (PICTURE.knob)(&scenario, Lang::En).unwrap();
+        let knob = (PICTURE.knob)(&config, Lang::En).unwrap();
         let baseline = result(&knob.choices[knob.chosen]);
         assert!(
             knob.choices

@@ -6,28 +6,28 @@ use crate::subject::{Picture, ring_items};
 use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::failure::Failure;
-use switchyard::scenario::{Input, Scenario};
+use switchyard::scenario::{Input, RunConfig};
 
-fn frame_at(scenario: &Scenario, at: Time) -> Frame {
-    let mut player = Player::new(scenario.clone()).unwrap();
+fn frame_at(config: &RunConfig, at: Time) -> Frame {
+    let mut player = Player::new(config.clone()).unwrap();
     player.seek(at);
     player.frame()
 }
 
 fn rewound(run: &Frame, at: Time) -> Frame {
-    frame_at(run.session().scenario(), at)
+    frame_at(run.session().config(), at)
 }
 
 /// Asserts that every setting of the scenario `key` has a result that `holds` for its run and the
 /// original run, and that `text_count` different texts occur.
 fn assert_claims(key: &str, text_count: usize, holds: impl Fn(Text, &Frame, &Frame) -> bool) {
     let results = WrittenResults::for_builtin(key).unwrap();
-    assert!(builtin::scenario(results.next).is_some(), "{}", results.next);
-    let scenario = builtin::scenario(key).unwrap();
-    let original = frame_at(&scenario, Time::NEVER);
-    let variants = match (Picture::for_scenario(&scenario).knob)(&scenario, Lang::En) {
-        Some(knob) => knob.choices.iter().map(|it| it.apply_to(&scenario).unwrap()).collect(),
-        None => vec![scenario],
+    assert!(builtin::config(results.next).is_some(), "{}", results.next);
+    let config = builtin::config(key).unwrap();
+    let original = frame_at(&config, Time::NEVER);
+    let variants = match (Picture::for_scenario(&config.scenario).knob)(&config, Lang::En) {
+        Some(knob) => knob.choices.iter().map(|it| it.apply_to(&config).unwrap()).collect(),
+        None => vec![config],
     };
     let mut texts = Vec::new();
     for (index, variant) in variants.iter().enumerate() {
