@@ -27,12 +27,14 @@ async fn no_text_is_too_small_or_cut_on_a_laptop_or_a_phone() -> Result<()> {
         let mut illegible_texts = Vec::new();
         for (width, height) in [(1366, 650), (390, 664)] {
             page.set_viewport(width, height).await?;
-            for (key, _) in builtin::SCENARIOS {
-                let scenario = builtin::scenario(key).expect("it is built in");
-                let at = Time(scenario.until.map_or(u64::MAX, |until| until.0 / 2).min(25_000_000));
+            for (key, _) in builtin::ALL_SCENARIOS {
+                let config = builtin::config(key).expect("it is built in");
+                let at = Time(config.scenario.until.map_or(u64::MAX, |until| until.0 / 2).min(25_000_000));
+                let mut shared = link::RunLink::from_config(config);
+                shared.link.at = at;
                 let show = "const [link, done] = arguments; location.hash = link;
                     addEventListener('hashchange', () => setTimeout(() => requestAnimationFrame(() => done()), 200), { once: true })";
-                page.client.execute_async(show, vec![link::encode(&scenario, &[], at, None).into()]).await?;
+                page.client.execute_async(show, vec![shared.encode().into()]).await?;
                 let found: Vec<String> = page.evaluate(FIND_ILLEGIBLE_TEXT, Vec::new()).await?;
                 illegible_texts.extend(found.iter().map(|text| format!("{key} at {width} px: {text}")));
             }

@@ -85,7 +85,7 @@ impl Site {
                     .and_then(switchyard::jobs::SchedulingMethod::from_key)
                     .is_some() => {}
             Some(extract::Application::Playground)
-                if builtin::SCENARIOS.iter().any(|(key, _)| *key == fragment) => {}
+                if builtin::ALL_SCENARIOS.iter().any(|(key, _)| *key == fragment) => {}
             Some(extract::Application::Playground) if link::is_link(&fragment) => {
                 drop(link::RunLink::decode(&fragment)?)
             }

@@ -6,7 +6,7 @@ use crate::resilience::expect_accessible;
 use anyhow::{Context, Result, ensure};
 use fantoccini::{Locator, key::Key};
 use serde_json::json;
-use switchyard::{builtin, clock::Time, link, scenario::Scenario, subject::PictureKind};
+use switchyard::{builtin, clock::Time, link, scenario::RunConfig, subject::PictureKind};
 use switchyard_picture::{player::Player, subject::Picture, text::Lang};
 
 /// One scenario per kind of picture, with a time in milliseconds at which its knob makes a

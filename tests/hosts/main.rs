@@ -9,12 +9,12 @@ mod parsing;
 mod scripts;
 
 use std::fmt::Write as _;
-use switchyard::builtin::SCENARIOS;
+use switchyard::builtin::ALL_SCENARIOS;
 use switchyard::clock::Time;
 use switchyard::consensus::{Consensus, profile};
 use switchyard::policy::Family as _;
 use switchyard::rng::Rng;
-use switchyard::scenario::Scenario;
+use switchyard::scenario::RunConfig;
 use switchyard::trace::Fingerprint;
 use switchyard::world::World;
 use wasm_bindgen_test::wasm_bindgen_test;
@@ -39,10 +39,10 @@ fn every_built_in_scenario_leaves_the_same_trace() {
         .filter_map(|entry| profile(entry.key))
         .flat_map(|profile| profile.mistakes);
     for (key, text) in
-        SCENARIOS.iter().copied().chain(protocol_bugs.map(|bug| (bug.key, bug.example)))
+        ALL_SCENARIOS.iter().copied().chain(protocol_bugs.map(|bug| (bug.key, bug.example)))
     {
-        let scenario = Scenario::parse(text).expect("built-in scenarios read");
-        let mut world = World::new(&scenario).expect("built-in scenarios are sound");
+        let config = RunConfig::parse(text).expect("built-in scenarios read");
+        let mut world = World::from_config(&config).expect("built-in scenarios are sound");
         let mut fingerprint = Fingerprint::default();
         world.run(Time::NEVER, &mut fingerprint);
         let events = world.next_seq().0;

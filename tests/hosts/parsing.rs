@@ -1,17 +1,17 @@
 //! Scenarios, share links and other formats are read alike on every host, native or WebAssembly.
 
-use switchyard::builtin::SCENARIOS;
+use switchyard::builtin::ALL_SCENARIOS;
 use switchyard::clock::Time;
-use switchyard::scenario::Scenario;
+use switchyard::scenario::{RunConfig, Scenario};
 use switchyard::{import, link};
 use wasm_bindgen_test::wasm_bindgen_test;
 
 #[wasm_bindgen_test(unsupported = test)]
 fn every_built_in_scenario_reads_back_from_its_text() {
-    for (key, text) in SCENARIOS {
-        let scenario = Scenario::parse(text).expect("built-in scenarios read");
+    for (key, text) in ALL_SCENARIOS {
+        let config = RunConfig::parse(text).expect("built-in scenarios read");
         assert!(
-            Scenario::parse(&scenario.to_yaml()).is_ok_and(|reparsed| reparsed == scenario),
+            RunConfig::parse(&config.to_yaml()).is_ok_and(|reparsed| reparsed == config),
             "{key}"
         );
     }

@@ -12,7 +12,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
 use switchyard::builtin;
 use switchyard::clock::Time;
-use switchyard::scenario::{Scenario, from_text};
+use switchyard::scenario::{RunConfig, from_text};
 use switchyard::subject::PictureKind;
 use switchyard_diagram::svg::{Colour, SvgBuilder};
 use switchyard_picture::player::Player;
@@ -217,7 +217,7 @@ fn pictures_survive_random_scenarios_and_user_inputs() {
     // Reuse the random scenarios of the soak test for progress (liveness).
     let generated = (0..quick_or_full(40, 1_000))
         .map(|seed| (format!("seed {seed}"), progress::scenario(seed).into()));
-    let keys = builtin::SCENARIOS.iter().map(|(key, _)| *key).step_by(quick_or_full(4, 1));
+    let keys = builtin::ALL_SCENARIOS.iter().map(|(key, _)| *key).step_by(quick_or_full(4, 1));
     let built_in = keys.filter_map(|key| Some((key.to_owned(), builtin::config(key)?)));
     let fails = |(name, scenario)| {
         catch_unwind(AssertUnwindSafe(|| check_picture_renders(scenario))).is_err().then_some(name)

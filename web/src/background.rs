@@ -223,7 +223,7 @@ mod tests {
 
     #[test]
     fn sweep_job_and_curves_round_trip_through_json() {
-        let scenario = library::builtin(0).unwrap();
+        let scenario = library::builtin_config(0).unwrap().scenario;
         let choice = LaneChoice::from_scenario(&scenario);
         let plan = SweepPlan { load_min: 0.2, load_max: 0.4, points: 2, seeds: 1 };
         let job = plan.job(scenario.clone().into(), &[choice.clone(), choice]).unwrap();

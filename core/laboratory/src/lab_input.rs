@@ -67,7 +67,7 @@ impl LabInput {
         let name = trimmed.strip_prefix('#').unwrap_or(trimmed);
         let builtin_files = builtins()
             .map(|builtin| (builtin.name, builtin.text))
-            .chain(builtin::SCENARIOS.iter().copied());
+            .chain(builtin::ALL_SCENARIOS.iter().copied());
         let text = match builtin_files.into_iter().find(|(candidate, _)| *candidate == name) {
             Some((_, text)) => text.to_owned(),
             None => match experiment::decode_link(trimmed) {

@@ -8,21 +8,32 @@ pub(crate) mod tests;
 
 use switchyard_scenario::{RunConfig, Scenario};
 
-/// Defines `SCENARIOS` and `TITLES` from scenario keys, which are the stems of the YAML file names.
+/// The key and YAML source of each built-in scenario that [`Scenario::parse`] and [`scenario`] can
+/// read. [`ALL_SCENARIOS`] also has those that need a [`RunConfig`].
+pub const SCENARIOS: &[(&str, &str)] = ALL_SCENARIOS.split_at(COUNT_WITHOUT_ADDED_KEYS).0;
+
+/// The key and title of each scenario in [`SCENARIOS`].
+pub const TITLES: &[(&str, &str)] = ALL_TITLES.split_at(COUNT_WITHOUT_ADDED_KEYS).0;
+
+/// Defines the tables from scenario keys, which are the stems of the YAML file names.
 macro_rules! table {
-    ($($key:literal),+ $(,)?) => {
+    ($($plain:literal,)+ with_added_keys: $($added:literal,)*) => {
+        const COUNT_WITHOUT_ADDED_KEYS: usize = [$($plain),+].len();
+        table! { $($plain,)+ $($added,)* }
+    };
+    ($($key:literal,)+) => {
         /// The key and YAML source of every built-in scenario, in the order of the web page's
         /// scenario chooser.
-        pub const SCENARIOS: &[(&str, &str)] = &[
+        pub const ALL_SCENARIOS: &[(&str, &str)] = &[
             $(($key, switchyard_base::static_text!("scenarios/", $key, ".yaml")),)+
             #[cfg(test)]
             tests::SCENARIO,
         ];
 
-        /// The key and title of every built-in scenario, in the order of [`SCENARIOS`]. The titles
-        /// are extracted at compile time, so code that only shows titles does not link in the YAML
-        /// sources.
-        pub const TITLES: &[(&str, &str)] = &[$(($key, {
+        /// The key and title of every built-in scenario, in the order of [`ALL_SCENARIOS`]. The
+        /// titles are extracted at compile time, so code that only shows titles does not link in
+        /// the YAML sources.
+        pub const ALL_TITLES: &[(&str, &str)] = &[$(($key, {
             const TEXT: &str = switchyard_base::static_text!("scenarios/", $key, ".yaml");
             const BYTES: [u8; title(TEXT).len()] = to_array(title(TEXT));
             match str::from_utf8(&BYTES) {
@@ -210,6 +221,8 @@ table! {
     "gang-backfill",
     "team-queues",
     "share-taken-back",
+
+    with_added_keys:
 }
 
 /// Returns the value of `title:` in a scenario's YAML source, without quotes.
@@ -240,7 +253,7 @@ const fn to_array<const N: usize>(bytes: &[u8]) -> [u8; N] {
 
 /// Returns the built-in scenario named `key`.
 pub fn config(key: &str) -> Option<RunConfig> {
-    let (_, text) = SCENARIOS.iter().find(|(entry_key, _)| *entry_key == key)?;
+    let (_, text) = ALL_SCENARIOS.iter().find(|(entry_key, _)| *entry_key == key)?;
     Some(RunConfig::parse(text).expect("a test reads every built-in scenario"))
 }
 
@@ -252,7 +265,7 @@ pub fn scenario(key: &str) -> Option<Scenario> {
 
 /// Returns the first built-in scenario, `playground`.
 pub fn default_scenario() -> Scenario {
-    let (key, _) = TITLES[0];
+    let (key, _) = ALL_TITLES[0];
     scenario(key).expect("it is in the table")
 }
 
@@ -285,7 +298,7 @@ pub(crate) fn find(title: &str, is_match: &dyn Fn(&RunConfig) -> bool) -> Option
     let contains_title = |text: &str| !title.is_empty() && text.contains(title);
     let parses_to_match =
         |text: &str| RunConfig::parse(text).is_ok_and(|builtin| is_match(&builtin));
-    SCENARIOS
+    ALL_SCENARIOS
         .iter()
         .find(|(_, text)| contains_title(text) && parses_to_match(text))
         .map(|(key, _)| *key)

@@ -225,9 +225,9 @@ fn adapt_to_run(
 /// # Errors
 /// Returns an error if `text` is not a valid exercise.
 pub fn read(key: &'static str, text: &str) -> Result<Exercise, String> {
-    ExerciseFile::parse(text)?.to_rules(key, builtin::SCENARIOS)?.into_exercise().ok_or_else(|| {
-        localise!("this scenario needs an Assignment", "这个场景需要用 Assignment 读取")
-    })
+    ExerciseFile::parse(text)?.to_rules(key, builtin::ALL_SCENARIOS)?.into_exercise().ok_or_else(
+        || localise!("this scenario needs an Assignment", "这个场景需要用 Assignment 读取"),
+    )
 }
 
 /// An event sink that collects the event categories of the current step and the fingerprint of the

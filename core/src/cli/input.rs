@@ -237,7 +237,7 @@ fn scenario(source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario> 
     if link::is_link(source) || source.starts_with('#') {
         return load_link(source, overrides);
     }
-    let builtin = builtin::SCENARIOS.iter().find(|(key, _)| *key == source);
+    let builtin = builtin::ALL_SCENARIOS.iter().find(|(key, _)| *key == source);
     // A built-in scenario takes precedence over a folder, because names such as `playground` are
     // common for folders. The folder can still be passed as `./playground`.
     if let Some((_, text)) =
@@ -248,7 +248,7 @@ fn scenario(source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario> 
         ));
     }
     if source != "-" && !Path::new(source).exists() {
-        let keys: Vec<_> = builtin::SCENARIOS.iter().map(|(key, _)| *key).collect();
+        let keys: Vec<_> = builtin::ALL_SCENARIOS.iter().map(|(key, _)| *key).collect();
         let hint = switchyard::hint::spelling_hint(source, &keys);
         bail!(
             "there is no file {source:?}, and no built-in scenario of that name{hint}: see switchyard list scenario"

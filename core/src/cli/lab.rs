@@ -102,7 +102,7 @@ pub fn open_lab_input(source: &str, overrides: &[(&str, &str)]) -> Result<LabInp
     }
     let names: Vec<_> = builtins()
         .map(|experiment| experiment.name)
-        .chain(builtin::SCENARIOS.iter().map(|(key, _)| *key))
+        .chain(builtin::ALL_SCENARIOS.iter().map(|(key, _)| *key))
         .collect();
     if !names.contains(&source) && !link::is_link(source) && !LabInput::is_experiment(source) {
         let hint = hint::spelling_hint(source, &names);

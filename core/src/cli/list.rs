@@ -237,7 +237,7 @@ fn scenarios() -> Vec<Item> {
             ..simple_item(key, &scenario.title)
         }
     };
-    builtin::SCENARIOS.iter().map(item).collect()
+    builtin::ALL_SCENARIOS.iter().map(item).collect()
 }
 
 /// Returns the built-in exercises, grouped by the kind of submission.

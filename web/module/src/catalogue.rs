@@ -106,7 +106,7 @@ pub fn scenarios() -> Result<JsValue, JsException> {
         let scenario = builtin::config(key).unwrap_or_default().scenario;
         BuiltinScenario { key, title: scenario.title, summary: scenario.summary }
     };
-    to_js(&builtin::SCENARIOS.iter().map(entry).collect::<Vec<_>>())
+    to_js(&builtin::ALL_SCENARIOS.iter().map(entry).collect::<Vec<_>>())
 }
 
 /// Returns every policy with its parameters and its source in the literature.

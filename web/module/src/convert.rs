@@ -218,11 +218,11 @@ pub fn open_session(
 fn builtin_text(text: &str) -> Result<Option<&'static str>, JsException> {
     let looks_like_name =
         !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
-    let found = builtin::SCENARIOS.iter().find(|(key, _)| *key == text).map(|(_, text)| *text);
+    let found = builtin::ALL_SCENARIOS.iter().find(|(key, _)| *key == text).map(|(_, text)| *text);
     if found.is_some() || !looks_like_name {
         return Ok(found);
     }
-    let keys: Vec<_> = builtin::SCENARIOS.iter().map(|(key, _)| *key).collect();
+    let keys: Vec<_> = builtin::ALL_SCENARIOS.iter().map(|(key, _)| *key).collect();
     let message = format!(
         "there is no built-in scenario {:?}{}",
         truncate_for_message(text),

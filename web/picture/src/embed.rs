@@ -237,9 +237,9 @@ impl EmbedOptions {
 
     fn config(&self) -> Result<RunConfig, Message> {
         let text = self.scenario.trim();
-        let key = if text.is_empty() { builtin::TITLES[0].0 } else { text };
+        let key = if text.is_empty() { builtin::ALL_TITLES[0].0 } else { text };
         if key.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-') {
-            let keys: Vec<_> = builtin::TITLES.iter().map(|(key, _)| *key).collect();
+            let keys: Vec<_> = builtin::ALL_TITLES.iter().map(|(key, _)| *key).collect();
             let suggestion = suggestion_suffix(hint::nearest_word(key, &keys));
             return builtin::config(key).ok_or_else(|| {
                 message!(

@@ -6,7 +6,7 @@
 use crate::text::{Lang, SCENARIO_GROUPS, Text, scenario_group};
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
-use switchyard::builtin::{self, TITLES};
+use switchyard::builtin::{self, ALL_TITLES};
 use switchyard::exercise::Assignment;
 use switchyard::import::Format;
 use switchyard::import::table::ColumnMap;
@@ -47,7 +47,7 @@ impl From<ScenarioError> for OpenError {
 
 /// Returns the key and title of every built-in scenario, starting with the default one.
 pub fn builtins() -> impl Iterator<Item = (&'static str, &'static str)> {
-    TITLES.iter().copied()
+    ALL_TITLES.iter().copied()
 }
 
 /// Returns the index of the built-in scenario with `key`.
@@ -66,16 +66,9 @@ pub fn is_introduction(index: usize) -> bool {
     index == 0 || index == opening_index()
 }
 
-/// Returns the built-in scenario at `index`, or the default one if `index` is out of range. Returns
-/// `None` if it has settings that `Scenario` has no field for, which only [`builtin_config`] can
-/// return.
-pub fn builtin(index: usize) -> Option<Scenario> {
-    builtin_config(index)?.as_scenario().cloned()
-}
-
-/// Returns the built-in scenario at `index` like [`builtin()`], with all its settings.
+/// Returns the built-in scenario at `index`, or the default one if `index` is out of range.
 pub fn builtin_config(index: usize) -> Option<RunConfig> {
-    builtin::config(TITLES.get(index).or(TITLES.first())?.0)
+    builtin::config(ALL_TITLES.get(index).or(ALL_TITLES.first())?.0)
 }
 
 /// Returns the index of `config` among the built-in scenarios, if it is an unmodified one.
@@ -110,7 +103,7 @@ pub fn worker_count_of(scenario: &Scenario) -> Option<u16> {
 /// size.
 pub fn worker_count_if_default_scenario(scenario: &Scenario) -> Option<u16> {
     let workers = worker_count_of(scenario)?;
-    let default = builtin(0)?;
+    let default = builtin::default_scenario();
     (default.title == scenario.title
         && (default == *scenario || cost::scale_to_workers(&default, workers) == *scenario))
         .then_some(workers)

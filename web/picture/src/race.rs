@@ -292,7 +292,7 @@ mod tests {
     fn last_common_state_is_shown_while_lanes_catch_up() {
         let mut lanes = convoy_lanes(&["fcfs", "sjf"]);
         lanes.seek(Time(4_000_000), &mut || false);
-        let scenario = library::builtin(0).unwrap();
+        let scenario = library::builtin_config(0).unwrap().scenario;
         let base_choice = LaneChoice::from_scenario(&scenario);
         let mut lanes =
             LaneSessions::new(&scenario.clone().into(), &[base_choice.clone(), base_choice])
@@ -308,7 +308,7 @@ mod tests {
 
     #[test]
     fn user_inputs_apply_to_every_lane() {
-        let scenario = library::builtin(0).unwrap();
+        let scenario = library::builtin_config(0).unwrap().scenario;
         let mut session = Session::new(scenario).unwrap();
         session.seek(Time(3_000_000));
         session.apply_input(switchyard::scenario::Input::Crash("w2".to_owned())).unwrap();

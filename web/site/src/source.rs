@@ -34,7 +34,7 @@ pub fn load_run(source: &str) -> Result<RunSource> {
     let file = Path::new(source);
     if !file.exists() {
         let Some(config) = builtin::config(source) else {
-            let keys: Vec<_> = builtin::SCENARIOS.iter().map(|(key, _)| *key).collect();
+            let keys: Vec<_> = builtin::ALL_SCENARIOS.iter().map(|(key, _)| *key).collect();
             let hint = hint::spelling_hint(source, &keys);
             bail!("there is no file {source:?}, and no built-in scenario of that name{hint}");
         };

@@ -22,7 +22,7 @@ pub fn build(folder: &Path) -> Result<()> {
     fs::create_dir_all(folder).with_context(|| format!("{} cannot be made", folder.display()))?;
     // An image cannot use the font of its page, nor load a file.
     let ending_with_font = format!("<style>{}</style></svg>", book::read_static("font/font.css")?);
-    for (key, _) in builtin::SCENARIOS {
+    for (key, _) in builtin::ALL_SCENARIOS {
         let config = builtin::config(key).with_context(|| format!("there is no {key}"))?;
         let mut player = Player::new(config).map_err(|error| anyhow::anyhow!("{key}: {error}"))?;
         let until = player.session().borrow().until();

@@ -285,7 +285,7 @@ impl App {
 
     /// Starts the default scenario, resized to this number of workers.
     fn begin_scaled(&mut self, workers: u16) {
-        let Some(scenario) = library::builtin(0) else { return };
+        let scenario = switchyard::builtin::default_scenario();
         let has_same_size = cost::worker_count(&scenario) == u32::from(workers);
         self.begin_scenario(
             Ok(if has_same_size { scenario } else { cost::scale_to_workers(&scenario, workers) }),

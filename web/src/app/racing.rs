@@ -251,14 +251,15 @@ impl App {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use switchyard::builtin::{self, SCENARIOS};
+    use switchyard::builtin::{self, ALL_SCENARIOS};
     use switchyard_picture::race::LaneSessions;
 
     #[test]
     fn every_scenario_with_tasks_can_be_raced_and_no_two_lanes_are_alike() {
-        for (key, _) in SCENARIOS {
-            let scenario = builtin::scenario(key).unwrap();
-            let choices = initial_lane_choices(&scenario, Some(key));
+        for (key, _) in ALL_SCENARIOS {
+            let config = builtin::config(key).unwrap();
+            let scenario = &config.scenario;
+            let choices = initial_lane_choices(scenario, Some(key));
             let default_count = scenario.lanes.len().max(LANES_MIN);
             let expected_count = PRESET_LANES
                 .iter()
@@ -269,10 +270,10 @@ mod tests {
                 assert!(!choices[..index].contains(choice), "{key}: lane {index}");
             }
             if !scenario.classes().is_empty() {
-                assert!(LaneSessions::new(&scenario.into(), &choices).is_ok(), "{key}");
+                assert!(LaneSessions::new(&config, &choices).is_ok(), "{key}");
             }
         }
-        let is_builtin = |key: &str| SCENARIOS.iter().any(|(candidate, _)| *candidate == key);
+        let is_builtin = |key: &str| ALL_SCENARIOS.iter().any(|(candidate, _)| *candidate == key);
         assert!(PRESET_LANES.iter().all(|(key, _)| is_builtin(key)));
     }
 

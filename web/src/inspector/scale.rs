@@ -5,12 +5,12 @@ use crate::state::{Command, Scene};
 use crate::widgets::draft_input::DraftInput;
 use crate::widgets::drawing::drawing;
 use gloo_timers::callback::Timeout;
+use switchyard::builtin::default_scenario;
 use switchyard::clock::{Duration, MICROS_PER_SECOND, Time};
 use switchyard::cost::{self, MessageCost};
 use switchyard::scenario::Scenario;
 use switchyard_diagram::svg::{Colour, Style};
 use switchyard_picture::chart::line::{LineChart, Series};
-use switchyard_picture::library;
 use switchyard_picture::numbers::format_rate;
 use switchyard_picture::text::Text;
 use web_sys::HtmlInputElement;
@@ -42,7 +42,7 @@ pub(super) enum Msg {
 /// measured between renders, smallest first.
 pub(super) struct Scale {
     open: bool,
-    scenario: Option<Scenario>,
+    scenario: Scenario,
     costs: Vec<MessageCost>,
     measure_timer: Option<Timeout>,
 }
@@ -53,7 +53,7 @@ impl Component for Scale {
 
     fn create(cx: &Context<Self>) -> Self {
         let _ = cx;
-        Self { open: false, scenario: library::builtin(0), costs: Vec::new(), measure_timer: None }
+        Self { open: false, scenario: default_scenario(), costs: Vec::new(), measure_timer: None }
     }
 
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
@@ -62,9 +62,9 @@ impl Component for Scale {
             self.schedule_measurement(cx);
             return true;
         }
-        let next_size = WORKER_COUNTS.get(self.costs.len()).zip(self.scenario.as_ref());
-        let Some(Ok(cost)) = next_size
-            .map(|(size, scenario)| cost::measure(scenario, *size, COUNT_START, COUNT_DURATION))
+        let next_size = WORKER_COUNTS.get(self.costs.len());
+        let Some(Ok(cost)) =
+            next_size.map(|size| cost::measure(&self.scenario, *size, COUNT_START, COUNT_DURATION))
         else {
             return false;
         };

@@ -268,7 +268,7 @@ mod tests {
 
     fn entry(id: &str, name: &str, saved_at_ms: u64) -> SavedRun {
         SavedRun::new(
-            &RunLink::from_config(library::builtin(0).unwrap().into()),
+            &RunLink::from_config(library::builtin_config(0).unwrap()),
             id.to_owned(),
             name,
             saved_at_ms,
@@ -281,7 +281,7 @@ mod tests {
 
     #[test]
     fn saved_run_describes_the_run_and_round_trips() {
-        let mut session = Session::new(library::builtin(0).unwrap()).unwrap();
+        let mut session = Session::from_config(library::builtin_config(0).unwrap()).unwrap();
         session.seek(Time(9_000_000));
         session.seek(Time(3_000_000));
         session.apply_input(Input::Crash("w1".to_owned())).unwrap();
@@ -319,12 +319,12 @@ mod tests {
 
     #[test]
     fn only_modified_or_custom_runs_are_worth_keeping() {
-        let mut session = Session::new(library::builtin(0).unwrap()).unwrap();
+        let mut session = Session::from_config(library::builtin_config(0).unwrap()).unwrap();
         session.seek(Time(3_000_000));
         assert!(!has_user_changes(&RunLink::from_session(&session)));
         session.apply_input(Input::Crash("w1".to_owned())).unwrap();
         assert!(has_user_changes(&RunLink::from_session(&session)));
-        let mut custom = RunLink::from_config(library::builtin(0).unwrap().into());
+        let mut custom = RunLink::from_config(library::builtin_config(0).unwrap());
         custom.link.scenario.seed += 1;
         assert!(has_user_changes(&custom));
     }

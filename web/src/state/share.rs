@@ -150,7 +150,7 @@ mod tests {
 
     #[test]
     fn link_restores_the_run_and_its_time() {
-        let mut player = Player::new(library::builtin(0).unwrap()).unwrap();
+        let mut player = Player::new(library::builtin_config(0).unwrap()).unwrap();
         player.seek(Time(4_000_000));
         let node = player.view().workers[0].name.clone();
         player.apply_input(Input::Crash(node)).unwrap();
@@ -210,7 +210,7 @@ mod tests {
 
     #[test]
     fn link_restores_breakpoints_and_speed() {
-        let mut player = Player::new(library::builtin(0).unwrap()).unwrap();
+        let mut player = Player::new(library::builtin_config(0).unwrap()).unwrap();
         for condition in ["two leaders", "queue of w1 > 3"] {
             player.stop_when(condition).unwrap();
         }
@@ -222,7 +222,7 @@ mod tests {
 
     #[test]
     fn a_link_opens_the_same_race() {
-        let player = Player::new(library::builtin(0).unwrap()).unwrap();
+        let player = Player::new(library::builtin_config(0).unwrap()).unwrap();
         let original = LaneChoice::from_scenario(player.session().borrow().scenario());
         let mut other = original.clone();
         other.policies.queue = switchyard::policy::Policy::new("sjf").unwrap();
@@ -255,7 +255,7 @@ mod tests {
 
     #[test]
     fn truncated_link_is_rejected() {
-        let player = Player::new(library::builtin(0).unwrap()).unwrap();
+        let player = Player::new(library::builtin_config(0).unwrap()).unwrap();
         let fragment = fragment_of(&player, &Ui::default());
         assert!(open_fragment(&fragment[..fragment.len() / 2]).is_err());
         assert!(open_fragment("nonsense").is_err());
@@ -263,7 +263,7 @@ mod tests {
 
     #[test]
     fn diverging_replay_reports_the_divergence_point() {
-        let mut player = Player::new(library::builtin(0).unwrap()).unwrap();
+        let mut player = Player::new(library::builtin_config(0).unwrap()).unwrap();
         player.seek(Time(20_000_000));
         let mut link = link::decode(&fragment_of(&player, &Ui::default())).unwrap();
         link.fingerprint = Some(1);

@@ -5,7 +5,7 @@
 //! built-in scenario is recognised by its title.
 
 use super::Lang;
-use switchyard::builtin::TITLES;
+use switchyard::builtin::ALL_TITLES;
 
 /// Pairs of a class name in a scenario and its Chinese translation.
 const TRANSLATIONS: &[(&str, &str)] = &[
@@ -89,8 +89,8 @@ pub fn class_name<'a>(lang: Lang, title: &str, name: &'a str) -> &'a str {
 }
 
 fn chinese(title: &str, name: &str) -> Option<&'static str> {
-    let is_translatable =
-        GENERIC.contains(&name) || TITLES.iter().any(|(_, builtin_title)| *builtin_title == title);
+    let is_translatable = GENERIC.contains(&name)
+        || ALL_TITLES.iter().any(|(_, builtin_title)| *builtin_title == title);
     TRANSLATIONS
         .iter()
         .find(|(english, _)| is_translatable && *english == name)
@@ -101,12 +101,11 @@ fn chinese(title: &str, name: &str) -> Option<&'static str> {
 mod tests {
     use super::*;
     use switchyard::builtin;
-    use switchyard::scenario::Scenario;
 
     #[test]
     fn every_built_in_class_has_a_chinese_name() {
-        for (key, text) in builtin::SCENARIOS {
-            let scenario = Scenario::parse(text).expect("a test reads every built-in scenario");
+        for (key, _) in builtin::ALL_SCENARIOS {
+            let scenario = builtin::config(key).unwrap().scenario;
             let batch_names = scenario.batch.iter().flat_map(|batch| {
                 let names = batch
                     .jobs
@@ -130,7 +129,7 @@ mod tests {
     #[test]
     fn the_names_of_other_scenarios_stay_as_they_were_written() {
         assert_eq!(class_name(Lang::Zh, "Mine", "batch"), "batch");
-        let title = TITLES[0].1;
+        let title = ALL_TITLES[0].1;
         assert_eq!(
             [Lang::En, Lang::Zh].map(|lang| class_name(lang, title, "batch")),
             ["batch", "批处理"]

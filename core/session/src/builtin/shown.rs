@@ -200,8 +200,8 @@ pub fn best_example<F: PolicySlot>(
 pub use self::best_example as shown;
 
 /// Returns the built-in scenario `name` and the length of its source, if it uses the policy `key`.
-/// Elastic scenarios (with autoscalers or sharded data) and those with batch jobs are excluded,
-/// because their expectations test those features and not the policies.
+/// Elastic scenarios (with autoscalers or sharded data) and those with batch jobs or added keys are
+/// excluded, because their expectations test those features and not the policies.
 fn scenario_using_policy<F: PolicySlot>(name: &str, key: &str) -> Option<(Scenario, usize)> {
     let may_have = |text: &str| text.contains(key) || F::key_in(&Scenario::default()) == key;
     let (_, text) =

@@ -58,7 +58,7 @@ impl Assignment {
         let (key, text) =
             CODE_EXERCISES.iter().chain(EXERCISES).find(|(entry_key, _)| *entry_key == key)?;
         let file = ExerciseFile::parse(text).ok()?;
-        let Rules { exercise, additions, .. } = file.to_rules(key, builtin::SCENARIOS).ok()?;
+        let Rules { exercise, additions, .. } = file.to_rules(key, builtin::ALL_SCENARIOS).ok()?;
         let mut assignment = Self::from_parts(exercise, additions, file);
         // `write` is the role (kind of policy) of the script that the student must write.
         if let Some(role) = assignment.file.write {
@@ -207,7 +207,8 @@ impl Assignment {
                 "应有目标以及 may 和 inputs_max；或者有至少 2 个选项而没有目标"
             ));
         }
-        let Rules { exercise, additions, .. } = file.to_rules(CUSTOM_KEY, builtin::SCENARIOS)?;
+        let Rules { exercise, additions, .. } =
+            file.to_rules(CUSTOM_KEY, builtin::ALL_SCENARIOS)?;
         let config = RunConfig::new(exercise.scenario.clone(), additions);
         let coding =
             file.write.map(|role| CodeExerciseRules::new(role, &file, &config)).transpose()?;

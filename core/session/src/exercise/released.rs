@@ -70,7 +70,7 @@ fn all() -> impl Iterator<Item = Rules> {
 /// Returns the exercise that uses `scenario` with `additions` (the settings that [`Scenario`] has
 /// no field for), preferring a current version.
 pub(super) fn find_run(scenario: &Scenario, additions: &AddedScenarioKeys) -> Option<Exercise> {
-    let current = EXERCISES.iter().map(|(key, text)| read(key, text, builtin::SCENARIOS));
+    let current = EXERCISES.iter().map(|(key, text)| read(key, text, builtin::ALL_SCENARIOS));
     current
         .chain(all())
         .filter(|rules| rules.additions == *additions)
@@ -80,7 +80,7 @@ pub(super) fn find_run(scenario: &Scenario, additions: &AddedScenarioKeys) -> Op
 /// Returns the current version of the exercise `key`.
 pub(super) fn find_current(key: &str) -> Option<Rules> {
     let (key, text) = EXERCISES.iter().find(|(entry_key, _)| *entry_key == key)?;
-    Some(read(key, text, builtin::SCENARIOS))
+    Some(read(key, text, builtin::ALL_SCENARIOS))
 }
 
 /// Returns `version` of the exercise `key`. Also finds a current version that is not yet released.

@@ -2,7 +2,8 @@
 
 use switchyard_scenario::{RUN_METRICS, RunConfig, Scenario};
 use switchyard_session::builtin::{
-    SCENARIOS, TITLES, config, key_of, key_of_config, origin_of, scenario,
+    ALL_SCENARIOS, ALL_TITLES, SCENARIOS, TITLES, config, key_of, key_of_config, origin_of,
+    scenario,
 };
 use switchyard_trace::trace::Fingerprint;
 use switchyard_world::expect::{check_expectations, metric_value};
@@ -17,8 +18,8 @@ fn run_to_end(config: &RunConfig) -> World {
 
 #[test]
 fn builtin_scenarios_are_valid_and_meet_their_expectations() {
-    assert_eq!(SCENARIOS.len(), TITLES.len());
-    for ((key, text), listed) in SCENARIOS.iter().zip(TITLES) {
+    assert_eq!(ALL_SCENARIOS.len(), ALL_TITLES.len());
+    for ((key, text), listed) in ALL_SCENARIOS.iter().zip(ALL_TITLES) {
         let parsed = RunConfig::parse(text).unwrap_or_else(|error| panic!("{key}: {error}"));
         assert_eq!((*key, parsed.scenario.title.as_str()), *listed);
         assert!(!parsed.scenario.title.is_empty(), "{key} tells what it shows");
@@ -32,6 +33,16 @@ fn builtin_scenarios_are_valid_and_meet_their_expectations() {
             .filter(|expectation| !expectation.is_met())
             .collect();
         assert!(unmet.is_empty(), "{key}: {unmet:?}");
+    }
+}
+
+#[test]
+fn released_tables_list_exactly_the_scenarios_that_released_readers_accept() {
+    for (entry @ (key, text), title) in ALL_SCENARIOS.iter().zip(ALL_TITLES) {
+        let is_listed = SCENARIOS.contains(entry);
+        assert_eq!(TITLES.contains(title), is_listed, "{key}");
+        assert_eq!(Scenario::parse(text).is_ok(), is_listed, "{key}");
+        assert_eq!(scenario(key).is_some(), is_listed, "{key}");
     }
 }
 
@@ -72,7 +83,7 @@ fn every_metric_allowed_in_expectations_has_a_value() {
     for name in names {
         assert!(metric_value(&view, &name).is_some(), "{name}");
         let expectation_yaml = format!("expect:\n  {name}: {{min: 0}}\n");
-        let (_, playground_yaml) = SCENARIOS[0];
+        let (_, playground_yaml) = ALL_SCENARIOS[0];
         let text =
             playground_yaml.split("expect:").next().expect("a text has a beginning").to_owned()
                 + &expectation_yaml;

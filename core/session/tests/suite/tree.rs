@@ -5,8 +5,8 @@
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
 use switchyard_policies::queue::QueuePolicy;
-use switchyard_scenario::{All, Input, Scenario, Submit};
-use switchyard_session::builtin::SCENARIOS;
+use switchyard_scenario::{All, Input, RunConfig, Scenario, Submit};
+use switchyard_session::builtin::ALL_SCENARIOS;
 use switchyard_session::session::{
     BranchId, BranchView, Session, UNDO_MAX, UserAction, diff_views,
 };
@@ -89,8 +89,8 @@ fn random_input(rng: &mut Rng, view: &View) -> Input {
 }
 
 /// Returns the time in microseconds that the scenario reaches in about 2,000 steps.
-fn horizon(scenario: &Scenario) -> u64 {
-    let mut world = World::new(scenario).unwrap();
+fn horizon(config: &RunConfig) -> u64 {
+    let mut world = World::from_config(config).unwrap();
     world.run_with_step_limit(Time::NEVER, 2_000, &mut Fingerprint::default());
     world.now().0.clamp(1, 600_000_000)
 }
@@ -103,10 +103,10 @@ struct Coverage {
     redone: usize,
 }
 
-fn random_walk(key: &str, scenario: Scenario, seed: u64, coverage: &mut Coverage) {
-    let horizon = horizon(&scenario);
+fn random_walk(key: &str, config: RunConfig, seed: u64, coverage: &mut Coverage) {
+    let horizon = horizon(&config);
     let mut rng = Rng::stream(seed, key);
-    let mut session = Session::new(scenario).unwrap();
+    let mut session = Session::from_config(config).unwrap();
     let mut past = Vec::new();
     let mut future = Vec::new();
     for round in 0..50 {
@@ -184,11 +184,11 @@ fn random_walk(key: &str, scenario: Scenario, seed: u64, coverage: &mut Coverage
 #[test]
 fn random_walk_in_any_builtin_scenario_matches_a_fresh_run() {
     let mut coverage = Coverage::default();
-    for (index, (key, text)) in SCENARIOS.iter().enumerate() {
-        random_walk(key, Scenario::parse(text).unwrap(), index as u64, &mut coverage);
+    for (index, (key, text)) in ALL_SCENARIOS.iter().enumerate() {
+        random_walk(key, RunConfig::parse(text).unwrap(), index as u64, &mut coverage);
     }
     let Coverage { branches, undone, redone } = coverage;
-    let scenario_count = SCENARIOS.len();
+    let scenario_count = ALL_SCENARIOS.len();
     assert!(branches > scenario_count, "{branches} branches, {undone} undone, {redone} redone");
     assert!(undone > scenario_count, "{branches} branches, {undone} undone, {redone} redone");
     assert!(redone > scenario_count / 2, "{branches} branches, {undone} undone, {redone} redone");
@@ -198,7 +198,7 @@ fn random_walk_in_any_builtin_scenario_matches_a_fresh_run() {
 fn random_walks_with_corrupted_disks_match_a_fresh_run() {
     let mut coverage = Coverage::default();
     for (seed, key) in (0..4).zip(["corrupt-disk", "corrupt-result"].into_iter().cycle()) {
-        random_walk(key, builtin(key), seed, &mut coverage);
+        random_walk(key, builtin(key).into(), seed, &mut coverage);
     }
     assert!(coverage.branches > 0);
 }
@@ -207,7 +207,7 @@ fn random_walks_with_corrupted_disks_match_a_fresh_run() {
 fn random_walks_in_the_playground_match_a_fresh_run() {
     let mut coverage = Coverage::default();
     for seed in 100..112 {
-        random_walk("playground", builtin("playground"), seed, &mut coverage);
+        random_walk("playground", builtin("playground").into(), seed, &mut coverage);
     }
     assert!(coverage.branches > 10, "{} branches, {} redone", coverage.branches, coverage.redone);
     assert!(coverage.redone > 10, "{} branches, {} redone", coverage.branches, coverage.redone);

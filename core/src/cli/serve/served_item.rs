@@ -34,7 +34,7 @@ impl ServedItem {
         }
         // Scenarios open on the simulator's page, `play`, and experiments on the laboratory page,
         // `lab`.
-        let scenarios = builtin::SCENARIOS.iter().map(|(key, _)| ("play", *key));
+        let scenarios = builtin::ALL_SCENARIOS.iter().map(|(key, _)| ("play", *key));
         let builtins: Vec<_> =
             scenarios.chain(lab::builtins().map(|experiment| ("lab", experiment.name))).collect();
         if let Some((folder, name)) = builtins.iter().find(|(_, name)| *name == source) {

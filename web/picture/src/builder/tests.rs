@@ -83,7 +83,7 @@ fn every_built_in_scenario_keeps_its_fingerprint_after_an_edit_and_its_opposite(
     let mut tried = 0;
     let mut failures = Vec::new();
     for (index, (key, _)) in library::builtins().enumerate() {
-        let mut config = RunConfig::from(library::builtin(index).unwrap());
+        let mut config = library::builtin_config(index).unwrap();
         config.scenario.summary.clear();
         let system = TieredSystem::from_config(config.clone());
         // A wire is the line drawn for a call. Its ends are positions along two columns, from 0

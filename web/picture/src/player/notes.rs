@@ -63,7 +63,7 @@ mod tests {
     #[test]
     fn no_built_in_scenario_has_a_note() {
         for (index, (key, _)) in library::builtins().enumerate() {
-            assert_eq!(library::builtin(index).unwrap().notes(), [], "{key}");
+            assert_eq!(library::builtin_config(index).unwrap().notes(), [], "{key}");
         }
     }
 }

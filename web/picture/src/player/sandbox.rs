@@ -13,7 +13,7 @@ const OPENING_STEPS_MAX: u32 = 10_000;
 /// Returns whether `scenario` is the sandbox or a variant of it, such as one with another protocol.
 /// A variant keeps the title, and the workload and network for which the pace is designed.
 pub(super) fn is_sandbox(scenario: &Scenario) -> bool {
-    builtin::TITLES.iter().any(|(key, title)| *key == OPENING_KEY && *title == scenario.title)
+    builtin::ALL_TITLES.iter().any(|(key, title)| *key == OPENING_KEY && *title == scenario.title)
         && scenario.is_replicated()
         && builtin::scenario(OPENING_KEY).is_some_and(|sandbox| {
             sandbox.workload == scenario.workload && sandbox.network == scenario.network

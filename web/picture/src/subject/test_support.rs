@@ -160,7 +160,7 @@ pub fn for_each_frame(player: &mut Player, count: u64, mut visit: impl FnMut(&Fr
 /// scenario parameter that the user can adjust), for all built-in scenarios with the picture `kind`
 /// and for `others`.
 pub fn assert_picture_invariants(kind: PictureKind, others: &[&str]) {
-    let keys = builtin::SCENARIOS.iter().map(|(key, _)| *key);
+    let keys = builtin::ALL_SCENARIOS.iter().map(|(key, _)| *key);
     let keys = keys
         .filter(|key| PictureKind::from_scenario(&builtin::config(key).unwrap().scenario) == kind);
     let mut errors = Vec::new();

@@ -6,7 +6,7 @@ use super::thumbnail;
 use crate::learn::element::escape_xml;
 use anyhow::{Context as _, Result};
 use serde_json::{Value, json};
-use switchyard::builtin::{self, TITLES};
+use switchyard::builtin::{self, ALL_TITLES};
 use switchyard::lab::{Builtin, Group, builtins};
 use switchyard_picture::text::{
     Lang, SCENARIO_GROUPS, scenario_group, scenario_headline, scenario_summary, scenario_title,
@@ -39,7 +39,8 @@ pub fn topics(lang: Lang) -> Result<Vec<Topic>> {
     let related = RelatedPages::read(lang)?;
     let mut topics = Vec::new();
     for group in SCENARIO_GROUPS {
-        let keys = TITLES.iter().map(|(key, _)| *key).filter(|key| scenario_group(key) == group);
+        let keys =
+            ALL_TITLES.iter().map(|(key, _)| *key).filter(|key| scenario_group(key) == group);
         let card = |key| {
             Ok(Card { related: related.for_scenario(key)?, ..Card::from_scenario(key, lang)? })
         };

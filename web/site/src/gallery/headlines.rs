@@ -5,7 +5,7 @@ use crate::poster;
 use anyhow::{Context as _, Error, Result};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
-use switchyard::builtin::{self, TITLES};
+use switchyard::builtin::{self, ALL_TITLES};
 use switchyard::race::settings_from_protocols;
 use switchyard::subject::PictureKind;
 use switchyard::world::World;
@@ -33,7 +33,8 @@ pub fn to_json(lang: Lang) -> Result<Value> {
         let has_links = !builtin_index(key).is_some_and(is_introduction);
         Ok((key, json!({ "headline": headline, "buttons": buttons, "hasLinks": has_links })))
     };
-    let scenarios = TITLES.iter().map(|(key, _)| entry(key)).collect::<Result<BTreeMap<_, _>>>()?;
+    let scenarios =
+        ALL_TITLES.iter().map(|(key, _)| entry(key)).collect::<Result<BTreeMap<_, _>>>()?;
     let sizes: Vec<_> = poster::sizes().collect();
     Ok(json!({ "opening": OPENING_KEY, "posterSizes": sizes, "scenarios": scenarios }))
 }

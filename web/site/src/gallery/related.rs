@@ -78,7 +78,7 @@ impl RelatedPages {
                 .min_by_key(|lesson| Reverse(score(lesson)))
         };
         let topic_run_count = |lesson: &Lesson| {
-            let topic = builtin::TITLES
+            let topic = builtin::ALL_TITLES
                 .iter()
                 .filter(|(other, _)| scenario_group(other) == scenario_group(key));
             topic.map(|(other, _)| lesson.run_count(other)).sum()

@@ -6,7 +6,7 @@ use crate::{LANGUAGES, book};
 use anyhow::{Context as _, Error, Result};
 use std::path::Path;
 use std::{fs, thread};
-use switchyard::builtin::{self, TITLES};
+use switchyard::builtin::{self, ALL_TITLES};
 use switchyard::lab::{LabInput, builtins};
 use switchyard::scenario::RunConfig;
 use switchyard::subject::PictureKind;
@@ -31,7 +31,7 @@ pub fn file_name(section: SiteSection, key: &str) -> String {
 
 /// Writes all thumbnails into the language folders under `out`, each with the element `style`.
 pub fn write_all(out: &Path, style: &str) -> Result<()> {
-    let scenarios = TITLES.iter().map(|(key, _)| (SiteSection::Playground, *key));
+    let scenarios = ALL_TITLES.iter().map(|(key, _)| (SiteSection::Playground, *key));
     let subjects: Vec<_> = scenarios
         .chain(builtins().map(|builtin| (SiteSection::Laboratory, builtin.name)))
         .collect();

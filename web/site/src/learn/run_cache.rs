@@ -90,7 +90,7 @@ impl RunCache {
         if self.is_local(name) {
             return parse(&fs::read_to_string(self.folder.join(format!("{name}.yaml")))?);
         }
-        match builtin::SCENARIOS.iter().find(|(key, _)| key == name) {
+        match builtin::ALL_SCENARIOS.iter().find(|(key, _)| key == name) {
             Some((_, text)) => parse(text),
             None => bail!(
                 "there is no scenario {name:?}, neither in {} nor built in",

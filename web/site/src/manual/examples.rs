@@ -34,7 +34,7 @@ pub struct Example {
 /// # Errors
 /// Returns an error if a scenario cannot be read.
 pub fn best_examples_by_field(runs: &RunCache) -> Result<BTreeMap<String, Example>> {
-    let built_in = builtin::SCENARIOS
+    let built_in = builtin::ALL_SCENARIOS
         .iter()
         .map(|&(key, text)| (key.to_owned(), key.to_owned(), text.to_owned()));
     let mut scenarios: Vec<_> = built_in.collect();

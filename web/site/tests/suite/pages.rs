@@ -7,7 +7,7 @@ use std::ffi::OsStr;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
-use switchyard::builtin::SCENARIOS;
+use switchyard::builtin::ALL_SCENARIOS;
 use switchyard::lab::LabInput;
 use switchyard::link;
 use switchyard_site::LANGUAGES;
@@ -107,7 +107,7 @@ fn names_scenario_or_mode(fragment: &str) -> bool {
     let is_method = |key| switchyard::jobs::SchedulingMethod::from_key(key).is_some();
     ["build", "jobs", "practice", "cluster", "write"].contains(&fragment)
         || fragment.strip_prefix("practice=").is_some_and(is_method)
-        || SCENARIOS.iter().any(|(key, _)| *key == fragment)
+        || ALL_SCENARIOS.iter().any(|(key, _)| *key == fragment)
 }
 
 /// Returns the relative path from a page to the site root.

@@ -170,7 +170,7 @@ mod tests {
     }
 
     fn run(name: &str, at: u64) -> (SavedRun, String) {
-        let mut link = RunLink::from_config(library::builtin(1).unwrap().into());
+        let mut link = RunLink::from_config(library::builtin_config(1).unwrap());
         link.link.at = Time(at);
         (SavedRun::new(&link, at.to_string(), name, 7 + at), link.encode())
     }

@@ -139,7 +139,8 @@ fn unit_labels_match_the_view() {
 /// A knob is the scenario parameter that the picture lets the user adjust.
 #[test]
 fn each_knob_changes_the_result() {
-    let scenarios = builtin::SCENARIOS.iter().map(|(key, _)| (*key, builtin::config(key).unwrap()));
+    let scenarios =
+        builtin::ALL_SCENARIOS.iter().map(|(key, _)| (*key, builtin::config(key).unwrap()));
     for (key, config) in scenarios
         .filter(|(_, it)| PictureKind::from_scenario(&it.scenario) == PictureKind::Detector)
     {

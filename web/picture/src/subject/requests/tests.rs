@@ -208,7 +208,8 @@ fn work_on_discarded_tasks_counts_as_served() {
 /// A knob is the picture's control that varies one setting of the scenario.
 #[test]
 fn each_knob_changes_the_result() {
-    let scenarios = builtin::SCENARIOS.iter().map(|(key, _)| (*key, builtin::config(key).unwrap()));
+    let scenarios =
+        builtin::ALL_SCENARIOS.iter().map(|(key, _)| (*key, builtin::config(key).unwrap()));
     // `retry-storm` has no fault, so the choice of protection makes no difference there.
     for (key, config) in scenarios.filter(|(key, config)| {
         PictureKind::from_scenario(&config.scenario) == PictureKind::Requests
