@@ -120,6 +120,7 @@ fn write_assets(out: &Path) -> Result<Vec<(&'static str, String)>> {
         |files: &[&str]| files.iter().copied().map(book::read_static).collect::<Result<String>>();
     let styles = concat(&[
         "styles/rows.css",
+        "styles/headline.css",
         "landing/landing.css",
         "landing/hero.css",
         "landing/gallery.css",

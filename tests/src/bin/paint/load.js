@@ -21,7 +21,7 @@ if (window === top && location.protocol !== "about:") {
   const useSandbox = async () => {
     const inProgram = (/** @type {string} */ selector) =>
       (document.querySelector("switchyard-figure")?.shadowRoot?.querySelector("iframe")?.contentDocument ?? document).querySelector(selector);
-    const crashButton = has(":is(.stand-in, .lead-actions) button + button");
+    const crashButton = has(".lead-actions button + button");
     await painted(crashButton);
     Object(crashButton()).click();
     await started;
