@@ -20,6 +20,14 @@ pub(crate) fn fnv(hash: u64, part: u64) -> u64 {
     (hash ^ part).wrapping_mul(FNV_PRIME)
 }
 
+/// Returns the first output of a generator that is seeded with `seed`. That depends on only 2 of
+/// the 4 words which SplitMix64 derives from the seed.
+fn first_output(seed: u64) -> u64 {
+    let mut words = rand_xoshiro::SplitMix64::seed_from_u64(seed);
+    let [first, _, _, last] = [(); 4].map(|()| words.next_u64());
+    first.wrapping_add(last).rotate_left(23).wrapping_add(first)
+}
+
 impl Rng {
     /// Creates the stream called `name` for the run with this `seed`.
     pub fn stream(seed: u64, name: &str) -> Self {
@@ -33,8 +41,8 @@ impl Rng {
     /// regardless of earlier draws.
     #[inline(never)]
     pub fn from_key(seed: u64, key: [u64; 2]) -> Self {
-        let seeded = |seed| Self(Xoshiro256PlusPlus::seed_from_u64(seed));
-        key.into_iter().fold(seeded(seed), |mut rng, part| seeded(rng.next_u64() ^ part))
+        let seed = key.into_iter().fold(seed, |seed, part| first_output(seed) ^ part);
+        Self(Xoshiro256PlusPlus::seed_from_u64(seed))
     }
 
     /// The older name of [`Self::from_key`].

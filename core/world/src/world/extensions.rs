@@ -8,6 +8,7 @@ use crate::ledger::Command;
 use crate::world::World;
 use crate::world::elastic::Elastic;
 use crate::world::resilience::Resilience;
+use switchyard_base::clock::Duration;
 use switchyard_base::ids::{NodeId, Seq, TaskId};
 use switchyard_policies::heal::Signal;
 use switchyard_trace::trace::{AnySink, RequeueReason};
@@ -111,8 +112,18 @@ impl World {
             );
         }
         match command {
-            Command::Finish { task, node, .. } => self.on_task_ended(task, Some(node), cause, sink),
-            Command::Reject { task } => self.on_task_ended(task, None, cause, sink),
+            Command::Finish { task, .. } | Command::Reject { task } => {
+                let record = self.control_plane.ledger().get(task);
+                let worked = record
+                    .map_or(Duration::ZERO, |record| record.work.saturating_sub(record.remaining));
+                self.on_task_ended(
+                    task,
+                    matches!(command, Command::Finish { .. }),
+                    worked,
+                    cause,
+                    sink,
+                )
+            }
             Command::Requeue { task, reason, .. } if reason != RequeueReason::NodeRemoved => {
                 self.on_task_lost(task, cause, sink)
             }
@@ -141,6 +152,7 @@ impl World {
             detection.record_worker_health(node, &self.workers, self.timeline.now);
         }
         if self.extensions.has_resilience() {
+            self.update_requests_on(node, cause, sink);
             self.fail_over_to_spares(cause, sink);
         }
         if let Some(store) = self.extensions.shards_mut() {
@@ -155,18 +167,20 @@ impl World {
         }
     }
 
-    /// Reacts to the end of `task`, which `worker` has completed, or which was rejected if `worker`
-    /// is `None`.
-    fn on_task_ended(
+    /// Reacts to the completion or rejection of `task`, on which the work `worked` was spent.
+    pub(super) fn on_task_ended(
         &mut self,
         task: TaskId,
-        worker: Option<NodeId>,
+        is_completed: bool,
+        worked: Duration,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
         if self.extensions.has_resilience() {
-            self.record_task_outcome(task, worker, cause, sink);
+            self.record_task_outcome(task, is_completed, worked, cause, sink);
         }
-        self.tasks.flags.remove(&task);
+        if !self.tasks.flags.is_empty() {
+            self.tasks.flags.remove(&task);
+        }
     }
 }

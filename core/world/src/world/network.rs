@@ -8,12 +8,14 @@
 //! | `site` | the lookup of sites (network endpoints) by name, and their peers |
 //! | `message` | the messages between clients, control nodes and workers |
 //! | `stream` | reliable, ordered delivery like TCP, for all messages except those between control nodes |
+//! | `direct` | calls between workers, each on a connection of its own |
 //! | `datagram` | messages between control nodes: lost ones are not sent again |
 
 pub(super) mod link;
 mod link_table;
-mod slots;
+pub(super) mod slots;
 pub(super) mod site;
 pub(super) mod message;
 pub(super) mod stream;
+mod direct;
 pub(super) mod datagram;

@@ -6,8 +6,11 @@
 //! | module | holds |
 //! | --- | --- |
 //! | `client_groups` | the clients of each task source with their guards (such as circuit breakers); closed loops |
-//! | `requests` | the life of a request: attempts, timeouts, retries, the answer |
+//! | `requests`, `attempts`, `id_map` | the life of a request and of its attempts; the table of their records |
 //! | `calls` | the requests that an attempt makes to other tiers |
+//! | `delivery`, `connections` | a call's journey to a replica and back; connection pools |
+//! | `caches`, `lru` | the caches of replicas |
+//! | `interruptions` | requests and calls on replicas that crash or freeze |
 //! | `client_metrics` | the metrics that clients observe |
 //! | `outage` | the seconds of outage |
 //! | `stalls`, `backlog` | open requests that cannot make progress, and those that pile up under overload |
@@ -21,8 +24,16 @@
 
 mod client_groups;
 mod requests;
+mod attempts;
+mod id_map;
 mod calls;
+mod delivery;
+mod connections;
+mod caches;
+mod lru;
+mod interruptions;
 mod client_metrics;
+mod tier_stats;
 mod outage;
 mod stalls;
 mod backlog;
@@ -42,7 +53,9 @@ pub use redundancy::UnitState;
 use super::World;
 use crate::view::ResilienceView;
 use crate::world::extensions::Extensions;
+use crate::world::workers::server::ServerId;
 use detection::Detection;
+use id_map::IdMap;
 use redundancy::RedundantUnits;
 use std::collections::BTreeMap;
 use switchyard_base::ids::{NodeId, RequestId, Seq, TaskId};
@@ -53,7 +66,7 @@ use switchyard_scenario::{AddedScenarioKeys, Errors, Scenario};
 #[derive(Clone, Default)]
 pub(super) struct Resilience {
     pub clients: ClientPool,
-    /// The admission rules of each service tier.
+    /// The admission rules of each depth of calls, followed by those that classes set themselves.
     admission_rules: Vec<serving::AdmissionRules>,
     /// The injected rates at which workers answer with an error.
     errors: Errors,
@@ -71,9 +84,15 @@ pub(super) struct Resilience {
 pub(super) struct ClientPool {
     /// The clients of each task source. Empty unless tasks have clients that wait for answers.
     groups: Vec<client_groups::ClientGroup>,
-    requests: AscendingMap<RequestId, requests::Request>,
-    attempts: AscendingMap<TaskId, requests::Attempt>,
+    requests: IdMap<RequestId, requests::Request>,
+    attempts: IdMap<TaskId, attempts::Attempt>,
     next_request: u32,
+    pub caches: caches::Caches,
+    pools: AscendingMap<connections::PoolId, connections::ConnectionPool>,
+    /// The deferred steps of calling replicas, each with its cause.
+    caller_steps: Vec<(ServerId, calls::CallerStep, Option<Seq>)>,
+    /// Whether a `Timer::CallerSteps` is pending.
+    has_caller_timer: bool,
     stats: client_metrics::ClientStats,
 }
 
@@ -139,6 +158,7 @@ impl Resilience {
             .as_ref()
             .map_or(0, |_| workers * workers.clamp(500, 1_000) * DETECTOR_ENTRY_BYTES);
         (self.clients.requests.len() + self.clients.attempts.len() + clients) * CLIENT_RECORD_BYTES
+            + self.clients.caches.size_bytes()
             + tables
     }
 

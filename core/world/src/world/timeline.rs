@@ -27,8 +27,9 @@ pub(super) struct Timeline {
 impl Timeline {
     /// Sets a timer, unless `at` is beyond the longest possible run. At equal times, answers come
     /// before timeouts.
+    #[inline]
     pub fn set_timer_at(&mut self, at: Time, timer: Timer) -> TimerId {
-        let rank = if matches!(timer, Timer::Answer(_) | Timer::CallNextTier(_)) {
+        let rank = if matches!(timer, Timer::Answer(_) | Timer::CallerSteps) {
             EventRank::Completion
         } else {
             EventRank::Timer
@@ -104,6 +105,26 @@ impl Timeline {
         fingerprint.hash_note(note);
         fingerprint.hash_candidates(&self.decisions.candidates);
         self.count_event()
+    }
+
+    /// Emits an event that every request has, with the fast path of [`Self::emit_frequent`].
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn emit_request_event(
+        &mut self,
+        sink: &mut AnySink<'_>,
+        site: Site,
+        cause: Option<Seq>,
+        event: ResilienceEvent,
+    ) -> Option<Seq> {
+        let Some(fingerprint) = sink.fingerprint() else {
+            return self.emit_resilience_event(sink, site, cause, event);
+        };
+        let mut hash = *fingerprint;
+        hash.hash_header(self.next_seq, self.now, site, cause);
+        hash.hash_resilience_event(event);
+        hash.hash_candidates(&self.decisions.candidates);
+        *fingerprint = hash;
+        Some(self.count_event())
     }
 
     pub fn emit_resilience_event(

@@ -80,8 +80,12 @@ pub(super) enum Timer {
     Answer(TaskId),
     /// The admission delay of a task at the gateway ends.
     GatewayRelease(TaskId),
-    /// A task's work is done, and it calls the next tier.
-    CallNextTier(TaskId),
+    /// A call has been given a connection, or its delay ends.
+    AdvanceCall(TaskId),
+    /// Replicas take the steps of their calls that were deferred.
+    CallerSteps,
+    /// The dispatcher learns that a request has failed with its worker.
+    ConnectionReset(TaskId),
     /// The deadline of a running task passes.
     Expire(NodeId, TaskId),
     /// Half a period of the failure detector is over.
@@ -171,7 +175,9 @@ impl World {
             Timer::Renege(task) => self.on_renege(task, sink),
             Timer::Answer(task) => self.on_reply(task, sink),
             Timer::GatewayRelease(task) => self.on_gateway_release(task, sink),
-            Timer::CallNextTier(task) => self.begin_calls(task, sink),
+            Timer::AdvanceCall(task) => self.advance_call(task, sink),
+            Timer::CallerSteps => self.take_caller_steps(sink),
+            Timer::ConnectionReset(task) => self.on_connection_reset(task, sink),
             Timer::Expire(node, task) => self.on_expiry(node, task, sink),
             Timer::DetectorHalfPeriod => self.on_detector_half_period(sink),
             Timer::Datagram(number) => self.on_datagram(number, sink),

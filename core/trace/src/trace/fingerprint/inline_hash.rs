@@ -8,17 +8,18 @@
 //! both in agreement: it uses these functions natively, and `add_event` in wasm.
 
 use super::Fingerprint;
-use crate::trace::{DecisionCandidate, EventKind, MessageKind, Site};
+use crate::trace::{DecisionCandidate, EventKind, MessageKind, ResilienceEvent, Site};
 use std::hash::Hash;
 use std::mem::discriminant;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::Seq;
 use switchyard_consensus::AnyNote;
 
-/// The discriminants of [`EventKind::Consensus`] and [`EventKind::Protocol`]. Released fingerprints
-/// depend on them.
+/// The discriminants of [`EventKind::Consensus`], [`EventKind::Protocol`] and
+/// [`EventKind::Resilience`]. Released fingerprints depend on them.
 const CONSENSUS: isize = 26;
 const PROTOCOL: isize = 77;
+const RESILIENCE: isize = 78;
 
 /// Hashes each value in turn. A tuple's `hash` would not be inlined.
 macro_rules! fold {
@@ -74,6 +75,22 @@ impl Fingerprint {
         // The inlined kinds own no heap data, and calling their destructor would force them into
         // memory.
         std::mem::forget(kind);
+    }
+
+    /// Hashes the event kind for `event` without boxing it.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn hash_resilience_event(&mut self, event: ResilienceEvent) {
+        let tag = discriminant(&event);
+        fold!(self: RESILIENCE);
+        match event {
+            ResilienceEvent::RequestStarted { request, client } => {
+                fold!(self: tag, request, client)
+            }
+            ResilienceEvent::RequestAnswered { request, task, attempts, latency } => {
+                fold!(self: tag, request, task, attempts, latency)
+            }
+            other => *self = self.with(other),
+        }
     }
 
     /// Hashes the event kind for `note`, the reason for a consensus protocol's decision, without

@@ -25,6 +25,10 @@ use switchyard_trace::trace::{AnySink, EventKind, Site};
 #[derive(Clone, Debug)]
 pub(in crate::world) struct Task {
     pub class: ClassId,
+    /// The workload source whose client sent the task, if clients wait for answers.
+    pub source: Option<u16>,
+    /// Whether the task is a call between replicas, of which the control plane knows nothing.
+    pub is_call: bool,
     pub arrival: Time,
     pub work: Duration,
     pub attributes: TaskAttributes,
@@ -315,9 +319,26 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
+        let (task, cause) = self.create_task(class, work, attributes, listed_position, cause, sink);
+        self.send(Site::Client(class), Site::Gateway, MessageBody::Submit { task }, cause, sink);
+    }
+
+    /// Creates a task, and returns it with the event of its arrival.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub(in crate::world) fn create_task(
+        &mut self,
+        class: ClassId,
+        work: Duration,
+        attributes: TaskAttributes,
+        listed_position: Option<(u16, u32)>,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) -> (TaskId, Option<Seq>) {
         let arrival = self.timeline.now;
         let task = self.tasks.add(Task {
             class,
+            source: None,
+            is_call: false,
             arrival,
             work,
             attributes,
@@ -346,8 +367,7 @@ impl World {
         self.stats.record_arrival(arrival);
         let kind = EventKind::TaskArrived { task, class, work, priority: attributes.priority };
         // `emit_frequent` is the fast path for events that every task has.
-        let cause = self.timeline.emit_frequent(sink, Site::Client(class), cause, kind);
-        self.send(Site::Client(class), Site::Gateway, MessageBody::Submit { task }, cause, sink);
+        (task, self.timeline.emit_frequent(sink, Site::Client(class), cause, kind))
     }
 
     /// Returns the display name of a task.

@@ -120,7 +120,10 @@ impl World {
                 }
                 self.timeline.emit_frequent(sink, site, cause, EventKind::TaskSubmitted { task })
             }
-            Command::Reject { task } => self.report_task_rejected(control, task, context, sink),
+            Command::Reject { task } => {
+                let reason = context.reject_reason.unwrap_or(RejectReason::QueueFull);
+                self.report_task_rejected(site, task, reason, cause, sink)
+            }
             Command::Assign { task, node } => {
                 if let Some(task_state) = self.tasks.get_mut(task) {
                     task_state.attempt = attempt;
@@ -151,7 +154,7 @@ impl World {
             }
             Command::Return { task, .. } => {
                 self.stats.counts.last_return_at = self.timeline.now;
-                let reason = requeue_reason(context);
+                let reason = requeue_reason(context.return_reason);
                 let kind = EventKind::TaskRequeued { task, attempt, reason };
                 self.timeline.emit(sink, site, cause, kind)
             }
@@ -242,7 +245,13 @@ impl World {
             }
             Command::Return { task, node, .. } => {
                 self.release_assignment(control, node, task, None);
-                self.dispatch_returned(control, task, requeue_reason(context), cause, sink);
+                self.dispatch_returned(
+                    control,
+                    task,
+                    requeue_reason(context.return_reason),
+                    cause,
+                    sink,
+                );
             }
             Command::Requeue { task, reason, .. } => {
                 self.on_requeue_committed(control, task, reason, cause, sink)
@@ -337,8 +346,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) -> Option<Seq> {
-        let now = self.timeline.now;
-        let task = self.tasks.get_mut(id)?;
+        let task = self.tasks.get(id)?;
         let violated = if task.ended_at.is_some() {
             Some(Invariant::ExactlyOnce)
         } else if task.attempt != attempt {
@@ -352,13 +360,29 @@ impl World {
             self.stats.report_violation(violation, cause, &mut self.timeline, sink);
             return cause;
         }
+        self.complete_task(Site::Control(control), id, node, cause, sink)
+    }
+
+    /// Ends a task that `node` has finished, counts it, and emits the event at `site`.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub(in crate::world) fn complete_task(
+        &mut self,
+        site: Site,
+        id: TaskId,
+        node: NodeId,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) -> Option<Seq> {
+        let now = self.timeline.now;
+        let task = self.tasks.get_mut(id)?;
+        let attempt = task.attempt;
         task.end(&mut self.stats.flow, now);
         let turnaround = now.since(task.arrival);
         let late = self.stats.record_completion(task, &self.setup, now);
         // A task with dependencies is a vertex of the task graph.
         self.dependencies.record_vertex_end(id, Some(node), &self.tasks, &self.setup);
         let kind = EventKind::TaskCompleted { task: id, node, attempt, turnaround, late };
-        self.timeline.emit_frequent(sink, Site::Control(control), cause, kind)
+        self.timeline.emit_frequent(sink, site, cause, kind)
     }
 
     /// Notifies the client that `task` is completed. A replicated control plane does this in
@@ -430,29 +454,25 @@ impl World {
         self.propose(control, Command::Reject { task }, context, sink);
     }
 
-    fn report_task_rejected(
+    /// Ends a task that was rejected, counts it, and emits the event at `site`.
+    pub(in crate::world) fn report_task_rejected(
         &mut self,
-        control: ReplicaId,
+        site: Site,
         id: TaskId,
-        context: ProposalContext,
+        reason: RejectReason,
+        cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) -> Option<Seq> {
         let task = self.tasks.get_mut(id)?;
         if task.ended_at.is_some() {
-            return context.cause; // recorded again after a disk had lost the first record
+            return cause; // recorded again after a disk had lost the first record
         }
         task.end(&mut self.stats.flow, self.timeline.now);
         self.stats.record_rejection(task, self.timeline.now);
         self.dependencies.record_vertex_end(id, None, &self.tasks, &self.setup);
         self.stats.counts.cancelled +=
             u64::from(self.tasks.is_cancelled(id) || self.batch_jobs.is_cancelled(id));
-        let reason = context.reject_reason.unwrap_or(RejectReason::QueueFull);
-        self.timeline.emit(
-            sink,
-            Site::Control(control),
-            context.cause,
-            EventKind::TaskRejected { task: id, reason },
-        )
+        self.timeline.emit(sink, site, cause, EventKind::TaskRejected { task: id, reason })
     }
 }
 
@@ -479,8 +499,8 @@ impl ControlPlane {
 }
 
 /// Converts a worker's reason for returning a task to a `RequeueReason`.
-fn requeue_reason(context: ProposalContext) -> RequeueReason {
-    match context.return_reason {
+pub(in crate::world) fn requeue_reason(reason: ReturnReason) -> RequeueReason {
+    match reason {
         ReturnReason::Recalled => RequeueReason::Preempted,
         ReturnReason::SliceOver => RequeueReason::SliceOver,
         ReturnReason::Dropped => RequeueReason::Dropped,

@@ -368,7 +368,7 @@ impl World {
         self.on_health_changed(node, cause, sink);
         self.workers.resume_worker(node, &self.active_policies, &self.setup, &mut self.timeline);
         for envelope in inbox {
-            self.on_control_message(node, &envelope, sink);
+            self.deliver(&envelope, sink);
         }
         self.workers.start_heartbeats(node, &self.active_policies, &mut self.timeline);
         self.workers.request_scheduling(node);

@@ -31,6 +31,7 @@ impl World {
                     self.mend_link(ends, sink);
                 }
             }
+            Intervention::FlushCache(name) => self.flush_caches(name),
             Intervention::CancelFaults => self.cancel_faults(),
             _ => {}
         }

@@ -24,6 +24,10 @@ pub(in crate::world) enum MessageBody {
         term: u32,
         item: Item,
     },
+    /// A call from one replica to another.
+    Call {
+        item: Item,
+    },
     /// An order to stop an attempt and send its task back.
     Recall {
         task: TaskId,
@@ -146,7 +150,9 @@ impl MessageBody {
         match self {
             Self::Submit { .. } => MessageKind::Submit,
             Self::Reply { .. } => MessageKind::Reply,
-            Self::Order { .. } | Self::RunContainer { .. } => MessageKind::Order,
+            Self::Call { .. } | Self::Order { .. } | Self::RunContainer { .. } => {
+                MessageKind::Order
+            }
             Self::CommandRequest { command: Command::Submit { .. }, .. } => MessageKind::Submit,
             // Any other command counts as an operator's change request.
             Self::CommandRequest { .. } => MessageKind::Operate,
@@ -183,6 +189,7 @@ impl MessageBody {
             Self::Cancel { .. }
             | Self::Submit { .. }
             | Self::Reply { .. }
+            | Self::Call { .. }
             | Self::Order { .. }
             | Self::Recall { .. }
             | Self::RunContainer { .. }
@@ -197,6 +204,7 @@ impl MessageBody {
             | Self::Reply { task }
             | Self::Cancel { task }
             | Self::Order { item: Item { task, .. }, .. }
+            | Self::Call { item: Item { task, .. } }
             | Self::CommandRequest { command: Command::Submit { task, .. }, .. }
             | Self::Recorded { command: Command::Submit { task, .. } }
             | Self::Redirect { about: Some(Command::Submit { task, .. }), .. }

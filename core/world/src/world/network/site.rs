@@ -68,7 +68,9 @@ impl World {
                 .chain([Site::Gateway])
                 .chain(workers)
                 .collect(),
-            Site::Worker(_) if self.active_policies.uses_membership_protocol() => {
+            Site::Worker(_)
+                if self.setup.has_calls || self.active_policies.uses_membership_protocol() =>
+            {
                 controls.chain(workers.filter(|other| *other != site)).collect()
             }
             Site::Worker(_) => controls.collect(),

@@ -64,10 +64,22 @@ impl World {
     }
 
     fn send_over_link(&mut self, envelope: &Envelope, link_key: LinkKey, sink: &mut AnySink<'_>) {
+        let link_index = self.network.link_index(link_key);
+        self.transmit(envelope, link_key, link_index, sink);
+    }
+
+    /// Puts a message on the link with `link_index`. `link_key` selects the random stream.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub(super) fn transmit(
+        &mut self,
+        envelope: &Envelope,
+        link_key: LinkKey,
+        link_index: u32,
+        sink: &mut AnySink<'_>,
+    ) {
         let Envelope { from, to, ref body, .. } = *envelope;
         let transit = self.network.draw_transit(link_key, self.timeline.now)
             + self.region_latency(from, to, || body.task());
-        let link_index = self.network.link_index(link_key);
         let &mut Link { due, in_flight_count, is_dead, impairment: ref impaired, .. } =
             self.network.link(link_index);
         let Impairment { transit, losses: drops_before_delivery, retry_delay, duplicate_delay } =
@@ -93,6 +105,13 @@ impl World {
         // Messages that are due at the same time arrive in order of transmission, so a later
         // message would overtake a retransmitted one. The extra microsecond prevents that.
         self.network.link(link_index).due = arrives + Duration(u64::from(!retry_delay.is_zero()));
+        // Clients in different regions share the link, so their distance must not hold up others.
+        let (transit, soonest, arrives) = if self.setup.region_latencies.len() > 1 {
+            let distance = self.latency_to_client(envelope);
+            (transit + distance, soonest + distance, arrives + distance)
+        } else {
+            (transit, soonest, arrives)
+        };
         let due = arrival_of(soonest, arrives, drops_before_delivery);
         // Housekeeping messages count among the `periodic_timers`, which do not keep a run going. A
         // dead link drops every message.
@@ -114,6 +133,27 @@ impl World {
         if let Some(delay) = duplicate_delay {
             self.network.duplicate(slot, delay, &mut self.timeline);
         }
+    }
+
+    /// Returns the latency that a message about a task pays if the gateway has no region. The
+    /// gateway, and a control node without a region, then count as being beside the task's client.
+    #[inline(never)]
+    fn latency_to_client(&self, envelope: &Envelope) -> Duration {
+        const NO_REGION: RegionId = RegionId(0);
+        let task = envelope.body.task();
+        let is_beside_client = |site| {
+            matches!(site, Site::Gateway | Site::Control(_))
+                && self.region_of(site, task) == NO_REGION
+        };
+        let other_end = match (envelope.from, envelope.to) {
+            (Site::Client(_), _) | (_, Site::Client(_)) => return Duration::ZERO,
+            (site, other) | (other, site) if is_beside_client(site) => other,
+            _ => return Duration::ZERO,
+        };
+        let client_region = task
+            .and_then(|task| self.tasks.get(task))
+            .map_or(NO_REGION, |task| task.attributes.region);
+        self.setup.region_latency(client_region, self.region_of(other_end, task))
     }
 
     /// Returns whether the link leads to or from the gateway and accepts a message beyond
@@ -162,12 +202,15 @@ impl World {
             } else {
                 self.network.remove_message(slot)
             }
-            self.timeline.emit(
+            envelope.cause = self.timeline.emit(
                 sink,
                 to,
                 cause,
                 EventKind::MessageDropped { message, what: kind, reason },
             );
+            if reason == DropReason::ReceiverDown {
+                self.on_undeliverable(&envelope, sink);
+            }
             return;
         }
         self.network.remove_message(slot);
@@ -201,7 +244,12 @@ impl World {
     pub(in crate::world) fn on_resend(&mut self, slot: u32, sink: &mut AnySink<'_>) {
         let Some((flight, _)) = self.network.message_and_link(slot) else { return };
         self.timeline.periodic_timers -= usize::from(std::mem::take(&mut flight.is_housekeeping));
-        let from = flight.envelope.from;
+        let envelope = flight.envelope;
+        let from = envelope.from;
+        if self.is_connection_closed(&envelope) {
+            self.network.remove_message(slot);
+            return self.on_undeliverable(&envelope, sink);
+        }
         // A control node that is down does not retransmit. The next leader sends whatever is still
         // needed.
         if matches!(from, Site::Control(_)) && !self.is_reachable(from) {
@@ -214,7 +262,6 @@ impl World {
             flight.final_arrival,
             flight.drops_before_delivery,
         );
-        let envelope = flight.envelope;
         let is_housekeeping = flight.envelope.body.is_heartbeat() || link.is_dead;
         flight.sent = self.timeline.now;
         flight.due = due;
@@ -245,6 +292,9 @@ impl World {
                     self.on_worker_message(control, node, &envelope.body, cause, sink);
                 }
             }
+            Site::Worker(node) if matches!(envelope.from, Site::Worker(_)) => {
+                self.on_direct_message(node, envelope, sink)
+            }
             Site::Worker(node) => self.on_control_message(node, envelope, sink),
             Site::Client(_) if let Some(clients) = self.extensions.clients_mut() => {
                 clients.on_client_message(&envelope.body, cause, &mut self.timeline)
@@ -269,6 +319,7 @@ impl World {
                 }
             }
             (Site::Control(control), _) => self.receive_envelope(control, envelope, sink),
+            (Site::Worker(node), Site::Worker(_)) => self.on_direct_message(node, envelope, sink),
             (Site::Worker(node), _) => self.on_control_message(node, envelope, sink),
             (Site::Client(_), _) if let Some(clients) = self.extensions.clients_mut() => {
                 clients.on_client_message(body, cause, &mut self.timeline)
@@ -386,9 +437,13 @@ impl Network {
         flight.drops_before_delivery = flight.drops_before_delivery.saturating_sub(1);
         flight.awaits_resend = true;
         flight.is_housekeeping = link.is_dead;
-        // Stop retransmitting on a permanently dead link, except for a control node's message:
-        // `on_resend` must still remove that once its sender is down.
-        if link.is_dead && is_final && !matches!(flight.envelope.from, Site::Control(_)) {
+        // Stop retransmitting on a permanently dead link, except for a control node's message or
+        // a call: `on_resend` must still remove those once their sender is down or has given up.
+        let Envelope { from, to, .. } = flight.envelope;
+        if link.is_dead
+            && is_final
+            && !matches!((from, to), (Site::Control(_), _) | (_, Site::Worker(_)))
+        {
             flight.is_housekeeping = false;
             return;
         }

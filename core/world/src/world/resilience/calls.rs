@@ -2,253 +2,288 @@
 //! other service tiers once its own work is done.
 //!
 //! Calls are made in stages. The calls of a stage begin together, and the next stage begins when
-//! all of them have ended, unless one failed. Normally the task has left its worker by then, and
-//! the gateway (the clients' entry point) withholds the reply. With the workload option
-//! `holds_worker`, the task stays on its processors with no work left and no timer. Each stage then
-//! begins from the worker, so a worker that is down makes no more calls.
+//! all of them have ended, unless one failed that is not optional. The task waits on its replica
+//! meanwhile, so a replica that is down or frozen makes no calls.
 
 use super::ClientPool;
+use super::attempts::{Answer, Attempt, AttemptStage};
+use super::caches::CacheAddress;
 use super::client_groups::DrawPurpose;
-use super::requests::{Attempt, AttemptStage, Request, RequestSpec};
-use crate::world::network::message::MessageBody;
-use crate::world::scheduler::policies::ActivePolicies;
-use crate::world::timeline::Timeline;
-use crate::world::workers::server::{RunningTask, Server, ServerId};
-use crate::world::workers::table::Workers;
-use crate::world::{Timer, World};
-use std::sync::Arc;
-use switchyard_base::clock::Duration;
-use switchyard_base::event_queue::TimerId;
+use super::requests::Request;
+use crate::world::World;
+use crate::world::clients::keys::TaskKey;
+use crate::world::workers::server::ServerId;
+use switchyard_base::clock::Time;
 use switchyard_base::failure::Failure;
-use switchyard_base::ids::{NodeId, RequestId, Seq, TaskId};
+use switchyard_base::ids::{ClassId, RequestId, Seq, TaskId};
 use switchyard_base::rng::Rng;
-use switchyard_trace::trace::{AnySink, Site};
+use switchyard_policies::queue::Item;
+use switchyard_scenario::ResolvedCall;
+use switchyard_trace::trace::AnySink;
 
 /// The progress of an attempt's downstream calls.
-#[derive(Clone, Copy, Default)]
+#[derive(Clone, Default)]
 pub(super) struct CallProgress {
+    /// The server on which the task waits, and the task's attempt number there.
+    pub waits_on: Option<(ServerId, u32)>,
     /// Number of stages that have begun.
-    stages: u16,
+    pub stages: u16,
     /// Number of requests in the latest stage. Their IDs are consecutive, starting at `first`.
     count: u16,
     first: u32,
-    /// Number of requests in the latest stage that have not ended.
+    /// Number of awaited requests in the latest stage that have not ended.
     pending: u16,
-    has_failed: bool,
-    /// The worker on which the task waits for its calls.
-    holder: Option<NodeId>,
+    pub has_failed: bool,
+    /// Whether the task waits for the calls of another task that missed the same cache key.
+    pub is_coalesced: bool,
+    /// The positions of the calls that missed a cache or failed, each with the entry that a later
+    /// call may fill.
+    misses: Vec<(u16, Option<CacheAddress>)>,
+}
+
+/// The caller's side of a request that is a call.
+#[derive(Clone, Copy)]
+pub(super) struct CallOrigin {
+    pub server: ServerId,
+    /// The calling class.
+    pub class: ClassId,
+    /// The call's index in the list of the calling class.
+    pub position: u16,
+    /// The size of the replica's connection pool for this call.
+    pub connections: Option<u32>,
+    pub is_optional: bool,
+    pub is_async: bool,
+    /// The entry of a look-aside cache that the answer fills.
+    pub fills: Option<CacheAddress>,
+}
+
+/// A step that a replica takes as soon as it is not frozen.
+#[derive(Clone, Copy)]
+pub(super) enum CallerStep {
+    /// A task begins its next stage of calls, or answers.
+    Continue(TaskId),
+    /// A call is tried again.
+    Attempt(RequestId),
+    /// A call that has been given a connection is sent.
+    Send(TaskId),
+    /// The replica gives up its copy of a task, which has this attempt number.
+    Recall(TaskId, u32),
 }
 
 impl CallProgress {
     /// Returns the requests of the latest stage, whether or not they have ended.
-    pub fn requests(self) -> impl Iterator<Item = RequestId> {
+    pub fn requests(&self) -> impl Iterator<Item = RequestId> + use<> {
         (self.first..self.first + u32::from(self.count)).map(RequestId)
-    }
-
-    /// Resets the progress for a task that restarts, unless calls are still pending.
-    pub fn restart(&mut self) {
-        if self.pending == 0 {
-            *self = Self::default();
-        }
     }
 }
 
 impl ClientPool {
-    /// Returns the calls of `attempt` that have not ended.
+    /// Returns the calls that `attempt` waits for.
     pub(super) fn open_calls(&self, attempt: &Attempt) -> impl Iterator<Item = &Request> {
-        attempt.calls.requests().filter_map(|call| self.requests.get(call))
-    }
-
-    fn has_next_stage(&self, attempt: &Attempt) -> bool {
-        let stages = &self.groups[usize::from(attempt.client.source)].spec.calls;
-        attempt.failure.is_none() && usize::from(attempt.calls.stages) < stages.len()
-    }
-
-    /// Sets the completion timer of `task` again, if it is still waiting on a worker.
-    fn wake_held_task(
-        &mut self,
-        task: TaskId,
-        workers: &mut Workers,
-        active_policies: &ActivePolicies,
-        timeline: &mut Timeline,
-    ) {
-        let Some(node) =
-            self.attempts.get_mut(task).and_then(|attempt| attempt.calls.holder.take())
-        else {
-            return;
-        };
-        let find = |server: &Server| {
-            server
-                .running
-                .iter()
-                .position(|running| running.item.task == task && running.awaits_calls())
-        };
-        // A server (a queue and its processors on a worker) that is frozen sets all of its timers
-        // when it resumes.
-        if let Some((id, index)) =
-            workers.find_in_servers(node, find).filter(|(id, _)| !workers[*id].is_suspended)
-        {
-            workers.arm_run_timer(id, index, active_policies, timeline);
-        }
-    }
-}
-
-impl RunningTask {
-    /// Returns whether the task keeps its processors while it waits for its calls.
-    fn awaits_calls(&self) -> bool {
-        self.timer == TimerId::NONE && self.item.left.get().is_zero()
-    }
-}
-
-impl Server {
-    /// Returns whether any running task is waiting for its calls.
-    pub(in crate::world) fn awaits_calls(&self) -> bool {
-        self.running.iter().any(RunningTask::awaits_calls)
+        let open = attempt.calls.requests().filter_map(|call| self.requests.get(call));
+        open.filter(|call| call.spec.parent.is_some())
     }
 }
 
 impl World {
-    /// Keeps a task that has finished its own work on its processors, if it must hold them during
-    /// its calls. Returns whether it does.
+    /// Consults the cache of a task whose own work is done. Returns whether the task must wait on
+    /// server `id` for calls, which [`Self::begin_calls`] then makes.
     #[inline(never)]
-    pub(in crate::world) fn hold_for_calls(
-        &mut self,
-        id: ServerId,
-        index: usize,
-        sink: &mut AnySink<'_>,
-    ) -> bool {
-        let server = &self.workers[id];
+    pub(in crate::world) fn must_await_calls(&mut self, id: ServerId, item: &Item) -> bool {
         let clients = self.extensions.expect_clients_mut();
-        let RunningTask { item, start_event, .. } = server.running[index];
-        let Some(&attempt) = clients.attempts.get(item.task) else { return false };
-        let holds = clients.client_group_mut(attempt.client).spec.holds_worker
-            && (attempt.calls.pending > 0 || clients.has_next_stage(&attempt))
-            && server.processor_share.is_none()
-            // A copy on a worker that was declared dead leaves the calls to its successor.
-            && self.tasks.get(item.task).is_some_and(|task| task.attempt == item.attempt);
-        if !holds {
+        let Some(attempt) = clients.attempts.get(item.task) else { return false };
+        let source = usize::from(attempt.client.source);
+        let has_calls = !clients.groups[source].spec.calls.is_empty();
+        let has_cache = self.setup.sources[source].cache.is_some();
+        if !(has_calls || has_cache)
+            || attempt.failure.is_some()
+            || attempt.stage != AttemptStage::Open
+        {
             return false;
         }
-        let item = server.current_item(&server.running[index], self.timeline.now);
-        clients.wake_held_task(
-            item.task,
-            &mut self.workers,
-            &self.active_policies,
-            &mut self.timeline,
-        );
-        let running = &mut self.workers[id].running[index];
-        running.item = item;
-        running.since = self.timeline.now;
-        running.timer = TimerId::NONE;
-        clients.attempts.modify(item.task, |attempt| {
-            attempt.calls.holder = Some(id.node);
-            attempt.cause = start_event;
-        });
-        if attempt.calls.pending == 0 {
-            self.begin_calls(item.task, sink);
+        // A copy on a worker that was declared dead leaves the calls to its successor.
+        if self.tasks.get(item.task).is_none_or(|task| task.attempt != item.attempt) {
+            return false;
         }
+        self.recall_outdated_copy(item.task);
+        if has_cache && self.look_up_key(id, item.task, has_calls) || !has_calls {
+            return false;
+        }
+        let attempts = &mut self.extensions.expect_clients_mut().attempts;
+        attempts.modify(item.task, |attempt| attempt.calls.waits_on = Some((id, item.attempt)));
         true
     }
 
+    /// Makes the first calls of a task that has begun to wait on its server.
     #[inline(never)]
-    pub(in crate::world) fn begin_calls(&mut self, task: TaskId, sink: &mut AnySink<'_>) {
-        let clients = self.extensions.expect_clients_mut();
-        let Some(&attempt) = clients.attempts.get(task) else { return };
-        let spec = Arc::clone(&clients.client_group_mut(attempt.client).spec);
-        let stage = attempt.calls.stages;
-        let rng_key = attempt.rng_for(DrawPurpose::Call).next_u64();
-        let draw = |(index, &(callee, probability)): (u64, &(usize, f64))| {
-            let mut rng = Rng::from_key(rng_key, [stage.into(), index]);
-            let rng_key = if (stage, index) == (0, 0) { rng_key } else { rng.next_u64() };
-            (probability >= 1.0 || rng.next_f64() < probability).then_some((callee as u16, rng_key))
-        };
-        let calls: Vec<_> = (0..).zip(&spec.calls[usize::from(stage)]).filter_map(draw).collect();
-        // A client's guard, such as a circuit breaker, may refuse a call at once, so all are
-        // counted before the first begins.
-        let count = calls.len() as u16;
-        let first = clients.next_request;
-        let progress =
-            CallProgress { stages: stage + 1, count, first, pending: count, ..attempt.calls };
-        clients.attempts.modify(task, |attempt| attempt.calls = progress);
-        for (callee, rng_key) in calls {
-            let clients = self.extensions.expect_clients_mut();
-            let client = clients.next_client(callee);
-            let request = RequestSpec {
-                parent: Some(task),
-                ..clients.draw_request_spec(client, rng_key, &self.setup)
-            };
-            self.begin_request(request, attempt.deadline, attempt.cause, sink);
-        }
-        if count == 0 {
-            self.continue_attempt(task, attempt.cause, sink);
-        }
-    }
-
-    /// Records the end of one call of attempt `task`. `work` is the work spent on the answer, or
-    /// `None` if the call failed.
-    pub(super) fn on_call_ended(
+    pub(in crate::world) fn begin_calls(
         &mut self,
         task: TaskId,
-        work: Option<Duration>,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
+        let Some(attempt) = self.extensions.expect_clients_mut().attempts.get(task) else { return };
+        let source = &self.setup.sources[usize::from(attempt.client.source)];
+        if !source.holds_worker
+            && self.setup.tiers[source.tier].threads.is_none()
+            && let Some((server, _)) = attempt.calls.waits_on
+        {
+            self.release_load(task, server.node, self.tasks.response_time(task, self.timeline.now));
+        }
+        self.continue_attempt(task, cause, sink);
+    }
+
+    /// Records the end of a call, for which `parent` may wait. `answer` is `None` if the call failed.
+    pub(super) fn on_call_ended(
+        &mut self,
+        parent: Option<TaskId>,
+        origin: &CallOrigin,
+        answer: Option<&Answer>,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        if let Some(address) = origin.fills.filter(|_| answer.is_some()) {
+            self.store_key(address);
+        }
+        let Some(task) = parent else { return };
         let Some(attempt) = self.extensions.expect_clients_mut().attempts.get_mut(task) else {
             return;
         };
-        attempt.work_done += work.unwrap_or_default();
-        attempt.calls.has_failed |= work.is_none();
-        attempt.calls.pending -= 1;
-        if attempt.calls.pending == 0 {
-            attempt.failure =
-                attempt.failure.or(attempt.calls.has_failed.then_some(Failure::Downstream));
-            self.continue_attempt(task, cause, sink);
+        match answer {
+            Some(answer) => {
+                attempt.answer.work += answer.work;
+                attempt.answer.is_degraded |= answer.is_degraded;
+                if answer.missed.is_some() {
+                    attempt.calls.misses.push((origin.position, answer.missed));
+                }
+            }
+            None if origin.is_optional => {
+                attempt.answer.is_degraded = true;
+                attempt.calls.misses.push((origin.position, None));
+            }
+            None => attempt.calls.has_failed = true,
         }
+        attempt.calls.pending -= 1;
+        self.continue_attempt(task, cause, sink);
     }
 
-    /// Continues an attempt unless calls are pending: wakes the task on its worker, or lets the
-    /// gateway begin the next stage or reply.
+    /// Begins stages of calls until `task` has to wait, and finishes the task after the last one.
     pub(super) fn continue_attempt(
         &mut self,
         task: TaskId,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let clients = self.extensions.expect_clients_mut();
-        let Some(&attempt) =
-            clients.attempts.get(task).filter(|attempt| attempt.calls.pending == 0)
-        else {
-            return;
-        };
-        let has_next_stage = clients.has_next_stage(&attempt);
-        if attempt.calls.holder.is_some() {
-            clients.wake_held_task(
-                task,
-                &mut self.workers,
-                &self.active_policies,
-                &mut self.timeline,
-            );
-        }
-        match attempt.stage {
-            // The task has not ended, or only the control plane has recorded its end and the
-            // gateway does not know yet.
-            AttemptStage::Open | AttemptStage::Recorded => {}
-            AttemptStage::Replied if has_next_stage => {
-                self.extensions
-                    .expect_clients_mut()
-                    .attempts
-                    .modify(task, |attempt| attempt.cause = cause);
-                self.timeline.set_timer_at(self.timeline.now, Timer::CallNextTier(task));
+        loop {
+            let clients = self.extensions.expect_clients_mut();
+            let Some(attempt) = clients.attempts.get_mut(task) else { return };
+            let calls = &mut attempt.calls;
+            let Some((server, _)) = calls.waits_on else { return };
+            if calls.pending > 0 || calls.is_coalesced {
+                return;
             }
-            AttemptStage::Replied => {
-                self.send(
-                    Site::Gateway,
-                    Site::Client(attempt.class),
-                    MessageBody::Reply { task },
-                    cause,
-                    sink,
-                );
+            if self.workers[server].is_suspended {
+                return clients.caller_steps.push((server, CallerStep::Continue(task), cause));
             }
+            let stages = &clients.groups[usize::from(attempt.client.source)].spec.calls;
+            if !calls.has_failed && usize::from(calls.stages) < stages.len() {
+                self.begin_stage_of_calls(task, server, cause, sink);
+                continue;
+            }
+            attempt.failure = calls.has_failed.then_some(Failure::Downstream);
+            *calls = CallProgress::default();
+            if attempt.answer.missed.is_some() {
+                self.end_read_through(task, cause);
+            }
+            return self.finish_waiting_task(server, task, cause, sink);
         }
     }
+
+    fn begin_stage_of_calls(
+        &mut self,
+        task: TaskId,
+        server: ServerId,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let clients = self.extensions.expect_clients_mut();
+        let Some(attempt) = clients.attempts.get_mut(task) else { return };
+        let source = usize::from(attempt.client.source);
+        let stage = usize::from(attempt.calls.stages);
+        let attempt_key = attempt.rng_for(DrawPurpose::Call).next_u64();
+        attempt.calls.stages += 1;
+        attempt.calls.first = clients.next_request;
+        attempt.calls.count = 0;
+        // A guard, such as a circuit breaker, may refuse a call at once. This extra count keeps the
+        // stage open until all its calls have begun.
+        attempt.calls.pending = 1;
+        for index in 0..clients.groups[source].spec.calls[stage].len() {
+            let call = self.extensions.expect_clients_mut().groups[source].spec.calls[stage][index];
+            if let Some(key) =
+                draw_call(attempt_key, [stage as u64, index as u64], call.probability)
+            {
+                self.begin_call(task, server, &call, key, cause, sink);
+            }
+        }
+        self.extensions
+            .expect_clients_mut()
+            .attempts
+            .modify(task, |attempt| attempt.calls.pending -= 1);
+    }
+
+    /// Starts the request for `call`, unless the cache before it has hit. `key` seeds its draws.
+    fn begin_call(
+        &mut self,
+        task: TaskId,
+        server: ServerId,
+        call: &ResolvedCall,
+        key: u64,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let clients = self.extensions.expect_clients_mut();
+        let Some(attempt) = clients.attempts.get_mut(task) else { return };
+        let mut fills = None;
+        if let Some(cache_call) = call.on_miss {
+            match attempt
+                .calls
+                .misses
+                .iter()
+                .find(|(position, _)| usize::from(*position) == cache_call)
+            {
+                Some((_, address)) => fills = *address,
+                None => return,
+            }
+        }
+        let ResolvedCall { connections, is_optional, is_async, .. } = *call;
+        attempt.calls.count += 1;
+        attempt.calls.pending += u16::from(!is_async);
+        let deadline = if is_async { Time::NEVER } else { attempt.deadline };
+        let class = attempt.class;
+        let position = call.position as u16;
+        let mut spec =
+            clients.draw_request_spec(clients.next_client(call.callee as u16), key, &self.setup);
+        spec.parent = (!is_async).then_some(task);
+        spec.origin =
+            Some(CallOrigin { server, class, position, connections, is_optional, is_async, fills });
+        spec.attributes.region = self.workers[server.node].region;
+        if spec.attributes.key == TaskKey::Unique
+            && let Some(caller) = self.tasks.get(task)
+        {
+            spec.attributes.key = caller.attributes.key;
+        }
+        self.begin_request(&spec, deadline, cause, sink);
+    }
+}
+
+/// Draws whether an attempt makes the call with this stage and index. Returns the seed of the
+/// call's own draws if it does.
+fn draw_call(attempt_key: u64, stage_and_index: [u64; 2], probability: f64) -> Option<u64> {
+    let is_first = stage_and_index == [0, 0];
+    if is_first && probability >= 1.0 {
+        return Some(attempt_key);
+    }
+    let mut rng = Rng::from_key(attempt_key, stage_and_index);
+    let key = if is_first { attempt_key } else { rng.next_u64() };
+    (rng.next_f64() < probability).then_some(key)
 }

@@ -7,6 +7,7 @@
 
 use super::ClientPool;
 use super::requests::RequestSpec;
+use super::tier_stats::TierStats;
 use crate::view::{ClientView, TierMetrics};
 use crate::world::clients::keys::TaskKey;
 use crate::world::extensions::Extensions;
@@ -18,7 +19,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::dist::{KeySampler, Sampler};
-use switchyard_base::ids::{ClassId, NodeId, RequestId, Seq};
+use switchyard_base::ids::{ClassId, RequestId, Seq};
 use switchyard_base::rng::Rng;
 use switchyard_policies::guard::{Call, Gate, Permit};
 use switchyard_policies::retry::{RetryPolicy, Schedule};
@@ -52,15 +53,15 @@ pub(super) struct ClientSpec {
     end: Option<Time>,
     /// The calls that a request makes to other tiers, in groups that start together.
     pub calls: Vec<CallStage>,
-    /// Whether a task keeps its CPU on the worker until its calls are answered.
-    pub holds_worker: bool,
     /// The sampler of a client's patience: the time after which it withdraws an attempt that has
     /// not started.
     pub abandon_after: Option<Sampler>,
     /// Number of tiers upstream of this source in the call graph.
     pub depth: usize,
-    /// The workers that serve this source, in ascending order. Empty means all workers.
-    pub nodes: Vec<NodeId>,
+    /// The index of this source's rules in `Resilience::admission_rules`.
+    pub admission_index: usize,
+    /// Whether the class sets its guards itself, so that `policies.guard` does not apply.
+    has_class_guards: bool,
     pub timeout: Option<Duration>,
     retry: Option<RetryPolicy>,
     /// The probability that a request crashes every worker that runs it.
@@ -75,6 +76,7 @@ pub(super) struct ClientGroup {
     pub retry_script: Option<ScriptedRetry>,
     pub clients: Vec<ClientState>,
     pub metrics: TierMetrics,
+    pub stats: TierStats,
 }
 
 #[derive(Clone, Default)]
@@ -159,8 +161,15 @@ impl ClientPool {
     fn add_group(&mut self, spec: ClientSpec, clients: u32, setup: &Setup) {
         let groups = &mut self.groups;
         let class = setup.sources[groups.len()].class;
+        let guards = setup.sources[groups.len()]
+            .guard
+            .as_ref()
+            .map(|guards| guards.build())
+            .unwrap_or_default();
+        let circuit = guards.iter().find_map(|(_, guard)| guard.circuit());
         let caller = |number| ClientState {
-            view: ClientView { class, number, ..ClientView::default() },
+            guards: guards.clone(),
+            view: ClientView { class, number, circuit, ..ClientView::default() },
             ..ClientState::default()
         };
         let metrics = TierMetrics { class, ..TierMetrics::default() };
@@ -170,6 +179,7 @@ impl ClientPool {
             retry_script: None,
             clients: (0..clients).map(caller).collect(),
             metrics,
+            stats: TierStats::default(),
         });
     }
 
@@ -191,7 +201,8 @@ impl ClientPool {
     ) {
         let guards = active_policies.policies.guard.build();
         let mut held = Vec::new();
-        for caller in self.groups.iter_mut().flat_map(|group| &mut group.clients) {
+        let groups = self.groups.iter_mut().filter(|group| !group.spec.has_class_guards);
+        for caller in groups.flat_map(|group| &mut group.clients) {
             caller.guards.clone_from(&guards);
             caller.view.circuit = guards.iter().find_map(|(_, guard)| guard.circuit());
             held.extend(std::mem::take(&mut caller.held_requests));
@@ -202,6 +213,7 @@ impl ClientPool {
     }
 
     /// Emits an event if the client's circuit breaker has changed state.
+    #[inline]
     pub(super) fn emit_circuit_change(
         &mut self,
         client: ClientId,
@@ -210,6 +222,9 @@ impl ClientPool {
         sink: &mut AnySink<'_>,
     ) {
         let ClientState { guards, view, .. } = self.client_mut(client);
+        if guards.is_empty() {
+            return;
+        }
         let circuit = guards.iter().filter_map(|(_, guard)| guard.circuit()).max();
         if let Some(state) =
             circuit.filter(|_| std::mem::replace(&mut view.circuit, circuit) != circuit)
@@ -246,6 +261,7 @@ impl ClientPool {
         }
     }
 
+    #[inline]
     pub(super) fn draw_request_spec(
         &mut self,
         client: ClientId,
@@ -271,6 +287,7 @@ impl ClientPool {
             work,
             attributes,
             listed_position: None,
+            origin: None,
             parent: None,
             is_closed_loop: false,
         }
@@ -285,9 +302,9 @@ impl World {
         seed: u64,
     ) -> Result<(), String> {
         let mut graph = CallGraph::new(scenario, additions).map_err(|problem| problem.message)?;
-        let names = scenario.node_names();
+        let admission_indices =
+            self.extensions.expect_resilience_mut().add_class_admission(&graph.depths, &self.setup);
         for (source_index, source) in scenario.workload.iter().enumerate() {
-            let nodes = scenario.select_workers(&names, &source.nodes).unwrap_or_default();
             let source_additions = additions.source(source_index);
             // `graph.stages` holds each source's downstream calls, as successive steps.
             let spec = ClientSpec {
@@ -298,10 +315,10 @@ impl World {
                 limit: source.limit,
                 end: source.end,
                 calls: std::mem::take(&mut graph.stages[source_index]),
-                holds_worker: source_additions.holds_worker,
                 abandon_after: source_additions.patience.as_ref().map(Sampler::new).transpose()?,
                 depth: graph.depths[source_index],
-                nodes: nodes.into_iter().map(|index| NodeId(index as u16)).collect(),
+                admission_index: admission_indices[source_index],
+                has_class_guards: self.setup.sources[source_index].guard.is_some(),
                 timeout: source.timeout,
                 retry: source.retry.clone(),
                 poison_probability: source.poison,
@@ -364,13 +381,14 @@ impl World {
         let key = clients.next_key(client);
         clients.client_mut(client).requests_started += 1;
         self.begin_request(
-            RequestSpec {
+            &RequestSpec {
                 client,
                 key,
                 class,
                 work,
                 attributes,
                 listed_position,
+                origin: None,
                 parent: None,
                 is_closed_loop: false,
             },
@@ -397,7 +415,7 @@ impl World {
                 is_closed_loop: true,
                 ..self.extensions.expect_clients_mut().draw_request_spec(client, key, &self.setup)
             };
-            self.begin_request(spec, Time::NEVER, None, sink);
+            self.begin_request(&spec, Time::NEVER, None, sink);
         }
     }
 }
