@@ -18,9 +18,11 @@ mod metric;
 mod estimate;
 mod percentiles;
 mod work;
+mod compared_metric;
 mod divergence;
 mod pairs;
 pub(crate) mod unusable_seeds;
+mod metric_row;
 mod seed_run;
 mod table;
 mod frontier;
@@ -43,7 +45,6 @@ pub use divergence::{
 pub use estimate::Estimate;
 pub use frontier::{frontier, frontier_without, frontier_without_shortfalls};
 pub use load::{at_load, load, offered_load, scale_to_load};
-pub(crate) use metric::FIRST_WORK_METRIC;
 pub use metric::{
     Better, BetterDirection, FIGURES, Figure, RACE_METRICS, RaceMetric, Unit, best, mark_best,
 };
@@ -52,8 +53,6 @@ pub use minimum_search::{
     FewestPlan, FewestSearch, Findings, MinimumSearch, MinimumSearchOutcome, MinimumSearchPlan,
     MinimumSearchResults, MinimumSearchTrial, ValueTrials,
 };
-#[doc(hidden)]
-pub use percentiles::{LanePercentiles, Percentiles};
 pub use setting::{
     Axis, LANE_COUNT_RANGE, LANES, Lane, LaneConfig, RaceError, Refused, SEED_COUNT_RANGE, SEEDS,
     Setting, axis, combine_axes, full_path, lane_configs, lanes, of_link, of_policies,
@@ -63,6 +62,8 @@ pub use setting::{
 pub use sweep::{DEFAULT_LOAD_COUNT, POINTS, Sweep, loads, loads_between, parse_loads};
 pub use table::{FirstDifference, Paired, PairedComparison, Row, Table};
 pub use work::{Work, WorkCounts, shortfalls};
+#[doc(hidden)]
+pub use {compared_metric::ComparedMetric, metric_row::MetricRow, percentiles::Percentiles};
 
 use seed_run::{SeedOutcome, SeedRun};
 use switchyard_scenario::{RunConfig, Scenario};
@@ -144,7 +145,7 @@ impl Race {
         if !seed_run.advance(&self.lanes, steps)? {
             return Ok(false);
         }
-        self.outcomes.push(seed_run.outcome(&self.lanes));
+        self.outcomes.push(seed_run.outcome(&self.lanes, &[]));
         let done = self.outcomes.len() as u32;
         self.seed_run = if done < self.seeds {
             Some(SeedRun::new(
@@ -164,7 +165,7 @@ impl Race {
     /// Returns an error if a lane fails, as for [`Race::advance`].
     #[cfg(not(target_arch = "wasm32"))]
     pub fn run_to_end(self, on_progress: &(dyn Fn(f64) + Sync)) -> Result<Table, RaceError> {
-        self.run_to_end_with_percentiles(on_progress).map(|(table, _)| table)
+        self.run_to_end_with_rows(&[], false, on_progress).map(|(table, _)| table)
     }
 
     /// The older name of [`Self::run_to_end`].
@@ -173,14 +174,16 @@ impl Race {
         self.run_to_end(on_progress)
     }
 
-    /// Runs the race like [`Race::run_to_end`], and also returns each lane's percentiles over the
-    /// seeds.
+    /// Runs the race like [`Race::run_to_end`], and also returns the rows of a report: the
+    /// standard metrics and the `added` ones, optionally with percentiles over the seeds.
     #[doc(hidden)]
     #[cfg(not(target_arch = "wasm32"))]
-    pub fn run_to_end_with_percentiles(
+    pub fn run_to_end_with_rows(
         self,
+        added: &[ComparedMetric],
+        has_percentiles: bool,
         on_progress: &(dyn Fn(f64) + Sync),
-    ) -> Result<(Table, Vec<LanePercentiles>), RaceError> {
+    ) -> Result<(Table, Vec<MetricRow>), RaceError> {
         let lanes = &self.lanes;
         let first_seed = self.lanes[0].config.scenario.seed;
         let run_seed = |seed_index: usize, on_progress: &dyn Fn(f64)| {
@@ -188,15 +191,25 @@ impl Race {
             while !seed_run.advance(lanes, PROGRESS_STEPS)? {
                 on_progress(seed_run.progress(lanes));
             }
-            Ok(seed_run.outcome(lanes))
+            Ok(seed_run.outcome(lanes, added))
         };
         let outcomes = parallel::run_all(self.seeds as usize, run_seed, on_progress)?;
-        let percentiles = |lane| {
-            (0..RACE_METRICS.len())
-                .map(|metric| Percentiles::new(table::metric_values(&outcomes, lane, metric)))
-                .collect()
+        let table = Table::new(lanes, &outcomes);
+        let shortfalls = table.shortfalls();
+        let row = |(index, metric)| {
+            let values = table::metric_values(&outcomes, lanes.len(), index);
+            let mut row = MetricRow::new(metric, &values, &shortfalls);
+            if has_percentiles {
+                let percentiles =
+                    values.iter().map(|lane| Percentiles::new(metric_row::present(lane)));
+                row.percentiles = percentiles.collect();
+            }
+            row
         };
-        Ok((Table::new(lanes, &outcomes), (0..lanes.len()).map(percentiles).collect()))
+        let standard =
+            RACE_METRICS[..metric::FIRST_WORK_METRIC].iter().map(ComparedMetric::Standard);
+        let metrics = standard.enumerate().chain((RACE_METRICS.len()..).zip(added.iter().cloned()));
+        Ok((table, metrics.map(row).filter(MetricRow::is_reported).collect()))
     }
 
     /// Returns the finished fraction of the race, from 0 to 1.

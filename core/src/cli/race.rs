@@ -11,7 +11,8 @@ use std::io::{self, Write};
 use std::path::PathBuf;
 use std::process::ExitCode;
 use switchyard::export;
-use switchyard::race::{self, Axis, Race, RaceError, Setting, Sweep};
+use switchyard::race::{self, Axis, ComparedMetric, Race, RaceError, Setting, Sweep};
+use switchyard::scenario::Scenario;
 
 #[derive(Args)]
 pub struct Options {
@@ -37,6 +38,9 @@ pub struct Options {
     /// Also show the median, p99 and maximum of each metric over the seeds
     #[arg(long, requires = "seeds", conflicts_with = "sweep")]
     percentiles: bool,
+    /// Also compare this metric of `expect`, such as layers.db.latency.p99. Repeatable
+    #[arg(long = "metric", value_name = "NAME", conflicts_with = "sweep")]
+    metrics: Vec<String>,
     #[command(flatten)]
     overrides: Overrides,
     // The flags that say how to read the columns of an imported table.
@@ -109,6 +113,8 @@ pub fn race(options: &Options) -> Result<ExitCode> {
         let message = "no lanes: expected --policy, --lane, or a link that was shared as a race";
         super::exit_with_usage("race", ErrorKind::MissingRequiredArgument, message);
     }
+    let metrics =
+        options.added_metrics(scenario).map_err(anyhow::Error::msg).context("--metric")?;
     // Each output records the input and flags that produced it.
     let provenance = Provenance::new(&options.scenario, &options.overrides, Some(scenario))
         .with_columns(&options.columns);
@@ -140,25 +146,25 @@ pub fn race(options: &Options) -> Result<ExitCode> {
             drop(lanes); // Frees memory: each lane holds a copy of the tasks.
             let race = Race::from_config(config, &settings, options.seeds.unwrap_or(1))
                 .with_context(name)?;
-            let (table, percentiles) =
-                with_progress(|on_progress| race.run_to_end_with_percentiles(on_progress))
-                    .with_context(name)?;
-            let percentiles = if options.percentiles { percentiles.as_slice() } else { &[] };
+            let (table, rows) = with_progress(|on_progress| {
+                race.run_to_end_with_rows(&metrics, options.percentiles, on_progress)
+            })
+            .with_context(name)?;
             out = output::open(options.output.as_deref())?;
             match options.format {
                 Format::Text => writeln!(
                     out,
                     "{}\n{provenance}",
-                    export::race::text_with_percentiles(scenario, &table, percentiles)
+                    export::race::text_with_rows(scenario, &table, &rows)
                 )?,
-                Format::Csv => export::race::csv_with_percentiles(
+                Format::Csv => export::race::csv_with_rows(
                     &table,
-                    percentiles,
+                    &rows,
                     provenance.wrap_csv_writer(&mut out)?,
                 )?,
                 Format::Json => write_json(
                     &mut out,
-                    export::race::json_with_percentiles(scenario, &table, percentiles),
+                    export::race::json_with_rows(scenario, &table, &rows),
                     &notes,
                     &provenance,
                 )?,
@@ -220,6 +226,20 @@ fn write_json(
 }
 
 impl Options {
+    /// Returns the metrics of `--metric`, without repeats and without those that every race has.
+    fn added_metrics(&self, scenario: &Scenario) -> Result<Vec<ComparedMetric>, String> {
+        let mut added = Vec::new();
+        for (index, name) in self.metrics.iter().enumerate() {
+            let metric = ComparedMetric::parse(name, scenario)?;
+            if matches!(metric, ComparedMetric::Expectation(_))
+                && !self.metrics[..index].contains(name)
+            {
+                added.push(metric);
+            }
+        }
+        Ok(added)
+    }
+
     /// Returns the lanes from the flags: every combination of the `--policy` values, followed by
     /// each `--lane`.
     fn settings(&self) -> Result<Vec<Setting>, String> {

@@ -10,7 +10,6 @@ mod result;
 pub mod stored;
 mod kubernetes;
 pub mod merge;
-mod metric;
 mod plan;
 mod report;
 mod slurm;

@@ -4,8 +4,8 @@
 use super::summary::format_seconds;
 use super::{io_error, text_cell};
 use crate::race::{
-    Estimate, FIRST_WORK_METRIC, FirstDifference, LanePercentiles, PairedComparison, Percentiles,
-    RACE_METRICS, RaceMetric, Row, Table, Unit, WorkCounts,
+    ComparedMetric, Estimate, FirstDifference, MetricRow, PairedComparison, Percentiles, Row,
+    Table, Unit, WorkCounts,
 };
 use serde_json::{Map, Value, json};
 use std::fmt::Write as _;
@@ -28,19 +28,15 @@ const RESERVED_NOTE: &str = "the utilisation includes the CPU requests of contai
 /// Returns the results as a text table with a column for each lane. `*` marks the best value, and
 /// `!` marks a metric that a lane cannot win because it leaves work undone.
 pub fn text(scenario: &Scenario, table: &Table) -> String {
-    text_with_percentiles(scenario, table, &[])
+    text_with_rows(scenario, table, &table.standard_rows())
 }
 
-/// Returns [`text`] with rows of percentiles below each mean, unless `percentiles` is empty.
+/// Returns [`text`] for the metrics in `rows`, with any percentiles below each mean.
 #[doc(hidden)]
-pub fn text_with_percentiles(
-    scenario: &Scenario,
-    table: &Table,
-    percentiles: &[LanePercentiles],
-) -> String {
+pub fn text_with_rows(scenario: &Scenario, table: &Table, rows: &[MetricRow]) -> String {
     let mut out = String::new();
     // Writing to a `String` cannot fail.
-    let _ = write_text(&mut out, scenario, table, percentiles);
+    let _ = write_text(&mut out, scenario, table, rows);
     trim_lines(&out)
 }
 
@@ -53,7 +49,7 @@ fn write_text(
     out: &mut String,
     scenario: &Scenario,
     table: &Table,
-    percentiles: &[LanePercentiles],
+    rows: &[MetricRow],
 ) -> std::fmt::Result {
     if !scenario.title.is_empty() {
         writeln!(out, "{}", scenario.title)?;
@@ -78,31 +74,14 @@ fn write_text(
     for heading in &headings {
         write!(out, "{heading:>width$}  ")?;
     }
-    // The work counts of each lane that leaves too much work undone.
-    let shortfalls = table.shortfalls();
     let reserves_cpu = has_tasks && scenario.reserves_cpu();
-    // A lane's `figures` are its estimates of the metrics.
-    for (index, metric) in reported_metrics(&table.lanes) {
-        if is_row_shown(table, index) && (has_tasks || metric.is_optional()) {
-            write!(
-                out,
-                "\n{:<NAME_WIDTH$}",
-                if reserves_cpu && metric.key == "utilisation" {
-                    RESERVED_LABEL
-                } else {
-                    metric.name
-                }
-            )?;
-            for (lane, shortfall) in table.lanes.iter().zip(&shortfalls) {
-                let mark = result_marker(
-                    lane.best[index],
-                    metric.disqualifies(*shortfall) && lane.figures[index].is_some(),
-                );
-                write!(out, "{:>width$}{mark} ", format_cell(metric.unit, lane.figures[index]))?;
-            }
-            let cells: Vec<_> = percentiles.iter().map(|lane| lane[index]).collect();
-            write_percentiles(out, &cells, metric.unit, table.seeds, width)?;
-        }
+    for row in rows.iter().filter(|row| is_row_shown(row, has_tasks)) {
+        let label = match &row.metric {
+            metric if reserves_cpu && metric.key() == "utilisation" => RESERVED_LABEL,
+            ComparedMetric::Standard(metric) => metric.name,
+            ComparedMetric::Expectation(name) => name,
+        };
+        write_row(out, table, row, label, width)?;
     }
     writeln!(
         out,
@@ -151,6 +130,28 @@ fn write_text(
         writeln!(out, "  {heading}: {text}")?;
     }
     Ok(())
+}
+
+/// Writes one metric of all lanes. A label that is too long for its column gets a line of its own.
+fn write_row(
+    out: &mut String,
+    table: &Table,
+    row: &MetricRow,
+    label: &str,
+    width: usize,
+) -> std::fmt::Result {
+    write!(out, "\n{label:<NAME_WIDTH$}")?;
+    if label.chars().count() > NAME_WIDTH {
+        write!(out, "\n{:<NAME_WIDTH$}", "")?;
+    }
+    let (unit, _) = row.metric.unit_and_direction();
+    for (lane, shortfall) in table.shortfalls().into_iter().enumerate() {
+        let estimate = row.estimates[lane];
+        let is_disqualified = row.metric.disqualifies(shortfall) && estimate.is_some();
+        let mark = result_marker(row.best[lane], is_disqualified);
+        write!(out, "{:>width$}{mark} ", format_cell(unit, estimate))?;
+    }
+    write_percentiles(out, &row.percentiles, unit, table.seeds, width)
 }
 
 /// Writes the percentiles of one metric, and the numbers of seeds behind them if some seeds have no
@@ -270,26 +271,20 @@ pub(super) fn column_headings(
     Ok(labels)
 }
 
-/// Returns the metrics to report, with their indices in `RACE_METRICS`. The work counts are left
-/// out, and an optional metric is included only if some lane has it.
-fn reported_metrics(lanes: &[Row]) -> impl Iterator<Item = (usize, &'static RaceMetric)> {
-    RACE_METRICS[..FIRST_WORK_METRIC].iter().enumerate().filter(|(index, metric)| {
-        !metric.is_optional() || lanes.iter().any(|lane| lane.figures[*index].is_some())
-    })
-}
-
-/// Returns whether to show the metric at `index`. Missed deadlines, rejections and failovers are
-/// hidden if no lane has any.
-fn is_row_shown(table: &Table, index: usize) -> bool {
-    let is_nonzero = |lane: &Row| lane.figures[index].is_some_and(|estimate| estimate.mean != 0.0);
-    !["missed", "rejected", "failovers"].contains(&RACE_METRICS[index].key)
-        || table.lanes.iter().any(is_nonzero)
+/// Returns whether the text shows `row`. Missed deadlines, rejections and failovers are hidden if no
+/// lane has any, and the standard metrics of tasks unless `has_tasks`.
+fn is_row_shown(row: &MetricRow, has_tasks: bool) -> bool {
+    let ComparedMetric::Standard(metric) = row.metric else { return true };
+    let is_nonzero = row.estimates.iter().flatten().any(|estimate| estimate.mean != 0.0);
+    (has_tasks || metric.is_optional())
+        && (is_nonzero || !["missed", "rejected", "failovers"].contains(&metric.key))
 }
 
 /// Formats an estimate with its unit and the half-width of its confidence interval.
 pub(super) fn format_cell(unit: Unit, estimate: Option<Estimate>) -> String {
     let Some(Estimate { mean, interval }) = estimate else { return "-".to_owned() };
     let value = match unit {
+        _ if mean.is_infinite() => "infinite".to_owned(),
         Unit::Count if mean as u64 as f64 == mean => format!("{mean}"),
         Unit::Count => format!("{mean:.1}"),
         Unit::Seconds => format_seconds(mean),
@@ -347,8 +342,8 @@ fn describe_difference(divergence: &FirstDifference, first: &str) -> String {
 }
 
 /// Returns the CSV column names: the estimated metrics, followed by the paired differences.
-fn columns(table: &Table) -> Vec<String> {
-    let names = reported_metrics(&table.lanes).map(|(_, metric)| metric.key);
+fn columns(rows: &[MetricRow]) -> Vec<String> {
+    let names = rows.iter().map(|row| row.metric.key());
     let with_bounds = |key: &str| [key.to_owned(), format!("{key}_low"), format!("{key}_high")];
     let rest = ["sooner", "alike", "later", "first_difference", "fingerprint"].map(str::to_owned);
     let leading = ["lane".to_owned(), "seeds".to_owned()];
@@ -366,31 +361,27 @@ fn columns(table: &Table) -> Vec<String> {
 /// # Errors
 /// Returns an error if writing to `out` fails.
 pub fn csv(table: &Table, out: impl Write) -> io::Result<()> {
-    csv_with_percentiles(table, &[], out)
+    csv_with_rows(table, &table.standard_rows(), out)
 }
 
-/// Writes [`csv()`] with further columns that end in `_median`, `_p99` and `_max`, unless
-/// `percentiles` is empty.
+/// Writes [`csv()`] for the metrics in `rows`. Percentiles add columns that end in `_median`,
+/// `_p99` and `_max`.
 #[doc(hidden)]
-pub fn csv_with_percentiles(
-    table: &Table,
-    percentiles: &[LanePercentiles],
-    out: impl Write,
-) -> io::Result<()> {
+pub fn csv_with_rows(table: &Table, rows: &[MetricRow], out: impl Write) -> io::Result<()> {
     let mut csv = csv::Writer::from_writer(out);
     let shortfalls = table.shortfalls();
     let has_undone = shortfalls.iter().any(Option::is_some);
-    let mut header = columns(table);
-    if !percentiles.is_empty() {
-        for (_, metric) in reported_metrics(&table.lanes) {
-            header.extend(Percentiles::NAMES.map(|name| format!("{}_{name}", metric.key)));
-        }
+    let mut header = columns(rows);
+    let with_percentiles = || rows.iter().filter(|row| !row.percentiles.is_empty());
+    for row in with_percentiles() {
+        header.extend(Percentiles::NAMES.map(|name| format!("{}_{name}", row.metric.key())));
     }
     header.extend(has_undone.then(|| "undone".to_owned()));
     csv.write_record(header).map_err(io_error)?;
     for (lane_index, (lane, shortfall)) in table.lanes.iter().zip(shortfalls).enumerate() {
-        let estimates = reported_metrics(&table.lanes)
-            .map(|(index, _)| lane.figures[index])
+        let estimates = rows
+            .iter()
+            .map(|row| row.estimates[lane_index])
             .chain([lane.paired.map(|paired| paired.difference)]);
         let mut row = vec![text_cell(&lane.setting.name).into_owned(), table.seeds.to_string()];
         row.extend(estimates.flat_map(interval_cells));
@@ -405,13 +396,9 @@ pub fn csv_with_percentiles(
         }));
         // The fingerprint is a hash of the lane's events.
         row.push(format!("{:016x}", lane.fingerprint));
-        if let Some(percentiles) = percentiles.get(lane_index) {
-            let values = reported_metrics(&table.lanes)
-                .flat_map(|(index, _)| Percentiles::values(percentiles[index]));
-            row.extend(
-                values.map(|value| value.map_or_else(String::new, |value| value.to_string())),
-            );
-        }
+        let values =
+            with_percentiles().flat_map(|row| Percentiles::values(row.percentiles[lane_index]));
+        row.extend(values.map(|value| value.map_or_else(String::new, |value| value.to_string())));
         row.extend(has_undone.then(|| undone_cell(shortfall)));
         csv.write_record(row).map_err(io_error)?;
     }
@@ -438,11 +425,19 @@ pub(super) fn interval_cells(estimate: Option<Estimate>) -> [String; 3] {
 /// beats in both cost and p99. A lane that leaves too much work undone has its work counts in
 /// `shortfall`. `utilisation_is_reserved` is present if containers reserve CPU.
 pub fn json(scenario: &Scenario, table: &Table) -> Value {
+    json_with_rows(scenario, table, &table.standard_rows())
+}
+
+/// Returns [`json()`] for the metrics in `rows`, with `percentiles` in each metric that has them.
+#[doc(hidden)]
+pub fn json_with_rows(scenario: &Scenario, table: &Table, rows: &[MetricRow]) -> Value {
+    let lanes = table.lanes.iter().zip(table.shortfalls()).enumerate();
+    let lanes = lanes.map(|(index, (lane, shortfall))| lane_json(lane, index, shortfall, rows));
     let mut document = json!({
         "title": scenario.title,
         "seed": scenario.seed,
         "seeds": table.seeds,
-        "lanes": table.lanes.iter().zip(table.shortfalls()).map(lane_json).collect::<Vec<_>>(),
+        "lanes": lanes.collect::<Vec<_>>(),
     });
     if scenario.reserves_cpu() {
         document["utilisation_is_reserved"] = true.into();
@@ -457,36 +452,21 @@ pub fn json(scenario: &Scenario, table: &Table) -> Value {
     document
 }
 
-/// Returns [`json()`] with `percentiles` in each metric that has them.
-#[doc(hidden)]
-pub fn json_with_percentiles(
-    scenario: &Scenario,
-    table: &Table,
-    percentiles: &[LanePercentiles],
-) -> Value {
-    let mut document = json(scenario, table);
-    for (lane_index, lane) in percentiles.iter().enumerate() {
-        for (index, metric) in
-            reported_metrics(&table.lanes).filter(|(index, _)| lane[*index].is_some())
-        {
-            document["lanes"][lane_index]["figures"][metric.key]["percentiles"] =
-                json!(lane[index]);
-        }
-    }
-    document
-}
-
 /// Returns one lane as JSON. `sets` holds the scenario paths that the lane overrides, with their
 /// values.
-fn lane_json((lane, shortfall): (&Row, Option<WorkCounts>)) -> Value {
-    let metric = |(index, metric): (usize, &RaceMetric)| {
-        let mut value = estimate_json(lane.figures[index]);
+fn lane_json(lane: &Row, index: usize, shortfall: Option<WorkCounts>, rows: &[MetricRow]) -> Value {
+    let metric = |row: &MetricRow| {
+        let mut value = estimate_json(row.estimates[index]);
         if let Value::Object(fields) = &mut value {
-            fields.insert("unit".to_owned(), json!(metric.unit));
-            fields.insert("best".to_owned(), lane.best[index].into());
+            fields.insert("unit".to_owned(), json!(row.metric.unit_and_direction().0));
+            fields.insert("best".to_owned(), row.best[index].into());
+            if let Some(percentiles) = row.percentiles.get(index) {
+                fields.insert("percentiles".to_owned(), json!(percentiles));
+            }
         }
-        (metric.key.to_owned(), value)
+        (row.metric.key().to_owned(), value)
     };
+    let rows = rows.iter().filter(|row| !row.is_optional() || row.estimates[index].is_some());
     let paired = lane.paired.map(|paired| {
         let PairedComparison { difference, faster, alike, slower } = paired;
         json!({"turnaround": estimate_json(Some(difference)), "sooner": faster, "alike": alike, "later": slower})
@@ -498,7 +478,7 @@ fn lane_json((lane, shortfall): (&Row, Option<WorkCounts>)) -> Value {
     json!({
         "name": lane.setting.name,
         "sets": lane.setting.sets.iter().cloned().map(|(path, value)| (path, value.into())).collect_ordered::<Map<_, _>>(),
-        "figures": reported_metrics(std::slice::from_ref(lane)).map(metric).collect_ordered::<Map<_, _>>(),
+        "figures": rows.map(metric).collect_ordered::<Map<_, _>>(),
         "shortfall": shortfall,
         "against_first": paired,
         "first_difference": divergence,

@@ -143,7 +143,8 @@ impl RaceMetric {
         estimates: &[Option<Estimate>],
         shortfalls: &[Option<WorkCounts>],
     ) -> Vec<bool> {
-        self.best_among(
+        best_among(
+            self.better,
             estimates,
             shortfalls.iter().map(|shortfall| !self.disqualifies(*shortfall)),
         )
@@ -156,18 +157,6 @@ impl RaceMetric {
         shortfalls: &[Option<WorkCounts>],
     ) -> Vec<bool> {
         self.mark_best_lanes(estimates, shortfalls)
-    }
-
-    /// Marks the best of the lanes for which `may_win` yields `true`.
-    pub(super) fn best_among(
-        &self,
-        estimates: &[Option<Estimate>],
-        may_win: impl Iterator<Item = bool>,
-    ) -> Vec<bool> {
-        let lanes = estimates.iter().zip(may_win);
-        let eligible: Vec<_> =
-            lanes.map(|(estimate, may_win)| estimate.filter(|_| may_win)).collect();
-        mark_best_estimates(self.better, estimates, &eligible)
     }
 
     /// Returns the metric's value in a run with `metrics` and `tally`, or `None` if it has none, as
@@ -225,6 +214,17 @@ pub fn mark_best(better: BetterDirection, values: &[Option<f64>]) -> Vec<bool> {
 
 /// The older name of [`mark_best`].
 pub use self::mark_best as best;
+
+/// Marks the best of the lanes for which `may_win` yields `true`.
+pub(super) fn best_among(
+    better: BetterDirection,
+    estimates: &[Option<Estimate>],
+    may_win: impl Iterator<Item = bool>,
+) -> Vec<bool> {
+    let lanes = estimates.iter().zip(may_win);
+    let eligible: Vec<_> = lanes.map(|(estimate, may_win)| estimate.filter(|_| may_win)).collect();
+    mark_best_estimates(better, estimates, &eligible)
+}
 
 /// Returns whether each estimate is best, treating overlapping confidence intervals as a tie.
 /// `eligible` is `all` with `None` for the lanes that may not win.
@@ -510,7 +510,7 @@ pub use self::RACE_METRICS as FIGURES;
 
 /// The index of the first [`WorkCounts`] count in [`RACE_METRICS`]. These counts come last, and
 /// reports show them as a shortfall instead of as metrics.
-pub(crate) const FIRST_WORK_METRIC: usize = RACE_METRICS.len() - 4;
+pub(super) const FIRST_WORK_METRIC: usize = RACE_METRICS.len() - 4;
 
 #[cfg(test)]
 mod tests {

@@ -13,10 +13,6 @@ pub struct Percentiles {
     max: f64,
 }
 
-/// The percentiles of each metric for one lane (setting) of a race (a comparison of settings on the
-/// same tasks), in the order of [`super::RACE_METRICS`].
-pub type LanePercentiles = Vec<Option<Percentiles>>;
-
 impl Percentiles {
     /// The names of [`Self::values`] in tables.
     pub const NAMES: [&str; 3] = ["median", "p99", "max"];

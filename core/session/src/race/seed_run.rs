@@ -4,11 +4,13 @@
 //! The first unfinished lane leads: it takes some steps, and the others catch up to its time. Only
 //! the events between the lanes are buffered, not whole runs.
 
+use super::compared_metric::ComparedMetric;
 use super::divergence::{Difference, DivergenceDetector};
 use super::metric::{FIRST_WORK_METRIC, RACE_METRICS};
 use super::pairs::{PairedTasks, PairedTotals};
 use super::setting::{LaneConfig, RaceError};
 use super::work::WorkCounts;
+use std::cell::LazyCell;
 use switchyard_base::clock::Time;
 use switchyard_scenario::Scenario;
 use switchyard_text::localise;
@@ -42,7 +44,7 @@ pub(super) struct NamedDifference {
 
 /// The results of all lanes with one seed. Each field is indexed by lane.
 pub(super) struct SeedOutcome {
-    /// Each lane's metric values, in the order of [`RACE_METRICS`].
+    /// Each lane's metric values, in the order of [`RACE_METRICS`], followed by any added ones.
     pub metrics: Vec<Vec<Option<f64>>>,
     pub fingerprints: Vec<Fingerprint>,
     /// Each lane's differences in turnaround from the first lane, over the tasks that both
@@ -161,7 +163,7 @@ impl SeedRun {
         fractions.sum::<f64>() / lanes.len() as f64
     }
 
-    pub fn outcome(&self, lanes: &[LaneConfig]) -> SeedOutcome {
+    pub fn outcome(&self, lanes: &[LaneConfig], added: &[ComparedMetric]) -> SeedOutcome {
         let lane_metrics = |(runner, lane): (&LaneRun, &LaneConfig)| {
             let metrics = runner.world.metrics();
             let tally = runner.world.tally();
@@ -170,10 +172,12 @@ impl SeedRun {
             let WorkCounts { offered, undone, in_flight, stuck, .. } =
                 WorkCounts::at_end(&metrics, &tally, lane.config.scenario.until);
             let work = [offered, undone, in_flight, stuck].map(Some);
+            let view = LazyCell::new(|| runner.world.view());
             RACE_METRICS[..FIRST_WORK_METRIC]
                 .iter()
                 .map(|metric| metric.measure(&runner.world, &metrics, &tally))
                 .chain(work)
+                .chain(added.iter().map(|metric| metric.value(&view, &runner.world)))
                 .collect()
         };
         SeedOutcome {

@@ -1,12 +1,13 @@
 //! The results of a race: a row of metrics for each lane (competing setting), with the best values
 //! marked and each lane compared with the first.
 
+use super::compared_metric::ComparedMetric;
 use super::divergence::{Difference, WorkerAction};
 use super::estimate::Estimate;
-use super::metric::RACE_METRICS;
+use super::metric::{FIRST_WORK_METRIC, RACE_METRICS};
+use super::metric_row::{MetricRow, present};
 use super::seed_run::{NamedDifference, SeedOutcome};
 use super::setting::{LaneConfig, Setting};
-use super::unusable_seeds::UnusableSeeds;
 use super::work::{WorkCounts, shortfalls};
 
 /// The results of a race.
@@ -85,7 +86,9 @@ impl Table {
         let row = |(index, lane): (usize, &LaneConfig)| Row {
             setting: lane.setting.clone(),
             figures: (0..RACE_METRICS.len())
-                .map(|metric| Estimate::from_values(&metric_values(outcomes, index, metric)))
+                .map(|metric| {
+                    Estimate::from_values(&present(&lane_values(outcomes, index, metric)))
+                })
                 .collect(),
             best: Vec::new(),
             fingerprint: outcomes.first().map_or(0, |first| first.fingerprints[index].value()),
@@ -101,22 +104,24 @@ impl Table {
         };
         let shortfalls = table.shortfalls();
         for (index, metric) in RACE_METRICS.iter().enumerate() {
-            let estimates: Vec<_> = table.lanes.iter().map(|row| row.figures[index]).collect();
-            let by_seed =
-                |lane: usize| outcomes.iter().map(|outcome| outcome.metrics[lane][index]).collect();
-            let unusable_seeds = UnusableSeeds::by_setting(
-                metric.key,
-                &(0..lanes.len()).map(by_seed).collect::<Vec<_>>(),
-            );
-            let may_win = unusable_seeds.iter().zip(&shortfalls).map(|(unusable, shortfall)| {
-                unusable.is_empty() && !metric.disqualifies(*shortfall)
-            });
-            for (row, is_best) in table.lanes.iter_mut().zip(metric.best_among(&estimates, may_win))
-            {
+            let values = metric_values(outcomes, lanes.len(), index);
+            let compared = MetricRow::new(ComparedMetric::Standard(metric), &values, &shortfalls);
+            for (row, is_best) in table.lanes.iter_mut().zip(compared.best) {
                 row.best.push(is_best);
             }
         }
         table
+    }
+
+    /// Returns the rows of the standard metrics that reports list.
+    pub(crate) fn standard_rows(&self) -> Vec<MetricRow> {
+        let row = |index: usize| MetricRow {
+            metric: ComparedMetric::Standard(&RACE_METRICS[index]),
+            estimates: self.lanes.iter().map(|lane| lane.figures[index]).collect(),
+            best: self.lanes.iter().map(|lane| lane.best[index]).collect(),
+            percentiles: Vec::new(),
+        };
+        (0..FIRST_WORK_METRIC).map(row).filter(MetricRow::is_reported).collect()
     }
 
     /// Returns each lane's work if the lane leaves too much undone: see [`shortfalls`].
@@ -127,9 +132,17 @@ impl Table {
     }
 }
 
-/// Returns a lane's values of the metric at `index`, from the seeds in which it has one.
-pub(super) fn metric_values(outcomes: &[SeedOutcome], lane: usize, index: usize) -> Vec<f64> {
-    outcomes.iter().filter_map(|outcome| outcome.metrics[lane][index]).collect()
+/// Returns the values of the metric at `index`, by lane and then by seed.
+pub(super) fn metric_values(
+    outcomes: &[SeedOutcome],
+    lanes: usize,
+    index: usize,
+) -> Vec<Vec<Option<f64>>> {
+    (0..lanes).map(|lane| lane_values(outcomes, lane, index)).collect()
+}
+
+fn lane_values(outcomes: &[SeedOutcome], lane: usize, index: usize) -> Vec<Option<f64>> {
+    outcomes.iter().map(|outcome| outcome.metrics[lane][index]).collect()
 }
 
 fn paired(outcomes: &[SeedOutcome], lane: usize) -> Option<PairedComparison> {

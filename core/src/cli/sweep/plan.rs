@@ -1,7 +1,6 @@
 //! A parameter sweep's plan: its file format, and the scenarios that it expands to. A setting is
 //! one combination of the varied values, and a trial runs one setting under one seed.
 
-use super::metric::Metric;
 use crate::cli::scripts::{self, ScriptFile};
 use crate::cli::{input, memory, notes};
 use anyhow::{Context as _, Result, bail, ensure};
@@ -12,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::path::Path;
 use switchyard::export::database::{EarlyStopRule, SETTINGS_MAX, SweepDesign};
-use switchyard::race::{self, Setting};
+use switchyard::race::{self, ComparedMetric, Setting};
 use switchyard::scenario::{self, RunConfig};
 use switchyard_playground::internal::expand_range;
 
@@ -52,7 +51,7 @@ pub struct LoadedSweep {
     pub scenario_yaml: String,
     /// The run configuration of each setting, in the order of `design.settings`.
     pub configs: Vec<RunConfig>,
-    pub metrics: Vec<Metric>,
+    pub metrics: Vec<ComparedMetric>,
     /// Warnings for the user about the settings, which count as lanes of a comparison.
     pub notes: Vec<notes::LaneNote>,
     plan: Plan,
@@ -139,8 +138,11 @@ impl LoadedSweep {
             .into_iter()
             .find(|title| !title.is_empty())
             .unwrap_or(&plan.scenario);
-        let keys: Vec<_> =
-            plan.figures.iter().map(|name| Metric::from_key(name).key().to_owned()).collect();
+        let keys: Vec<_> = plan
+            .figures
+            .iter()
+            .map(|name| ComparedMetric::from_key(name).key().to_owned())
+            .collect();
         let design = SweepDesign {
             title: title.clone(),
             version: env!("CARGO_PKG_VERSION").to_owned(),
@@ -158,7 +160,7 @@ impl LoadedSweep {
         let metrics = design
             .figures
             .iter()
-            .map(|key| Metric::parse(key, &base.scenario))
+            .map(|key| ComparedMetric::parse(key, &base.scenario).map_err(anyhow::Error::msg))
             .collect::<Result<_>>()?;
         let configure = |setting: &Setting| {
             config_for(&base, setting).with_context(|| format!("vary: {}", setting.name))

@@ -1,14 +1,13 @@
 //! The result of a parameter sweep as text and as CSV. A sweep's design lists the settings to
 //! compare, the seeds and the metrics. A trial is one run of a setting with one seed.
 
-use super::metric::Metric;
 use super::result::{Comparison, Row, SweepResult};
 use super::trials::Trials;
 use crate::cli::output;
 use anyhow::Result;
 use switchyard::export::database::interval::{format_estimate, mean_and_bounds};
 use switchyard::export::text_cell;
-use switchyard::race::{BetterDirection, Estimate, Percentiles, Unit, WorkCounts};
+use switchyard::race::{BetterDirection, ComparedMetric, Estimate, Percentiles, Unit, WorkCounts};
 
 pub fn text(result: &SweepResult) -> String {
     let mut text = format!("{}\n{}\n", result.design.title, provenance_line(result));
@@ -138,7 +137,7 @@ pub fn headline(comparison: &Comparison) -> String {
         }
         None => ": no setting is clearly best".to_owned(),
     };
-    format!("{}{unit}{verdict}", Metric::from_key(comparison.metric_key).preferred_key())
+    format!("{}{unit}{verdict}", ComparedMetric::from_key(comparison.metric_key).preferred_key())
 }
 
 /// Returns CSV with a row for each metric and setting. If any setting leaves too much work undone,

@@ -6,7 +6,6 @@
 //! differences, which vary far less than the metrics themselves (Law, Simulation Modeling and
 //! Analysis, 10.2 and 11.2).
 
-use super::metric::Metric;
 use super::trials::Trials;
 use crate::cli::store::rows;
 use anyhow::Result;
@@ -14,7 +13,9 @@ use rusqlite::{Connection, TransactionBehavior, params};
 use serde::Serialize;
 use switchyard::export::database::interval::mean_and_bounds;
 use switchyard::export::database::{SweepDesign, WORK_TABLES};
-use switchyard::race::{BetterDirection, Estimate, Percentiles, Unit, WorkCounts, shortfalls};
+use switchyard::race::{
+    BetterDirection, ComparedMetric, Estimate, Percentiles, Unit, WorkCounts, shortfalls,
+};
 use switchyard_playground::internal::UnusableSeeds;
 
 /// The minimum number of seeds before stopping early. Fewer give too poor an estimate of the
@@ -215,7 +216,7 @@ fn compare<'a>(
     failing: &[bool],
 ) -> Comparison<'a> {
     let key = &design.figures[metric_index];
-    let metric = Metric::from_key(key);
+    let metric = ComparedMetric::from_key(key);
     let (unit, better) = metric.unit_and_direction();
     let is_disqualified = |setting: usize| metric.disqualifies(shortfalls[setting]);
     let values = |setting| trials.values(setting, metric_index, seeds);

@@ -1,22 +1,30 @@
-//! The metrics that a parameter sweep can compare: the standard ones of `switchyard race` (the
-//! command that compares policies), and any that a scenario's `expect` section accepts.
+//! The metrics that races and parameter sweeps can compare: the standard ones, and any that a
+//! scenario's `expect` section accepts.
 
-use anyhow::{Result, anyhow};
-use switchyard::expect;
-use switchyard::predicate::canonical_metric_key;
-use switchyard::race::{BetterDirection, RACE_METRICS, RaceMetric, Unit, WorkCounts};
-use switchyard::scenario::Scenario;
-use switchyard::view::View;
-use switchyard::world::World;
+use super::metric::{BetterDirection, RACE_METRICS, RaceMetric, Unit};
+use super::work::WorkCounts;
+use switchyard_base::hint::spelling_hint;
+use switchyard_scenario::Scenario;
+use switchyard_trace::predicate::canonical_metric_key;
+use switchyard_world::expect;
+use switchyard_world::view::View;
+use switchyard_world::world::World;
 
-pub enum Metric {
+/// The groups of statistics in `expect` that are better when lower.
+const DELAYS: [&str; 7] =
+    ["latency", "turnaround", "wait", "response", "failover", "connection_wait", "backlog"];
+
+/// A metric by which settings are compared.
+#[derive(Clone)]
+#[non_exhaustive]
+pub enum ComparedMetric {
     /// One of the standard metrics of `switchyard race`.
     Standard(&'static RaceMetric),
     /// A metric identified by its name in `expect`.
     Expectation(String),
 }
 
-impl Metric {
+impl ComparedMetric {
     /// Returns the metric for a stored key. Unknown keys are accepted, because the database may
     /// come from a version with more metrics.
     pub fn from_key(key: &str) -> Self {
@@ -26,17 +34,19 @@ impl Metric {
         definition.map_or_else(|| Self::Expectation(key.to_owned()), Self::Standard)
     }
 
-    /// Parses a metric name from a sweep's plan file. Returns an error unless it is a standard
-    /// metric or one that `scenario` provides.
-    pub fn parse(name: &str, scenario: &Scenario) -> Result<Self> {
+    /// Parses a metric name.
+    ///
+    /// # Errors
+    /// Returns an error unless it is a standard metric or one that `scenario` provides.
+    pub fn parse(name: &str, scenario: &Scenario) -> Result<Self, String> {
         let metric = Self::from_key(name);
         match (&metric, scenario.check_metric_name(&canonical_metric_key(name))) {
             (Self::Standard(_), _) | (_, Ok(())) => Ok(metric),
-            (_, Err(message)) if name.contains('.') => Err(anyhow!(message)),
+            (_, Err(message)) if name.contains('.') => Err(message),
             _ => {
                 let keys: Vec<_> = RACE_METRICS.iter().map(RaceMetric::display_key).collect();
-                let hint = switchyard::hint::spelling_hint(name, &keys);
-                Err(anyhow!(
+                let hint = spelling_hint(name, &keys);
+                Err(format!(
                     "there is no metric {name:?}{hint}: expected some of {}",
                     keys.join(", ")
                 ))
@@ -58,24 +68,27 @@ impl Metric {
         if let Self::Standard(definition) = self { definition.display_key() } else { self.key() }
     }
 
-    /// Returns the metric's unit and which direction is better. Among the `expect` metrics, only
-    /// latency, turnaround, wait, response and failover times are known to be better when lower.
+    /// Returns the metric's unit and which direction is better.
     pub fn unit_and_direction(&self) -> (Unit, BetterDirection) {
-        let is_statistic = |name: &str| {
-            [".latency.", ".turnaround.", ".wait.", ".response.", "control.failover."]
-                .iter()
-                .any(|fragment| name.contains(fragment))
+        let name = match self {
+            Self::Standard(definition) => return (definition.unit, definition.better),
+            Self::Expectation(name) => canonical_metric_key(name),
         };
-        match self {
-            Self::Standard(definition) => (definition.unit, definition.better),
-            Self::Expectation(name) if is_statistic(&canonical_metric_key(name)) => {
-                (Unit::Seconds, BetterDirection::Less)
-            }
-            Self::Expectation(name) if expect::metric_unit(name) == Some(expect::Unit::Seconds) => {
-                (Unit::Seconds, BetterDirection::Neither)
-            }
-            Self::Expectation(_) => (Unit::Ratio, BetterDirection::Neither),
-        }
+        let unit = match expect::metric_unit(&name) {
+            Some(expect::Unit::Seconds) => Unit::Seconds,
+            Some(expect::Unit::Share) => Unit::Share,
+            Some(expect::Unit::Count) => Unit::Count,
+            _ => Unit::Ratio,
+        };
+        let better = match name.split('.').collect::<Vec<_>>()[..] {
+            ["layers", _, "goodput"] | [.., "hit_ratio"] => BetterDirection::More,
+            [.., "error_rate" | "degraded" | "degraded_share"] => BetterDirection::Less,
+            // The second segment is a class here, whatever its name.
+            ["layers" | "classes", _, _] => BetterDirection::Neither,
+            [.., group, _] if DELAYS.contains(&group) => BetterDirection::Less,
+            _ => BetterDirection::Neither,
+        };
+        (unit, better)
     }
 
     /// Returns whether the undone work in `shortfall` disqualifies a setting (one of the compared
@@ -90,6 +103,7 @@ impl Metric {
         }
     }
 
+    /// Returns the metric's value in `world`, whose view is `view`.
     pub fn value(&self, view: &View, world: &World) -> Option<f64> {
         match self {
             Self::Standard(definition) => definition.measure(world, &view.metrics, &view.tally),

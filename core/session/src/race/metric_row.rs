@@ -1,0 +1,52 @@
+//! The results of a race by metric, which is how reports list them.
+
+use super::compared_metric::ComparedMetric;
+use super::estimate::Estimate;
+use super::metric::best_among;
+use super::percentiles::Percentiles;
+use super::unusable_seeds::UnusableSeeds;
+use super::work::WorkCounts;
+
+/// The results of all lanes in one metric. Each list is indexed by lane.
+pub struct MetricRow {
+    pub(crate) metric: ComparedMetric,
+    pub(crate) estimates: Vec<Option<Estimate>>,
+    pub(crate) best: Vec<bool>,
+    /// The percentiles over the seeds, or an empty list if they were not asked for.
+    pub(crate) percentiles: Vec<Option<Percentiles>>,
+}
+
+impl MetricRow {
+    /// Compares the lanes. `values` is indexed by lane and then by seed.
+    pub(super) fn new(
+        metric: ComparedMetric,
+        values: &[Vec<Option<f64>>],
+        shortfalls: &[Option<WorkCounts>],
+    ) -> Self {
+        let estimates: Vec<_> =
+            values.iter().map(|lane| Estimate::from_values(&present(lane))).collect();
+        let unusable_seeds = UnusableSeeds::by_setting(metric.key(), values);
+        let may_win = unusable_seeds
+            .iter()
+            .zip(shortfalls)
+            .map(|(unusable, shortfall)| unusable.is_empty() && !metric.disqualifies(*shortfall));
+        let (_, better) = metric.unit_and_direction();
+        let best = best_among(better, &estimates, may_win);
+        Self { metric, estimates, best, percentiles: Vec::new() }
+    }
+
+    /// Returns whether reports list the row. An optional metric needs a value in some lane.
+    pub(super) fn is_reported(&self) -> bool {
+        !self.is_optional() || self.estimates.iter().any(Option::is_some)
+    }
+
+    /// Returns whether the metric is a standard one that only some scenarios have.
+    pub(crate) fn is_optional(&self) -> bool {
+        matches!(self.metric, ComparedMetric::Standard(metric) if metric.is_optional())
+    }
+}
+
+/// Returns the values of the seeds that have one.
+pub(super) fn present(values: &[Option<f64>]) -> Vec<f64> {
+    values.iter().flatten().copied().collect()
+}
