@@ -111,6 +111,11 @@ fn kind_from_replication(scenario: &Scenario) -> PictureKind {
         || scenario.control.as_ref().is_some_and(compacts_early)
     {
         PictureKind::Logs
+    } else if scenario.workload.iter().any(|source| source.calls.is_some())
+        && kind_from_policies(scenario) == PictureKind::Requests
+    {
+        // Calls bypass the control plane, so its picture would show little of such a run.
+        PictureKind::Requests
     } else {
         PictureKind::Cluster
     }

@@ -223,6 +223,11 @@ table! {
     "share-taken-back",
 
     with_added_keys:
+    "cache-stampede",
+    "cache-flush",
+    "connection-pool",
+    "consumer-backlog",
+    "calls-without-leader",
 }
 
 /// Returns the value of `title:` in a scenario's YAML source, without quotes.

@@ -18,6 +18,7 @@ const TRANSLATIONS: &[(&str, &str)] = &[
     ("bags", "批次任务"),
     ("batch", "批处理"),
     ("bursts", "突发任务"),
+    ("cache", "缓存"),
     ("cautious", "高估时间"),
     ("count", "词频统计"),
     ("database", "数据库"),

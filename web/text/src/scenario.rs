@@ -11,6 +11,7 @@ mod consensus;
 mod protocols;
 mod clients;
 mod prevention;
+mod services;
 mod detection;
 mod healing;
 mod availability;
@@ -47,6 +48,7 @@ const GROUPS: &[(Text, &[Entry])] = &[
     (Text::GroupProtocols, protocols::ENTRIES),
     (Text::GroupClients, clients::ENTRIES),
     (Text::GroupPrevention, prevention::ENTRIES),
+    (Text::GroupServices, services::ENTRIES),
     (Text::GroupDetection, detection::ENTRIES),
     (Text::GroupHealing, healing::ENTRIES),
     (Text::GroupAvailability, availability::ENTRIES),

@@ -21,11 +21,18 @@ pub enum Contrast {
         /// The path and the value that turn the feature off.
         setting: (&'static str, &'static str),
     },
+    /// The scenario with the cure for the failure that it shows.
+    With {
+        /// The name of the cure.
+        feature: Text,
+        /// The path and the value that apply the cure.
+        setting: (&'static str, &'static str),
+    },
 }
 
 const NO_RETRIES: (&str, &str) = ("policies.retry", "none");
 
-const CONTRASTS: [(&str, Contrast); 12] = [
+const CONTRASTS: [(&str, Contrast); 15] = [
     ("two-choices", Contrast::Balancer("random")),
     ("sixteen-in-turn", Contrast::Balancer("random")),
     ("uneven-least-request", Contrast::Balancer("weighted_random")),
@@ -44,6 +51,27 @@ const CONTRASTS: [(&str, Contrast); 12] = [
         "mapreduce",
         Contrast::Without { feature: Text::ContrastCopies, setting: ("batch.speculate", "false") },
     ),
+    (
+        "cache-stampede",
+        Contrast::With {
+            feature: Text::ContrastCoalescing,
+            setting: ("workload.1.cache.coalesce", "true"),
+        },
+    ),
+    (
+        "cache-flush",
+        Contrast::With {
+            feature: Text::ContrastShortQueue,
+            setting: ("workload.2.queue_limit", "5"),
+        },
+    ),
+    (
+        "connection-pool",
+        Contrast::With {
+            feature: Text::ContrastSpareConnections,
+            setting: ("workload.0.calls.0.connections", "10"),
+        },
+    ),
 ];
 
 impl Contrast {
@@ -55,13 +83,20 @@ impl Contrast {
     /// Returns the names of the setting in `scenario` and of the contrasting one.
     pub fn names(self, scenario: &Scenario, lang: Lang) -> [String; 2] {
         let policies = &scenario.policies;
+        let name = |texts: [Text; 2], feature| {
+            texts.map(|text| lang.translate_with(text, &[lang.translate(feature)]))
+        };
         match self {
             Self::Balancer(key) => [policies.balance.key(), key]
                 .map(|key| policy_name_by_key::<Balance>(lang, key).to_owned()),
             Self::Discipline(key) => [policies.queue.key(), key]
                 .map(|key| policy_name_by_key::<Queue>(lang, key).to_owned()),
-            Self::Without { feature, .. } => [Text::ContrastWith, Text::ContrastWithout]
-                .map(|text| lang.translate_with(text, &[lang.translate(feature)])),
+            Self::Without { feature, .. } => {
+                name([Text::ContrastWith, Text::ContrastWithout], feature)
+            }
+            Self::With { feature, .. } => {
+                name([Text::ContrastWithout, Text::ContrastWith], feature)
+            }
         }
     }
 
@@ -70,7 +105,7 @@ impl Contrast {
         let (path, value) = match self {
             Self::Balancer(key) => ("policies.balance", key),
             Self::Discipline(key) => ("policies.queue", key),
-            Self::Without { setting, .. } => setting,
+            Self::Without { setting, .. } | Self::With { setting, .. } => setting,
         };
         KnobChoice::new("", path, value).apply_to(config).ok()
     }
@@ -118,7 +153,7 @@ mod tests {
     #[test]
     fn each_result_supports_its_headline_and_moves_nothing() {
         let shows_a_drawback = ["slow-node", "sessions-ring", "sessions-maglev", "metastable"];
-        for (key, _) in CONTRASTS {
+        for (key, contrast) in CONTRASTS {
             let (mut player, mut comparison) = open(key);
             player.seek(Time(10_000_000));
             let before = draw(&player.frame(), &comparison, DESKTOP_SIZE);
@@ -126,7 +161,9 @@ mod tests {
             let [run, baseline] = outcomes(&frame);
             let [own, other] = run.key_metric(&baseline).unwrap();
             assert_ne!(own.value, other.value, "{key}");
-            assert_eq!(own.amount > other.amount, shows_a_drawback.contains(&key), "{key}");
+            let is_worse =
+                shows_a_drawback.contains(&key) || matches!(contrast, Contrast::With { .. });
+            assert_eq!(own.amount > other.amount, is_worse, "{key}");
             comparison.results = run.key_results(&baseline, Lang::En);
             let mut after = draw(&frame, &comparison, DESKTOP_SIZE);
             after.texts.retain(|(text, ..)| !comparison.results.contains(text));

@@ -113,9 +113,12 @@ fn outcome(metrics: &MetricReader) -> Vec<Option<Metric>> {
     let outage = metrics.frame.view.metrics.clients().map(|clients| {
         Metric::seconds(Text::Outage, clients.outage).at_least_if(metrics.is_outage_open())
     });
+    let has_consumers = model::consumer_class(metrics.frame.session().config()).is_some();
     vec![
         outage,
         metrics.failed_requests(),
+        // Clients do not notice the consumers' backlog.
+        metrics.longest_wait().filter(|_| has_consumers),
         metrics.by_key("clients_p99"),
         metrics.by_key("clients_amplification"),
         metrics.mean_latency(),

@@ -27,6 +27,7 @@ texts! {
     GroupContainers: "Containers", "容器";
     GroupClients: "Clients and retries", "客户端与重试";
     GroupPrevention: "Preventing overload", "防止过载";
+    GroupServices: "Caches, pools and consumers", "缓存、连接池与消费者";
     GroupDetection: "Failure detection and alerts", "故障检测与告警";
     GroupHealing: "Self-healing", "自愈";
     GroupAvailability: "High availability", "高可用";

@@ -1,6 +1,8 @@
 //! The knob (the one setting that the user can vary) of the picture of client requests: the main
-//! parameter of the scenario's overload protection, or else a choice of protections.
+//! parameter of the scenario's overload protection or of its tiers, or else a choice of
+//! protections.
 
+use super::model::consumer_class;
 use crate::numbers::{format_duration, format_seconds, format_trimmed};
 use crate::subject::{Knob, KnobChoice};
 use crate::text::{Lang, Text, param_name, policy_name};
@@ -58,6 +60,10 @@ pub fn knob(config: &RunConfig, lang: Lang) -> Option<Knob> {
                 admission_rules.first()?,
             )
         })
+        .or_else(|| control_nodes_knob(scenario, lang))
+        .or_else(|| pool_knob(config, lang))
+        .or_else(|| cache_knob(config, lang))
+        .or_else(|| consumers_knob(config, lang))
         .or_else(|| reaction_time_knob(scenario, lang))
         .or_else(|| risks_retry_storm.then(|| protection_knob(scenario, lang)))
         .or_else(|| main_param_knob(lang, "retry", retry?))
@@ -146,6 +152,71 @@ fn reaction_time_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     )
 }
 
+fn control_nodes_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
+    let control = scenario.control.as_ref()?;
+    let (_, count) = control.params().find(|(param, _)| param.key == "nodes")?;
+    let path = format!("control.{}.nodes", control.key());
+    numeric(lang.translate(Text::RequestsKnobControlNodes), &path, count, &[3.0, 5.0, 7.0])
+}
+
+/// Returns a knob for the size of the first connection pool.
+fn pool_knob(config: &RunConfig, lang: Lang) -> Option<Knob> {
+    config.additions.workload.iter().enumerate().find_map(|(source, added)| {
+        let call = added.calls.iter().position(|call| call.connections.is_some())?;
+        numeric(
+            lang.translate(Text::RequestsKnobConnections),
+            &format!("workload.{source}.calls.{call}.connections"),
+            &Value::Integer(added.calls[call].connections?.into()),
+            &[2.0, 8.0, 16.0],
+        )
+    })
+}
+
+/// Returns a knob that protects the class behind the first read-through cache: its queue limit if
+/// it has one, and otherwise the coalescing of misses.
+fn cache_knob(config: &RunConfig, lang: Lang) -> Option<Knob> {
+    let (index, cache, callee) = config
+        .sources()
+        .enumerate()
+        .find_map(|(index, (source, added))| Some((index, added.cache?, source.calls.as_ref()?)))?;
+    let callee = config.scenario.workload.iter().position(|source| source.class == *callee)?;
+    if let Some(limit) = config.additions.source(callee).queue_limit {
+        return numeric(
+            lang.translate(Text::RequestsKnobQueueLimit),
+            &format!("workload.{callee}.queue_limit"),
+            &Value::Integer(limit.into()),
+            &[2.0, 10.0, 50.0],
+        );
+    }
+    Some(switch_knob(
+        lang.translate(Text::RequestsKnobMisses),
+        &format!("workload.{index}.cache.coalesce"),
+        cache.coalesce,
+        [Text::RequestsMissesSeparate, Text::RequestsMissesCoalesced].map(|it| lang.translate(it)),
+    ))
+}
+
+/// Returns a knob for the size of the node group that serves the first asynchronous call.
+fn consumers_knob(config: &RunConfig, lang: Lang) -> Option<Knob> {
+    let Scenario { workload, nodes, .. } = &config.scenario;
+    let class = consumer_class(config)?;
+    let name = workload.iter().find(|source| source.class == class)?.nodes.first()?;
+    let group = nodes.iter().position(|group| group.name.as_ref() == Some(name))?;
+    numeric(
+        lang.translate(Text::RequestsKnobConsumers),
+        &format!("nodes.{group}.count"),
+        &Value::Integer(nodes[group].count.into()),
+        &[1.0, 8.0],
+    )
+}
+
+/// Returns a knob for the boolean at `path`, with the names of its two values.
+fn switch_knob(label: &str, path: &str, is_on: bool, [off, on]: [&str; 2]) -> Knob {
+    Knob::categorical(label, &is_on.to_string(), &["false", "true"], |value| {
+        KnobChoice::new(if value == "true" { on } else { off }, path, value)
+    })
+}
+
 fn protection_knob(scenario: &Scenario, lang: Lang) -> Knob {
     let mut choices = [
         (Text::RequestsNoProtection, "policies.queue", "fcfs"),
@@ -177,14 +248,8 @@ fn deadline_propagation_knob(scenario: &Scenario, lang: Lang) -> Knob {
         Text::RequestsDeadline,
         &[&client.deadline.or(client.timeout).map(format_duration).unwrap_or_default()],
     );
-    Knob::categorical(label.trim(), &client.propagate.to_string(), &["false", "true"], |value| {
-        let name = lang.translate(if value == "true" {
-            Text::DeadlinePropagation
-        } else {
-            Text::NotPropagated
-        });
-        KnobChoice::new(name, "policies.client.propagate", value)
-    })
+    let names = [Text::NotPropagated, Text::DeadlinePropagation].map(|it| lang.translate(it));
+    switch_knob(label.trim(), "policies.client.propagate", client.propagate, names)
 }
 
 fn attempts_knob(lang: Lang) -> Knob {

@@ -10,6 +10,7 @@ use crate::text::{Lang, Text};
 use switchyard::clock::{Duration, Time};
 use switchyard::failure::Failure;
 use switchyard::ids::{ClassId, NodeId, TaskId};
+use switchyard::scenario::RunConfig;
 use switchyard::trace::{Event, EventKind, ResilienceEvent, Site, Trace};
 use switchyard::world::{ClientGroupView, World};
 use switchyard_diagram::svg::Colour;
@@ -120,6 +121,13 @@ pub fn format_per_second(value: f64) -> String {
     } else {
         format!("{} /s", format_trimmed(value, u32::from(value < 20.0)))
     }
+}
+
+/// Returns the class that receives the scenario's first asynchronous call.
+pub fn consumer_class(config: &RunConfig) -> Option<&str> {
+    let mut calls =
+        config.additions.workload.iter().take(SOURCES_MAX).flat_map(|added| &added.calls);
+    Some(&calls.find(|call| call.is_async)?.class)
 }
 
 impl Model {

@@ -22,6 +22,9 @@ texts! {
     ContrastWith: "With {0}", "有{0}";
     ContrastWithout: "Without {0}", "无{0}";
     ContrastBreaker: "a breaker", "熔断器";
+    ContrastCoalescing: "coalescing", "合并回源";
+    ContrastShortQueue: "a short queue", "短队列保护";
+    ContrastSpareConnections: "spare connections", "富余连接";
     ContrastCopies: "backup copies", "备份任务";
     MetricUndone: "work left undone", "未完成的工作";
     MetricMissedDeadlines: "missed deadlines", "逾期任务数";

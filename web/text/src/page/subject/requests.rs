@@ -56,6 +56,13 @@ texts! {
     RequestsAlertReactionTime: "Time to react to the alert", "告警后的响应时间";
     RequestsDeadline: "Deadline {0}", "截止时间 {0}";
     // A label of the knob, the picture's adjustable parameter.
+    RequestsKnobMisses: "Misses of one key", "同一个键的未命中";
+    RequestsMissesSeparate: "One query each", "各自回源";
+    RequestsMissesCoalesced: "Coalesced", "合并回源";
+    RequestsKnobQueueLimit: "Queue limit behind the cache", "缓存后端的队列上限";
+    RequestsKnobConnections: "Connections", "连接数";
+    RequestsKnobConsumers: "Consumers", "消费者数";
+    RequestsKnobControlNodes: "Control nodes", "控制节点数";
     RequestsKnobAttempts: "Attempts per request", "每个请求的尝试次数";
 
     RequestsNoneYet: "0 requests so far: the queue is empty.", "目前有 0 个请求，队列是空的。";
