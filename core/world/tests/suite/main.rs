@@ -15,6 +15,7 @@ mod probes;
 mod random_services;
 mod recovery;
 mod sessions;
+mod tiers;
 
 #[cfg(target_arch = "wasm32")]
 #[macro_use]
