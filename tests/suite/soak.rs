@@ -105,6 +105,17 @@ fn random_feature_combinations_have_consistent_metrics() {
     assert!(report.missed_goals().is_empty(), "no seed had {:?}", report.missed_goals());
 }
 
+/// `SEEDS=FIRST..END` chooses other seeds.
+#[test]
+#[ignore = "takes minutes"]
+fn many_combinations_of_tiers_satisfy_the_laws() {
+    let seeds = std::env::var("SEEDS").unwrap_or_else(|_| "0..20000".to_owned());
+    let (first, end) = seeds.split_once("..").expect("SEEDS is a range");
+    let report = laws::combinations::run_all(first.parse().unwrap()..end.parse().unwrap());
+    println!("{:?}", report.coverage);
+    assert!(report.failures.is_empty(), "{}", report.failures.join("\n"));
+}
+
 /// Regression seeds, in order: requests refused by a terminating container across a healed
 /// partition; a failure in flight to the client of a dead service; lottery scheduling in a replica
 /// whose first request follows a change of load balancer; a replica and a plain worker whose tasks

@@ -2,8 +2,10 @@
 //! features.
 //!
 //! `conservation` checks a run's metrics against its events and its scenario. `equivalence`
-//! compares equivalent scenarios. `tiers` has laws of both kinds for services that call each other.
+//! compares equivalent scenarios. `tiers` has laws of both kinds for services that call each other,
+//! and `combinations` for their threads, pools, caches and policies.
 
+pub mod combinations;
 mod conservation;
 mod setup;
 mod equivalence;
@@ -13,7 +15,7 @@ mod tiers;
 use super::{Report, run_and_report};
 use setup::Setup;
 use std::ops::Range;
-use switchyard::scenario::Scenario;
+use switchyard::scenario::{RunConfig, Scenario, ScenarioError};
 
 /// The suite's name on the `soak` command line.
 pub const NAME: &str = "laws";
@@ -24,6 +26,9 @@ type Verdict = Result<bool, String>;
 
 /// A law with its name.
 type Law<T> = (&'static str, fn(&T) -> Verdict);
+
+/// Values keyed by dotted path, as in the `--set` option.
+type Overrides = serde_json::Map<String, serde_json::Value>;
 
 /// Returns the scenario on which the conservation laws are checked for `seed`.
 pub fn scenario(seed: u64) -> Scenario {
@@ -58,7 +63,21 @@ pub fn run_all(seeds: Range<u64>, on_seed_done: impl Fn() + Sync) -> Report {
         .map(|(name, _)| *name)
         .chain(equivalence::LAWS.iter().map(|(name, _)| *name));
     let names = names.chain(tiers::LAWS.iter().map(|(name, _)| *name));
-    run_and_report(seeds, &names.collect::<Vec<_>>(), run, on_seed_done)
+    let mut report = run_and_report(seeds.clone(), &names.collect::<Vec<_>>(), run, on_seed_done);
+    let Report { failures, coverage } = combinations::run_all(seeds);
+    report.failures.extend(failures);
+    report.coverage.extend(coverage);
+    report
+}
+
+fn parse_with_overrides(text: &str, overrides: &[Overrides]) -> Result<RunConfig, ScenarioError> {
+    let texts: Vec<_> = overrides
+        .iter()
+        .flatten()
+        .map(|(path, value)| (path.as_str(), value.to_string()))
+        .collect();
+    let sets: Vec<_> = texts.iter().map(|(path, value)| (*path, value.as_str())).collect();
+    RunConfig::parse_with(text, &sets)
 }
 
 /// Checks that two amounts agree, allowing for the rounding of times to microseconds.

@@ -101,6 +101,8 @@ values:
   workload.0.class: [b]
   workload.0.calls: [b]
   workload.0.calls.0.class: [b, c]
+  workload.0.calls.0.on_miss: [c]
+  workload.0.tier: [b]
   workload.0.served_by: [web]
   workload.0.service.percentiles: [{p50: 300ms, p99: 2s}]
   workload.0.nodes: [[w1]]
@@ -157,6 +159,7 @@ values:
   script.0.uncordon: [w3]
   script.0.partition: [[[n1], [n2, n3]]]
   script.0.cancel: [a]
+  script.0.flush: [a]
   script.0.corrupt_results: [w1]
   script.0.add_learner: [n5]
   script.0.promote: [n4]
@@ -195,6 +198,8 @@ parts:
     script: [{at: 1s}, {at: 0s, timeout: n1}, {at: 0.3s, add_learner: n4}, {at: 0.5s, fill_disk: n3},
              {at: 1.5s, crash: n2}, {at: 1.6s, restart: n2}]
   clients: {policies.client: {timeout: 1s}}
+  cached: {workload.0.cache: {capacity: 2}, workload.0.keys.count: 3, workload.0.calls: b,
+           workload.0.service: {fixed: 10ms}, workload.1.limit: 1}
   long: {workload.0.limit: 70, workload.1.limit: 50}
   retries: {policies.client: {timeout: 1s}, policies.retry: {fixed: {attempts: 5, base: 100ms}}, errors.rate: 0.5}
   detector: {policies.detect: {heartbeat: 100ms, timeout: 400ms}}
@@ -311,6 +316,18 @@ situations:
     set:
       workload.0.calls: [{class: b}, {class: c, parallel: true}]
       workload.1: {class: c, service: {fixed: 200ms}}
+  - {for: [workload.0.calls.0.optional], set: {workload.0.calls: [{class: b}], workload.2.timeout: 100ms}}
+  - {for: [workload.0.calls.0.async, workload.0.calls.0.connections], set: {workload.0.calls: [{class: b}]}}
+  - {for: [workload.0.cache], with: [cached]}
+  - {for: [script.0.flush], with: [cached, step]}
+  - {for: [workload.0.on_crash], with: [clients, detector, crashes]}
+  - {for: [workload.0.avoid_failed], with: [retries]}
+  - {for: [workload.0.tier], set: {workload.2.threads: 1}}
+  - {for: [workload.0.arrivals.table], set: {workload.0.arrivals: {table: [{at: 1s, rate: 3}, {at: 4s, rate: 9}]}}}
+  # These keys give a scenario clients, which must not pass for their effect.
+  - for: [workload.0.threads, workload.0.balance, workload.0.queue, workload.0.queue_limit, workload.0.admit,
+          workload.0.guard, workload.0.binding]
+    with: [clients]
   - {for: [workload.0.served_by], in: [early], set: {services: [{name: web, requests: {cpu: 1}}]}}
   - {for: [workload.0.service.normal], set: {workload.0.service: {normal: {mean: 800ms, deviation: 200ms}}}}
   - {for: [workload.0.think], set: {workload.0.arrivals: null, workload.0.think: {fixed: 1s}}}

@@ -1,13 +1,12 @@
 //! Relations between metrics that must hold for service tiers that call each other. They use a
 //! separate random scenario: a web tier calls `a` and `b`, and `a` may call `b`.
 
-use super::{Law, Verdict, check_at_most, check_close};
+use super::{Law, Verdict, check_at_most, check_close, parse_with_overrides};
 use crate::soak::{one_of, random_policy_key};
 use switchyard::balance::Balance;
 use switchyard::clock::Time;
-use switchyard::expect::metric_value;
+use switchyard::expect::{measured_value, metric_value};
 use switchyard::rng::Rng;
-use switchyard::scenario::RunConfig;
 use switchyard::view::View;
 use switchyard::world::World;
 
@@ -117,12 +116,8 @@ impl Tiers {
             .iter()
             .filter(|map| !map.is_empty())
             .map(|map| switchyard::scenario::from_text(map));
-        let maps: Vec<serde_json::Map<_, _>> =
-            maps.collect::<Result<_, _>>().expect("overrides are maps");
-        let texts: Vec<_> =
-            maps.iter().flatten().map(|(path, value)| (path.as_str(), value.to_string())).collect();
-        let sets: Vec<_> = texts.iter().map(|(path, value)| (*path, value.as_str())).collect();
-        let config = RunConfig::parse_with(&self.text, &sets)
+        let maps: Vec<_> = maps.collect::<Result<_, _>>().expect("overrides are maps");
+        let config = parse_with_overrides(&self.text, &maps)
             .unwrap_or_else(|error| panic!("{error}\n{}", self.text));
         let mut world = World::from_config(&config).expect("it was checked");
         assert!(world.run_with_step_limit(Time::NEVER, 5_000_000, &mut ()), "the run does not end");
@@ -177,18 +172,16 @@ fn call_counts(tiers: &Tiers) -> Verdict {
     check_close("the calls to b", value(&view, "layers.b.requests"), 3.0 * REQUESTS)
 }
 
-/// Checks that, with ample capacity, blocking a worker during its calls adds no latency, and that
-/// the worker is busy for as long as its request is at the tier.
+/// Checks that, with ample capacity, blocking a worker during its calls adds no latency and no CPU
+/// use, and that a thread is busy for as long as its request is at the tier.
 fn blocked_worker_time(tiers: &Tiers) -> Verdict {
     let ample = "{nodes.0.cpu: 30, policies.queue: fcfs, network.latency: {fixed: 0}}";
-    let [free, held] = ["false", "true"].map(|holds_worker| {
-        tiers.run(&[ample, &format!("{{workload.0.holds_worker: {holds_worker}}}")]).1
+    let [(_, free), (world, held)] = ["false", "true"].map(|holds_worker| {
+        tiers.run(&[ample, &format!("{{workload.0.holds_worker: {holds_worker}}}")])
     });
-    // The first 2 workers are the web tier, with 30 processors each.
-    let busy: f64 = held.workers[..2]
-        .iter()
-        .map(|worker| worker.utilisation * 30.0 * held.now.as_secs_f64())
-        .sum();
+    let threads = measured_value(&held, &world, "layers.web.threads.mean_busy");
+    let busy = threads.ok_or("the web tier has no threads")? * held.now.as_secs_f64();
+    check_close("the CPU use", held.metrics.utilisation, free.metrics.utilisation)?;
     check_close("the time of held workers", busy, REQUESTS * value(&held, "clients.latency.mean"))?;
     check_metrics_agree([free, held], &["clients.latency.mean"])
 }

@@ -1,0 +1,204 @@
+# A small system, and the features that are combined at random. A feature sets values by their paths,
+# as `--set` does, except that the steps of all scripts are joined.
+#
+# The requests arrive from 0.5 s on, and the faults are over by 2 s. One more request at 8 s finds the
+# system idle. Each feature that can lose a message sets timeouts.
+base:
+  version: 1
+  until: 12s
+  nodes:
+    - {name: web, count: 2, labels: {tier: web}}
+    - {name: mem, count: 2, labels: {tier: mem}}
+    - {name: db, count: 2, labels: {tier: db}}
+  workload:
+    - {class: web, nodes: [tier=web], start: 0.5s, arrivals: {poisson: {rate: 20}}, limit: 12, keys: {count: 3},
+       service: {exponential: {mean: 30ms}}, calls: [cache, db]}
+    - {class: cache, nodes: [tier=mem], service: {exponential: {mean: 10ms}}}
+    - {class: db, nodes: [tier=db], service: {uniform: {low: 5ms, high: 90ms}}}
+    - {class: web, nodes: [tier=web], tasks: [{arrival: 8s, work: 1ms, key: key-0}], calls: [cache, db]}
+
+features:
+  arrivals:
+    table of rates: {workload.0.arrivals: {table: [{at: 0s, rate: 10}, {at: 0.8s, rate: 60, ramp: true}, {at: 0.9s, rate: 15}]}}
+    burst: {workload.0.start: 0.7s, workload.0.arrivals: {poisson: {rate: 200}}}
+    closed loop: {workload.0.arrivals: null, workload.0.clients: 6, workload.0.think: {exponential: {mean: 100ms}}}
+  cache:
+    read-through: {workload.1.cache: {capacity: 2}, workload.1.calls: [{class: db, connections: 2}]}
+    coalescing: {workload.1.cache: {capacity: 1, ttl: 50ms, coalesce: true}, workload.1.calls: [db, db]}
+    flush: {workload.1.cache: {capacity: 3, coalesce: true}, workload.1.calls: db, script: [{at: 0.75s, flush: cache}, {at: 0.9s, flush: mem1}]}
+    look-aside: {workload.1.cache: {capacity: 2, ttl: 200ms}, workload.0.calls: [{class: cache, optional: true}, {class: db, on_miss: cache}]}
+    cache at the edge: {workload.0.cache: {capacity: 1, coalesce: true}}
+  calls:
+    pools: {workload.0.calls: &pooled [{class: cache, connections: 2}, {class: db, connections: 1}], workload.3.calls: *pooled}
+    fan-out: {workload.0.calls: [{class: cache, parallel: true}, {class: db, parallel: true, optional: true}, {class: db, probability: 0.4}]}
+    optional calls: {workload.0.calls: [{class: db, optional: true, connections: 1}, {class: cache, optional: true}]}
+    asynchronous call: {workload.0.calls: [{class: db, async: true}, cache]}
+    asynchronous pool: {workload.0.calls: [cache, {class: db, async: true, connections: 1}]}
+  web threads:
+    one web thread: {workload.0.threads: 1}
+    three web threads: {workload.0.threads: 3}
+    held workers: {workload.0.holds_worker: true, workload.1.holds_worker: true, workload.3.holds_worker: true}
+  callee threads:
+    db threads: {workload.2.threads: 2}
+    cache threads: {workload.1.threads: 2, workload.2.threads: 1}
+  layout:
+    two cores: {nodes.0.cpu: 2, nodes.2.cpu: 2}
+    endpoints: {workload.1.nodes: [], workload.1.tier: db, workload.1.calls: null, workload.1.holds_worker: false}
+    shared nodes: {workload.1.nodes: [tier=db], workload.1.holds_worker: false}
+    io: {workload.0.io: {every: 20ms, length: 5ms}, workload.2.io: {every: 40ms, length: 5ms}}
+  binding:
+    shared db queue: {workload.2.binding: late}
+    shared web queue: {workload.0.binding: late}
+    shared queues: {policies.binding: late}
+  queue:
+    lifo: {workload.2.queue: lifo, workload.0.queue: sjf}
+    srtf: {policies.queue: srtf}
+    slices: {policies.queue: {round_robin: {quantum: 25ms}}}
+    context switches: {workload.2.queue: {round_robin: {quantum: 30ms, context_switch: 2ms}}}
+    processor sharing: {policies.queue: processor_sharing}
+    changing discipline: {script: [{at: 0.75s, set_queue: processor_sharing}, {at: 0.95s, set_queue: mlfq}]}
+  balance:
+    least connections: {policies.balance: least_connections}
+    own balancers: {workload.1.balance: modulo_hash, workload.2.balance: random}
+    changing balancer: {script: [{at: 0.8s, set_balance: least_connections}]}
+  queue limit:
+    no db queue: {workload.2.queue_limit: 0}
+    no web queue: {workload.0.queue_limit: 0}
+    short queues: {policies.queue_limit: 1}
+  admit:
+    rate limit: {workload.0.admit: {token_bucket: {rate: 10, burst: 3}}}
+    codel: {workload.2.admit: {codel: {target: 5ms, interval: 20ms}}}
+    shedding: {policies.admit: {queue_length: {limit: 2}}}
+  guard:
+    bulkhead: {workload.2.guard: {bulkhead: {calls: 2}}}
+    backpressure: {policies.guard: {backpressure: {credits: 3, buffer: 3}}, workload.2.guard: {backpressure: {credits: 1, buffer: 2}}}
+    breaker: {workload.2.guard: {circuit_breaker: {size: 2, wait: 200ms, trials: 1}}}
+  client:
+    timeouts: {policies.client.timeout: 120ms}
+    cancellation: {policies.client.timeout: 150ms, policies.client.cancel: true}
+    deadline: {policies.client.deadline: 200ms}
+    propagated deadline: {policies.client.deadline: 170ms, policies.client.propagate: true}
+    patience: {workload.0.patience: {exponential: {mean: 60ms}}, workload.2.patience: {fixed: 25ms}}
+  retry:
+    retries: {policies.retry: &twice {fixed: {attempts: 2, base: 20ms}}}
+    retries elsewhere: {policies.retry: *twice, workload.0.avoid_failed: true, workload.2.avoid_failed: true}
+    hedged calls: {workload.2.retry: {hedge: {attempts: 2, delay: 40ms}}}
+    hedged requests: {workload.0.retry: {hedge: {attempts: 2, delay: 70ms}}}
+  errors:
+    late errors: {errors.rate: 0.3}
+    fast errors: {errors: {nodes: {db1: 0.8, web1: 0.2}, fast: true}}
+    ejection: {errors.nodes: {db1: 1}, policies.heal: {consecutive_errors: {errors: 2, max_percent: 50}}}
+  network:
+    fixed latency: {network.latency: 3ms}
+    random latency: {network.latency: {uniform: {low: 1ms, high: 8ms}}}
+    regions: {network.regions: {eu: {us: 7ms}}, nodes.0.region: eu, nodes.2.region: us}
+    loss: {network.latency: 1ms, network.loss: 0.05}
+  control:
+    detector: {policies.detect: &detector {heartbeat: 150ms, timeout: 320ms}}
+    raft: {control: raft}
+    new leader: {control: raft, script: [{at: 0.8s, crash: leader}]}
+  on crash:
+    failing requests: {workload.0.on_crash: fail}
+  services:
+    served web: {services: [&web {name: front, replicas: 2, requests: {cpu: 1}, placed_on: [web1, web2], node_selector: {tier: web}}],
+                 workload.0.served_by: front, workload.3.served_by: front}
+    served db: {services: [&db {name: store, replicas: 2, requests: {cpu: 1}, placed_on: [db1, db2], node_selector: {tier: db}}],
+                workload.2.served_by: store}
+    scaling by hand:
+      services: [*web, *db]
+      workload.0.served_by: front
+      workload.2.served_by: store
+      script: [{at: 0.8s, scale: {service: store, replicas: 1}}, {at: 0.85s, scale: {service: front, replicas: 1}},
+               {at: 1.1s, scale: {service: store, replicas: 2}}, {at: 1.2s, scale: {service: front, replicas: 2}}]
+    failing containers:
+      services: [*web, *db]
+      services.0.fails: {after: {uniform: {low: 0.6s, high: 1.2s}}, times: 1}
+      services.1.fails: {after: {uniform: {low: 0.6s, high: 1.2s}}, times: 1}
+      workload.0.served_by: front
+      workload.2.served_by: store
+    autoscaler:
+      services: [*db]
+      autoscale.services: [{service: store, class: db, max: 2, target: 50, every: 1s, down: {window: 0}}]
+    scale to zero:
+      services: [*db]
+      workload.2.binding: late
+      autoscale.services: [{service: store, class: db, min: 0, max: 2, metric: backlog, target: 1, every: 1s, down: {window: 0}}]
+  caller fault:
+    web crash: {script: [{at: 0.8s, crash: web1}, {at: 1.4s, restart: web1}]}
+    short web crash: {script: [{at: 0.8s, crash: web}, {at: 0.802s, restart: web}]}
+    web pause: {script: [{at: 0.78s, pause: web1}, {at: 1.3s, resume: web1}]}
+    web presumed dead: {policies.detect: *detector, script: [{at: 0.78s, pause: web1}, {at: 1.15s, resume: web1}]}
+    web crash in a pause: {script: [{at: 0.75s, pause: web1}, {at: 0.85s, crash: web1}, {at: 1s, restart: web1}]}
+    web removal: {script: [{at: 0.8s, remove_node: web1}, {at: 0.85s, add_node: {name: spare, labels: {tier: web}}}]}
+  callee fault:
+    db crash: {script: [{at: 0.82s, crash: db1}, {at: 1.3s, restart: db1}]}
+    cache crash: {script: [{at: 0.77s, crash: mem}, {at: 0.8s, restart: mem}]}
+    callee pause: {script: [{at: 0.76s, pause: mem1}, {at: 0.8s, pause: db}, {at: 1s, resume: db}, {at: 1.2s, resume: mem1}]}
+    slow db: {script: [{at: 0.7s, slow: {node: db1, factor: 0.2}}, {at: 1.5s, slow: {node: db1, factor: 1}}]}
+    db drain: {script: [{at: 0.8s, drain: db1}, {at: 1.2s, uncordon: db1}]}
+    db removal: {script: [{at: 0.83s, remove_node: db1}, {at: 0.95s, add_node: {name: extra, labels: {tier: db}}}]}
+  link fault:
+    partition: {script: [{at: 0.79s, partition: [[web, mem], [db]]}, &heal {at: 1.25s, heal: all}]}
+    isolation: {script: [{at: 0.79s, isolate: web1}, *heal]}
+    cut answers: {script: [{at: 0.7s, cut: {from: db2, to: web1}}, {at: 0.7s, cut: {from: mem2, to: web2}}, *heal]}
+    impairment: {script: [{at: 0.6s, impair: {from: all, to: db2, loss: 0.3, duplicate: 0.3, delay: 30ms}}, *heal]}
+
+equivalences:
+  a pool that never fills: [{workload.0.calls: [cache, {class: db, connections: 999}]}, {workload.0.calls: [cache, db]}]
+  threads that never run out: [{workload.0.threads: 200}, {workload.0.threads: 900}]
+  one thread equal to a held worker: [{workload.0.threads: 1}, {workload.0.holds_worker: true}]
+  a cache that never hits:
+    - {workload.0.keys: null, workload.1.calls: db, workload.1.cache: {capacity: 5, coalesce: true}}
+    - {workload.0.keys: null, workload.1.calls: db}
+  a cache that never evicts:
+    - {workload.1.calls: db, workload.1.cache: {capacity: 4, ttl: 1h, coalesce: true}}
+    - {workload.1.calls: db, workload.1.cache: {capacity: 99, coalesce: true}}
+  a flush of an empty cache: [{workload.1.cache.capacity: 2, script: [{at: 0.1s, flush: cache}]}, {workload.1.cache.capacity: 2}]
+  a call after a certain miss:
+    - {workload.1.cache: {capacity: 1, ttl: 1us}, workload.0.calls: [{class: cache, optional: true}, {class: db, on_miss: cache}]}
+    - {workload.0.calls: [{class: cache, optional: true}, db]}
+  an optional call that never fails: [{workload.0.calls: [{class: cache, optional: true}, db]}, {workload.0.calls: [cache, db]}]
+  an asynchronous call that is never made:
+    [{workload.0.calls: [cache, db, {class: db, async: true, probability: 0}]}, {workload.0.calls: [cache, db]}]
+  the same balancer in every tier:
+    - {workload.0.balance: least_connections, workload.1.balance: least_connections, workload.2.balance: least_connections}
+    - {policies.balance: least_connections}
+  the same discipline in every tier: [{workload.0.queue: lifo, workload.1.queue: lifo, workload.2.queue: lifo}, {policies.queue: lifo}]
+  the same queue limit in every tier:
+    [{workload.0.queue_limit: 1, workload.1.queue_limit: 1, workload.2.queue_limit: 1}, {policies.queue_limit: 1}]
+  the same admission in every class:
+    - {workload.0.admit: &bucket {token_bucket: {rate: 10, burst: 2}}, workload.1.admit: *bucket, workload.2.admit: *bucket}
+    - {policies.admit: *bucket}
+  the same guard in every class:
+    - {workload.0.guard: &bulkhead {bulkhead: {calls: 3}}, workload.1.guard: *bulkhead, workload.2.guard: *bulkhead}
+    - {policies.guard: *bulkhead}
+  the same binding in every tier: [{workload.0.binding: late, workload.1.binding: late, workload.2.binding: late}, {policies.binding: late}]
+  a shared queue of one replica: [{workload.2.nodes: [db1], workload.2.binding: late}, {workload.2.nodes: [db1]}]
+  on_crash without a crash: [{workload.0.on_crash: fail}, {workload.0.on_crash: rerun}]
+  avoid_failed with one replica:
+    [{workload.2.nodes: [db2], workload.2.avoid_failed: true}, {workload.2.nodes: [db2], workload.2.avoid_failed: false}]
+  an endpoint equal to a second source: [{workload.3.nodes: [], workload.3.tier: web}, {}]
+  a row of rates after the last arrival:
+    - {workload.0.arrivals: {table: [{at: 0s, rate: 25}, {at: 6s, rate: 1}]}}
+    - {workload.0.arrivals: {table: [{at: 0s, rate: 25}]}}
+
+exceptions:
+  # These features fail or delay a request even in an idle system.
+  the recovery: [errors, loss, timeouts, cancellation, deadline, propagated deadline, patience, scale to zero]
+  # These features run a task twice, change its speed, or put two classes on one meter.
+  the count of lookups: [cache at the edge]
+  Little's law for threads: [caller fault, endpoints, failing containers, isolation]
+  the CPU time of a tier: [caller fault, endpoints, failing containers, isolation, slow db, fast errors, context switches]
+  # These features make calls without a pool, or hold a call before it asks for a connection.
+  Little's law for connections: [cache, optional calls, asynchronous pool, backpressure]
+  one thread equal to a held worker: [web threads, two cores, io, queue]
+  a cache that never hits: [cache, retry, caller fault, failing containers, isolation]
+  a call after a certain miss: [cache]
+  an optional call that never fails: [queue limit, admit, guard, client, errors, caller fault, callee fault, link fault, services]
+  the same balancer in every tier: [balance]
+  the same discipline in every tier: [queue, shared nodes]
+  the same queue limit in every tier: [queue limit]
+  the same admission in every class: [admit]
+  the same guard in every class: [guard]
+  a shared queue of one replica: [binding, network, control, queue, layout, services, caller fault, callee fault, link fault]
+  on_crash without a crash: [caller fault, failing containers]

@@ -1,0 +1,170 @@
+//! Runs a combination, and reconstructs its requests and tasks from the events.
+
+use std::collections::{BTreeMap, BTreeSet};
+use switchyard::clock::Time;
+use switchyard::ids::{ClassId, NodeId, TaskId};
+use switchyard::scenario::RunConfig;
+use switchyard::trace::{DecisionCandidate, Event, EventKind, ResilienceEvent, Sink, Site};
+use switchyard::view::LayerView;
+use switchyard::world::World;
+
+/// A time at which requests are open and most faults are under way.
+const MIDWAY: Time = Time(900_000);
+
+/// The step limit. Exceeding it indicates an endless loop.
+const STEPS_MAX: u64 = 200_000;
+
+pub struct Run {
+    /// The world at `MIDWAY`.
+    pub midway: World,
+    pub world: World,
+    /// The metrics of each class at the end.
+    pub layers: Vec<LayerView>,
+    pub history: History,
+}
+
+#[derive(Default)]
+pub struct History {
+    /// The requests, indexed by id.
+    pub requests: Vec<Request>,
+    pub tasks: BTreeMap<TaskId, Task>,
+    /// The first event that cannot follow the earlier ones.
+    pub impossible_event: Option<Event>,
+    /// The nodes that are crashed or paused.
+    stopped_nodes: BTreeSet<NodeId>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Request {
+    pub start: Time,
+    pub class: ClassId,
+    pub end: Option<Time>,
+    pub is_answered: bool,
+}
+
+/// The life of a task. Times are in seconds.
+#[derive(Debug)]
+pub struct Task {
+    pub class: ClassId,
+    pub work: f64,
+    pub arrival: f64,
+    /// The number of times that a replica sent the task as a call.
+    pub sends: u32,
+    pub start: Option<f64>,
+    /// The time at which the task finished on its replica.
+    pub finish: Option<f64>,
+    /// The time at which the task was completed or rejected.
+    pub end: Option<f64>,
+}
+
+impl Run {
+    pub fn new(config: &RunConfig) -> Self {
+        let mut world = World::from_config(config).expect("the scenario was checked");
+        let mut history = History::default();
+        assert!(world.run_with_step_limit(MIDWAY, STEPS_MAX, &mut history), "the run does not end");
+        let midway = world.clone();
+        assert!(
+            world.run_with_step_limit(Time::NEVER, STEPS_MAX, &mut history),
+            "the run does not end"
+        );
+        Self { midway, layers: world.layers(), world, history }
+    }
+
+    /// Checks that both runs have the same requests, with the same times and results.
+    pub fn check_same_outcomes(&self, other: &Self) -> Result<(), String> {
+        let [first, second] = [self, other].map(|run| {
+            let mut requests = run.history.requests.clone();
+            requests.sort();
+            requests
+        });
+        match (0..=first.len()).find(|index| first.get(*index) != second.get(*index)) {
+            Some(index) => Err(format!("{:?} becomes {:?}", first.get(index), second.get(index))),
+            None => Ok(()),
+        }
+    }
+}
+
+impl History {
+    /// Records `event`, and returns whether it can follow the earlier events.
+    fn record(&mut self, event: &Event) -> bool {
+        let at = event.at.as_secs_f64();
+        let is_stopped =
+            matches!(event.site, Site::Worker(node) if self.stopped_nodes.contains(&node));
+        match event.kind {
+            EventKind::TaskArrived { task: id, class, work, .. } => {
+                let work = work.as_secs_f64();
+                let task = Task {
+                    class,
+                    work,
+                    arrival: at,
+                    sends: 0,
+                    start: None,
+                    finish: None,
+                    end: None,
+                };
+                self.tasks.insert(id, task).is_none()
+            }
+            EventKind::TaskSubmitted { .. } => !is_stopped,
+            EventKind::TaskAssigned { task, .. } if matches!(event.site, Site::Worker(_)) => {
+                self.task(task).sends += 1;
+                self.task(task).end.is_none()
+            }
+            EventKind::TaskStarted { task, .. } => {
+                self.task(task).start.get_or_insert(at);
+                !is_stopped
+            }
+            EventKind::TaskFinished { task, .. } => {
+                self.task(task).finish = Some(at);
+                !is_stopped && self.task(task).start.is_some()
+            }
+            EventKind::TaskCompleted { task, .. } | EventKind::TaskRejected { task, .. } => {
+                self.task(task).end.replace(at).is_none()
+            }
+            EventKind::NodeCrashed { node, .. } | EventKind::NodePaused { node } => {
+                self.stopped_nodes.insert(node);
+                true
+            }
+            EventKind::NodeRestarted { node } | EventKind::NodeResumed { node } => {
+                self.stopped_nodes.remove(&node);
+                true
+            }
+            EventKind::Resilience(ref incident) => self.record_request(event, incident),
+            _ => true,
+        }
+    }
+
+    fn record_request(&mut self, event: &Event, incident: &ResilienceEvent) -> bool {
+        match (incident, event.site) {
+            (ResilienceEvent::RequestStarted { request, .. }, Site::Client(class)) => {
+                self.requests.push(Request {
+                    start: event.at,
+                    class,
+                    end: None,
+                    is_answered: false,
+                });
+                request.index() + 1 == self.requests.len()
+            }
+            (ResilienceEvent::RequestAnswered { request, task, .. }, _) => {
+                let request = &mut self.requests[request.index()];
+                request.is_answered = true;
+                request.end.replace(event.at).is_none() && self.task(*task).finish.is_some()
+            }
+            (ResilienceEvent::RequestFailed { request, .. }, _) => {
+                self.requests[request.index()].end.replace(event.at).is_none()
+            }
+            _ => true,
+        }
+    }
+
+    fn task(&mut self, id: TaskId) -> &mut Task {
+        self.tasks.get_mut(&id).expect("the first event of a task is its arrival")
+    }
+}
+
+impl Sink for History {
+    fn emit(&mut self, event: Event, _: &[DecisionCandidate]) {
+        if !self.record(&event) {
+            self.impossible_event.get_or_insert(event);
+        }
+    }
+}
