@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::ops::RangeInclusive;
 use switchyard_consensus::ControlPolicy;
-use switchyard_scenario::{BatchJob, Input, Policies, Problem, RunConfig, Scenario, Step};
+use switchyard_scenario::{BatchJob, Input, Policies, Problem, RunConfig, Scenario, Source, Step};
 use switchyard_text::{localise, phrase};
 
 /// The allowed number of lanes in a race.
@@ -166,11 +166,7 @@ pub fn lane_configs(base: &RunConfig, settings: &[Setting]) -> Result<Vec<LaneCo
         let scenario = &config.scenario;
         let base_scenario = &base.scenario;
         let checks = [
-            (
-                "workload",
-                scenario.workload == base_scenario.workload
-                    && config.additions.workload == base.additions.workload,
-            ),
+            ("workload", has_same_tasks(&config, &base)),
             ("batch.jobs", jobs(scenario) == jobs(base_scenario)),
             ("seed", scenario.seed == base_scenario.seed),
             ("until", scenario.until == base_scenario.until),
@@ -190,6 +186,31 @@ pub fn lane_configs(base: &RunConfig, settings: &[Setting]) -> Result<Vec<LaneCo
     let mut lanes = settings.iter().map(lane).collect::<Result<Vec<_>, _>>()?;
     remove_policy_changes(&mut lanes);
     Ok(lanes)
+}
+
+/// Returns whether two workloads have the same requests and calls. They may differ in how these are
+/// served: in the replicas, threads, policies and caches of a tier, and in how calls are made.
+fn has_same_tasks(a: &RunConfig, b: &RunConfig) -> bool {
+    let tasks = |config: &RunConfig, index: usize| {
+        let source = config.scenario.workload[index].clone();
+        // A key of a tier gives a source its one client.
+        let clients = source.clients.or(Some(1));
+        Source { clients, nodes: Vec::new(), timeout: None, retry: None, ..source }
+    };
+    let calls = |config: &RunConfig, index| {
+        let calls = config.additions.calls(&config.scenario, index).into_iter();
+        calls.map(|call| (call.class, call.probability))
+    };
+    let is_same = |index: usize| {
+        let [added_a, added_b] = [a, b].map(|config| config.additions.source(index));
+        tasks(a, index) == tasks(b, index)
+            && calls(a, index).eq(calls(b, index))
+            && added_a.service == added_b.service
+            && added_a.patience == added_b.patience
+            && added_a.tasks == added_b.tasks
+    };
+    let count = a.scenario.workload.len();
+    count == b.scenario.workload.len() && (0..count).all(is_same)
 }
 
 fn jobs(scenario: &Scenario) -> Option<&[BatchJob]> {
