@@ -14,6 +14,7 @@ pub mod document;
 // The number of nodes that passed each filter of a container's placement.
 pub mod funnels;
 pub mod gantt;
+mod layers;
 // Task lifecycles.
 pub mod lives;
 pub mod metrics;

@@ -258,15 +258,23 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     let view = run.world.view();
     let report = Report::new(&loaded.config.scenario, &view, &run.world, run.fingerprint);
     let run_progress = run.world.progress();
+    let layers = run.world.layers();
     let text = || {
         format!(
             "{}{provenance}\n",
-            summary::text_with_progress(&loaded.config.scenario, &view, &report, &run_progress)
+            summary::text_with_layers(
+                &loaded.config.scenario,
+                &view,
+                &report,
+                &run_progress,
+                &layers
+            )
         )
     };
     let json = || {
         Document::new(&report, &view, &provenance.full, run.stopped)
             .with_progress(&run_progress)
+            .with_layers(&layers)
             .with_notes(&notes)
             .to_json()
     };
@@ -278,9 +286,12 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     match options.format {
         Format::Text => out.write_all(text().as_bytes())?,
         Format::Json => out.write_all(json().as_bytes())?,
-        Format::Metrics => {
-            metrics::write(&view.metrics.series, view.now, provenance.wrap_csv_writer(&mut out)?)?
-        }
+        Format::Metrics => metrics::write_with_layers(
+            &view.metrics.series,
+            &layers,
+            view.now,
+            provenance.wrap_csv_writer(&mut out)?,
+        )?,
         Format::Ndjson
         | Format::Csv
         | Format::GanttCsv

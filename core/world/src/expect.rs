@@ -9,7 +9,7 @@ mod metrics;
 
 pub use metrics::{METRICS, Metric, Unit};
 
-use crate::view::{TierMetrics, View};
+use crate::view::{FailureCount, TierMetrics, View};
 use serde::Serialize;
 use serde_json::Value;
 use std::fmt;
@@ -229,17 +229,7 @@ pub fn metric_value(view: &View, name: &str) -> Option<f64> {
                 .filter(|layer| view.classes[layer.class.index()].name == name);
             number_at_path(&sources.copied().reduce(TierMetrics::merged)?, metric)
         }
-        "failures" => {
-            let (reason, _) = Failure::ALL.into_iter().find(|(_, label)| *label == rest)?;
-            Some(
-                view.metrics
-                    .clients()?
-                    .failures
-                    .iter()
-                    .find(|count| count.reason == reason)
-                    .map_or(0.0, |count| count.requests as f64),
-            )
-        }
+        "failures" => failure_count(&view.metrics.clients()?.failures, rest),
         _ => number_at_path(&view.metrics, name),
     }
 }
@@ -255,8 +245,19 @@ fn metric_by_name<'a, T: Serialize + 'a>(
     items.find_map(|(name, item)| number_at_path(item, path.strip_prefix(name)?.strip_prefix('.')?))
 }
 
+/// Returns the number of requests that failed for the reason named `key`, if there is such a reason.
+pub(crate) fn failure_count(failures: &[FailureCount], key: &str) -> Option<f64> {
+    let (reason, _) = Failure::ALL.into_iter().find(|(_, label)| *label == key)?;
+    Some(
+        failures
+            .iter()
+            .find(|count| count.reason == reason)
+            .map_or(0.0, |count| count.requests as f64),
+    )
+}
+
 /// Returns the number at the dotted `path` in the JSON form of `data`.
-fn number_at_path(data: &impl Serialize, path: &str) -> Option<f64> {
+pub(crate) fn number_at_path(data: &impl Serialize, path: &str) -> Option<f64> {
     let mut current = &serde_json::to_value(data).ok()?;
     for segment in path.split('.') {
         current = current.get(segment)?;

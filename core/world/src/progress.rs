@@ -53,6 +53,8 @@ pub struct Progress {
     /// The number of reads that were requested from control nodes, including those that got no
     /// answer.
     pub reads: u64,
+    /// The number of answers to the outermost clients that lack the result of an optional call.
+    pub degraded: u64,
 }
 
 /// The tasks that have arrived and not ended, with the reason and the liveness verdict.

@@ -61,15 +61,17 @@ pub fn save_run(source: &str, config: &RunConfig, at: Time) -> Result<Vec<u8>, S
     let report = Report::new(scenario, &view, &world, fingerprint);
     let provenance = ReportProvenance::new(source, Vec::new(), Some(scenario));
     let progress = world.progress();
+    let layers = world.layers();
     let text = format!(
         "{}{}\n",
-        summary::text_with_progress(scenario, &view, &report, &progress),
+        summary::text_with_layers(scenario, &view, &report, &progress, &layers),
         provenance.footer_line(source)
     );
     // Warnings about the scenario, and about scripted steps that could not be taken.
     let notes = world.append_skipped_step_notes(config.notes());
     let json = Document::new(&report, &view, &provenance, is_stopped_early)
         .with_progress(&progress)
+        .with_layers(&layers)
         .with_notes(&notes)
         .to_json();
     let end = RunResults { report: &report, text, json, is_early: is_stopped_early };

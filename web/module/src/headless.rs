@@ -11,7 +11,7 @@ use switchyard::export::Report;
 use switchyard::progress::Progress;
 use switchyard::scenario::{Note, RunConfig};
 use switchyard::trace::Fingerprint;
-use switchyard::view::View;
+use switchyard::view::{LayerView, View};
 use switchyard::world::World;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -28,6 +28,8 @@ struct Outcome<'a> {
     report: Report<'a>,
     /// The work that is left undone, with the reasons.
     progress: Progress,
+    /// The metrics of each class of requests. Empty in a run without clients.
+    layers: Vec<LayerView>,
     /// The settings that have no effect and the steps that were skipped, each with the reason.
     notes: Vec<Note>,
 }
@@ -63,7 +65,14 @@ pub fn outcome_to_js(
     let report = Report::new(&config.scenario, view, world, fingerprint);
     let progress = world.progress();
     let notes = world.append_skipped_step_notes(config.notes());
-    to_js(&Outcome { over: view.over, met: report.meets_expectations(), report, progress, notes })
+    to_js(&Outcome {
+        over: view.over,
+        met: report.meets_expectations(),
+        report,
+        progress,
+        layers: world.layers(),
+        notes,
+    })
 }
 
 /// Runs a scenario to its end without keeping its history. This is several times as fast as a

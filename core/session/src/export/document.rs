@@ -5,7 +5,7 @@ use super::Report;
 use serde::Serialize;
 use switchyard_scenario::{Note, Policies, Scenario};
 use switchyard_world::progress::Progress;
-use switchyard_world::view::{ControlCounts, View};
+use switchyard_world::view::{ControlCounts, LayerView, View};
 
 /// The JSON document of a run: the fields of its report, followed by notes, provenance and other
 /// details.
@@ -21,6 +21,9 @@ pub struct Document<'a> {
     /// The work that the run left unfinished.
     #[serde(skip_serializing_if = "Option::is_none")]
     progress: Option<&'a Progress>,
+    /// The metrics of each class of requests.
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    layers: &'a [LayerView],
     /// Warnings about the parts of the input that had no effect.
     notes: &'a [Note],
     made_by: &'a ReportProvenance<'a>,
@@ -91,13 +94,19 @@ impl<'a> Document<'a> {
     ) -> Self {
         let claims_met = (!is_early).then(|| report.meets_expectations());
         let control = view.protocol.map(|_| &view.control_tally);
-        Self { report, claims_met, control, progress: None, notes: &[], made_by }
+        Self { report, claims_met, control, progress: None, layers: &[], notes: &[], made_by }
     }
 
     /// Adds `progress`, which describes the work that the run left unfinished.
     #[must_use]
     pub fn with_progress(self, progress: &'a Progress) -> Self {
         Self { progress: Some(progress), ..self }
+    }
+
+    /// Adds `layers`, the metrics of each class of requests.
+    #[must_use]
+    pub fn with_layers(self, layers: &'a [LayerView]) -> Self {
+        Self { layers, ..self }
     }
 
     /// Adds `notes` about the parts of the input that had no effect.

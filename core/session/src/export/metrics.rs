@@ -4,15 +4,30 @@
 //! The columns are `from,to,figure,value`, where `figure` is the metric's name.
 
 use super::io_error;
+use super::layers::named_values;
 use std::io::{self, Write};
 use switchyard_base::clock::{Duration, Time};
-use switchyard_world::view::Series;
+use switchyard_world::view::{LayerView, Series};
 
 /// Writes the time series of a run whose current time is `now`.
 ///
 /// # Errors
 /// Returns an error if writing to `out` fails.
 pub fn write(series: &Series, now: Time, out: impl Write) -> io::Result<()> {
+    write_with_layers(series, &[], now, out)
+}
+
+/// Writes the rows of [`write()`], followed by one row for each metric in `layers`, whose interval
+/// is the whole run.
+///
+/// # Errors
+/// Returns an error if writing to `out` fails.
+pub fn write_with_layers(
+    series: &Series,
+    layers: &[LayerView],
+    now: Time,
+    out: impl Write,
+) -> io::Result<()> {
     let mut table = Table { csv: csv::Writer::from_writer(out), now };
     table.csv.write_record(["from", "to", "figure", "value"]).map_err(io_error)?;
     let latency = &series.latency;
@@ -47,6 +62,9 @@ pub fn write(series: &Series, now: Time, out: impl Write) -> io::Result<()> {
             latency.width,
             values.iter().map(|value| (*value > 0.0).then_some(f64::from(*value))),
         )?;
+    }
+    for (name, value) in named_values(layers) {
+        table.write_rows(&name, now.since(Time::ZERO), std::iter::once(Some(value)))?;
     }
     table.csv.flush()
 }

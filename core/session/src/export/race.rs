@@ -1,7 +1,7 @@
 //! Formats the results of a race as text, CSV or JSON. A race runs the same workload under several
 //! settings, each called a lane.
 
-use super::summary::format_seconds;
+use super::summary::{format_seconds, format_share};
 use super::{io_error, text_cell};
 use crate::race::{
     ComparedMetric, Estimate, FirstDifference, MetricRow, PairedComparison, Percentiles, Row,
@@ -289,7 +289,7 @@ pub(super) fn format_cell(unit: Unit, estimate: Option<Estimate>) -> String {
         Unit::Count => format!("{mean:.1}"),
         Unit::Seconds => format_seconds(mean),
         Unit::Ratio => format!("{mean:.3}"),
-        Unit::Share => format!("{:.1} %", mean * 100.0),
+        Unit::Share => format_share(mean),
         Unit::Money => format!("{mean:.4}"),
     };
     match interval {

@@ -1,18 +1,25 @@
 //! The section of the text summary on clients, failure detection, self-healing, alerts and
 //! availability.
 
+use super::layers::{describe_failures, write_layers};
 use super::summary::format_seconds;
 use std::fmt::{Result, Write as _};
-use switchyard_base::failure::Failure;
 use switchyard_text::count_with_noun;
+use switchyard_world::progress::Progress;
 use switchyard_world::view::{
-    AvailabilityMetrics, ClientMetrics, DetectorMetrics, SpareOption, TierMetrics, View,
+    AvailabilityMetrics, ClientMetrics, DetectorMetrics, LayerView, SpareOption, TierMetrics, View,
 };
 
-pub(super) fn write_resilience(out: &mut String, view: &View) -> Result {
+pub(super) fn write_resilience(
+    out: &mut String,
+    view: &View,
+    progress: &Progress,
+    layers: &[LayerView],
+) -> Result {
     let Some(resilience) = &view.metrics.resilience else { return Ok(()) };
     if let Some(metrics) = &resilience.clients {
-        write_clients(out, view, metrics)?;
+        write_clients(out, view, metrics, progress.degraded)?;
+        write_layers(out, layers)?;
     }
     if let Some(detector @ DetectorMetrics { detected, false_alarms, messages, .. }) =
         &resilience.detector
@@ -52,7 +59,7 @@ pub(super) fn write_resilience(out: &mut String, view: &View) -> Result {
     resilience.availability.as_ref().map_or(Ok(()), |metrics| write_availability(out, metrics))
 }
 
-fn write_clients(out: &mut String, view: &View, metrics: &ClientMetrics) -> Result {
+fn write_clients(out: &mut String, view: &View, metrics: &ClientMetrics, degraded: u64) -> Result {
     writeln!(
         out,
         "{:<20}{:>10}{:>10}{:>10}{:>10}{:>15}",
@@ -75,16 +82,12 @@ fn write_clients(out: &mut String, view: &View, metrics: &ClientMetrics) -> Resu
         "\ngoodput {goodput:.2} per second, latency p50 {p50}, p99 {p99}; {:.1} % of the work wasted",
         wasted * 100.0
     )?;
-    let failures: Vec<_> = metrics
-        .failures
-        .iter()
-        .map(|failure| {
-            let (_, reason) = Failure::ALL[failure.reason as usize];
-            format!("{} {}", reason, failure.requests)
-        })
-        .collect();
+    let failures = &metrics.failures;
     if !failures.is_empty() {
-        writeln!(out, "failed: {}", failures.join(", "))?;
+        writeln!(out, "failed: {}", describe_failures(failures))?;
+    }
+    if degraded > 0 {
+        writeln!(out, "{} degraded: an optional call failed", count_with_noun(degraded, "answer"))?;
     }
     let open = metrics.requests - metrics.answered - metrics.failed;
     if open > 0 {

@@ -8,7 +8,9 @@ use switchyard_scenario::{Binding, Scenario};
 use switchyard_text::count_with_noun;
 use switchyard_world::expect::ExpectationResult;
 use switchyard_world::progress::Progress;
-use switchyard_world::view::{PolicyView, Series, TaskCounts, TaskSummary, View, WorkerView};
+use switchyard_world::view::{
+    LayerView, PolicyView, Series, TaskCounts, TaskSummary, View, WorkerView,
+};
 
 /// The maximum number of workers that are listed individually.
 const WORKERS_MAX: usize = 32;
@@ -29,11 +31,22 @@ pub fn text_with_progress(
     report: &Report,
     progress: &Progress,
 ) -> String {
+    text_with_layers(scenario, view, report, progress, &[])
+}
+
+/// Returns [`text_with_progress`] with tables of `layers`, the metrics of each class of requests.
+pub fn text_with_layers(
+    scenario: &Scenario,
+    view: &View,
+    report: &Report,
+    progress: &Progress,
+    layers: &[LayerView],
+) -> String {
     let mut out = String::new();
     // Writing to a `String` cannot fail.
     let _ = write_header(&mut out, scenario, view);
     let _ = super::control::write_control(&mut out, scenario, view, progress);
-    let _ = super::resilience::write_resilience(&mut out, view);
+    let _ = super::resilience::write_resilience(&mut out, view, progress, layers);
     let _ = super::elastic::write_elastic(&mut out, view);
     let _ = super::batch::write_batch(&mut out, view);
     let _ = super::disks::write_disks(&mut out, view);
@@ -250,6 +263,11 @@ pub(super) fn format_seconds(seconds: f64) -> String {
         1.0..100.0 => format!("{seconds:.3} s"),
         _ => format!("{seconds:.1} s"),
     }
+}
+
+/// Formats a fraction from 0 to 1 as a percentage.
+pub(super) fn format_share(share: f64) -> String {
+    format!("{:.1} %", share * 100.0)
 }
 
 fn write_workers(

@@ -3,8 +3,9 @@
 //!
 //! The families include the metrics that [`switchyard::export::alert_rules`] refers to.
 
+use switchyard::failure::Failure;
 use switchyard::scenario::Scenario;
-use switchyard::view::{Health, Stat, View, WorkerView};
+use switchyard::view::{Health, LayerView, ResourceUsage, Stat, View, WorkerView};
 use switchyard::world::World;
 
 /// A group of metrics with one name. Each sample is a suffix to that name (labels, `_sum` or
@@ -24,6 +25,8 @@ enum Source {
     /// A function that computes one worker's value from the `World`, for data that the `View`
     /// lacks.
     Worker(fn(&World, &WorkerView) -> f64),
+    /// A function that computes the samples of one class of requests.
+    Class(fn(&LayerView) -> Samples),
 }
 
 type Samples = Vec<(String, f64)>;
@@ -58,6 +61,15 @@ const fn summary(
     samples: fn(&View) -> Samples,
 ) -> MetricFamily {
     MetricFamily { name, kind: "summary", help, source: Source::View(samples) }
+}
+
+const fn by_class(
+    name: &'static str,
+    kind: &'static str,
+    help: &'static str,
+    samples: fn(&LayerView) -> Samples,
+) -> MetricFamily {
+    MetricFamily { name, kind, help, source: Source::Class(samples) }
 }
 
 pub const RUN_INFO_FAMILY: MetricFamily = gauge("run_info", "What made the run.", |_| Vec::new());
@@ -159,12 +171,60 @@ pub const METRIC_FAMILIES: &[MetricFamily] = &[
                 .map_or_else(Vec::new, |clients| quantiles(&clients.latency, clients.answered))
         },
     ),
+    by_class("class_requests", "counter", "Requests of the class that ended.", |layer| {
+        let outcomes = [("answered", layer.answered), ("failed", layer.failed)];
+        class_counts(layer, "outcome", outcomes)
+    }),
+    by_class("class_failures", "counter", "Failed requests of the class.", |layer| {
+        let reasons = layer.failures.iter();
+        let reasons = reasons.map(|count| (Failure::ALL[count.reason as usize].1, count.requests));
+        class_counts(layer, "reason", reasons)
+    }),
+    by_class("class_degraded", "counter", "Answers that lack an optional call.", |layer| {
+        class_sample(layer, layer.degraded as f64)
+    }),
+    by_class("class_latency_seconds", "gauge", "Latency with calls, since the warm-up.", |layer| {
+        let named = |stat: Stat| [("mean", stat.mean), ("p50", stat.p50), ("p99", stat.p99)];
+        class_samples(layer, "statistic", layer.latency.into_iter().flat_map(named))
+    }),
+    by_class("class_cache_lookups", "counter", "Lookups of keys, since the warm-up.", |layer| {
+        let results =
+            layer.cache.iter().flat_map(|cache| [("hit", cache.hits), ("miss", cache.misses)]);
+        class_counts(layer, "result", results)
+    }),
+    by_class("class_backlog", "gauge", "Attempts that have not started.", |layer| {
+        class_sample(layer, layer.backlog.length as f64)
+    }),
+    by_class(
+        "class_backlog_age_seconds",
+        "gauge",
+        "The age of the oldest attempt that has not started.",
+        |layer| class_sample(layer, layer.backlog.age),
+    ),
+    by_class("class_busy", "gauge", "Cores, threads or connections in use.", |layer| {
+        by_resource(layer, |usage| usage.busy)
+    }),
+    by_class("class_capacity", "gauge", "Cores, threads or connections, used or not.", |layer| {
+        by_resource(layer, |usage| usage.capacity)
+    }),
+    by_class(
+        "class_utilisation_ratio",
+        "gauge",
+        "The mean share in use, since the warm-up.",
+        |layer| by_resource(layer, |usage| usage.utilisation),
+    ),
+    by_class("class_calls", "counter", "Calls to the class.", |layer| {
+        let calls = layer.calls;
+        let stages = [("sent", calls.sent), ("received", calls.received), ("lost", calls.lost)];
+        class_counts(layer, "stage", stages)
+    }),
 ];
 
 impl MetricFamily {
-    /// Returns the current samples of `world`, whose view is `view`.
-    pub fn samples(&self, world: &World, view: &View) -> Samples {
+    /// Returns the current samples of `world`, which has this `view` and these `layers`.
+    pub fn samples(&self, world: &World, view: &View, layers: &[LayerView]) -> Samples {
         match self.source {
+            Source::Class(samples) => layers.iter().flat_map(samples).collect(),
             Source::View(samples) => samples(view),
             Source::Worker(value) => by_worker(view, |worker| value(world, worker)),
         }
@@ -183,7 +243,9 @@ impl MetricFamily {
 /// Returns the response to a scrape, in Prometheus's text format 0.0.4.
 pub fn scrape_text(info_labels: &str, world: &World) -> String {
     let view = world.view();
-    let families = METRIC_FAMILIES.iter().map(|family| (family, family.samples(world, &view)));
+    let layers = world.layers();
+    let families =
+        METRIC_FAMILIES.iter().map(|family| (family, family.samples(world, &view, &layers)));
     let mut text = String::new();
     for (family, samples) in families
         .chain([(&RUN_INFO_FAMILY, vec![(info_labels.to_owned(), 1.0)])])
@@ -232,6 +294,34 @@ fn in_service(view: &View) -> impl Iterator<Item = &WorkerView> {
 
 fn by_worker(view: &View, value: impl Fn(&WorkerView) -> f64) -> Samples {
     in_service(view).map(|worker| (labels(&[("worker", &worker.name)]), value(worker))).collect()
+}
+
+fn class_sample(layer: &LayerView, value: f64) -> Samples {
+    vec![(labels(&[("class", &layer.name)]), value)]
+}
+
+/// Returns samples of one class that differ in the value of `label`.
+fn class_samples(
+    layer: &LayerView,
+    label: &str,
+    values: impl Iterator<Item = (&'static str, f64)>,
+) -> Samples {
+    values.map(|(name, value)| (labels(&[("class", &layer.name), (label, name)]), value)).collect()
+}
+
+fn class_counts(
+    layer: &LayerView,
+    label: &str,
+    counts: impl IntoIterator<Item = (&'static str, u64)>,
+) -> Samples {
+    class_samples(layer, label, counts.into_iter().map(|(name, count)| (name, count as f64)))
+}
+
+fn by_resource(layer: &LayerView, value: fn(ResourceUsage) -> f64) -> Samples {
+    let resources =
+        [("cpu", layer.cpu), ("threads", layer.threads), ("connections", layer.connections)];
+    let values = resources.into_iter().filter_map(|(name, usage)| Some((name, value(usage?))));
+    class_samples(layer, "resource", values)
 }
 
 fn quantiles(stat: &Stat, count: u64) -> Samples {

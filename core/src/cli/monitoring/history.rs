@@ -53,12 +53,13 @@ impl MetricsHistory {
                 .for_each(|points| points.retain(|(at, _)| is_retained(*at)));
         }
         let view = world.view();
+        let layers = world.layers();
         let at = Time(world.now().0.next_multiple_of(1_000));
         if self.sample_times.last() != Some(&at) {
             self.sample_times.push(at);
         }
         for (family, series) in METRIC_FAMILIES.iter().zip(&mut self.series) {
-            for (suffix, value) in family.samples(world, &view) {
+            for (suffix, value) in family.samples(world, &view, &layers) {
                 let points = series.entry(suffix).or_default();
                 points.pop_if(|(last_at, _)| *last_at == at);
                 points.push((at, value));

@@ -22,6 +22,8 @@ pub struct LayerView {
     pub answered: u64,
     /// The number of requests that their callers gave up on.
     pub failed: u64,
+    /// The mean number of attempts per request.
+    pub amplification: f64,
     /// The number of answers that lack the result of an optional call.
     pub degraded: u64,
     /// The number of requests answered in time per second.

@@ -19,7 +19,7 @@ pub(super) struct Failovers {
     leader: Option<(ReplicaId, Term)>,
     /// The time at which `leader` failed, or `None` while it works.
     pub failed_at: Option<Time>,
-    /// The durations of finished failovers, kept in the latency statistics type of task classes.
+    /// The durations of finished failovers.
     completed: Distribution,
 }
 

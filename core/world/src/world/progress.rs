@@ -71,6 +71,7 @@ impl World {
             failover: plane.and_then(|plane| plane.failovers.durations(self.timeline.now).stat()),
             leader_failed_at: plane.and_then(|plane| plane.failovers.failed_at),
             // The probe is a client that measures the control plane.
+            degraded: self.extensions.degraded_answers().map_or(0, |(count, _)| count),
             write_latency: plane.and_then(|plane| plane.probe.as_ref()?.latencies.stat()),
             reads: plane.map_or(0, |plane| plane.read_indices.len() as u64),
         }

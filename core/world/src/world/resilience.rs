@@ -12,6 +12,7 @@
 //! | `caches`, `lru` | the caches of replicas |
 //! | `interruptions` | requests and calls on replicas that crash or freeze |
 //! | `client_metrics` | the metrics that clients observe |
+//! | `tier_stats`, `layer_metrics` | the measurements of each source; the metrics of each class |
 //! | `outage` | the seconds of outage |
 //! | `stalls`, `backlog` | open requests that cannot make progress, and those that pile up under overload |
 //! | `serving` | the server's side: admission, deadlines, errors |
@@ -34,6 +35,7 @@ mod lru;
 mod interruptions;
 mod client_metrics;
 mod tier_stats;
+mod layer_metrics;
 mod outage;
 mod stalls;
 mod backlog;
@@ -160,6 +162,7 @@ impl Resilience {
         (self.clients.requests.len() + self.clients.attempts.len() + clients) * CLIENT_RECORD_BYTES
             + self.clients.caches.size_bytes()
             + tables
+            + self.clients.groups.iter().map(|group| group.stats.size_bytes()).sum::<usize>()
     }
 
     fn spares(&self) -> impl Iterator<Item = NodeId> {

@@ -2,12 +2,14 @@
 
 use crate::ledger::Command;
 use crate::stats::{
-    ClassStats, Mean, Stopwatch, TailLatencies, TaskFlow, TaskSample, Usage, jain_index,
+    BacklogMeter, ClassStats, Mean, Stopwatch, TailLatencies, TaskFlow, TaskSample, Usage,
+    jain_index,
 };
 use crate::view::{Series, TaskCounts};
 use crate::world::clients::source::Task;
 use crate::world::setup::Setup;
 use crate::world::timeline::Timeline;
+use crate::world::workers::meters::TierUsage;
 use crate::world::workers::table::Workers;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{ReplicaId, Seq};
@@ -22,6 +24,10 @@ pub(super) struct Statistics {
     pub flow: TaskFlow,
     /// [`Self::task_times`] at the end of the warm-up, once that is over.
     warm_up_times: Option<[f64; 3]>,
+    /// The usage of each tier at the end of the warm-up, once that is over.
+    pub warm_up_usage: Option<Vec<TierUsage>>,
+    /// The attempts of clients that have not started, indexed by class.
+    pub backlogs: Vec<BacklogMeter>,
     /// The processor usage, in buckets of time.
     usage: Usage,
     /// The next time at which a bucket of `usage` or a one-second interval of the client metrics
@@ -84,6 +90,7 @@ impl Statistics {
     pub fn new(setup: &Setup) -> Self {
         Self {
             by_class: vec![ClassStats::default(); setup.classes.len()],
+            backlogs: vec![BacklogMeter::default(); setup.classes.len()],
             tenant_slowdowns: vec![(0, 0); setup.tenants.len()],
             ..Self::default()
         }
@@ -95,6 +102,15 @@ impl Statistics {
         self.counts.arrived += 1;
         self.first_arrival.get_or_insert(now);
         self.flow.wait(now);
+    }
+
+    /// Takes `task` out of its class's backlog, if it is there. Call this before the task starts
+    /// or is rejected.
+    #[inline]
+    pub fn leave_backlog(&mut self, task: &Task, setup: &Setup, now: Time) {
+        if task.is_in_backlog() {
+            self.backlogs[task.class.index()].leave(task.arrival, now, setup.warm_up_end);
+        }
     }
 
     /// Counts a task that was completed at `now`. Returns whether the task missed its deadline.

@@ -4,7 +4,7 @@ use super::batch::{Batch, Cell, Table, row};
 use super::outages::Outages;
 use crate::export::lives::{Attempt, LifecycleTracker, TaskLifecycle};
 use crate::export::ndjson::Line;
-use crate::export::{Report, metrics};
+use crate::export::{Report, layers, metrics};
 use std::collections::BTreeSet;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{ClassId, NodeId, ReplicaId, Seq};
@@ -164,6 +164,9 @@ impl Recorder {
             self.add_task(world, &lifecycle);
         }
         self.add_metrics(world);
+        for (name, value) in layers::named_values(&world.layers()) {
+            self.batch.add(Table::Metrics, &row![&name, Time::ZERO, world.now(), value]);
+        }
         self.batch.add(Table::Documents, &row!["text", &results.text]);
         self.batch.add(Table::Documents, &row!["json", &results.json]);
         // Expectations apply only to the end of a run.

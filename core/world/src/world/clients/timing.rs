@@ -61,6 +61,12 @@ impl Task {
         self.ended_at = Some(now);
     }
 
+    /// Returns whether the task is an attempt of a client that has neither started nor ended.
+    #[inline]
+    pub fn is_in_backlog(&self) -> bool {
+        self.source.is_some() && self.first_run.is_none() && self.ended_at.is_none()
+    }
+
     pub fn wait_time(&self, now: Time) -> Duration {
         let busy = (self.running_count > 0 || self.in_io).then_some(self.busy_since);
         self.ended_at.or(busy).unwrap_or(now).since(self.arrival).saturating_sub(self.busy_time)

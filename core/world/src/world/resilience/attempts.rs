@@ -176,6 +176,7 @@ impl World {
             self.create_task(spec.class, work, spec.attributes, spec.listed_position, cause, sink);
         if let Some(record) = self.tasks.get_mut(task) {
             record.source = Some(spec.client.source);
+            self.stats.backlogs[record.class.index()].enter(record.arrival, self.setup.warm_up_end);
             record.is_call = spec.is_call();
         }
         match &spec.origin {

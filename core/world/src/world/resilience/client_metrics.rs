@@ -4,14 +4,13 @@ use super::ClientPool;
 use super::client_groups::{ClientGroup, ClientId, ClientState};
 use super::outage::Outages;
 use super::requests::{Request, RequestSpec};
-use crate::stats::{Distribution, TrendBuilder};
-use crate::view::{ClientMetrics, ClientView, FailureCount, MAX_ITEMS_SHOWN, TierMetrics};
+use super::tier_stats::{Outcomes, checked_ratio};
+use crate::stats::TrendBuilder;
+use crate::view::{ClientMetrics, ClientView, MAX_ITEMS_SHOWN, TierMetrics};
 use crate::world::World;
 use crate::world::extensions::Extensions;
 use crate::world::setup::Setup;
-use switchyard_base::clock::{Duration, MICROS_PER_SECOND, Time};
-use switchyard_base::failure::Failure;
-use switchyard_base::ids::Seq;
+use switchyard_base::clock::{Duration, Time};
 
 /// The lines of [`ClientMetrics::trend`], the time series of client activity.
 pub(super) enum TrendLine {
@@ -41,11 +40,7 @@ pub(super) struct ClientStats {
     pub wasted: Duration,
     /// The work spent on the answers to requests.
     useful: Duration,
-    /// Latencies of the answered requests that began after the warm-up.
-    latencies: Distribution,
-    /// Number of failed requests that began after the warm-up.
-    unanswered: u64,
-    failures: [FailureCount; Failure::ALL.len()],
+    pub outcomes: Outcomes,
     trend: TrendBuilder,
     pub outages: Outages,
 }
@@ -56,13 +51,7 @@ impl Default for ClientStats {
             counters: Counters::default(),
             wasted: Duration::ZERO,
             useful: Duration::ZERO,
-            latencies: Distribution::default(),
-            unanswered: 0,
-            failures: Failure::ALL.map(|(reason, _)| FailureCount {
-                reason,
-                requests: 0,
-                last: None,
-            }),
+            outcomes: Outcomes::default(),
             // One series for each `TrendLine`.
             trend: TrendBuilder::new(4, Duration::from_millis(500), |a, b| a + b),
             outages: Outages::default(),
@@ -75,38 +64,18 @@ impl ClientStats {
         self.trend.add(now, line as usize, 1.0);
     }
 
-    /// Records the end of a top-level request. `outcome` holds the work spent on its answer or the
-    /// reason for its failure.
-    pub fn record_end(
-        &mut self,
-        now: Time,
-        latency: Duration,
-        outcome: Result<Duration, Failure>,
-        event_seq: Option<Seq>,
-    ) {
-        match outcome {
-            Ok(work) => {
-                self.counters.answered += 1;
-                self.outages.answered += 1;
-                self.counters.latency += latency;
-                self.useful += work;
-                self.add_to_trend(now, TrendLine::Answered);
-            }
-            Err(reason) => {
-                self.counters.failed += 1;
-                self.outages.failed += 1;
-                let count = &mut self.failures[reason as usize];
-                count.requests += 1;
-                count.last = event_seq;
-            }
-        }
-    }
-
-    /// Records a request's latency. `None` means that the request failed.
-    pub fn record_latency(&mut self, latency: Option<Duration>) {
-        match latency {
-            Some(latency) => self.latencies.record(latency),
-            None => self.unanswered += 1,
+    /// Counts the end of a top-level request. `answer_work` is the work spent on its answer, or
+    /// `None` if it failed.
+    pub fn record_end(&mut self, now: Time, latency: Duration, answer_work: Option<Duration>) {
+        if let Some(work) = answer_work {
+            self.counters.answered += 1;
+            self.outages.answered += 1;
+            self.counters.latency += latency;
+            self.useful += work;
+            self.add_to_trend(now, TrendLine::Answered);
+        } else {
+            self.counters.failed += 1;
+            self.outages.failed += 1;
         }
     }
 }
@@ -116,8 +85,8 @@ impl World {
         let tally = &clients.stats;
         let Counters { requests, attempts, answered, failed, .. } = tally.counters;
         let (outages, newly_stalled) = self.outages_until(clients, self.timeline.now);
-        let successes = tally.latencies.count();
-        let ended = successes + tally.unanswered;
+        let successes = tally.outcomes.latencies.count();
+        let ended = successes + tally.outcomes.measured_failures;
         let counted = ended + self.count_unserved(clients, ended, &newly_stalled);
         // Clients that have hung since the warm-up have begun no request that could be counted.
         let success = if counted == 0 && outages.stalled > 0 {
@@ -138,18 +107,15 @@ impl World {
             answered,
             failed,
             attempts,
-            goodput: ratio(
-                successes * MICROS_PER_SECOND,
-                self.timeline.now.since(self.setup.warm_up_end).0,
-            ),
+            goodput: tally.outcomes.goodput(self.timeline.now, &self.setup),
             success,
             amplification: ratio(attempts, requests),
             wasted: ratio(tally.wasted.0, (tally.wasted + tally.useful).0),
-            latency: tally.latencies.stat().unwrap_or_default(),
+            latency: tally.outcomes.latencies.stat().unwrap_or_default(),
             outage: outages.seconds as f64,
             // The time since the last outage ended.
             calm: self.timeline.now.since(outages.healthy_since).as_secs_f64(),
-            failures: tally.failures.into_iter().filter(|count| count.requests > 0).collect(),
+            failures: tally.outcomes.failures.clone(),
             // Each group of clients calls one service tier.
             layers: clients.groups.iter().map(tier_metrics).collect(),
             // The view of each individual client.
@@ -201,19 +167,25 @@ impl ClientPool {
 }
 
 impl Extensions {
+    /// Returns the number of degraded answers, and their share of the answers after the warm-up.
+    pub fn degraded_answers(&self) -> Option<(u64, Option<f64>)> {
+        let outcomes = &self.clients().filter(|_| self.has_clients())?.stats.outcomes;
+        Some((outcomes.degraded, outcomes.degraded_share()))
+    }
+
     /// Returns a statistic of the latency of answered requests.
     pub fn answered_latency(&self, statistic: &str) -> Option<f64> {
-        self.clients()?.stats.latencies.statistic(statistic, 0)
+        self.clients()?.stats.outcomes.latencies.statistic(statistic, 0)
     }
 
     /// Returns a statistic of the latency of all requests. A failed request counts as infinitely
     /// slow, and an open one with its wait so far.
     pub fn request_latency(&self, statistic: &str, setup: &Setup, now: Time) -> Option<f64> {
         let clients = self.clients()?;
-        let mut latencies = clients.stats.latencies.clone();
+        let mut latencies = clients.stats.outcomes.latencies.clone();
         let open = clients.requests.values().filter(|request| request.is_measured(setup));
         open.for_each(|request| latencies.record(now.since(request.began)));
-        latencies.statistic(statistic, clients.stats.unanswered)
+        latencies.statistic(statistic, clients.stats.outcomes.measured_failures)
     }
 }
 
@@ -227,5 +199,5 @@ impl Request {
 
 /// Returns `part / total`, or 0 if `total` is 0.
 pub(super) fn ratio(part: u64, total: u64) -> f64 {
-    if total == 0 { 0.0 } else { part as f64 / total as f64 }
+    checked_ratio(part, total).unwrap_or(0.0)
 }

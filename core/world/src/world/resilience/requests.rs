@@ -333,15 +333,14 @@ impl World {
         }
         clients.count_request_end(client, retrying, outcome.is_ok());
         let tier_stats = &mut clients.client_group_mut(client).stats;
-        tier_stats.record_end(began, now, outcome.map(|answer| answer.is_degraded), &self.setup);
+        let degradation = outcome.map(|answer| answer.is_degraded);
+        tier_stats.outcomes.record(began, now, degradation, cause, &self.setup);
         clients.stats.outages.stalled -= u64::from(is_stalled);
         if let Some(origin) = &origin {
             return self.on_call_ended(parent, origin, outcome.ok(), cause, sink);
         }
-        clients.stats.record_end(now, latency, outcome.map(|answer| answer.work), cause);
-        if began >= self.setup.warm_up_end {
-            clients.stats.record_latency(outcome.is_ok().then_some(latency));
-        }
+        clients.stats.record_end(now, latency, outcome.ok().map(|answer| answer.work));
+        clients.stats.outcomes.record(began, now, degradation, cause, &self.setup);
         if is_closed_loop {
             clients.start_think_time(client, now, &mut self.timeline);
         }

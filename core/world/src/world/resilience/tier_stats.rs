@@ -33,16 +33,6 @@ pub(super) struct Outcomes {
 }
 
 impl TierStats {
-    pub fn record_end(
-        &mut self,
-        began: Time,
-        now: Time,
-        outcome: Result<bool, Failure>,
-        setup: &Setup,
-    ) {
-        self.outcomes.record(began, now, outcome, None, setup);
-    }
-
     pub fn record_lookup(&mut self, is_hit: bool, now: Time, setup: &Setup) {
         if now >= setup.warm_up_end {
             self.hits += u64::from(is_hit);

@@ -124,6 +124,9 @@ impl Facts for World {
             {
                 self.extensions.mean_replicas(service)
             }
+            "clients.degraded" => self.extensions.degraded_answers().map(|(count, _)| count as f64),
+            "clients.degraded_share" => self.extensions.degraded_answers()?.1,
+            _ if let Some(path) = name.strip_prefix("layers.") => self.layer_metric(path),
             _ if let Some(value) = self.statistic(name) => value,
             name => sampled_metric(&self.view(), name),
         }

@@ -144,6 +144,7 @@ impl World {
     #[cold]
     pub(in crate::world) fn sample_usage_and_outages(&mut self, now: Time) {
         let second_end = self.update_outages(now);
+        self.record_warm_up_usage(now);
         self.stats.record_usage(now, &self.workers, &self.setup);
         self.stats.next_usage_sample_at = self.stats.next_usage_sample_at.min(second_end);
     }

@@ -187,6 +187,7 @@ impl World {
         // `stats.flow` tracks the numbers of waiting and running tasks, and `item.left` is the
         // task's remaining work.
         if let Some(task) = self.tasks.get_mut(item.task) {
+            self.stats.leave_backlog(task, &self.setup, now);
             task.begin_run(&mut self.stats.flow, now);
             work_left_at_io =
                 task.attributes.io.work_left_at_next_io(&self.setup, task.work, item.left.get());

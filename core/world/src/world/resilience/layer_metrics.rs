@@ -1,0 +1,213 @@
+//! The metrics of each class of requests, which expectations name `layers.CLASS.*`.
+//!
+//! Requests are measured by source and replicas by tier. A class combines its sources and their
+//! tiers, so classes that share a tier report the same use of cores and threads.
+
+use super::ClientPool;
+use super::tier_stats::{TierStats, checked_ratio};
+use crate::expect::{failure_count, number_at_path};
+use crate::view::{CacheMetrics, CallCounts, LayerView, ResourceUsage, TierMetrics};
+use crate::world::World;
+use crate::world::network::message::MessageBody;
+use crate::world::workers::meters::{TierUsage, Usage};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::ClassId;
+
+/// The measurements of one class, gathered from all parts of the world.
+#[derive(Clone, Default)]
+struct Layer {
+    /// The counts of requests, or `None` if the class has no clients.
+    counts: Option<TierMetrics>,
+    stats: TierStats,
+    is_cache: bool,
+    tiers: Vec<usize>,
+    cpu: Usage,
+    threads: Usage,
+    /// The capacity of the callers' pools of connections.
+    pools: Usage,
+    /// The caller's class and tier and the position of the call, for each kind of pool in `pools`.
+    pool_ids: Vec<(ClassId, usize, usize)>,
+    backlog_age: Duration,
+    calls_in_flight: u64,
+}
+
+impl World {
+    /// Returns the metrics of each class that has clients, in the order of the classes.
+    ///
+    /// ```
+    /// # mod switchyard { pub use {switchyard_base::clock, switchyard_scenario as scenario, switchyard_world::world}; }
+    /// use switchyard::{clock::Time, scenario::RunConfig, world::World};
+    ///
+    /// let config = RunConfig::parse("
+    /// version: 1
+    /// nodes: [{name: web}, {name: db}]
+    /// workload:
+    ///   - {class: web, nodes: [web], tasks: [{work: 1s}], calls: db}
+    ///   - {class: db, nodes: [db], service: {fixed: 2s}}
+    /// ").unwrap();
+    /// let mut world = World::from_config(&config).unwrap();
+    /// world.run(Time::NEVER, &mut ());
+    /// assert_eq!(world.layers()[0].latency.unwrap().max, 3.0);
+    /// ```
+    pub fn layers(&self) -> Vec<LayerView> {
+        self.gather_layers(None).iter().filter_map(|layer| self.layer_view(layer)).collect()
+    }
+
+    /// Returns the metrics of `class`, if it has clients.
+    pub fn layer(&self, class: ClassId) -> Option<LayerView> {
+        self.layer_view(self.gather_layers(Some(class)).get(class.index())?)
+    }
+
+    /// Returns the value of the metric `layers.PATH`.
+    pub(in crate::world) fn layer_metric(&self, path: &str) -> Option<f64> {
+        let (name, metric) = path.split_once('.')?;
+        let class = self.setup.class_by_name(name)?;
+        let layers = self.gather_layers(Some(class));
+        let layer = layers.get(class.index())?;
+        let stats = &layer.stats;
+        match metric.split_once('.') {
+            Some(("latency", statistic)) => stats.outcomes.latencies.statistic(statistic, 0),
+            Some(("connection_wait", statistic)) => stats.connection_waits.statistic(statistic, 0),
+            Some(("failures", reason)) => failure_count(&stats.outcomes.failures, reason),
+            _ => number_at_path(&self.layer_view(layer)?, metric),
+        }
+    }
+
+    /// Keeps the readings of the tiers' meters at the end of the warm-up, once `now` has reached it.
+    pub(in crate::world) fn record_warm_up_usage(&mut self, now: Time) {
+        let end = self.setup.warm_up_end;
+        if end > Time::ZERO && now >= end && self.stats.warm_up_usage.is_none() {
+            self.stats.warm_up_usage = Some(self.tier_usage(end));
+        }
+    }
+
+    /// Returns the measurements by class. With `only`, those of other classes are incomplete.
+    fn gather_layers(&self, only: Option<ClassId>) -> Vec<Layer> {
+        let Some(clients) = self.extensions.clients().filter(|_| self.extensions.has_clients())
+        else {
+            return Vec::new();
+        };
+        let mut layers = vec![Layer::default(); self.setup.classes.len()];
+        for (group, source) in clients.groups.iter().zip(&self.setup.sources) {
+            if only.is_none_or(|class| class == source.class) {
+                let layer = &mut layers[source.class.index()];
+                layer.counts = Some(group.metrics.merged(layer.counts.unwrap_or_default()));
+                layer.stats.merge(&group.stats);
+                layer.is_cache |= source.cache.is_some();
+            }
+        }
+        self.add_resources(clients, &mut layers);
+        for (_, task) in self.tasks.unfinished().filter(|(_, task)| task.is_in_backlog()) {
+            let age = &mut layers[task.class.index()].backlog_age;
+            *age = self.timeline.now.since(task.arrival).max(*age);
+        }
+        for message in self.network.in_flight() {
+            if let MessageBody::Call { item } = &message.envelope.body {
+                layers[item.left.class().index()].calls_in_flight += 1;
+            }
+        }
+        layers
+    }
+
+    /// Adds the cores and threads of each class's tiers, and the pools of its callers.
+    fn add_resources(&self, clients: &ClientPool, layers: &mut [Layer]) {
+        let usage = self.tier_usage_after_warm_up();
+        for (group, source) in clients.groups.iter().zip(&self.setup.sources) {
+            let tier = &usage[source.tier];
+            let layer = &mut layers[source.class.index()];
+            if !layer.tiers.contains(&source.tier) {
+                layer.tiers.push(source.tier);
+                add_scaled(&mut layer.cpu, tier.cpu, 1.0);
+                add_scaled(&mut layer.threads, tier.threads.unwrap_or_default(), 1.0);
+            }
+            for call in group.spec.calls.iter().flatten() {
+                let callee = &mut layers[self.setup.sources[call.callee].class.index()];
+                let pool = (source.class, source.tier, call.position);
+                if let Some(size) = call.connections.filter(|_| !callee.pool_ids.contains(&pool)) {
+                    callee.pool_ids.push(pool);
+                    add_scaled(&mut callee.pools, tier.replicas, size.into());
+                }
+            }
+        }
+    }
+
+    /// Returns the usage of each tier, with integrals that begin at the end of the warm-up.
+    fn tier_usage_after_warm_up(&self) -> Vec<TierUsage> {
+        let mut usage = self.tier_usage(self.timeline.now);
+        let start = self.setup.warm_up_end.min(self.timeline.now);
+        if start > Time::ZERO {
+            // Without a reading, nothing has changed since `start`.
+            let before = self.stats.warm_up_usage.clone().unwrap_or_else(|| self.tier_usage(start));
+            for (tier, before) in usage.iter_mut().zip(before) {
+                tier.cpu = since(tier.cpu, before.cpu);
+                tier.threads =
+                    tier.threads.map(|all| since(all, before.threads.unwrap_or_default()));
+                tier.replicas = since(tier.replicas, before.replicas);
+            }
+        }
+        usage
+    }
+
+    fn layer_view(&self, layer: &Layer) -> Option<LayerView> {
+        let TierMetrics { class, requests, attempts, answered, failed, amplification, .. } =
+            layer.counts?;
+        let TierStats { ref outcomes, hits, misses, connections, calls, .. } = layer.stats;
+        let now = self.timeline.now;
+        let from = self.setup.warm_up_end;
+        let pools = Usage {
+            busy: connections.count.into(),
+            busy_time: connections.integral(now),
+            ..layer.pools
+        };
+        let hit_ratio = checked_ratio(hits, hits + misses);
+        Some(LayerView {
+            class,
+            name: self.class_name(class),
+            requests,
+            attempts,
+            answered,
+            failed,
+            amplification,
+            degraded: outcomes.degraded,
+            goodput: outcomes.goodput(now, &self.setup),
+            error_rate: outcomes.error_rate(),
+            degraded_share: outcomes.degraded_share(),
+            latency: outcomes.latencies.stat(),
+            failures: outcomes.failures.clone(),
+            cache: layer.is_cache.then_some(CacheMetrics { hits, misses, hit_ratio }),
+            backlog: self.stats.backlogs[class.index()].metrics(layer.backlog_age, now, from),
+            cpu: resource_usage(layer.cpu, now.since(from)),
+            threads: resource_usage(layer.threads, now.since(from)),
+            connections: resource_usage(pools, now.since(from)),
+            connection_wait: layer.stats.connection_waits.stat(),
+            calls: CallCounts { in_flight: layer.calls_in_flight, ..calls },
+        })
+    }
+}
+
+fn add_scaled(sum: &mut Usage, usage: Usage, factor: f64) {
+    sum.busy += usage.busy * factor;
+    sum.capacity += usage.capacity * factor;
+    sum.busy_time += usage.busy_time * factor;
+    sum.capacity_time += usage.capacity_time * factor;
+}
+
+/// Returns `usage` without the integrals of an `earlier` reading.
+fn since(usage: Usage, earlier: Usage) -> Usage {
+    Usage {
+        busy_time: usage.busy_time - earlier.busy_time,
+        capacity_time: usage.capacity_time - earlier.capacity_time,
+        ..usage
+    }
+}
+
+/// Returns the means of `usage` over `elapsed`, or `None` if the resource has not existed.
+fn resource_usage(usage: Usage, elapsed: Duration) -> Option<ResourceUsage> {
+    let Usage { busy, capacity, busy_time, capacity_time } = usage;
+    (capacity + capacity_time > 0.0).then(|| ResourceUsage {
+        busy,
+        capacity,
+        mean_busy: busy_time / elapsed.0.max(1) as f64,
+        utilisation: if capacity_time > 0.0 { busy_time / capacity_time } else { 0.0 },
+    })
+}
