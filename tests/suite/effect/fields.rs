@@ -9,6 +9,8 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 /// Shared types that are expanded at every use, because their fields mean something different each
 /// time.
 const ALWAYS_EXPANDED: [&str; 4] = ["Amounts", "Health", "Pace", "PacePolicy"];
+/// Keys that refer to an earlier item of their list, and are therefore tried on the second item.
+const SECOND_ITEM_KEYS: [&str; 2] = ["on_miss", "ramp"];
 const SECONDS: [f64; 7] = [0.7, 0.05, 0.12, 3.0, 0.0, 0.004, 40.0];
 const REALS: [f64; 6] = [0.4, 2.0, 0.9, 0.02, 30.0, 0.0];
 const INTEGERS: [i64; 6] = [2, 1, 5, 0, 50, 1_000];
@@ -62,11 +64,12 @@ impl Field {
             .copied()
             .chain(is_choice.then(|| self.keys().count()))
             .collect();
-        Self {
-            path: self.keys().chain([key]).collect::<Vec<_>>().join("."),
-            exclusive_key_depths: choices,
-            ..Self::default()
+        let mut keys: Vec<_> = self.keys().collect();
+        if SECOND_ITEM_KEYS.contains(&key) && keys.pop_if(|last| *last == "0").is_some() {
+            keys.push("1");
         }
+        keys.push(key);
+        Self { path: keys.join("."), exclusive_key_depths: choices, ..Self::default() }
     }
 }
 

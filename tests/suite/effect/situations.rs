@@ -20,6 +20,9 @@ pub struct Catalog {
     contexts: BTreeMap<String, Changes>,
     /// The paths that are tried in every context.
     everywhere: Vec<String>,
+    /// The paths that give a scenario clients. They are tried on scenarios that already have some,
+    /// so that the clients do not pass for their effect.
+    with_clients: Vec<String>,
     /// The paths that are not meant to change a run.
     exempt: Vec<String>,
     /// The values to try, keyed by a field's path or by the name of its type.
@@ -60,7 +63,11 @@ impl Catalog {
     /// Panics if the file mentions a path that matches none of `fields`.
     pub fn check_paths(&self, fields: &[Field]) {
         let paths = self.situations.iter().flat_map(|situation| &situation.paths);
-        let paths = paths.chain(&self.everywhere).chain(&self.exempt).chain(self.values.keys());
+        let paths = paths
+            .chain(&self.everywhere)
+            .chain(&self.with_clients)
+            .chain(&self.exempt)
+            .chain(self.values.keys());
         let is_known = |path: &String| {
             fields
                 .iter()
@@ -116,11 +123,15 @@ impl Catalog {
         situations.retain(|situation| {
             situation.contexts.is_empty() || situation.contexts.iter().any(|name| name == context)
         });
+        let mut base = self.base.clone();
+        if self.with_clients.iter().any(|path| field.is_within(path)) {
+            base["policies"]["client"] = json!({});
+        }
         situations.into_iter().map(Some).chain([None]).map(move |situation| {
             let situation_changes = situation.into_iter().flat_map(|situation| {
                 situation.parts.iter().map(|name| &self.parts[name]).chain([&situation.set])
             });
-            let mut scenario = self.base.clone();
+            let mut scenario = base.clone();
             for (path, value) in
                 [&self.contexts[context]].into_iter().chain(situation_changes).flatten()
             {

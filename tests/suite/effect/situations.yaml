@@ -34,6 +34,9 @@ contexts:
 
 everywhere: [seed, until, context_switch, nodes, workload, policies, network, errors, faults.until, faults.length, alarms]
 
+with_clients: [workload.0.threads, workload.0.balance, workload.0.queue, workload.0.queue_limit, workload.0.admit, workload.0.guard,
+               workload.0.binding, workload.0.on_crash, workload.0.avoid_failed, workload.0.tier, workload.0.cache]
+
 exempt:
   # They describe or judge a run.
   - title
@@ -101,7 +104,7 @@ values:
   workload.0.class: [b]
   workload.0.calls: [b]
   workload.0.calls.0.class: [b, c]
-  workload.0.calls.0.on_miss: [c]
+  workload.0.calls.1.on_miss: [c]
   workload.0.tier: [b]
   workload.0.served_by: [web]
   workload.0.service.percentiles: [{p50: 300ms, p99: 2s}]
@@ -320,14 +323,15 @@ situations:
   - {for: [workload.0.calls.0.async, workload.0.calls.0.connections], set: {workload.0.calls: [{class: b}]}}
   - {for: [workload.0.cache], with: [cached]}
   - {for: [script.0.flush], with: [cached, step]}
-  - {for: [workload.0.on_crash], with: [clients, detector, crashes]}
+  - {for: [workload.0.on_crash], with: [detector, crashes]}
   - {for: [workload.0.avoid_failed], with: [retries]}
   - {for: [workload.0.tier], set: {workload.2.threads: 1}}
   - {for: [workload.0.arrivals.table], set: {workload.0.arrivals: {table: [{at: 1s, rate: 3}, {at: 4s, rate: 9}]}}}
-  # These keys give a scenario clients, which must not pass for their effect.
-  - for: [workload.0.threads, workload.0.balance, workload.0.queue, workload.0.queue_limit, workload.0.admit,
-          workload.0.guard, workload.0.binding]
-    with: [clients]
+  - for: [workload.0.calls.1.on_miss]
+    set:
+      workload.0.calls: [c, {class: b}]
+      workload.1: {class: c, cache: {capacity: 40}, service: {fixed: 1ms}}
+      workload.0.keys.count: 2
   - {for: [workload.0.served_by], in: [early], set: {services: [{name: web, requests: {cpu: 1}}]}}
   - {for: [workload.0.service.normal], set: {workload.0.service: {normal: {mean: 800ms, deviation: 200ms}}}}
   - {for: [workload.0.think], set: {workload.0.arrivals: null, workload.0.think: {fixed: 1s}}}
