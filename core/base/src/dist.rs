@@ -7,12 +7,14 @@
 
 mod arrival;
 mod key;
+mod rate_table;
 mod service_time;
 mod spec;
 mod ziggurat;
 
 pub use arrival::ArrivalSampler;
 pub use key::KeySampler;
+pub use rate_table::{RateRow, RateTable};
 pub use service_time::ServiceTime;
 pub use spec::{Arrivals, Distribution, Keys};
 

@@ -291,7 +291,7 @@ fn is_ruled_out(config: &RunConfig, condition: &Condition) -> bool {
     if needs_trace
         || scenario.script.iter().any(names_event)
         || !scenario.alarms.is_empty()
-        || scenario.has_script()
+        || config.has_script()
     {
         return false;
     }

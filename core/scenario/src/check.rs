@@ -13,12 +13,14 @@ mod placement;
 mod resilience;
 mod script;
 mod services;
+mod tiers;
 
 pub use elastic::{DATA_NODES, DATA_NODES_MAX};
 pub use resilience::ResilienceContext;
 
 use super::{Binding, Policies, Scenario, VERSION};
 use common::{LargestNodes, RegionRule, Regions};
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 use std::fmt;
 use switchyard_base::clock::{LONGEST_MICROS, Time};
@@ -168,7 +170,9 @@ impl Scenario {
         services::check(self)?;
         self.check_graph()?;
         self.check_faults()?;
-        resilience::check(self, &names)?;
+        // Most scenarios select no nodes, and need no index of them.
+        let index = LazyCell::new(|| self.node_index());
+        resilience::check(self, names.len(), &|text| !index.select(text).is_empty())?;
         let check_steps = |steps| {
             script::check(
                 self,

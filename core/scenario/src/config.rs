@@ -6,10 +6,10 @@
 //! appears alongside the other keys. There is no `Deref`, because a coercion to `&Scenario` would
 //! silently drop the additions.
 //!
-//! Three released keys accept new forms: a workload source's `calls` (downstream calls) and
-//! `service` (service time), and the `by` (step size) of a scale-up. Their old fields then hold the
-//! closest value that their types can represent (the first call, the mean and 255 %), so that the
-//! [`Scenario`] alone is still valid.
+//! Four released keys accept new forms: a workload source's `calls` (downstream calls), `arrivals`
+//! and `service` (service time), and the `by` (step size) of a scale-up. Their old fields then hold
+//! the closest value that their types can represent (the first call, the means and 255 %), so that
+//! the [`Scenario`] alone is still valid.
 
 pub(crate) mod added_keys;
 mod field_names;

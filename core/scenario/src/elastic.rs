@@ -31,11 +31,9 @@ pub struct Autoscale {
 pub struct HorizontalScaling {
     /// Name of the service to scale.
     pub service: String,
-    // Early binding assigns each task to a node on arrival, instead of holding it in a central
-    // queue.
-    /// Class of the tasks that the service serves; needs early binding.
+    /// Class of the tasks that the service serves.
     pub class: String,
-    /// Minimum number of replicas. Default 1.
+    /// Minimum number of replicas; 0 needs a shared queue (`binding: late`). Default 1.
     #[serde(default = "super::one_u16")]
     pub min: u16,
     /// Maximum number of replicas.

@@ -109,7 +109,7 @@ pub use service::{
     Unhealthy, Unsatisfied, UpdateStrategy,
 };
 pub use shared::Shared;
-pub use switchyard_base::dist::{Arrivals, Distribution, Keys, ServiceTime};
+pub use switchyard_base::dist::{Arrivals, Distribution, Keys, RateRow, RateTable, ServiceTime};
 pub use switchyard_trace::trace::{ChecksumPolicy, Checksums};
 pub use tiers::{CacheSpec, OnCrash};
 #[doc(hidden)]

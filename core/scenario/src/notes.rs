@@ -6,15 +6,21 @@
 //! without a drain, and an attribute that another policy would read, such as a task's priority
 //! under `fcfs`. The tests in `tests/suite/effect` check these rules against actual runs.
 
+mod backlog;
 mod fields;
 mod policies;
 mod quantum;
 mod scripts;
+mod surprises;
+mod tiers;
 mod timeouts;
 
 use super::steps::StepPath;
-use super::{AddedScenarioKeys, Input, Policies, RunConfig, Scenario, Step};
+use super::{
+    AddedScenarioKeys, CallGraph, Input, NodeIndex, Policies, RunConfig, Scenario, Step, Tiers,
+};
 use serde::Serialize;
+use std::cell::OnceCell;
 use std::fmt;
 use switchyard_base::clock::Time;
 use switchyard_text::{Language, Message, Phrase, message, phrase};
@@ -23,8 +29,16 @@ use switchyard_text::{Language, Message, Phrase, message, phrase};
 const NOTES_MAX: usize = 50;
 
 /// The functions that produce notes, one for each kind.
-const RULES: &[fn(&Context, &mut Vec<Note>)] =
-    &[policies::notes, quantum::notes, fields::notes, scripts::notes, timeouts::notes];
+const RULES: &[fn(&Context, &mut Vec<Note>)] = &[
+    policies::notes,
+    quantum::notes,
+    fields::notes,
+    scripts::notes,
+    timeouts::notes,
+    tiers::notes,
+    surprises::notes,
+    backlog::notes,
+];
 
 /// Note about a part of the input that does not affect the run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -49,6 +63,12 @@ impl Note {
     /// Returns the explanation in `language`. The field `reason` is always in English.
     pub fn reason_in(&self, language: Language) -> &str {
         language.pick(self.reason.as_str(), self.translation.get(language))
+    }
+
+    /// Creates a note on a setting that has an effect, but probably not the intended one. Its path
+    /// is part of the text, because the field `path` marks a setting as ignored.
+    fn surprise(path: &str, reason: Message) -> Self {
+        Self::new("", message!("{path}: {reason}", "{path}：{reason}"))
     }
 
     fn no_effect(path: String, cause: impl Into<Message>) -> Self {
@@ -128,12 +148,19 @@ const NO_TASKS_REASON: Phrase = phrase!(
     "它只作用于 workload 中的任务，而场景里没有这类任务"
 );
 
+const OVERRIDDEN_REASON: Phrase =
+    phrase!("every source sets its own", "每个任务来源都有自己的设置");
+
 /// The facts about a run that the note rules use. A `has_*` flag is true if it holds at some time
 /// during the run.
 struct Context<'a> {
     scenario: &'a Scenario,
     additions: &'a AddedScenarioKeys,
     policies: &'a Policies,
+    /// The calls and the tiers. Both are empty if either is invalid.
+    graph: CallGraph,
+    tiers: Tiers,
+    node_index: OnceCell<NodeIndex>,
     /// The actions of the script and of alarms, each with its location in the scenario.
     steps: Vec<(StepPath, &'a Input)>,
     /// Every policy that is active at some time.
@@ -160,19 +187,23 @@ impl<'a> Context<'a> {
         steps: impl Iterator<Item = (StepPath, &'a Input)>,
     ) -> Self {
         let steps: Vec<_> = steps.collect();
+        let graph = CallGraph::new(scenario, additions).ok();
+        let (graph, tiers) = graph.zip(Tiers::new(scenario, additions).ok()).unwrap_or_default();
         let has_step =
             |predicate: fn(&Input) -> bool| steps.iter().any(|(_, input)| predicate(input));
         let has_tasks =
             !scenario.workload.is_empty() || has_step(|input| matches!(input, Input::Submit(_)));
-        let has_clients =
-            scenario.has_clients() || policies.has_clients() || has_step(Input::needs_clients);
+        let has_clients = scenario.has_clients()
+            || tiers.has_shared_queue()
+            || policies.has_clients()
+            || has_step(Input::needs_clients);
         let does_io = |source: &crate::Source| {
             source.io.is_some() || source.tasks.iter().any(|task| task.io.is_some())
         };
         let has_io = scenario.workload.iter().any(does_io)
             || additions.workload.iter().any(|source| !source.tasks.is_empty())
             || has_step(|input| matches!(input, Input::Submit(task) if task.io.is_some()));
-        let policy_uses = policies::policy_uses(scenario, policies, &steps);
+        let policy_uses = policies::policy_uses(scenario, additions, policies, &steps);
         let has_policy = |family, predicate: &dyn Fn(&str) -> bool| {
             policy_uses.iter().any(|policy| policy.family == family && predicate(policy.key))
         };
@@ -180,6 +211,9 @@ impl<'a> Context<'a> {
             scenario,
             additions,
             policies,
+            graph,
+            tiers,
+            node_index: OnceCell::new(),
             has_tasks,
             has_io,
             has_clients,
@@ -190,6 +224,15 @@ impl<'a> Context<'a> {
             policy_uses,
             steps,
         }
+    }
+
+    /// Returns the indices of the sources, or none if the calls or the tiers are invalid.
+    fn sources(&self) -> std::ops::Range<usize> {
+        0..self.tiers.tier_of.len()
+    }
+
+    fn node_index(&self) -> &NodeIndex {
+        self.node_index.get_or_init(|| self.scenario.node_index())
     }
 
     fn notes(&self) -> Vec<Note> {

@@ -249,6 +249,7 @@ fn apply_overrides(
                     .zip(tasks)
                     .for_each(|(source, tasks)| source.tasks = tasks);
                 config.additions.workload = additions;
+                config.join_sources();
             }
             config.check().map_err(to_error)?;
             Ok(config)
@@ -416,6 +417,7 @@ fn set_at_path<'a>(root: &mut Node<'a>, path: &str, value: &'a str) -> Result<()
     }
     let mut current = root;
     while !rest.is_empty() {
+        expand_call(current, &dotted[..dotted.len() - rest.len()]);
         if !matches!(current.value, Value::Map(_) | Value::List(_)) {
             // Replace a scalar with a map, as when `policies.queue.round_robin.quantum` overrides
             // `policies.queue: fcfs`.
@@ -457,6 +459,21 @@ fn set_at_path<'a>(root: &mut Node<'a>, path: &str, value: &'a str) -> Result<()
     }
     *current = value;
     Ok(())
+}
+
+/// Expands the short forms `calls: db` and `calls: [db]` by one level, so that an override of a
+/// call's key keeps its class. `path` leads to `node` and ends with a dot.
+fn expand_call(node: &mut Node, path: &str) {
+    if !matches!(node.value, Value::Text(_)) {
+        return;
+    }
+    node.value = match path.split('.').collect::<Vec<_>>()[..] {
+        ["workload", _, "calls", ""] => Value::List(vec![node.clone()]),
+        ["workload", _, "calls", _, ""] => {
+            Value::Map(vec![Pair { key: "class".into(), key_mark: node.mark, node: node.clone() }])
+        }
+        _ => return,
+    };
 }
 
 /// Clears the source positions in an override's value, because they do not refer to the scenario's

@@ -2,8 +2,8 @@
 //! except where the file syntax differs from the type (`Portion`, `Image`, `Step`).
 
 use super::{
-    AddedScenarioKeys, Call, Distribution, EvictionDelay, Image, Input, Portion, RunConfig,
-    Scenario, ServiceTime, SourceAdditions, Step, TaskAdditions,
+    AddedScenarioKeys, Arrivals, Call, Distribution, EvictionDelay, Image, Input, Portion,
+    RateTable, RunConfig, Scenario, ServiceTime, SourceAdditions, Step, TaskAdditions,
 };
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde_json::{Value, json};
@@ -51,6 +51,13 @@ fn add_properties(properties: Option<&mut Value>, additions: &Schema) {
 pub(super) fn calls(generator: &mut SchemaGenerator) -> Schema {
     let call = json!({"anyOf": [{"type": "string"}, generator.subschema_for::<Call>()]});
     json_schema!({"anyOf": [{"type": "string"}, {"type": "array", "items": call}, {"type": "null"}]})
+}
+
+/// Returns the schema of a workload source's `arrivals`: `Arrivals` (the original syntax), or a
+/// `RateTable`.
+pub(super) fn arrivals(generator: &mut SchemaGenerator) -> Schema {
+    let forms = [generator.subschema_for::<Arrivals>(), generator.subschema_for::<RateTable>()];
+    json_schema!({"anyOf": [forms[0], forms[1], {"type": "null"}]})
 }
 
 /// Returns the schema of a workload source's `service`: a `Distribution` (the original syntax), or

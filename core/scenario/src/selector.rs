@@ -122,10 +122,14 @@ impl Scenario {
         self.index_nodes(&self.node_names())
     }
 
+    /// Returns the specification of each initial worker.
+    pub(crate) fn worker_specs(&self) -> impl Iterator<Item = &NodeSpec> {
+        self.nodes.iter().flat_map(|spec| std::iter::repeat_n(spec, spec.count.into()))
+    }
+
     fn index_nodes(&self, names: &[String]) -> NodeIndex {
-        let specs = self.nodes.iter().flat_map(|spec| std::iter::repeat_n(spec, spec.count.into()));
         let mut index = NodeIndex::default();
-        names.iter().zip(specs).for_each(|(name, spec)| index.push(name, spec));
+        names.iter().zip(self.worker_specs()).for_each(|(name, spec)| index.push(name, spec));
         index
     }
 }
@@ -161,6 +165,10 @@ impl NodeIndex {
         keys.extend(group.name);
         keys.extend(group.alias);
         keys
+    }
+
+    pub(crate) fn count(&self) -> usize {
+        self.count.into()
     }
 
     /// Adds the next worker.

@@ -5,7 +5,10 @@
 
 use crate::calls::find_source;
 use crate::check::CheckResult;
-use crate::{AddedScenarioKeys, Binding, Input, Problem, Scenario, SourceAdditions, is_default};
+use crate::{
+    AddedScenarioKeys, Binding, HorizontalScaling, Input, NodeIndex, Problem, Scenario,
+    ServiceKind, SourceAdditions, is_default,
+};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use switchyard_base::clock::Duration;
@@ -126,6 +129,11 @@ impl Tiers {
         Ok(result)
     }
 
+    /// Returns whether any tier has a shared queue.
+    pub fn has_shared_queue(&self) -> bool {
+        self.tiers.iter().any(|tier| tier.has_shared_queue)
+    }
+
     /// Returns the tier of the source at index `source`.
     pub fn of_source(&self, source: usize) -> &TierSetup {
         &self.tiers[self.tier_of[source]]
@@ -227,6 +235,31 @@ impl Builder<'_> {
 }
 
 impl TierSetup {
+    /// Returns the autoscaler of the tier's service.
+    pub(crate) fn scaler<'a>(&self, scenario: &'a Scenario) -> Option<&'a HorizontalScaling> {
+        let name = &scenario.services[self.service?.index()].name;
+        scenario.scalers().iter().find(|scaler| scaler.service == *name)
+    }
+
+    /// Returns the initial workers that may serve the tier. `index` is [`Scenario::node_index`].
+    pub(crate) fn workers(&self, index: &NodeIndex) -> Vec<usize> {
+        if self.nodes.is_empty() {
+            (0..index.count()).collect()
+        } else {
+            index.select_all(&self.nodes).into_iter().flatten().collect()
+        }
+    }
+
+    /// Returns the most replicas that the tier has without added nodes or scripted scaling.
+    pub(crate) fn replicas_max(&self, scenario: &Scenario, index: &NodeIndex) -> usize {
+        match self.service.map(|service| &scenario.services[service.index()]) {
+            Some(service) if service.kind != ServiceKind::Daemon => {
+                self.scaler(scenario).map_or(service.replicas, |scaler| scaler.max).into()
+            }
+            _ => self.workers(index).len(),
+        }
+    }
+
     fn join(&mut self, source: usize, keys: &SourceAdditions) -> CheckResult {
         self.sources.push(source as u16);
         let agreements = [

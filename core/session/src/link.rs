@@ -203,6 +203,11 @@ impl RunLink {
         Self::from_branch(session, at, fingerprint)
     }
 
+    /// Returns whether any of the link's classes, branches or lanes uses a scripted policy.
+    pub fn has_script(&self) -> bool {
+        self.link.has_script() || self.additions.has_script()
+    }
+
     /// Returns the run's configuration, with the inputs of the current branch appended to its
     /// script.
     pub fn to_config(&self) -> RunConfig {

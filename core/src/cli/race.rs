@@ -121,12 +121,11 @@ pub fn race(options: &Options) -> Result<ExitCode> {
     let lanes = race::lane_configs(config, &settings).with_context(name)?;
     // Notes are warnings for the user, such as about a script that no lane uses.
     let scenarios = lanes.iter().map(|lane| &lane.config.scenario);
+    loaded.notes.extend(scripts::unused_script_notes(&options.overrides.scripts, scenarios));
+    let configs = lanes.iter().map(|lane| &lane.config);
     loaded
         .notes
-        .extend(scripts::unused_script_notes(&options.overrides.scripts, scenarios.clone()));
-    loaded
-        .notes
-        .extend(scripts::suppressed_output_note(scenarios).filter(|_| options.sweep.is_some()));
+        .extend(scripts::suppressed_output_note(configs).filter(|_| options.sweep.is_some()));
     let notes = notes::report_lane_notes(
         &loaded.notes,
         lanes.iter().map(|lane| (&lane.setting.name, &lane.config)),

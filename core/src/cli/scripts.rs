@@ -4,7 +4,7 @@ use super::{input, output};
 use anyhow::{Context as _, Result};
 use switchyard::clock::Time;
 use switchyard::race::{LaneConfig, Setting};
-use switchyard::scenario::Scenario;
+use switchyard::scenario::{RunConfig, Scenario};
 use switchyard::script::{PrintedLine, Role, Script, compile_and_list_params};
 use switchyard::world::World;
 
@@ -62,6 +62,7 @@ impl ScriptFile {
             .unwrap_or_else(|_| value.trim().trim_matches('\'').to_owned());
         let role = path
             .strip_prefix("policies.")
+            .or_else(|| Some(path.strip_prefix("workload.")?.split_once('.')?.1))
             .and_then(Role::from_key)
             .filter(|_| name.ends_with(".rhai"));
         role.map(|role| Self::new(role, &name, &read(&name)?)).transpose()
@@ -138,7 +139,7 @@ pub fn show_output(world: &World, lane: Option<&str>) {
 /// Prints the script output of each compared variant (lane) under its first seed. A comparison does
 /// not retain its simulations, so each lane that may print is run an extra time.
 pub fn show_output_of_lanes(lanes: &[LaneConfig]) -> Result<()> {
-    for lane in lanes.iter().filter(|lane| may_print(&lane.config.scenario)) {
+    for lane in lanes.iter().filter(|lane| may_print(&lane.config)) {
         let mut world = World::from_config(&lane.config)?;
         while !world.is_script_output_truncated()
             && !world.run_with_step_limit(Time::NEVER, STEPS_PER_CHECK, &mut ())
@@ -151,15 +152,15 @@ pub fn show_output_of_lanes(lanes: &[LaneConfig]) -> Result<()> {
 /// Returns a note that script output is suppressed, if any scenario may print. Used by commands
 /// with too many runs to show it.
 pub fn suppressed_output_note<'a>(
-    mut scenarios: impl Iterator<Item = &'a Scenario>,
+    mut configs: impl Iterator<Item = &'a RunConfig>,
 ) -> Option<String> {
-    scenarios
+    configs
         .any(may_print)
         .then(|| "print and debug show nothing in a sweep: use switchyard run".to_owned())
 }
 
-fn may_print(scenario: &Scenario) -> bool {
-    let lines = scenario.scripts().flat_map(|script| script.source().lines());
+fn may_print(config: &RunConfig) -> bool {
+    let lines = config.scripts().flat_map(|script| script.source().lines());
     lines
         .filter(|line| !line.trim_start().starts_with("//"))
         .any(|line| line.contains("print(") || line.contains("debug("))

@@ -238,7 +238,7 @@ impl World {
             services: Services::new(scenario)?,
             extensions: Extensions::default(),
             batch_jobs: OptionalBatch::default(),
-            scripts: scenario.has_script().then(Box::default),
+            scripts: (scenario.has_script() || additions.has_script()).then(Box::default),
             stats: Statistics::new(&setup),
             setup: Arc::new(setup),
         };
@@ -256,7 +256,7 @@ impl World {
         }
         // A scenario is supervised if it has a detector policy, healing rules, alarms or
         // redundancy.
-        if scenario.has_clients() || scenario.is_supervised() {
+        if world.setup.has_clients || scenario.is_supervised() {
             world.init_resilience(scenario, additions, task_seed)?;
         }
         if let Some(batch) = &scenario.batch {

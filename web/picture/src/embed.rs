@@ -209,9 +209,9 @@ impl EmbedOptions {
     pub fn has_script(&self) -> bool {
         let exercise = self.exercise.as_deref().and_then(|text| Assignment::parse(text).ok());
         exercise.is_some_and(|assignment| {
-            assignment.coding().is_some() || assignment.exercise().scenario.has_script()
-        }) || RunLink::decode(&self.scenario).is_ok_and(|run_link| run_link.link.has_script())
-            || self.config().is_ok_and(|config| config.scenario.has_script())
+            assignment.coding().is_some() || assignment.config().has_script()
+        }) || RunLink::decode(&self.scenario).is_ok_and(|run_link| run_link.has_script())
+            || self.config().is_ok_and(|config| config.has_script())
     }
 
     /// Opens the scenario, or that of the exercise, at its starting time.

@@ -5,6 +5,7 @@
 //! one, so the rate is met however small the gaps are.
 
 use super::Arrivals;
+use super::rate_table::{RateTable, TableSampler};
 use super::ziggurat::Ziggurat;
 use super::{Fault, check_not_too_long, check_ordered, check_positive, param_error};
 use crate::clock::{Duration, LONGEST_MICROS, MICROS_PER_SECOND, Time};
@@ -12,7 +13,7 @@ use crate::rng::Rng;
 use switchyard_text::localise;
 
 /// Maximum arrival rate per second: one task per microsecond.
-const RATE_MAX: f64 = 1e6;
+pub(super) const RATE_MAX: f64 = 1e6;
 
 /// Minimum mean number of tasks per burst. With fewer, finding a burst that is not empty takes too
 /// long.
@@ -51,6 +52,7 @@ enum Process {
         swing: f64,
         period: Duration,
     },
+    Table(TableSampler),
 }
 
 /// A sampler of exponentially distributed gaps.
@@ -111,6 +113,15 @@ impl ArrivalSampler {
         }))
     }
 
+    /// Creates a sampler for a `table` of rates.
+    ///
+    /// # Errors
+    /// Returns an error if [`RateTable::check`] fails.
+    pub fn from_table(table: &RateTable) -> Result<Self, String> {
+        table.check().map_err(|(_, message)| message)?;
+        Ok(Self(Process::Table(TableSampler::new(table))))
+    }
+
     /// Returns the arrival after the one at `now`, or the first arrival of a source that starts at
     /// `now`. Returns [`Time::NEVER`] if it would be beyond [`LONGEST_MICROS`].
     #[inline]
@@ -127,6 +138,7 @@ impl ArrivalSampler {
             Process::Diurnal { gaps, swing, period } => {
                 next_by_thinning(gaps, *swing, *period, now, rng)
             }
+            Process::Table(table) => table.next(now, rng),
         }
     }
 }
@@ -178,7 +190,7 @@ fn next_by_thinning(
     }
 }
 
-fn time_or_never(micros: u64) -> Time {
+pub(super) fn time_or_never(micros: u64) -> Time {
     if micros <= LONGEST_MICROS { Time(micros) } else { Time::NEVER }
 }
 

@@ -86,6 +86,20 @@ impl ServiceTime {
         Ok(Sampler(Shape::Skewed(Skewed::Prepared(Arc::new(self.prepare()?)))))
     }
 
+    /// Returns how many times longer than the highest percentile 1 draw in a million is, if these
+    /// are percentiles without `max`.
+    #[doc(hidden)]
+    pub fn unbounded_tail_ratio(&self) -> Option<f64> {
+        const ONE_IN_A_MILLION_SCORE: f64 = 4.753;
+        if !matches!(self, Self::Percentiles(times) if !times.contains_key("max")) {
+            return None;
+        }
+        let Ok(PreparedServiceTime::Percentiles(quantiles)) = self.prepare() else { return None };
+        let &[[low_score, low], [high_score, high]] = quantiles.knots.last_chunk::<2>()?;
+        let slope = (high - low) / (high_score - low_score);
+        Some(libm::exp(slope * (ONE_IN_A_MILLION_SCORE - high_score)))
+    }
+
     /// Returns the mean of the draws, or 0 if the parameters are invalid.
     pub fn mean(&self) -> Duration {
         self.prepare().map_or(Duration::ZERO, |prepared| round_to_duration(prepared.mean()))

@@ -2,7 +2,7 @@
 
 use super::{CheckResult, Problem};
 use crate::{
-    AddedScenarioKeys, Binding, CallGraph, IoBurst, Scenario, ServiceKind, Source, TaskSpec,
+    AddedScenarioKeys, Binding, CallGraph, IoBurst, Scenario, ServiceKind, Source, TaskSpec, Tiers,
 };
 use switchyard_base::clock::{Duration, LONGEST_MICROS};
 use switchyard_text::{message, phrase};
@@ -28,26 +28,25 @@ pub(crate) fn check(additions: &AddedScenarioKeys, scenario: &Scenario) -> Check
             .check(&scenario.workload[source])
             .and_then(|()| check_served_by(additions, scenario, source))
             .map_err(|problem| problem.within(source).within("workload"))?;
-        for (index, task_additions) in source_additions
-            .tasks
-            .iter()
-            .enumerate()
-            .filter(|(_, task_additions)| !task_additions.io_bursts.is_empty())
-        {
-            let task = scenario.workload.get(source).and_then(|source| source.tasks.get(index));
+    }
+    if additions.workload.iter().any(|source_additions| !source_additions.calls.is_empty()) {
+        CallGraph::new(scenario, additions)?;
+    }
+    let tiers = Tiers::new(scenario, additions)?;
+    for (source, added) in additions.workload.iter().enumerate() {
+        let is_shared = tiers.of_source(source).has_shared_queue;
+        let binding = if is_shared { Binding::Late } else { tiers.binding };
+        let tasks = added.tasks.iter().enumerate();
+        for (index, task_additions) in tasks.filter(|(_, task)| !task.io_bursts.is_empty()) {
+            let task = scenario.workload[source].tasks.get(index);
             task.ok_or_else(|| Problem::new("", phrase!("there is no such task", "没有这个任务")))
-                .and_then(|task| {
-                    check_bursts(&task_additions.io_bursts, task, scenario.policies.binding)
-                })
+                .and_then(|task| check_bursts(&task_additions.io_bursts, task, binding))
                 .map_err(|problem| {
                     problem.within(format_args!("workload.{source}.tasks.{index}"))
                 })?;
         }
     }
-    if additions.workload.iter().any(|source_additions| !source_additions.calls.is_empty()) {
-        CallGraph::new(scenario, additions)?;
-    }
-    Ok(())
+    super::tiers::check(scenario, &tiers)
 }
 
 /// Checks the service that is named to serve the task class of the workload source at `index`.
@@ -58,7 +57,7 @@ fn check_served_by(
 ) -> CheckResult {
     let Some(name) = &additions.source(index).served_by else { return Ok(()) };
     let Source { class, .. } = &scenario.workload[index];
-    let scalers = scenario.autoscale.iter().flat_map(|autoscale| &autoscale.services);
+    let scalers = scenario.scalers().iter();
     let mut pairs = additions
         .served_classes(scenario)
         .chain(scalers.map(|scaler| (&scaler.service, &scaler.class)));
@@ -73,14 +72,12 @@ fn check_served_by(
                 "服务不会自行停止：请写明运行何时结束"
             )
         }
-        _ if pairs.any(|(service, other)| (service == name) != (other == class)) => {
-            message!(
-                "a service serves one class, and a class has one service",
-                "一个服务只能服务一个类别，一个类别也只能有一个服务"
-            )
-        }
+        _ if pairs.any(|(service, other)| other == class && service != name) => message!(
+            "class {class:?} already has another service: a class has only one",
+            "类别“{class}”已经有另一个服务：一个类别只能有一个服务"
+        ),
         _ => {
-            return super::elastic::check_routable_class(scenario, class)
+            return super::elastic::check_served_class(scenario, class)
                 .map_err(|problem| problem.within("served_by"));
         }
     };

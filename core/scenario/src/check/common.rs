@@ -267,6 +267,13 @@ impl Source {
     }
 }
 
+/// The error for a setting that gives some tasks their own replicas or queue.
+pub(super) const NEEDS_CENTRAL_QUEUE: switchyard_text::Phrase = phrase!(
+    "placement policies, backfilling and batch jobs keep all tasks in one central queue: remove \
+     them or this setting",
+    "放置策略、回填和批处理作业要求所有任务在同一个中央队列中等待：请去掉它们，或去掉这项设置"
+);
+
 /// Runs [`Distribution::check`], and reports its error under `path`.
 pub(crate) fn check_distribution(path: &str, distribution: &Distribution) -> CheckResult {
     distribution

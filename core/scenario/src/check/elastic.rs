@@ -1,6 +1,6 @@
 //! Checks of a scenario's autoscalers, node pools and sharded data.
 
-use super::common::{check_name, check_positive, check_range};
+use super::common::{NEEDS_CENTRAL_QUEUE, check_name, check_positive, check_range};
 use super::{CheckResult, Problem, SCENARIO_CONTAINERS_MAX, SCENARIO_NODES_MAX};
 use crate::{
     Autoscale, Binding, Data, HOSTNAME, HorizontalScaling, NodeScaling, NodeSpec, PacePolicy, Pool,
@@ -81,7 +81,7 @@ fn check_horizontal(
             phrase!("jobs and daemons are not scaled", "作业和守护进程不能自动伸缩"),
         ));
     }
-    check_routable_class(scenario, &scaler.class).map_err(|problem| problem.within("class"))?;
+    check_served_class(scenario, &scaler.class).map_err(|problem| problem.within("class"))?;
     if earlier.iter().any(|other| other.service == *name || other.class == scaler.class) {
         return Err(Problem::new(
             "",
@@ -111,7 +111,8 @@ fn check_horizontal(
         1.0,
         (SCENARIO_CONTAINERS_MAX as f64 - reserved).max(1.0),
     )?;
-    check_range("min", scaler.min.into(), 1.0, scaler.max.into())?;
+    // A minimum of 0 needs a shared queue, which is checked with the tiers.
+    check_range("min", scaler.min.into(), 0.0, scaler.max.into())?;
     check_range(
         "target",
         scaler.target,
@@ -152,9 +153,21 @@ fn check_window(path: &str, length: Duration, every: Duration) -> CheckResult {
     check_range(path, length.as_secs_f64(), 0.0, every.as_secs_f64() * SAMPLES_MAX)
 }
 
+/// Checks that a service can serve `class`. Under late binding this takes the shared queue of a
+/// tier, which only the class of a source has.
+pub(super) fn check_served_class(scenario: &Scenario, class: &str) -> CheckResult {
+    if scenario.workload.iter().all(|source| source.class != class) {
+        check_routable_class(scenario, class)
+    } else if scenario.needs_central_queue() {
+        Err(Problem::new("", NEEDS_CENTRAL_QUEUE))
+    } else {
+        Ok(())
+    }
+}
+
 /// Checks that the task class `class` exists and that its tasks can be routed to specific nodes,
 /// which needs early binding (assignment on arrival).
-pub(super) fn check_routable_class(scenario: &Scenario, class: &str) -> CheckResult {
+fn check_routable_class(scenario: &Scenario, class: &str) -> CheckResult {
     if !scenario.classes().contains(&class) {
         Err(Problem::new("", message!("there is no class {class:?}", "没有类别“{class}”")))
     } else if scenario.policies.binding == Binding::Late {

@@ -1,10 +1,10 @@
 //! Checks of clients, call chains, error injection, failure detectors, alarms and redundancy.
 
-use super::common::{check_name, check_positive, check_range};
+use super::common::{NEEDS_CENTRAL_QUEUE, check_name, check_positive, check_range};
 use super::{CheckResult, Problem};
 use crate::{
-    AddedScenarioKeys, AlarmMetric, AlarmRule, Binding, CallGraph, Client, Errors, Input,
-    Redundancy, Scenario, Source,
+    AddedScenarioKeys, AlarmMetric, AlarmRule, CallGraph, Client, Errors, Input, Redundancy,
+    Scenario, Source,
 };
 use switchyard_base::clock::Duration;
 use switchyard_policies::detect::{DetectionMethod, PEERS_MAX};
@@ -18,7 +18,7 @@ const NEEDS_END_TIME: Phrase = phrase!(
     "detectors, healing, alarms and redundancy never stop: set until to end the run",
     "检测器、自愈、告警和冗余不会自行停止：请写明运行何时结束"
 );
-const CLIENTS_WITH_DEPENDENCIES: Phrase = phrase!(
+pub(super) const CLIENTS_WITH_DEPENDENCIES: Phrase = phrase!(
     "clients cannot repeat tasks that wait for each other",
     "相互依赖的任务不能由客户端重试"
 );
@@ -96,19 +96,18 @@ impl ResilienceContext<'_> {
 }
 
 impl Scenario {
+    pub(super) fn has_dependencies(&self) -> bool {
+        self.workload.iter().flat_map(|source| &source.tasks).any(|task| !task.after.is_empty())
+    }
+
     pub(super) fn resilience_context<'a>(
         &self,
         workers: usize,
         is_worker: &'a dyn Fn(&str) -> bool,
     ) -> ResilienceContext<'a> {
-        let has_dependencies = self
-            .workload
-            .iter()
-            .flat_map(|source| &source.tasks)
-            .any(|task| !task.after.is_empty());
         ResilienceContext {
             has_end: self.until.is_some(),
-            has_dependencies,
+            has_dependencies: self.has_dependencies(),
             is_redundant: self.redundancy.is_some(),
             workers,
             is_worker,
@@ -116,12 +115,12 @@ impl Scenario {
     }
 }
 
-pub(super) fn check(scenario: &Scenario, workers: &[String]) -> CheckResult {
-    let is_worker = |name: &str| {
-        workers.iter().any(|worker| worker == name)
-            || scenario.select_workers(workers, &[name.to_owned()]).is_ok()
-    };
-    let context = scenario.resilience_context(workers.len(), &is_worker);
+pub(super) fn check(
+    scenario: &Scenario,
+    workers: usize,
+    is_worker: &dyn Fn(&str) -> bool,
+) -> CheckResult {
+    let context = scenario.resilience_context(workers, is_worker);
     let policies = &scenario.policies;
     let has_endless_timers = scenario.is_supervised();
     if has_endless_timers && !context.has_end {
@@ -144,7 +143,7 @@ pub(super) fn check(scenario: &Scenario, workers: &[String]) -> CheckResult {
     for (index, source) in scenario.workload.iter().enumerate() {
         let clients = f64::from(source.clients.unwrap_or(1));
         let checked = check_range("clients", clients, 1.0, clients_left.max(1.0))
-            .and_then(|()| check_source(scenario, source, workers));
+            .and_then(|()| check_source(scenario, source, &context));
         checked.map_err(|problem| problem.within(index).within("workload"))?;
         clients_left -= clients;
     }
@@ -154,29 +153,17 @@ pub(super) fn check(scenario: &Scenario, workers: &[String]) -> CheckResult {
     }
     scenario
         .redundancy
-        .map_or(Ok(()), |redundancy| check_redundancy(&redundancy, workers.len()))
+        .map_or(Ok(()), |redundancy| check_redundancy(&redundancy, workers))
         .map_err(|problem| problem.within("redundancy"))
 }
 
-fn check_source(scenario: &Scenario, source: &Source, workers: &[String]) -> CheckResult {
+fn check_source(scenario: &Scenario, source: &Source, context: &ResilienceContext) -> CheckResult {
     check_positive_if_set("timeout", source.timeout)?;
     // The share of requests that crash their worker.
     check_range("poison", source.poison, 0.0, 1.0)?;
-    if let Err(name) = scenario.select_workers(workers, &source.nodes) {
-        return Err(Problem::new(
-            "nodes",
-            message!("there is no node {name:?}", "没有节点“{name}”"),
-        ));
-    }
-    // Under late binding, all tasks wait in one central queue.
-    if !source.nodes.is_empty() && scenario.policies.binding == Binding::Late {
-        return Err(Problem::new(
-            "nodes",
-            phrase!(
-                "a source has workers of its own only with binding: early",
-                "只有 binding: early 时，任务来源才能指定自己的节点"
-            ),
-        ));
+    source.nodes.iter().try_for_each(|text| context.check_worker("nodes", text))?;
+    if !source.nodes.is_empty() && scenario.needs_central_queue() {
+        return Err(Problem::new("nodes", NEEDS_CENTRAL_QUEUE));
     }
     if let Some(think_time) = &source.think {
         super::common::check_distribution("think", think_time)?;

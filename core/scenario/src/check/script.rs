@@ -9,7 +9,6 @@ use super::{CheckResult, LISTED_TASKS_MAX, Problem};
 use crate::{ALL_PEERS, ControlReadMode, Impair, Input, Intervention, Scenario, Step, Submit};
 use known_names::{KnownNames, NodeLifetime, dynamic_prefixes, has_prefix};
 use std::collections::{BTreeMap, BTreeSet};
-use std::iter::repeat_n;
 use switchyard_base::clock::{LONGEST_MICROS, Time};
 use switchyard_base::hint::spelling_hint;
 use switchyard_base::order::CollectOrdered as _;
@@ -32,10 +31,13 @@ pub(super) fn check(
     regions: &Regions,
     tasks: usize,
 ) -> CheckResult {
+    if steps.is_empty() {
+        return Ok(());
+    }
     let classes = scenario.classes().into_iter().map(str::to_owned).collect();
     // The prefixes of node names that are only determined at run time, such as those in pools.
     let prefixes = dynamic_prefixes(scenario);
-    let specs = scenario.nodes.iter().flat_map(|spec| repeat_n(spec, spec.count.into())).collect();
+    let specs = scenario.worker_specs().collect();
     let mut roster = KnownNames {
         names,
         controls,
@@ -43,6 +45,7 @@ pub(super) fn check(
         lifetimes: BTreeMap::new(),
         prefixes: prefixes.clone(),
         specs,
+        index: scenario.node_index(),
         pools: scenario.pools(),
         network: &scenario.network,
     };
@@ -79,6 +82,9 @@ pub(super) fn check(
                 roster
                     .check_endpoint("cancel", first, step.at)
                     .and_then(|()| roster.check_endpoint("cancel", second, step.at))
+            }
+            input if let Some(Intervention::FlushCache(target)) = input.intervention() => {
+                roster.check_class_or_worker("flush", target, step.at)
             }
             input if input.intervention().is_some() => Ok(()),
             Input::Crash(name) => roster.check_worker_or_control("crash", name, step.at),

@@ -35,7 +35,11 @@ pub(crate) const ADDED_KEYS: AddedKeys = AddedKeys {
 };
 const TASK_SOURCE: AddedKeys = AddedKeys {
     fields: field_names::<SourceAdditions>,
-    forms: &[("calls", AddedForm::List), ("service", AddedForm::Kinds(ServiceTime::KINDS))],
+    forms: &[
+        ("arrivals", AddedForm::Kinds(&["table"])),
+        ("calls", AddedForm::List),
+        ("service", AddedForm::Kinds(ServiceTime::KINDS)),
+    ],
     children: &[("tasks", TASK)],
 };
 const TASK: AddedKeys =

@@ -2,19 +2,21 @@
 //! checks. Adding fields to that struct would break its API.
 
 use super::owner::Owner;
+use crate::calls::POOL_SIZE_MAX;
 use crate::check::CheckResult;
-use crate::check::common::{check_distribution, distribution_problem};
+use crate::check::common::{check_distribution, check_range, distribution_problem};
 use crate::{
-    Binding, CacheSpec, Call, Distribution, OnCrash, Problem, ServiceTime, Source, TaskAdditions,
-    is_default,
+    Binding, CacheSpec, Call, Distribution, OnCrash, Problem, RateTable, ServiceTime, Source,
+    TaskAdditions, is_default,
 };
 use serde::{Deserialize, Serialize};
+use switchyard_base::clock::Time;
 use switchyard_base::policy::Stack;
 use switchyard_policies::admit::Admit;
 use switchyard_policies::balance::BalancePolicy;
 use switchyard_policies::guard::Guard;
 use switchyard_policies::queue::QueuePolicy;
-use switchyard_text::phrase;
+use switchyard_text::{Message, phrase};
 
 /// The keys that [`crate::Source`] has no field for.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -22,6 +24,10 @@ use switchyard_text::phrase;
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct SourceAdditions {
+    /// Arrival process of generated tasks; needs `service`. Default: none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "schema", schemars(schema_with = "crate::schema::arrivals"))]
+    pub arrivals: Option<RateTable>,
     /// Downstream class that each task calls when its own work is done, or a list of calls that it
     /// makes in turn. A class that is only called needs no `arrivals`. Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -95,8 +101,13 @@ pub struct SourceAdditions {
 }
 
 impl SourceAdditions {
-    /// Gives the released fields of `source` the closest values that they can hold.
-    pub(super) fn apply_to(&self, source: &mut Source) {
+    /// Gives the released fields of `source` the closest values that they can hold. `until` is the
+    /// end of the run.
+    pub(super) fn apply_to(&self, source: &mut Source, until: Option<Time>) {
+        if let Some(table) = &self.arrivals {
+            let end = source.end.into_iter().chain(until).min();
+            source.arrivals = Some(table.closest_poisson(source.start, end));
+        }
         if let Some(call) = self.calls.first() {
             source.calls = Some(call.class.clone());
         }
@@ -164,6 +175,10 @@ impl SourceAdditions {
                 ),
             ));
         }
+        if let Some(Err((path, message))) = self.arrivals.as_ref().map(RateTable::check) {
+            return Err(Problem::new(path, Message::verbatim(message)).within("arrivals"));
+        }
+        check_range("threads", self.threads.unwrap_or(1).into(), 1.0, POOL_SIZE_MAX)?;
         for (index, call) in self.calls.iter().enumerate() {
             call.check().map_err(|problem| problem.within(index).within("calls"))?;
         }

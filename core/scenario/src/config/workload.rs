@@ -42,7 +42,8 @@ impl RunConfig {
     }
 
     /// Calls `edit` with the source at `index` and its additions. The two stay together, however
-    /// much they change. Where both have `calls` or `service`, the additions take precedence.
+    /// much they change. Where both have `arrivals`, `calls` or `service`, the additions take
+    /// precedence.
     ///
     /// # Panics
     /// Panics if there is no source at `index`.
@@ -57,9 +58,9 @@ impl RunConfig {
     }
 
     /// Makes each entry of the additions belong to the source at its index, its owner.
-    pub(super) fn join_sources(&mut self) {
+    pub(crate) fn join_sources(&mut self) {
         for (source, added) in self.scenario.workload.iter_mut().zip(&self.additions.workload) {
-            added.apply_to(source);
+            added.apply_to(source, self.scenario.until);
         }
         self.additions.record_owners(&self.scenario);
     }

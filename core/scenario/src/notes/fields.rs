@@ -1,10 +1,10 @@
 //! Notes (warnings to the user, in English and Chinese) on scenario fields that are set but never
 //! read, with one function per section.
 
-use super::{Context, NO_TASKS_REASON, Note};
+use super::{Context, NO_TASKS_REASON, Note, OVERRIDDEN_REASON};
 use crate::{
-    Autoscale, Batch, Call, CallGraph, EvictionDelay, Faults, Input, NodeSpec, ServiceKind,
-    ServiceSpec, Source, elastic, is_default,
+    Autoscale, Batch, EvictionDelay, Faults, Input, NodeSpec, ServiceKind, ServiceSpec, Source,
+    elastic, is_default,
 };
 use switchyard_policies::partition::Partitioner;
 use switchyard_policies::scale::expander::Expander;
@@ -22,7 +22,7 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     let mut root = Section { path: String::new(), notes };
     note_general(cx, &mut root);
     root.for_each("workload", &scenario.workload, |section, spec| note_source(cx, section, spec));
-    note_additions(cx, &mut root);
+    note_warm_up(cx, &mut root);
     scenario
         .faults
         .iter()
@@ -55,11 +55,7 @@ fn note_general(cx: &Context, section: &mut Section) {
         }
     } else if scenario.workload.iter().all(|source| source.timeout.is_some()) {
         let is_set = policies.client.is_some_and(|client| client.timeout.is_some());
-        section.note_if(
-            "policies.client.timeout",
-            is_set,
-            phrase!("every source sets its own", "每个任务来源都有自己的设置"),
-        );
+        section.note_if("policies.client.timeout", is_set, OVERRIDDEN_REASON);
     }
     if scenario.autoscale.as_ref().is_none_or(|autoscale| autoscale.services.is_empty()) {
         section.note_if(
@@ -128,9 +124,7 @@ fn note_source(cx: &Context, section: &mut Section, source: &Source) {
     }
 }
 
-/// Adds notes on `warm_up`, on the calls between sources, and on the other keys in
-/// `SourceAdditions`.
-fn note_additions(cx: &Context, root: &mut Section) {
+fn note_warm_up(cx: &Context, root: &mut Section) {
     let Context { scenario, additions, .. } = cx;
     root.note_if(
         "warm_up",
@@ -140,55 +134,6 @@ fn note_additions(cx: &Context, root: &mut Section) {
             && scenario.compare.is_none(),
         NO_TASKS_REASON,
     );
-    let Ok(graph) = CallGraph::new(scenario, additions) else { return };
-    let always_shares =
-        cx.policy_uses.iter().all(|used| used.family != "queue" || used.key == "processor_sharing");
-    let scalers = || scenario.autoscale.iter().flat_map(|autoscale| &autoscale.services);
-    for (index, source) in scenario.workload.iter().enumerate() {
-        let section = &mut root.within(&format!("workload.{index}"));
-        let has_arrivals =
-            source.arrivals.is_some() || source.think.is_some() || !source.tasks.is_empty();
-        section.note_if(
-            "service",
-            !has_arrivals && graph.depths[index] == 0,
-            phrase!(
-                "it has no arrivals, and no source calls it",
-                "它没有 arrivals，也没有任务来源调用它"
-            ),
-        );
-        // With `holds_worker`, a task keeps its CPU until its calls are answered. A stage is a
-        // group of calls that start together.
-        let added = additions.source(index);
-        section.note_if(
-            "holds_worker",
-            added.holds_worker && graph.stages[index].is_empty(),
-            phrase!("this source calls no other", "这个任务来源不调用其他类别"),
-        );
-        section.note_if(
-            "holds_worker",
-            added.holds_worker && always_shares,
-            phrase!(
-                "under processor_sharing no task has a CPU of its own",
-                "在 processor_sharing 下，任务并不独占 CPU"
-            ),
-        );
-        let is_scaled =
-            added.served_by.is_some() && scalers().any(|scaler| scaler.class == source.class);
-        section.note_if(
-            "served_by",
-            is_scaled,
-            phrase!("autoscale.services says the same", "autoscale.services 已经指定了同样的服务"),
-        );
-        let is_alone = Call::stages(&added.calls)
-            .flat_map(|stage| stage.iter().map(|call| call.parallel && stage.len() == 1));
-        for (index, is_alone) in is_alone.enumerate() {
-            section.note_if(
-                &format!("calls.{index}.parallel"),
-                is_alone,
-                phrase!("no call next to it is parallel", "与它相邻的调用都不是并行的"),
-            );
-        }
-    }
 }
 
 fn note_service(section: &mut Section, service: &ServiceSpec) {
@@ -300,20 +245,20 @@ fn note_batch(cx: &Context, section: &mut Section, batch: &Batch) {
 }
 
 /// A part of the scenario, whose fields get notes.
-struct Section<'a> {
+pub(super) struct Section<'a> {
     /// The section's path prefix, which is empty or ends with a dot.
-    path: String,
-    notes: &'a mut Vec<Note>,
+    pub path: String,
+    pub notes: &'a mut Vec<Note>,
 }
 
 impl Section<'_> {
-    fn note_if(&mut self, field: &str, is_ignored: bool, cause: Phrase) {
+    pub fn note_if(&mut self, field: &str, is_ignored: bool, cause: Phrase) {
         if is_ignored {
             self.notes.push(Note::no_effect(format!("{}{field}", self.path), cause));
         }
     }
 
-    fn within(&mut self, field: &str) -> Section<'_> {
+    pub fn within(&mut self, field: &str) -> Section<'_> {
         Section { path: format!("{}{field}.", self.path), notes: self.notes }
     }
 

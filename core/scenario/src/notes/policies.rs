@@ -1,12 +1,17 @@
 //! Notes (warnings to a scenario's author) on policies that have no effect, and on parameters that
 //! their policy does not read.
 
-use super::{Context, NO_TASKS_REASON, Note};
+use super::{Context, NO_TASKS_REASON, Note, OVERRIDDEN_REASON};
 use crate::steps::StepPath;
-use crate::{Binding, Input, Policies, Scenario};
+use crate::{AddedScenarioKeys, Binding, Input, Policies, Scenario};
 use switchyard_base::policy::{Family, Param, ParamKind, Policy, Stack, Value};
 use switchyard_policies::internals::LevelDiscipline;
 use switchyard_text::{Message, Phrase, message, phrase};
+
+const THREADS_REASON: Phrase = phrase!(
+    "threads share the cores, and the queue discipline only orders the wait for a thread",
+    "各线程共享核心，排队规则只决定等待线程的先后顺序"
+);
 
 /// Returns the reason why `policy` has no effect, or `None` if it may have one.
 fn no_effect_reason(cx: &Context, policy: &PolicyUse) -> Option<Phrase> {
@@ -38,12 +43,7 @@ fn no_effect_reason(cx: &Context, policy: &PolicyUse) -> Option<Phrase> {
         ("balance", _) if !cx.has_balancer => {
             phrase!("policies.place chooses the nodes", "节点由 policies.place 选定")
         }
-        ("retry", _)
-            if policy.path == "policies.retry"
-                && cx.scenario.workload.iter().all(|source| source.retry.is_some()) =>
-        {
-            phrase!("every source sets its own", "每个任务来源都有自己的设置")
-        }
+        _ if is_overridden(cx, policy) => OVERRIDDEN_REASON,
         ("guard", "finagle_budget" | "grpc_budget" | "envoy_budget") if !cx.has_retries => {
             phrase!(
                 "it limits retries, and there is no retry policy",
@@ -60,6 +60,29 @@ fn no_effect_reason(cx: &Context, policy: &PolicyUse) -> Option<Phrase> {
     })
 }
 
+/// Returns whether `policy` is one of the whole run, and every source has its own instead.
+fn is_overridden(cx: &Context, policy: &PolicyUse) -> bool {
+    let has_own = |source: usize| match policy.family {
+        "retry" => policy.path == "policies.retry" && cx.scenario.workload[source].retry.is_some(),
+        "queue" => cx.tiers.of_source(source).queue.is_some(),
+        "balance" => cx.tiers.of_source(source).balance.is_some(),
+        "admit" => cx.tiers.keys[source].admit.is_some(),
+        "guard" => cx.tiers.keys[source].guard.is_some(),
+        _ => false,
+    };
+    policy.source.is_none() && !cx.sources().is_empty() && cx.sources().all(has_own)
+}
+
+/// Returns whether every tier that follows the queue discipline of the source at index `owner`, or
+/// else that of the run, has threads.
+fn orders_only_threads(cx: &Context, owner: Option<usize>) -> bool {
+    let mut followers = cx.tiers.tiers.iter().filter(|tier| tier.queue.is_none()).peekable();
+    match owner.filter(|source| cx.sources().contains(source)) {
+        Some(source) => cx.tiers.of_source(source).threads.is_some(),
+        None => followers.peek().is_some() && followers.all(|tier| tier.threads.is_some()),
+    }
+}
+
 /// Returns the parameters of `policy` that are set but never read, each with the reason.
 pub(super) fn unread_params<'a>(
     cx: &'a Context,
@@ -71,7 +94,7 @@ pub(super) fn unread_params<'a>(
 /// Returns the reason why `policy` never reads `param`, or `None` if it may.
 fn unread_reason(cx: &Context, policy: &PolicyUse, param: &str) -> Option<Message> {
     let (controlling_param, disabling_values): (_, &[_]) = match (policy.key, param) {
-        ("max_min" | "drf", "reclaim") if cx.policies.binding == Binding::Early => {
+        ("max_min" | "drf", "reclaim") if cx.tiers.binding == Binding::Early => {
             return Some(message!(
                 "only the central queue of late binding reclaims",
                 "只有晚绑定的中央队列才会回收资源"
@@ -81,6 +104,11 @@ fn unread_reason(cx: &Context, policy: &PolicyUse, param: &str) -> Option<Messag
             if !cx.has_tasks =>
         {
             return Some(NO_TASKS_REASON.into());
+        }
+        (_, "context_switch" | "preemptive") | ("round_robin", "quantum" | "arrival_first")
+            if policy.family == "queue" && orders_only_threads(cx, policy.source) =>
+        {
+            return Some(THREADS_REASON.into());
         }
         ("first_fit" | "next_fit" | "best_fit" | "worst_fit", "window") => {
             ("decreasing", &["false"])
@@ -134,6 +162,9 @@ fn unused_context_switch_reason(cx: &Context) -> Option<Phrase> {
     if !cx.has_tasks && cx.scenario.batch.is_none() {
         return Some(NO_TASKS_REASON);
     }
+    if !cx.tiers.tiers.is_empty() && cx.tiers.tiers.iter().all(|tier| tier.threads.is_some()) {
+        return Some(THREADS_REASON);
+    }
     let mut queues = cx.policy_uses.iter().filter(|policy| policy.family == "queue");
     queues.all(PolicyUse::affects_jobs).then_some(phrase!(
         "the queue discipline shares the processors, or sets its own",
@@ -163,6 +194,8 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
 /// A policy of any family (`queue`, `balance` and so on), with the scenario path that activates it.
 pub(super) struct PolicyUse<'a> {
     pub path: String,
+    /// The index of the source, if the policy is that source's own.
+    pub source: Option<usize>,
     pub family: &'static str,
     pub key: &'static str,
     params: &'static [Param],
@@ -173,7 +206,14 @@ impl<'a> PolicyUse<'a> {
     pub fn new<F: Family>(path: &str, policy: &'a Policy<F>) -> Self {
         let params = policy.entry().params;
         let values = &policy.values().0;
-        Self { path: path.to_owned(), family: F::NAME, key: policy.key(), params, values }
+        Self {
+            path: path.to_owned(),
+            source: None,
+            family: F::NAME,
+            key: policy.key(),
+            params,
+            values,
+        }
     }
 
     /// Returns one entry for each policy in `stack`. A single policy is written without a list, so
@@ -231,6 +271,7 @@ impl<'a> PolicyUse<'a> {
 
 pub(super) fn policy_uses<'a>(
     scenario: &'a Scenario,
+    additions: &'a AddedScenarioKeys,
     policies: &'a Policies,
     steps: &[(StepPath, &'a Input)],
 ) -> Vec<PolicyUse<'a>> {
@@ -246,12 +287,19 @@ pub(super) fn policy_uses<'a>(
     uses.extend(PolicyUse::from_stack("policies.admit", &policies.admit));
     uses.extend(PolicyUse::from_stack("policies.heal", &policies.heal));
     for (index, source) in scenario.workload.iter().enumerate() {
-        uses.extend(
-            source
-                .retry
-                .as_ref()
-                .map(|policy| PolicyUse::new(&format!("workload.{index}.retry"), policy)),
-        );
+        let added = additions.source(index);
+        let path = |family: &str| format!("workload.{index}.{family}");
+        let first = uses.len();
+        uses.extend(source.retry.as_ref().map(|policy| PolicyUse::new(&path("retry"), policy)));
+        uses.extend(added.queue.as_ref().map(|policy| PolicyUse::new(&path("queue"), policy)));
+        uses.extend(added.balance.as_ref().map(|policy| PolicyUse::new(&path("balance"), policy)));
+        if let Some(stack) = &added.guard {
+            uses.extend(PolicyUse::from_stack(&path("guard"), stack));
+        }
+        if let Some(stack) = &added.admit {
+            uses.extend(PolicyUse::from_stack(&path("admit"), stack));
+        }
+        uses[first..].iter_mut().for_each(|policy| policy.source = Some(index));
     }
     for (step, input) in steps {
         let path = |family: &str| format!("{step}.set_{family}");

@@ -81,7 +81,8 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
 /// it.
 fn scripts<'a>(cx: &Context<'a>) -> Vec<(String, Role, &'a Script)> {
     let mut entries: Vec<(String, Role, &Script)> = Vec::new();
-    for (path, role, script) in cx.scenario.scripts_under(cx.policies, cx.steps.iter().copied()) {
+    let scripts = cx.scenario.scripts_under(cx.policies, cx.steps.iter().copied());
+    for (path, role, script) in scripts.chain(cx.additions.scripts()) {
         if entries.len() < NOTES_MAX
             && !entries.iter().any(|(_, other_role, other)| {
                 *other_role == role && other.source() == script.source()

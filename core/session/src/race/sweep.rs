@@ -264,7 +264,12 @@ fn create_world(
     // `RunConfig::with_scenario` would assume that the workload's sources were reordered if a
     // scaled one equalled an unscaled one, so edit each in place.
     for (index, scaled_source) in scaled.workload.into_iter().enumerate() {
-        config.edit_source(index, |source, _| *source = scaled_source);
+        config.edit_source(index, |source, added| {
+            *source = scaled_source;
+            if let Some(table) = &mut added.arrivals {
+                table.scale(rho / base_load);
+            }
+        });
     }
     World::from_config(&config).map_err(at_rho)
 }

@@ -167,8 +167,8 @@ impl LoadedSweep {
         };
         let configs = design.settings.iter().map(configure).collect::<Result<Vec<_>>>()?;
         let scenarios = configs.iter().map(|config| &config.scenario);
-        notes.extend(scripts::unused_script_notes(script_files, scenarios.clone()));
-        notes.extend(scripts::suppressed_output_note(scenarios));
+        notes.extend(scripts::unused_script_notes(script_files, scenarios));
+        notes.extend(scripts::suppressed_output_note(configs.iter()));
         let notes = notes::report_lane_notes(
             &notes,
             design.settings.iter().map(|setting| &setting.name).zip(&configs),

@@ -111,7 +111,7 @@ impl World {
         if let Some(errors) = &scenario.errors {
             self.set_errors(errors);
         }
-        if scenario.has_clients() {
+        if self.setup.has_clients {
             self.init_clients(scenario, additions, seed)?;
         }
         self.install_detector();

@@ -55,6 +55,8 @@ pub(in crate::world) struct Setup {
     pub tiers: Vec<TierSetup>,
     /// Whether any class calls another.
     pub has_calls: bool,
+    /// Whether the run has clients from the start. A shared queue holds only clients' requests.
+    pub has_clients: bool,
     /// The I/O bursts of each task that lists some.
     pub bursts: Vec<Vec<IoBurst>>,
     pub services: Vec<ServiceSetup>,
@@ -161,6 +163,7 @@ impl Setup {
             coordinates: Vec::new(),
             sources: Vec::new(),
             tiers: Vec::new(),
+            has_clients: scenario.has_clients() || tiers.has_shared_queue(),
             has_calls: scenario.workload.iter().any(|source| source.calls.is_some()),
             bursts: Vec::new(),
             services: ServiceSetup::from_scenario(scenario)?,
@@ -394,7 +397,10 @@ impl Setup {
         };
         let generator = match (&source.arrivals, &service) {
             (Some(arrivals), Some(_)) => Some(TaskGenerator {
-                arrivals: ArrivalSampler::new(arrivals)?,
+                arrivals: match &added.arrivals {
+                    Some(table) => ArrivalSampler::from_table(table)?,
+                    None => ArrivalSampler::new(arrivals)?,
+                },
                 keys: source.keys.as_ref().map(KeySampler::new),
                 limit: source.limit.unwrap_or(u64::MAX),
                 start: source.start,

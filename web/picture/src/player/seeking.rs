@@ -25,13 +25,14 @@ impl Player {
     /// Opens the run of a share link and seeks to the link's time. A scripted run may not have
     /// arrived on return.
     pub(crate) fn open(mut run_link: RunLink) -> Result<Self, String> {
+        let has_script = run_link.has_script();
         let link = &mut run_link.link;
         let at = link.at;
         let marks = std::mem::take(&mut link.marks);
         let engine = hint::truncate_for_message(&link.engine);
         let link_fingerprints =
             link.fingerprint.take().map(|hash| LinkFingerprints { at, hash, marks, engine });
-        let deferred_seek = link.has_script().then(|| std::mem::take(&mut link.at));
+        let deferred_seek = has_script.then(|| std::mem::take(&mut link.at));
         let mut player =
             Self::from_session(run_link.open().map_err(|problem| problem.to_string())?.0);
         if let Some(at) = deferred_seek {
@@ -56,7 +57,7 @@ impl Player {
     pub fn seek(&mut self, to: Time) {
         let has_script = {
             let session = self.session.borrow();
-            session.scenario().has_script()
+            session.config().has_script()
                 || session.inputs().iter().any(|step| step.input.has_script())
         };
         self.seek_within(to, if has_script { SEEK_BATCH } else { u64::MAX });

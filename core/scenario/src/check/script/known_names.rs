@@ -4,8 +4,8 @@
 use crate::check::common::check_range;
 use crate::check::{CheckResult, LISTED_NAMES_MAX, Problem, SCENARIO_NODES_MAX};
 use crate::{
-    CLIENT_PREFIX, FOLLOWER, GATEWAY, Input, LEADER, NodeSpec, OTHER_CONTROL_NODES, Pool,
-    SINGLE_CONTROL_NODE, Scenario, Selector, Slow, Step,
+    CLIENT_PREFIX, FOLLOWER, GATEWAY, Input, LEADER, NodeIndex, NodeSpec, OTHER_CONTROL_NODES,
+    Pool, SINGLE_CONTROL_NODE, Scenario, Selector, Slow, Step,
 };
 use std::collections::BTreeMap;
 use switchyard_base::clock::Time;
@@ -35,6 +35,8 @@ pub(super) struct KnownNames<'a> {
     pub prefixes: Vec<String>,
     /// The specification of each node in `names`.
     pub specs: Vec<&'a NodeSpec>,
+    /// The index of the nodes in `names`.
+    pub index: NodeIndex,
     pub pools: &'a [Pool],
     pub network: &'a crate::Network,
 }
@@ -44,10 +46,9 @@ impl<'a> KnownNames<'a> {
     /// bare word that selects neither a worker nor a pool is treated as a mistyped name and gives
     /// `None`.
     pub fn selector<'b>(&self, text: &'b str) -> Option<Selector<'b>> {
-        let mut workers = self.names.iter().zip(&self.specs);
         Selector::parse(text).filter(|_| !self.lifetimes.contains_key(text)).filter(|selector| {
             matches!(selector, Selector::Label(..))
-                || workers.any(|(name, spec)| selector.matches_node(name, spec))
+                || !self.index.select(text).is_empty()
                 || self.pools.iter().any(|pool| selector.matches_node("", &pool.node))
         })
     }
@@ -67,22 +68,18 @@ impl<'a> KnownNames<'a> {
             .map(|(_, name)| name)
     }
 
-    /// Returns the workers that match `selector` and are in service at time `at`.
-    fn selected(&self, selector: Selector, at: Time) -> impl Iterator<Item = &String> {
+    /// Returns the workers that the selector `text` matches and that are in service at time `at`.
+    fn selected<'s>(&'s self, text: &'s str, at: Time) -> impl Iterator<Item = &'s String> {
         let is_in_service = move |name: &&String| {
             self.lifetimes[*name].joined <= at && self.lifetimes[*name].removed.is_none()
         };
-        let nodes = self
-            .names
-            .iter()
-            .zip(&self.specs)
-            .filter(move |(name, spec)| selector.matches_node(name, spec));
-        nodes.map(|(name, _)| name).filter(is_in_service)
+        let nodes = self.index.select(text).iter();
+        nodes.map(|node| &self.names[usize::from(*node)]).filter(is_in_service)
     }
 
     /// Checks that `selector` matches a worker at time `at`, or the node template of a pool.
     fn check_selector(&self, path: &str, text: &str, selector: Selector, at: Time) -> CheckResult {
-        if self.selected(selector, at).next().is_some()
+        if self.selected(text, at).next().is_some()
             || self.pools.iter().any(|pool| selector.matches_node("", &pool.node))
         {
             return Ok(());
@@ -164,6 +161,14 @@ impl<'a> KnownNames<'a> {
             }
         };
         Err(Problem::new(path, message))
+    }
+
+    /// Checks that `name` is a class, or names or selects a worker at time `at`.
+    pub fn check_class_or_worker(&self, path: &str, name: &str, at: Time) -> CheckResult {
+        if self.classes.iter().any(|class| class == name) {
+            return Ok(());
+        }
+        self.check_worker(path, name, at)
     }
 
     /// Registers the control nodes that a membership change creates.
@@ -315,10 +320,8 @@ impl<'a> KnownNames<'a> {
                     self.check_endpoint("", name, at).map_err(add_path)?;
                 }
                 // Selectors may overlap within a group.
-                let selected = self
-                    .selector(name)
-                    .into_iter()
-                    .flat_map(|selector| self.selected(selector, at));
+                let selected =
+                    self.selector(name).into_iter().flat_map(|_| self.selected(name, at));
                 for name in selected.chain(self.controls_in(name)).chain([name]) {
                     if seen.insert(name, index).is_some_and(|other| other != index) {
                         return Err(add_path(Problem::new(
@@ -353,6 +356,7 @@ impl<'a> KnownNames<'a> {
         spec.append_names(&mut self.names);
         self.specs.resize(self.names.len(), spec);
         for name in &self.names[first..] {
+            self.index.push(name, spec);
             if self
                 .lifetimes
                 .insert(name.clone(), NodeLifetime { joined: at, removed: None })
@@ -369,8 +373,7 @@ impl<'a> KnownNames<'a> {
 
     pub fn remove(&mut self, name: &str, at: Time) -> CheckResult {
         self.check_worker("remove_node", name, at)?;
-        let selected =
-            self.selector(name).map(|selector| self.selected(selector, at).cloned().collect());
+        let selected = self.selector(name).map(|_| self.selected(name, at).cloned().collect());
         for name in selected.unwrap_or_else(|| vec![name.to_owned()]) {
             if let Some(lifetime) = self.lifetimes.get_mut(&name) {
                 lifetime.removed = Some(at);

@@ -1,0 +1,130 @@
+//! Notes on settings of a service that work differently from what most authors expect. Each names
+//! the way to get the expected behaviour.
+
+use super::{Context, Note};
+use crate::{Binding, ServiceTime, TierSetup};
+use switchyard_text::message;
+
+/// The ratio of an extrapolated service time to the highest measured one that gets a note.
+const SURPRISING_TAIL_RATIO: f64 = 10.0;
+
+pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
+    note_global_limits(cx, notes);
+    notes.extend(cx.tiers.tiers.iter().find_map(|tier| skipped_queues(cx, tier)));
+    let first_sources = cx.scenario.first_sources();
+    for index in cx.sources() {
+        let first = first_sources[cx.scenario.workload[index].class.as_str()];
+        notes.extend(if index == first {
+            concurrency(cx, index)
+        } else {
+            further_source(cx, index, first)
+        });
+        notes.extend(unbounded_tail(cx, index));
+    }
+}
+
+/// Adds a note for `policies.admit` and `policies.guard` if they also limit calls, and no class's
+/// own setting shows that this is known.
+fn note_global_limits(cx: &Context, notes: &mut Vec<Note>) {
+    if cx.graph.stages.iter().all(Vec::is_empty) {
+        return;
+    }
+    let keys = &cx.tiers.keys;
+    let has_own_admit = keys.iter().any(|keys| keys.admit.is_some());
+    let has_own_guard = keys.iter().any(|keys| keys.guard.is_some());
+    // Backpressure and retry budgets are meant for every hop.
+    let is_limit =
+        |key: &str| !["none", "backpressure"].contains(&key) && !key.ends_with("_budget");
+    for (family, has_own) in [("admit", has_own_admit), ("guard", has_own_guard)] {
+        let limit = cx.policy_uses.iter().find(|used| used.family == family && is_limit(used.key));
+        if let Some(limit) = limit.filter(|_| !has_own) {
+            let reason = message!(
+                "this applies to the calls between tiers as well as to clients' requests; to \
+                 limit one tier, set {family} on its class instead",
+                "它既作用于客户端的请求，也作用于各层之间的调用；如果只想限制某一层，请改在该层的类别上设置 {family}"
+            );
+            notes.push(Note::surprise(&limit.path, reason));
+        }
+    }
+}
+
+/// Returns a note if a random balancer, which suggests independent servers, meets a queue limit.
+fn skipped_queues(cx: &Context, tier: &TierSetup) -> Option<Note> {
+    tier.queue_limit.or(cx.policies.queue_limit)?;
+    let is_surprising = tier.balance.as_ref().unwrap_or(&cx.policies.balance).key() == "random"
+        && cx.tiers.binding == Binding::Early
+        && !tier.has_shared_queue
+        && tier.replicas_max(cx.scenario, cx.node_index()) > 1;
+    is_surprising.then(|| {
+        let reason = message!(
+            "the balancer passes over full queues, so queue_limit rejects a task only when all \
+             are full; for servers that refuse independently, give each its own source with nodes",
+            "负载均衡器会跳过已满的队列，所以只有队列全满时 queue_limit 才会拒绝任务；\
+             如果要让各服务器独立拒绝，请用 nodes 给每台服务器单独设置任务来源"
+        );
+        Note::surprise(&format!("workload.{}", tier.sources[0]), reason)
+    })
+}
+
+/// Returns a note if amounts of CPU decide the concurrency of a replica in an unexpected way.
+fn concurrency(cx: &Context, index: usize) -> Option<Note> {
+    let tier = cx.tiers.of_source(index);
+    let demand = cx.scenario.workload[index].cpu.unwrap_or(1.0);
+    let service = tier.service.map(|service| &cx.scenario.services[service.index()]);
+    let reason = match (tier.threads, service) {
+        (Some(_), _) if demand > 1.0 => message!(
+            "a thread uses at most 1 core, so cpu: {demand} counts as 1; remove threads for \
+             requests that use several cores",
+            "一个线程最多使用 1 个核心，所以 cpu: {demand} 按 1 计算；如果请求要用多个核心，请去掉 threads"
+        ),
+        (None, Some(service)) if service.limits.cpu.is_none() && service.requests.cpu? < demand => {
+            message!(
+                "a replica of {:?} serves one request at a time, even beside idle cores, because its \
+             CPU request has room for no more; set threads on this class",
+                "“{}”的 CPU 请求量太小，即使节点上有空闲核心，每个副本一次也只处理一个请求；请给这个类别设置 threads",
+                service.name
+            )
+        }
+        (None, Some(service)) if demand < 1.0 && service.limits.cpu? >= 2.0 * demand => message!(
+            "a request with cpu: {demand} still works at full speed, so a replica can do more \
+             work than its CPU limit suggests; for requests that share cores, set threads instead",
+            "cpu: {demand} 的请求仍以全速执行，所以副本完成的工作量可能超出其 CPU 上限；\
+             如果要让请求共享核心，请改用 threads"
+        ),
+        _ => return None,
+    };
+    Some(Note::surprise(&format!("workload.{index}"), reason))
+}
+
+/// Returns a note if the source at `index` lacks the nodes or calls of its class's `first` source.
+fn further_source(cx: &Context, index: usize, first: usize) -> Option<Note> {
+    let has_nodes = |source| !cx.tiers.of_source(source).nodes.is_empty();
+    let has_calls = |source: usize| !cx.graph.stages[source].is_empty();
+    let missing =
+        match (has_nodes(first) && !has_nodes(index), has_calls(first) && !has_calls(index)) {
+            (true, true) => message!("nodes and calls", "nodes 和 calls"),
+            (true, false) => message!("nodes", "nodes"),
+            (false, true) => message!("calls", "calls"),
+            (false, false) => return None,
+        };
+    let reason = message!(
+        "this source does not take the {missing} of workload.{first}, which has the same class; \
+         repeat them, or write a spike as arrivals.table of that source",
+        "这个任务来源不会沿用同类别的 workload.{first} 的 {missing}；请再写一遍，\
+         或用那个来源的 arrivals.table 表示流量高峰"
+    );
+    Some(Note::surprise(&format!("workload.{index}"), reason))
+}
+
+fn unbounded_tail(cx: &Context, index: usize) -> Option<Note> {
+    let ratio =
+        cx.additions.source(index).service.as_ref().and_then(ServiceTime::unbounded_tail_ratio);
+    let ratio = ratio.filter(|ratio| *ratio >= SURPRISING_TAIL_RATIO)? as u64;
+    let reason = message!(
+        "the tail has no bound, and 1 task in a million takes over {ratio} times the highest \
+         percentile; set max to the longest time that can occur",
+        "分布的尾部没有上限，每一百万个任务中就有一个的耗时超过最高百分位数的 {ratio} 倍；\
+         请用 max 写明可能出现的最长耗时"
+    );
+    Some(Note::surprise(&format!("workload.{index}.service.percentiles"), reason))
+}
