@@ -5,8 +5,13 @@
 //! | `table` | all workers, by ID and by name |
 //! | `worker` | a machine, and its handling of messages from the control plane |
 //! | `server` | a queue with its processors |
-//! | `replica` | the task queue of one container of a service, and its share of the processors |
+//! | `replica` | the task queue of one container of a service |
+//! | `tier` | thread pools, and the queues of tiers |
+//! | `cpu_shares` | the division of the processors among servers |
+//! | `meters` | the CPU and threads that each tier uses |
 //! | `run` | starts, time slices and ends of tasks |
+//! | `stop` | preemptions, recalls and losses of tasks |
+//! | `awaiting` | tasks that wait for their calls |
 //! | `context_switch` | the time between two tasks |
 //! | `interrupt` | crashes, pauses and changes of speed |
 //! | `io` | tasks that wait for an I/O |
@@ -20,7 +25,12 @@ pub(super) mod table;
 pub(super) mod worker;
 pub(super) mod server;
 pub(super) mod replica;
+mod tier;
+mod cpu_shares;
+pub(super) mod meters;
 pub(super) mod run;
+mod stop;
+pub(super) mod awaiting;
 mod context_switch;
 mod interrupt;
 pub(super) mod io;

@@ -37,7 +37,7 @@ impl World {
                 .node;
             let server = self.workers.server_of(node, container).map(|id| &self.workers[id]);
             Some(server.map_or(0.0, |server| {
-                (server.running.len() as f64 / f64::from(scaler.slots)).min(1.0)
+                (server.concurrency() as f64 / f64::from(scaler.slots)).min(1.0)
             }))
         })
     }

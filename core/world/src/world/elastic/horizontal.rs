@@ -3,7 +3,9 @@
 //!
 //! A container that became ready since the last iteration has no metrics yet. A forecast and a
 //! schedule can only raise the recommendation, which then passes through stabilisation windows,
-//! scaling policies and bounds. As in Kubernetes, a service that was scaled to zero is left alone.
+//! scaling policies and bounds. As in Kubernetes, a service that was scaled to zero is left alone,
+//! unless its requests wait in a shared queue and its minimum is zero. As with KEDA, such a service
+//! has a replica whenever it has had requests since the last iteration.
 
 use super::endpoints::Endpoints;
 use crate::ledger::{Command, ContainerCommand};
@@ -39,6 +41,8 @@ pub(super) struct Scaler {
     pub endpoints: Endpoints,
     /// The number of requests that a container serves at once.
     pub slots: u32,
+    /// Whether the service scales to and from zero replicas.
+    scales_to_zero: bool,
     pub history: UsageHistogram,
     pub view: AutoscalerView,
     /// The latest iteration. This field and `loads` are only for display, and no decision depends
@@ -83,7 +87,8 @@ impl World {
         let unready = target_replicas.filter(|(_, record)| !record.is_ready()).count();
         let may_act = self.control_plane.serving_control().is_some()
             && self.services.has_request_numbers_left()
-            && record.replicas > 0;
+            && (record.replicas > 0
+                || autoscaling_state.scalers[usize::from(index)].scales_to_zero);
         let scaler = &mut autoscaling_state.scalers[usize::from(index)];
         let from = record.replicas;
         scaler.desired_sum += u64::from(from);
@@ -110,7 +115,11 @@ impl World {
         {
             return; // a second request would be based on a replica count that is about to change
         }
-        let step = scaler.rule.step(now, from.into(), recommended);
+        let mut step = scaler.rule.step(now, from.into(), recommended);
+        if from == 0 && step.stabilized > 0 && !matches!(spec.up.select, PaceSelect::Disabled) {
+            // No percentage of zero would allow the first replica.
+            step.desired = step.desired.max(1);
+        }
         let to = step.desired as u16;
         let limit = limit_of(step, spec);
         scaler.last_iteration =
@@ -120,7 +129,7 @@ impl World {
             return;
         }
         let replica_count = if spec.metric == ScaleMetric::Backlog {
-            from.into()
+            from.max(1).into()
         } else {
             scaler.endpoints.ready().count().max(1)
         };
@@ -173,10 +182,9 @@ impl Scaler {
             let is_new = is_younger(spec.every);
             let is_warming = is_younger(spec.warm_up);
             let is_initialized = !is_younger(spec.initialization);
-            let mut hosted = workers[replica.node].replicas.iter_mut();
-            let meters = hosted.find(|candidate| {
-                candidate.accepts_requests() && Some(candidate.container) == replica.container
-            });
+            let server =
+                replica.container.and_then(|container| workers.server_of(replica.node, container));
+            let meters = server.map(|id| &mut workers[id.node].replicas[usize::from(id.slot) - 1]);
             let [busy, cpu] = meters.map_or([0.0; 2], |gauges| {
                 [gauges.busy.take_integral(now) / period, gauges.cpu.take_integral(now) / period]
             });
@@ -231,7 +239,10 @@ impl Scaler {
             ScaleMetric::Backlog => (current, backlog / f64::from(current.max(1))),
             ScaleMetric::TotalBacklog => (ready, backlog),
         };
-        let recommended = self.script.as_mut().map_or(recommended, |script| {
+        let needs_replica =
+            self.scales_to_zero && (backlog > 0.0 || self.endpoints.backlog.count > 0);
+        let recommended = recommended.unwrap_or(current).max(needs_replica.into());
+        let recommended = self.script.as_mut().map_or(Some(recommended), |script| {
             let (_, value) = measured;
             let target = spec.target;
             let slots = self.slots;
@@ -303,7 +314,13 @@ impl Scaler {
     ) -> Option<Scaler> {
         let endpoints = Endpoints::from_names(&spec.service, &spec.class, setup)?;
         let service = &setup.services[endpoints.service.index()];
-        let task_cpu = setup.class_attributes(endpoints.class).demand.cpu;
+        let tier = setup.tiers.iter().find(|tier| tier.service == Some(endpoints.service));
+        let sources = tier.iter().flat_map(|tier| &tier.sources);
+        let classes = sources
+            .map(|source| setup.sources[usize::from(*source)].class)
+            .chain(setup.class_by_name(&spec.class));
+        let task_cpu =
+            classes.map(|class| setup.class_attributes(class).demand.cpu).fold(1, u32::max);
         let request = service.demand.cpu;
         let cpu_limit = service.spec.limits.cpu.map_or(request, to_thousandths);
         let mut up = behavior(&spec.up, Behavior::default_scale_up());
@@ -314,7 +331,8 @@ impl Scaler {
         let iterations_in = |length: Duration| length.0.div_ceil(spec.every.0) as usize;
         Some(Scaler {
             endpoints,
-            slots: (cpu_limit / task_cpu.max(1)).max(1),
+            slots: tier.and_then(|tier| tier.threads).unwrap_or((cpu_limit / task_cpu).max(1)),
+            scales_to_zero: spec.min == 0 && tier.is_some_and(|tier| tier.has_shared_queue),
             history: UsageHistogram::default(),
             view: AutoscalerView {
                 name: spec.service.clone(),

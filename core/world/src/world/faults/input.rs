@@ -293,6 +293,7 @@ impl World {
         let queue_stream = self.active_policies.choices.len();
         let queue = self.active_policies.build_local_queue(
             ServerId::of_worker(node),
+            None,
             1,
             queue_stream,
             &self.setup,

@@ -5,8 +5,8 @@
 
 use crate::ledger::Command;
 use crate::world::World;
-use crate::world::setup::Setup;
-use crate::world::workers::server::ServerId;
+use crate::world::setup::{Setup, TierSetup};
+use crate::world::workers::server::{Server, ServerId};
 use crate::world::workers::table::Workers;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::event_queue::TimerId;
@@ -32,6 +32,8 @@ pub(in crate::world) struct ActivePolicies {
     pub discipline: Box<dyn QueueDiscipline>,
     /// Whether the discipline schedules by CPU bursts. It is cached because every enqueue needs it.
     pub uses_cpu_bursts: bool,
+    /// The cost of a context switch under the active discipline.
+    pub context_switch_cost: Duration,
     /// The scenario's cost of a context switch.
     default_switch_cost: Duration,
 }
@@ -45,6 +47,7 @@ impl ActivePolicies {
             choices: Vec::new(),
             heartbeat,
             uses_cpu_bursts: discipline.tracks_bursts(),
+            context_switch_cost: switch_cost(&*discipline, default_switch),
             discipline,
             default_switch_cost: default_switch,
         }
@@ -55,12 +58,24 @@ impl ActivePolicies {
         self.policies.binding == Binding::Late
     }
 
-    /// Returns the cost of a context switch: the discipline's own, or else the scenario's.
+    /// Returns the cost of a context switch under the discipline of a tier.
+    pub fn switch_cost_under(&self, discipline: &dyn QueueDiscipline) -> Duration {
+        switch_cost(discipline, self.default_switch_cost)
+    }
+
+    /// Returns the rule by which the queue of `server` decides.
     #[inline]
-    pub fn context_switch_cost(&self) -> Duration {
-        Some(self.discipline.context_switch())
-            .filter(|cost| !cost.is_zero())
-            .unwrap_or(self.default_switch_cost)
+    pub fn rule_of(&self, server: &Server) -> Rule {
+        server.fixed_rule.unwrap_or_else(|| Rule::Queue(self.policies.queue.index() as u8))
+    }
+
+    /// Returns whether the servers of `tier`, or those of no tier, use processor sharing.
+    pub fn shares_processors(&self, tier: Option<&TierSetup>) -> bool {
+        match tier {
+            Some(TierSetup { threads: Some(_), .. }) => true,
+            Some(TierSetup { queue: Some(policy), .. }) => policy.build().shares(),
+            _ => self.discipline.shares(),
+        }
     }
 
     pub fn heartbeat_policy(&self) -> Option<&Detect> {
@@ -70,26 +85,31 @@ impl ActivePolicies {
     pub fn set_queue(&mut self, policy: &QueuePolicy) {
         self.policies.queue = policy.clone();
         self.discipline = policy.build();
+        self.context_switch_cost = self.switch_cost_under(&*self.discipline);
         self.uses_cpu_bursts = self.discipline.tracks_bursts();
     }
 
-    /// Builds the queue of a server (a worker or one of its service replicas): the active
-    /// discipline, or FCFS under late binding, where tasks wait at the control plane. `stream`
-    /// selects its random stream.
+    /// Builds the queue of a server: that of its `tier`, or else the active discipline, or FCFS under
+    /// late binding, where tasks wait at the control plane. `stream` selects its random stream.
     pub fn build_local_queue(
         &self,
         ServerId { node, slot }: ServerId,
+        tier: Option<usize>,
         boot_count: u32,
         stream: usize,
         setup: &Setup,
     ) -> Box<dyn QueueDiscipline> {
-        if self.is_late_binding() {
-            return QueuePolicy::new("fcfs").expect("the table has fcfs").build();
-        }
-        // The first replica on a node uses the same random stream as the node itself.
-        let replica = if slot > 1 { format!("/{slot}") } else { String::new() };
+        let policy = tier
+            .and_then(|tier| setup.tiers[tier].local_policy())
+            .or_else(|| self.is_late_binding().then(fcfs));
+        // The first replica or tier on a node uses the same random stream as the node itself.
+        let replica =
+            if (2..u16::MAX).contains(&slot) { format!("/{slot}") } else { String::new() };
         let name = format!("queue/{node}/{boot_count}/{stream}{replica}");
-        let mut queue = build_queue(&self.policies.queue, Rng::stream(setup.seed, &name));
+        let mut queue = build_queue(
+            policy.as_ref().unwrap_or(&self.policies.queue),
+            Rng::stream(setup.seed, &name),
+        );
         queue.set_local();
         queue
     }
@@ -98,6 +118,26 @@ impl ActivePolicies {
     pub fn uses_membership_protocol(&self) -> bool {
         self.policies.detector.is_some() && self.heartbeat.is_none()
     }
+}
+
+impl TierSetup {
+    /// Returns the rule by which the tier's replicas decide, unless they follow the active one.
+    pub fn local_rule(&self) -> Option<Rule> {
+        self.local_policy().map(|policy| Rule::Queue(policy.index() as u8))
+    }
+
+    fn local_policy(&self) -> Option<QueuePolicy> {
+        if self.has_shared_queue { Some(fcfs()) } else { self.queue.clone() }
+    }
+}
+
+fn fcfs() -> QueuePolicy {
+    QueuePolicy::new("fcfs").expect("the table has fcfs")
+}
+
+/// Returns the discipline's own cost of a context switch, or else `default`.
+fn switch_cost(discipline: &dyn QueueDiscipline, default: Duration) -> Duration {
+    Some(discipline.context_switch()).filter(|cost| !cost.is_zero()).unwrap_or(default)
 }
 
 /// Makes a queue with its own random stream.
@@ -174,13 +214,22 @@ impl World {
         cause
     }
 
-    /// Switches all servers to a new queue discipline. A switch to or from processor sharing
-    /// preempts all running tasks.
+    /// Builds the queue of a server on an existing worker.
+    pub(in crate::world) fn build_server_queue(
+        &self,
+        id: ServerId,
+        tier: Option<usize>,
+        boot_count: u32,
+    ) -> Box<dyn QueueDiscipline> {
+        let stream = self.workers[id.node].queue_rng_stream;
+        self.active_policies.build_local_queue(id, tier, boot_count, stream, &self.setup)
+    }
+
+    /// Switches all servers to a new queue discipline, except those of tiers with their own. A switch
+    /// to or from processor sharing preempts all running tasks.
     fn switch_queue_discipline(&mut self, policy: &QueuePolicy, sink: &mut AnySink<'_>) {
-        let was_sharing = self.active_policies.discipline.shares();
         let rule = Rule::Queue(policy.index() as u8);
         self.active_policies.set_queue(policy);
-        let is_sharing = self.active_policies.discipline.shares();
         self.tasks.clear_queue_state();
         let stream = self.active_policies.choices.len();
         self.workers.iter_mut().for_each(|worker| worker.queue_rng_stream = stream);
@@ -188,17 +237,19 @@ impl World {
             .flat_map(|node| self.workers.server_ids(NodeId(node)))
             .collect();
         for id in servers {
-            if is_sharing != was_sharing {
+            let tier = self.workers[id].tier;
+            let tier_setup = tier.map(|tier| &self.setup.tiers[tier]);
+            if tier_setup.is_some_and(|tier| tier.queue.is_some()) {
+                continue;
+            }
+            let is_sharing = self.active_policies.shares_processors(tier_setup);
+            if is_sharing != self.workers[id].processor_share.is_some() {
+                self.release_held_cores(id);
                 self.preempt_all(id, rule, sink);
                 self.workers[id].set_sharing(is_sharing, self.timeline.now);
             }
-            if !self.active_policies.is_late_binding() {
-                let queue = self.active_policies.build_local_queue(
-                    id,
-                    self.workers[id.node].boot_count,
-                    stream,
-                    &self.setup,
-                );
+            if !self.active_policies.is_late_binding() && self.workers[id].fixed_rule.is_none() {
+                let queue = self.build_server_queue(id, tier, self.workers[id.node].boot_count);
                 move_queue(&mut self.workers[id].queue, queue, self.timeline.now);
                 self.workers[id].clear_discipline_state();
                 // Restart the timer of a feedback queue's periodic priority boost.

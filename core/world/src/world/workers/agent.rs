@@ -7,6 +7,7 @@
 
 mod freeze;
 mod health;
+mod hosted;
 mod run;
 
 use crate::ledger::ContainerReport;
@@ -20,6 +21,7 @@ use crate::world::workers::server::ServerId;
 use crate::world::workers::table::Workers;
 use crate::world::workers::worker::Worker;
 use crate::world::{Timer, World};
+use hosted::HostedContainers;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::event_queue::{EventRank, TimerId};
 use switchyard_base::ids::{ContainerId, NodeId, Seq, ServiceId};
@@ -28,7 +30,7 @@ use switchyard_trace::trace::{AnySink, EventKind, ExitReason, Site};
 /// A worker's containers and images.
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct Agent {
-    pub hosted: Vec<HostedContainer>,
+    pub hosted: HostedContainers,
     /// The IDs of the worker's images, each with the time at which its pull completes.
     pub images: Vec<(u16, Time)>,
     /// The time at which the containers were suspended, if they are.
@@ -128,10 +130,9 @@ impl World {
         sink: &mut AnySink<'_>,
     ) -> bool {
         loop {
-            let is_waiting = |hosted: &&HostedContainer| hosted.phase == Phase::Waiting;
-            let Some(hosted) = self.workers[node].agent.hosted.iter().find(is_waiting) else {
-                return false;
-            };
+            let containers = &self.workers[node].agent.hosted;
+            let Some(index) = containers.summary(&self.setup).first_waiting else { return false };
+            let hosted = &containers[index];
             let id = hosted.id;
             let demand = self.setup.service_demand(hosted.service);
             let now = self.timeline.now;
@@ -345,7 +346,7 @@ impl Workers {
         node: NodeId,
         container: ContainerId,
     ) -> Option<&mut HostedContainer> {
-        self[node].agent.hosted.iter_mut().find(|hosted| hosted.id == container)
+        self[node].agent.hosted.by_id_mut(container)
     }
 
     /// Handles the control plane's order to run a container on `node`.
@@ -407,8 +408,7 @@ impl Workers {
         due: Time,
         timeline: &mut Timeline,
     ) {
-        let Some(hosted) = self[node].agent.hosted.iter_mut().find(|hosted| hosted.id == container)
-        else {
+        let Some(hosted) = self[node].agent.hosted.by_id_mut(container) else {
             return;
         };
         timeline.event_queue.cancel(hosted.timer);

@@ -5,17 +5,16 @@
 
 use crate::world::World;
 use crate::world::setup::Setup;
-use crate::world::workers::agent::Phase;
-use crate::world::workers::server::ServerId;
+use crate::world::workers::io::pass_burst_end;
+use crate::world::workers::server::{Server, ServerId};
 use crate::world::workers::table::Workers;
 use crate::world::workers::worker::Worker;
 use switchyard_base::ids::{NodeId, Resources};
 use switchyard_policies::queue::{EnqueueReason, Item};
-use switchyard_trace::trace::{AnySink, ExitReason};
+use switchyard_trace::trace::AnySink;
 
 impl World {
-    /// Puts a task into the queue of a server: the worker's own (`host_server`, slot 0) or a
-    /// container's.
+    /// Puts a task into the queue of a server.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn enqueue_local(
         &mut self,
@@ -24,11 +23,25 @@ impl World {
         reason: EnqueueReason,
     ) {
         // Some queue disciplines need to know where the task's current CPU burst ends.
-        self.active_policies.pass_burst_to_discipline(&mut item, &self.tasks, &self.setup);
-        let lacks_capacity =
-            id.slot == 0 && self.workers[id.node].lacks_capacity(&item, &self.setup);
+        let server = &self.workers[id];
+        if id.slot == 0 || server.fixed_rule.is_none() {
+            self.active_policies.pass_burst_to_discipline(&mut item, &self.tasks, &self.setup);
+        } else if server.queue.tracks_bursts() {
+            pass_burst_end(&*server.queue, &mut item, &self.tasks, &self.setup);
+        }
+        let lacks_capacity = self.is_crowded_out(id, &item);
         self.workers[id.node].must_recheck_fit |= lacks_capacity;
         self.workers[id].queue.enqueue(self.timeline.now, item, reason);
+    }
+
+    /// Returns whether `item` is a task outside containers for which they leave too little capacity.
+    /// That happens if a container was placed while the order to run the task was in flight.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub(super) fn is_crowded_out(&self, id: ServerId, item: &Item) -> bool {
+        let worker = &self.workers[id.node];
+        !worker.agent.hosted.is_empty()
+            && self.workers.replica_at(id).is_none()
+            && !worker.fits_beside_containers(&self.workers[id], &item.demand, &self.setup)
     }
 
     /// Sends back the requests that found no container, and the tasks that no longer fit.
@@ -37,19 +50,17 @@ impl World {
         self.workers[node].must_recheck_fit = false;
         self.return_refused_requests(node, sink);
         let worker = &self.workers[node];
-        let fits = |item: &Item| worker.fits_beside_containers(&item.demand, &self.setup);
-        // Under processor sharing, a container may take the last free CPU from running tasks.
-        let mut not_fitting: Vec<_> = worker
-            .host_server
-            .running
-            .iter()
-            .map(|running| running.item)
-            .filter(|item| !fits(item))
-            .collect();
-        worker
-            .host_server
-            .queue
-            .for_each(&mut |item| not_fitting.extend((!fits(item)).then_some(*item)));
+        let mut not_fitting = Vec::new();
+        for server in worker.node_servers() {
+            let mut check = |item: &Item| {
+                if !worker.fits_beside_containers(server, &item.demand, &self.setup) {
+                    not_fitting.push(*item);
+                }
+            };
+            // Under processor sharing, a container may take the last free CPU from running tasks.
+            server.running.iter().for_each(|running| check(&running.item));
+            server.queue.for_each(&mut check);
+        }
         for Item { task, attempt, .. } in not_fitting {
             self.on_recall(node, task, attempt, None, sink);
             self.workers.request_scheduling(node);
@@ -58,29 +69,18 @@ impl World {
 }
 
 impl Worker {
-    /// Returns whether the containers that the worker's agent hosts leave too little capacity for
-    /// `item`. That happens if a container was placed while the order to run the task was in
-    /// flight.
-    #[inline]
-    pub fn lacks_capacity(&self, item: &Item, setup: &Setup) -> bool {
-        !self.agent.hosted.is_empty() && !self.fits_beside_containers(&item.demand, setup)
-    }
-
-    /// Returns whether `demand` fits on the worker once its other tasks, and the containers that
+    /// Returns whether `demand` fits on `server` once the other tasks, and the containers that
     /// were told to stop (`ExitReason::Told`), have ended.
     #[inline(never)]
-    pub fn fits_beside_containers(&self, demand: &Resources, setup: &Setup) -> bool {
+    pub fn fits_beside_containers(
+        &self,
+        server: &Server,
+        demand: &Resources,
+        setup: &Setup,
+    ) -> bool {
         let mut available = self.host_server.capacity;
-        for hosted in &self.agent.hosted {
-            if !matches!(
-                hosted.phase,
-                Phase::Waiting | Phase::Terminating(ExitReason::Told) | Phase::Terminated
-            ) {
-                available.reserve(&setup.services[hosted.service.index()].demand);
-            }
-        }
-        available.fits(&self.host_server.effective_demand(demand))
-            && (available.cpu > 0 || demand.cpu == 0)
+        available.reserve(&self.agent.hosted.summary(setup).lasting);
+        available.fits(&server.effective_demand(demand)) && (available.cpu > 0 || demand.cpu == 0)
     }
 }
 

@@ -1,12 +1,11 @@
 //! Interruptions of a worker's servers: a crash, a pause, or a change of speed or queue discipline.
-//! A server is a queue with its processors. A worker has a host server for plain tasks, and one for
-//! each replica (a container that serves requests).
+//! A server is a queue with its processors.
 
 use crate::world::World;
 use crate::world::scheduler::policies::ActivePolicies;
 use crate::world::setup::Setup;
 use crate::world::timeline::Timeline;
-use crate::world::workers::replica::ServingState;
+use crate::world::workers::replica::{ReplicaIndex, ServingState};
 use crate::world::workers::server::{FULL_SPEED, ServerId, throttled_speed};
 use crate::world::workers::table::Workers;
 use switchyard_base::clock::Duration;
@@ -29,11 +28,14 @@ impl World {
             self.workers.server_ids(node).map(|id| self.discard_server_tasks(id)).sum();
         let worker = &mut self.workers[node];
         worker.replicas.clear();
+        worker.replica_index = ReplicaIndex::default();
+        worker.tier_servers.clear();
         worker.inbox.clear();
         worker.refused_requests.clear();
         let server = &mut worker.host_server;
         server.free = server.capacity;
         server.cpu_beyond_requests = 0;
+        server.cpu_share = FULL_SPEED;
         server.last_task = None;
         server.is_suspended = true;
         if let Some(plane) = &mut self.control_plane.replicated {
@@ -92,11 +94,15 @@ impl Workers {
             return;
         }
         server.accrue_busy_time(timeline.now);
-        server.account_progress(timeline.now);
-        server.is_suspended = true;
-        for running in &server.running {
-            timeline.event_queue.cancel(running.timer);
+        server.advance_cpu_clock(timeline.now);
+        // Tasks under processor sharing have one clock and one timer.
+        if server.sharing_of_all().is_none() {
+            server.account_progress(timeline.now);
+            for running in &server.running {
+                timeline.event_queue.cancel(running.timer);
+            }
         }
+        server.is_suspended = true;
         self.cancel_sharing_timer(id, timeline);
     }
 
@@ -115,12 +121,15 @@ impl Workers {
         {
             return;
         }
-        let speed =
-            throttled_speed(worker.speed, replica.map_or(FULL_SPEED, |replica| replica.cpu_share));
+        let speed = throttled_speed(worker.speed, self[id].cpu_share);
         let server = &mut self[id];
         server.accrue_busy_time(timeline.now);
+        server.advance_cpu_clock(timeline.now);
         server.is_suspended = false;
         server.speed = speed;
+        if server.sharing_of_all().is_some() {
+            return self.arm_sharing_timer(id, timeline);
+        }
         for index in 0..server.running.len() {
             let running = &mut self[id].running[index];
             running.since = running.since.max(timeline.now);

@@ -6,6 +6,8 @@
 //! I/O is done. Meanwhile the task holds no resources on the worker. The duration of an I/O does
 //! not depend on what happens to the worker.
 //!
+//! A request keeps its thread, if it has one, and continues as soon as its I/O is done.
+//!
 //! An I/O burst may name a device, which the whole cluster shares. A device serves requests in FIFO
 //! order, so a burst's end is known when it is requested, and time in the device's queue counts as
 //! I/O. A request is never cancelled.
@@ -18,15 +20,16 @@ use crate::world::scheduler::dispatcher::Dispatcher;
 use crate::world::scheduler::policies::ActivePolicies;
 use crate::world::setup::Setup;
 use crate::world::timeline::Timeline;
+use crate::world::workers::awaiting::Hold;
 use crate::world::workers::server::ServerId;
 use crate::world::workers::table::Workers;
 use crate::world::{Timer, World};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::event_queue::EventRank;
 use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
-use switchyard_policies::queue::{EnqueueReason, Item};
+use switchyard_policies::queue::{EnqueueReason, Item, QueueDiscipline};
 use switchyard_scenario::{Io, IoBurst};
-use switchyard_trace::trace::{AnySink, EventKind, Site};
+use switchyard_trace::trace::{AnySink, DecisionReason, EventKind, Rule, Site};
 
 /// The interval at which the end of an I/O is retried while the node that must handle it is frozen.
 const FROZEN_RETRY_DELAY: Duration = Duration::from_millis(100);
@@ -98,16 +101,9 @@ impl World {
         index: usize,
         sink: &mut AnySink<'_>,
     ) {
-        // `stats.flow` counts the waiting and running tasks over time.
-        let (mut item, start_event) = self.workers.deschedule(
-            id,
-            index,
-            &mut self.tasks,
-            &mut self.stats.flow,
-            &mut self.timeline,
-        );
+        let (mut item, start_event) = self.deschedule(id, index);
         if let Some(task_state) =
-            self.tasks.get(item.task).filter(|_| self.active_policies.is_late_binding())
+            self.tasks.get(item.task).filter(|_| self.waits_centrally(id, item.task))
         {
             // The mark is the queue discipline's private state for the task.
             item.mark = task_state.queue_mark;
@@ -126,7 +122,7 @@ impl World {
     ) {
         let Item { task, attempt, .. } = item;
         let remaining = item.left.get();
-        let is_late_binding = self.active_policies.is_late_binding();
+        let is_late_binding = self.waits_centrally(id, task);
         let until = self.workers.reserve_io(&item, &self.tasks, &self.setup, self.timeline.now);
         let kind = EventKind::TaskBlocked { task, node: id.node, attempt, remaining, until };
         let cause = self.timeline.emit(sink, Site::Worker(id.node), start_event, kind);
@@ -148,8 +144,31 @@ impl World {
         } else {
             item.queued = self.timeline.now;
             self.workers[id].blocked.push(BlockedTask { item, until, cause });
+            if let Some(tier) = self.workers[id].pool_tier() {
+                self.workers.begin_hold(id, tier, &item, Hold::Thread, self.timeline.now);
+            } else if self.shared_queue_of(task).is_some() {
+                self.release_load(task, id.node, None);
+            }
         }
         self.workers.request_scheduling(id.node);
+    }
+
+    /// Begins the I/O that precedes the work of a task which has just got a thread. Returns whether
+    /// there is one.
+    #[inline]
+    pub(super) fn begin_leading_io_of_thread(
+        &mut self,
+        id: ServerId,
+        item: &Item,
+        sink: &mut AnySink<'_>,
+    ) -> bool {
+        let has_io = self.tasks.has_leading_or_trailing_io(item, item.left.get(), &self.setup)
+            && self.workers[id].threads.is_some();
+        if has_io {
+            self.timeline.decisions.candidates.clear();
+            self.begin_io(id, *item, None, sink);
+        }
+        has_io
     }
 
     /// Handles the end of a task's I/O. Under early binding, the task returns to its server's
@@ -169,23 +188,27 @@ impl World {
         }
         let due = |blocked: &BlockedTask| blocked.item.task == task && blocked.until <= now;
         let Some((id, index)) =
-            self.workers.find_in_servers(node, |server| server.blocked.iter().position(due))
+            self.find_in_servers(node, task, |server| server.blocked.iter().position(due))
         else {
             return;
         };
         let left = self.workers[id].blocked[index].item.left.get();
-        if left.is_zero() && self.workers[id].is_suspended {
+        let has_thread = self.workers[id].threads.is_some();
+        if (left.is_zero() || has_thread) && self.workers[id].is_suspended {
             return self.timeline.event_queue.push(
                 now + FROZEN_RETRY_DELAY,
                 EventRank::Unblock,
                 Timer::Unblock { node, task },
             );
         }
-        let BlockedTask { item, cause, .. } = self.workers[id].blocked.swap_remove(index);
+        let BlockedTask { item, cause, .. } = self.workers.take_blocked(id, index, now);
         let cause =
             self.timeline.emit(sink, Site::Worker(node), cause, EventKind::TaskUnblocked { task });
         if left.is_zero() {
-            return self.report_finished(id, task, item.attempt, cause, sink);
+            return self.on_trailing_io_done(id, &item, cause, sink);
+        }
+        if has_thread {
+            return self.continue_thread(id, &item, cause, sink);
         }
         // A task that began with an I/O is new to the queue.
         let reason =
@@ -194,6 +217,27 @@ impl World {
         // A multilevel feedback queue boosts all priorities periodically.
         self.workers.schedule_boost(id, &mut self.timeline);
         self.workers.request_scheduling(node);
+    }
+
+    /// Lets a task that kept its thread during an I/O work again.
+    fn continue_thread(
+        &mut self,
+        id: ServerId,
+        item: &Item,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        if !self.try_decline_task(id, item, sink) {
+            self.workers[id].reserve_for(item, self.timeline.now);
+            self.begin_run(
+                id,
+                item,
+                None,
+                DecisionReason { rule: Rule::Order, among: 1 },
+                cause,
+                sink,
+            );
+        }
     }
 
     /// Puts a task whose I/O is done into the central queue. A dispatcher that no longer awaits the
@@ -250,28 +294,43 @@ impl ActivePolicies {
     #[inline]
     pub fn pass_burst_to_discipline(&self, item: &mut Item, tasks: &Tasks, setup: &Setup) {
         if self.uses_cpu_bursts {
-            self.pass_burst_end(item, tasks, setup);
-        }
-    }
-
-    #[inline(never)]
-    fn pass_burst_end(&self, item: &mut Item, tasks: &Tasks, setup: &Setup) {
-        if let Some(task) = tasks.get(item.task) {
-            let rest = task.attributes.io.work_left_at_next_io(setup, task.work, item.left.get());
-            // The discipline sees predicted lengths, so the burst is the same share of the
-            // predicted work.
-            let burst =
-                u128::from(item.left.get().saturating_sub(rest).0) * u128::from(item.work.0);
-            let burst = burst
-                .checked_div(task.work.0.into())
-                .filter(|_| !matches!(task.attributes.io, IoPlan::Never));
-            let end = burst.map(|burst| item.done + Duration(burst as u64));
-            self.discipline.set_burst_end(item, end);
+            pass_burst_end(&*self.discipline, item, tasks, setup);
         }
     }
 }
 
+/// Passes the end of the task's current CPU burst to `discipline`.
+#[inline(never)]
+pub(in crate::world) fn pass_burst_end(
+    discipline: &dyn QueueDiscipline,
+    item: &mut Item,
+    tasks: &Tasks,
+    setup: &Setup,
+) {
+    if let Some(task) = tasks.get(item.task) {
+        let rest = task.attributes.io.work_left_at_next_io(setup, task.work, item.left.get());
+        // The discipline sees predicted lengths, so the burst is the same share of the
+        // predicted work.
+        let burst = u128::from(item.left.get().saturating_sub(rest).0) * u128::from(item.work.0);
+        let burst = burst
+            .checked_div(task.work.0.into())
+            .filter(|_| !matches!(task.attributes.io, IoPlan::Never));
+        let end = burst.map(|burst| item.done + Duration(burst as u64));
+        discipline.set_burst_end(item, end);
+    }
+}
+
 impl Workers {
+    /// Removes the blocked task at `index`, and frees its thread if it has one.
+    pub(super) fn take_blocked(&mut self, id: ServerId, index: usize, now: Time) -> BlockedTask {
+        let blocked = self[id].blocked.swap_remove(index);
+        if let Some(tier) = self[id].pool_tier() {
+            self.end_hold(id, tier, &blocked.item, Hold::Thread, now);
+            self.request_scheduling(id.node);
+        }
+        blocked
+    }
+
     /// Reserves the device for the I/O that a task requests now. Returns the time at which the I/O
     /// ends.
     fn reserve_io(&mut self, item: &Item, tasks: &Tasks, setup: &Setup, now: Time) -> Time {

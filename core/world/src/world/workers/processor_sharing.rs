@@ -8,7 +8,7 @@
 //! left on time.
 
 use crate::world::timeline::Timeline;
-use crate::world::workers::server::{FULL_SPEED, RunningTask, Server, ServerId};
+use crate::world::workers::server::{FULL_SPEED, RunningTask, Server, ServerId, is_attempt};
 use crate::world::workers::table::Workers;
 use crate::world::{Timer, World};
 use std::collections::{BTreeMap, BTreeSet};
@@ -85,6 +85,31 @@ impl Server {
         self.processor_share.as_ref().map_or(0, |share| share.load)
     }
 
+    /// Returns the total CPU demand of the running tasks, in thousandths of a processor.
+    pub(super) fn running_demand(&self) -> u64 {
+        match &self.processor_share {
+            Some(share) => share.load,
+            None => self.running.iter().map(|running| u64::from(running.item.demand.cpu)).sum(),
+        }
+    }
+
+    /// Returns the state of processor sharing, if every running task takes part in it.
+    pub(super) fn sharing_of_all(&self) -> Option<&SharingState> {
+        self.processor_share.as_ref().filter(|share| share.positions.len() == self.running.len())
+    }
+
+    /// Returns the index in `running` of the given attempt at `task`, or of any.
+    pub(super) fn running_index(&self, task: TaskId, attempt: Option<u32>) -> Option<usize> {
+        let Some(share) = self.sharing_of_all() else {
+            return self
+                .running
+                .iter()
+                .position(|running| is_attempt(&running.item, task, attempt));
+        };
+        let runs = (task, attempt.unwrap_or(0))..=(task, attempt.unwrap_or(u32::MAX));
+        share.positions.range(runs).map(|(_, index)| *index).min()
+    }
+
     /// Returns whether the tasks that share this server's processors ask for more than it has.
     pub fn is_oversubscribed(&self) -> bool {
         self.load() > u64::from(self.capacity.cpu)
@@ -92,7 +117,7 @@ impl Server {
 
     /// Returns the CPU in use, in thousandths of a processor.
     pub fn cpu_in_use(&self) -> u32 {
-        let held = self.capacity.cpu - self.free.cpu;
+        let held = self.capacity.cpu - self.free.cpu - self.held_cpu;
         match self.processor_share {
             Some(_) => held + self.load().min(self.free.cpu.into()) as u32,
             None => held,
@@ -155,6 +180,7 @@ impl Server {
                 share.served = served;
                 share.at = now;
             }
+            self.advance_cpu_clock(now);
         }
     }
 

@@ -1,24 +1,21 @@
-//! Replicas: the servers (queues with processors) of containers, and their shares of a worker's
-//! processors. Slot 0 of a worker is its own server, `host_server`, and the replicas follow.
+//! Replicas: the servers (queues with processors) of containers. Slot 0 of a worker is its own
+//! server, `host_server`, and the replicas follow.
 //!
-//! A replica gets the CPU that its running requests demand, up to its limit. If the worker has less
-//! than its replicas demand, they share it in proportion to their CPU requests (weighted max-min
-//! fairness, as under Linux's control groups). Plain tasks and jobs keep the CPU that they hold.
-//! All requests of a replica slow down equally.
+//! A worker may have thousands of replicas, so a scheduling pass visits only those that changed.
 
 use crate::stats::Gauge;
 use crate::world::network::message::ReturnReason;
-use crate::world::scheduler::policies::ActivePolicies;
-use crate::world::setup::{Setup, to_thousandths};
 use crate::world::timeline::Timeline;
-use crate::world::workers::agent::Phase;
-use crate::world::workers::server::{FULL_SPEED, Server, ServerId};
+use crate::world::workers::agent::HostedContainer;
+use crate::world::workers::cpu_shares::CpuAccount;
+use crate::world::workers::server::{Server, ServerId};
 use crate::world::workers::table::Workers;
+use crate::world::workers::worker::Worker;
 use crate::world::{Timer, World};
 use switchyard_base::clock::Duration;
 use switchyard_base::event_queue::EventRank;
-use switchyard_base::ids::{ContainerId, NodeId, ServiceId, TaskId};
-use switchyard_base::order::sort_by_key;
+use switchyard_base::ids::{ContainerId, NodeId, Resources, ServiceId, TaskId};
+use switchyard_policies::queue::Item;
 use switchyard_trace::trace::AnySink;
 
 /// Minimum time between a worker's refusals of requests that found no container. A dispatcher that
@@ -32,12 +29,35 @@ pub(in crate::world) struct ContainerServer {
     pub service: ServiceId,
     pub state: ServingState,
     pub server: Server,
-    /// The granted fraction of the CPU that the running requests demand, in millionths.
-    pub cpu_share: u64,
-    /// Number of running requests, for the autoscaler.
+    pub(super) account: CpuAccount,
+    /// Whether the next scheduling pass must visit the replica.
+    pub(super) needs_scheduling: bool,
+    /// Number of requests that are being served, for the autoscaler.
     pub busy: Gauge,
     /// CPU usage in thousandths of a processor, for the autoscaler.
     pub cpu: Gauge,
+}
+
+/// The lists and totals that spare a worker the scan of its replicas.
+#[derive(Clone, Default)]
+pub(in crate::world) struct ReplicaIndex {
+    /// The containers whose replicas accept requests, in ascending order, with their slots.
+    accepting: Vec<(ContainerId, u16)>,
+    /// The slots of the replicas that need scheduling or a new share of the CPU, in ascending order.
+    pub(super) changed: Vec<u16>,
+    pub(super) cpu: CpuAccount,
+    /// Whether the replicas claimed more CPU than there was, at the last division.
+    pub(super) is_contended: bool,
+}
+
+impl ReplicaIndex {
+    fn search(&self, container: ContainerId) -> Result<usize, usize> {
+        self.accepting.binary_search_by_key(&container, |(container, _)| *container)
+    }
+
+    fn next_changed(&self, after: u16) -> Option<u16> {
+        self.changed.get(self.changed.partition_point(|slot| *slot <= after)).copied()
+    }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -60,6 +80,54 @@ impl ContainerServer {
     pub fn is_killed(&self) -> bool {
         self.state == ServingState::Killed
     }
+
+    /// Returns whether a waiting request could start merely because time passes.
+    fn may_start_later(&self) -> bool {
+        let Server { queue, .. } = &self.server;
+        let smallest = Resources { cpu: 1, ..Resources::default() };
+        !queue.is_empty()
+            && (queue.preemptive() || queue.watches() || self.server.has_capacity(&smallest))
+    }
+}
+
+impl Worker {
+    /// Returns the replica in `slot`, and lists it for the next scheduling pass.
+    pub(super) fn change_replica(&mut self, slot: u16) -> &mut ContainerServer {
+        let replica = &mut self.replicas[usize::from(slot) - 1];
+        if !std::mem::replace(&mut replica.needs_scheduling, true)
+            && let Err(position) = self.replica_index.changed.binary_search(&slot)
+        {
+            self.replica_index.changed.insert(position, slot);
+        }
+        replica
+    }
+
+    /// Returns the slot for a new replica: that of an ended one without requests, or a further one.
+    fn vacant_slot(&self) -> u16 {
+        let has_ended_replicas = self.replica_index.accepting.len() < self.replicas.len();
+        let is_vacant =
+            |replica: &ContainerServer| !replica.accepts_requests() && !replica.server.has_tasks();
+        let vacant = has_ended_replicas.then(|| self.replicas.iter().position(is_vacant)).flatten();
+        vacant.unwrap_or(self.replicas.len()) as u16 + 1
+    }
+
+    fn install_replica(
+        &mut self,
+        slot: u16,
+        mut replica: ContainerServer,
+        timeline: &mut Timeline,
+    ) {
+        let (Ok(position) | Err(position)) = self.replica_index.search(replica.container);
+        self.replica_index.accepting.insert(position, (replica.container, slot));
+        if let Some(ended) = self.replicas.get_mut(usize::from(slot) - 1) {
+            timeline.event_queue.cancel(ended.server.priority_boost_timer);
+            // The worker's total includes the old account until the CPU is next divided.
+            replica.account = ended.account;
+            *ended = replica;
+        } else {
+            self.replicas.push(replica);
+        }
+    }
 }
 
 impl World {
@@ -73,33 +141,25 @@ impl World {
         let worker = &self.workers[node];
         let service = endpoints.service;
         // The worker's agent runs its containers, which it lists in `hosted`.
-        let serving =
-            worker.agent.hosted.iter().filter(|hosted| {
-                hosted.service == service && hosted.is_listening(self.timeline.now)
-            });
-        let hosted = serving.min_by_key(|hosted| Some(hosted.id) != chosen)?;
+        let serves = |hosted: &&HostedContainer| {
+            hosted.service == service && hosted.is_listening(self.timeline.now)
+        };
+        let chosen =
+            chosen.and_then(|container| worker.agent.hosted.by_id(container)).filter(serves);
+        let hosted = chosen.or_else(|| worker.agent.hosted.iter().find(serves))?;
         if let Some(id) = self.workers.server_of(node, hosted.id) {
             return Some(id);
         }
-        let vacant = worker
-            .replicas
-            .iter()
-            .position(|replica| !replica.accepts_requests() && !replica.server.has_tasks());
-        let id = ServerId { node, slot: vacant.unwrap_or(worker.replicas.len()) as u16 + 1 };
-        let capacity = endpoints.capacity_on(&worker.host_server.capacity);
-        let mut server = Server::new(
-            capacity,
-            worker.speed,
-            self.active_policies.build_local_queue(
-                id,
-                worker.boot_count,
-                worker.queue_rng_stream,
-                &self.setup,
-            ),
-            self.timeline.now,
-        );
-        let is_processor_sharing = self.active_policies.discipline.shares();
-        server.set_sharing(is_processor_sharing, self.timeline.now);
+        let id = ServerId { node, slot: worker.vacant_slot() };
+        let tier = self.setup.tiers.iter().position(|tier| tier.service == Some(service));
+        let mut capacity = endpoints.capacity_on(&worker.host_server.capacity);
+        // Without a limit, threads may use the node's idle cores.
+        if tier.is_some_and(|tier| self.setup.tiers[tier].threads.is_some())
+            && self.setup.services[service.index()].spec.limits.cpu.is_none()
+        {
+            capacity.cpu = capacity.cpu.max(worker.host_server.capacity.cpu);
+        }
+        let mut server = self.new_server(id, capacity, tier);
         server.is_suspended = hosted.run.hung;
         let state = if hosted.run.hung { ServingState::Hung } else { ServingState::Serving };
         let [busy, cpu] = [Gauge::default(); 2];
@@ -108,20 +168,12 @@ impl World {
             service,
             state,
             server,
-            cpu_share: FULL_SPEED,
+            account: CpuAccount::default(),
+            needs_scheduling: false,
             busy,
             cpu,
         };
-        let replicas = &mut self.workers[node].replicas;
-        match vacant {
-            // Cancel the replaced server's timer for priority boosts.
-            Some(index) => {
-                self.timeline.event_queue.cancel(
-                    std::mem::replace(&mut replicas[index], replica).server.priority_boost_timer,
-                );
-            }
-            None => replicas.push(replica),
-        }
+        self.workers[node].install_replica(id.slot, replica, &mut self.timeline);
         Some(id)
     }
 
@@ -151,35 +203,32 @@ impl World {
         }
     }
 
-    #[inline(never)]
+    /// Lets the replicas that have changed start requests, or send them back if they are ending.
     pub(super) fn schedule_replicas(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
-        if !self.workers[node].is_healthy() {
-            return;
-        }
-        for id in self.workers.server_ids(node).skip(1) {
-            let Some(replica) =
-                self.workers.replica_at(id).filter(|replica| !replica.accepts_requests())
-            else {
-                self.start_queued(id, sink);
-                continue;
-            };
-            let server = &replica.server;
-            let mut leaving = Vec::new();
-            if replica.is_killed() {
-                leaving.extend(
-                    server
-                        .running
-                        .iter()
-                        .map(|task| task.item)
-                        .chain(server.blocked.iter().map(|task| task.item)),
-                );
+        let mut id = ServerId::of_worker(node);
+        let count = self.workers[node].replicas.len();
+        // Requests that are sent back may change other replicas at once. New ones wait for the next pass.
+        while let Some(slot) = self.workers[node].replica_index.next_changed(id.slot)
+            && usize::from(slot) <= count
+        {
+            id.slot = slot;
+            let index = usize::from(slot) - 1;
+            let replica = &self.workers[node].replicas[index];
+            if replica.accepts_requests() {
+                self.start_queued_beside_host(id, sink);
+            } else {
+                let mut leaving: Vec<Item> = Vec::new();
+                if replica.is_killed() {
+                    leaving.extend(replica.server.begun_items());
+                }
+                replica.server.queue.for_each(&mut |item| leaving.push(*item));
+                for item in leaving {
+                    self.withdraw(id, &item, ReturnReason::Recalled, None, sink);
+                }
             }
-            server.queue.for_each(&mut |item| leaving.push(*item));
-            for item in leaving {
-                self.on_recall(node, item.task, item.attempt, None, sink);
-            }
+            let replica = &mut self.workers[node].replicas[index];
+            replica.needs_scheduling = replica.may_start_later();
         }
-        self.workers.share_cpu(node, &self.active_policies, &self.setup, &mut self.timeline);
     }
 }
 
@@ -191,10 +240,9 @@ impl Workers {
 
     /// Returns the server of a running container. It exists once the container has had a request.
     pub fn server_of(&self, node: NodeId, container: ContainerId) -> Option<ServerId> {
-        self.server_ids(node).find(|id| {
-            self.replica_at(*id)
-                .is_some_and(|replica| replica.container == container && replica.accepts_requests())
-        })
+        let index = &self[node].replica_index;
+        let (_, slot) = index.accepting[index.search(container).ok()?];
+        Some(ServerId { node, slot })
     }
 
     /// Marks a container's server as hung or ending. Its requests move in the worker's next
@@ -207,98 +255,15 @@ impl Workers {
         timeline: &mut Timeline,
     ) {
         let Some(id) = self.server_of(node, container) else { return };
-        let replica = &mut self[node].replicas[usize::from(id.slot) - 1];
+        let replica = self[node].change_replica(id.slot);
         replica.state =
             if replica.state == ServingState::Hung { ServingState::Killed } else { state };
+        if !replica.accepts_requests() {
+            self[node].replica_index.accepting.retain(|(_, slot)| *slot != id.slot);
+        }
         if state != ServingState::Draining {
             self.suspend_server(id, timeline);
         }
         self.request_scheduling(node);
     }
-
-    /// Divides a worker's processors among its replicas, and sets their speeds.
-    pub(super) fn share_cpu(
-        &mut self,
-        node: NodeId,
-        active_policies: &ActivePolicies,
-        setup: &Setup,
-        timeline: &mut Timeline,
-    ) {
-        let worker = &self[node];
-        let services = &setup.services;
-        let now = timeline.now;
-        let holding = worker
-            .agent
-            .hosted
-            .iter()
-            .filter(|hosted| !matches!(hosted.phase, Phase::Waiting | Phase::Terminated));
-        let holding = holding.map(|hosted| &services[hosted.service.index()]);
-        let reserved: u32 = holding
-            .filter(|service_setup| !service_setup.is_job())
-            .map(|service_setup| service_setup.demand.cpu)
-            .sum();
-        let idle = worker.host_server.capacity.cpu - worker.host_server.cpu_in_use();
-        let claim = |ContainerServer { server, service, .. }: &ContainerServer| {
-            let service_setup = &services[service.index()];
-            let limit = if server.is_suspended {
-                0
-            } else {
-                service_setup.spec.limits.cpu.map_or(u32::MAX, to_thousandths)
-            };
-            // Demands and grants are in millionths of a processor; other CPU amounts are in
-            // thousandths.
-            (
-                u64::from(server.cpu_in_use().min(limit)) * 1_000,
-                u64::from(service_setup.demand.cpu.max(1)),
-            )
-        };
-        let claims: Vec<_> = worker.replicas.iter().map(claim).collect();
-        let mut used_beyond_requests = 0;
-        for (slot, granted) in (1..).zip(fair_shares(u64::from(idle + reserved) * 1_000, &claims)) {
-            let replica = &mut self[node].replicas[usize::from(slot) - 1];
-            let used = (granted / 1_000) as u32;
-            replica.busy.set(now, replica.server.running.len() as u32);
-            replica.cpu.set(now, used);
-            let request = if replica.accepts_requests() {
-                setup.services[replica.service.index()].demand.cpu
-            } else {
-                0
-            };
-            used_beyond_requests += used.saturating_sub(request);
-            let cpu_share = (granted * 1_000).checked_div(replica.server.cpu_in_use().into());
-            if let Some(cpu_share) = cpu_share
-                .filter(|cpu_share| *cpu_share != replica.cpu_share && !replica.server.is_suspended)
-            {
-                replica.cpu_share = cpu_share;
-                self.suspend_server(ServerId { node, slot }, timeline);
-                self.resume_server(ServerId { node, slot }, active_policies, timeline);
-            }
-        }
-        let server = &mut self[node].host_server;
-        if server.cpu_beyond_requests != used_beyond_requests.min(idle) {
-            server.accrue_busy_time(now);
-            server.cpu_beyond_requests = used_beyond_requests.min(idle);
-        }
-    }
-}
-
-/// Returns the weighted max-min fair shares of `total`. Each claim is `(demand, weight)`.
-fn fair_shares(mut total: u64, claims: &[(u64, u64)]) -> Vec<u64> {
-    let mut shares: Vec<_> = claims.iter().map(|(demand, _)| *demand).collect();
-    if shares.iter().sum::<u64>() > total {
-        let mut order: Vec<_> = (0..claims.len()).collect();
-        sort_by_key(&mut order, |index| {
-            let (demand, weight) = claims[*index];
-            (demand * 1_000 / weight, 0)
-        });
-        let mut weights: u64 = claims.iter().map(|(_, weight)| *weight).sum();
-        for index in order {
-            let (demand, weight) = claims[index];
-            shares[index] =
-                demand.min((u128::from(total) * u128::from(weight) / u128::from(weights)) as u64);
-            total -= shares[index];
-            weights -= weight;
-        }
-    }
-    shares
 }

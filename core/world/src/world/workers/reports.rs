@@ -476,7 +476,7 @@ impl World {
             return false;
         }
         // A server is one of the worker's task queues, with the processors that serve it.
-        match self.workers.find_in_servers(node, |server| server.find(|item| item.task == task)) {
+        match self.find_attempt(node, task, None) {
             Some((_, held)) if held.attempt >= attempt => false,
             Some((id, _)) => {
                 self.drop_attempt(id, task, cause, sink);

@@ -1,13 +1,10 @@
 //! Running tasks on a server: which start, for how long, and what happens when they stop. A server
-//! is a queue with processors. A worker has its own (`host_server`), and one for each container
-//! that serves requests (`replicas`).
+//! is a queue with processors.
 //!
 //! A running task has one timer, set to its end, its next I/O or the end of its time slice,
 //! whichever comes first. Any change to its rate of progress (its worker freezes or slows down, or
 //! the discipline changes) accounts for the work done so far and sets the timer again.
 
-use crate::stats::TaskFlow;
-use crate::world::clients::source::Tasks;
 use crate::world::network::message::{MessageBody, ReturnReason};
 use crate::world::scheduler::policies::ActivePolicies;
 use crate::world::timeline::Timeline;
@@ -18,7 +15,7 @@ use switchyard_base::clock::Duration;
 use switchyard_base::event_queue::EventRank;
 use switchyard_base::ids::{NodeId, Seq, TaskId};
 use switchyard_base::order::sort_descending;
-use switchyard_policies::queue::{EnqueueReason, Item};
+use switchyard_policies::queue::{Item, QueueDiscipline};
 use switchyard_trace::trace::{
     AnySink, CandidateVerdict, DecisionCandidate, DecisionReason, EventKind, Rule, Site,
 };
@@ -39,14 +36,30 @@ impl World {
         if worker.must_recheck_fit && worker.is_healthy() {
             self.recheck_fit(node, sink);
         }
-        if !self.workers[node].replicas.is_empty() {
-            self.schedule_replicas(node, sink);
+        if self.workers[node].has_several_servers() {
+            self.schedule_beside_host(node, sink);
         }
+    }
+
+    /// Schedules the servers of tiers and containers, and divides the processors anew.
+    #[inline(never)]
+    fn schedule_beside_host(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
+        if self.workers[node].is_healthy() {
+            self.schedule_tier_servers(node, sink);
+            self.schedule_replicas(node, sink);
+            self.workers.share_cpu(node, &self.active_policies, &self.setup, &mut self.timeline);
+        }
+    }
+
+    /// Calls [`Self::start_queued`], of which only the host server has an inlined copy.
+    #[inline(never)]
+    pub(super) fn start_queued_beside_host(&mut self, id: ServerId, sink: &mut AnySink<'_>) {
+        self.start_queued(id, sink);
     }
 
     /// Starts tasks in the order of the server's queue until its head does not fit.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub(super) fn start_queued(&mut self, id: ServerId, sink: &mut AnySink<'_>) {
+    fn start_queued(&mut self, id: ServerId, sink: &mut AnySink<'_>) {
         loop {
             let now = self.timeline.now;
             let server = &mut self.workers[id];
@@ -68,12 +81,15 @@ impl World {
                         &head,
                         &mut self.timeline.decisions.candidates,
                     );
-                    let rule = Rule::Queue(self.active_policies.policies.queue.index() as u8);
+                    let rule = self.active_policies.rule_of(server);
                     decision = DecisionReason { rule, among: server.queue.len() as u32 };
                 }
                 let Some(ref item) = server.queue.dequeue(now) else { return };
                 self.start_task(id, item, decision, None, sink);
-            } else if !server.queue.preemptive() || !self.preempt(id, &head, sink) {
+            } else if !server.queue.preemptive()
+                || server.threads.is_some()
+                || !self.preempt(id, &head, sink)
+            {
                 return;
             }
         }
@@ -98,7 +114,7 @@ impl World {
             free.fits(&head.demand)
         });
         let Some(last) = last_victim else { return false };
-        let rule = Rule::Queue(self.active_policies.policies.queue.index() as u8);
+        let rule = self.active_policies.rule_of(server);
         for ((key, _, task), _) in &victims[..=last] {
             let index =
                 self.workers[id].running.iter().position(|running| running.item.task == *task);
@@ -134,23 +150,33 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        if self.extensions.is_active() && self.try_decline_task(id, item, sink) {
-            return;
+        let mut tier_timing = None;
+        if self.extensions.is_active() {
+            if self.try_decline_task(id, item, sink)
+                || self.begin_leading_io_of_thread(id, item, sink)
+            {
+                return;
+            }
+            tier_timing = self.tier_timing(id, item);
         }
         let now = self.timeline.now;
         let is_batch_task = self.batch_jobs.contains(item.task);
         let server = &mut self.workers[id];
-        server.accrue_busy_time(now);
-        server.free.reserve(&server.effective_demand(&item.demand));
+        server.reserve_for(item, now);
         let discipline = if self.active_policies.is_late_binding() {
             &self.active_policies.discipline
         } else {
             &server.queue
         };
-        let slice = discipline.slice(item).filter(|_| !is_batch_task);
-        let needs_switch = server.last_task.is_some_and(|last| last != item.task);
-        let switch_time =
-            if needs_switch { self.active_policies.context_switch_cost() } else { Duration::ZERO };
+        let slice = match tier_timing {
+            Some(timing) => timing.slice,
+            None => discipline.slice(item).filter(|_| !is_batch_task),
+        };
+        let switch_time = match tier_timing {
+            _ if server.last_task.is_none_or(|last| last == item.task) => Duration::ZERO,
+            Some(timing) => timing.switch_cost,
+            None => self.active_policies.context_switch_cost,
+        };
         server.last_task = Some(item.task);
         if !switch_time.is_zero() {
             return self.workers.begin_context_switch(
@@ -184,11 +210,13 @@ impl World {
             self.dependencies.time_to_fetch(item.task, node, &self.tasks, &self.setup)
         };
         let mut work_left_at_io = Duration::ZERO;
+        let mut source = None;
         // `stats.flow` tracks the numbers of waiting and running tasks, and `item.left` is the
         // task's remaining work.
         if let Some(task) = self.tasks.get_mut(item.task) {
             self.stats.leave_backlog(task, &self.setup, now);
             task.begin_run(&mut self.stats.flow, now);
+            source = task.source;
             work_left_at_io =
                 task.attributes.io.work_left_at_next_io(&self.setup, task.work, item.left.get());
         }
@@ -221,6 +249,9 @@ impl World {
             start_event,
             ..RunningTask::new(item, slice, now, now + input_fetch_time)
         });
+        if let Some(source) = source {
+            self.begin_metered_run(id, index, source);
+        }
         self.workers.arm_run_timer(id, index, &self.active_policies, &mut self.timeline);
     }
 
@@ -240,7 +271,7 @@ impl World {
             .index_of_due(task, attempt)
             .map(|index| (ServerId::of_worker(node), index));
         let Some((id, index)) = on_own_server.or_else(|| {
-            self.workers.find_in_servers(node, |server| server.index_of_due(task, attempt))
+            self.find_in_servers(node, task, |server| server.index_of_due(task, attempt))
         }) else {
             return;
         };
@@ -259,12 +290,10 @@ impl World {
             {
                 self.block_on_io(id, index, sink)
             }
-            Duration::ZERO => {
-                // A task may have to keep its processors until its calls to other services return.
-                if !(self.extensions.has_resilience() && self.hold_for_calls(id, index, sink)) {
-                    self.finish_running_task(id, index, sink);
-                }
+            Duration::ZERO if self.extensions.has_clients() => {
+                self.on_request_worked(id, index, sink)
             }
+            Duration::ZERO => self.finish_running_task(id, index, sink),
             left if left == running.work_left_at_next_io => self.block_on_io(id, index, sink),
             _ => self.on_slice_end(id, index, sink),
         }
@@ -274,29 +303,33 @@ impl World {
         let now = self.timeline.now;
         let server = &self.workers[id];
         let item = server.current_item(&server.running[index], now);
-        let is_late_binding = self.active_policies.is_late_binding();
+        let is_central = self.waits_centrally(id, item.task);
+        let must_yield =
+            if is_central { self.network.has_latency() } else { !server.queue.is_empty() };
         // Without network latency, a server may inspect the central queue directly.
-        let has_waiting_tasks = if is_late_binding {
-            !self.control_plane.nodes[0].dispatcher.central_queue.is_empty()
+        let queue: &mut dyn QueueDiscipline = if is_central {
+            &mut *self.control_plane.nodes[0].dispatcher.central_queue
+        } else if let Some(queue) = self.shared_queue_mut(item.task) {
+            queue
         } else {
-            !server.queue.is_empty()
+            &mut *self.workers[id].queue
         };
         // Some disciplines requeue the task even if it is alone.
-        if has_waiting_tasks
-            || self.workers.discipline_of(id, &self.active_policies).requeues_alone()
-            || is_late_binding && self.network.has_latency()
-        {
-            self.stop_task(id, index, None, Rule::Slice, ReturnReason::SliceOver, None, sink);
-            return;
+        if must_yield || !queue.is_empty() || queue.requeues_alone() {
+            return self.stop_task(
+                id,
+                index,
+                None,
+                Rule::Slice,
+                ReturnReason::SliceOver,
+                None,
+                sink,
+            );
         }
         // No other task is waiting, so this one continues with a new slice.
         // `unspent` is the unused part of the task's time slice.
         let item = Item { unspent: Duration::ZERO, ..item };
-        let slice = if is_late_binding {
-            self.control_plane.nodes[0].dispatcher.central_queue.renew(now, &item)
-        } else {
-            self.workers[id].queue.renew(now, &item)
-        };
+        let slice = queue.renew(now, &item);
         let server = &mut self.workers[id];
         server.running[index] =
             RunningTask { item, since: now, slice, ..server.running[index].clone() };
@@ -307,22 +340,22 @@ impl World {
     fn finish_running_task(&mut self, id: ServerId, index: usize, sink: &mut AnySink<'_>) {
         let now = self.timeline.now;
         let server = &mut self.workers[id];
-        server.accrue_busy_time(now);
-        let RunningTask { item: Item { task, attempt, demand, .. }, start_event, .. } =
+        let RunningTask { item: Item { task, attempt, .. }, start_event, .. } =
             server.running[index];
-        server.remove_running(index, now);
-        server.free.release(&server.effective_demand(&demand));
+        server.release_running(index, now);
         self.tasks.end_run(task, &mut self.stats.flow, self.timeline.now);
-        self.report_finished(id, task, attempt, start_event, sink);
+        self.report_finished(id, task, attempt, false, start_event, sink);
     }
 
-    /// Reports the completion of a task that has already released its resources.
+    /// Reports the completion of a task that has already released its resources: to its caller
+    /// if it is a call, and otherwise to the control plane.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn report_finished(
         &mut self,
         id: ServerId,
         task: TaskId,
         attempt: u32,
+        is_call: bool,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
@@ -331,137 +364,13 @@ impl World {
         let cause = self.timeline.emit_frequent(sink, Site::Worker(id.node), cause, kind);
         self.workers.arm_sharing_timer(id, &mut self.timeline);
         self.workers.cancel_boost_if_idle(id, &mut self.timeline);
-        self.send_report(
-            id.node,
-            MessageBody::Report { task, attempt, corrupted: false },
-            cause,
-            sink,
-        );
-        let worker = &self.workers[id.node];
-        if !worker.host_server.queue.is_empty()
-            || !worker.agent.hosted.is_empty()
-            || !worker.replicas.is_empty()
-        {
-            self.workers.request_scheduling(id.node);
-        }
-    }
-
-    /// Stops a running task before its end and puts it where it waits next.
-    #[allow(clippy::too_many_arguments)]
-    pub(in crate::world) fn stop_task(
-        &mut self,
-        id: ServerId,
-        index: usize,
-        preempted_by: Option<TaskId>,
-        rule: Rule,
-        return_reason: ReturnReason,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
-        let now = self.timeline.now;
-        let is_late_binding = self.active_policies.is_late_binding();
-        let (mut item, start_event) = self.workers.deschedule(
-            id,
-            index,
-            &mut self.tasks,
-            &mut self.stats.flow,
-            &mut self.timeline,
-        );
-        if self.batch_jobs.is_some() {
-            item = self.roll_back_task(id.node, item, cause.or(start_event), sink);
-        }
-        self.stats.counts.preempted += u64::from(return_reason == ReturnReason::Recalled);
-        self.stats.counts.slices_ended += u64::from(return_reason == ReturnReason::SliceOver);
-        let Item { task, attempt, unspent: unspent_slice, .. } = item;
-        let remaining = item.left.get();
-        let decision =
-            DecisionReason { rule, among: self.timeline.decisions.candidates.len() as u32 };
-        let cause = cause.or(start_event);
-        let kind = EventKind::TaskPreempted {
-            task,
-            node: id.node,
-            attempt,
-            remaining,
-            by: preempted_by,
-            why: decision,
-        };
-        let cause = self.timeline.emit(sink, Site::Worker(id.node), cause, kind);
-        if is_late_binding || rule == Rule::Order {
-            if let Some(task_state) =
-                self.tasks.get_mut(task).filter(|task_state| task_state.attempt == attempt)
-            {
-                task_state.unspent_slice = unspent_slice;
-            }
-            self.return_to_dispatcher(id, &item, return_reason, cause, sink);
+        if is_call {
+            self.finish_call(id, task, cause, sink);
         } else {
-            item.queued = now;
-            let reason =
-                if rule == Rule::Slice { EnqueueReason::Expired } else { EnqueueReason::Preempted };
-            self.enqueue_local(id, item, reason);
+            let report = MessageBody::Report { task, attempt, corrupted: false };
+            self.send_report(id.node, report, cause, sink);
         }
-        self.workers.request_scheduling(id.node);
-    }
-
-    /// Discards an outdated attempt at `task` without notifying the dispatcher.
-    pub(in crate::world) fn drop_attempt(
-        &mut self,
-        id: ServerId,
-        task: TaskId,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
-        self.workers[id].queue.remove(task);
-        self.workers[id].blocked.retain(|blocked| blocked.item.task != task);
-        if let Some(index) =
-            self.workers[id].running.iter().position(|running| running.item.task == task)
-        {
-            let (Item { attempt, left, .. }, _) = self.workers.deschedule(
-                id,
-                index,
-                &mut self.tasks,
-                &mut self.stats.flow,
-                &mut self.timeline,
-            );
-            let decision = DecisionReason { rule: Rule::Order, among: 0 };
-            let kind = EventKind::TaskPreempted {
-                task,
-                node: id.node,
-                attempt,
-                remaining: left.get(),
-                by: None,
-                why: decision,
-            };
-            self.timeline.emit(sink, Site::Worker(id.node), cause, kind);
-            self.workers.request_scheduling(id.node);
-        }
-    }
-
-    /// Discards all running, blocked and waiting tasks of a server. Returns their number.
-    pub(super) fn discard_server_tasks(&mut self, id: ServerId) -> usize {
-        let worker = &self.workers[id.node];
-        let queue = self.active_policies.build_local_queue(
-            id,
-            worker.boot_count + 1,
-            worker.queue_rng_stream,
-            &self.setup,
-        );
-        let server = &mut self.workers[id];
-        server.accrue_busy_time(self.timeline.now);
-        let lost = server.running.len()
-            + server.blocked.len()
-            + std::mem::replace(&mut server.queue, queue).len();
-        while let Some(last) = self.workers[id].running.len().checked_sub(1) {
-            self.workers.deschedule(
-                id,
-                last,
-                &mut self.tasks,
-                &mut self.stats.flow,
-                &mut self.timeline,
-            );
-        }
-        self.workers[id].blocked.clear();
-        self.workers.cancel_boost_if_idle(id, &mut self.timeline);
-        lost
+        self.workers.offer_free_capacity(id.node);
     }
 }
 
@@ -512,30 +421,15 @@ impl Workers {
         self[id].running[index].timer = timer;
     }
 
-    /// Takes a running task off its processor. Returns its up-to-date item and its start event.
-    pub fn deschedule(
-        &mut self,
-        id: ServerId,
-        index: usize,
-        tasks: &mut Tasks,
-        flow: &mut TaskFlow,
-        timeline: &mut Timeline,
-    ) -> (Item, Option<Seq>) {
-        let now = timeline.now;
-        let server = &mut self[id];
-        server.accrue_busy_time(now);
-        let running = &server.running[index];
-        let item = Item {
-            unspent: server.unspent_slice(running, now),
-            ..server.current_item(running, now)
-        };
-        let running = server.remove_running(index, now);
-        server.free.release(&server.effective_demand(&item.demand));
-        timeline.event_queue.cancel(running.timer);
-        if server.take_context_switch(&item).is_none() {
-            tasks.end_run(item.task, flow, timeline.now);
+    /// Requests a scheduling pass, if anything on `node` may use the capacity that a task has freed.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub(super) fn offer_free_capacity(&mut self, node: NodeId) {
+        let worker = &self[node];
+        if !worker.host_server.queue.is_empty()
+            || !worker.agent.hosted.is_empty()
+            || worker.has_several_servers()
+        {
+            self.request_scheduling(node);
         }
-        self.arm_sharing_timer(id, timeline);
-        (item, running.start_event)
     }
 }

@@ -1,17 +1,23 @@
 //! Servers: a queue with the processors that serve it.
 //!
-//! A worker has one server for its plain tasks, and one for each container that serves requests.
-//! Disciplines, slices, I/O and admission see a server, and so cannot tell the two apart.
+//! A worker has one server for its plain tasks, one for each container that serves requests, and
+//! one for each other tier with threads or its own queue. Disciplines, slices, I/O and admission
+//! see a server, and so cannot tell them apart.
 
+use crate::world::workers::awaiting::{AwaitingTask, Hold};
 use crate::world::workers::context_switch::ContextSwitch;
 use crate::world::workers::io::BlockedTask;
+use crate::world::workers::meters::{CpuClock, RunMeter};
 use crate::world::workers::processor_sharing::SharingState;
+use crate::world::workers::tier::CORE;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::event_queue::TimerId;
 use switchyard_base::ids::{NodeId, Resources, Seq, Speed, TaskId};
+use switchyard_policies::queue::task_vec::TaskVec;
 use switchyard_policies::queue::{
     Cluster, Item, Machine, PlacedTask, QueueDiscipline, RemainingWork,
 };
+use switchyard_trace::trace::Rule;
 
 /// A speed of 1, in the unit of [`Server::speed`].
 pub(in crate::world) const FULL_SPEED: u64 = 1_000_000;
@@ -20,7 +26,7 @@ pub(in crate::world) const FULL_SPEED: u64 = 1_000_000;
 pub(in crate::world) struct ServerId {
     pub node: NodeId,
     /// Index of the server on its worker: 0 for the worker's own server, then those of its
-    /// containers (service replicas).
+    /// containers (service replicas). Those of tiers count down from [`u16::MAX`].
     pub slot: u16,
 }
 
@@ -28,6 +34,16 @@ impl ServerId {
     #[inline]
     pub fn of_worker(node: NodeId) -> Self {
         Self { node, slot: 0 }
+    }
+
+    /// Returns the ID of the server at `index` of the worker's `tier_servers`.
+    pub(super) fn of_tier(node: NodeId, index: usize) -> Self {
+        Self { node, slot: u16::MAX - index as u16 }
+    }
+
+    /// Returns the index that was passed to [`Self::of_tier`].
+    pub(super) fn tier_index(self) -> usize {
+        usize::from(u16::MAX - self.slot)
     }
 }
 
@@ -45,6 +61,19 @@ pub(in crate::world) struct Server {
     pub switches: Vec<ContextSwitch>,
     /// Tasks that do I/O.
     pub blocked: Vec<BlockedTask>,
+    /// Tasks that wait for their calls. Invariant: it has at most one attempt at a task.
+    pub awaiting: TaskVec<AwaitingTask>,
+    /// The tier that the server belongs to, or `None` for a worker's own server.
+    pub tier: Option<usize>,
+    /// The size of the thread pool. Invariant: a server with threads uses processor sharing.
+    pub threads: Option<u32>,
+    /// The discipline of `queue`, if the tier decides it.
+    pub fixed_rule: Option<Rule>,
+    /// The granted fraction of the CPU that the running tasks would use, in millionths.
+    pub cpu_share: u64,
+    pub(super) cpu_clock: CpuClock,
+    /// Thousandths of processors that are allocated to tasks that wait for calls, and so are idle.
+    pub held_cpu: u32,
     /// The tasks' progress under processor sharing, or `None` without it.
     pub processor_share: Option<SharingState>,
     /// Timer for the queue's next priority boost.
@@ -52,7 +81,7 @@ pub(in crate::world) struct Server {
     /// The task that was scheduled most recently.
     pub last_task: Option<TaskId>,
     /// Thousandths of processors that count as busy although they are free: replicas use them
-    /// beyond their requests.
+    /// beyond their requests, or the servers of tiers do.
     pub cpu_beyond_requests: u32,
     /// Thousandths of processors that are allocated but in a context switch.
     pub switching_cpu: u32,
@@ -80,6 +109,8 @@ pub(in crate::world) struct RunningTask {
     pub timer: TimerId,
     /// The event that started this run of the task.
     pub start_event: Option<Seq>,
+    /// The meter of a client's request.
+    pub meter: Option<RunMeter>,
 }
 
 impl RunningTask {
@@ -95,6 +126,7 @@ impl RunningTask {
             service_goal: 0,
             timer: TimerId::NONE,
             start_event: None,
+            meter: None,
         }
     }
 
@@ -121,6 +153,13 @@ impl Server {
             running: Vec::with_capacity(1),
             switches: Vec::new(),
             blocked: Vec::new(),
+            awaiting: TaskVec::default(),
+            tier: None,
+            threads: None,
+            fixed_rule: None,
+            cpu_share: FULL_SPEED,
+            cpu_clock: CpuClock::default(),
+            held_cpu: 0,
             processor_share: None,
             priority_boost_timer: TimerId::NONE,
             last_task: None,
@@ -155,13 +194,7 @@ impl Server {
     /// Returns the time that `work` takes at the server's speed.
     #[inline]
     pub(in crate::world) fn time_for_work(&self, work: Duration) -> Duration {
-        match self.speed {
-            FULL_SPEED => work,
-            speed => {
-                let time = (u128::from(work.0) * u128::from(FULL_SPEED)).div_ceil(speed.into());
-                Duration(u64::try_from(time).unwrap_or(u64::MAX))
-            }
-        }
+        time_at_speed(work, self.speed)
     }
 
     /// Returns the actual, not the predicted, remaining work of a running task.
@@ -213,18 +246,25 @@ impl Server {
         }
     }
 
-    /// Passes the server's resources and running tasks to its queue discipline.
+    /// Passes the server's resources and the tasks that hold them to its queue discipline. A thread
+    /// pool appears as a machine with a core for each thread.
     pub fn pass_state_to_queue(&mut self, node: NodeId, now: Time) {
-        let Self { capacity, free, speed, .. } = *self;
+        let Self { mut capacity, mut free, speed, .. } = *self;
+        let mut placed = Vec::with_capacity(self.running.len());
+        let mut add = |item| placed.push(PlacedTask { item, node, since: now });
+        self.running.iter().for_each(|running| add(self.current_item(running, now)));
+        if self.threads.is_some() || self.held_cpu > 0 {
+            let holders = self.awaiting.iter().filter(|awaiting| awaiting.hold != Hold::Nothing);
+            holders.for_each(|awaiting| add(awaiting.item));
+        }
+        if let Some(threads) = self.threads {
+            self.blocked.iter().for_each(|blocked| add(blocked.item));
+            capacity.cpu = threads.saturating_mul(CORE);
+            free.cpu = capacity.cpu - placed.iter().map(|task| task.item.demand.cpu).sum::<u32>();
+        }
         // `Machine::speed` is in thousandths, and the server's speed in millionths.
         let machine =
             Machine { node, up: true, capacity, free, speed: (speed / 1_000).max(1) as u32 };
-        let placed = |running: &RunningTask| PlacedTask {
-            item: self.current_item(running, now),
-            node,
-            since: now,
-        };
-        let placed: Vec<_> = self.running.iter().map(placed).collect();
         self.queue.watch(now, &Cluster { machines: &[machine], held: &placed });
     }
 
@@ -251,22 +291,66 @@ impl Server {
     /// Returns whether a task with `demand` fits on the server now.
     #[inline]
     pub fn has_capacity(&self, demand: &Resources) -> bool {
-        self.free.fits(&self.effective_demand(demand))
+        match self.processor_share {
+            None => self.free.fits(demand),
+            Some(_) => self.free.fits(&demand.without_cpu()) && !self.is_out_of_threads(),
+        }
     }
 
-    /// Returns whether the server has any waiting, running or blocked task.
+    /// Reserves the resources of a task that is about to run.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub(super) fn reserve_for(&mut self, item: &Item, now: Time) {
+        self.accrue_busy_time(now);
+        self.free.reserve(&self.effective_demand(&item.demand));
+    }
+
+    /// Removes the running task at `index`, and frees its resources.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub(super) fn release_running(&mut self, index: usize, now: Time) {
+        self.accrue_busy_time(now);
+        let demand = self.running[index].item.demand;
+        self.remove_running(index, now);
+        self.free.release(&self.effective_demand(&demand));
+    }
+
+    /// Returns the number of tasks that wait for a processor or a thread.
+    pub fn waiting_count(&self) -> usize {
+        self.queue.len()
+    }
+
+    /// Returns whether the server has any task.
     pub fn has_tasks(&self) -> bool {
-        !(self.queue.is_empty() && self.running.is_empty() && self.blocked.is_empty())
+        self.in_progress() > 0 || !self.queue.is_empty()
     }
 
-    /// Returns the first running, blocked or waiting task that satisfies `predicate`.
-    pub fn find(&self, mut predicate: impl FnMut(&Item) -> bool) -> Option<Item> {
+    /// Returns the items of the tasks that run, do I/O or wait for calls.
+    pub fn begun_items(&self) -> impl Iterator<Item = &Item> {
+        let running = self.running.iter().map(|task| &task.item);
+        let blocked = self.blocked.iter().map(|task| &task.item);
+        running.chain(blocked).chain(self.awaiting.iter().map(|task| &task.item))
+    }
+
+    /// Returns the given attempt at `task`, or any, without a scan of the waiting tasks.
+    pub(super) fn find_attempt(&mut self, task: TaskId, attempt: Option<u32>) -> Option<Item> {
+        let is_match = |item: &Item| is_attempt(item, task, attempt);
         let begun = self
-            .running
-            .iter()
-            .map(|task| &task.item)
-            .chain(self.blocked.iter().map(|task| &task.item));
-        let mut found = begun.copied().find(&mut predicate);
+            .running_index(task, attempt)
+            .map(|index| self.running[index].item)
+            .or_else(|| self.blocked_index(task, attempt).map(|index| self.blocked[index].item))
+            .or_else(|| self.awaiting_task(task).map(|task| task.item).filter(is_match));
+        let item = begun.or_else(|| self.queue.find(task))?;
+        // The queue of a worker that was wrongly declared dead may hold several attempts.
+        if is_match(&item) { Some(item) } else { self.find(is_match) }
+    }
+
+    /// Returns the index in `blocked` of the given attempt at `task`, or of any.
+    pub(super) fn blocked_index(&self, task: TaskId, attempt: Option<u32>) -> Option<usize> {
+        self.blocked.iter().position(|blocked| is_attempt(&blocked.item, task, attempt))
+    }
+
+    /// Returns the first of all the server's tasks that satisfies `predicate`.
+    pub fn find(&self, mut predicate: impl FnMut(&Item) -> bool) -> Option<Item> {
+        let mut found = self.begun_items().copied().find(&mut predicate);
         if found.is_none() {
             self.queue.any(&mut |item| {
                 found = predicate(item).then_some(*item);
@@ -294,4 +378,21 @@ impl Server {
 pub(super) fn throttled_speed(speed: Speed, cpu_share: u64) -> u64 {
     // `speed` is in thousandths, so the result is in millionths.
     (u64::from(speed.0) * cpu_share / 1_000).max(1)
+}
+
+/// Returns the time that `work` takes at `speed`, in the unit of [`Server::speed`].
+#[inline]
+pub(super) fn time_at_speed(work: Duration, speed: u64) -> Duration {
+    match speed {
+        FULL_SPEED => work,
+        speed => {
+            let time = (u128::from(work.0) * u128::from(FULL_SPEED)).div_ceil(speed.into());
+            Duration(u64::try_from(time).unwrap_or(u64::MAX))
+        }
+    }
+}
+
+/// Returns whether `item` is the given attempt at `task`, or any attempt if that is `None`.
+pub(super) fn is_attempt(item: &Item, task: TaskId, attempt: Option<u32>) -> bool {
+    item.task == task && attempt.is_none_or(|attempt| attempt == item.attempt)
 }

@@ -3,6 +3,7 @@
 
 use crate::stats::CpuMeters;
 use crate::world::network::link::Network;
+use crate::world::workers::meters::TierMeter;
 use crate::world::workers::server::{RunningTask, Server, ServerId};
 use crate::world::workers::worker::Worker;
 use std::collections::BTreeMap;
@@ -23,6 +24,8 @@ pub(in crate::world) struct Workers {
     undecided: Vec<NodeId>,
     /// The time until which each I/O device is busy.
     pub(super) device_busy_until: BTreeMap<String, Time>,
+    /// The meters by tier, up to the last tier that has run a request.
+    pub(super) tier_meters: Vec<TierMeter>,
 }
 
 impl Workers {
@@ -89,20 +92,15 @@ impl Workers {
         }
     }
 
-    /// Returns the servers of `node`. Slot 0 is the host server, for tasks outside containers. The
-    /// others are its `replicas`, the containers that serve requests.
+    /// Returns the servers of `node`: the host server, those of containers, and those of tiers.
     pub fn server_ids(&self, node: NodeId) -> impl Iterator<Item = ServerId> + use<> {
-        (0..=self[node].replicas.len() as u16).map(move |slot| ServerId { node, slot })
+        (0..=self[node].replicas.len() as u16)
+            .map(move |slot| ServerId { node, slot })
+            .chain(self.tier_server_ids(node))
     }
 
-    /// Returns the first server of `node` for which `find` returns a value, together with that
-    /// value.
-    pub fn find_in_servers<T>(
-        &self,
-        node: NodeId,
-        find: impl Fn(&Server) -> Option<T>,
-    ) -> Option<(ServerId, T)> {
-        self.server_ids(node).find_map(|id| Some((id, find(&self[id])?)))
+    pub(super) fn tier_server_ids(&self, node: NodeId) -> impl Iterator<Item = ServerId> + use<> {
+        (0..self[node].tier_servers.len()).map(move |index| ServerId::of_tier(node, index))
     }
 
     /// Returns the used and available processor time of all workers until `at`, assuming no state
@@ -129,7 +127,7 @@ impl Workers {
 
     /// Returns whether `node` has tasks that run outside containers.
     pub fn has_tasks_outside_containers(&self, node: NodeId) -> bool {
-        self[node].host_server.has_tasks()
+        self[node].node_servers().any(Server::has_tasks)
     }
 
     pub fn worker_named(&self, name: &str) -> Option<(u16, &Worker)> {
@@ -169,11 +167,7 @@ impl Index<ServerId> for Workers {
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn index(&self, id: ServerId) -> &Server {
         let worker = &self[id.node];
-        if id.slot == 0 {
-            &worker.host_server
-        } else {
-            &worker.replicas[usize::from(id.slot) - 1].server
-        }
+        if id.slot == 0 { &worker.host_server } else { worker.server_beside_host(id) }
     }
 }
 
@@ -181,10 +175,25 @@ impl IndexMut<ServerId> for Workers {
     #[inline]
     fn index_mut(&mut self, id: ServerId) -> &mut Server {
         let worker = &mut self[id.node];
-        if id.slot == 0 {
-            &mut worker.host_server
+        if id.slot == 0 { &mut worker.host_server } else { worker.server_beside_host_mut(id) }
+    }
+}
+
+impl Worker {
+    #[inline(never)]
+    fn server_beside_host(&self, id: ServerId) -> &Server {
+        match self.replicas.get(usize::from(id.slot) - 1) {
+            Some(replica) => &replica.server,
+            None => &self.tier_servers[id.tier_index()],
+        }
+    }
+
+    #[inline(never)]
+    fn server_beside_host_mut(&mut self, id: ServerId) -> &mut Server {
+        if usize::from(id.slot) <= self.replicas.len() {
+            &mut self.change_replica(id.slot).server
         } else {
-            &mut worker.replicas[usize::from(id.slot) - 1].server
+            &mut self.tier_servers[id.tier_index()]
         }
     }
 }

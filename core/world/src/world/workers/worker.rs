@@ -11,21 +11,23 @@
 //! attempt is still current.
 
 use crate::world::network::link::Envelope;
-use crate::world::network::message::{MessageBody, ReturnReason};
+use crate::world::network::message::MessageBody;
 use crate::world::scheduler::policies::ActivePolicies;
 use crate::world::setup::{node_capacity, to_thousandths};
 use crate::world::timeline::Timeline;
 use crate::world::workers::agent::Agent;
+use crate::world::workers::awaiting::AwaitingTask;
 use crate::world::workers::io::BlockedTask;
-use crate::world::workers::replica::ContainerServer;
+use crate::world::workers::replica::{ContainerServer, ReplicaIndex};
 use crate::world::workers::server::{RunningTask, Server, ServerId};
 use crate::world::workers::table::Workers;
+use crate::world::workers::tier::CORE;
 use crate::world::{Timer, World};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::event_queue::EventRank;
-use switchyard_base::ids::{NodeId, RegionId, Seq, Speed, TaskId};
+use switchyard_base::ids::{NodeId, RegionId, Seq, Speed};
 use switchyard_policies::queue::{EnqueueReason, Item, QueueDiscipline};
 use switchyard_scenario::{HOSTNAME, NodeGroup, NodeSpec, REGION, Taint};
 use switchyard_trace::trace::{AnySink, DecisionReason, EventKind, Rule, Site};
@@ -52,6 +54,9 @@ pub(in crate::world) struct Worker {
     pub host_server: Server,
     /// The servers of the containers that serve requests.
     pub replicas: Vec<ContainerServer>,
+    pub replica_index: ReplicaIndex,
+    /// The servers of the tiers that have threads or their own queue outside containers.
+    pub tier_servers: Vec<Server>,
     /// The configured speed, without any slowdown.
     pub nominal_speed: Speed,
     pub speed: Speed,
@@ -134,6 +139,8 @@ impl Worker {
             price: spec.price.unwrap_or(spec.cpu),
             host_server: Server::new(capacity, speed, queue, joined_at),
             replicas: Vec::new(),
+            replica_index: ReplicaIndex::default(),
+            tier_servers: Vec::new(),
             nominal_speed: speed,
             speed,
             up: true,
@@ -186,17 +193,25 @@ impl Worker {
     /// Returns the used and the available processor time until `at`, in thousandths of a processor
     /// times microseconds.
     pub fn used_and_available_cpu_time(&self, at: Time) -> [u128; 2] {
-        let lifetime = self.left_at.map_or(at, |left| left.min(at)).since(self.joined_at).0;
         [
             self.host_server.busy_time_until(at),
-            u128::from(lifetime) * u128::from(self.host_server.capacity.cpu),
+            u128::from(self.lifetime(at).0) * u128::from(self.host_server.capacity.cpu),
         ]
     }
 
-    /// Returns the host server, followed by the containers' servers.
+    /// Returns the time for which the worker has been in service until `at`.
+    pub fn lifetime(&self, at: Time) -> Duration {
+        self.left_at.map_or(at, |left| left.min(at)).since(self.joined_at)
+    }
+
+    #[inline]
+    pub(super) fn has_several_servers(&self) -> bool {
+        self.replicas.len() + self.tier_servers.len() > 0
+    }
+
+    /// Returns the host server, followed by the servers of tiers and containers.
     pub fn servers(&self) -> impl Iterator<Item = &Server> + Clone {
-        std::iter::once(&self.host_server)
-            .chain(self.replicas.iter().map(|replica| &replica.server))
+        self.node_servers().chain(self.replicas.iter().map(|replica| &replica.server))
     }
 
     /// Returns the running tasks of all servers.
@@ -205,9 +220,16 @@ impl Worker {
             .flat_map(|server| server.running.iter().map(move |running| (server, running)))
     }
 
-    /// Returns the items of all running tasks, with their progress updated to `now`.
+    /// Returns the items of the tasks that run or wait for calls, with their progress at `now`.
     pub fn current_items(&self, now: Time) -> impl Iterator<Item = Item> {
-        self.running().map(move |(server, running)| server.current_item(running, now))
+        self.running()
+            .map(move |(server, running)| server.current_item(running, now))
+            .chain(self.awaiting().map(|awaiting| awaiting.item))
+    }
+
+    /// Returns the tasks that wait for their calls.
+    pub fn awaiting(&self) -> impl Iterator<Item = &AwaitingTask> {
+        self.servers().flat_map(|server| server.awaiting.iter())
     }
 
     /// Returns the tasks that are blocked on I/O.
@@ -217,8 +239,7 @@ impl Worker {
 
     /// Returns the number of tasks in the worker's queues and inbox.
     pub fn waiting_count(&self) -> usize {
-        self.servers().map(|server| server.queue.len()).sum::<usize>()
-            + self.unread_orders().count()
+        self.servers().map(Server::waiting_count).sum::<usize>() + self.unread_orders().count()
     }
 
     /// Returns the last time that the worker's CPU usage was metered, which happens whenever a task
@@ -271,31 +292,79 @@ impl World {
         }
     }
 
-    /// Starts or queues `item`, a task that the control plane has ordered this worker to run.
+    /// Starts or queues `item`, a task that the control plane or a caller has sent to this worker.
     #[inline]
-    fn on_order(&mut self, node: NodeId, item: &Item, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let is_late_binding = self.active_policies.is_late_binding();
-        let worker = &self.workers[node];
-        let mut id = ServerId::of_worker(node);
-        if is_late_binding
-            && worker.host_server.queue.is_empty()
-            && worker.host_server.has_capacity(&item.demand)
-            && !worker.lacks_capacity(item, &self.setup)
+    pub(in crate::world) fn on_order(
+        &mut self,
+        node: NodeId,
+        item: &Item,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        if self.extensions.is_active() {
+            return self.on_request(node, *item, cause, sink);
+        }
+        let is_chosen = self.active_policies.is_late_binding();
+        self.accept_task(ServerId::of_worker(node), item, is_chosen, cause, sink);
+    }
+
+    /// Handles an order that may be for the server of a container or a tier.
+    #[inline(never)]
+    fn on_request(
+        &mut self,
+        node: NodeId,
+        mut item: Item,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let id =
+            if self.extensions.is_elastic() && self.extensions.is_request(item.task, &self.tasks) {
+                self.replica_for(node, item.task)
+            } else {
+                Some(self.node_server_for(node, item.task))
+            };
+        let Some(id) = id else {
+            self.workers[node].refused_requests.push(item);
+            return self.workers.request_fit_check(node);
+        };
+        if self.workers[id].threads.is_some() {
+            item.demand.cpu = item.demand.cpu.min(CORE);
+        }
+        let is_chosen = self.active_policies.is_late_binding()
+            || self.shared_queue_of(item.task).is_some()
+                && !self.tasks.has_leading_or_trailing_io(&item, item.left.get(), &self.setup);
+        self.accept_task(id, &item, is_chosen, cause, sink);
+        if self.workers[node].has_several_servers() {
+            self.workers.request_scheduling(node);
+        }
+    }
+
+    /// Queues a task on its server. If the central or a shared queue has chosen it (`is_chosen`), the
+    /// task starts at once where possible.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    fn accept_task(
+        &mut self,
+        id: ServerId,
+        item: &Item,
+        is_chosen: bool,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let node = id.node;
+        let server = &self.workers[id];
+        if is_chosen
+            && server.queue.is_empty()
+            && !server.is_suspended
+            && server.has_capacity(&item.demand)
+            && !self.is_crowded_out(id, item)
         {
             // The order decides what runs, so the choice is among one candidate.
             self.start_task(id, item, DecisionReason { rule: Rule::Order, among: 1 }, cause, sink);
             return;
         }
-        // A request to a service runs in one of its containers. Runs with such services count as
-        // elastic.
-        if self.extensions.is_elastic() && self.extensions.is_request(item.task, &self.tasks) {
-            let Some(replica) = self.replica_for(node, item.task) else {
-                self.workers[node].refused_requests.push(*item);
-                return self.workers.request_fit_check(node);
-            };
-            id = replica;
-        }
-        if self.tasks.has_leading_or_trailing_io(item, item.left.get(), &self.setup) {
+        if self.tasks.has_leading_or_trailing_io(item, item.left.get(), &self.setup)
+            && server.threads.is_none()
+        {
             return self.begin_io(id, *item, cause, sink);
         }
         self.enqueue_local(id, Item { queued: self.timeline.now, ..*item }, EnqueueReason::Arrived);
@@ -311,71 +380,6 @@ impl World {
             );
         }
         self.workers.request_scheduling(node);
-    }
-
-    /// Sends a recalled attempt back to the dispatcher, if the worker has it.
-    pub(in crate::world) fn on_recall(
-        &mut self,
-        node: NodeId,
-        task: TaskId,
-        attempt: u32,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
-        let is_recalled = |item: &Item| item.task == task && item.attempt == attempt;
-        let Some((id, _)) = self.workers.find_in_servers(node, |server| server.find(is_recalled))
-        else {
-            return;
-        };
-        let server = &mut self.workers[id];
-        if let Some(index) = server.running.iter().position(|running| is_recalled(&running.item)) {
-            return self.stop_task(
-                id,
-                index,
-                None,
-                Rule::Order,
-                ReturnReason::Recalled,
-                cause,
-                sink,
-            );
-        }
-        let item = match server.blocked.iter().position(|blocked| is_recalled(&blocked.item)) {
-            Some(index) => Some(server.blocked.swap_remove(index).item),
-            None => server.queue.remove(task),
-        };
-        if let Some(item) = item {
-            self.return_to_dispatcher(
-                id,
-                &Item { attempt, ..item },
-                ReturnReason::Recalled,
-                cause,
-                sink,
-            );
-        }
-    }
-
-    /// Sends a task back to the dispatcher with its remaining work. Progress made in a killed
-    /// container is lost.
-    pub(in crate::world) fn return_to_dispatcher(
-        &mut self,
-        id: ServerId,
-        &Item { task, attempt, left: work_left, .. }: &Item,
-        reason: ReturnReason,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
-        let lost = self
-            .workers
-            .replica_at(id)
-            .filter(|replica| replica.is_killed())
-            .and_then(|_| self.control_plane.ledger().get(task));
-        let remaining = lost.map_or(work_left.get(), |record| record.remaining);
-        self.send_report(
-            id.node,
-            MessageBody::Returned { task, attempt, remaining, return_reason: reason },
-            cause,
-            sink,
-        );
     }
 
     pub(in crate::world) fn on_heartbeat_due(&mut self, node: NodeId, sink: &mut AnySink<'_>) {

@@ -17,7 +17,7 @@ impl Workers {
         agent.frozen_since = None;
         agent.images.retain(|(_, pulled_at)| *pulled_at <= now);
         let lost = std::mem::take(&mut agent.hosted);
-        for hosted in &lost {
+        for hosted in lost.iter() {
             timeline.event_queue.cancel(hosted.timer);
         }
         lost.iter().filter(|hosted| hosted.phase != Phase::Terminated).count()
@@ -33,7 +33,7 @@ impl Workers {
         let now = timeline.now;
         worker.agent.frozen_since = Some(now);
         let mut hosted = std::mem::take(&mut worker.agent.hosted);
-        for hosted in &mut hosted {
+        for hosted in hosted.iter_mut() {
             timeline.event_queue.cancel(hosted.timer);
             hosted.run.remaining = worker.work_left(hosted, now);
             hosted.run.since = now;

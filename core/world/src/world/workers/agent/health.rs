@@ -172,9 +172,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) -> bool {
         let now = self.timeline.now;
-        let Some(hosted) =
-            self.workers[node].agent.hosted.iter_mut().find(|hosted| hosted.id == container)
-        else {
+        let Some(hosted) = self.workers[node].agent.hosted.by_id_mut(container) else {
             return true;
         };
         let spec = &self.setup.services[hosted.service.index()].spec;
@@ -207,9 +205,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) -> bool {
         let now = self.timeline.now;
-        let Some(hosted) =
-            self.workers[node].agent.hosted.iter_mut().find(|hosted| hosted.id == container)
-        else {
+        let Some(hosted) = self.workers[node].agent.hosted.by_id_mut(container) else {
             return true;
         };
         let spec = &self.setup.services[hosted.service.index()].spec;
@@ -251,9 +247,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) -> bool {
         let now = self.timeline.now;
-        let Some(hosted) =
-            self.workers[node].agent.hosted.iter_mut().find(|hosted| hosted.id == container)
-        else {
+        let Some(hosted) = self.workers[node].agent.hosted.by_id_mut(container) else {
             return true;
         };
         let setup = &self.setup.services[hosted.service.index()];
@@ -323,8 +317,7 @@ impl Workers {
         setup: &Setup,
         now: Time,
     ) {
-        let Some(hosted) = self[node].agent.hosted.iter_mut().find(|hosted| hosted.id == container)
-        else {
+        let Some(hosted) = self[node].agent.hosted.by_id_mut(container) else {
             return;
         };
         let spec = &setup.services[hosted.service.index()].spec;

@@ -5,6 +5,7 @@ use crate::view::ContainerStatus;
 use crate::world::containers::services::{ServiceSetup, Services};
 use crate::world::setup::Setup;
 use crate::world::timeline::Timeline;
+use crate::world::workers::server::{FULL_SPEED, throttled_speed, time_at_speed};
 use crate::world::workers::table::Workers;
 use crate::world::workers::worker::Worker;
 use switchyard_base::clock::{Duration, Time};
@@ -13,6 +14,11 @@ use switchyard_scenario::{Failure, RestartPolicy};
 use switchyard_trace::trace::{AnySink, EventKind, ExitReason, Site};
 
 impl Worker {
+    /// Returns the time at which a job completes its work.
+    fn job_end(&self, run: &ContainerRun) -> Time {
+        run.since + time_at_speed(run.remaining, throttled_speed(self.speed, FULL_SPEED))
+    }
+
     /// Returns the remaining work of a job at `now`.
     pub(super) fn work_left(&self, hosted: &HostedContainer, now: Time) -> Duration {
         let ContainerRun { remaining, since, .. } = hosted.run;
@@ -33,7 +39,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let found = self.workers[node].agent.hosted.iter().find(|hosted| hosted.id == container);
+        let found = self.workers[node].agent.hosted.by_id(container);
         let Some(hosted) = found else { return };
         let service = hosted.service;
         let restarts = hosted.restarts;
@@ -61,14 +67,14 @@ impl World {
     ) {
         let now = self.timeline.now;
         let worker = &self.workers[node];
-        let Some(hosted) = worker.agent.hosted.iter().find(|hosted| hosted.id == container) else {
+        let Some(hosted) = worker.agent.hosted.by_id(container) else {
             return;
         };
         let service = hosted.service;
         let version = hosted.version;
         let run = hosted.run;
         let is_job = self.setup.services[service.index()].is_job();
-        if is_job && run.since + worker.host_server.time_for_work(run.remaining) <= now {
+        if is_job && worker.job_end(&run) <= now {
             return self.on_container_exit(node, container, ExitReason::Completed, sink);
         }
         if run.fails_at <= now && !run.hung {
@@ -221,12 +227,12 @@ impl Workers {
         timeline: &mut Timeline,
     ) {
         let worker = &self[node];
-        let Some(hosted) = worker.agent.hosted.iter().find(|hosted| hosted.id == container) else {
+        let Some(hosted) = worker.agent.hosted.by_id(container) else {
             return;
         };
         let run = &hosted.run;
         let end = if setup.services[hosted.service.index()].is_job() {
-            run.since + worker.host_server.time_for_work(run.remaining)
+            worker.job_end(run)
         } else {
             Time::NEVER
         };

@@ -1,0 +1,221 @@
+//! Requests whose own work is done, and which stay on their server until their calls have ended.
+//!
+//! Such a request counts as running, but has no timer, uses no CPU and is never preempted.
+
+use crate::world::World;
+use crate::world::workers::server::{RunningTask, Server, ServerId};
+use crate::world::workers::table::Workers;
+use switchyard_base::clock::Time;
+use switchyard_base::ids::{Resources, Seq, TaskId};
+use switchyard_policies::queue::Item;
+use switchyard_policies::queue::task_vec::TaskEntry;
+use switchyard_trace::trace::AnySink;
+
+/// A task that waits for its calls.
+#[derive(Clone, Copy, Debug)]
+pub(in crate::world) struct AwaitingTask {
+    /// The task's queue item. Its `queued` is the time at which the wait began.
+    pub item: Item,
+    pub hold: Hold,
+    /// The event that started the task's last run, or ended its trailing I/O.
+    pub start_event: Option<Seq>,
+    tier: usize,
+}
+
+/// The part of its server that a task keeps from others while it does not work.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::world) enum Hold {
+    Nothing,
+    /// The task's whole demand, under `holds_worker`.
+    Cores,
+    /// A thread, and the task's memory and disk.
+    Thread,
+}
+
+impl Hold {
+    fn resources(self, item: &Item) -> Option<Resources> {
+        match self {
+            Self::Nothing => None,
+            Self::Cores => Some(item.demand),
+            Self::Thread => Some(item.demand.without_cpu()),
+        }
+    }
+}
+
+impl TaskEntry for AwaitingTask {
+    fn task(&self) -> TaskId {
+        self.item.task
+    }
+}
+
+impl Server {
+    /// Returns whether any task waits for its calls.
+    pub fn awaits_calls(&self) -> bool {
+        !self.awaiting.is_empty()
+    }
+
+    /// Returns `task`, if it waits for its calls on this server.
+    pub fn awaiting_task(&self, task: TaskId) -> Option<&AwaitingTask> {
+        self.awaiting.position_from(task, 0).map(|index| &self.awaiting[index])
+    }
+}
+
+impl World {
+    /// Finishes a task whose calls have ended, if it still waits on the server.
+    pub(in crate::world) fn finish_waiting_task(
+        &mut self,
+        id: ServerId,
+        task: TaskId,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        if let Some(AwaitingTask { item, start_event, .. }) = self.take_awaiting(id, task) {
+            self.finish_request(id, &item, cause.or(start_event), sink);
+        }
+    }
+
+    /// Finishes a running task that has no work left, or lets it wait for its calls. The run must
+    /// have clients.
+    #[inline(never)]
+    pub(super) fn on_request_worked(&mut self, id: ServerId, index: usize, sink: &mut AnySink<'_>) {
+        let now = self.timeline.now;
+        let server = &self.workers[id];
+        let item = server.current_item(&server.running[index], now);
+        let has_cores = server.processor_share.is_none();
+        let RunningTask { start_event, .. } = server.running[index];
+        self.workers.end_metered_run(id, index, now);
+        self.workers[id].release_running(index, now);
+        if self.must_await_calls(id, &item) {
+            self.await_calls(id, &item, has_cores, start_event, sink);
+        } else {
+            self.tasks.end_run(item.task, &mut self.stats.flow, now);
+            self.finish_request(id, &item, start_event, sink);
+        }
+    }
+
+    /// Finishes a task after its trailing I/O, or lets it wait for its calls.
+    pub(super) fn on_trailing_io_done(
+        &mut self,
+        id: ServerId,
+        item: &Item,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        if !(self.extensions.has_clients() && self.must_await_calls(id, item)) {
+            return self.finish_request(id, item, cause, sink);
+        }
+        if let Some(task) = self.tasks.get_mut(item.task) {
+            task.begin_run(&mut self.stats.flow, self.timeline.now);
+        }
+        self.await_calls(id, item, false, cause, sink);
+    }
+
+    /// Removes `task` from those that wait for calls, frees what it holds, and ends its run.
+    pub(super) fn take_awaiting(&mut self, id: ServerId, task: TaskId) -> Option<AwaitingTask> {
+        let index = self.workers[id].awaiting.position(task)?;
+        self.tasks.end_run(task, &mut self.stats.flow, self.timeline.now);
+        Some(self.workers.remove_awaiting(id, index, self.timeline.now))
+    }
+
+    /// Frees the cores that waiting tasks hold, because the server turns to processor sharing.
+    pub(in crate::world) fn release_held_cores(&mut self, id: ServerId) {
+        for index in (0..self.workers[id].awaiting.len()).rev() {
+            let awaiting = self.workers.remove_awaiting(id, index, self.timeline.now);
+            self.add_awaiting(id, AwaitingTask { hold: Hold::Nothing, ..awaiting });
+        }
+    }
+
+    /// Lets a task that has just released its resources wait, and begins its calls. `had_cores`
+    /// says whether it had cores of its own.
+    fn await_calls(
+        &mut self,
+        id: ServerId,
+        item: &Item,
+        had_cores: bool,
+        start_event: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let source = self.tasks.get(item.task).and_then(|task| task.source);
+        let source = &self.setup.sources[usize::from(source.expect("only requests make calls"))];
+        let hold = if self.workers[id].threads.is_some() {
+            Hold::Thread
+        } else if had_cores && source.holds_worker {
+            Hold::Cores
+        } else {
+            Hold::Nothing
+        };
+        let item = Item { queued: self.timeline.now, ..*item };
+        let awaiting = AwaitingTask { item, hold, start_event, tier: source.tier };
+        // A worker that was wrongly declared dead may still have an earlier attempt.
+        let superseded = self.take_awaiting(id, item.task);
+        self.add_awaiting(id, awaiting);
+        if let Some(earlier) = superseded {
+            self.finish_request(id, &earlier.item, earlier.start_event, sink);
+        }
+        self.workers.arm_sharing_timer(id, &mut self.timeline);
+        self.workers.offer_free_capacity(id.node);
+        self.begin_calls(item.task, start_event, sink);
+    }
+
+    fn add_awaiting(&mut self, id: ServerId, awaiting: AwaitingTask) {
+        let AwaitingTask { item, hold, tier, .. } = &awaiting;
+        self.workers.begin_hold(id, *tier, item, *hold, self.timeline.now);
+        self.workers[id].awaiting.push(awaiting);
+        if *hold == Hold::Nothing {
+            self.release_load(item.task, id.node, None);
+        }
+    }
+
+    fn finish_request(
+        &mut self,
+        id: ServerId,
+        item: &Item,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let is_call = self.tasks.get(item.task).is_some_and(|task| task.is_call);
+        self.report_finished(id, item.task, item.attempt, is_call, cause, sink);
+    }
+}
+
+impl Workers {
+    /// Reserves what a task of `tier` holds while it does not work. The CPU in use stays the same.
+    pub(super) fn begin_hold(
+        &mut self,
+        id: ServerId,
+        tier: usize,
+        item: &Item,
+        hold: Hold,
+        now: Time,
+    ) {
+        if let Some(resources) = hold.resources(item) {
+            let server = &mut self[id];
+            server.free.reserve(&resources);
+            server.held_cpu += resources.cpu;
+            self.count_threads(tier, 1, now);
+        }
+    }
+
+    /// Frees what [`Self::begin_hold`] reserved.
+    pub(super) fn end_hold(
+        &mut self,
+        id: ServerId,
+        tier: usize,
+        item: &Item,
+        hold: Hold,
+        now: Time,
+    ) {
+        if let Some(resources) = hold.resources(item) {
+            let server = &mut self[id];
+            server.free.release(&resources);
+            server.held_cpu -= resources.cpu;
+            self.count_threads(tier, -1, now);
+        }
+    }
+
+    fn remove_awaiting(&mut self, id: ServerId, index: usize, now: Time) -> AwaitingTask {
+        let awaiting = self[id].awaiting.swap_remove(index);
+        self.end_hold(id, awaiting.tier, &awaiting.item, awaiting.hold, now);
+        awaiting
+    }
+}
