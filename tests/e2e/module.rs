@@ -9,7 +9,7 @@ use std::{
     process::Command,
 };
 use switchyard::script::{Role, Script};
-use switchyard::{builtin, clock::Time, trace::Fingerprint, world::World};
+use switchyard::{builtin, clock::Time, scenario::RunConfig, trace::Fingerprint, world::World};
 use switchyard_bundle::module::FOLDER as MODULE_FOLDER;
 use xtask::{scope::report_if_missing, site, step::find_on_path, tools};
 
@@ -55,6 +55,31 @@ async fn runs_in_a_page_are_those_of_the_command_line() -> Result<()> {
             let in_page = run_with_module(page, &code).await?;
             ensure!(in_page == json!([native, native]), "{key}: {native} natively, and {in_page} in the page");
         }
+        Ok(())
+    })
+    .await
+}
+
+/// The keys of tiers and calls survive a link, an object and YAML.
+#[tokio::test]
+async fn tiers_in_a_page_have_the_metrics_of_native_code() -> Result<()> {
+    let text = include_str!("../../core/tests/tier-keys.yaml");
+    let mut world = World::from_config(&RunConfig::parse(text)?)?;
+    let mut fingerprint = Fingerprint::default();
+    world.run(Time::NEVER, &mut fingerprint);
+    let hits = world.layers()[1].cache.context("the second class is a cache")?.hits;
+    let native = json!([fingerprint.to_string(), hits, world.progress().degraded]);
+    with_page_under("module_tiers", "switchyard/", async |page| {
+        page.client.goto(&format!("{}{EXAMPLE}", page.address)).await?;
+        let code = format!(
+            "const session = new module.Session({});
+             return [session.link(), session.scenario(), session.yaml()]
+               .map((source) => module.run(source))
+               .map((end) => [end.fingerprint, end.layers[1].cache.hits, end.progress.degraded]);",
+            json!(text)
+        );
+        let in_page = run_with_module(page, &code).await?;
+        ensure!(in_page == json!([native, native, native]), "{native} natively, not {in_page}");
         Ok(())
     })
     .await

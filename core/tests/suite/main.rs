@@ -30,6 +30,8 @@ mod random_classes_cli;
 mod grade_cli;
 mod input_cli;
 mod lab_cli;
+mod layer_metrics;
+mod layers_cli;
 mod manual;
 mod metrics_cli;
 mod node_cli;

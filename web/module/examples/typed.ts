@@ -15,6 +15,16 @@ const waits: number[] = disciplines.map((queue): number => {
   return outcome.over ? outcome.metrics.all.wait.mean : Infinity;
 });
 
+const { layers } = run({
+  version: 1,
+  nodes: [{ name: "web" }, { name: "db" }],
+  workload: [
+    { class: "web", nodes: ["web"], threads: 8, tasks: [{ work: 1 }], calls: [{ class: "db", connections: 2 }] },
+    { class: "db", nodes: ["db"], service: { fixed: 2 } },
+  ],
+});
+console.log(layers.map(({ name, latency, connections }) => [name, latency?.p99, connections?.utilisation]));
+
 /** Who was elected, and in which term. */
 function elections(events: TraceEvent[], view: View): string[] {
   return events.flatMap(({ at, site, kind }) => {
