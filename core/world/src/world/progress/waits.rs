@@ -318,7 +318,7 @@ impl World {
             cause = match &serving {
                 Some(nodes) if nodes.contains(&node) => return None,
                 Some(_) => Cause::NoContainer,
-                _ if worker.fits_beside_containers(demand, &self.setup)
+                _ if worker.fits_beside_containers(&worker.host_server, demand, &self.setup)
                     && self.dispatcher_sees_capacity(node, demand) =>
                 {
                     return None;

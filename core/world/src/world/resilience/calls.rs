@@ -122,14 +122,6 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(attempt) = self.extensions.expect_clients_mut().attempts.get(task) else { return };
-        let source = &self.setup.sources[usize::from(attempt.client.source)];
-        if !source.holds_worker
-            && self.setup.tiers[source.tier].threads.is_none()
-            && let Some((server, _)) = attempt.calls.waits_on
-        {
-            self.release_load(task, server.node, self.tasks.response_time(task, self.timeline.now));
-        }
         self.continue_attempt(task, cause, sink);
     }
 

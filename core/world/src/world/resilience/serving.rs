@@ -24,7 +24,7 @@ use switchyard_base::failure::Failure;
 use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
 use switchyard_policies::admit::{Admitter, Arrival, QueueHead};
 use switchyard_policies::queue::Item;
-use switchyard_trace::trace::{AnySink, RejectReason, ResilienceEvent, Rule, Site};
+use switchyard_trace::trace::{AnySink, RejectReason, ResilienceEvent, Site};
 
 /// Admission rules with their indices in the policy table.
 pub(super) type AdmissionRules = Vec<(u8, Box<dyn Admitter>)>;
@@ -298,17 +298,14 @@ impl World {
         task: TaskId,
         sink: &mut AnySink<'_>,
     ) {
-        let found = self.workers.find_in_servers(node, |server| {
-            server.running.iter().position(|running| running.item.task == task)
-        });
-        let Some((id, index)) = found.filter(|(id, _)| !self.workers[*id].is_suspended) else {
+        let found = self.find_started(node, task);
+        let Some((id, item, started)) = found.filter(|(id, ..)| !self.workers[*id].is_suspended)
+        else {
             return;
         };
-        let started = self.workers[id].running[index].start_event;
         let cause =
             self.drop_task(Site::Worker(node), task, (Failure::Deadline, None), started, sink);
-        // `Rule::Order` marks a stop that no queue policy decided.
-        self.stop_task(id, index, None, Rule::Order, ReturnReason::Dropped, cause, sink);
+        self.withdraw(id, &item, ReturnReason::Dropped, cause, sink);
     }
 
     /// Reports to the client and the self-healing rules that `task` was completed or rejected,

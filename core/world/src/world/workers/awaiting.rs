@@ -3,6 +3,7 @@
 //! Such a request counts as running, but has no timer, uses no CPU and is never preempted.
 
 use crate::world::World;
+use crate::world::network::message::ReturnReason;
 use crate::world::workers::server::{RunningTask, Server, ServerId};
 use crate::world::workers::table::Workers;
 use switchyard_base::clock::Time;
@@ -146,11 +147,13 @@ impl World {
         };
         let item = Item { queued: self.timeline.now, ..*item };
         let awaiting = AwaitingTask { item, hold, start_event, tier: source.tier };
-        // A worker that was wrongly declared dead may still have an earlier attempt.
-        let superseded = self.take_awaiting(id, item.task);
         self.add_awaiting(id, awaiting);
-        if let Some(earlier) = superseded {
-            self.finish_request(id, &earlier.item, earlier.start_event, sink);
+        // A worker that was wrongly declared dead may still have an earlier attempt.
+        if item.attempt > 1
+            && let Some(&first) = self.workers[id].awaiting_task(item.task)
+            && first.item.attempt != item.attempt
+        {
+            self.withdraw(id, &first.item, ReturnReason::Recalled, None, sink);
         }
         self.workers.arm_sharing_timer(id, &mut self.timeline);
         self.workers.offer_free_capacity(id.node);
@@ -162,7 +165,11 @@ impl World {
         self.workers.begin_hold(id, *tier, item, *hold, self.timeline.now);
         self.workers[id].awaiting.push(awaiting);
         if *hold == Hold::Nothing {
-            self.release_load(item.task, id.node, None);
+            self.release_load(
+                item.task,
+                id.node,
+                self.tasks.response_time(item.task, self.timeline.now),
+            );
         }
     }
 

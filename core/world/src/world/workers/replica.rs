@@ -21,7 +21,7 @@ use switchyard_trace::trace::AnySink;
 /// Minimum time between a worker's refusals of requests that found no container. A dispatcher that
 /// has not learned of a container's end sends the requests again, and on a network without latency
 /// time would never pass.
-const REFUSAL_GAP: Duration = Duration::from_millis(1);
+pub(in crate::world) const REFUSAL_GAP: Duration = Duration::from_millis(1);
 
 #[derive(Clone)]
 pub(in crate::world) struct ContainerServer {
@@ -174,6 +174,9 @@ impl World {
             cpu,
         };
         self.workers[node].install_replica(id.slot, replica, &mut self.timeline);
+        if let Some(clients) = self.extensions.clients_mut() {
+            clients.caches.flush(node, &|slot, _| slot == id.slot);
+        }
         Some(id)
     }
 
@@ -217,17 +220,26 @@ impl World {
             if replica.accepts_requests() {
                 self.start_queued_beside_host(id, sink);
             } else {
-                let mut leaving: Vec<Item> = Vec::new();
-                if replica.is_killed() {
-                    leaving.extend(replica.server.begun_items());
-                }
-                replica.server.queue.for_each(&mut |item| leaving.push(*item));
-                for item in leaving {
-                    self.withdraw(id, &item, ReturnReason::Recalled, None, sink);
-                }
+                self.send_back_requests(id, sink);
             }
             let replica = &mut self.workers[node].replicas[index];
             replica.needs_scheduling = replica.may_start_later();
+        }
+    }
+
+    /// Sends back the queued requests of an ending replica, and all others if it was killed.
+    fn send_back_requests(&mut self, id: ServerId, sink: &mut AnySink<'_>) {
+        let mut leaving: Vec<Item> = Vec::new();
+        if self.workers.replica_at(id).is_some_and(ContainerServer::is_killed) {
+            leaving.extend(self.workers[id].begun_items());
+        }
+        self.workers[id].queue.for_each(&mut |item| leaving.push(*item));
+        for item in leaving {
+            self.withdraw(id, &item, ReturnReason::Recalled, None, sink);
+        }
+        // A hung container may have put off steps of its calls.
+        if let Some(clients) = self.extensions.clients_mut() {
+            clients.wake_callers(&mut self.timeline);
         }
     }
 }

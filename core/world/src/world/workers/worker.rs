@@ -169,7 +169,7 @@ impl Worker {
     /// discipline has not seen them yet.
     pub fn unread_orders(&self) -> impl Iterator<Item = &Item> {
         self.inbox.iter().filter_map(|envelope| match &envelope.body {
-            MessageBody::Order { item, .. } => Some(item),
+            MessageBody::Order { item, .. } | MessageBody::Call { item } => Some(item),
             _ => None,
         })
     }
@@ -260,7 +260,7 @@ impl World {
     ) {
         let worker = &mut self.workers[node];
         if !worker.is_reachable() {
-            return;
+            return self.on_undeliverable(envelope, sink);
         }
         if worker.paused {
             worker.inbox.push(*envelope);
