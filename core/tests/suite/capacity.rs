@@ -108,6 +108,25 @@ fn minimum_server_count_matches_erlang_c_or_is_reported_as_uncertain() {
 }
 
 #[test]
+fn the_fewest_consumers_of_a_shared_queue_match_erlang_c() {
+    let text = "
+version: 1
+nodes: [{name: mail, count: 6}, {name: web}]
+workload:
+  - class: web
+    nodes: [web]
+    arrivals: {poisson: {rate: 2.6}}
+    service: {fixed: 1us}
+    limit: 1500
+    calls: [{class: mail, async: true}]
+  - {class: mail, nodes: [mail], binding: late, service: {exponential: {mean: 1s}}}
+expect: {layers.mail.backlog.mean_age: {max: 0.6}}
+";
+    let exact = (1..).find(|servers| erlang_c_wait(*servers, 2.6) <= 0.6);
+    assert_eq!(search_min_servers(text, 6, "layers.mail.latency.mean").fewest, exact);
+}
+
+#[test]
 fn the_findings_do_not_depend_on_how_many_trials_run_at_once() {
     let text = pool_scenario(2.6, 0.3).replace("2500", "200");
     for start in [1, 3, 4, 9] {

@@ -205,6 +205,7 @@ fn has_same_tasks(a: &RunConfig, b: &RunConfig) -> bool {
         let [added_a, added_b] = [a, b].map(|config| config.additions.source(index));
         tasks(a, index) == tasks(b, index)
             && calls(a, index).eq(calls(b, index))
+            && added_a.arrivals == added_b.arrivals
             && added_a.service == added_b.service
             && added_a.patience == added_b.patience
             && added_a.tasks == added_b.tasks

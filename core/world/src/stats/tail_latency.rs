@@ -5,10 +5,10 @@
 //! buckets are shared between clones of the simulation, which serve as checkpoints.
 
 use super::histogram::Histogram;
-use super::nearest_rank;
 use crate::view::{LATENCY_BUCKETS, Latency};
 use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
+use switchyard_base::order::nearest_rank;
 
 /// The number of [`Histogram`] buckets that are combined into one bin of a time bucket.
 const BUCKETS_PER_BIN: usize = 4;
