@@ -100,7 +100,7 @@ impl ActivePolicies {
         setup: &Setup,
     ) -> Box<dyn QueueDiscipline> {
         let policy = tier
-            .and_then(|tier| setup.tiers[tier].local_policy())
+            .and_then(|tier| local_policy(&setup.tiers[tier]))
             .or_else(|| self.is_late_binding().then(fcfs));
         // The first replica or tier on a node uses the same random stream as the node itself.
         let replica =
@@ -120,15 +120,9 @@ impl ActivePolicies {
     }
 }
 
-impl TierSetup {
-    /// Returns the rule by which the tier's replicas decide, unless they follow the active one.
-    pub fn local_rule(&self) -> Option<Rule> {
-        self.local_policy().map(|policy| Rule::Queue(policy.index() as u8))
-    }
-
-    fn local_policy(&self) -> Option<QueuePolicy> {
-        if self.has_shared_queue { Some(fcfs()) } else { self.queue.clone() }
-    }
+/// Returns the discipline of the replicas of `tier`, unless they follow the active one.
+pub(in crate::world) fn local_policy(tier: &TierSetup) -> Option<QueuePolicy> {
+    if tier.has_shared_queue { Some(fcfs()) } else { tier.queue.clone() }
 }
 
 fn fcfs() -> QueuePolicy {

@@ -5,6 +5,7 @@
 //! with a limit on the requests in progress. Its discipline only orders the wait for a thread.
 
 use crate::world::World;
+use crate::world::scheduler::policies::local_policy;
 use crate::world::setup::TierSetup;
 use crate::world::workers::server::{Server, ServerId};
 use crate::world::workers::table::Workers;
@@ -12,7 +13,7 @@ use crate::world::workers::worker::Worker;
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::{NodeId, Resources, TaskId};
 use switchyard_policies::queue::Item;
-use switchyard_trace::trace::AnySink;
+use switchyard_trace::trace::{AnySink, Rule};
 
 /// One core, which is the most that a thread uses, in thousandths of a processor.
 pub(super) const CORE: u32 = 1_000;
@@ -24,10 +25,8 @@ pub(super) struct Timing {
     pub switch_cost: Duration,
 }
 
-impl TierSetup {
-    fn has_own_servers(&self) -> bool {
-        self.threads.is_some() || self.queue.is_some()
-    }
+fn has_own_servers(tier: &TierSetup) -> bool {
+    tier.threads.is_some() || tier.queue.is_some()
 }
 
 impl Server {
@@ -90,7 +89,7 @@ impl World {
 
     /// Returns the server for a task outside containers, creating it if needed.
     pub(super) fn node_server_for(&mut self, node: NodeId, task: TaskId) -> ServerId {
-        let tier = self.request_tier(task).filter(|tier| self.setup.tiers[*tier].has_own_servers());
+        let tier = self.request_tier(task).filter(|tier| has_own_servers(&self.setup.tiers[*tier]));
         let Some(tier) = tier else { return ServerId::of_worker(node) };
         let worker = &self.workers[node];
         if let Some(index) = worker.tier_server_index(tier) {
@@ -116,7 +115,8 @@ impl World {
         let mut server = Server::new(capacity, worker.speed, queue, self.timeline.now);
         server.tier = tier;
         server.threads = tier_setup.and_then(|tier| tier.threads);
-        server.fixed_rule = tier_setup.and_then(TierSetup::local_rule);
+        server.fixed_rule =
+            tier_setup.and_then(local_policy).map(|policy| Rule::Queue(policy.index() as u8));
         server.set_sharing(self.active_policies.shares_processors(tier_setup), self.timeline.now);
         server
     }
