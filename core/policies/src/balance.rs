@@ -33,6 +33,7 @@ pub(crate) mod ring;
 pub(crate) mod circle;
 mod hash_fallback;
 mod tiers;
+mod eligible;
 pub(crate) mod locality;
 #[cfg(test)]
 mod test_driver;

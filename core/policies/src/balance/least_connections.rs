@@ -6,11 +6,11 @@
 //! current weights) are kept between picks. A single best node does not touch them. nginx's
 //! lowering of a weight after errors is left out.
 
+use super::eligible::{EligibleNodes, first_few};
 use super::smooth_weighted_round_robin::RoundRobinState;
 use super::tiers::{self, LoadTiers};
 use super::{Balancer, Context, NodeState, Request};
 use std::cmp::Ordering;
-use switchyard_base::candidate::RECORDED_CANDIDATES_MAX;
 use switchyard_base::ids::NodeId;
 use switchyard_base::policy::{Entry, ScoreUnit};
 
@@ -34,6 +34,7 @@ struct LeastConnections {
     /// Index that groups the nodes into tiers of equal load and weight. While it exists, it holds
     /// the credits instead of `round_robin`.
     index: Option<LoadTiers>,
+    eligible: EligibleNodes,
     scan_count: u32,
 }
 
@@ -75,6 +76,7 @@ impl Balancer for LeastConnections {
         self.scan_count = 0;
         if let Some(index) = self.index.take() {
             self.round_robin.credits = index.into_credits();
+            self.eligible.clear();
         }
         self.pick_by_scan(cx, nodes)
     }
@@ -94,14 +96,11 @@ impl Balancer for LeastConnections {
         let index =
             self.index.get_or_insert_with(|| LoadTiers::new(nodes, &self.round_robin.credits));
         changed.iter().for_each(|node| index.update(&nodes[node.index()]));
+        let eligible = self.eligible.update(nodes, changed);
         let chosen = &nodes[index.pick()?.index()];
-        // A trace event keeps only the first few candidates and the chosen one, so record just
-        // those.
-        let first = nodes.iter().filter(|node| node.eligible).take(RECORDED_CANDIDATES_MAX);
-        let is_chosen_noted =
-            first.inspect(|node| record_load(cx, node)).filter(|node| node.id == chosen.id).count()
-                > 0;
-        if !is_chosen_noted {
+        let first = first_few(eligible);
+        first.iter().for_each(|node| record_load(cx, &nodes[node.index()]));
+        if first.last() < Some(&chosen.id) {
             record_load(cx, chosen);
         }
         Some(chosen.id)
@@ -114,7 +113,7 @@ impl Balancer for LeastConnections {
 
 /// Records `node` as a candidate, scored by its unfinished tasks per unit of weight, in
 /// thousandths.
-fn record_load(cx: &mut Context, node: &NodeState) {
+pub(super) fn record_load(cx: &mut Context, node: &NodeState) {
     cx.record_candidate(node.id, i64::from(node.active) * 1_000 / i64::from(node.weight.max(1)));
 }
 

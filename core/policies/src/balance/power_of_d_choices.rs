@@ -8,7 +8,8 @@
 //! all are drawn if there are no more than `choices`. With it, as in the paper and in Envoy, a node
 //! may be drawn twice. Envoy's rule for unequal weights is `weighted_least_request`.
 
-use super::least_connections::compare_load;
+use super::eligible::EligibleNodes;
+use super::least_connections::{compare_load, record_load};
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
 use switchyard_base::policy::{Entry, Param, ParamKind, ScoreUnit};
@@ -40,6 +41,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
         Box::new(PowerOfDChoices {
             choices: values.integer("choices") as usize,
             replacement: values.flag("replacement"),
+            eligible: EligibleNodes::default(),
         })
     },
 };
@@ -48,6 +50,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
 struct PowerOfDChoices {
     choices: usize,
     replacement: bool,
+    eligible: EligibleNodes,
 }
 
 impl Balancer for PowerOfDChoices {
@@ -57,26 +60,24 @@ impl Balancer for PowerOfDChoices {
         _request: &Request,
         nodes: &[NodeState],
     ) -> Option<NodeId> {
-        let drawn = if self.replacement {
-            sample_with_replacement(cx.rng, nodes, self.choices)
-        } else {
-            sample_distinct(cx.rng, nodes, self.choices)
-        };
-        let mut best: Option<&NodeState> = None;
-        for (draw, index) in drawn.iter().enumerate() {
-            let node = &nodes[*index];
-            if !drawn[..draw].contains(index) {
-                // Ratios are recorded in thousandths.
-                cx.record_candidate(
-                    node.id,
-                    i64::from(node.active) * 1_000 / i64::from(node.weight.max(1)),
-                );
-            }
-            if best.is_none_or(|best| compare_load(node, best).is_lt()) {
-                best = Some(node);
-            }
-        }
-        best.map(|node| node.id)
+        self.eligible.clear();
+        let count = eligible_count(nodes);
+        let mut drawn = draw_ranks(cx.rng, count, self.choices, self.replacement);
+        ranks_to_indices(&mut drawn, nodes, count);
+        least_loaded(cx, nodes, &drawn)
+    }
+
+    fn pick_after(
+        &mut self,
+        cx: &mut Context,
+        _request: &Request,
+        nodes: &[NodeState],
+        changed: &[NodeId],
+    ) -> Option<NodeId> {
+        let eligible = self.eligible.update(nodes, changed);
+        let mut drawn = draw_ranks(cx.rng, eligible.len(), self.choices, self.replacement);
+        drawn.iter_mut().for_each(|rank| *rank = eligible[*rank].index());
+        least_loaded(cx, nodes, &drawn)
     }
 
     fn boxed_clone(&self) -> Box<dyn Balancer> {
@@ -84,25 +85,32 @@ impl Balancer for PowerOfDChoices {
     }
 }
 
+/// Returns the least loaded of the nodes at the indices `drawn`.
+fn least_loaded(cx: &mut Context, nodes: &[NodeState], drawn: &[usize]) -> Option<NodeId> {
+    let mut best: Option<&NodeState> = None;
+    for (draw, index) in drawn.iter().enumerate() {
+        let node = &nodes[*index];
+        if !drawn[..draw].contains(index) {
+            record_load(cx, node);
+        }
+        if best.is_none_or(|best| compare_load(node, best).is_lt()) {
+            best = Some(node);
+        }
+    }
+    best.map(|node| node.id)
+}
+
 fn eligible_count(nodes: &[NodeState]) -> usize {
     nodes.iter().filter(|node| node.eligible).count()
 }
 
-/// Returns the index of the `rank`-th eligible node, given that `count` nodes are eligible.
-fn nth_eligible(nodes: &[NodeState], count: usize, rank: usize) -> Option<usize> {
-    if count == nodes.len() {
-        return Some(rank);
-    }
-    nodes.iter().enumerate().filter(|(_, node)| node.eligible).nth(rank).map(|(index, _)| index)
-}
-
-fn sample_with_replacement(rng: &mut Rng, nodes: &[NodeState], choices: usize) -> Vec<usize> {
-    let count = eligible_count(nodes);
-    match count {
-        0 | 1 => nth_eligible(nodes, count, 0).into_iter().take(count).collect(),
-        _ => (0..choices)
-            .filter_map(|_| nth_eligible(nodes, count, rng.below(count as u64) as usize))
-            .collect(),
+/// Replaces ranks among the `count` eligible nodes with the indices of those nodes.
+fn ranks_to_indices(ranks: &mut [usize], nodes: &[NodeState], count: usize) {
+    if count < nodes.len() {
+        for rank in ranks {
+            let mut eligible = (0..nodes.len()).filter(|index| nodes[*index].eligible);
+            *rank = eligible.nth(*rank).expect("a rank is less than the count");
+        }
     }
 }
 
@@ -110,6 +118,16 @@ fn sample_with_replacement(rng: &mut Rng, nodes: &[NodeState], choices: usize) -
 /// the order drawn.
 pub(super) fn sample_distinct(rng: &mut Rng, nodes: &[NodeState], choices: usize) -> Vec<usize> {
     let count = eligible_count(nodes);
+    let mut drawn = draw_ranks(rng, count, choices, false);
+    ranks_to_indices(&mut drawn, nodes, count);
+    drawn
+}
+
+/// Draws the ranks of up to `choices` of `count` eligible nodes.
+fn draw_ranks(rng: &mut Rng, count: usize, choices: usize, replacement: bool) -> Vec<usize> {
+    if replacement && count > 1 {
+        return (0..choices).map(|_| rng.below(count as u64) as usize).collect();
+    }
     let mut drawn = Vec::with_capacity(choices.min(count));
     // Ranks drawn so far, ascending: a draw among the others skips over them.
     let mut ranks: Vec<usize> = Vec::with_capacity(choices.min(count));
@@ -121,7 +139,7 @@ pub(super) fn sample_distinct(rng: &mut Rng, nodes: &[NodeState], choices: usize
             index += 1;
         }
         ranks.insert(index, rank);
-        drawn.extend(nth_eligible(nodes, count, rank));
+        drawn.push(rank);
     }
     drawn
 }

@@ -4,6 +4,7 @@
 //! Randomized Load Balancing* (2001), section 1. One number is drawn for a choice, and none when
 //! there is only one node. Weights are ignored, see `weighted_random`.
 
+use super::eligible::{EligibleNodes, first_few};
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
 use switchyard_base::policy::{Entry, ScoreUnit};
@@ -15,11 +16,13 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     source: "Mitzenmacher: The Power of Two Choices in Randomized Load Balancing (2001), section 1",
     measure: ScoreUnit::Turn, // The unit of the scores that explain a choice.
     params: &[],
-    build: |_| Box::new(Random),
+    build: |_| Box::<Random>::default(),
 };
 
-#[derive(Clone)]
-struct Random;
+#[derive(Clone, Default)]
+struct Random {
+    eligible: EligibleNodes,
+}
 
 impl Balancer for Random {
     fn pick(
@@ -28,12 +31,8 @@ impl Balancer for Random {
         _request: &Request,
         nodes: &[NodeState],
     ) -> Option<NodeId> {
-        let count = nodes.iter().filter(|node| node.eligible).count();
-        let drawn = match count {
-            0 => return None,
-            1 => 0,
-            _ => cx.rng.below(count as u64) as usize,
-        };
+        self.eligible.clear();
+        let drawn = draw_rank(cx, nodes.iter().filter(|node| node.eligible).count())?;
         let mut chosen = None;
         for (index, node) in nodes.iter().filter(|node| node.eligible).enumerate() {
             cx.record_candidate(node.id, index as i64);
@@ -44,8 +43,34 @@ impl Balancer for Random {
         chosen
     }
 
+    fn pick_after(
+        &mut self,
+        cx: &mut Context,
+        _request: &Request,
+        nodes: &[NodeState],
+        changed: &[NodeId],
+    ) -> Option<NodeId> {
+        let eligible = self.eligible.update(nodes, changed);
+        let drawn = draw_rank(cx, eligible.len())?;
+        let first = first_few(eligible);
+        (0..).zip(first).for_each(|(rank, node)| cx.record_candidate(*node, rank));
+        if drawn >= first.len() {
+            cx.record_candidate(eligible[drawn], drawn as i64);
+        }
+        Some(eligible[drawn])
+    }
+
     fn boxed_clone(&self) -> Box<dyn Balancer> {
         Box::new(self.clone())
+    }
+}
+
+/// Draws the rank of one of `count` eligible nodes.
+fn draw_rank(cx: &mut Context, count: usize) -> Option<usize> {
+    match count {
+        0 => None,
+        1 => Some(0),
+        _ => Some(cx.rng.below(count as u64) as usize),
     }
 }
 

@@ -1,5 +1,5 @@
 //! An index for least connections. Eligible nodes are grouped into tiers of equal load and weight,
-//! each sorted by round-robin credit.
+//! each a heap ordered by round-robin credit.
 //!
 //! A step of the smooth weighted round robin adds the same amount to every credit in a tier, so it
 //! is added once, to the tier. A pick then takes logarithmic time in the number of nodes, and gives
@@ -7,7 +7,6 @@
 
 use super::NodeState;
 use std::cmp::Ordering;
-use std::collections::BTreeSet;
 use switchyard_base::ids::NodeId;
 
 /// A node's number of unfinished tasks and its weight.
@@ -18,42 +17,89 @@ struct Tier {
     load: Load,
     /// Credit added to every member since the tier was created.
     gained: i64,
-    /// The members, sorted by debt, which is `gained` minus their credit.
-    members: BTreeSet<(i64, NodeId)>,
+    /// The members as a binary min-heap by debt, which is `gained` minus their credit.
+    members: Vec<(i64, NodeId)>,
+}
+
+impl Tier {
+    /// Moves the member at `position` up or down the heap to where it belongs.
+    fn sift(&mut self, mut position: usize, positions: &mut [usize]) {
+        let members = &mut self.members[..];
+        let member = members[position];
+        let mut store =
+            |members: &mut [(i64, NodeId)], position: usize, (debt, node): (i64, NodeId)| {
+                members[position] = (debt, node);
+                positions[node.index()] = position;
+            };
+        while position > 0 && member < members[(position - 1) / 2] {
+            let parent = members[(position - 1) / 2];
+            store(members, position, parent);
+            position = (position - 1) / 2;
+        }
+        while let Some(left) = members.get(2 * position + 1) {
+            let (next, child) = match members.get(2 * position + 2) {
+                Some(right) if right < left => (2 * position + 2, *right),
+                _ => (2 * position + 1, *left),
+            };
+            if member < child {
+                break;
+            }
+            store(members, position, child);
+            position = next;
+        }
+        store(members, position, member);
+    }
 }
 
 #[derive(Clone)]
 pub(super) struct LoadTiers {
-    /// Invariant: no tier is empty.
+    /// The tiers. An empty one is reused for another load.
     tiers: Vec<Tier>,
-    /// Each node's tier and its debt in that tier, or `None` and its credit while it is ineligible.
-    node_states: Vec<(Option<Load>, i64)>,
+    /// The index of each node's tier, or `None` for an ineligible node and for `picked`.
+    tier_of: Vec<Option<usize>>,
+    /// The position of each node in the heap of its tier.
+    positions: Vec<usize>,
+    /// The credit of each node that is in no tier.
+    credits: Vec<i64>,
+    /// The last pick with its load. That load usually changes, so it joins a tier only when needed.
+    picked: Option<(NodeId, Load)>,
 }
 
 impl LoadTiers {
     pub fn new(nodes: &[NodeState], credits: &[i64]) -> Self {
-        let node_states = (0..nodes.len())
-            .map(|index| (None, credits.get(index).copied().unwrap_or(0)))
-            .collect();
-        let mut tiers = Self { tiers: Vec::new(), node_states };
+        let mut tiers = Self {
+            tiers: Vec::new(),
+            tier_of: vec![None; nodes.len()],
+            positions: vec![0; nodes.len()],
+            credits: credits.to_vec(),
+            picked: None,
+        };
+        tiers.credits.resize(nodes.len(), 0);
         nodes.iter().for_each(|node| tiers.update(node));
         tiers
     }
 
     /// Returns the credits, by node index.
     pub fn into_credits(mut self) -> Vec<i64> {
-        (0..self.node_states.len() as u16).map(|node| self.remove(NodeId(node))).collect()
+        (0..self.credits.len() as u16).for_each(|node| self.remove(NodeId(node)));
+        self.credits
     }
 
     /// Moves a node to the tier that it belongs to now.
     pub fn update(&mut self, node: &NodeState) {
-        let credit = self.remove(node.id);
-        self.insert(node.id, node.eligible.then_some((node.active, node.weight)), credit);
+        self.picked.take_if(|(picked, _)| *picked == node.id);
+        self.remove(node.id);
+        if node.eligible {
+            self.insert(node.id, (node.active, node.weight));
+        }
     }
 
     pub fn pick(&mut self) -> Option<NodeId> {
-        let min_load =
-            self.tiers.iter().map(|tier| tier.load).min_by(|a, b| compare_loads(*a, *b))?;
+        if let Some((node, load)) = self.picked.take() {
+            self.insert(node, load);
+        }
+        let occupied = self.tiers.iter().filter(|tier| !tier.members.is_empty());
+        let min_load = occupied.map(|tier| tier.load).min_by(|a, b| compare_loads(*a, *b))?;
         let mut total = 0;
         let tied = self.tiers.iter_mut().filter(|tier| compare_loads(tier.load, min_load).is_eq());
         let best = tied.filter_map(|tier| {
@@ -65,36 +111,37 @@ impl LoadTiers {
         // If there is no tie, the node gains its weight and pays it back, so its credit is
         // unchanged.
         let (_, node, load) = best.min()?;
-        let credit = self.remove(node);
-        self.insert(node, Some(load), credit - total);
+        self.remove(node);
+        self.credits[node.index()] -= total;
+        self.picked = Some((node, load));
         Some(node)
     }
 
-    /// Removes `node` from its tier and returns its credit.
-    fn remove(&mut self, node: NodeId) -> i64 {
-        let (load, amount) = self.node_states[node.index()];
-        let Some(index) = self.tiers.iter().position(|tier| Some(tier.load) == load) else {
-            return amount;
-        };
+    /// Removes `node` from its tier, if it is in one.
+    fn remove(&mut self, node: NodeId) {
+        let Some(index) = self.tier_of[node.index()].take() else { return };
         let tier = &mut self.tiers[index];
-        tier.members.remove(&(amount, node));
-        let credit = tier.gained - amount;
-        if tier.members.is_empty() {
-            self.tiers.swap_remove(index);
+        let position = self.positions[node.index()];
+        let (debt, _) = tier.members.swap_remove(position);
+        self.credits[node.index()] = tier.gained - debt;
+        if position < tier.members.len() {
+            tier.sift(position, &mut self.positions);
         }
-        credit
     }
 
-    fn insert(&mut self, node: NodeId, load: Option<Load>, credit: i64) {
-        self.node_states[node.index()] = (load, credit);
-        let Some(load) = load else { return };
-        let index = self.tiers.iter().position(|tier| tier.load == load).unwrap_or_else(|| {
-            self.tiers.push(Tier { load, gained: 0, members: BTreeSet::new() });
+    fn insert(&mut self, node: NodeId, load: Load) {
+        let existing = self.tiers.iter().position(|tier| tier.load == load);
+        let reusable =
+            existing.or_else(|| self.tiers.iter().position(|tier| tier.members.is_empty()));
+        let index = reusable.unwrap_or_else(|| {
+            self.tiers.push(Tier { load, gained: 0, members: Vec::new() });
             self.tiers.len() - 1
         });
+        self.tier_of[node.index()] = Some(index);
         let tier = &mut self.tiers[index];
-        self.node_states[node.index()] = (Some(load), tier.gained - credit);
-        tier.members.insert((tier.gained - credit, node));
+        tier.load = load;
+        tier.members.push((tier.gained - self.credits[node.index()], node));
+        tier.sift(tier.members.len() - 1, &mut self.positions);
     }
 }
 
