@@ -17,6 +17,7 @@
 //! | `timer` | the kinds of entries in the event queue, and their dispatch to handlers |
 //! | `timeline` | the clock, the event queue, and the emission of events to the sink |
 //! | `decisions` | the candidates that explain the decision in progress |
+//! | `change_log` | the changed rows of a table, for the lists that are derived from it |
 //! | `statistics` | counters, latencies and processor usage |
 //! | `clients` | task sources, and the gateway, which routes clients to the leader |
 //! | `network` | links, reliable streams, datagrams |
@@ -44,6 +45,7 @@ mod setup;
 mod timer;
 mod timeline;
 mod decisions;
+mod change_log;
 mod statistics;
 mod clients;
 mod network;
@@ -77,9 +79,10 @@ use control::plane::ControlPlane;
 use extensions::Extensions;
 use faults::schedule::Inputs;
 use network::link::Network;
+use scheduler::balancers::BalancerRngs;
 use scheduler::dispatcher::Dispatcher;
 use scheduler::policies::ActivePolicies;
-use scheduler::route::{BalancerRngs, Routes};
+use scheduler::tiers::Routes;
 use setup::Setup;
 use statistics::Statistics;
 use std::sync::Arc;
@@ -125,7 +128,7 @@ pub struct World {
     /// The tasks' routing keys, and the node that last served each.
     keys: KeyTable,
     active_policies: ActivePolicies,
-    /// The state that routing keeps from one task to the next.
+    /// The members and the shared queues of the tiers.
     routes: Routes,
     control_plane: ControlPlane,
     network: Network,
@@ -254,6 +257,7 @@ impl World {
         if let Some(control) = &scenario.control {
             world.init_control_nodes(control, scenario);
         }
+        world.init_routes(scenario);
         // A scenario is supervised if it has a detector policy, healing rules, alarms or
         // redundancy.
         if world.setup.has_clients || scenario.is_supervised() {

@@ -4,6 +4,7 @@ use crate::world::extensions::Extensions;
 use crate::world::scheduler::dispatcher::Dispatcher;
 use crate::world::scheduler::explain::{PlacementDecision, RecentDecisions};
 use switchyard_base::ids::{NodeId, Resources, Seq};
+use switchyard_policies::balance::NodeState;
 use switchyard_trace::trace::{
     CandidateId, CandidateVerdict, DecisionCandidate, RECORDED_CANDIDATES_MAX,
 };
@@ -60,6 +61,23 @@ impl Decisions {
         dispatcher: &Dispatcher,
         extensions: &Extensions,
     ) -> u32 {
+        self.put_chosen_first(chosen);
+        let [present, ruled_out] = dispatcher.nodes.eligibility_counts();
+        if ruled_out > 0 {
+            let nodes = dispatcher.nodes.iter().filter(|node| !node.eligible && !node.removed);
+            self.explain_ruled_out(
+                nodes.take(ruled_out).map(|node| node.id),
+                demand,
+                dispatcher,
+                extensions,
+            );
+        }
+        present as u32
+    }
+
+    /// Puts `chosen` and any bound first, and drops the candidates that an event cannot keep.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn put_chosen_first(&mut self, chosen: NodeId) {
         let has_bound =
             self.candidates.first().is_some_and(|first| first.who == CandidateId::Bound);
         let bound = has_bound.then(|| self.candidates.remove(0));
@@ -73,47 +91,70 @@ impl Decisions {
             self.candidates.insert(1, bound);
         }
         self.candidates.truncate(RECORDED_CANDIDATES_MAX);
-        let [present, ruled_out] = dispatcher.nodes.eligibility_counts();
-        if ruled_out > 0 {
-            self.explain_ruled_out(ruled_out, demand, dispatcher, extensions);
-        }
-        present as u32
     }
 
-    /// Adds at most `ruled_out` ineligible nodes to the list of candidates, each with the reason.
-    fn explain_ruled_out(
+    /// Appends as many of the ineligible `nodes` as an event can keep, each with the reason.
+    pub fn explain_ruled_out(
         &mut self,
-        ruled_out: usize,
+        nodes: impl Iterator<Item = NodeId>,
         demand: &Resources,
         dispatcher: &Dispatcher,
         extensions: &Extensions,
     ) {
-        let nodes = dispatcher
-            .nodes
-            .iter()
-            .zip(&dispatcher.liveness)
-            .filter(|(node, _)| !node.eligible && !node.removed);
-        for (node, member) in
-            nodes.take(ruled_out.min(RECORDED_CANDIDATES_MAX - self.candidates.len()))
-        {
-            let verdict = if member.suspected {
-                CandidateVerdict::Down
-            } else if !node.capacity.fits(demand) {
-                CandidateVerdict::TooSmall
-            } else if extensions.is_active()
-                && (!node.up || dispatcher.queue_limit.is_none() && node.free.fits(demand))
-            {
-                // An extension (an optional feature of the run) keeps the node out, for example
-                // because it is ejected or a spare.
-                CandidateVerdict::Excluded
-            } else {
-                CandidateVerdict::NoRoom
-            };
-            self.candidates.push(DecisionCandidate {
-                verdict,
-                ..DecisionCandidate::node(node.id, i64::from(node.active))
-            });
+        let present =
+            nodes.map(|node| &dispatcher.nodes[node.index()]).filter(|node| !node.removed);
+        for node in present.take(RECORDED_CANDIDATES_MAX - self.candidates.len()) {
+            // An extension (an optional feature of the run) may keep the node out, for example
+            // because it is ejected or a spare.
+            let is_excluded = extensions.is_active()
+                && (!node.up || dispatcher.queue_limit.is_none() && node.free.fits(demand));
+            self.push_ruled_out(node.id, node, demand, dispatcher, is_excluded);
         }
+    }
+
+    /// Appends an ineligible replica on `node`, unless the node is listed or the list is full.
+    pub fn explain_replica(
+        &mut self,
+        node: NodeId,
+        replica: &NodeState,
+        demand: &Resources,
+        dispatcher: &Dispatcher,
+    ) {
+        if self.candidates.len() < RECORDED_CANDIDATES_MAX
+            && self.candidates.iter().all(|other| other.who != CandidateId::Node(node))
+        {
+            self.push_ruled_out(
+                node,
+                replica,
+                demand,
+                dispatcher,
+                !replica.up || replica.active == 0,
+            );
+        }
+    }
+
+    #[inline]
+    fn push_ruled_out(
+        &mut self,
+        node: NodeId,
+        state: &NodeState,
+        demand: &Resources,
+        dispatcher: &Dispatcher,
+        is_excluded: bool,
+    ) {
+        let verdict = if dispatcher.liveness[node.index()].suspected {
+            CandidateVerdict::Down
+        } else if !state.capacity.fits(demand) {
+            CandidateVerdict::TooSmall
+        } else if is_excluded {
+            CandidateVerdict::Excluded
+        } else {
+            CandidateVerdict::NoRoom
+        };
+        self.candidates.push(DecisionCandidate {
+            verdict,
+            ..DecisionCandidate::node(node, i64::from(state.active))
+        });
     }
 
     #[cold]

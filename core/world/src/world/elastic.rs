@@ -34,14 +34,14 @@ use crate::world::control::plane::ControlPlane;
 use crate::world::extensions::Extensions;
 use crate::world::timeline::Timeline;
 use crate::world::workers::table::Workers;
-use endpoints::Endpoints;
+pub(super) use endpoints::Endpoints;
 use horizontal::Scaler;
 pub(super) use shard_store::ShardRead;
 use shard_store::ShardStore;
 pub use sharding::Sharding;
 use std::collections::BTreeMap;
 use switchyard_base::clock::Time;
-use switchyard_base::ids::{NodeId, Seq};
+use switchyard_base::ids::{NodeId, Seq, ServiceId};
 use switchyard_base::order::CollectOrdered as _;
 use switchyard_scenario::{AddedScenarioKeys, Autoscale, Scenario, Shared};
 use switchyard_trace::trace::{AnySink, ResilienceEvent, ScalingEvent, Site};
@@ -54,6 +54,10 @@ pub(super) struct Elastic {
     scalers: Vec<Scaler>,
     /// The endpoints of the services that serve a task class but have no autoscaler.
     fixed_endpoints: Vec<Endpoints>,
+    /// The position of each service's endpoints among those of `scalers` and `fixed_endpoints`.
+    endpoints_by_service: Vec<Option<usize>>,
+    /// The service that serves each class.
+    service_by_class: Vec<Option<ServiceId>>,
     pools: pools::Pools,
     shard_store: Option<ShardStore>,
     /// Time series over the whole run.
@@ -81,6 +85,8 @@ impl World {
                     Scaler::new(scaler, additions.scale_up_percents(index), &self.setup)
                 })
                 .collect(),
+            endpoints_by_service: vec![None; self.setup.services.len()],
+            service_by_class: vec![None; self.setup.classes.len()],
             pools: pools::Pools::new(scenario.seed),
             shard_store: scenario.data.clone().map(|sharding_spec| {
                 ShardStore::new(
@@ -95,7 +101,8 @@ impl World {
             trend: metrics::empty_trend(self.setup.until),
             spec: spec.clone(),
         };
-        elastic.sync_endpoints(self.control_plane.ledger(), &self.workers, &self.timeline);
+        elastic.index_endpoints();
+        elastic.sync_endpoints(None, self.control_plane.ledger(), &self.workers, &self.timeline);
         self.extensions.enable_elastic(elastic);
         for (index, scaler) in (0..).zip(&spec.services) {
             self.timeline.set_timer_after(scaler.every, Timer::ScaleService(index));
@@ -136,15 +143,16 @@ impl Elastic {
             // `boot` counts the node's starts, so this node has restarted and lost its state.
             Command::Join { boot: 2.., .. } => {
                 self.shard_store.iter_mut().for_each(|store| store.must_replan_moves = true);
-                self.sync_endpoints(ledger, workers, timeline);
+                self.sync_endpoints(None, ledger, workers, timeline);
             }
             Command::Container(
-                ContainerCommand::Report { .. }
-                | ContainerCommand::Stop { .. }
-                | ContainerCommand::Displace { .. },
-            )
-            | Command::NodeDown { .. }
-            | Command::NodeUp { .. } => self.sync_endpoints(ledger, workers, timeline),
+                ContainerCommand::Report { container, .. }
+                | ContainerCommand::Stop { container, .. }
+                | ContainerCommand::Displace { container, .. },
+            ) => self.sync_endpoints(Some(container), ledger, workers, timeline),
+            Command::NodeDown { .. } | Command::NodeUp { .. } => {
+                self.sync_endpoints(None, ledger, workers, timeline)
+            }
             _ => {}
         }
     }

@@ -138,6 +138,7 @@ impl World {
             | Command::RemoveNode { node } => self.signal_healers(Signal::Up(node), cause, sink),
             _ => {}
         }
+        self.update_data_plane(&command);
     }
 
     /// Reacts to a worker crashing, freezing, leaving or coming back.
@@ -148,6 +149,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         self.stats.counts.last_change_at = self.timeline.now;
+        self.recheck_consumers(node);
         if let Some(detection) = self.extensions.detection_mut() {
             detection.record_worker_health(node, &self.workers, self.timeline.now);
         }

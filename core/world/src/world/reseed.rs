@@ -1,6 +1,7 @@
 //! Reseeding, which gives a run a different random continuation from its current state.
 
 use super::World;
+use super::scheduler::balancers::BalancerRngs;
 use switchyard_base::rng::Rng;
 
 impl World {
@@ -28,6 +29,10 @@ impl World {
             self.control_plane.nodes.iter_mut().flat_map(|node| &mut node.dispatcher.rng.by_class),
         ) {
             *rng = Rng::from_key(seed, [index, 1]);
+        }
+        if let Some(dispatcher) = &mut self.control_plane.data_plane {
+            dispatcher.rng =
+                BalancerRngs::new(Rng::from_key(seed, [0, 2]), self.setup.classes.len());
         }
     }
 }

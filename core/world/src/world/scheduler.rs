@@ -8,7 +8,12 @@
 //! | `dispatcher` | a dispatcher's state |
 //! | `dispatch` | early and late binding |
 //! | `assign` | the choice of a node, and the reservation of its capacity |
-//! | `route` | the candidates for a task that not every node may run |
+//! | `balancers`, `pick` | the state of the load balancers, and their choice |
+//! | `tiers`, `tier_status` | the members of tiers; their reachability and backlog |
+//! | `loads`, `candidates` | the load of each replica, and each tier's list of replicas |
+//! | `route`, `route_explanation` | the routing of requests and calls, and its record in the trace |
+//! | `shared_queue` | late binding within a tier |
+//! | `data_plane` | the routing state that outlives leaders |
 //! | `placement` | placement of several waiting tasks at once |
 //! | `explain` | the recorded inputs of filter-and-score decisions |
 //! | `detection` | the detection of failed workers |
@@ -17,7 +22,16 @@
 
 pub(super) mod policies;
 pub(super) mod nodes;
+pub(super) mod balancers;
+mod pick;
+pub(super) mod tiers;
+mod tier_status;
+pub(super) mod loads;
+mod candidates;
 pub(super) mod route;
+mod route_explanation;
+mod shared_queue;
+mod data_plane;
 pub(super) mod dispatcher;
 mod dispatch;
 mod assign;

@@ -102,10 +102,9 @@ impl World {
     /// its key. A task class with its own service or nodes is tracked as a separate tier.
     pub(in crate::world) fn count_key_remapping(&mut self, id: TaskId, node: NodeId) {
         let Some(task) = self.tasks.get(id) else { return };
-        // A request is a task that a service's container serves. `source_workers` is empty unless
-        // the task's source is restricted to some workers.
+        // A request is a task that a service's container serves.
         let tier = if self.extensions.is_request(id, &self.tasks)
-            || !self.extensions.source_workers(id).is_empty()
+            || self.source_tier(id).is_some_and(|tier| !self.setup.tiers[tier].nodes.is_empty())
         {
             task.class.index() + 1
         } else {

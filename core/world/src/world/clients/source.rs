@@ -62,6 +62,8 @@ pub(in crate::world) struct Task {
     pub predicted_work: Option<Duration>,
     /// Whether the predictor has been called for this task.
     pub is_predicted: bool,
+    /// Whether the task waits in the shared queue of its tier.
+    pub is_in_shared_queue: bool,
     /// The work that the task adds to the backlog of its assigned node.
     pub backlog_work: Duration,
     /// The time at which the dispatcher assigned the task to its node, or found it already there.
@@ -355,6 +357,7 @@ impl World {
             ended_at: None,
             predicted_work: None,
             is_predicted: false,
+            is_in_shared_queue: false,
             backlog_work: Duration::ZERO,
             dispatched_at: arrival,
             queue_mark: 0,

@@ -142,9 +142,7 @@ impl World {
             ContainerCommand::Cordon { node, .. } => {
                 let node_control = &mut self.control_plane.nodes[control.index()];
                 let accepts = node_control.ledger.node(node).accepts_work();
-                if let Some(state) = node_control.dispatcher.nodes.get_mut(node.index()) {
-                    state.up = accepts;
-                }
+                node_control.dispatcher.set_up(node, accepts);
                 node_control.dispatcher.mark_capacity_may_have_grown();
             }
             _ => {}

@@ -15,7 +15,7 @@ pub(in crate::world) mod pod;
 mod rollout;
 mod placement;
 
-use crate::ledger::{Command, ContainerCommand};
+use crate::ledger::{Command, ContainerCommand, Ledger};
 use crate::view::DrainBlockerView;
 use crate::world::World;
 use crate::world::containers::services::Services;
@@ -188,45 +188,58 @@ impl Dispatcher {
     }
 }
 
-impl ControlNode {
-    fn demand_of(&self, container: ContainerId, setup: &Setup) -> Option<Resources> {
-        let record = self.ledger.containers().get(container)?;
-        Some(setup.services[record.service.index()].demand)
-    }
-
-    fn reserve_capacity(&mut self, container: ContainerId, node: NodeId, setup: &Setup) {
-        let Some(demand) = self.demand_of(container, setup) else { return };
-        let dispatcher = &mut self.dispatcher;
-        let Some(state) = dispatcher.nodes.get_mut(node.index()) else { return };
+impl Dispatcher {
+    fn reserve_capacity(
+        &mut self,
+        container: ContainerId,
+        node: NodeId,
+        ledger: &Ledger,
+        setup: &Setup,
+    ) {
+        let Some(record) = ledger.containers().get(container) else { return };
+        let demand = setup.services[record.service.index()].demand;
+        let Some(state) = self.nodes.get(node.index()) else { return };
         // If a corrupted entry made the ledger miss the end of a container, the ledger may have
         // more containers on a node than fit.
-        if !state.free.fits(&demand)
-            && !dispatcher.orchestrator.reservations.contains_key(&container)
-        {
+        if !state.free.fits(&demand) && !self.orchestrator.reservations.contains_key(&container) {
             return;
         }
-        if dispatcher.orchestrator.reservations.insert(container, (node, demand)).is_none() {
+        if self.orchestrator.reservations.insert(container, (node, demand)).is_none()
+            && let Some(state) = self.node_mut(node)
+        {
             state.free.reserve(&demand);
         }
     }
 
-    /// Updates the resource reservation of `container` to match its record in the ledger.
-    pub fn sync_reservation(&mut self, container: ContainerId, setup: &Setup) {
-        let record = self.ledger.containers().get(container);
-        let recorded_node = record.and_then(|record| record.occupied_node());
-        let dispatcher = &mut self.dispatcher;
-        let reservation = dispatcher.orchestrator.reservations.get(&container).copied();
+    /// Updates the resource reservation of `container` to match its record in `ledger`.
+    pub fn sync_reservation(&mut self, container: ContainerId, ledger: &Ledger, setup: &Setup) {
+        let recorded_node =
+            ledger.containers().get(container).and_then(|record| record.occupied_node());
+        let reservation = self.orchestrator.reservations.get(&container).copied();
         if reservation.map(|(node, _)| node) == recorded_node {
             return;
         }
-        if let Some((node, demand)) = reservation {
-            dispatcher.orchestrator.reservations.remove(&container);
-            dispatcher.nodes[node.index()].free.release(&demand);
-            dispatcher.mark_capacity_may_have_grown();
+        if let Some((node, demand)) = reservation
+            && let Some(state) = self.node_mut(node)
+        {
+            state.free.release(&demand);
+            self.orchestrator.reservations.remove(&container);
+            self.mark_capacity_may_have_grown();
         }
         if let Some(node) = recorded_node {
-            self.reserve_capacity(container, node, setup);
+            self.reserve_capacity(container, node, ledger, setup);
         }
+    }
+}
+
+impl ControlNode {
+    fn reserve_capacity(&mut self, container: ContainerId, node: NodeId, setup: &Setup) {
+        self.dispatcher.reserve_capacity(container, node, &self.ledger, setup);
+    }
+
+    /// Updates the resource reservation of `container` to match its record in the node's ledger.
+    pub fn sync_reservation(&mut self, container: ContainerId, setup: &Setup) {
+        self.dispatcher.sync_reservation(container, &self.ledger, setup);
     }
 
     /// Rebuilds the reservations of all placed containers for a new leader.

@@ -5,9 +5,8 @@ use crate::ledger::Ledger;
 use crate::world::control::host::ReplicatedPlane;
 use crate::world::control::node::{ControlNode, Replica};
 use crate::world::scheduler::dispatcher::Dispatcher;
-use crate::world::statistics::Counts;
 use switchyard_base::clock::Time;
-use switchyard_base::ids::{NodeId, ReplicaId};
+use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::{
     Protocol as _, ProtocolParams as _, ProtocolTimer as _, Role, Term, TimerPurpose,
 };
@@ -20,12 +19,18 @@ pub(in crate::world) struct ControlPlane {
     pub nodes: Vec<ControlNode>,
     /// The additional state of a replicated control plane; `None` with the control plane `none`.
     pub replicated: Option<Box<ReplicatedPlane>>,
+    /// The routing state of calls and shared queues, if no control node's dispatcher can hold it.
+    pub data_plane: Option<Box<Dispatcher>>,
 }
 
 impl ControlPlane {
     /// Creates the control plane `none`, which has one node and no log.
     pub fn standalone(dispatcher: Dispatcher) -> Self {
-        Self { nodes: vec![ControlNode::standalone(dispatcher)], replicated: None }
+        Self {
+            nodes: vec![ControlNode::standalone(dispatcher)],
+            replicated: None,
+            data_plane: None,
+        }
     }
 
     #[inline]
@@ -140,17 +145,5 @@ impl ControlPlane {
         nodes
             .filter_map(|(node, id)| Some((ReplicaId(id), due(node.replica.as_deref()?)?)))
             .collect()
-    }
-
-    /// Makes a worker that was ejected from load balancing, or was a standby spare, available to
-    /// the dispatchers again.
-    pub fn readmit_worker(&mut self, node: NodeId, counts: &mut Counts, now: Time) {
-        counts.last_change_at = now;
-        for control in &mut self.nodes {
-            if let Some(node_state) = control.dispatcher.nodes.get_mut(node.index()) {
-                node_state.up = control.ledger.node(node).accepts_work();
-                control.dispatcher.mark_capacity_may_have_grown();
-            }
-        }
     }
 }

@@ -1,5 +1,5 @@
 //! Endpoints: the containers of a service, as the load balancer's candidates for the requests of
-//! the task class that it serves.
+//! the task classes that it serves.
 //!
 //! Balancers remember candidates by index and hash them by name. So a container keeps its entry for
 //! as long as it stays on its node, and the first entry of a node has that node's name: `w1`, then
@@ -8,6 +8,7 @@
 use super::Elastic;
 use crate::ledger::Ledger;
 use crate::stats::Gauge;
+use crate::world::change_log::ChangeLog;
 use crate::world::clients::source::Tasks;
 use crate::world::extensions::Extensions;
 use crate::world::scheduler::dispatcher::Dispatcher;
@@ -16,31 +17,37 @@ use crate::world::scheduler::route::Host;
 use crate::world::setup::{Setup, to_thousandths};
 use crate::world::timeline::Timeline;
 use crate::world::workers::table::Workers;
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{ClassId, ContainerId, NodeId, Resources, ServiceId, TaskId};
-use switchyard_base::order::CollectOrdered as _;
 use switchyard_policies::balance::NodeState;
 
 #[derive(Clone)]
 pub(in crate::world) struct Endpoints {
     pub service: ServiceId,
+    /// The class that the autoscaler or `served_by` names.
     pub(super) class: ClassId,
+    /// All classes that the service serves.
+    pub classes: Vec<ClassId>,
     /// A container's limits, or else its requests.
     size: Resources,
-    /// The largest resource demand of any request in the class.
+    /// The largest resource demand of any request in the classes.
     request_max: Resources,
-    entries: Vec<Endpoint>,
-    /// The number of nodes for which a first entry has been created.
-    node_count: usize,
-    /// The number of requests that are recorded in the ledger (the control plane's replicated
-    /// state) and have not ended.
+    pub entries: Vec<Endpoint>,
+    /// The entries that have changed.
+    pub changes: ChangeLog,
+    /// The entries of each node in ascending order, for the nodes that have been given a first entry.
+    by_node: Vec<Vec<usize>>,
+    by_container: BTreeMap<ContainerId, usize>,
+    /// The number of ready containers.
+    pub ready_count: Gauge,
+    /// The number of requests that have been admitted and have not ended.
     pub backlog: Gauge,
 }
 
 #[derive(Clone)]
-pub(super) struct Endpoint {
+pub(in crate::world) struct Endpoint {
     pub node: NodeId,
     name: Arc<str>,
     /// The container behind the entry; `None` while the entry is vacant.
@@ -58,6 +65,9 @@ impl Endpoint {
 
 impl Endpoints {
     fn new(setup: &Setup, service: ServiceId, class: ClassId) -> Self {
+        let served =
+            setup.sources.iter().filter(|source| setup.tiers[source.tier].service == Some(service));
+        let classes: Vec<_> = served.map(|source| source.class).chain([class]).collect();
         let generated = setup.sources.iter().map(|source| (source.class, source.attributes));
         let listed = setup
             .sources
@@ -66,7 +76,7 @@ impl Endpoints {
             .map(|task| (task.class, task.attributes));
         let demands = generated
             .chain(listed)
-            .filter(|(task_class, _)| *task_class == class)
+            .filter(|(task_class, _)| classes.contains(task_class))
             .map(|(_, attributes)| attributes.demand);
         let request_max = demands.fold(Resources::default(), |request_max, demand| {
             combine_resources(&request_max, &demand, u32::max)
@@ -86,7 +96,11 @@ impl Endpoints {
             size,
             request_max,
             entries: Vec::new(),
-            node_count: 0,
+            classes,
+            changes: ChangeLog::default(),
+            by_node: Vec::new(),
+            by_container: BTreeMap::new(),
+            ready_count: Gauge::default(),
             backlog: Gauge::default(),
         }
     }
@@ -101,64 +115,106 @@ impl Endpoints {
         )
     }
 
-    pub(super) fn ready(&self) -> impl Iterator<Item = &Endpoint> {
+    pub fn ready(&self) -> impl Iterator<Item = &Endpoint> {
         self.entries.iter().filter(|entry| entry.is_ready)
     }
 
-    fn sync(&mut self, ledger: &Ledger, workers: &Workers, timeline: &Timeline) {
-        let containers = ledger.containers();
-        for (node, worker) in (0..).map(NodeId).zip(workers.iter()).skip(self.node_count) {
-            self.entries.push(Endpoint::vacant(node, worker.name.clone()));
+    /// Updates the entry of `container`, or all entries, from the ledger.
+    fn sync(
+        &mut self,
+        container: Option<ContainerId>,
+        ledger: &Ledger,
+        workers: &Workers,
+        timeline: &Timeline,
+    ) {
+        for node in (self.by_node.len() as u16..workers.len() as u16).map(NodeId) {
+            self.by_node.push(vec![self.entries.len()]);
+            self.changes.push(self.entries.len() as u16);
+            self.entries.push(Endpoint::vacant(node, workers[node].name.clone()));
         }
-        self.node_count = workers.len();
-        for Endpoint { node, container, .. } in &mut self.entries {
-            container.take_if(|id| {
-                containers.get(*id).is_none_or(|record| {
-                    record.occupied_node() != Some(*node) || record.stop.is_some()
-                })
-            });
-        }
-        let registered: BTreeSet<_> =
-            self.entries.iter().filter_map(|entry| entry.container).collect_ordered();
-        for (id, record) in
-            containers.iter().filter(|(id, record)| record.is_ready() && !registered.contains(id))
-        {
-            if let Some(node) = record.node.filter(|_| record.service == self.service) {
-                let entry = self.vacant_on(workers, node);
-                entry.container = Some(id);
-                entry.is_ready = false;
-            }
-        }
-        for entry in &mut self.entries {
-            let is_ready = entry
-                .container
-                .and_then(|id| containers.get(id))
-                .is_some_and(|record| record.is_ready());
-            if !std::mem::replace(&mut entry.is_ready, is_ready) {
-                entry.ready_since = (timeline.steps > 0).then_some(timeline.now);
+        match container {
+            Some(id) => self.sync_container(id, ledger, workers, timeline),
+            None => {
+                let service = self.service;
+                for (id, _) in
+                    ledger.containers().iter().filter(|(_, record)| record.service == service)
+                {
+                    self.sync_container(id, ledger, workers, timeline);
+                }
             }
         }
     }
 
-    /// Returns a vacant entry for `node`, creating one if necessary. Entries of removed nodes are
-    /// reused, which bounds their number.
-    fn vacant_on(&mut self, workers: &Workers, node: NodeId) -> &mut Endpoint {
-        let vacant = |predicate: &dyn Fn(NodeId) -> bool| {
-            self.entries.iter().position(|entry| entry.container.is_none() && predicate(entry.node))
-        };
-        if let Some(index) = vacant(&|other| other == node) {
-            return &mut self.entries[index];
+    fn sync_container(
+        &mut self,
+        id: ContainerId,
+        ledger: &Ledger,
+        workers: &Workers,
+        timeline: &Timeline,
+    ) {
+        let record = ledger.containers().get(id);
+        if record.is_some_and(|record| record.service != self.service) {
+            return;
         }
+        let node =
+            record.filter(|record| record.stop.is_none()).and_then(|record| record.occupied_node());
+        let is_ready = record.is_some_and(|record| record.is_ready());
+        if let Some(&index) = self.by_container.get(&id) {
+            if node == Some(self.entries[index].node) {
+                return self.set_ready(index, is_ready, timeline);
+            }
+            self.by_container.remove(&id);
+            self.entries[index].container = None;
+            self.set_ready(index, false, timeline);
+        }
+        if let Some(node) = node.filter(|_| is_ready) {
+            let index = self.vacant_on(workers, node);
+            self.by_container.insert(id, index);
+            self.entries[index].container = Some(id);
+            self.set_ready(index, true, timeline);
+        }
+    }
+
+    fn set_ready(&mut self, index: usize, is_ready: bool, timeline: &Timeline) {
+        let entry = &mut self.entries[index];
+        let was_ready = std::mem::replace(&mut entry.is_ready, is_ready);
+        if !was_ready {
+            entry.ready_since = (timeline.steps > 0).then_some(timeline.now);
+        }
+        self.ready_count
+            .set(timeline.now, self.ready_count.count + u32::from(is_ready) - u32::from(was_ready));
+        self.changes.push(index as u16);
+    }
+
+    /// Returns the index of a vacant entry for `node`, creating one if necessary. Entries of removed
+    /// nodes are reused, which bounds their number.
+    fn vacant_on(&mut self, workers: &Workers, node: NodeId) -> usize {
+        let on_node = &self.by_node[node.index()];
+        if let Some(index) = on_node.iter().find(|index| self.entries[**index].container.is_none())
+        {
+            return *index;
+        }
+        let entry = Endpoint::vacant(
+            node,
+            format!("{}#{}", workers.name_of(node), on_node.len() + 1).into(),
+        );
         let is_full = self.entries.len() >= usize::from(u16::MAX / 2);
-        let index =
-            vacant(&|other| is_full || workers[other].removed).unwrap_or(self.entries.len());
-        let number = self.entries.iter().filter(|entry| entry.node == node).count() + 1;
-        let entry = Endpoint::vacant(node, format!("{}#{number}", workers.name_of(node)).into());
+        let is_reusable =
+            |old: &Endpoint| old.container.is_none() && (is_full || workers[old.node].removed);
+        let reusable = if is_full || workers.removed_count > 0 {
+            self.entries.iter().position(is_reusable)
+        } else {
+            None
+        };
+        let index = reusable.unwrap_or(self.entries.len());
         match self.entries.get_mut(index) {
-            Some(old) => *old = entry,
+            Some(old) => self.by_node[std::mem::replace(old, entry).node.index()]
+                .retain(|other| *other != index),
             None => self.entries.push(entry),
         }
-        &mut self.entries[index]
+        let on_node = &mut self.by_node[node.index()];
+        on_node.insert(on_node.partition_point(|other| *other < index), index);
+        index
     }
 
     pub(super) fn from_names(service: &str, class: &str, setup: &Setup) -> Option<Endpoints> {
@@ -169,72 +225,65 @@ impl Endpoints {
         ))
     }
 
-    /// Returns the endpoints as candidates for a load balancer, and the host (node and container)
-    /// of each. As in Kubernetes, a container on a cordoned node keeps serving.
-    pub fn candidates(
-        &self,
-        dispatcher: &Dispatcher,
-        extensions: &Extensions,
-    ) -> (Vec<NodeState>, Vec<Host>) {
-        let candidate = |(id, entry): (NodeId, &Endpoint)| {
-            let host = (entry.node, entry.container);
-            let name = entry.name.clone();
-            let Some(node) = dispatcher.nodes.get(entry.node.index()) else {
-                return (
-                    NodeState { removed: true, up: false, ..NodeState::idle(id, name, 1) },
-                    host,
-                );
-            };
-            let removed = node.removed || entry.container.is_none();
-            let is_down = dispatcher.liveness[node.id.index()].suspected;
-            let up =
-                entry.is_ready && !removed && !is_down && !extensions.is_ejected_or_spare(node.id);
-            // The tasks and the work that the dispatcher has routed to this container.
-            let (active, backlog) = dispatcher.routed.load(host);
-            let capacity = self.capacity_on(&node.capacity);
-            (
-                NodeState {
-                    id,
-                    name,
-                    removed,
-                    up,
-                    active,
-                    backlog,
-                    capacity,
-                    free: capacity,
-                    ..*node
-                },
-                host,
-            )
+    /// Returns the host of entry `id`, and its state for a load balancer apart from its load. As in
+    /// Kubernetes, a container on a cordoned node keeps serving.
+    pub fn candidate(&self, id: NodeId, dispatcher: &Dispatcher) -> (Host, NodeState) {
+        let entry = &self.entries[id.index()];
+        let host = (entry.node, entry.container);
+        let name = entry.name.clone();
+        let Some(node) = dispatcher.nodes.get(entry.node.index()) else {
+            return (host, NodeState { removed: true, up: false, ..NodeState::idle(id, name, 1) });
         };
-        (0..).map(NodeId).zip(&self.entries).map(candidate).unzip()
+        let removed = node.removed || entry.container.is_none();
+        let liveness = &dispatcher.liveness[node.id.index()];
+        let up = entry.is_ready && !removed && !liveness.suspected && !liveness.is_barred;
+        let capacity = self.capacity_on(&node.capacity);
+        (host, NodeState { id, name, removed, up, capacity, free: capacity, ..*node })
     }
 }
 
 // `Elastic` holds the autoscalers with their endpoints, and the `fixed_endpoints` of services
 // without one.
 impl Elastic {
-    fn endpoints_mut(&mut self, class: ClassId) -> Option<&mut Endpoints> {
-        let scaled = self.scalers.iter_mut().map(|scaler| &mut scaler.endpoints);
-        scaled.chain(&mut self.fixed_endpoints).find(|endpoints| endpoints.class == class)
+    pub(super) fn index_endpoints(&mut self) {
+        let scaled = self.scalers.iter().map(|scaler| &scaler.endpoints);
+        for (index, endpoints) in scaled.chain(&self.fixed_endpoints).enumerate() {
+            self.endpoints_by_service[endpoints.service.index()].get_or_insert(index);
+            for class in &endpoints.classes {
+                self.service_by_class[class.index()].get_or_insert(endpoints.service);
+            }
+        }
     }
 
-    /// Updates the endpoints to match the containers that are ready according to the ledger.
+    fn service_of(&self, class: ClassId) -> Option<ServiceId> {
+        *self.service_by_class.get(class.index())?
+    }
+
+    fn endpoints_mut(&mut self, class: ClassId) -> Option<&mut Endpoints> {
+        let index = self.endpoints_by_service[self.service_of(class)?.index()]?;
+        Some(match index.checked_sub(self.scalers.len()) {
+            Some(index) => &mut self.fixed_endpoints[index],
+            None => &mut self.scalers[index].endpoints,
+        })
+    }
+
+    /// Updates the endpoints to match the ledger's record of `container`, or of all containers.
     pub(super) fn sync_endpoints(
         &mut self,
+        container: Option<ContainerId>,
         ledger: &Ledger,
         workers: &Workers,
         timeline: &Timeline,
     ) {
         let scaled = self.scalers.iter_mut().map(|scaler| &mut scaler.endpoints);
         for endpoints in scaled.chain(&mut self.fixed_endpoints) {
-            endpoints.sync(ledger, workers, timeline);
+            endpoints.sync(container, ledger, workers, timeline);
         }
     }
 
     /// Adds `change` to the backlog of the service of `task`: 1 when the task is recorded, and -1
     /// when it ends.
-    pub(super) fn adjust_backlog(
+    pub fn adjust_backlog(
         &mut self,
         task: TaskId,
         change: i32,
@@ -260,13 +309,22 @@ impl Elastic {
 
 // `Extensions` holds the state of the world's optional features, including `Elastic`.
 impl Extensions {
-    fn all_endpoints(&self) -> impl Iterator<Item = &Endpoints> {
+    pub fn all_endpoints(&self) -> impl Iterator<Item = &Endpoints> {
         let fixed = self.elastic().map(|elastic| &elastic.fixed_endpoints);
         self.scalers().iter().map(|scaler| &scaler.endpoints).chain(fixed.into_iter().flatten())
     }
 
     pub fn class_endpoints(&self, class: ClassId) -> Option<&Endpoints> {
-        self.all_endpoints().find(|endpoints| endpoints.class == class)
+        self.service_endpoints(self.elastic()?.service_of(class)?)
+    }
+
+    pub fn service_endpoints(&self, service: ServiceId) -> Option<&Endpoints> {
+        let elastic = self.elastic()?;
+        let index = elastic.endpoints_by_service[service.index()]?;
+        Some(match index.checked_sub(elastic.scalers.len()) {
+            Some(index) => &elastic.fixed_endpoints[index],
+            None => &elastic.scalers[index].endpoints,
+        })
     }
 
     pub fn task_endpoints(&self, task: TaskId, tasks: &Tasks) -> Option<&Endpoints> {
@@ -276,11 +334,6 @@ impl Extensions {
     /// Returns whether `task` is a request, that is, a task that a container serves.
     pub fn is_request(&self, task: TaskId, tasks: &Tasks) -> bool {
         self.task_endpoints(task, tasks).is_some()
-    }
-
-    /// Returns whether `task` is a request whose service has no ready container.
-    pub fn lacks_replicas(&self, task: TaskId, tasks: &Tasks) -> bool {
-        self.task_endpoints(task, tasks).is_some_and(|endpoints| endpoints.ready().next().is_none())
     }
 
     /// Returns the name of the service that serves `task`, and the nodes of its ready containers.
@@ -297,22 +350,21 @@ impl Extensions {
         ))
     }
 
-    /// Returns the number of recorded requests that are neither running nor in I/O, for one class
+    /// Returns the number of recorded requests that are neither running nor in I/O, for one service
     /// or, with `None`, for all.
-    pub fn waiting_requests(&self, class: Option<ClassId>, workers: &Workers) -> u32 {
+    pub fn waiting_requests(&self, service: Option<ServiceId>, workers: &Workers) -> u32 {
         let waiting = |endpoints: &Endpoints| {
             let replicas = workers.iter().flat_map(|worker| &worker.replicas);
             let servers = replicas
                 .filter(|replica| replica.service == endpoints.service)
                 .map(|replica| &replica.server);
             // A task in a context switch is in `running`, but has not started yet.
-            let busy: usize = servers
-                .map(|server| server.running.len() - server.switches.len() + server.blocked.len())
-                .sum();
+            let busy: usize =
+                servers.map(|server| server.in_progress() - server.switches.len()).sum();
             endpoints.backlog.count.saturating_sub(busy as u32)
         };
         self.all_endpoints()
-            .filter(|endpoints| class.is_none_or(|class| class == endpoints.class))
+            .filter(|endpoints| service.is_none_or(|service| service == endpoints.service))
             .map(waiting)
             .sum()
     }

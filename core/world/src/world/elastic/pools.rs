@@ -129,7 +129,7 @@ impl World {
                 member.pool == index
                     && is_open
                     && !has_containers(member.node, self.control_plane.ledger(), &self.setup)
-                    && !self.control_plane.dispatcher(control).has_assigned_tasks(member.node)
+                    && !self.has_assigned_tasks(control, member.node)
             };
             let elastic = self.extensions.expect_elastic();
             pack_into_pool(
@@ -185,6 +185,13 @@ impl World {
             node.dispatcher.parked().filter(needs_node).filter_map(|task| self.tasks.get(task));
         parked.for_each(|task| add(None, task.attributes.demand));
         node.dispatcher.central_queue.for_each(&mut |item: &Item| add(None, item.demand));
+        for queue in self.routes.queues.iter() {
+            queue.for_each(&mut |item| {
+                if needs_node(&item.task) {
+                    add(None, item.demand);
+                }
+            });
+        }
         pending
     }
 

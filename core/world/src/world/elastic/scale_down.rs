@@ -215,7 +215,7 @@ impl World {
             let is_cleared = self.control_plane.ledger().node(node).cordoned
                 && !has_containers(node, self.control_plane.ledger(), &self.setup)
                 && !self.extensions.expect_elastic().has_shards(node);
-            if is_cleared && !self.control_plane.dispatcher(control).has_assigned_tasks(node) {
+            if is_cleared && !self.has_assigned_tasks(control, node) {
                 self.remove_pool_node(node, sink);
             } else if !is_cleared
                 && reason != RetirementReason::SpotNotice

@@ -318,6 +318,7 @@ impl World {
             self.control_plane.nodes[0].ledger.apply(&Command::Join { node, boot: 1 });
             self.add_node(ReplicaId(0), node);
         }
+        self.add_to_tiers(node, spec);
         Ok(node)
     }
 
@@ -399,6 +400,7 @@ impl World {
     fn remove(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         self.discard_tasks_and_containers(node, sink);
         let now = self.timeline.now;
+        self.workers.removed_count += usize::from(!self.workers[node].removed);
         let worker = &mut self.workers[node];
         worker.removed = true;
         worker.left_at = Some(now);

@@ -312,7 +312,7 @@ impl World {
         for node in candidates {
             let Some(worker) = self.workers.get(node) else { continue };
             let is_cordoned = serving.is_none() && self.control_plane.ledger().node(node).cordoned;
-            if !worker.is_healthy() || is_cordoned || self.extensions.is_excluded(task, node) {
+            if !worker.is_healthy() || is_cordoned || self.is_excluded(task, node) {
                 continue;
             }
             cause = match &serving {

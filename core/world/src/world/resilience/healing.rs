@@ -7,9 +7,12 @@
 use super::inputs::DeferredAction;
 use crate::view::HealingMetrics;
 use crate::world::clients::source::Tasks;
+use crate::world::extensions::Extensions;
 use crate::world::faults::input::to_scenario_units;
+use crate::world::scheduler::balancers::Balancers;
+use crate::world::scheduler::dispatcher::Dispatcher;
+use crate::world::scheduler::loads::Choice;
 use crate::world::scheduler::policies::PolicyChoice;
-use crate::world::scheduler::route::Balancers;
 use crate::world::setup::Setup;
 use crate::world::timeline::Timeline;
 use crate::world::workers::table::Workers;
@@ -44,20 +47,29 @@ struct Canary {
     percent: u32,
 }
 
+impl Canary {
+    /// Draws whether `task` takes part in the trial, and if so marks it.
+    #[inline(never)]
+    fn enrol(&self, task: TaskId, seed: u64, tasks: &mut Tasks) -> bool {
+        let takes_part = Rng::from_key(seed, [task.0.into(), 0]).below(100) < self.percent.into();
+        if takes_part {
+            tasks.flags.entry(task).or_default().canary = true;
+        }
+        takes_part
+    }
+}
+
 impl Healing {
     /// Returns the canary balancer and its index in the policy table, if it is the one to place
     /// `task`.
-    #[inline(never)]
+    #[inline]
     pub fn canary_for(
         &mut self,
         task: TaskId,
         seed: u64,
         tasks: &mut Tasks,
     ) -> Option<(&mut Balancers, usize)> {
-        let trial = self.canary.as_mut().filter(|trial| {
-            Rng::from_key(seed, [task.0.into(), 0]).below(100) < trial.percent.into()
-        })?;
-        tasks.flags.entry(task).or_default().canary = true;
+        let trial = self.canary.as_mut().filter(|trial| trial.enrol(task, seed, tasks))?;
         let index = trial.balancer.policy.index();
         Some((&mut trial.balancer, index))
     }
@@ -83,9 +95,9 @@ impl World {
             healing.metrics.get_or_insert_default();
         }
         for node in std::mem::take(&mut healing.ejected) {
-            self.control_plane.readmit_worker(node, &mut self.stats.counts, self.timeline.now);
+            self.readmit_worker(node);
         }
-        state.healing.arm_timer(&mut self.timeline);
+        self.extensions.expect_resilience_mut().healing.arm_timer(&mut self.timeline);
     }
 
     #[inline(never)]
@@ -109,10 +121,10 @@ impl World {
                     .nodes
                     .iter()
                     .filter(|node| node.up)
-                    .map(|node| (node.id, node.active)),
+                    .map(|node| (node.id, self.routed_load(node.id).unwrap_or(node.active))),
             );
         }
-        let nodes = self.workers.iter().filter(|worker| !worker.removed).count();
+        let nodes = self.workers.len() - self.workers.removed_count;
         for index in 0..self.extensions.expect_resilience_mut().healing.rules.len() {
             let (policy_index, ref mut rule) =
                 self.extensions.expect_resilience_mut().healing.rules[index];
@@ -143,20 +155,26 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        // The ledger, the control plane's replicated state, records the task's worker.
-        let Some((node, response_time)) = self
-            .control_plane
-            .ledger()
-            .get(task)
-            .and_then(|record| record.node)
-            .zip(self.tasks.response_time(task, self.timeline.now))
+        let Some(state) =
+            self.extensions.resilience().filter(|state| !state.healing.rules.is_empty())
         else {
             return;
         };
-        // The balancer keeps separate state for each set of candidate hosts, and knows a host by
-        // its ID in that set.
-        let (set, candidate) =
-            self.control_plane.shown_dispatcher().routed.set_and_candidate(task, node);
+        // The ledger, the control plane's replicated state, records the worker of all but calls.
+        let recorded = self.control_plane.ledger().get(task).and_then(|record| record.node);
+        let node = recorded.or_else(|| state.clients.call_host(task).map(|(node, _)| node));
+        let Some((node, response_time)) =
+            node.zip(self.tasks.response_time(task, self.timeline.now))
+        else {
+            return;
+        };
+        let dispatcher = self
+            .control_plane
+            .data_plane
+            .as_deref()
+            .unwrap_or(self.control_plane.shown_dispatcher());
+        let Choice { set, candidate } =
+            dispatcher.router.choice_for(task).unwrap_or(Choice { set: 0, candidate: node });
         let state = self.extensions.expect_resilience_mut();
         let canary = self.tasks.flags.get(&task).is_some_and(|flags| flags.canary);
         if let Some(trial) = state.healing.canary.as_mut().filter(|_| canary) {
@@ -227,12 +245,13 @@ impl World {
             Remedy::Eject { node, .. } => {
                 metrics.ejections += 1;
                 ejected.push(node);
+                self.control_plane.recheck_barred_workers();
             }
             Remedy::Return { node } => {
                 if let Some(index) = ejected.iter().position(|other| *other == node) {
                     ejected.remove(index);
                 }
-                self.control_plane.readmit_worker(node, &mut self.stats.counts, self.timeline.now);
+                self.readmit_worker(node);
             }
             Remedy::Quarantine { task, .. } => {
                 metrics.quarantines += 1;
@@ -315,19 +334,39 @@ impl World {
     fn replace(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let new_node = NodeId(self.workers.len() as u16);
         let add = Input::AddNode(self.workers.replacement_spec(node, &self.setup));
+        self.routes.replaced_node = Some(node);
         self.on_input(&add, cause, sink);
+        self.routes.replaced_node = None;
         if self.workers.len() > new_node.index() {
-            for group in self
-                .extensions
-                .expect_clients_mut()
-                .groups
-                .iter_mut()
-                .filter(|group| group.spec.nodes.contains(&node))
-            {
-                std::sync::Arc::make_mut(&mut group.spec).nodes.push(new_node);
-            }
             self.on_input(&Input::RemoveNode(self.node_name(node)), cause, sink);
         }
+    }
+}
+
+impl Extensions {
+    #[inline]
+    pub fn is_ejected_or_spare(&self, node: NodeId) -> bool {
+        self.resilience().is_some_and(|state| {
+            state.healing.ejected.contains(&node)
+                || state.units.as_ref().is_some_and(|units| units.is_spare(node))
+        })
+    }
+
+    /// Excludes ejected workers and spares from a dispatcher's candidates, which a new leader or a
+    /// worker's return may have added again.
+    #[inline]
+    pub fn exclude_barred_workers(&self, dispatcher: &mut Dispatcher) {
+        if dispatcher.must_recheck_barred {
+            self.bar_workers(dispatcher);
+        }
+    }
+
+    #[cold]
+    fn bar_workers(&self, dispatcher: &mut Dispatcher) {
+        if let Some(state) = self.resilience() {
+            state.barred_workers().for_each(|node| dispatcher.bar(node));
+        }
+        dispatcher.must_recheck_barred = false;
     }
 }
 

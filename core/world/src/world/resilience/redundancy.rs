@@ -97,6 +97,11 @@ impl RedundantUnits {
             .map(|(node, _)| NodeId(node))
     }
 
+    /// Returns whether `node` is a unit that does not serve.
+    pub fn is_spare(&self, node: NodeId) -> bool {
+        self.all.get(node.index()).is_some_and(|unit| unit.role != Role::Serving)
+    }
+
     fn start_next_repair(&mut self, timeline: &mut Timeline) {
         if self.busy_crews < self.spec.crews
             && let Some(node) = self.unrepaired.pop_front()
@@ -291,6 +296,7 @@ impl World {
         else {
             return;
         };
+        self.control_plane.recheck_barred_workers();
         let spare = units.spare;
         let mut units_needed =
             if spare.serves { units.all.len() } else { units.spec.needed as usize };
@@ -349,7 +355,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) -> Option<Seq> {
-        self.control_plane.readmit_worker(node, &mut self.stats.counts, self.timeline.now);
+        self.readmit_worker(node);
         let units = self.extensions.expect_units_mut();
         units.all[node.index()].role = Role::Serving;
         if units.spare.serves {

@@ -3,15 +3,13 @@
 //! reservation.
 
 use crate::ledger::{Command, Outcome};
+use crate::view::TaskStatus;
 use crate::world::World;
 use crate::world::control::propose::ProposalContext;
 use crate::world::network::message::MessageBody;
-use crate::world::scheduler::dispatcher::Dispatcher;
-use crate::world::scheduler::placement::policy_request;
-use crate::world::scheduler::route::Route;
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::{NodeId, ReplicaId, Resources, Seq, TaskId};
-use switchyard_policies::balance::{Context, NodeState};
+use switchyard_policies::balance::NodeState;
 use switchyard_policies::queue::Item;
 use switchyard_trace::trace::{AnySink, DecisionReason, RejectReason, RequeueReason, Rule, Site};
 
@@ -32,39 +30,72 @@ impl World {
         ) else {
             return;
         };
-        // Extensions are the optional features of a run. A task that has nowhere to go is parked
-        // until it has.
-        if self.extensions.is_active() {
-            if let Some(resilience) = self.extensions.resilience() {
-                resilience.exclude_ejected_workers(self.control_plane.dispatcher_mut(control));
-            }
-            if self.extensions.lacks_replicas(task, &self.tasks) {
-                return self.control_plane.dispatcher_mut(control).parked.push_back(task);
-            }
+        if self.needs_route(control, &item) {
+            return self.bind_on_route(control, &item, cause, sink);
         }
-        // A route lists the candidates (nodes or service replicas) of a task that not every node
-        // may run.
-        let mut route = self.route_for(control, &item);
         let dispatcher = self.control_plane.dispatcher_mut(control);
-        let has_eligible = match &route {
-            Some(route) => route.eligible_nodes().next().is_some(),
-            None => dispatcher.mark_eligible(&item.demand),
-        };
-        if !has_eligible {
-            let fits = |node: &NodeState| node.up && node.free.fits(&item.demand);
-            let queues_are_full = dispatcher.queue_limit.is_some()
-                && route.map_or_else(
-                    || dispatcher.nodes.iter().any(fits),
-                    |route| route.fits_without_queue_limit,
-                );
-            if queues_are_full && item.attempt == 0 {
-                return self.reject(control, task, RejectReason::QueueFull, cause, sink);
-            }
-            dispatcher.parked.push_back(task);
-            return;
+        if self.extensions.is_active() {
+            self.extensions.exclude_barred_workers(dispatcher);
         }
-        self.assign(control, &item, route.as_deref_mut(), cause, sink);
-        self.routes.recycle(route);
+        if !dispatcher.mark_eligible(&item.demand) {
+            let fits = |node: &NodeState| node.up && node.free.fits(&item.demand);
+            let are_queues_full =
+                dispatcher.queue_limit.is_some() && dispatcher.nodes.iter().any(fits);
+            return self.reject_or_park(control, &item, are_queues_full, cause, sink);
+        }
+        self.assign(control, &item, cause, sink);
+    }
+
+    /// Chooses a replica for a task that not every node may run, or puts it into a shared queue.
+    #[inline(never)]
+    fn bind_on_route(
+        &mut self,
+        control: ReplicaId,
+        item: &Item,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        if self.control_plane.data_plane.is_some() {
+            // A deposed leader may still dispatch a task that its successor has dealt with.
+            if self
+                .control_plane
+                .ledger()
+                .get(item.task)
+                .is_some_and(|record| record.status != Some(TaskStatus::Waiting))
+            {
+                return;
+            }
+            // An earlier proposal may have been lost with its leader.
+            self.release_route(control, item.task, None, None);
+        }
+        let group = self.group_of(item.task);
+        if let Some(queue) = self.routes.groups[group].queue {
+            return self.enqueue_shared(queue, Some(control), *item, cause, sink);
+        }
+        let route = self.find_route(control, group, item);
+        if !route.has_eligible {
+            return self.reject_or_park(control, item, route.are_queues_full, cause, sink);
+        }
+        if let Some(pick) = self.pick_on_route(control, item, &route, sink) {
+            self.follow_route(Some(control), item, &route, &pick, cause, sink);
+        }
+    }
+
+    /// Rejects a new task that finds all queues full. Any other task that has nowhere to go is
+    /// parked until it has.
+    fn reject_or_park(
+        &mut self,
+        control: ReplicaId,
+        item: &Item,
+        are_queues_full: bool,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        if are_queues_full && item.attempt == 0 {
+            self.reject(control, item.task, RejectReason::QueueFull, cause, sink);
+        } else {
+            self.control_plane.dispatcher_mut(control).parked.push_back(item.task);
+        }
     }
 
     /// Lets the balancer choose among the eligible nodes, reserves capacity there, and proposes the
@@ -74,68 +105,15 @@ impl World {
         &mut self,
         control: ReplicaId,
         item: &Item,
-        mut route: Option<&mut Route>,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        // Avoid the hosts that already have a copy of the task.
-        if let Some(clients) = self.extensions.clients() {
-            clients.exclude_hosts_of_copies(
-                item.task,
-                route.as_deref_mut(),
-                &mut self.control_plane.nodes[control.index()],
-                &mut self.tasks,
-            );
+        if self.extensions.is_active() {
+            self.avoid_hosts(control, item.task, None);
         }
-        // The balancer keeps separate state for each set of candidates. Set 0 is all nodes.
-        let candidate_set = route.as_ref().map_or(0, |route| route.candidate_set);
-        let request = policy_request(&self.keys, &self.tasks, &self.setup, item);
-        let setup = &self.setup;
-        let dispatcher = self.control_plane.dispatcher_mut(control);
-        let Dispatcher { balancer, rng, nodes, .. } = dispatcher;
-        let mut cx = Context {
-            now: self.timeline.now,
-            rng: rng.get_mut(candidate_set, item.left.class()),
-            distance: &|a, b| setup.region_latency(a, b),
-            kilometres: &|a, b| setup.kilometres(a, b),
-            // The buffer for the candidates and scores that explain the choice in the trace.
-            why: if sink.is_enabled { Some(&mut self.timeline.decisions.candidates) } else { None },
-        };
-        // During a canary trial, the new balancer places a share of the tasks.
-        let canary = self
-            .extensions
-            .resilience_mut()
-            .and_then(|state| state.healing.canary_for(item.task, setup.seed, &mut self.tasks));
-        let is_canary = canary.is_some();
-        let (balancer, policy_index) =
-            canary.unwrap_or((balancer, self.active_policies.policies.balance.index()));
-        let balancer = balancer.for_set(candidate_set);
-        // Only custom and scripted balancers, which have the highest indices, use the queue item.
-        if policy_index >= switchyard_base::policy::CUSTOM_INDEX {
-            balancer.set_next_item(item);
+        if let Some(pick) = self.pick(control, item, None, sink) {
+            self.propose_assignment(control, item, pick.id, pick.rule, cause, sink);
         }
-        let picked = nodes.pick_with_changes(|nodes, changed| {
-            match (&route, changed.filter(|_| !is_canary)) {
-                (Some(route), _) => balancer.pick(&mut cx, &request, &route.candidates),
-                (None, Some(changed)) => balancer.pick_after(&mut cx, &request, nodes, changed),
-                (None, None) => balancer.pick(&mut cx, &request, nodes),
-            }
-        });
-        if is_canary {
-            nodes.forget_changes(); // The regular balancer has not seen these changes.
-        }
-        let Some(picked) = picked else { return };
-        let node = route.map_or(picked, |route| {
-            self.control_plane.dispatcher_mut(control).assign_through_route(
-                item,
-                route,
-                picked,
-                &mut self.tasks,
-                &mut self.timeline.decisions,
-            )
-        });
-        let rule = Rule::Balance(policy_index as u8);
-        self.propose_assignment(control, item, node, rule, cause, sink);
     }
 
     /// Reserves capacity for a task on the chosen `node`, and proposes the assignment to the
@@ -147,6 +125,21 @@ impl World {
         item: &Item,
         node: NodeId,
         rule: Rule,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        self.propose_explained(control, item, node, (rule, None), cause, sink);
+    }
+
+    /// Proposes like [`Self::propose_assignment`]. `among` is the number of candidates if the choice
+    /// has been explained already.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub(super) fn propose_explained(
+        &mut self,
+        control: ReplicaId,
+        item: &Item,
+        node: NodeId,
+        (rule, among): (Rule, Option<u32>),
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
@@ -162,13 +155,15 @@ impl World {
         task.unspent_slice = item.unspent;
         let mut context = ProposalContext::caused_by(cause);
         if sink.is_enabled {
-            let node_count = self.timeline.decisions.explain_nodes(
-                node,
-                &item.demand,
-                self.control_plane.dispatcher(control),
-                &self.extensions,
-            );
-            context.decision_reason = Some(DecisionReason { rule, among: node_count });
+            let among = among.unwrap_or_else(|| {
+                self.timeline.decisions.explain_nodes(
+                    node,
+                    &item.demand,
+                    self.control_plane.dispatcher(control),
+                    &self.extensions,
+                )
+            });
+            context.decision_reason = Some(DecisionReason { rule, among });
         }
         let command = Command::Assign { task: item.task, node };
         if self.control_plane.is_replicated() {
@@ -259,18 +254,6 @@ impl World {
         if dispatcher.is_late_binding {
             state.free.release(&reserved);
         }
-        let mut candidate_set = 0;
-        let mut candidate = node;
-        if !dispatcher.routed.is_empty() {
-            (candidate_set, candidate) = dispatcher.routed.set_and_candidate(task, node);
-            dispatcher.routed.release(task);
-        }
-        dispatcher.balancer.for_set(candidate_set).finished(
-            self.timeline.now,
-            candidate,
-            task,
-            response,
-        );
         while let Some(index) =
             dispatcher.dispatched.iter().position(|dispatched| dispatched.item.task == task)
         {
@@ -278,6 +261,17 @@ impl World {
             dispatcher.recalled.retain(|recalled| *recalled != task);
         }
         dispatcher.mark_capacity_may_have_grown();
+        // A request that waited for its calls may have been released before.
+        let is_routed = dispatcher.router.assignments.is_used()
+            && (self.release_route(control, task, None, response) || self.routes.has_lists);
+        if !is_routed {
+            self.control_plane.dispatcher_mut(control).balancer.for_set(0).finished(
+                self.timeline.now,
+                node,
+                task,
+                response,
+            );
+        }
         if let Some(batch) = self.batch_jobs.get_mut() {
             batch.remove_assignment(control, task);
         }
@@ -297,16 +291,12 @@ impl World {
         ) else {
             return;
         };
-        let host = (node, self.tasks.get(task).and_then(|task| task.container));
+        // The data plane has kept its loads.
         if !self.active_policies.is_late_binding()
-            && let Some(route) = self.route_for(control, &item)
-            && let Some(index) = route.hosts.iter().position(|other| *other == host)
+            && self.control_plane.data_plane.is_none()
+            && self.needs_route(control, &item)
         {
-            self.control_plane.dispatcher_mut(control).routed.record_assignment(
-                &item,
-                &route,
-                NodeId(index as u16),
-            );
+            self.restore_route(control, &item, node);
         }
         let mut previous_attempt = Item { attempt: item.attempt - 1, ..item };
         let dispatcher = self.control_plane.dispatcher_mut(control);

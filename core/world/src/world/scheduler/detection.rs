@@ -48,14 +48,17 @@ impl Dispatcher {
         let member = NodeLiveness {
             suspected,
             removed,
+            is_barred: false,
             last_heard: now,
             liveness_timer: TimerId::NONE,
             lost_containers: Vec::new(),
             monitor: None,
         };
-        match self.nodes.get_mut(node.index()) {
+        self.present_count += u32::from(!removed);
+        match self.node_mut(node) {
             Some(entry) => {
-                *entry = state;
+                let previous = std::mem::replace(entry, state);
+                self.present_count -= u32::from(!previous.removed);
                 self.liveness[node.index()] = member;
             }
             None => {
@@ -123,7 +126,7 @@ impl World {
         let dispatcher = self.control_plane.dispatcher_mut(control);
         let member = &mut dispatcher.liveness[node.index()];
         member.suspected = false;
-        dispatcher.nodes[node.index()].up = accepts;
+        dispatcher.set_up(node, accepts);
         dispatcher.mark_capacity_may_have_grown();
         self.services.cancel_evictions(node);
         self.recall_orphaned_attempts(control, node, cause, sink);
@@ -216,7 +219,7 @@ impl World {
     ) {
         let dispatcher = self.control_plane.dispatcher_mut(control);
         dispatcher.liveness[node.index()].suspected = true;
-        dispatcher.nodes[node.index()].up = false;
+        dispatcher.set_up(node, false);
         self.requeue_all(control, node, RequeueReason::NodeLost, cause, sink);
         self.displace_containers(control, node, DisplacementReason::NodeLost, cause, sink);
     }
@@ -234,9 +237,10 @@ impl World {
         if dispatcher.liveness.len() <= node.index() {
             return; // The node left before its join was recorded, so nothing was assigned to it.
         }
+        dispatcher.present_count -= u32::from(!dispatcher.nodes[node.index()].removed);
         dispatcher.liveness[node.index()].removed = true;
         dispatcher.nodes[node.index()].removed = true;
-        dispatcher.nodes[node.index()].up = false;
+        dispatcher.set_up(node, false);
         self.requeue_all(control, node, RequeueReason::NodeRemoved, cause, sink);
         self.displace_containers(control, node, DisplacementReason::NodeRemoved, cause, sink);
     }

@@ -152,8 +152,8 @@ impl World {
     /// under late binding, or retries the parked tasks (those for which no node was eligible) under
     /// early binding.
     pub(in crate::world) fn dispatch(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        if let Some(resilience) = self.extensions.resilience() {
-            resilience.exclude_ejected_workers(self.control_plane.dispatcher_mut(control));
+        if self.extensions.is_active() {
+            self.extensions.exclude_barred_workers(self.control_plane.dispatcher_mut(control));
         }
         if self.control_plane.dispatcher(control).orchestrator.is_due {
             self.orchestrate(control, sink);
@@ -213,7 +213,7 @@ impl World {
             // Some disciplines choose the node for their first task themselves.
             dispatcher.restrict_to_queue_choice();
             let Some(item) = dispatcher.central_queue.dequeue(now) else { return };
-            self.assign(control, &item, None, None, sink);
+            self.assign(control, &item, None, sink);
         }
     }
 }

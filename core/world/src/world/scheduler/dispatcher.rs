@@ -3,11 +3,14 @@
 //! A dispatcher assigns tasks to nodes. Its knowledge of a node comes only from the ledger (the
 //! control plane's replicated state) and from heartbeats.
 
+use crate::ledger::Ledger;
+use crate::world::change_log::ChangeLog;
 use crate::world::clients::source::Tasks;
 use crate::world::containers::orchestrate::Orchestrator;
+use crate::world::scheduler::balancers::{BalancerRngs, Balancers};
+use crate::world::scheduler::candidates::Router;
 use crate::world::scheduler::nodes::{Eligibility, NodeTable, UNLIMITED_RESOURCES};
 use crate::world::scheduler::policies::{build_queue, move_queue};
-use crate::world::scheduler::route::{BalancerRngs, Balancers, RoutedTasks};
 use crate::world::setup::Setup;
 use std::collections::VecDeque;
 use switchyard_base::clock::Time;
@@ -40,9 +43,13 @@ pub(in crate::world) struct Dispatcher {
     pub nodes: NodeTable,
     /// A lower bound on the capacity of every node.
     pub min_capacity: Resources,
-    /// The tasks that were balanced over their own set of candidates, such as a service's
-    /// containers.
-    pub routed: RoutedTasks,
+    /// The nodes that have changed in anything but their load.
+    pub node_changes: ChangeLog,
+    /// The number of nodes that are not removed.
+    pub present_count: u32,
+    /// Whether an ejected worker or a spare may be marked as up.
+    pub must_recheck_barred: bool,
+    pub router: Router,
     /// The liveness of each node, indexed by node ID.
     pub liveness: Vec<NodeLiveness>,
     /// Tasks for which no node is currently eligible, under early binding.
@@ -76,6 +83,8 @@ pub(in crate::world) struct Dispatcher {
 pub(in crate::world) struct NodeLiveness {
     pub suspected: bool,
     pub removed: bool,
+    /// Whether the node is ejected or a spare.
+    pub is_barred: bool,
     pub last_heard: Time,
     /// Timer for the next check of the node's heartbeat deadline.
     pub liveness_timer: TimerId,
@@ -104,7 +113,10 @@ impl Dispatcher {
             rng,
             nodes: NodeTable::default(),
             min_capacity: UNLIMITED_RESOURCES,
-            routed: RoutedTasks::default(),
+            node_changes: ChangeLog::default(),
+            present_count: 0,
+            must_recheck_barred: true,
+            router: Router::default(),
             liveness: Vec::new(),
             parked: VecDeque::new(),
             dispatched: Vec::new(),
@@ -127,6 +139,36 @@ impl Dispatcher {
             BalancerRngs::new(Rng::stream(0, ""), 0),
             Rng::stream(0, ""),
         )
+    }
+
+    /// Returns `node` for a change that the lists of candidates must follow.
+    pub fn node_mut(&mut self, node: NodeId) -> Option<&mut NodeState> {
+        self.node_changes.push(node.0);
+        self.must_recheck_barred = true;
+        self.nodes.get_mut(node.index())
+    }
+
+    /// Sets whether `node` gets new tasks.
+    pub fn set_up(&mut self, node: NodeId, is_up: bool) {
+        if let Some(state) = self.node_mut(node) {
+            state.up = is_up;
+        }
+    }
+
+    /// Keeps tasks away from `node`, which is ejected or a spare.
+    pub fn bar(&mut self, node: NodeId) {
+        let Some(member) = self.liveness.get_mut(node.index()) else { return };
+        if !std::mem::replace(&mut member.is_barred, true) || self.nodes[node.index()].up {
+            self.set_up(node, false);
+        }
+    }
+
+    /// Undoes [`Self::bar`].
+    pub fn readmit(&mut self, node: NodeId, ledger: &Ledger) {
+        let Some(member) = self.liveness.get_mut(node.index()) else { return };
+        member.is_barred = false;
+        self.set_up(node, ledger.node(node).accepts_work());
+        self.mark_capacity_may_have_grown();
     }
 
     pub fn set_balancer(&mut self, policy: &BalancePolicy) {
@@ -165,6 +207,7 @@ impl Dispatcher {
         Eligibility {
             required: need,
             queue_limit: self.queue_limit.filter(|_| !self.is_late_binding),
+            threads: None,
             shares_cpu,
         }
     }
@@ -191,18 +234,9 @@ impl Dispatcher {
     /// Passes the nodes and the dispatched tasks to the central queue, if its discipline uses them.
     #[inline]
     pub fn pass_cluster_to_queue(&mut self, now: Time) {
-        if !self.central_queue.watches() {
-            return;
+        if self.central_queue.watches() {
+            pass_cluster(&mut *self.central_queue, &self.nodes, &self.dispatched, now);
         }
-        let machine = |state: &NodeState| Machine {
-            node: state.id,
-            up: state.up,
-            capacity: state.capacity,
-            free: state.free,
-            speed: state.speed,
-        };
-        let machines: Vec<_> = self.nodes.iter().map(machine).collect();
-        self.central_queue.watch(now, &Cluster { machines: &machines, held: &self.dispatched });
     }
 
     /// Restricts the eligible nodes to the one that the central queue has chosen for its first
@@ -258,6 +292,24 @@ impl Dispatcher {
     pub fn has_assigned_tasks(&self, node: NodeId) -> bool {
         self.nodes.get(node.index()).is_some_and(|state| state.active > 0)
     }
+}
+
+/// Shows `nodes` and the tasks on them to a discipline whose order depends on them.
+pub(super) fn pass_cluster(
+    queue: &mut dyn QueueDiscipline,
+    nodes: &[NodeState],
+    placed: &[PlacedTask],
+    now: Time,
+) {
+    let machine = |state: &NodeState| Machine {
+        node: state.id,
+        up: state.up,
+        capacity: state.capacity,
+        free: state.free,
+        speed: state.speed,
+    };
+    let machines: Vec<_> = nodes.iter().map(machine).collect();
+    queue.watch(now, &Cluster { machines: &machines, held: placed });
 }
 
 /// Builds a placement policy and passes it the task dependency graph, if there is one.

@@ -7,13 +7,8 @@ use std::ops::{Deref, DerefMut};
 use switchyard_base::ids::{NodeId, Resources};
 use switchyard_policies::balance::NodeState;
 
-/// Changes are listed for at most 1 in this many nodes. Beyond that, a pass over all nodes is just
-/// as cheap.
-const NODES_PER_LISTED_CHANGE: usize = 16;
-
-/// Number of changes that may be listed however few nodes there are. A task that starts and one
-/// that ends make 2.
-const LISTED_CHANGES_MIN: usize = 4;
+/// Minimum number of nodes for which changes are listed. A pass over fewer is just as cheap.
+const CACHED_NODES_MIN: usize = 16;
 
 pub(in crate::world) const UNLIMITED_RESOURCES: Resources =
     Resources { cpu: u32::MAX, memory: u32::MAX, disk: u32::MAX };
@@ -38,15 +33,23 @@ pub(in crate::world) struct Eligibility {
     pub required: Resources,
     /// Maximum number of tasks that wait in a node's local queue.
     pub queue_limit: Option<u32>,
+    /// The number of tasks that a node runs at once, if not one for each processor.
+    pub threads: Option<u32>,
     /// Whether tasks share the CPU that containers leave free, in which case some CPU must be free.
     pub shares_cpu: bool,
 }
 
 impl Eligibility {
+    pub fn without_limit(self) -> Self {
+        Self { queue_limit: None, ..self }
+    }
+
     #[inline]
     pub fn admits(&self, node: &NodeState) -> bool {
-        // A node takes `limit` waiting tasks plus one task for each processor (1,000 CPU units).
-        let max_tasks = |limit: u32| limit.saturating_add((node.capacity.cpu / 1_000).max(1));
+        // A node takes `limit` waiting tasks plus one for each thread or processor (1,000 CPU units).
+        let max_tasks = |limit: u32| {
+            limit.saturating_add(self.threads.unwrap_or((node.capacity.cpu / 1_000).max(1)))
+        };
         node.up
             && node.free.fits(&self.required)
             && self.queue_limit.is_none_or(|limit| node.active < max_tasks(limit))
@@ -64,6 +67,8 @@ struct EligibilityCache {
     eligible_count: usize,
     /// Number of nodes that are not removed.
     present_count: usize,
+    /// Number of changes, from the start of the list, that the cache has seen.
+    checked_count: usize,
 }
 
 impl EligibilityCache {
@@ -122,10 +127,7 @@ impl NodeTable {
     /// Returns `node` for updating its load, and records it as changed.
     #[inline]
     pub fn load_mut(&mut self, node: NodeId) -> &mut NodeState {
-        if self.cache.is_some()
-            && self.changed.len()
-                < LISTED_CHANGES_MIN.max(self.states.len() / NODES_PER_LISTED_CHANGE)
-        {
+        if self.cache.is_some() && self.changed.len() < self.states.len() {
             self.changed.push(node)
         } else {
             self.forget_changes()
@@ -133,10 +135,35 @@ impl NodeTable {
         &mut self.states[node.index()]
     }
 
+    /// Replaces the node with the ID of `state`, and records it as changed.
+    pub fn replace(&mut self, state: NodeState) {
+        let NodeState { removed, eligible, .. } = self.states[state.id.index()];
+        if let Some(cache) = &mut self.cache {
+            cache.present_count =
+                cache.present_count + usize::from(removed) - usize::from(state.removed);
+        }
+        let entry = self.load_mut(state.id);
+        *entry = NodeState { eligible, ..state };
+    }
+
+    /// Makes the eligible `node` ineligible for the next choice alone.
+    pub fn rule_out(&mut self, node: NodeId) {
+        self.load_mut(node).eligible = false;
+        if let Some(cache) = &mut self.cache {
+            cache.eligible_count -= 1;
+        }
+    }
+
+    /// Returns the nodes that have changed since the balancer last chose, if they are known.
+    #[inline]
+    pub fn changes(&self) -> Option<&[NodeId]> {
+        self.is_change_list_complete.then_some(&self.changed)
+    }
+
     /// Marks the nodes that `rule` admits as eligible. Returns whether there is any.
     #[inline]
     pub fn mark_eligible(&mut self, rule: Eligibility) -> bool {
-        if self.states.len() >= NODES_PER_LISTED_CHANGE {
+        if self.states.len() >= CACHED_NODES_MIN {
             return self.mark_eligible_cached(rule);
         }
         self.states.iter_mut().fold(false, |any, node| {
@@ -148,7 +175,8 @@ impl NodeTable {
     #[inline(never)]
     fn mark_eligible_cached(&mut self, rule: Eligibility) -> bool {
         if let Some(cache) = &mut self.cache {
-            for node in &self.changed {
+            let first = std::mem::replace(&mut cache.checked_count, self.changed.len());
+            for node in &self.changed[first..] {
                 let node = &mut self.states[node.index()];
                 cache.eligible_count -= usize::from(node.eligible);
                 cache.update_eligibility(node);
@@ -163,6 +191,7 @@ impl NodeTable {
             min_free: UNLIMITED_RESOURCES,
             eligible_count: 0,
             present_count: 0,
+            checked_count: 0,
         });
         for node in &mut self.states {
             cache.update_eligibility(node);
@@ -178,9 +207,15 @@ impl NodeTable {
         &mut self,
         pick: impl FnOnce(&[NodeState], Option<&[NodeId]>) -> T,
     ) -> T {
-        let picked = pick(&self.states, self.is_change_list_complete.then_some(&self.changed));
-        self.changed.clear();
-        self.is_change_list_complete = self.cache.is_some();
+        let picked = pick(&self.states, self.changes());
+        if let Some(cache) = &mut self.cache {
+            // Nodes that were ruled out for this choice alone must be checked again.
+            match std::mem::take(&mut cache.checked_count) {
+                count if count == self.changed.len() => self.changed.clear(),
+                count => drop(self.changed.drain(..count)),
+            }
+            self.is_change_list_complete = true;
+        }
         picked
     }
 

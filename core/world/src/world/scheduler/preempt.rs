@@ -9,7 +9,8 @@ use crate::world::scheduler::dispatcher::Dispatcher;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
 use switchyard_base::order::sort_descending;
-use switchyard_policies::queue::{Item, PlacedTask};
+use switchyard_policies::balance::NodeState;
+use switchyard_policies::queue::{Item, PlacedTask, QueueDiscipline};
 use switchyard_trace::trace::{AnySink, Site};
 
 impl World {
@@ -28,7 +29,13 @@ impl World {
             return;
         }
         let Some(head) = dispatcher.central_queue.peek(self.timeline.now).copied() else { return };
-        let victims = dispatcher.victims(&head, self.timeline.now);
+        let victims = victims(
+            &*dispatcher.central_queue,
+            &dispatcher.dispatched,
+            &dispatcher.nodes,
+            &head,
+            self.timeline.now,
+        );
         let victims: Vec<_> = victims.iter().map(|index| dispatcher.dispatched[*index]).collect();
         dispatcher.has_preempted |= !victims.is_empty();
         self.recall_all(replica_id, &victims, sink);
@@ -126,53 +133,6 @@ impl ControlNode {
     }
 }
 
-impl Dispatcher {
-    /// Returns the indices in `dispatched` of the tasks to recall so that `head` fits on one node:
-    /// those with the largest queue keys, on the node where the smallest key among them is the
-    /// largest.
-    fn victims(&self, head: &Item, now: Time) -> Vec<usize> {
-        let Self { central_queue, dispatched, nodes, .. } = self;
-        let key = |dispatched: &PlacedTask| {
-            let speed = u64::from(nodes[dispatched.node.index()].speed);
-            // `speed` is in thousandths.
-            let done = Duration(now.since(dispatched.since).0 * speed / 1_000);
-            // An item's `remaining` is its predicted remaining work.
-            let item = Item {
-                remaining: dispatched.item.remaining.saturating_sub(done),
-                queued: dispatched.since,
-                ..dispatched.item
-            };
-            (central_queue.key(now, &item), item.arrival, item.task)
-        };
-        let head_key = central_queue.key(now, head);
-        let mut running: Vec<_> = dispatched
-            .iter()
-            .enumerate()
-            .map(|(index, dispatched)| (key(dispatched), index))
-            .collect();
-        running.retain(|((key, ..), _)| *key > head_key);
-        let running = sort_descending(running);
-        let mut best = None;
-        for node in nodes.iter().filter(|node| node.up) {
-            let mut free = node.free;
-            let mut victims = Vec::new();
-            for (key, index) in
-                running.iter().filter(|(_, index)| dispatched[*index].node == node.id)
-            {
-                free.release(&dispatched[*index].item.demand);
-                victims.push(*index);
-                if free.fits(&head.demand) {
-                    if best.as_ref().is_none_or(|(other, _)| key > other) {
-                        best = Some((*key, victims));
-                    }
-                    break;
-                }
-            }
-        }
-        best.map_or_else(Vec::new, |(_, victims)| victims)
-    }
-}
-
 impl World {
     /// Rebuilds the list of dispatched tasks from the ledger after a change of discipline, if the
     /// new one inspects running tasks.
@@ -200,4 +160,49 @@ impl World {
             self.control_plane.dispatcher_mut(replica_id).dispatched.extend(dispatched);
         }
     }
+}
+
+/// Returns the indices in `dispatched` of the tasks to recall so that `head` fits on one node:
+/// those with the largest queue keys, on the node where the smallest key among them is the
+/// largest.
+pub(super) fn victims(
+    queue: &dyn QueueDiscipline,
+    dispatched: &[PlacedTask],
+    nodes: &[NodeState],
+    head: &Item,
+    now: Time,
+) -> Vec<usize> {
+    let key = |dispatched: &PlacedTask| {
+        let speed = u64::from(nodes[dispatched.node.index()].speed);
+        // `speed` is in thousandths.
+        let done = Duration(now.since(dispatched.since).0 * speed / 1_000);
+        // An item's `remaining` is its predicted remaining work.
+        let item = Item {
+            remaining: dispatched.item.remaining.saturating_sub(done),
+            queued: dispatched.since,
+            ..dispatched.item
+        };
+        (queue.key(now, &item), item.arrival, item.task)
+    };
+    let head_key = queue.key(now, head);
+    let mut running: Vec<_> =
+        dispatched.iter().enumerate().map(|(index, dispatched)| (key(dispatched), index)).collect();
+    running.retain(|((key, ..), _)| *key > head_key);
+    let running = sort_descending(running);
+    let mut best = None;
+    for node in nodes.iter().filter(|node| node.up) {
+        let mut free = node.free;
+        let mut victims = Vec::new();
+        for (key, index) in running.iter().filter(|(_, index)| dispatched[*index].node == node.id) {
+            free.release(&dispatched[*index].item.demand);
+            victims.push(*index);
+            if free.fits(&head.demand) {
+                if best.as_ref().is_none_or(|(other, _)| key > other) {
+                    best = Some((*key, victims));
+                }
+                break;
+            }
+        }
+    }
+    best.map_or_else(Vec::new, |(_, victims)| victims)
 }

@@ -1,380 +1,352 @@
-//! Routes: the candidates for a task that not every node may run, with early binding (a task is
-//! assigned to a node on arrival).
+//! Routing: the choice of a replica for an outermost request, for a call, or for any other task that
+//! not every node may run.
 //!
-//! The candidates are the replicas of the task's service, or else nodes. They are limited to those
-//! in the task's tier (the `nodes` of its workload source) that hold its shard and are large
-//! enough. The balancer receives either kind as a table of nodes. It keeps separate state for each
-//! set of candidates, since a single round-robin position would starve some.
+//! The candidates are those of the task's tier that hold its shard and are large enough. The task
+//! counts as load on the chosen replica until it is released.
 
 use crate::world::World;
-use crate::world::clients::source::Tasks;
-use crate::world::decisions::Decisions;
-use crate::world::scheduler::dispatcher::Dispatcher;
+use crate::world::clients::keys::TaskKey;
+use crate::world::scheduler::candidates::ListInputs;
+use crate::world::scheduler::loads::{Assignment, Choice, ServerKey};
 use crate::world::scheduler::nodes::Eligibility;
-use std::collections::BTreeMap;
+use crate::world::scheduler::pick::Pick;
 use switchyard_base::clock::Duration;
-use switchyard_base::ids::{ClassId, ContainerId, NodeId, ReplicaId, ServiceId, TaskId};
-use switchyard_base::rng::Rng;
-use switchyard_policies::balance::{BalancePolicy, Balancer, NodeState};
+use switchyard_base::failure::Failure;
+use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, Resources, Seq, TaskId};
 use switchyard_policies::queue::Item;
-use switchyard_trace::trace::{CandidateId, DecisionCandidate};
-
-/// Number of candidate sets beyond which sets that differ only by shard or task size share a
-/// balancer, whose state may be a table of 100 kB.
-const SETS_MAX: usize = 64;
+use switchyard_trace::trace::{AnySink, DecisionReason};
 
 /// The location of a task: a node and, for a request to a service, a container on it.
 pub(in crate::world) type Host = (NodeId, Option<ContainerId>);
 
-/// A set of candidates. An empty list means all nodes.
-#[derive(Clone, Default, PartialEq)]
-struct CandidateSet {
-    service: Option<ServiceId>,
-    tier: Vec<NodeId>,
-    /// The nodes that are large enough for the task and hold its shard.
-    suitable: Vec<NodeId>,
-}
+/// The control node in whose name calls are routed. Under replication, every node's name leads to
+/// the data plane.
+pub(super) const CALLERS: ReplicaId = ReplicaId(0);
 
-/// The state that routing keeps from one task to the next.
-#[derive(Clone)]
-pub(in crate::world) struct Routes {
-    /// The sets of candidates that load balancers have chosen among, indexed by set number.
-    candidate_sets: Vec<CandidateSet>,
-    /// The candidates of the last task that ran in a tier, kept for reuse. No decision depends on
-    /// them.
-    reusable: Option<Box<Route>>,
-}
-
-impl Default for Routes {
-    fn default() -> Self {
-        Self { candidate_sets: vec![CandidateSet::default()], reusable: None }
-    }
-}
-
-/// The candidates for one task.
-#[derive(Clone)]
-pub(in crate::world) struct Route {
-    /// Index of the candidate set; 0 is the set of all nodes.
-    pub candidate_set: usize,
-    /// The candidates. Invariant: each one's ID is its index, both here and in `hosts`.
-    pub candidates: Vec<NodeState>,
-    pub hosts: Vec<Host>,
-    /// Whether some candidate would be eligible if there were no queue limit.
-    pub fits_without_queue_limit: bool,
-    /// The candidates that were filled in from the dispatcher's nodes; empty for all. The others
-    /// count as removed.
-    tier: Vec<NodeId>,
-}
-
-impl Route {
-    fn new((candidates, hosts): (Vec<NodeState>, Vec<Host>)) -> Box<Self> {
-        Box::new(Self {
-            candidate_set: 0,
-            candidates,
-            hosts,
-            fits_without_queue_limit: false,
-            tier: Vec::new(),
-        })
-    }
-
-    /// Returns the nodes of the eligible candidates.
-    pub fn eligible_nodes(&self) -> impl Iterator<Item = NodeId> {
-        let eligible = tier_indices(&self.tier, self.candidates.len())
-            .filter(|index| self.candidates[*index].eligible);
-        eligible.map(|index| self.hosts[index].0)
-    }
-}
-
-/// Returns the indices of `tier` in a table of `count` candidates, or all indices if `tier` is
-/// empty. A new worker is in its tier at once, but in the table only when its join is committed.
-fn tier_indices(tier: &[NodeId], count: usize) -> impl Iterator<Item = usize> {
-    let in_table = tier.iter().map(|node| node.index()).filter(move |index| *index < count);
-    in_table.chain(0..if tier.is_empty() { count } else { 0 })
-}
-
-/// One balancer for each set of candidates.
-#[derive(Clone)]
-pub(in crate::world) struct Balancers {
-    pub policy: BalancePolicy,
-    by_set: Vec<Box<dyn Balancer>>,
-}
-
-impl Balancers {
-    pub fn new(policy: &BalancePolicy) -> Self {
-        Self { policy: policy.clone(), by_set: vec![policy.build()] }
-    }
-
-    #[inline]
-    pub fn for_set(&mut self, set: usize) -> &mut dyn Balancer {
-        if set >= self.by_set.len() {
-            self.grow(set);
-        }
-        &mut *self.by_set[set]
-    }
-
-    #[cold]
-    fn grow(&mut self, set: usize) {
-        self.by_set.resize_with(set + 1, || self.policy.build());
-    }
-}
-
-/// The balancer's random streams. A task class with candidates of its own has its own, so that
-/// tiers do not disturb each other.
-#[derive(Clone)]
-pub(in crate::world) struct BalancerRngs {
-    /// The shared stream, which the first class also uses.
-    pub common: Rng,
-    pub by_class: Vec<Rng>,
-}
-
-impl BalancerRngs {
-    pub fn new(common: Rng, classes: usize) -> Self {
-        let seed = common.clone().next_u64();
-        Self {
-            common,
-            by_class: (1..classes as u64).map(|class| Rng::from_key(seed, [class, 0])).collect(),
-        }
-    }
-
-    #[inline]
-    pub fn get_mut(&mut self, set: usize, class: ClassId) -> &mut Rng {
-        let stream_index = class.index().checked_sub(1).filter(|_| set > 0);
-        stream_index.and_then(|index| self.by_class.get_mut(index)).unwrap_or(&mut self.common)
-    }
-}
-
-/// The tasks that a dispatcher has assigned through a [`Route`].
-#[derive(Clone, Default)]
-pub(in crate::world) struct RoutedTasks {
-    tasks: BTreeMap<TaskId, RoutedAssignment>,
-    /// The number and the work of the requests at each replica that has some.
-    loads: BTreeMap<Host, (u32, Duration)>,
-}
-
-#[derive(Clone, Copy)]
-struct RoutedAssignment {
-    set: usize,
-    candidate: NodeId,
-    host: Host,
-    work: Duration,
-}
-
-impl RoutedTasks {
-    #[inline]
-    pub fn is_empty(&self) -> bool {
-        self.tasks.is_empty()
-    }
-
-    /// Returns the candidate set of a task on `node`, and the ID of its host within that set.
-    pub fn set_and_candidate(&self, task: TaskId, node: NodeId) -> (usize, NodeId) {
-        self.tasks.get(&task).map_or((0, node), |assignment| (assignment.set, assignment.candidate))
-    }
-
-    pub fn record_assignment(&mut self, item: &Item, route: &Route, candidate: NodeId) {
-        self.release(item.task);
-        let host = route.hosts[candidate.index()];
-        // An item's `remaining` is its predicted remaining work.
-        self.tasks.insert(
-            item.task,
-            RoutedAssignment { set: route.candidate_set, candidate, host, work: item.remaining },
-        );
-        let (_, container) = host;
-        if container.is_some() {
-            let (count, total_work) = self.loads.entry(host).or_default();
-            *count += 1;
-            *total_work += item.remaining;
-        }
-    }
-
-    pub fn release(&mut self, task: TaskId) {
-        let Some(RoutedAssignment { host, work, .. }) = self.tasks.remove(&task) else { return };
-        if let Some((count @ 2.., total_work)) = self.loads.remove(&host) {
-            self.loads.insert(host, (count - 1, total_work.saturating_sub(work)));
-        }
-    }
-
-    /// Returns the number and the total work of the requests assigned to the replica `host`.
-    pub fn load(&self, host: Host) -> (u32, Duration) {
-        self.loads.get(&host).copied().unwrap_or_default()
-    }
+/// The candidates for one task. The eligible ones are marked in the group's table.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Route {
+    pub group: usize,
+    /// The number of the candidate set, which selects the balancer's state.
+    pub set: usize,
+    /// Whether the candidates are anything other than all nodes.
+    pub is_restricted: bool,
+    pub has_eligible: bool,
+    /// Whether no candidate is eligible only because of the queue limit.
+    pub are_queues_full: bool,
+    /// The resources that the task reserves on its replica.
+    reserved: Resources,
 }
 
 impl World {
-    /// Returns the candidates for a task with the eligible ones marked, or `None` if the
-    /// dispatcher's node table can be used as it is.
+    /// Sends the call `task`, of which `remaining` is left to do, to a replica or to the shared queue
+    /// of its tier, or refuses it.
+    pub(in crate::world) fn route_call(
+        &mut self,
+        task: TaskId,
+        remaining: Duration,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        self.control_plane.routing(CALLERS).predict(task, &mut self.tasks);
+        let Some(call) = self.tasks.get(task) else { return };
+        let item = Item { queued: self.timeline.now, ..call.to_queue_item(task, remaining, 0) };
+        let group = self.group_of(task);
+        if let Some(queue) = self.routes.groups[group].queue {
+            return self.enqueue_shared(queue, None, item, cause, sink);
+        }
+        let route = self.find_route(CALLERS, group, &item);
+        if !route.has_eligible {
+            let failure = if route.are_queues_full {
+                Failure::Shed
+            } else {
+                self.connect_failure(task).unwrap_or(Failure::Unreachable)
+            };
+            return self.refuse_call(task, failure, cause, sink);
+        }
+        if let Some(pick) = self.pick_on_route(CALLERS, &item, &route, sink) {
+            self.follow_route(None, &item, &route, &pick, cause, sink);
+        }
+    }
+
+    /// Takes `task` off the load of its replica on `node`, if it still counts there. `response` is
+    /// its response time, or `None` if it did not finish its work.
+    pub(in crate::world) fn release_load(
+        &mut self,
+        task: TaskId,
+        node: NodeId,
+        response: Option<Duration>,
+    ) {
+        if self.release_route(CALLERS, task, Some(node), response) {
+            self.control_plane.retry_parked();
+            if response.is_some() && self.tasks.get(task).is_some_and(|task| task.is_call) {
+                self.control_plane.routing_mut(CALLERS).train_predictor(task, &self.tasks);
+            }
+        }
+    }
+
+    /// Returns the number of tasks that load `node` according to routing, or `None` if the
+    /// dispatcher's table of nodes counts them all.
+    pub(in crate::world) fn routed_load(&self, node: NodeId) -> Option<u32> {
+        self.setup
+            .has_calls
+            .then(|| self.control_plane.routing(CALLERS).router.loads.active_on(node))
+    }
+
+    /// Returns whether the dispatcher of `control` or any caller has tasks on `node`.
+    pub(in crate::world) fn has_assigned_tasks(&self, control: ReplicaId, node: NodeId) -> bool {
+        self.control_plane.dispatcher(control).has_assigned_tasks(node)
+            || self.routed_load(node).is_some_and(|load| load > 0)
+    }
+
+    /// Returns whether `item` needs more than a choice among all nodes.
     #[inline]
-    pub(in crate::world) fn route_for(
-        &mut self,
-        control: ReplicaId,
-        item: &Item,
-    ) -> Option<Box<Route>> {
-        let fits_all = self.control_plane.dispatcher(control).min_capacity.fits(&item.demand);
-        // The extensions (the optional resilience and autoscaling state) hold the tiers, endpoints
-        // and shards.
-        if fits_all && !self.extensions.is_active() {
-            None
-        } else {
-            self.find_route(control, item, fits_all)
+    pub(super) fn needs_route(&self, control: ReplicaId, item: &Item) -> bool {
+        !self.control_plane.dispatcher(control).min_capacity.fits(&item.demand)
+            || self.extensions.is_active()
+                && (self.routes.has_lists || self.extensions.shards().is_some())
+    }
+
+    /// Brings the candidates of `group` up to date.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub(super) fn update_candidates(&mut self, control: ReplicaId, group: usize) {
+        let dispatcher = self.control_plane.routing_mut(control);
+        self.extensions.exclude_barred_workers(dispatcher);
+        if self.routes.has_lists {
+            let tiers = &self.routes.groups[group];
+            let inputs = ListInputs {
+                group: tiers,
+                settings: tiers.configured_tier.map(|tier| &self.setup.tiers[tier]),
+                endpoints: tiers
+                    .service
+                    .and_then(|service| self.extensions.service_endpoints(service)),
+                workers: &self.workers,
+            };
+            dispatcher.update_list(group, &inputs);
         }
     }
 
-    #[inline(never)]
-    fn find_route(
-        &mut self,
-        control: ReplicaId,
-        item: &Item,
-        fits_all: bool,
-    ) -> Option<Box<Route>> {
-        let previous_route = self.routes.reusable.take();
-        let dispatcher = self.control_plane.dispatcher(control);
-        let endpoints = self.extensions.task_endpoints(item.task, &self.tasks);
-        let tier = self.extensions.source_workers(item.task);
-        // The nodes that hold the task's shard, according to this control node's ledger (its
-        // replicated state).
-        let holders = self.extensions.readable_replicas(
-            item.task,
-            &self.control_plane.nodes[control.index()].ledger,
-            &self.tasks,
-            &self.keys,
-        );
-        let is_unrestricted = endpoints.is_none()
-            && tier.is_empty()
-            && holders.is_none()
-            && dispatcher.routed.loads.is_empty();
-        if is_unrestricted
-            && (fits_all
-                || !dispatcher.nodes.iter().any(|node| node.up && node.capacity.fits(&item.demand)))
-        {
-            return None;
-        }
-        let mut route = match endpoints {
-            Some(endpoints) => Route::new(
-                endpoints.candidates(self.control_plane.dispatcher(control), &self.extensions),
-            ),
-            None => self.control_plane.dispatcher(control).node_route(tier, previous_route),
+    /// Marks the candidates of `group` that are eligible for `item`.
+    pub(super) fn find_route(&mut self, control: ReplicaId, group: usize, item: &Item) -> Route {
+        self.update_candidates(control, group);
+        let rule = self.eligibility_in(group, &item.demand);
+        let tiers = &self.routes.groups[group];
+        let mut route = Route {
+            group,
+            is_restricted: tiers.service.is_some() || tiers.nodes.is_some(),
+            reserved: if tiers.queue.is_some() { rule.required } else { Resources::default() },
+            ..Route::default()
         };
-        let rule = dispatcher.eligibility(&item.demand);
-        let mut suitable = Vec::new();
-        let mut is_narrowed = false;
-        let mut fits_without_queue_limit = false;
-        let Route { candidates, hosts, tier: filled_tier, .. } = &mut *route;
-        for index in tier_indices(filled_tier, candidates.len()) {
-            let candidate = &mut candidates[index];
-            let (node, _) = &hosts[index];
-            if !tier.is_empty() && tier.binary_search(node).is_err() {
-                candidate.removed = true;
-                candidate.up = false;
-            }
-            let is_suitable = candidate.capacity.fits(&item.demand)
-                && holders.as_ref().is_none_or(|holders| holders.contains(node));
-            suitable.extend((is_suitable && !candidate.removed).then_some(*node));
-            is_narrowed |= !is_suitable && !candidate.removed;
-            fits_without_queue_limit |=
-                is_suitable && Eligibility { queue_limit: None, ..rule }.admits(candidate);
-            candidate.eligible = is_suitable && rule.admits(candidate);
-        }
-        if !is_narrowed {
-            suitable.clear();
-        }
-        let tier = if tier.len() < self.workers.len() { tier.to_vec() } else { Vec::new() };
-        route.candidate_set = self.routes.intern_candidate_set(CandidateSet {
-            service: endpoints.map(|endpoints| endpoints.service),
-            tier,
-            suitable,
+        let has_local_limit = rule.queue_limit.is_some() && tiers.queue.is_none();
+        // Under late binding, one balancer serves tasks of all sizes.
+        let ignores_size = tiers.queue.is_some();
+        let holders = self.extensions.shards().and_then(|_| {
+            let ledger = self.control_plane.routing_ledger(control);
+            self.extensions.readable_replicas(item.task, ledger, &self.tasks, &self.keys)
         });
-        route.fits_without_queue_limit = fits_without_queue_limit;
-        Some(route)
-    }
-}
-
-impl Dispatcher {
-    /// Builds a route over the nodes of `tier`, or all nodes if it is empty. Their load excludes
-    /// requests to their replicas, which wait in other queues.
-    ///
-    /// Balancers identify nodes by ID, so the table has every node. The previous table, `spare`, is
-    /// reused to avoid copying the nodes of all other tiers for each task.
-    fn node_route(&self, tier: &[NodeId], spare: Option<Box<Route>>) -> Box<Route> {
-        let Dispatcher { nodes, routed, .. } = self;
-        let fresh =
-            || Route::new((nodes.to_vec(), nodes.iter().map(|node| (node.id, None)).collect()));
-        let mut route = spare
-            .filter(|route| !tier.is_empty() && route.candidates.len() == nodes.len())
-            .unwrap_or_else(fresh);
-        if !tier.is_empty() {
-            let Route { candidates, tier: filled_tier, .. } = &mut *route;
-            for index in tier_indices(filled_tier, candidates.len()) {
-                let absent = &mut candidates[index];
-                absent.removed = true;
-                absent.up = false;
-                absent.eligible = false;
-            }
-            tier.clone_into(filled_tier);
-            tier_indices(filled_tier, nodes.len())
-                .for_each(|index| candidates[index].clone_from(&nodes[index]));
+        let dispatcher = self.control_plane.routing_mut(control);
+        let min_capacity = dispatcher
+            .router
+            .lists
+            .get(group)
+            .map_or(Some(dispatcher.min_capacity), |list| list.min_capacity);
+        if holders.is_some()
+            || !ignores_size && min_capacity.is_some_and(|bound| !bound.fits(&item.demand))
+        {
+            return self.narrow_route(control, route, rule, &item.demand, holders.as_deref());
         }
-        for ((node, _), (count, work)) in &routed.loads {
-            let node = &mut route.candidates[node.index()];
-            node.active = node.active.saturating_sub(*count);
-            node.backlog = node.backlog.saturating_sub(*work);
-        }
+        let table = dispatcher.table_mut(group);
+        route.has_eligible = table.mark_eligible(rule);
+        route.are_queues_full = !route.has_eligible
+            && has_local_limit
+            && table.iter().any(|state| rule.without_limit().admits(state));
+        route.set = self.routes.whole_set(group);
         route
     }
 
-    /// Records a task's assignment to the `chosen` candidate and returns its node. It also converts
-    /// the decision's explanation from candidates to nodes, keeping one candidate per node.
+    /// Returns the conditions that a candidate of `group` must meet to take a task with `demand`.
+    #[inline]
+    fn eligibility_in(&self, group: usize, demand: &Resources) -> Eligibility {
+        let group = &self.routes.groups[group];
+        let settings = group.configured_tier.map(|tier| &self.setup.tiers[tier]);
+        let threads = settings.and_then(|tier| tier.threads);
+        let rule = Eligibility { required: *demand, queue_limit: None, threads, shares_cpu: false };
+        match group.queue {
+            None => {
+                let limit = settings.and_then(|tier| tier.queue_limit);
+                Eligibility {
+                    queue_limit: limit.or(self.active_policies.policies.queue_limit),
+                    ..rule
+                }
+            }
+            Some(_) if threads.is_some() => {
+                Eligibility { required: demand.without_cpu(), queue_limit: Some(0), ..rule }
+            }
+            Some(queue) if self.routes.queues.get(queue).shares() => {
+                Eligibility { required: demand.without_cpu(), shares_cpu: true, ..rule }
+            }
+            Some(_) => rule,
+        }
+    }
+
+    /// Completes `route` for a task that only suits the candidates that are large enough for
+    /// `demand` and, if it reads a shard, are on one of the `holders`.
     #[inline(never)]
-    pub fn assign_through_route(
+    fn narrow_route(
         &mut self,
+        control: ReplicaId,
+        mut route: Route,
+        rule: Eligibility,
+        demand: &Resources,
+        holders: Option<&[NodeId]>,
+    ) -> Route {
+        let dispatcher = self.control_plane.routing_mut(control);
+        let (table, candidates) = match dispatcher.router.lists.get_mut(route.group) {
+            Some(list) => (&mut list.table, &list.candidates[..]),
+            None => (&mut dispatcher.nodes, &[][..]),
+        };
+        let mut suitable = Vec::new();
+        let mut is_narrowed = false;
+        let mut has_capacity = false;
+        for state in table.iter_mut() {
+            let (node, _) = candidates
+                .get(state.id.index())
+                .map_or((state.id, None), |candidate| candidate.host);
+            let is_suitable = state.capacity.fits(demand)
+                && holders.is_none_or(|holders| holders.contains(&node));
+            suitable.extend((is_suitable && !state.removed).then_some(node));
+            is_narrowed |= !is_suitable && !state.removed;
+            has_capacity |= is_suitable && rule.without_limit().admits(state);
+            state.eligible = is_suitable && rule.admits(state);
+            route.has_eligible |= state.eligible;
+        }
+        route.are_queues_full = has_capacity && !route.has_eligible;
+        let set = if is_narrowed && !suitable.is_empty() {
+            self.routes.narrowed_set(route.group, suitable)
+        } else {
+            None
+        };
+        route.is_restricted |= set.is_some();
+        route.set = set.unwrap_or_else(|| self.routes.whole_set(route.group));
+        route
+    }
+
+    /// Adds a task to the load of the picked replica and sends it there: through the ledger of
+    /// `leader`, or directly for a call, which has none.
+    pub(super) fn follow_route(
+        &mut self,
+        leader: Option<ReplicaId>,
         item: &Item,
         route: &Route,
-        chosen: NodeId,
-        tasks: &mut Tasks,
-        decisions: &mut Decisions,
-    ) -> NodeId {
-        let (node, container) = route.hosts[chosen.index()];
-        self.routed.record_assignment(item, route, chosen);
-        if let Some(task) = tasks.get_mut(item.task) {
-            task.container = container;
-        }
-        self.nodes.iter_mut().for_each(|node| node.eligible = false);
-        for node in route.eligible_nodes() {
-            self.nodes[node.index()].eligible = true;
-        }
-        if container.is_some() {
-            let mut is_listed = vec![false; self.nodes.len()];
-            is_listed[node.index()] = true;
-            decisions.candidates.retain_mut(|DecisionCandidate { who: candidate_id, .. }| {
-                let CandidateId::Node(id) = candidate_id else { return true };
-                let is_chosen = std::mem::replace(id, route.hosts[id.index()].0) == chosen;
-                is_chosen
-                    || is_listed
-                        .get_mut(id.index())
-                        .is_some_and(|listed| !std::mem::replace(listed, true))
-            });
-        }
-        node
-    }
-}
-
-impl Routes {
-    /// Keeps `route`, if it is limited to a tier, so that the next task can reuse its table.
-    #[inline]
-    pub fn recycle(&mut self, route: Option<Box<Route>>) {
-        if route.as_ref().is_some_and(|route| !route.tier.is_empty()) {
-            self.reusable = route;
-        }
-    }
-
-    fn intern_candidate_set(&mut self, set: CandidateSet) -> usize {
-        match self.candidate_sets.iter().position(|existing| *existing == set) {
-            Some(number) => number,
-            None if self.candidate_sets.len() >= SETS_MAX && !set.suitable.is_empty() => {
-                self.intern_candidate_set(CandidateSet { suitable: Vec::new(), ..set })
+        pick: &Pick,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let control = leader.unwrap_or(CALLERS);
+        let among = if sink.is_enabled {
+            self.explain_route(control, item, route.group, pick.id)
+        } else {
+            0
+        };
+        let dispatcher = self.control_plane.routing_mut(control);
+        let (node, container) = dispatcher.host_of(route.group, pick.id);
+        let router = &mut dispatcher.router;
+        let slot =
+            router.lists.get(route.group).and_then(|list| list.candidates[pick.id.index()].slot);
+        let slot = slot.unwrap_or_else(|| router.loads.slot_of(node, ServerKey::Host));
+        let choice = Some(Choice { set: route.set, candidate: pick.balancer_id });
+        router.add_load(Assignment {
+            task: item.task,
+            node,
+            slot,
+            work: item.remaining,
+            reserved: route.reserved,
+            choice,
+        });
+        let Some(task) = self.tasks.get_mut(item.task) else { return };
+        task.container = container;
+        if leader.is_some() {
+            let dispatcher = self.control_plane.dispatcher_mut(control);
+            if node.index() >= dispatcher.nodes.len() {
+                // The data plane has learned of the node before this leader.
+                self.timeline.decisions.candidates.clear();
+                return dispatcher.parked.push_back(item.task);
             }
-            None => {
-                self.candidate_sets.push(set);
-                self.candidate_sets.len() - 1
+            return self.propose_explained(
+                control,
+                item,
+                node,
+                (pick.rule, Some(among)),
+                cause,
+                sink,
+            );
+        }
+        task.dispatched_at = self.timeline.now;
+        task.queue_mark = item.mark;
+        if task.attributes.key != TaskKey::Unique {
+            self.count_key_remapping(item.task, node);
+        }
+        self.send_call(item, node, DecisionReason { rule: pick.rule, among }, cause, sink);
+    }
+
+    /// Restores the load of a task that a new leader finds assigned to `node`.
+    pub(super) fn restore_route(&mut self, control: ReplicaId, item: &Item, node: NodeId) {
+        let container = self.tasks.get(item.task).and_then(|task| task.container);
+        let route = self.find_route(control, self.group_of(item.task), item);
+        let dispatcher = self.control_plane.dispatcher_mut(control);
+        let sees_all_nodes =
+            self.routes.groups[route.group].shows_all_nodes_to(dispatcher.balancer.policy.index());
+        let router = &mut dispatcher.router;
+        let listed = router.lists.get(route.group).map_or(Some((node, None)), |list| {
+            let id = list
+                .ids_on(node)
+                .find(|id| list.candidates[id.index()].host == (node, container))?;
+            Some((if sees_all_nodes { node } else { id }, list.candidates[id.index()].slot))
+        });
+        // A task whose container has left the list counts for its node.
+        let set = if listed.is_some() { route.set } else { 0 };
+        let (candidate, slot) = listed.unwrap_or((node, None));
+        let slot = slot.unwrap_or_else(|| router.loads.slot_of(node, ServerKey::Host));
+        let choice = Some(Choice { set, candidate });
+        router.add_load(Assignment {
+            task: item.task,
+            node,
+            slot,
+            work: item.remaining,
+            reserved: route.reserved,
+            choice,
+        });
+    }
+
+    /// Takes `task` off the load of its replica and notifies the balancer. Returns `false` if the
+    /// task loads no replica, or none on the given `node`.
+    #[inline(never)]
+    pub(super) fn release_route(
+        &mut self,
+        control: ReplicaId,
+        task: TaskId,
+        node: Option<NodeId>,
+        response: Option<Duration>,
+    ) -> bool {
+        let dispatcher = self.control_plane.routing_mut(control);
+        let Some(assignment) = dispatcher.router.assignments.remove(task, node) else {
+            return false;
+        };
+        let load = dispatcher.router.subtract_load(&assignment);
+        if !self.routes.queues.is_empty() {
+            for queue in
+                load.listings.iter().filter_map(|(group, _)| self.routes.groups[*group].queue)
+            {
+                self.routes.queues.wake(queue, &mut self.timeline);
             }
         }
+        if let Some(Choice { set, candidate }) = assignment.choice {
+            let now = self.timeline.now;
+            match dispatcher.router.tier_balancers.get_mut(set) {
+                Some(Some(balancer)) => balancer.finished(now, candidate, task, response),
+                _ => dispatcher.balancer.for_set(set).finished(now, candidate, task, response),
+            }
+        }
+        true
     }
 }

@@ -22,6 +22,8 @@ pub(in crate::world) struct Workers {
     by_name: Vec<NodeId>,
     /// The workers that have to decide what to run, in the order in which the need arose.
     undecided: Vec<NodeId>,
+    /// The number of workers that were removed.
+    pub removed_count: usize,
     /// The time until which each I/O device is busy.
     pub(super) device_busy_until: BTreeMap<String, Time>,
     /// The meters by tier, up to the last tier that has run a request.

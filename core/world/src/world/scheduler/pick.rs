@@ -1,0 +1,207 @@
+//! The balancer's choice among the eligible candidates of a task.
+
+use crate::world::World;
+use crate::world::scheduler::candidates::CandidateList;
+use crate::world::scheduler::dispatcher::Dispatcher;
+use crate::world::scheduler::placement::policy_request;
+use crate::world::scheduler::route::{Host, Route};
+use crate::world::scheduler::tiers::TierGroup;
+use switchyard_base::ids::{NodeId, ReplicaId, TaskId};
+use switchyard_base::policy::CUSTOM_INDEX;
+use switchyard_policies::balance::{Balancer, Context, NodeState, Request};
+use switchyard_policies::queue::Item;
+use switchyard_trace::trace::{AnySink, CandidateId, Rule};
+
+/// The index of round robin in the table of balancers.
+const ROUND_ROBIN: usize = 0;
+
+pub(super) struct Pick {
+    /// The chosen candidate.
+    pub id: NodeId,
+    /// The ID by which the balancer knows the candidate.
+    pub balancer_id: NodeId,
+    pub rule: Rule,
+}
+
+impl World {
+    #[inline(never)]
+    pub(super) fn pick_on_route(
+        &mut self,
+        control: ReplicaId,
+        item: &Item,
+        route: &Route,
+        sink: &AnySink<'_>,
+    ) -> Option<Pick> {
+        self.avoid_hosts(control, item.task, Some(route.group));
+        if !self.has_direct_routes()
+            && let Some(list) =
+                self.control_plane.routing_mut(control).router.lists.get_mut(route.group)
+        {
+            list.prepare_explanation(self.workers.len());
+        }
+        self.pick(control, item, Some(route), sink)
+    }
+
+    /// Lets the balancer choose among the eligible candidates of `route`, or among the eligible
+    /// nodes of the dispatcher without one.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub(super) fn pick(
+        &mut self,
+        control: ReplicaId,
+        item: &Item,
+        route: Option<&Route>,
+        sink: &AnySink<'_>,
+    ) -> Option<Pick> {
+        let Route { set, is_restricted, .. } = route.copied().unwrap_or_default();
+        let setup = &self.setup;
+        let request = policy_request(&self.keys, &self.tasks, setup, item);
+        let Dispatcher { balancer, rng, nodes, router, .. } =
+            self.control_plane.choosing_mut(control, route.is_some());
+        let mut cx = Context {
+            now: self.timeline.now,
+            rng: rng.get_mut(is_restricted, item.left.class()),
+            distance: &|a, b| setup.region_latency(a, b),
+            kilometres: &|a, b| setup.kilometres(a, b),
+            why: if sink.is_enabled { Some(&mut self.timeline.decisions.candidates) } else { None },
+        };
+        let group = route.map(|route| &self.routes.groups[route.group]);
+        let tier_policy =
+            group.and_then(|group| setup.tiers[group.configured_tier?].balance.as_ref());
+        // During a canary trial, the new balancer places a share of the tasks.
+        let canary = self
+            .extensions
+            .resilience_mut()
+            .filter(|_| tier_policy.is_none())
+            .and_then(|state| state.healing.canary_for(item.task, setup.seed, &mut self.tasks));
+        let is_canary = canary.is_some();
+        let (balancers, index) = canary.unwrap_or((
+            balancer,
+            tier_policy.unwrap_or(&self.active_policies.policies.balance).index(),
+        ));
+        let balancer: &mut dyn Balancer = match tier_policy {
+            Some(policy) => {
+                let by_set = &mut router.tier_balancers;
+                by_set.resize_with(by_set.len().max(set + 1), || None);
+                &mut **by_set[set].get_or_insert_with(|| policy.build())
+            }
+            None => balancers.for_set(set),
+        };
+        // Only custom and scripted balancers, which have the highest indices, use the queue item.
+        if index >= CUSTOM_INDEX {
+            balancer.set_next_item(item);
+        }
+        let rule = Rule::Balance(index as u8);
+        let node_count = nodes.len();
+        let table = match route.and_then(|route| router.lists.get_mut(route.group)) {
+            Some(list) if group.is_some_and(|group| group.shows_all_nodes_to(index)) => {
+                let node = list.pick_among_all(balancer, &mut cx, &request, nodes)?;
+                return Some(Pick { id: list.ids_on(node).next()?, balancer_id: node, rule });
+            }
+            Some(list) => &mut list.table,
+            None => nodes,
+        };
+        let picked =
+            table.pick_with_changes(|states, changed| match changed.filter(|_| !is_canary) {
+                Some(changed) => balancer.pick_after(&mut cx, &request, states, changed),
+                None => balancer.pick(&mut cx, &request, states),
+            });
+        if is_canary {
+            table.forget_changes(); // The regular balancer has not seen these changes.
+        }
+        let id = picked?;
+        // Round robin's score in the trace counts the nodes of other tiers too.
+        if let Some(group) = group
+            .filter(|group| index == ROUND_ROBIN && !setup.has_calls && group.renumbers_nodes())
+        {
+            let skipped = balancers.count_skipped(set, group.member(id.index()), node_count);
+            self.timeline
+                .decisions
+                .candidates
+                .iter_mut()
+                .for_each(|chosen| chosen.score = skipped as i64);
+        }
+        Some(Pick { id, balancer_id: id, rule })
+    }
+
+    /// Rules out the hosts that have a copy of `task`, that it has just failed on or that it is
+    /// migrating from: among the candidates of `group`, or else among the dispatcher's nodes.
+    #[inline(never)]
+    pub(super) fn avoid_hosts(&mut self, control: ReplicaId, task: TaskId, group: Option<usize>) {
+        let Some(clients) = self.extensions.clients() else { return };
+        let mut hosts = Vec::new();
+        for copy in clients.other_live_attempts(task) {
+            let node = self.control_plane.nodes[control.index()]
+                .ledger
+                .get(copy)
+                .and_then(|record| record.node);
+            hosts.extend(node.zip(self.tasks.get(copy).map(|copy| copy.container)));
+        }
+        clients.hosts_to_avoid(task).for_each(|host| hosts.push(host));
+        if let Some(node) =
+            self.tasks.flags.get_mut(&task).and_then(|flags| flags.migration_source.take())
+        {
+            hosts.push((node, None));
+        }
+        for host in hosts {
+            self.control_plane
+                .choosing_mut(control, group.is_some())
+                .avoid(group.unwrap_or(0), host);
+        }
+    }
+}
+
+impl Dispatcher {
+    /// Rules out a container, or a whole node, as long as another candidate is eligible.
+    #[cold]
+    fn avoid(&mut self, group: usize, (node, container): Host) {
+        let mut ids: Vec<_> =
+            self.router.lists.get(group).map_or(vec![node], |list| list.ids_on(node).collect());
+        ids.retain(|id| container.is_none() || self.host_of(group, *id) == (node, container));
+        let table = self.table_mut(group);
+        ids.retain(|id| table.get(id.index()).is_some_and(|state| state.eligible));
+        let [present, ruled_out] = table.eligibility_counts();
+        if ids.len() < present - ruled_out {
+            ids.iter().for_each(|id| table.rule_out(*id));
+        }
+    }
+}
+
+impl TierGroup {
+    /// Returns whether the balancer with `policy_index` gets the table of all nodes instead of the
+    /// group's list. Scripts and custom balancers may rely on the real IDs of nodes.
+    pub(super) fn shows_all_nodes_to(&self, policy_index: usize) -> bool {
+        policy_index >= CUSTOM_INDEX && self.renumbers_nodes()
+    }
+
+    /// Returns whether the candidates are nodes that have other IDs in the list.
+    fn renumbers_nodes(&self) -> bool {
+        self.service.is_none() && self.nodes.is_some()
+    }
+}
+
+impl CandidateList {
+    /// Lets `balancer` choose from a table of all `nodes`, in which those of other tiers count as
+    /// removed. Returns the chosen node, and records the candidates by their IDs in the list.
+    #[cold]
+    fn pick_among_all(
+        &mut self,
+        balancer: &mut dyn Balancer,
+        cx: &mut Context,
+        request: &Request,
+        nodes: &[NodeState],
+    ) -> Option<NodeId> {
+        self.table.forget_changes();
+        let state = |node: &NodeState| match self.ids_on(node.id).next() {
+            Some(id) => NodeState { id: node.id, ..self.table[id.index()].clone() },
+            None => NodeState { removed: true, up: false, eligible: false, ..node.clone() },
+        };
+        let picked = balancer.pick(cx, request, &nodes.iter().map(state).collect::<Vec<_>>());
+        if let Some(candidates) = &mut cx.why {
+            candidates.retain_mut(|candidate| match &mut candidate.who {
+                CandidateId::Node(node) => self.ids_on(*node).next().map(|id| *node = id).is_some(),
+                _ => true,
+            });
+        }
+        picked
+    }
+}

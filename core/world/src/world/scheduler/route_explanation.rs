@@ -1,0 +1,136 @@
+//! The explanation of a choice from a list of candidates, in terms of nodes.
+//!
+//! A trace event has one candidate for each node. A scheduler's choice is explained among all nodes,
+//! with those of other tiers as ruled out. In a run with calls or shared queues, a choice is
+//! explained among the replicas of its tier.
+
+use crate::world::World;
+use crate::world::scheduler::candidates::CandidateList;
+use switchyard_base::ids::{NodeId, ReplicaId};
+use switchyard_policies::queue::Item;
+use switchyard_trace::trace::{CandidateId, DecisionCandidate, RECORDED_CANDIDATES_MAX};
+
+const WORD_BITS: usize = u64::BITS as usize;
+
+impl World {
+    /// Completes the explanation of the choice of candidate `chosen` of `group`. Returns the number
+    /// of nodes or replicas among which it was made.
+    #[inline]
+    pub(super) fn explain_route(
+        &mut self,
+        control: ReplicaId,
+        item: &Item,
+        group: usize,
+        chosen: NodeId,
+    ) -> u32 {
+        let is_within_tier = self.has_direct_routes();
+        let dispatcher = self.control_plane.routing(control);
+        let decisions = &mut self.timeline.decisions;
+        let Some(list) = dispatcher.router.lists.get(group) else {
+            return decisions.explain_nodes(chosen, &item.demand, dispatcher, &self.extensions);
+        };
+        let (_, container) = list.candidates[chosen.index()].host;
+        if container.is_some() {
+            list.keep_one_per_node(&mut decisions.candidates, chosen);
+        }
+        decisions.put_chosen_first(chosen);
+        for candidate in &mut decisions.candidates {
+            if let CandidateId::Node(id) = &mut candidate.who {
+                *id = list.node_of(*id);
+            }
+        }
+        if !is_within_tier {
+            decisions.explain_ruled_out(
+                list.nodes_without_eligible(dispatcher.nodes.len()),
+                &item.demand,
+                dispatcher,
+                &self.extensions,
+            );
+            return dispatcher.present_count;
+        }
+        let [present, ruled_out] = list.table.eligibility_counts();
+        if ruled_out > 0 {
+            for state in list
+                .table
+                .iter()
+                .take(RECORDED_CANDIDATES_MAX)
+                .filter(|state| !state.eligible && !state.removed)
+            {
+                let node = list.node_of(state.id);
+                decisions.explain_replica(node, state, &item.demand, dispatcher);
+            }
+        }
+        present as u32
+    }
+}
+
+impl CandidateList {
+    /// Updates `eligible_nodes` just before a choice, in a run with `node_count` nodes.
+    pub(super) fn prepare_explanation(&mut self, node_count: usize) {
+        let mut words = std::mem::take(&mut self.eligible_nodes);
+        let mut store = |node: NodeId, is_eligible: bool| {
+            let bit = node.index() % WORD_BITS;
+            words.resize(node_count.div_ceil(WORD_BITS), 0);
+            let word = &mut words[node.index() / WORD_BITS];
+            *word = *word & !(1 << bit) | u64::from(is_eligible) << bit;
+        };
+        let mut update = |id: NodeId| {
+            let node = self.node_of(id);
+            let is_eligible = |id: NodeId| self.table[id.index()].eligible;
+            store(node, is_eligible(id) || self.ids_on(node).any(is_eligible));
+        };
+        match self.table.changes() {
+            Some(changed) => changed.iter().for_each(|id| update(*id)),
+            None => self.table.iter().for_each(|state| update(state.id)),
+        }
+        self.eligible_nodes = words;
+        // A balancer that uses its index records only the first few candidates.
+        if self.has_shared_nodes && self.table.changes().is_some() && !self.first_few_suffice() {
+            self.table.forget_changes();
+        }
+    }
+
+    /// Returns whether the first few eligible candidates cover as many nodes as an event can show.
+    fn first_few_suffice(&self) -> bool {
+        let mut nodes = [NodeId(0); RECORDED_CANDIDATES_MAX + 1];
+        let mut count = 0;
+        for state in self.table.iter().filter(|state| state.eligible).take(nodes.len()) {
+            nodes[count] = self.node_of(state.id);
+            count += usize::from(!nodes[..count].contains(&nodes[count]));
+        }
+        count == nodes.len()
+            || count as u32 == self.eligible_nodes.iter().map(|word| word.count_ones()).sum::<u32>()
+    }
+
+    /// Returns those of the first `node_count` nodes that had no eligible candidate.
+    fn nodes_without_eligible(&self, node_count: usize) -> impl Iterator<Item = NodeId> {
+        let mut next = 0;
+        std::iter::from_fn(move || {
+            while next < node_count {
+                let eligible =
+                    (self.eligible_nodes[next / WORD_BITS] >> (next % WORD_BITS)).trailing_ones();
+                if eligible == 0 {
+                    next += 1;
+                    return Some(NodeId(next as u16 - 1));
+                }
+                next += eligible as usize;
+            }
+            None
+        })
+    }
+
+    /// Keeps `chosen`, and the first candidate of as many other nodes as an event can show.
+    fn keep_one_per_node(&self, candidates: &mut Vec<DecisionCandidate>, chosen: NodeId) {
+        let mut nodes = [self.node_of(chosen); RECORDED_CANDIDATES_MAX + 1];
+        let mut count = 1;
+        candidates.retain(|candidate| {
+            let CandidateId::Node(id) = candidate.who else { return true };
+            let is_new = count < nodes.len() && !nodes[..count].contains(&self.node_of(id));
+            if is_new {
+                nodes[count] = self.node_of(id);
+                count += 1;
+            }
+            is_new || id == chosen
+        });
+    }
+}

@@ -1,0 +1,375 @@
+//! Shared queues: late binding within a tier, for outermost requests and calls alike.
+//!
+//! A replica takes the next request when it has a free thread or core and is alive, so a crashed
+//! one takes nothing even before its failure is detected. The queue itself never fails. Queues are
+//! served after the other events of an instant, so that a discipline sees all arrivals of that
+//! instant.
+
+use crate::view::TaskStatus;
+use crate::world::scheduler::dispatcher::pass_cluster;
+use crate::world::scheduler::policies::{build_queue, move_queue};
+use crate::world::scheduler::preempt::victims;
+use crate::world::scheduler::route::{CALLERS, Host};
+use crate::world::setup::Setup;
+use crate::world::timeline::Timeline;
+use crate::world::workers::agent::Phase;
+use crate::world::workers::table::Workers;
+use crate::world::{Timer, World};
+use switchyard_base::clock::Time;
+use switchyard_base::event_queue::EventRank;
+use switchyard_base::failure::Failure;
+use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
+use switchyard_base::rng::Rng;
+use switchyard_policies::queue::{EnqueueReason, Item, PlacedTask, QueueDiscipline, QueuePolicy};
+use switchyard_trace::trace::{AnySink, EventKind, RejectReason, Site};
+
+#[derive(Clone, Default)]
+pub(in crate::world) struct SharedQueues(Vec<SharedQueue>);
+
+#[derive(Clone)]
+struct SharedQueue {
+    discipline: Box<dyn QueueDiscipline>,
+    /// The first of the tiers that share the queue, whose settings apply.
+    tier: usize,
+    /// Maximum number of waiting tasks.
+    limit: Option<u32>,
+    /// Whether the queue's [`Timer::ServeQueue`] is pending.
+    is_due: bool,
+    /// The tasks that were preempted and have not come back yet.
+    recalled: Vec<TaskId>,
+    /// The time at which the queue was last checked for a priority boost.
+    boosted_until: Time,
+}
+
+impl SharedQueue {
+    /// Applies a priority boost that has become due since the queue was last used.
+    fn catch_up_on_boosts(&mut self, now: Time) {
+        let since = std::mem::replace(&mut self.boosted_until, now);
+        if self.has_boost_between(since, now) {
+            self.discipline.boost();
+        }
+    }
+
+    fn has_boost_between(&self, since: Time, now: Time) -> bool {
+        self.discipline.next_boost(since).is_some_and(|at| at <= now)
+    }
+}
+
+impl SharedQueues {
+    /// Returns whether the run has no shared queue.
+    #[inline]
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    pub fn iter(&self) -> impl Iterator<Item = &dyn QueueDiscipline> {
+        (0..self.0.len()).map(|number| self.get(number))
+    }
+
+    pub(super) fn get(&self, number: usize) -> &dyn QueueDiscipline {
+        &*self.0[number].discipline
+    }
+
+    /// Adds a queue with the settings of `tier`, and returns its number.
+    pub(super) fn add(&mut self, tier: usize, setup: &Setup) -> usize {
+        let settings = &setup.tiers[tier];
+        let number = self.0.len();
+        // The first queue takes the place of the central queue, and its random stream.
+        let stream =
+            if number == 0 { "queue".to_owned() } else { format!("queue/shared/{number}") };
+        let policy = settings.queue.as_ref().unwrap_or(&setup.policies.queue);
+        self.0.push(SharedQueue {
+            discipline: build_queue(policy, Rng::stream(setup.seed, &stream)),
+            tier,
+            limit: settings.queue_limit.or(setup.policies.queue_limit),
+            is_due: false,
+            recalled: Vec::new(),
+            boosted_until: Time::ZERO,
+        });
+        number
+    }
+
+    /// Switches the queues without a discipline of their own to `policy`, which is the run's policy
+    /// change number `choice`.
+    pub(super) fn set_discipline(
+        &mut self,
+        policy: &QueuePolicy,
+        choice: u16,
+        setup: &Setup,
+        now: Time,
+    ) {
+        for (number, queue) in self.0.iter_mut().enumerate() {
+            if setup.tiers[queue.tier].queue.is_none() {
+                let rng = Rng::stream(setup.seed, &format!("queue/shared/{number}/{choice}"));
+                move_queue(&mut queue.discipline, build_queue(policy, rng), now);
+            }
+        }
+    }
+
+    /// Has a queue served at the end of this instant, if tasks wait in it.
+    pub(super) fn wake(&mut self, number: usize, timeline: &mut Timeline) {
+        let queue = &mut self.0[number];
+        if !queue.is_due && !queue.discipline.is_empty() {
+            queue.is_due = true;
+            timeline.event_queue.push(
+                timeline.now,
+                EventRank::Timer,
+                Timer::ServeQueue(number as u16),
+            );
+        }
+    }
+
+    pub(super) fn wake_all(&mut self, timeline: &mut Timeline) {
+        (0..self.0.len()).for_each(|number| self.wake(number, timeline));
+    }
+}
+
+impl World {
+    /// Returns the shared queue of the tier of `task` with its number, wherever the task is now.
+    pub(in crate::world) fn shared_queue_of(
+        &self,
+        task: TaskId,
+    ) -> Option<(usize, &dyn QueueDiscipline)> {
+        if self.routes.queues.is_empty() {
+            return None;
+        }
+        let number = self.routes.groups[self.group_of(task)].queue?;
+        Some((number, self.routes.queues.get(number)))
+    }
+
+    pub(in crate::world) fn shared_queue_mut(
+        &mut self,
+        tier: usize,
+    ) -> Option<&mut Box<dyn QueueDiscipline>> {
+        let number = self.routes.groups[self.routes.group_of_tier[tier]].queue?;
+        Some(&mut self.routes.queues.0[number].discipline)
+    }
+
+    /// Takes `task` out of its shared queue. Returns whether it was waiting there.
+    pub(in crate::world) fn withdraw_call(&mut self, task: TaskId) -> bool {
+        let Some((number, _)) = self.shared_queue_of(task) else { return false };
+        let was_queued = self
+            .tasks
+            .get_mut(task)
+            .is_some_and(|task| std::mem::take(&mut task.is_in_shared_queue));
+        if was_queued {
+            self.routes.queues.0[number].discipline.remove(task);
+            // A smaller task may have waited behind this one.
+            self.routes.queues.wake(number, &mut self.timeline);
+        }
+        was_queued
+    }
+
+    /// Rejects a dropped outermost request if it waits in a shared queue. Returns whether it did.
+    pub(in crate::world) fn withdraw_request(
+        &mut self,
+        task: TaskId,
+        sink: &mut AnySink<'_>,
+    ) -> bool {
+        let was_queued = self.tasks.drop_reason(task).is_some() && self.withdraw_call(task);
+        if was_queued && let Some(leader) = self.leader_for(task) {
+            self.reject_if_dropped(leader, task, sink);
+        }
+        was_queued
+    }
+
+    /// Lets the replicas on `node` stop or resume taking requests, after its health has changed.
+    pub(in crate::world) fn recheck_consumers(&mut self, node: NodeId) {
+        if !self.routes.queues.is_empty() {
+            self.control_plane.routing_mut(CALLERS).node_changes.push(node.0);
+            self.routes.queues.wake_all(&mut self.timeline);
+        }
+    }
+
+    /// Puts a task into a shared queue, or refuses it if that is full. `leader` is the control node
+    /// that dispatches an outermost request.
+    pub(super) fn enqueue_shared(
+        &mut self,
+        number: usize,
+        leader: Option<ReplicaId>,
+        mut item: Item,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let now = self.timeline.now;
+        let queue = &mut self.routes.queues.0[number];
+        // A new leader dispatches all waiting requests again.
+        let Some(task) = self.tasks.get_mut(item.task).filter(|task| !task.is_in_shared_queue)
+        else {
+            return;
+        };
+        if task.attempt == 0
+            && queue
+                .limit
+                .is_some_and(|limit| limit > 0 && queue.discipline.len() >= limit as usize)
+        {
+            return self.shed(item.task, cause, sink);
+        }
+        task.is_in_shared_queue = true;
+        queue.catch_up_on_boosts(now);
+        let reason = match queue.recalled.iter().position(|recalled| *recalled == item.task) {
+            Some(index) => {
+                queue.recalled.swap_remove(index);
+                EnqueueReason::Preempted
+            }
+            None if item.done.is_zero() => EnqueueReason::Arrived,
+            None => EnqueueReason::Expired,
+        };
+        if reason == EnqueueReason::Arrived {
+            item = Item { mark: 0, unspent: Default::default(), ..item };
+        } else {
+            item = Item { mark: task.queue_mark, unspent: task.unspent_slice, ..item };
+            if queue.has_boost_between(task.dispatched_at, now) {
+                queue.discipline.boosted(&mut item);
+            }
+        }
+        let site = leader.map_or(Site::Client(task.class), Site::Control);
+        queue.discipline.enqueue(now, item, reason);
+        let kind = EventKind::TaskQueued { task: item.task, length: queue.discipline.len() as u32 };
+        self.timeline.emit(sink, site, cause, kind);
+        self.routes.queues.wake(number, &mut self.timeline);
+    }
+
+    /// Hands the waiting tasks of a queue to replicas, for as long as one can take the next.
+    #[inline(never)]
+    pub(in crate::world) fn serve_queue(&mut self, number: usize, sink: &mut AnySink<'_>) {
+        let queue = &mut self.routes.queues.0[number];
+        queue.is_due = false;
+        queue.catch_up_on_boosts(self.timeline.now);
+        // A preempted task may have ended instead of coming back.
+        queue.recalled.retain(|task| {
+            self.control_plane.routing(CALLERS).router.assignments.get(*task).is_some()
+        });
+        while self.serve_head(number, sink).is_some() {}
+        let queue = &self.routes.queues.0[number];
+        // A limit of 0 refuses the new tasks that found no replica, unless one is being freed.
+        if queue.limit == Some(0) && queue.recalled.is_empty() && !queue.is_due {
+            let mut waiting = Vec::new();
+            queue.discipline.for_each(&mut |item| waiting.push(item.task));
+            for task in waiting {
+                if self.tasks.get(task).is_some_and(|task| task.attempt == 0)
+                    && self.withdraw_call(task)
+                {
+                    self.shed(task, None, sink);
+                }
+            }
+        }
+    }
+
+    /// Tries to hand the first task of a queue to a replica. Returns `None` if the queue must wait.
+    fn serve_head(&mut self, number: usize, sink: &mut AnySink<'_>) -> Option<()> {
+        let now = self.timeline.now;
+        let queue = &self.routes.queues.0[number];
+        if queue.discipline.watches() {
+            let group = self.routes.group_of_tier[queue.tier];
+            self.update_candidates(CALLERS, group);
+            let running = self.running_from(group);
+            pass_cluster(
+                &mut *self.routes.queues.0[number].discipline,
+                self.control_plane.routing_mut(CALLERS).table_mut(group),
+                &running,
+                now,
+            );
+        }
+        let head = *self.routes.queues.0[number].discipline.peek(now)?;
+        let route = self.find_route(CALLERS, self.group_of(head.task), &head);
+        if !route.has_eligible {
+            self.preempt_for(number, route.group, &head, sink);
+            return None;
+        }
+        let is_call = self.tasks.get(head.task)?.is_call;
+        let leader = if is_call { None } else { self.leader_for(head.task) };
+        if !is_call && leader.is_none() {
+            // The request stays in the ledger, where the next leader finds it.
+            return self.withdraw_call(head.task).then_some(());
+        }
+        let pick = self.pick_on_route(leader.unwrap_or(CALLERS), &head, &route, sink)?;
+        let host @ (node, _) = self.control_plane.routing(CALLERS).host_of(route.group, pick.id);
+        if !self.workers.is_alive(host) {
+            // The container has died since the list was updated.
+            self.timeline.decisions.candidates.clear();
+            self.recheck_consumers(node);
+            return Some(());
+        }
+        let item = self.routes.queues.0[number].discipline.dequeue(now)?;
+        self.tasks.get_mut(item.task)?.is_in_shared_queue = false;
+        self.follow_route(leader, &item, &route, &pick, None, sink);
+        Some(())
+    }
+
+    /// Returns the control node that can assign or reject the waiting outermost request `task`.
+    fn leader_for(&self, task: TaskId) -> Option<ReplicaId> {
+        let plane = &self.control_plane;
+        let serving = (0..plane.nodes.len() as u8)
+            .map(ReplicaId)
+            .filter(|control| !plane.is_replicated() || plane.nodes[control.index()].serving);
+        let leader = serving.max_by_key(|control| plane.serving_term(*control))?;
+        (plane.ledger().get(task)?.status == Some(TaskStatus::Waiting)).then_some(leader)
+    }
+
+    /// Refuses a task for which its queue has no room.
+    fn shed(&mut self, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        if self.tasks.get(task).is_some_and(|task| task.is_call) {
+            self.refuse_call(task, Failure::Shed, cause, sink);
+        } else if let Some(leader) = self.leader_for(task) {
+            self.reject(leader, task, RejectReason::QueueFull, cause, sink);
+        }
+    }
+
+    /// Recalls working tasks that rank behind `head`, if the discipline is preemptive. A request
+    /// never loses its thread.
+    fn preempt_for(&mut self, number: usize, group: usize, head: &Item, sink: &mut AnySink<'_>) {
+        let queue = &self.routes.queues.0[number];
+        if !queue.discipline.preemptive()
+            || !queue.recalled.is_empty()
+            || self.setup.tiers[queue.tier].threads.is_some()
+        {
+            return;
+        }
+        let running = self.running_from(group);
+        let table = &self.control_plane.routing(CALLERS).router.lists[group].table;
+        for index in victims(&*queue.discipline, &running, table, head, self.timeline.now) {
+            let PlacedTask { item, node: id, .. } = running[index];
+            let (node, _) = self.control_plane.routing(CALLERS).host_of(group, id);
+            self.routes.queues.0[number].recalled.push(item.task);
+            self.on_recall(node, item.task, item.attempt, None, sink);
+        }
+    }
+
+    /// Returns the working tasks of `group`, each with the ID of its candidate in place of a node.
+    fn running_from(&self, group: usize) -> Vec<PlacedTask> {
+        let mut placed = Vec::new();
+        let router = &self.control_plane.routing(CALLERS).router;
+        for (id, candidate) in (0..).map(NodeId).zip(&router.lists[group].candidates) {
+            let (node, _) = candidate.host;
+            for (_, running) in self.workers[node].running() {
+                let task = running.item.task;
+                let is_load = router
+                    .assignments
+                    .get(task)
+                    .is_some_and(|load| (load.node, Some(load.slot)) == (node, candidate.slot));
+                if is_load && self.group_of(task) == group {
+                    placed.push(PlacedTask {
+                        item: running.item,
+                        node: id,
+                        since: running.since.min(self.timeline.now),
+                    });
+                }
+            }
+        }
+        placed
+    }
+}
+
+impl Workers {
+    /// Returns whether a replica is able to ask for work, whatever the control plane believes.
+    pub(super) fn is_alive(&self, (node, container): Host) -> bool {
+        let worker = &self[node];
+        worker.is_healthy()
+            && container.is_none_or(|container| {
+                worker.agent.hosted.iter().any(|hosted| {
+                    hosted.id == container && hosted.phase == Phase::Running && !hosted.run.hung
+                })
+            })
+    }
+}

@@ -1,0 +1,291 @@
+//! The members of each tier, and the grouping of tiers that have the same candidates.
+//!
+//! The tiers of a group share one list of candidates, one balancer and, under late binding, one
+//! queue. A tier with settings of its own is a group by itself.
+
+use crate::world::World;
+use crate::world::scheduler::route::Host;
+use crate::world::scheduler::shared_queue::SharedQueues;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use switchyard_base::ids::{NodeId, ServiceId, TaskId};
+use switchyard_policies::queue::QueueDiscipline;
+use switchyard_scenario::{NodeIndex, NodeSpec, Scenario, TierSetup};
+
+/// Number of candidate sets beyond which sets that differ only by shard or task size share a
+/// balancer, whose state may be a table of 100 kB.
+const SETS_MAX: usize = 64;
+
+/// Tiers that have the same candidates and settings.
+#[derive(Clone, Default)]
+pub(super) struct TierGroup {
+    /// The service whose containers are the candidates, or `None` if nodes are.
+    pub service: Option<ServiceId>,
+    /// The member nodes in ascending order, or `None` for all nodes.
+    pub nodes: Option<Vec<NodeId>>,
+    /// The group's only tier, if that has settings of its own.
+    pub configured_tier: Option<usize>,
+    /// The number of the shared queue.
+    pub queue: Option<usize>,
+    /// The rank of the member that last accepted a connection, which is tried first.
+    pub last_connected: usize,
+    /// The number of the set of all the group's candidates, once a task has needed it.
+    set: Option<usize>,
+    /// The numbers of the sets that a shard or a task's size has narrowed to some nodes.
+    narrowed_sets: Vec<(Vec<NodeId>, usize)>,
+}
+
+impl TierGroup {
+    pub fn contains(&self, node: NodeId) -> bool {
+        self.nodes.as_ref().is_none_or(|nodes| nodes.binary_search(&node).is_ok())
+    }
+
+    /// Returns the number of members among the first `node_count` nodes.
+    pub fn member_count(&self, node_count: usize) -> usize {
+        self.nodes.as_ref().map_or(node_count, |nodes| match nodes.last() {
+            Some(last) if last.index() < node_count => nodes.len(),
+            _ => nodes.partition_point(|node| node.index() < node_count),
+        })
+    }
+
+    pub fn member(&self, rank: usize) -> NodeId {
+        self.nodes.as_ref().map_or(NodeId(rank as u16), |nodes| nodes[rank])
+    }
+
+    /// Gives the group new balancers from its next task on.
+    fn forget_sets(&mut self) {
+        self.set = None;
+        self.narrowed_sets.clear();
+    }
+}
+
+/// The part of routing that is the same for every dispatcher.
+#[derive(Clone, Default)]
+pub(in crate::world) struct Routes {
+    /// Whether tasks are routed through lists of candidates, rather than the table of all nodes.
+    pub(super) has_lists: bool,
+    /// The groups. The first has all nodes and no settings.
+    pub(super) groups: Vec<TierGroup>,
+    pub(super) group_of_tier: Vec<usize>,
+    /// The group of the tasks of each class that come from no source of that class.
+    group_of_class: Vec<usize>,
+    /// The tiers that each selector names, by [`NodeIndex::key`].
+    tiers_by_selector: Arc<BTreeMap<String, Vec<u16>>>,
+    /// The number of candidate sets, each of which has a balancer. Set 0 is all nodes.
+    set_count: usize,
+    /// The node whose tiers the next new node joins, while it is being replaced.
+    pub replaced_node: Option<NodeId>,
+    pub queues: SharedQueues,
+}
+
+impl Routes {
+    /// Returns the members of `tier` in ascending order, or `None` if all workers are members.
+    pub fn tier_nodes(&self, tier: usize) -> Option<&[NodeId]> {
+        self.groups[self.group_of_tier[tier]].nodes.as_deref()
+    }
+
+    /// Returns the shared queue of `tier`, if it has one.
+    pub fn tier_queue(&self, tier: usize) -> Option<&dyn QueueDiscipline> {
+        Some(self.queues.get(self.groups[self.group_of_tier[tier]].queue?))
+    }
+
+    /// Returns the number of the set of all candidates of `group`.
+    #[inline]
+    pub(super) fn whole_set(&mut self, group: usize) -> usize {
+        *self.groups[group].set.get_or_insert_with(|| {
+            self.set_count += 1;
+            self.set_count - 1
+        })
+    }
+
+    /// Returns the number of the set of the candidates of `group` that are on `nodes`, or `None` if
+    /// there are too many sets.
+    pub(super) fn narrowed_set(&mut self, group: usize, nodes: Vec<NodeId>) -> Option<usize> {
+        let sets = &mut self.groups[group].narrowed_sets;
+        if let Some((_, set)) = sets.iter().find(|(other, _)| *other == nodes) {
+            return Some(*set);
+        }
+        (self.set_count < SETS_MAX).then(|| {
+            sets.push((nodes, self.set_count));
+            self.set_count += 1;
+            self.set_count - 1
+        })
+    }
+
+    fn add_group(&mut self, group: TierGroup) -> usize {
+        self.groups.push(group);
+        self.groups.len() - 1
+    }
+}
+
+impl World {
+    /// Resolves the tiers' selectors among the initial workers, and groups the tiers.
+    pub(in crate::world) fn init_routes(&mut self, scenario: &Scenario) {
+        let Self { routes, setup, workers, .. } = self;
+        routes.add_group(TierGroup::default());
+        routes.whole_set(0);
+        let has_selectors = setup.tiers.iter().any(|tier| !tier.nodes.is_empty());
+        let index = if has_selectors { scenario.node_index() } else { NodeIndex::default() };
+        // Equal groups begin with the same node. The last entry is for groups of all nodes.
+        let mut by_first_node = vec![Vec::new(); workers.len()];
+        by_first_node.push(vec![0]);
+        for (number, tier) in setup.tiers.iter().enumerate() {
+            for key in tier.nodes.iter().filter_map(|text| NodeIndex::key(text)) {
+                Arc::make_mut(&mut routes.tiers_by_selector)
+                    .entry(key)
+                    .or_default()
+                    .push(number as u16);
+            }
+            let selected = index.select_all(&tier.nodes).unwrap_or_default();
+            let nodes: Option<Vec<_>> = (1..workers.len())
+                .contains(&selected.len())
+                .then(|| selected.iter().map(|node| NodeId(*node as u16)).collect());
+            let configured_tier = has_settings(tier).then_some(number);
+            let similar =
+                &mut by_first_node[nodes.as_ref().map_or(workers.len(), |nodes| nodes[0].index())];
+            let existing = similar.iter().copied().find(|group: &usize| {
+                let group = &routes.groups[*group];
+                (group.service, group.configured_tier, group.queue.is_some(), &group.nodes)
+                    == (tier.service, configured_tier, tier.has_shared_queue, &nodes)
+            });
+            let group = existing.unwrap_or_else(|| {
+                similar.push(routes.groups.len());
+                let queue = tier.has_shared_queue.then(|| routes.queues.add(number, setup));
+                routes.add_group(TierGroup {
+                    service: tier.service,
+                    nodes,
+                    configured_tier,
+                    queue,
+                    ..TierGroup::default()
+                })
+            });
+            routes.group_of_tier.push(group);
+        }
+        self.group_served_classes();
+        self.routes.has_lists =
+            has_selectors || self.setup.has_calls || self.routes.groups.len() > 1;
+        self.init_data_plane();
+    }
+
+    /// Finds a group with all of its service's containers for each class that a service serves.
+    fn group_served_classes(&mut self) {
+        let routes = &mut self.routes;
+        routes.group_of_class = vec![0; self.setup.classes.len()];
+        for endpoints in self.extensions.all_endpoints() {
+            let service = Some(endpoints.service);
+            let existing = routes
+                .groups
+                .iter()
+                .position(|group| group.service == service && group.nodes.is_none());
+            let group = existing
+                .unwrap_or_else(|| routes.add_group(TierGroup { service, ..TierGroup::default() }));
+            endpoints.classes.iter().for_each(|class| routes.group_of_class[class.index()] = group);
+        }
+    }
+
+    /// Adds a worker that joins during the run to the tiers that select it. Tiers that do not
+    /// select it leave a group that gains it.
+    pub(in crate::world) fn add_to_tiers(&mut self, node: NodeId, spec: &NodeSpec) {
+        let Self { routes, setup, workers, .. } = self;
+        if !routes.has_lists {
+            return;
+        }
+        let replaced = routes.replaced_node;
+        let inherits =
+            |group: usize| replaced.is_some_and(|old| routes.groups[group].contains(old));
+        let tiers = setup.tiers.iter().zip(&routes.group_of_tier);
+        let mut joins: Vec<_> =
+            tiers.map(|(tier, group)| tier.nodes.is_empty() || inherits(*group)).collect();
+        for key in NodeIndex::keys_of(&workers[node].name, spec) {
+            for tier in routes.tiers_by_selector.get(&key).into_iter().flatten() {
+                joins[usize::from(*tier)] = true;
+            }
+        }
+        let mut grows: Vec<_> = routes.groups.iter().map(|group| group.nodes.is_none()).collect();
+        routes.group_of_tier.iter().zip(&joins).for_each(|(group, joins)| grows[*group] |= joins);
+        let mut remainders = vec![None; grows.len()];
+        for tier in (0..joins.len()).filter(|tier| !joins[*tier]) {
+            let group = routes.group_of_tier[tier];
+            if grows[group] {
+                routes.group_of_tier[tier] = *remainders[group].get_or_insert_with(|| {
+                    let mut remainder = routes.groups[group].clone();
+                    remainder.nodes.get_or_insert_with(|| (0..node.0).map(NodeId).collect());
+                    remainder.forget_sets();
+                    routes.add_group(remainder)
+                });
+            }
+        }
+        for (group, _) in routes.groups.iter_mut().zip(grows).filter(|(_, grows)| *grows) {
+            let Some(nodes) = &mut group.nodes else { continue };
+            nodes.push(node);
+            if replaced.is_some() {
+                group.forget_sets();
+            }
+        }
+        self.mirror_node(node);
+        self.routes.queues.wake_all(&mut self.timeline);
+    }
+
+    /// Returns the group among whose candidates `task` is routed.
+    #[inline]
+    pub(super) fn group_of(&self, task: TaskId) -> usize {
+        let Some(task) = self.tasks.get(task) else { return 0 };
+        let Routes { groups, group_of_tier, group_of_class, .. } = &self.routes;
+        let of_class = || group_of_class.get(task.class.index()).copied().unwrap_or(0);
+        let Some(source) = task.source else { return of_class() };
+        let source = &self.setup.sources[usize::from(source)];
+        let group = group_of_tier[source.tier];
+        // A listed task may have a class of its own, which decides the service.
+        if source.class == task.class || groups[group].service == groups[of_class()].service {
+            group
+        } else {
+            of_class()
+        }
+    }
+
+    /// Returns the members of `tier`, including those that are down or removed.
+    pub(in crate::world) fn tier_nodes(&self, tier: usize) -> impl Iterator<Item = NodeId> {
+        let group = &self.routes.groups[self.routes.group_of_tier[tier]];
+        (0..group.member_count(self.workers.len())).map(|rank| group.member(rank))
+    }
+
+    /// Returns the ready containers of `tier`, or its nodes in service if it has no containers.
+    pub(in crate::world) fn tier_replicas(&self, tier: usize) -> Vec<Host> {
+        let group = &self.routes.groups[self.routes.group_of_tier[tier]];
+        match group.service.and_then(|service| self.extensions.service_endpoints(service)) {
+            Some(endpoints) => endpoints
+                .ready()
+                .filter(|entry| group.contains(entry.node))
+                .map(|entry| (entry.node, entry.container))
+                .collect(),
+            None => self
+                .tier_nodes(tier)
+                .filter(|node| !self.workers[*node].removed)
+                .map(|node| (node, None))
+                .collect(),
+        }
+    }
+
+    /// Returns the tier of `task`, if a client has sent it.
+    pub(in crate::world) fn source_tier(&self, task: TaskId) -> Option<usize> {
+        Some(self.setup.sources[usize::from(self.tasks.get(task)?.source?)].tier)
+    }
+
+    /// Returns the workers that serve the task's source. An empty slice means all workers.
+    pub(in crate::world) fn source_workers(&self, task: TaskId) -> &[NodeId] {
+        self.routes.groups[self.group_of(task)].nodes.as_deref().unwrap_or_default()
+    }
+
+    /// Returns whether `node` is ejected, a spare, or not in the tier of `task`.
+    pub(in crate::world) fn is_excluded(&self, task: TaskId, node: NodeId) -> bool {
+        !self.routes.groups[self.group_of(task)].contains(node)
+            || self.extensions.is_ejected_or_spare(node)
+    }
+}
+
+fn has_settings(tier: &TierSetup) -> bool {
+    tier.threads.is_some()
+        || tier.balance.is_some()
+        || tier.queue.is_some()
+        || tier.queue_limit.is_some()
+}
