@@ -18,7 +18,7 @@
 //! still be running, and the active policies, so that the next leader inherits them.
 //!
 //! The ledger contains neither queues nor the reasons for decisions, and drops tasks that ended
-//! long ago.
+//! long ago. Calls between tiers are not recorded either, so their IDs are gaps between records.
 
 mod command;
 mod container;
@@ -252,9 +252,7 @@ impl Ledger {
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn is_recorded(&self, command: &Command) -> bool {
         match *command {
-            Command::Submit { task, .. } => {
-                self.records.is_forgotten(task) || self.get(task).is_some()
-            }
+            Command::Submit { task, .. } => self.has_recorded(task),
             Command::Finish { task, .. } | Command::Return { task, .. } => {
                 self.records.is_forgotten(task) || self.is_duplicate_report(command)
             }
@@ -265,6 +263,19 @@ impl Ledger {
             Command::Container(ref change) => self.is_container_command_recorded(change),
             _ => false,
         }
+    }
+
+    /// Returns whether `task` has a record, or is older than all records.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub(crate) fn has_recorded(&self, task: TaskId) -> bool {
+        self.records.is_forgotten(task) || self.get(task).is_some()
+    }
+
+    /// Drops the oldest records below `end` until one is open, together with the gaps between them.
+    /// No task below `end` may be submitted for the first time afterwards.
+    #[inline(never)]
+    pub(crate) fn forget_before(&mut self, end: TaskId) {
+        self.records.forget_before(end, |record| !record.is_open());
     }
 
     /// The older name of [`Self::is_recorded`].
@@ -366,10 +377,7 @@ impl Ledger {
 
     /// Returns every task that is waiting or assigned, oldest first.
     pub fn open_tasks(&self) -> impl Iterator<Item = (TaskId, &TaskRecord)> {
-        let is_open = |record: &TaskRecord| {
-            matches!(record.status, Some(TaskStatus::Waiting | TaskStatus::Assigned))
-        };
-        self.records.iter().filter(move |(_, record)| is_open(record))
+        self.records.iter().filter(|(_, record)| record.is_open())
     }
 
     /// The older name of [`Self::open_tasks`].

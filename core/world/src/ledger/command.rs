@@ -171,6 +171,14 @@ pub struct TaskRecord {
     pub remaining: Duration,
 }
 
+impl TaskRecord {
+    /// Returns whether the task is waiting or assigned.
+    #[inline]
+    pub(super) fn is_open(&self) -> bool {
+        matches!(self.status, Some(TaskStatus::Waiting | TaskStatus::Assigned))
+    }
+}
+
 /// The older name of [`TaskRecord`].
 pub use self::TaskRecord as Record;
 

@@ -95,6 +95,17 @@ impl Records {
         self.recent_start = self.forgotten;
     }
 
+    /// Drops the oldest record for as long as it satisfies `can_forget` and lies below `end`.
+    #[inline]
+    pub fn forget_before(&mut self, end: TaskId, can_forget: fn(&TaskRecord) -> bool) {
+        let next = self.recent_start as usize + self.recent.len();
+        self.forget_while(next.saturating_sub(end.0 as usize), can_forget);
+        // Records that follow a gap are added by `entry`, which shares none.
+        if self.recent.len() > RECENT_MAX {
+            self.share();
+        }
+    }
+
     pub fn iter(&self) -> impl Iterator<Item = (TaskId, &TaskRecord)> {
         let first = self.locate(TaskId(self.forgotten)).map_or(0, |(_, index)| index);
         let shared = self.chunks.iter().flat_map(|chunk| chunk.iter()).skip(first);

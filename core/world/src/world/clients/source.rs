@@ -153,6 +153,11 @@ impl Tasks {
         }
     }
 
+    /// Returns the ID of the oldest retained task. All older tasks have ended.
+    pub fn first_id(&self) -> TaskId {
+        TaskId(self.forgotten)
+    }
+
     /// Returns the ID that the next task will have.
     pub fn next_id(&self) -> TaskId {
         TaskId(self.forgotten + self.retained.len() as u32)

@@ -6,6 +6,7 @@
 //! leader by then.
 
 use crate::ledger::{Command, Ledger, Outcome};
+use crate::world::clients::source::Tasks;
 use crate::world::control::node::{Draft, ProposalReason, Replica};
 use crate::world::control::plane::ControlPlane;
 use crate::world::control::propose::ProposalContext;
@@ -15,7 +16,7 @@ use crate::world::{Timer, World};
 use std::sync::Arc;
 use switchyard_base::clock::Duration;
 use switchyard_base::event_queue::EventRank;
-use switchyard_base::ids::{ReplicaId, Seq};
+use switchyard_base::ids::{ReplicaId, Seq, TaskId};
 use switchyard_consensus::{
     Entries, Index, Payload, Proposal, Request, RequestId, Response, Stamp, Term,
 };
@@ -74,7 +75,13 @@ impl World {
                     } else {
                         node.ledger.apply_client_command(stamp, index, command)
                     };
-                    if node.serving || self.control_plane.is_first_apply(index) {
+                    let is_serving = node.serving;
+                    if let Command::Submit { task, .. } = *command
+                        && self.setup.has_calls
+                    {
+                        self.control_plane.forget_calls(control, index, task, &self.tasks);
+                    }
+                    if is_serving || self.control_plane.is_first_apply(index) {
                         self.on_applied(
                             control,
                             (index, entry.term, stamp),
@@ -247,6 +254,17 @@ impl ControlPlane {
     #[inline]
     fn is_first_apply(&self, index: Index) -> bool {
         self.replicated.as_ref().is_some_and(|plane| index > plane.last_applied)
+    }
+
+    /// Lets a node that has applied the submission of `task` at `index` forget the IDs of old calls.
+    #[inline(never)]
+    fn forget_calls(&mut self, control: ReplicaId, index: Index, task: TaskId, tasks: &Tasks) {
+        let is_first_apply = self.is_first_apply(index);
+        let Some(plane) = &mut self.replicated else { return };
+        if is_first_apply {
+            plane.reorder_window.cover(index, task, &plane.ledger, tasks);
+        }
+        self.nodes[control.index()].ledger.forget_before(plane.reorder_window.start(index, task));
     }
 
     /// Marks an entry that does not change the ledger as applied.

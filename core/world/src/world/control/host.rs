@@ -8,6 +8,7 @@ use crate::ledger::{Command, Ledger};
 use crate::view::{DiskMetrics, ProtocolView};
 use crate::world::World;
 use crate::world::clients::probe::Probe;
+use crate::world::control::call_gaps::ReorderWindow;
 use crate::world::control::node::{ControlNode, ProposalReason};
 use crate::world::control::plane::ControlPlane;
 use crate::world::scheduler::dispatcher::Dispatcher;
@@ -64,6 +65,8 @@ pub(in crate::world) struct ReplicatedPlane {
     pub last_applied: Index,
     /// The reasons for proposed entries, by index and term, kept until some node applies the entry.
     pub proposal_reasons: AscendingMap<(Index, Term), ProposalReason>,
+    /// The distance by which submissions have overtaken each other, in a run with calls.
+    pub reorder_window: ReorderWindow,
     /// The checker of safety invariants, which runs after every step of every replica.
     pub checker: LogChecker,
     pub packets: crate::world::network::datagram::Packets,
@@ -127,6 +130,7 @@ impl World {
             initial_ledger,
             last_applied: Index::ZERO,
             proposal_reasons: AscendingMap::default(),
+            reorder_window: ReorderWindow::default(),
             checker: LogChecker::default(),
             packets: crate::world::network::datagram::Packets::new(
                 seed,

@@ -62,6 +62,12 @@ impl ControlPlane {
         self.replicated.as_ref().map_or(&self.nodes[0].ledger, |plane| &plane.ledger)
     }
 
+    /// Returns the ledger of [`Self::ledger`] for a change.
+    #[inline]
+    pub fn ledger_mut(&mut self) -> &mut Ledger {
+        self.replicated.as_mut().map_or(&mut self.nodes[0].ledger, |plane| &mut plane.ledger)
+    }
+
     /// Returns the node with the highest term among the running nodes that consider themselves
     /// leader.
     pub fn leader(&self) -> Option<ReplicaId> {

@@ -188,6 +188,10 @@ impl World {
             Command::Join { .. } | Command::RemoveNode { .. } | Command::Write { .. } => cause,
         };
         if self.extensions.is_active() {
+            if matches!(command, Command::Submit { .. }) && self.setup.has_calls {
+                // The tasks that are no longer retained have ended, so none awaits its record.
+                self.control_plane.ledger_mut().forget_before(self.tasks.first_id());
+            }
             self.update_extensions(*command, event, sink);
         }
         if let Some(batch) = self.batch_jobs.get_mut() {

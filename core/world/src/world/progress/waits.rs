@@ -67,7 +67,7 @@ pub(super) struct LivenessSurvey<'a> {
 
 impl<'a> LivenessSurvey<'a> {
     pub fn new(world: &'a World) -> Self {
-        let first_task_id = world.tasks.next_id().0 - world.tasks.len() as u32;
+        let first_task_id = world.tasks.first_id().0;
         let mut locations = vec![TaskLocation::Nowhere; world.tasks.len()];
         let mut set_location = |task: TaskId, location| {
             if let Some(entry) = task
