@@ -53,6 +53,13 @@ pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
     let node_name = |id: NodeId| frame.node_name(id);
     let fill_template = |text: Text, values: &[&str]| lang.translate_with(text, values);
     match event.kind {
+        // Only a call is submitted and assigned at a worker: that of its caller.
+        EventKind::TaskSubmitted { task } if let Site::Worker(caller) = event.site => {
+            fill_template(Text::EventCallMade, &[&task_name(task), &node_name(caller)])
+        }
+        EventKind::TaskAssigned { task, node, .. } if matches!(event.site, Site::Worker(_)) => {
+            fill_template(Text::EventCallRouted, &[&task_name(task), &node_name(node)])
+        }
         EventKind::TaskArrived { task, work, .. } => {
             fill_template(Text::EventArrived, &[&task_name(task), &format_duration(work)])
         }
@@ -129,7 +136,7 @@ pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
             ],
         ),
         EventKind::MessageSent { to, what: message, task: related_task, .. } => {
-            let message = message_name(lang, message);
+            let message = message_name_from(lang, message, event.site);
             let from = site_name(frame, lang, event.site);
             let to = site_name(frame, lang, to);
             match related_task {
@@ -140,13 +147,13 @@ pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
                 None => fill_template(Text::EventSent, &[message, &from, &to]),
             }
         }
-        EventKind::MessageDelivered { what: message, .. } => fill_template(
+        EventKind::MessageDelivered { what, message, .. } => fill_template(
             Text::EventDelivered,
-            &[message_name(lang, message), &site_name(frame, lang, event.site)],
+            &[sent_message_name(frame, lang, what, message), &site_name(frame, lang, event.site)],
         ),
-        EventKind::MessageDropped { what: message, reason, .. } => fill_template(
+        EventKind::MessageDropped { what, message, reason } => fill_template(
             Text::EventDropped,
-            &[message_name(lang, message), lang.translate(drop_text(reason))],
+            &[sent_message_name(frame, lang, what, message), lang.translate(drop_text(reason))],
         ),
         EventKind::PolicyChanged { family, index } => {
             fill_template(Text::EventPolicy, &[policy_name_at(lang, family, index)])
@@ -352,7 +359,7 @@ pub fn narrate(frame: &Frame, lang: Lang) -> Narration {
     let max_age = caption_duration(frame);
     if let Some(event) = last_mark
         .filter(|last_mark| view.now.since(last_mark.at) <= max_age)
-        .and_then(|last_mark| trace.get(last_mark.seq))
+        .and_then(|last_mark| last_mark.event(&trace))
     {
         return Narration { text: event_headline(frame, lang, event), reports_event: true };
     }
@@ -463,6 +470,24 @@ pub fn policy_name_at(lang: Lang, family: PolicyFamily, index: u8) -> &'static s
         PolicyFamily::Predict => {
             Predict::TABLE.get(index).map_or("", |entry| policy_name::<Predict>(lang, entry))
         }
+    }
+}
+
+/// Returns whether a message of this `kind` is a call from one replica to another.
+fn is_call(kind: MessageKind, sender: Site) -> bool {
+    kind == MessageKind::Order && matches!(sender, Site::Worker(_))
+}
+
+/// Names a message like [`message_name`], but tells a call from a leader's order by its `sender`.
+pub fn message_name_from(lang: Lang, kind: MessageKind, sender: Site) -> &'static str {
+    if is_call(kind, sender) { lang.translate(Text::MsgCall) } else { message_name(lang, kind) }
+}
+
+/// Names the message that was sent as the event `sent`, which the trace may have discarded.
+fn sent_message_name(frame: &Frame, lang: Lang, kind: MessageKind, sent: Seq) -> &'static str {
+    match frame.trace().get(sent) {
+        Some(event) => message_name_from(lang, kind, event.site),
+        None => message_name(lang, kind),
     }
 }
 

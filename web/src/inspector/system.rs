@@ -18,7 +18,7 @@ use switchyard::view::{ClassView, MessageView};
 use switchyard_picture::text::{Text, scenario_title};
 use switchyard_picture::wording::vocabulary::protocol_profile;
 use switchyard_picture::wording::{
-    describe_disk_faults, describe_violation, invariant_text, message_name, site_name,
+    describe_disk_faults, describe_violation, invariant_text, message_name_from, site_name,
 };
 use switchyard_picture::{library, numbers};
 use yew::{Html, html};
@@ -228,7 +228,7 @@ fn messages(scene: &Scene) -> Html {
                 { for shown.into_iter().map(|message| {
                     let task = message.task.map_or_else(String::new, |(task, _)| format!(" {}", scene.frame.task_name(task)));
                     let held = if message.due == Time::NEVER { scene.translate(Text::MessageHeldSuffix) } else { "" };
-                    let kind = message_name(lang, message.what);
+                    let kind = message_name_from(lang, message.what, message.from);
                    let from = name(message.from);
                    let to = name(message.to);
                     let description = format!("{kind}{task} {from} → {to}{held}");

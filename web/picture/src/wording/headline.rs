@@ -2,14 +2,14 @@
 //! faults that the script still holds.
 
 use super::status::minority_names;
-use super::{fill_text, message_name};
+use super::{fill_text, message_name_from};
 use crate::frame::Frame;
 use crate::numbers::format_trimmed;
 use crate::quorum::{can_elect, uses_lease_election};
 use crate::text::{Lang, Text};
 use switchyard::ids::Seq;
 use switchyard::scenario::{FOLLOWER, Input, Intervention, LEADER, OTHER_CONTROL_NODES, Step};
-use switchyard::trace::EventKind;
+use switchyard::trace::{Event, EventKind};
 use switchyard::view::Health;
 use switchyard_text::remove_cjk_spaces;
 
@@ -42,8 +42,10 @@ pub fn describe_pending_faults(frame: &Frame, lang: Lang) -> Option<String> {
 
 fn describe_action(frame: &Frame, lang: Lang, input: &Input) -> Option<String> {
     let fill = |text: Text, name: &str| lang.translate_with(text, &[name]);
-    let message = || match frame.trace().get(Seq(input.target_message()?))?.kind {
-        EventKind::MessageSent { what, .. } => Some(message_name(lang, what)),
+    let message = || match *frame.trace().get(Seq(input.target_message()?))? {
+        Event { kind: EventKind::MessageSent { what, .. }, site, .. } => {
+            Some(message_name_from(lang, what, site))
+        }
         _ => None,
     };
     Some(match (input, input.intervention()) {

@@ -2,7 +2,7 @@
 
 use super::entry::entry_label;
 use super::vocabulary::format_datum;
-use super::{fill_text, message_name, site_name};
+use super::{fill_text, is_call, message_name, site_name};
 use crate::frame::Frame;
 use crate::text::{Lang, Text};
 use switchyard::consensus::{MessagePurpose, VIEW_LOG_TERMS_MAX};
@@ -25,6 +25,7 @@ pub fn message_label(frame: &Frame, lang: Lang, message: &MessageView) -> Messag
     let task = message.task.map(|(task, _)| frame.task_name(task));
     let text = match (message.what, message.granted, &task) {
         (MessageKind::Submit, _, Some(_)) => Some(Text::EntrySubmit),
+        (kind, _, Some(_)) if is_call(kind, message.from) => Some(Text::MessageCall),
         (MessageKind::Order, _, Some(_)) => Some(Text::MessageRun),
         (MessageKind::Report | MessageKind::Reply, _, Some(_)) => Some(Text::EntryFinish),
         (MessageKind::Ack, _, Some(_)) => Some(Text::MessageAck),

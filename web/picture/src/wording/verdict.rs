@@ -1,7 +1,7 @@
 //! The prediction for a message in words: what its receiver will decide, and why.
 
 use super::raft::vote_reason;
-use super::{drop_text, event_headline, message_name, site_name};
+use super::{drop_text, event_headline, is_call, message_name, site_name};
 use crate::frame::Frame;
 use crate::text::{Lang, Text};
 use switchyard::consensus::raft::Why;
@@ -158,7 +158,9 @@ fn reply_verdict(lang: Lang, message: &MessageView, prediction: &Prediction) -> 
         _ => None,
     });
     match (outcome, &prediction.reply) {
-        (Some((text, true)), _) if message.what == MessageKind::Order => {
+        (Some((text, true)), _)
+            if message.what == MessageKind::Order && !is_call(message.what, message.from) =>
+        {
             Verdict::new(text, Some(true)).because(Text::BecauseNotFenced)
         }
         (Some((text, is_accepted)), _) => Verdict::new(text, Some(is_accepted)),

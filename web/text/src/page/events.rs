@@ -16,6 +16,8 @@ texts! {
     EventBlocked: "{0} leaves {1} for I/O until {2}, {3} left", "{0} 离开 {1} 进行 I/O，至 {2}，剩余 {3}";
     EventUnblocked: "{0} is back from its I/O", "{0} 的 I/O 完成";
     EventBoosted: "Priority boost: all tasks in the queue of {0} return to the top level", "{0} 队列中的任务全部回到最高级";
+    EventCallMade: "{1} makes the call {0}", "{1} 发起调用 {0}";
+    EventCallRouted: "the call {0} goes to {1}", "调用 {0} 发往 {1}";
     EventFinished: "{0} is finished on {1}", "{0} 在 {1} 上运行完毕";
     EventCompleted: "{0} is done, {1} after it arrived", "{0} 完成，周转时间 {1}";
     EventCompletedLate: "{0} is done, {1} after it arrived: after its deadline", "{0} 完成，周转时间 {1}：已过截止时间";
@@ -52,6 +54,7 @@ texts! {
     // Kinds of messages. An order tells a worker to run a task, and a recall takes the task back.
     MsgSubmit: "submission", "提交";
     MsgReply: "reply", "应答";
+    MsgCall: "call", "调用";
     MsgOrder: "order", "指令";
     MsgRecall: "recall", "撤回指令";
     MsgReport: "report", "报告";

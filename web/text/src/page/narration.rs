@@ -95,6 +95,7 @@ texts! {
 
     // The labels of messages.
     MessageRun: "run {0}", "运行 {0}";
+    MessageCall: "call {0}", "调用 {0}";
     MessageAck: "ack {0}", "确认 {0}";
     MessageSuccess: "Success", "成功";
     MessageFailure: "Failure", "失败";

@@ -77,6 +77,7 @@ fn draw_missing_wires(svg: &mut SvgBuilder, frame: &Frame, routes: &Routes, flig
     let lacks_wire = |flight: &&Flight| match flight.ends.far_end {
         Site::Control(_) | Site::Client(_) => false,
         Site::Gateway if routes.layout.gateway.is_none() => true,
+        Site::Worker(_) if flight.ends.hub.is_none() => true,
         _ => !frame.view.control.is_empty() && flight.ends.hub != leader,
     };
     // The group has the opacity, so that wires do not darken where they coincide.
@@ -137,6 +138,9 @@ impl<'a> Flight<'a> {
         }
         let track = match ends.far_end {
             Site::Client(class) => clients::track(&frame.view, routes.layout.clients?, class),
+            Site::Worker(to) if let (None, Site::Worker(from)) = (ends.hub, message.from) => {
+                routes.between_workers(from, to)?
+            }
             site => routes.track(ends.hub?, site)?,
         };
         let track = if message.from == ends.far_end { track.reversed() } else { track };

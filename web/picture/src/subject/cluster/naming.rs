@@ -60,7 +60,8 @@ pub struct Ends {
 }
 
 impl Ends {
-    /// Returns the ends of a message that is to or from a control node or a client.
+    /// Returns the ends of a message that is to or from a control node or a client, or is a call
+    /// or its reply.
     pub fn of(message: &MessageView) -> Option<Self> {
         let (near, far) = if is_reply(message.what) {
             (message.to, message.from)
@@ -72,6 +73,9 @@ impl Ends {
                 Some(Self { hub: Some(hub), far_end })
             }
             (far_end @ Site::Client(_), _) | (_, far_end @ Site::Client(_)) => {
+                Some(Self { hub: None, far_end })
+            }
+            (Site::Worker(_), far_end @ Site::Worker(_)) if message.task.is_some() => {
                 Some(Self { hub: None, far_end })
             }
             _ => None,

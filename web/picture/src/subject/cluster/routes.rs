@@ -15,7 +15,7 @@ use crate::quorum::is_cut;
 use crate::subject::canvas::test_group;
 use std::cell::OnceCell;
 use switchyard::consensus::REPLICAS_MAX;
-use switchyard::ids::ReplicaId;
+use switchyard::ids::{NodeId, ReplicaId};
 use switchyard::trace::Site;
 use switchyard_diagram::svg::{Style, SvgBuilder};
 
@@ -51,6 +51,17 @@ impl<'a> Routes<'a> {
             Site::Worker(id) => Some(self.branch(self.trunk(node), self.workers?.port(id))),
             Site::Client(_) => None,
         }
+    }
+
+    /// Returns the track between two workers, unless they share a port, as on the map of a large
+    /// cluster.
+    pub fn between_workers(&self, from: NodeId, to: NodeId) -> Option<Track> {
+        let (start, end) = (self.workers?.port(from), self.workers?.port(to));
+        let turn = |port| {
+            let (along, lane) = self.orient(port);
+            self.orient((along - BUS_GAP / 2.0, lane))
+        };
+        (start != end).then(|| Track::rounded(&[start, turn(start), turn(end), end]))
     }
 
     /// Draws the wires to and from the leader, and returns the tracks that labels must avoid.
