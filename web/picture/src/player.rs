@@ -363,7 +363,8 @@ impl Player {
             self.sync_protocols();
         }
         let session = self.session.borrow();
-        self.timeline.catch_up(session.revision(), session.trace());
+        let script = &session.scenario().script;
+        self.timeline.catch_up(session.revision(), session.trace(), [script, session.inputs()]);
         if let Some(cues) = &mut self.cues {
             cues.update(session.revision(), session.trace());
         }
@@ -376,7 +377,11 @@ impl Player {
         }
         let compared_state = session.compared_branch().and_then(|branch| {
             let revision = session.revision_of(branch)?;
-            self.compared_timeline.catch_up(revision, session.trace_of(branch)?);
+            self.compared_timeline.catch_up(
+                revision,
+                session.trace_of(branch)?,
+                [script, session.inputs_of(branch)?],
+            );
             Some((branch, revision, session.compared_view()?))
         });
         let branch_differences = Rc::new(

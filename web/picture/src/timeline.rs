@@ -11,6 +11,7 @@ use crate::term_history::TermHistory;
 use crate::text::Text;
 use switchyard::clock::Time;
 use switchyard::ids::{ClassId, NodeId, Seq, TaskId};
+use switchyard::scenario::Step;
 use switchyard::trace::{Event, EventKind, Site, Trace};
 
 /// The maximum number of buckets. At least half of them are in use once their width has doubled.
@@ -55,6 +56,8 @@ pub struct Timeline {
     term_history: TermHistory,
     /// The task class and arrival time of each of the first tasks.
     arrivals: Vec<(ClassId, Time)>,
+    /// The times of the cache flushes that have no mark yet, latest first.
+    pending_flushes: Vec<Time>,
 }
 
 /// An event that is marked on the timeline.
@@ -62,7 +65,7 @@ pub struct Timeline {
 pub struct TimelineMark {
     /// The time of the event.
     pub at: Time,
-    /// The event's sequence number in the trace.
+    /// The event's sequence number in the trace. A cache flush has that of the next event.
     pub seq: Seq,
     /// The kind of mark.
     pub kind: MarkKind,
@@ -72,6 +75,18 @@ pub struct TimelineMark {
     pub site: Site,
     /// The mark's label, in which `{0}` is the node's name.
     pub label: Text,
+}
+
+impl TimelineMark {
+    /// Returns whether the mark stands for a cache flush, which leaves no event.
+    pub fn is_flush(&self) -> bool {
+        self.label == Text::MarkFlush
+    }
+
+    /// Returns the marked event, if `trace` has it.
+    pub fn event<'a>(&self, trace: &'a Trace) -> Option<&'a Event> {
+        trace.get(self.seq).filter(|_| !self.is_flush())
+    }
 }
 
 impl Timeline {
@@ -86,16 +101,21 @@ impl Timeline {
             marks: Vec::new(),
             term_history: TermHistory::default(),
             arrivals: Vec::new(),
+            pending_flushes: Vec::new(),
         }
     }
 
     /// Adds the events of `trace` that have not been read yet. Starts over if `revision` has
-    /// changed.
-    pub fn catch_up(&mut self, revision: u64, trace: &Trace) {
+    /// changed. `steps` are the scenario's script and the user's inputs.
+    pub fn catch_up(&mut self, revision: u64, trace: &Trace, steps: [&[Step]; 2]) {
         if revision != self.revision {
             *self = Self::new(revision);
         }
+        if self.next_seq == Seq(0) {
+            self.pending_flushes = marks::flush_times(steps, MARKS_MAX);
+        }
         for event in trace.since(self.next_seq) {
+            self.record_flushes_before(event);
             self.record_event(event);
             self.term_history.record(event);
             self.next_seq = Seq(event.seq.0 + 1);
@@ -160,6 +180,23 @@ impl Timeline {
         }
         let max_sum = sums.iter().copied().max().unwrap_or(0).max(1);
         sums.into_iter().map(|sum| sum as f64 / max_sum as f64).collect()
+    }
+
+    fn record_flushes_before(&mut self, event: &Event) {
+        while self.marks.len() < MARKS_MAX
+            && let Some(at) = self.pending_flushes.pop_if(|at| *at <= event.at)
+        {
+            let Event { seq, site, .. } = *event;
+            let label = Text::MarkFlush;
+            self.marks.push(TimelineMark {
+                at,
+                seq,
+                kind: MarkKind::Down,
+                node: None,
+                site,
+                label,
+            });
+        }
     }
 
     fn record_event(&mut self, event: &Event) {
@@ -256,9 +293,24 @@ mod tests {
     }
 
     #[test]
+    fn a_flush_is_marked_unless_it_was_cancelled() {
+        use switchyard::scenario::Intervention::{self, CancelFaults, FlushCache};
+        let step = |at, action: Intervention| Step { at: Time(at), input: action.into() };
+        let script = [step(30, FlushCache("cache")), step(10, FlushCache("cache"))];
+        let inputs = [step(20, CancelFaults), step(40, FlushCache("cache"))];
+        let mut timeline = Timeline::new(0);
+        timeline.catch_up(0, &trace(&[5, 15, 50]), [&script, &inputs]);
+        let flushes = timeline.marks().iter().filter(|mark| mark.is_flush());
+        assert_eq!(
+            flushes.map(|mark| (mark.at.0, mark.seq.0)).collect::<Vec<_>>(),
+            [(10, 1), (40, 2)]
+        );
+    }
+
+    #[test]
     fn buckets_double_and_keep_the_sum() {
         let mut timeline = Timeline::new(0);
-        timeline.catch_up(0, &trace(&[0, 1, 40_000, 1 << 30]));
+        timeline.catch_up(0, &trace(&[0, 1, 40_000, 1 << 30]), [&[], &[]]);
         assert_eq!(timeline.counts.iter().sum::<u32>(), 4);
         assert!(timeline.counts.len() <= BUCKETS_MAX);
         let heights = timeline.density_heights(Time(1 << 31), 4);
@@ -270,11 +322,11 @@ mod tests {
     #[test]
     fn only_new_events_are_counted() {
         let mut timeline = Timeline::new(0);
-        timeline.catch_up(0, &trace(&[5, 6]));
-        timeline.catch_up(0, &trace(&[5, 6, 7]));
+        timeline.catch_up(0, &trace(&[5, 6]), [&[], &[]]);
+        timeline.catch_up(0, &trace(&[5, 6, 7]), [&[], &[]]);
         assert_eq!(timeline.marks().len(), 3);
         assert_eq!(timeline.down_intervals(NodeId(0)).last(), Some(&(Time(7), None)));
-        timeline.catch_up(1, &trace(&[5]));
+        timeline.catch_up(1, &trace(&[5]), [&[], &[]]);
         assert_eq!(timeline.marks().len(), 1);
     }
 }

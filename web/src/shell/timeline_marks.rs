@@ -166,8 +166,8 @@ fn describe(scene: &Scene, listed: &[TimelineMark], count: usize) -> String {
     let trace = frame.trace();
     let lang = scene.ui.lang;
     let sentence = |mark: &TimelineMark| {
-        let description = trace
-            .get(mark.seq)
+        let description = mark
+            .event(&trace)
             .map_or_else(|| name(frame, lang, mark), |event| wording::sentence(frame, lang, event));
         format!("{} {description}", format_time(mark.at))
     };

@@ -44,7 +44,11 @@ impl Lookahead {
             let mut session = player.session.borrow_mut();
             let is_over = session.advance(Time::NEVER, BATCH_STEPS) || session.is_over();
             // The trace discards old events, so collect the timeline marks after every batch.
-            player.timeline.catch_up(session.revision(), session.trace());
+            player.timeline.catch_up(
+                session.revision(),
+                session.trace(),
+                [&session.scenario().script, session.inputs()],
+            );
             drop(session);
             self.steps += BATCH_STEPS;
             if is_over {

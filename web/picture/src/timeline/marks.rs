@@ -2,8 +2,10 @@
 
 use super::MarkKind::{self, Change, Crash, Down, Elected, Recovered};
 use crate::text::Text;
+use switchyard::clock::Time;
 use switchyard::guard::Circuit;
 use switchyard::heal::Remedy;
+use switchyard::scenario::{Input, Intervention, Step};
 use switchyard::trace::{
     DiskEvent, EventKind, JobEvent, ResilienceEvent, RetirementReason, ScalingEvent,
 };
@@ -52,6 +54,19 @@ pub fn for_event(kind: &EventKind) -> Option<(MarkKind, Text)> {
         EventKind::ServiceUpdated { .. } => (Change, Text::MarkUpdate),
         _ => return None,
     })
+}
+
+/// Returns the times of up to `max_count` cache flushes that take effect, latest first.
+pub fn flush_times([script, inputs]: [&[Step]; 2], max_count: usize) -> Vec<Time> {
+    let is_flush =
+        |input: &Input| matches!(input.intervention(), Some(Intervention::FlushCache(_)));
+    let cancellation =
+        inputs.iter().find(|step| step.input.intervention() == Some(Intervention::CancelFaults));
+    let scripted = script.iter().filter(|step| cancellation.is_none_or(|it| step.at <= it.at));
+    let flushes = scripted.chain(inputs).filter(|step| is_flush(&step.input));
+    let mut times: Vec<_> = flushes.map(|step| step.at).take(max_count).collect();
+    switchyard::order::sort_by_key(&mut times, |at| (u64::MAX - at.0, 0));
+    times
 }
 
 fn for_resilience_event(incident: &ResilienceEvent) -> Option<(MarkKind, Text)> {

@@ -116,6 +116,9 @@ fn describe_outcome(frame: &Frame, lang: Lang) -> String {
 fn describe_fault(lang: Lang, step: &Step) -> String {
     let (text, target) = match &step.input {
         input if input.target_message().is_some() => (Text::PendingNetworkFault, ""),
+        input if matches!(input.intervention(), Some(Intervention::FlushCache(_))) => {
+            (Text::MarkFlush, "")
+        }
         Input::Crash(node) => (Text::MarkCrashes, node.as_str()),
         Input::Pause(node) => (Text::MarkStalls, node.as_str()),
         Input::Stall(stall) => (Text::MarkStalls, stall.node.as_str()),

@@ -21,6 +21,7 @@ MarkResult: "result", "结果";
     MarkDeclaredDead: "{0} declared dead", "{0} 被判定失效";
     MarkRestarts: "{0} restarts", "{0} 重启";
     MarkPartition: "partition", "网络分区";
+    MarkFlush: "cache flush", "清空缓存";
     MarkHealed: "healed", "网络恢复";
     MarkStalls: "{0} stalls", "{0} 停顿";
     MarkResumes: "{0} resumes", "{0} 恢复";

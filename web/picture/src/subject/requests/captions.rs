@@ -7,7 +7,7 @@
 use super::charts::alarm_state;
 use super::model::{
     ADMISSION_GAUGE, GUARD_GAUGE, LOST_AT_ADMISSION, LOST_AT_GUARD, LOST_AT_SERVER, Model, Tier,
-    format_per_second,
+    consumer_class, format_per_second,
 };
 use super::pipeline_boxes::fault_label;
 use crate::frame::Frame;
@@ -52,12 +52,16 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     }
     let candidates = [
         CaptionContext::alarm_caption,
+        CaptionContext::leaderless_caption,
+        CaptionContext::flush_caption,
         CaptionContext::breaker_caption,
         CaptionContext::amplification_caption,
         CaptionContext::refusal_caption,
         CaptionContext::fault_caption,
+        CaptionContext::pool_caption,
         CaptionContext::wasted_work_caption,
         CaptionContext::retry_caption,
+        CaptionContext::backlog_caption,
     ];
     candidates
         .iter()
@@ -114,6 +118,55 @@ impl CaptionContext<'_> {
         Some(StageCaption {
             text: sentence,
             detail: self.fault_caption().map_or_else(|| self.goodput(), |fault| fault.text),
+        })
+    }
+
+    fn leaderless_caption(&self) -> Option<StageCaption> {
+        if self.frame.view.control.is_empty() || self.frame.effective_leader().is_some() {
+            return None;
+        }
+        let last = self.model.tiers.last()?;
+        Some(StageCaption {
+            text: self.fill(Text::RequestsCaptionLeaderless, &[]),
+            detail: self.fill(
+                Text::RequestsCaptionCallsGoOn,
+                &[&truncate_name(&last.name), &format_per_second(last.answered)],
+            ),
+        })
+    }
+
+    fn flush_caption(&self) -> Option<StageCaption> {
+        let flush = recent_events::flushes(self.frame).next_back()?;
+        (self.frame.view.now.since(flush.from) <= self.model.window).then(|| StageCaption {
+            text: self.fill(Text::RequestsCaptionFlushed, &[]),
+            detail: self.goodput(),
+        })
+    }
+
+    /// Returns a caption about a tier whose callers have no free connection.
+    fn pool_caption(&self) -> Option<StageCaption> {
+        let tier =
+            self.model.tiers.iter().rfind(|tier| tier.depth > 0 && !tier.queue.is_empty())?;
+        let layer = self.frame.world().layer(*tier.classes.first()?)?;
+        let pools = layer.connections.filter(|pools| pools.busy >= pools.capacity)?;
+        let name = truncate_name(&tier.name);
+        Some(StageCaption {
+            text: self
+                .fill(Text::RequestsCaptionPoolBusy, &[&name, &format_trimmed(pools.capacity, 0)]),
+            detail: self.goodput(),
+        })
+    }
+
+    /// Returns a caption about asynchronous calls that wait for a consumer.
+    fn backlog_caption(&self) -> Option<StageCaption> {
+        let session = self.frame.session();
+        let name = consumer_class(session.config())?;
+        let class = self.frame.view.classes.iter().find(|class| class.name == name)?;
+        let tier = self.model.tiers.iter().find(|tier| tier.classes.contains(&class.id))?;
+        let [arriving, served] = [tier.requested, tier.served].map(format_per_second);
+        (tier.queue.len() > tier.nodes.len()).then(|| StageCaption {
+            text: self.fill(Text::RequestsCaptionBacklog, &[&arriving, &served]),
+            detail: self.goodput(),
         })
     }
 
@@ -251,6 +304,8 @@ impl CaptionContext<'_> {
         let [goodput, requested] = [self.tier.answered, self.tier.requested].map(format_per_second);
         let sentence = match faults
             .last()
+            .copied()
+            .or_else(|| recent_events::flushes(self.frame).next_back())
             .and_then(|fault| fault.to)
             .filter(|_| 2.0 * tier.answered < tier.requested)
         {

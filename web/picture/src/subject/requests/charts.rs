@@ -134,7 +134,8 @@ fn draw_faults(svg: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
     let frame = canvas.frame;
     let style = TextStyle::new(12.0, Colour::Bad).bold();
     let mut next_label_x = f64::MIN;
-    let faults = recent_events::faults(frame);
+    let mut faults = recent_events::faults(frame);
+    faults.extend(recent_events::flushes(frame));
     for fault in &faults[faults.len().saturating_sub(FAULTS_MAX)..] {
         let [from, to] = [fault.from, fault.to.unwrap_or(frame.view.now)].map(|at| scale.x(at));
         svg.rect(

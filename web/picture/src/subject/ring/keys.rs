@@ -85,7 +85,7 @@ fn nodes_before_change(frame: &Frame, mut nodes: Vec<NodeState>) -> Option<Vec<N
     let mut change_time = None;
     // The timeline marks notable events. `view.next` is the first event that has not happened yet.
     let past = frame.timeline.marks().iter().rev().filter(|mark| mark.seq < frame.view.next);
-    for event in past.filter_map(|mark| trace.get(mark.seq)) {
+    for event in past.filter_map(|mark| mark.event(&trace)) {
         let (node, removed, up) = match event.kind {
             _ if change_time.is_some_and(|change_time| event.at < change_time) => break,
             EventKind::NodeAdded { node } => (node, true, false),
