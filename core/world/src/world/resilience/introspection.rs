@@ -8,9 +8,11 @@ use super::requests::AttemptStage;
 use crate::world::World;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{ClassId, NodeId, TaskId};
-use switchyard_policies::admit::Arrival;
+use switchyard_base::policy::Policy;
+use switchyard_policies::admit::{Admit, Arrival};
 use switchyard_policies::detect::{DetectionMethod, MemberView, OBSERVER};
-use switchyard_policies::guard::{Call, Circuit};
+use switchyard_policies::guard::{Call, Circuit, Guard};
+use switchyard_policies::queue::QueuePolicy;
 use switchyard_policies::retry::Schedule;
 
 /// The current state of the clients of one task source.
@@ -48,6 +50,28 @@ impl<'a> ClientGroupView<'a> {
     /// Returns the timeout of one attempt.
     pub fn timeout(self) -> Option<Duration> {
         self.group.spec.timeout.or(self.world.active_policies.policies.client?.timeout)
+    }
+
+    /// Returns the guards of the class, or else those of the run.
+    #[doc(hidden)]
+    pub fn guard_policies(self) -> &'a [Policy<Guard>] {
+        let own = self.world.setup.sources.get(self.source).and_then(|it| it.guard.as_ref());
+        &own.unwrap_or(&self.world.active_policies.policies.guard).0
+    }
+
+    /// Returns the admission rules of the class, or else those of the run.
+    #[doc(hidden)]
+    pub fn admission_policies(self) -> &'a [Policy<Admit>] {
+        let own = self.world.setup.sources.get(self.source).and_then(|it| it.admit.as_ref());
+        &own.unwrap_or(&self.world.active_policies.policies.admit).0
+    }
+
+    /// Returns the queue discipline of the class's tier, or else that of the run.
+    #[doc(hidden)]
+    pub fn queue_policy(self) -> &'a QueuePolicy {
+        let setup = &self.world.setup;
+        let own = setup.sources.get(self.source).and_then(|it| setup.tiers[it.tier].queue.as_ref());
+        own.unwrap_or(&self.world.active_policies.policies.queue)
     }
 
     /// Returns the retry schedule.

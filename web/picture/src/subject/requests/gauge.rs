@@ -74,7 +74,9 @@ pub fn tier_gauges(frame: &Frame, lang: Lang, sources: &[ClientGroupView]) -> Ve
         readings,
     };
     let collect_readings =
-        |count: usize, read: &dyn Fn(usize, ClientGroupView) -> Option<Reading>| {
+        |count: &dyn Fn(ClientGroupView) -> usize,
+         read: &dyn Fn(usize, ClientGroupView) -> Option<Reading>| {
+            let count = sources.iter().copied().map(count).max().unwrap_or(0);
             let pairs =
                 (0..count).flat_map(|index| sources.iter().map(move |source| (index, *source)));
             let labelled_reading = |(index, source): (usize, ClientGroupView)| {
@@ -88,8 +90,14 @@ pub fn tier_gauges(frame: &Frame, lang: Lang, sources: &[ClientGroupView]) -> Ve
             };
             pairs.filter_map(labelled_reading).take(READINGS_MAX).collect()
         };
-    let guards = &policies.guard.0;
-    let rules = &policies.admit.0;
+    // Each class may have its own policies. The first class that has any gives a gauge its title.
+    let guards =
+        sources.iter().map(|it| it.guard_policies()).find(|it| !it.is_empty()).unwrap_or_default();
+    let rules = sources
+        .iter()
+        .map(|it| it.admission_policies())
+        .find(|it| !it.is_empty())
+        .unwrap_or_default();
     let retry = policies.retry.as_ref().filter(|policy| policy.key() != "none");
     let family = lang.translate(Text::RetryFamily);
     let retry = retry.map(|policy| policy_name::<Retry>(lang, policy.entry()));
@@ -107,15 +115,21 @@ pub fn tier_gauges(frame: &Frame, lang: Lang, sources: &[ClientGroupView]) -> Ve
         gauge(
             Text::RequestsGuard,
             guards.iter().map(|policy| policy_name::<Guard>(lang, policy.entry())).collect(),
-            collect_readings(guards.len(), &|index, source| {
-                guard_reading(lang, &guards[index], source, index)
+            collect_readings(&|source| source.guard_policies().len(), &|index, source| {
+                guard_reading(lang, source.guard_policies().get(index)?, source, index)
             }),
         ),
         gauge(
             Text::AdmitFamily,
             rules.iter().map(|policy| policy_name::<Admit>(lang, policy.entry())).collect(),
-            collect_readings(rules.len(), &|index, source| {
-                admission_reading(frame, lang, &rules[index], source, index)
+            collect_readings(&|source| source.admission_policies().len(), &|index, source| {
+                admission_reading(
+                    frame,
+                    lang,
+                    source.admission_policies().get(index)?,
+                    source,
+                    index,
+                )
             }),
         ),
     ]

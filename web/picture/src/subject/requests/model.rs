@@ -83,6 +83,7 @@ pub struct Tier {
     pub queue: Vec<Option<u8>>,
     /// Whether the breaker of the tier's only client changed its state within the window.
     pub has_breaker_changed: bool,
+    is_lifo: bool,
     /// The period over which attempts and their failures are counted.
     input_period: Period,
     /// The period over which the servers' work is counted.
@@ -154,7 +155,8 @@ impl Model {
         for tier in &mut model.tiers {
             tier.set_periods(period, frame.view.now, events());
         }
-        let mut counter = RateCounter { world: &world, trace: &trace, period, retries: vec![] };
+        let mut counter =
+            RateCounter { world: &world, trace: &trace, period, retries: vec![], newest: None };
         for event in events() {
             counter.count(&mut model, event);
         }
@@ -179,9 +181,7 @@ impl Model {
                 tier.queue.push(abandoned.binary_search(&task).is_err().then_some(stream));
             }
         }
-        if frame.view.queue_policy.key == "lifo" {
-            self.tiers.iter_mut().for_each(|tier| tier.queue.reverse());
-        }
+        self.tiers.iter_mut().filter(|tier| tier.is_lifo).for_each(|tier| tier.queue.reverse());
     }
 }
 
@@ -236,6 +236,7 @@ impl Tier {
             name: names.join(lang.translate(Text::ListComma)),
             nodes: frame.view.workers.iter().map(|worker| worker.id).filter(serves).collect(),
             clients: sources.iter().map(|source| source.count()).sum(),
+            is_lifo: sources[0].queue_policy().key() == "lifo",
             timeout: sources[0].timeout(),
             gauges: gauge::tier_gauges(frame, lang, sources),
             backing_off: sources
@@ -320,6 +321,8 @@ struct RateCounter<'a> {
     period: Period,
     /// The task IDs of the retries sent within the window, in ascending order.
     retries: Vec<TaskId>,
+    /// The attempt that arrived last, until it is assigned to a worker.
+    newest: Option<(TaskId, ClassId)>,
 }
 
 impl RateCounter<'_> {
@@ -330,11 +333,13 @@ impl RateCounter<'_> {
                 let cause = event.cause.and_then(|cause| self.trace.get(cause));
                 let is_retry = matches!(cause.map(|cause| &cause.kind), Some(EventKind::Resilience(incident)) if matches!(**incident, ResilienceEvent::RequestRetried { .. }));
                 self.retries.extend(is_retry.then_some(task));
+                self.newest = Some((task, class));
                 let tier = model.tier(class)?;
                 let stream = tier.stream_index(class, 1 + u32::from(is_retry));
                 tier.streams[stream].sent += tier.input_period.rate_of(at);
                 tier.highest_attempt = tier.highest_attempt.max(1);
             }
+            (EventKind::TaskAssigned { .. }, _) => self.newest = None,
             (&EventKind::TaskFinished { task, .. }, _) => {
                 let class = self.class_of(model, task, event.site)?;
                 let tier = model.tier(class)?;
@@ -349,10 +354,15 @@ impl RateCounter<'_> {
                 else {
                     return None;
                 };
-                let class =
-                    self.class_of(model, task, site).filter(|_| reason != Failure::Cancelled)?;
+                // A call is refused at its caller's worker, as soon as it is made.
+                let unsent_class =
+                    self.newest.filter(|(id, _)| *id == task).map(|(_, class)| class);
+                let class = unsent_class
+                    .or_else(|| self.class_of(model, task, site))
+                    .filter(|_| reason != Failure::Cancelled)?;
                 let tier = model.tier(class)?;
-                let is_refused = admission_rule.is_some() && site == Site::Gateway;
+                let is_refused =
+                    admission_rule.is_some() && (site == Site::Gateway || unsent_class.is_some());
                 tier.lost[if is_refused { LOST_AT_ADMISSION } else { LOST_AT_SERVER }].0
                     [reason as usize] += tier.input_period.rate_of(at);
                 let stream = tier
