@@ -99,6 +99,12 @@ impl Session {
         self.index_of(branch).map(|index| self.branches[index].trace())
     }
 
+    /// Returns the user's inputs in `branch`, in order.
+    #[doc(hidden)]
+    pub fn inputs_of(&self, branch: BranchId) -> Option<&[Step]> {
+        Some(&self.branches[self.index_of(branch)?].inputs)
+    }
+
     /// Returns the revision number of `branch`, which stays the same while its trace is only
     /// appended to.
     pub fn revision_of(&self, branch: BranchId) -> Option<u64> {
